@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/base/bytes.h"
+
 #include <cstddef>
 #include <cstdint>
 
@@ -14,5 +16,17 @@ inline constexpr std::int32_t kLeastFrameSize = 4;
 
 // What every request frame begins with, whatever its header version: size, API key, API version, correlation id.
 inline constexpr std::size_t kLeastRequestBytes = kFrameSizeBytes + 2 + 2 + 4;
+
+// Has the prefix of a frame say `size`. Bytes that are too few to have a prefix stay as they are.
+inline void setFrameSize(ByteBuffer& frame, std::int32_t size) {
+    for (std::size_t i = 0; frame.size() >= kFrameSizeBytes && i < kFrameSizeBytes; ++i) {
+        frame[i] = static_cast<std::uint8_t>(static_cast<std::uint32_t>(size) >> (8 * (kFrameSizeBytes - 1 - i)));
+    }
+}
+
+// Has it say how many bytes follow it.
+inline void fitFrameSize(ByteBuffer& frame) {
+    setFrameSize(frame, static_cast<std::int32_t>(frame.size() - kFrameSizeBytes));
+}
 
 }  // namespace brokerscope

@@ -42,7 +42,7 @@ struct RequestKeyTable {
 
 namespace {
 
-constexpr std::string_view kHeaderPrefix = "header.";
+constexpr std::string_view kHeaderFieldKeys = "header.";
 constexpr std::size_t kApiKeyEnd = 6;   // of a frame: size prefix, API key
 constexpr std::size_t kVersionEnd = 8;  // and version
 
@@ -82,7 +82,7 @@ const std::vector<std::string>& requestKeys() {
         for (const RequestKeyTable::Row& row : RequestKeyTable::kRows) {
             all.emplace_back(row.key);
         }
-        all.emplace_back(kHeaderPrefix);
+        all.emplace_back(kHeaderFieldKeys);
         return all;
     }();
     return keys;
@@ -118,7 +118,7 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
         std::find_if(RequestKeyTable::kRows.begin(), RequestKeyTable::kRows.end(),
                      [&](const RequestKeyTable::Row& each) { return equalIgnoringCase(each.key, line.key); });
     const bool isKnown = row != RequestKeyTable::kRows.end();
-    const bool isHeaderField = asciiLowered(line.key.substr(0, kHeaderPrefix.size())) == kHeaderPrefix;
+    const bool isHeaderField = asciiLowered(line.key.substr(0, kHeaderFieldKeys.size())) == kHeaderFieldKeys;
     if ((isKnown && row->isSecondPass) != isSecondPass) {
         return;
     }
@@ -143,7 +143,7 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
         return;
     }
     const Result<void> done = isKnown ? (this->*row->read)(expanded->text)
-                                      : readHeaderField(key.substr(kHeaderPrefix.size()), expanded->text);
+                                      : readHeaderField(key.substr(kHeaderFieldKeys.size()), expanded->text);
     if (!done) {
         // Where variables were put in, places within the value are not those of the file.
         const bool isAsWritten = done.error().where && expanded->text == line.value;
@@ -174,7 +174,7 @@ void RequestHeaders::checkTogether() {
     }
     for (const HeaderLine& other : m_lines) {
         const std::string key = asciiLowered(other.key);
-        if (key == "api" || key == "version" || key == "client-id" || key.starts_with(kHeaderPrefix)) {
+        if (key == "api" || key == "version" || key == "client-id" || key.starts_with(kHeaderFieldKeys)) {
             remark(
                 other.keyAt, other.key.size(),
                 {MessageId::Other, {fmt::format("\"raw\" says everything itself: it takes no \"{}\"", key)}, {}, {}});

@@ -1,8 +1,8 @@
 #include "ui/pages/pasted_bytes.h"
 
-#include "core/base/hex.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/collections/pasted_dump.h"
 #include "core/records/batch_crc.h"
 #include "core/records/record_trees.h"
 #include "core/text/hex_dump.h"
@@ -40,7 +40,8 @@ const ApiInfo* requestApi(const SchemaRegistry& registry, ByteView bytes, int& v
 }  // namespace
 
 Result<PastedBytes> readPasted(const ReadingContext& context, const QString& text) {
-    auto bytes = fromHex(text.toStdString());
+    auto bytes =
+        readDump(text.toStdString(), context.limits()).map([](PastedDump dump) { return std::move(dump.bytes); });
     if (!bytes) {
         return tl::unexpected<Error>(bytes.error());
     }

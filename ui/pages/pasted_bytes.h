@@ -15,9 +15,9 @@ struct PastedBytes {
     std::shared_ptr<const ValueTree> tree;
 };
 
-// Bytes from hex (white space, colons and commas between them do not matter): record batches where one with a right
-// checksum begins, or a request frame of an API and version that are known. An answer does not say what it answers.
-// Errors: InvalidHex, HexOddDigits, FileNotKnown with the first bytes, Other where there are none.
+// Bytes in any shape of readDump(): record batches where one with a right checksum begins, or a request frame of an API
+// and version that are known. An answer does not say what it answers.
+// Errors: those of readDump(), FileNotKnown with the first bytes, Other where there are none.
 Result<PastedBytes> readPasted(const ReadingContext& context, const QString& text);
 
 }  // namespace brokerscope
