@@ -2,6 +2,7 @@
 
 #include "core/base/base64.h"
 #include "core/base/hex.h"
+#include "core/text/byte_literal.h"
 #include "core/text/hex_dump.h"
 #include "core/text/test_vector.h"
 #include "core/value/json_writer.h"
@@ -15,24 +16,10 @@
 #include <iterator>
 
 namespace brokerscope {
-namespace {
-
-constexpr std::size_t kBytesALine = 12;
-
-QString cArray(ByteView bytes) {
-    QString text = QStringLiteral("static const unsigned char bytes[%1] = {").arg(bytes.size());
-    for (std::size_t i = 0; i < bytes.size(); ++i) {
-        text += i % kBytesALine == 0 ? QStringLiteral("\n    ") : QStringLiteral(" ");
-        text += QStringLiteral("0x") + QString::fromStdString(toHex(bytes.subspan(i, 1))) + QLatin1Char(',');
-    }
-    return text + QStringLiteral("\n};\n");
-}
-
-}  // namespace
 
 QList<CopyFormat> nodeCopyFormats(bool isMasked) {
-    QList<CopyFormat> formats{CopyFormat::Value, CopyFormat::Path,    CopyFormat::Json,   CopyFormat::KafkaJson,
-                              CopyFormat::Hex,   CopyFormat::HexDump, CopyFormat::Base64, CopyFormat::CArray};
+    QList<CopyFormat> formats{CopyFormat::Value, CopyFormat::Path, CopyFormat::Json, CopyFormat::KafkaJson};
+    formats += byteCopyFormats();
     if (!isMasked) {
         formats.append(CopyFormat::TestVector);
     }
@@ -40,7 +27,8 @@ QList<CopyFormat> nodeCopyFormats(bool isMasked) {
 }
 
 QList<CopyFormat> byteCopyFormats() {
-    return {CopyFormat::Hex, CopyFormat::HexDump, CopyFormat::Base64, CopyFormat::CArray};
+    return {CopyFormat::Hex,       CopyFormat::HexDump, CopyFormat::Base64,     CopyFormat::CArray,
+            CopyFormat::JavaArray, CopyFormat::GoSlice, CopyFormat::PythonBytes};
 }
 
 QString copyFormatName(CopyFormat format, bool isMasked) {
@@ -52,6 +40,9 @@ QString copyFormatName(CopyFormat format, bool isMasked) {
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as hex dump"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as base64"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as C array"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Java array"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Go slice"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Python bytes"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy message as test vector")};
     static_assert(std::size(kNames) == static_cast<std::size_t>(CopyFormat::TestVector) + 1);
     const QString name = QCoreApplication::translate("CopyFormat", kNames[static_cast<int>(format)]);
@@ -85,7 +76,13 @@ QString textOf(ByteView bytes, std::uint64_t offset, CopyFormat format) {
         case CopyFormat::Base64:
             return QString::fromStdString(toBase64(bytes));
         case CopyFormat::CArray:
-            return cArray(bytes);
+            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::C));
+        case CopyFormat::JavaArray:
+            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::Java));
+        case CopyFormat::GoSlice:
+            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::Go));
+        case CopyFormat::PythonBytes:
+            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::Python));
         default:
             return {};
     }

@@ -13,7 +13,20 @@ namespace brokerscope {
 class OpenDocument;
 
 // Texts that a field or a run of bytes is copied as.
-enum class CopyFormat { Value, Path, Json, KafkaJson, Hex, HexDump, Base64, CArray, TestVector };
+enum class CopyFormat {
+    Value,
+    Path,
+    Json,
+    KafkaJson,
+    Hex,
+    HexDump,
+    Base64,
+    CArray,
+    JavaArray,
+    GoSlice,
+    PythonBytes,
+    TestVector
+};
 
 // What a node can be copied as, in the order of a menu; bytes alone have neither value, path nor JSON. A test vector is
 // of the whole message, and only offered where nothing in it is hidden.

@@ -1,0 +1,108 @@
+#include "core/text/request_commands.h"
+
+#include "core/base/hex.h"
+#include "core/codec/encoder.h"
+#include "core/schema/embedded_text.h"
+#include "core/topology/node_values.h"
+#include "core/value/json_writer.h"
+#include "core/value/overlay_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <optional>
+
+namespace brokerscope {
+namespace {
+
+std::string shellWord(std::string_view text) {
+    constexpr std::string_view kHarmless = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.,:";
+    if (!text.empty() && text.find_first_not_of(kHarmless) == std::string_view::npos) {
+        return std::string(text);
+    }
+    std::string word = "'";
+    for (const char letter : text) {
+        word += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
+    }
+    return word + '\'';
+}
+
+bool isWellFormedRequest(const std::shared_ptr<const ValueTree>& frame) {
+    const auto draft = frame->hasErrors() || frame->unread > 0 ? std::nullopt : frameDraftFromTree(*frame);
+    return draft && !draft->size && draft->header.root.unknownTags.empty() && draft->header.root.overrides.empty();
+}
+
+// Null where the body has nothing at that JSON pointer.
+nlohmann::json pointedAt(const nlohmann::json& body, const std::string& pointer) {
+    const nlohmann::json::json_pointer place(pointer);
+    return body.contains(place) ? body.at(place) : nlohmann::json();
+}
+
+// Nothing: the body lacks a value that the command needs.
+std::optional<std::string> filledCommand(std::string_view pattern, const nlohmann::json& body) {
+    std::string command;
+    for (std::size_t begin = pattern.find('{'); begin != std::string_view::npos; begin = pattern.find('{')) {
+        const std::size_t end = pattern.find('}', begin);
+        const nlohmann::json value = pointedAt(body, std::string(pattern.substr(begin + 1, end - begin - 1)));
+        if (value.is_null()) {
+            return std::nullopt;
+        }
+        command += pattern.substr(0, begin);
+        command += shellWord(value.is_string() ? value.get<std::string>() : value.dump());
+        pattern.remove_prefix(end + 1);
+    }
+    return command.append(pattern);
+}
+
+bool isRowFor(const nlohmann::json& row, const nlohmann::json& body) {
+    const auto isUnsaid = [&body](const nlohmann::json& pointer) {
+        const nlohmann::json value = pointedAt(body, pointer.get<std::string>());
+        return value.is_null() || value == false;
+    };
+    const auto holds = [&body](const auto& wanted) { return pointedAt(body, wanted.first) == wanted.second; };
+    return std::ranges::all_of(row.value("without", nlohmann::json::array_t()), isUnsaid) &&
+           std::ranges::all_of(row.value("with", nlohmann::json::object_t()), holds);
+}
+
+}  // namespace
+
+std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {
+    const NodeRef root = NodeRef::root(frame);
+    const std::string program = "bscope --bootstrap " + shellWord(place.bootstrap);
+    const std::string target = place.target == "auto" ? std::string() : " --target " + shellWord(place.target);
+    const auto clientId = isWellFormedRequest(frame) ? textField(*root.find("header"), "clientId") : std::nullopt;
+    if (!clientId || clientId->find('\0') != std::string::npos) {
+        ByteBuffer bytes = *frame->bytes;
+        for (const ByteSpan& secret : hiddenSpans(root)) {
+            std::fill_n(bytes.begin() + static_cast<std::ptrdiff_t>(secret.offset), secret.length, '*');
+        }
+        return fmt::format("{} send{} --raw {}", program, target, toHex(bytes));
+    }
+    const MessageLayout& layout = *frame->layouts.back();
+    return fmt::format("{} --client-id {} send {} --version {}{} --body {}", program, shellWord(*clientId),
+                       layout.spec->name, layout.version, target, shellWord(toJson(bodyOf(frame), {.mask = true})));
+}
+
+std::vector<std::string> toolCommands(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {
+    static const nlohmann::json kTable =
+        nlohmann::json::parse(*embeddedText("resources/tool_commands.json")).at("requests");
+    const auto rows = frame->layouts.empty() ? kTable.end() : kTable.find(frame->layouts.back()->spec->name);
+    if (rows == kTable.end() || !isWellFormedRequest(frame)) {
+        return {};
+    }
+    nlohmann::json body = nlohmann::json::parse(toJson(bodyOf(frame), {.mask = true}), nullptr, false);
+    if (!body.is_object()) {
+        return {};
+    }
+    body["bootstrap"] = place.bootstrap;
+    std::vector<std::string> commands;
+    for (const nlohmann::json& row : *rows) {
+        if (auto command =
+                isRowFor(row, body) ? filledCommand(row.at("command").get<std::string>(), body) : std::nullopt) {
+            commands.push_back(std::move(*command));
+        }
+    }
+    return commands;
+}
+
+}  // namespace brokerscope
