@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/exchange.h"
+#include "core/net/paced_writes.h"
 #include "core/topology/broker_versions.h"
 
 #include <cstdint>
@@ -19,9 +20,11 @@ struct OutgoingRequest {
     std::int64_t deadlineNs = 0;  // steady clock; for sending and answering
     // What the caller waits in all, to be said when it is over; 0: the time left to the deadline.
     std::int64_t patienceMs = 0;
+    WritePace pace = {};
+    bool isFollowed = false;  // goes out in one write with the next request, which must follow at once
 };
 
-enum class TimerId : std::uint64_t { Connect = 0 };  // others are the tokens of requests
+enum class TimerId : std::uint64_t { Connect = 0, Pause = UINT64_MAX };  // others are the tokens of requests
 
 // What happens to a connection. Of a socket before Open nothing is heard.
 namespace connection_event {

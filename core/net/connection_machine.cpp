@@ -101,10 +101,21 @@ void ConnectionMachine::on(const connection_event::SocketFailed& event) {
     end({event.error, std::nullopt});
 }
 
-void ConnectionMachine::apply(LayerOutput output) {
+void ConnectionMachine::writeOn() {
+    while (auto piece = m_writes.take()) {
+        m_commands.emplace_back(connection_command::Write{std::move(piece->bytes)});
+        if (piece->pause) {
+            m_commands.emplace_back(connection_command::StartTimer{
+                TimerId::Pause, m_now.steadyNs + std::chrono::nanoseconds(*piece->pause).count()});
+        }
+    }
+}
+
+void ConnectionMachine::apply(LayerOutput output, WritePace pace, bool isFollowed) {
     if (!output.toPeer.empty()) {
         m_socketBytes += output.toPeer.size();
-        m_commands.emplace_back(connection_command::Write{std::move(output.toPeer)});
+        m_writes.add(std::move(output.toPeer), pace, isFollowed);
+        writeOn();
     }
     if (output.ready && !output.failure) {
         layersReady();
@@ -170,7 +181,7 @@ void ConnectionMachine::write(Queued queued) {
     const bool tellsConnecting = m_connectNs >= 0 && (waited || isFirstWanted);
     m_decoder->requestFrame(
         request.frame, {request.token, request.internal, queued.queuedNs, tellsConnecting ? m_connectNs : -1}, m_now);
-    apply(std::move(output));
+    apply(std::move(output), request.pace, request.isFollowed);
     deliverFinished();
 }
 
@@ -287,6 +298,11 @@ void ConnectionMachine::on(const connection_event::GiveUp& event) {
 }
 
 void ConnectionMachine::on(const connection_event::TimerExpired& event) {
+    if (event.timer == TimerId::Pause) {
+        m_writes.resume();
+        writeOn();
+        return;
+    }
     if (event.timer != TimerId::Connect) {
         const auto token = static_cast<std::uint64_t>(event.timer);
         const auto patience = m_patience.extract(token);

@@ -78,7 +78,8 @@ private:
     void on(const connection_event::Close&);
 
     void openSocket();
-    void apply(LayerOutput output);
+    void apply(LayerOutput output, WritePace pace = {}, bool isFollowed = false);
+    void writeOn();
     void layersReady();
     void askVersions();
     void versionsAnswered(const Exchange& exchange);
@@ -99,6 +100,7 @@ private:
     std::vector<ConnectionCommand> m_commands;
     std::unique_ptr<ConnectionDecoder> m_decoder;  // of the present socket
     LayerStack m_layers;
+    PacedWrites m_writes;
     VersionNegotiation m_negotiation;
     std::shared_ptr<const BrokerVersions> m_versions;
     std::deque<Queued> m_queue;

@@ -5,6 +5,7 @@
 #include "core/cluster/flow_runner.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
+#include "core/codec/frame_size.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
@@ -16,6 +17,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -100,7 +102,7 @@ void SendJob::run() {
 // peer did, or did not: nobody would know that from here.
 void SendJob::timeIsOver() {
     m_isLate = true;
-    if (m_token == 0 && !m_isConnecting) {
+    if (m_tokens.empty() && !m_isConnecting) {
         fail({MessageId::TimedOut,
               {"looking for a broker (target " + m_request.target.describe() + ')', std::to_string(m_timeoutMs)},
               std::nullopt,
@@ -127,8 +129,10 @@ void SendJob::prepare(const Endpoint& endpoint, void (SendJob::*done)(const Prep
 
 void SendJob::cancel() {
     const TransportError cancelled{{MessageId::Cancelled, {}, std::nullopt, {}}, std::nullopt};
-    if (m_token != 0 && m_session.pool() != nullptr) {
-        m_session.pool()->giveUp(m_token, cancelled);
+    if (ConnectionPool* pool = sendingPool()) {
+        for (const quint64 token : m_tokens) {
+            pool->giveUp(token, cancelled);
+        }
     }
     fail(cancelled.error);
 }
@@ -371,18 +375,51 @@ void SendJob::targetPrepared(const PreparedResult& result) {
     sendFrame();
 }
 
+ConnectionPool* SendJob::sendingPool() const {
+    return m_ownPool != nullptr ? m_ownPool : m_session.pool();
+}
+
+// Bytes whose size prefix is wrong are one malformed request, however a broker cuts them.
+std::vector<std::shared_ptr<const ByteBuffer>> SendJob::frames() const {
+    if (!m_request.rawFrame) {
+        return {m_frame.bytes};
+    }
+    std::vector<std::shared_ptr<const ByteBuffer>> whole;
+    for (ByteBuffer& piece : splitRequests(*m_frame.bytes)) {
+        if (piece.size() < kFrameHeadBytes ||
+            std::cmp_not_equal(*frameFacts(piece).sizePrefix, piece.size() - kFrameSizeBytes)) {
+            return {m_frame.bytes};
+        }
+        whole.push_back(std::make_shared<const ByteBuffer>(std::move(piece)));
+    }
+    return whole;
+}
+
 void SendJob::sendFrame() {
-    OutgoingRequest request;
-    request.frame = m_frame.bytes;
-    request.ownCorrelationId = !m_frame.correlationIdGiven && m_frame.bytes->size() >= kFrameHeadBytes;
-    request.deadlineNs = m_deadlineNs;
-    request.patienceMs = m_timeoutMs;
-    m_token = m_session.pool()->send(m_target.endpoint, std::move(request),
-                                     [self = shared_from_this()](const AnsweredResult& result) {
-                                         if (self->m_done) {
-                                             self->answered(result);
-                                         }
-                                     });
+    if (m_request.delivery != Delivery()) {
+        m_ownPool = m_session.newPool(!m_request.delivery.skipsApiVersions);
+    }
+    const auto all = frames();
+    m_unanswered = all.size();
+    for (const auto& frame : all) {
+        OutgoingRequest request;
+        request.frame = frame;
+        request.ownCorrelationId = !m_frame.correlationIdGiven && frame->size() >= kFrameHeadBytes;
+        request.internal = m_request.isInternal;
+        request.deadlineNs = m_deadlineNs;
+        request.patienceMs = m_timeoutMs;
+        request.pace = m_request.delivery.pace;
+        request.isFollowed = frame != all.back();
+        const auto take = [self = shared_from_this(), isFirst = m_tokens.empty()](const AnsweredResult& result) {
+            if (isFirst) {
+                self->m_first = result;
+            }
+            if (--self->m_unanswered == 0 && self->m_done) {
+                self->answered(*self->m_first);
+            }
+        };
+        m_tokens.push_back(sendingPool()->send(m_target.endpoint, std::move(request), take));
+    }
 }
 
 void SendJob::answered(const AnsweredResult& result) {
@@ -404,6 +441,7 @@ void SendJob::answered(const AnsweredResult& result) {
     sent.broker.id = m_target.brokerId;
     sent.broker.endpoint = m_target.endpoint;
     sent.routing = m_target.sentence;
+    sent.followers = m_tokens.size() - 1;
     finish(std::move(sent));
 }
 
@@ -418,6 +456,9 @@ void SendJob::finish(Result<SendResult> result) {
     const auto self = shared_from_this();
     const Done done = std::exchange(m_done, nullptr);
     m_session.finished(self);
+    if (m_ownPool != nullptr) {
+        std::exchange(m_ownPool, nullptr)->deleteLater();
+    }
     // Later, so that nobody is told from within his own call.
     QMetaObject::invokeMethod(
         &m_session, [done, result = std::move(result)]() mutable { done(std::move(result)); }, Qt::QueuedConnection);

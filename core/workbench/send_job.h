@@ -10,6 +10,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace brokerscope {
 
@@ -42,6 +43,8 @@ private:
     void targetPrepared(const PreparedResult& result);
     void prepare(const Endpoint& endpoint, void (SendJob::*done)(const PreparedResult&));
     void sendFrame();
+    std::vector<std::shared_ptr<const ByteBuffer>> frames() const;
+    ConnectionPool* sendingPool() const;  // null: no cluster is in use
     void answered(const AnsweredResult& result);
     void fail(const Error& error);
     void finish(Result<SendResult> result);
@@ -60,9 +63,12 @@ private:
     std::vector<Diagnostic> m_remarks;
     std::shared_ptr<const ValueTree> m_tree;  // over m_frame
     ResolvedTarget m_target;
-    bool m_isConnecting = false;  // a connection is opened, which has a deadline of its own
-    bool m_isLate = false;        // the time was over meanwhile
-    quint64 m_token = 0;          // 0: not handed to the pool
+    bool m_isConnecting = false;            // a connection is opened, which has a deadline of its own
+    bool m_isLate = false;                  // the time was over meanwhile
+    std::vector<quint64> m_tokens;          // of the frames that were handed to the pool
+    std::size_t m_unanswered = 0;           // of them
+    std::optional<AnsweredResult> m_first;  // what came of the first
+    ConnectionPool* m_ownPool = nullptr;    // of an unusual delivery
 };
 
 }  // namespace brokerscope

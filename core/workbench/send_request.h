@@ -2,6 +2,7 @@
 
 #include "core/cluster/request_target.h"
 #include "core/exchange/exchange.h"
+#include "core/net/paced_writes.h"
 #include "core/value/value_draft.h"
 
 #include <chrono>
@@ -21,6 +22,15 @@ struct JsonBody {
     std::string text;
 };
 
+// How a request gets onto the wire, where that is to be otherwise than clients do it. Any but the usual way has a
+// connection of its own, which ends with the request: half a frame keeps no other request waiting.
+struct Delivery {
+    WritePace pace = {};
+    bool skipsApiVersions = false;  // the request is the first thing on its connection
+
+    bool operator==(const Delivery&) const = default;
+};
+
 // One request to be sent. Movable only, since drafts are.
 struct SendRequest {
     std::int16_t apiKey = 0;
@@ -30,7 +40,7 @@ struct SendRequest {
     // fields left untouched are filled in as if absent.
     std::optional<ValueDraft> header;
     // These bytes as they are, size prefix included; version, body and header are not used then, apiKey only for
-    // routing.
+    // routing. Several whole frames go out in one write, each an exchange.
     std::optional<ByteBuffer> rawFrame;
     RequestTarget target;
     bool mayChange = true;                 // false: refused where it may change the cluster, as in read-only mode
@@ -39,6 +49,8 @@ struct SendRequest {
     // How long a coordinator that is not available yet is asked for before the request goes to any broker instead;
     // absent or more than that: half of the timeout.
     std::optional<std::chrono::milliseconds> coordinatorPatience;
+    Delivery delivery = {};
+    bool isInternal = false;  // as Exchange::internal: greyed in lists, and in no history
 };
 
 // What came of a request that was sent. `exchange->failure` says why there is no answer; `exchange->noResponseByDesign`
@@ -51,7 +63,8 @@ struct SendResult {
     // What the body was asked to say and the bytes do not, and what brokers refuse (draftFromJson, validateDraft);
     // empty for raw frames and minimal bodies.
     std::vector<Diagnostic> remarks;
-    std::string routing;  // "coordinator of group g1 is broker 2"; empty where nothing was looked up
+    std::string routing;        // "coordinator of group g1 is broker 2"; empty where nothing was looked up
+    std::size_t followers = 0;  // frames behind this one in the same write; their exchanges are in the store
 };
 
 }  // namespace brokerscope

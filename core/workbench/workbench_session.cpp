@@ -112,8 +112,10 @@ void WorkbenchSession::use(const ClusterSettings& settings) {
     connect(m_pool.get(), &ConnectionPool::stored, this, &WorkbenchSession::noteExchange);
 }
 
-ConnectionPool* WorkbenchSession::newPool() {
-    auto* const pool = new ConnectionPool(registry(), m_settings, m_store, this);
+ConnectionPool* WorkbenchSession::newPool(bool mayNegotiate) {
+    ClusterSettings settings = m_settings;
+    settings.negotiate = settings.negotiate && mayNegotiate;
+    auto* const pool = new ConnectionPool(registry(), std::move(settings), m_store, this);
     connect(pool, &ConnectionPool::stored, this, &WorkbenchSession::noteExchange);
     if (m_view.snapshot != nullptr) {
         for (const BrokerInfo& broker : m_view.snapshot->brokers) {

@@ -47,7 +47,7 @@ public:
     void setReadOnly(bool readOnly) { m_settings.readOnly = readOnly; }
     ConnectionPool* pool() { return m_pool.get(); }  // null: no cluster in use
     // Another pool to the same cluster, the session's child: delete it when it has served.
-    ConnectionPool* newPool();
+    ConnectionPool* newPool(bool mayNegotiate = true);
     const ClusterView& view() const { return m_view; }
     // The address that "any" means: the one that answered when connecting; without that the first that can be connected
     // to.

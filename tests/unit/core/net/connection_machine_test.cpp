@@ -440,5 +440,34 @@ TEST(LayerStack, WhatCameBeforeAFailureIsPassedOn) {
     EXPECT_EQ(output.upward, (ByteBuffer{0x01, 0x02}));
 }
 
+TEST(ConnectionMachine, NothingOvertakesARequestThatIsWrittenInPieces) {
+    Playbook book;
+    book.becomeReady();
+    OutgoingRequest slow{1, std::make_shared<const ByteBuffer>(*fromHex(kMetadata))};
+    slow.pace = {12, std::chrono::milliseconds(5)};
+    book.play(connection_event::Send{slow});
+    ASSERT_EQ(book.all<Write>().size(), 1u);
+    EXPECT_EQ(toHex(book.all<Write>()[0]->bytes), "000000100003000100000005");
+    EXPECT_EQ(book.all<StartTimer>().back()->atNs, book.clock + 5'000'000);
+    book.send(2, kMetadata);
+    EXPECT_TRUE(book.all<Write>().empty());
+    book.play(connection_event::TimerExpired{TimerId::Pause});
+    ASSERT_EQ(book.all<Write>().size(), 2u);
+    EXPECT_EQ(toHex(book.all<Write>()[0]->bytes), "00026364ffffffff");
+    EXPECT_EQ(book.all<Write>()[1]->bytes, *fromHex(kMetadata));
+}
+
+TEST(ConnectionMachine, AFollowedRequestGoesOutInOneWriteWithTheNext) {
+    Playbook book;
+    book.becomeReady();
+    OutgoingRequest first{1, std::make_shared<const ByteBuffer>(*fromHex(kMetadata))};
+    first.isFollowed = true;
+    book.play(connection_event::Send{first});
+    EXPECT_TRUE(book.all<Write>().empty());
+    book.send(2, kMetadata);
+    ASSERT_EQ(book.all<Write>().size(), 1u);
+    EXPECT_EQ(book.all<Write>()[0]->bytes.size(), 40u);
+}
+
 }  // namespace
 }  // namespace brokerscope
