@@ -1,0 +1,97 @@
+#include "core/exchange/frame_fault.h"
+
+#include "core/codec/encoder.h"
+#include "core/codec/frame_size.h"
+#include "core/exchange/frame_facts.h"
+#include "core/topology/node_values.h"
+#include "core/value/draft_rebind.h"
+
+namespace brokerscope {
+namespace {
+
+// Of the first byte of the first text that has one.
+std::optional<std::uint64_t> firstTextOffset(const NodeRef& node) {
+    if (!node.isValid()) {
+        return std::nullopt;
+    }
+    if (node.kind() == NodeKind::String && !node.isNull() && !node.content().empty()) {
+        return node.span().offset + node.span().length - node.content().size();
+    }
+    for (std::size_t i = 0; i < node.childCount(); ++i) {
+        if (const auto offset = firstTextOffset(node.child(i))) {
+            return offset;
+        }
+    }
+    return std::nullopt;
+}
+
+void spoilText(ByteBuffer& bytes, const std::shared_ptr<const ValueTree>& frame) {
+    for (const NodeRef& within : {bodyOf(frame), NodeRef::root(frame)}) {
+        if (const auto offset = firstTextOffset(within)) {
+            bytes[*offset] = 0xff;
+            return;
+        }
+    }
+}
+
+void spoilVersion(ByteBuffer& bytes, const SchemaRegistry& registry) {
+    constexpr std::size_t kVersionAt = kFrameSizeBytes + sizeof(std::int16_t);
+    const FrameFacts facts = frameFacts(bytes);
+    if (const ApiInfo* api = facts.apiVersion ? registry.api(*facts.apiKey) : nullptr) {
+        bytes[kVersionAt] = static_cast<std::uint8_t>((api->request.max + 1) >> 8);
+        bytes[kVersionAt + 1] = static_cast<std::uint8_t>(api->request.max + 1);
+    }
+}
+
+ByteBuffer withHeaderVersion(const SchemaRegistry& registry, const ValueTree& frame, int version) {
+    const auto draft = frameDraftFromTree(frame);
+    const auto header = registry.requestHeader(version);
+    return draft && header
+               ? *encodeFrame(*header, rebindDraft(draft->header, (*header)->spec), frame.layouts.back(), draft->body)
+                      ->bytes
+               : *frame.bytes;
+}
+
+}  // namespace
+
+std::optional<ByteBuffer> withFault(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& frame,
+                                    FrameFault fault) {
+    ByteBuffer bytes = *frame->bytes;
+    const NodeRef body = bodyOf(frame);
+    const std::size_t halfBody = body.isValid() ? (body.span().length + 1) / 2 : 0;
+    switch (fault) {
+        case FrameFault::CutBody:
+            bytes.resize(bytes.size() - halfBody);
+            fitFrameSize(bytes);
+            break;
+        case FrameFault::CutFrame:
+            bytes.resize(bytes.size() - halfBody);
+            break;
+        case FrameFault::TrailingBytes:
+            bytes.insert(bytes.end(), {0xde, 0xad, 0xbe, 0xef});
+            fitFrameSize(bytes);
+            break;
+        case FrameFault::NegativeSize:
+        case FrameFault::HugeSize:
+            setFrameSize(bytes, fault == FrameFault::HugeSize ? INT32_MAX : -1);
+            break;
+        case FrameFault::BadUtf8:
+            spoilText(bytes, frame);
+            break;
+        case FrameFault::UnknownVersion:
+            spoilVersion(bytes, registry);
+            break;
+        case FrameFault::HeaderV0:
+        case FrameFault::HeaderV1:
+        case FrameFault::HeaderV2:
+            bytes =
+                withHeaderVersion(registry, *frame, static_cast<int>(fault) - static_cast<int>(FrameFault::HeaderV0));
+            break;
+        case FrameFault::Twice:
+            bytes.insert(bytes.end(), frame->bytes->begin(), frame->bytes->end());
+            break;
+    }
+    return bytes == *frame->bytes ? std::nullopt : std::optional(std::move(bytes));
+}
+
+}  // namespace brokerscope
