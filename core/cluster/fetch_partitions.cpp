@@ -17,8 +17,6 @@ void addOffsets(std::int64_t& total, std::int64_t from, std::int64_t to) {
     total = saturatedSum(total, std::max<std::int64_t>(saturatedDifference(to, from), 0));
 }
 
-constexpr std::int16_t kTopicAuthorizationFailed = 29;
-
 }  // namespace
 
 FetchProblem problemFrom(Error error) {
@@ -357,7 +355,7 @@ FetchProblem FetchPartitions::problemOf(std::int16_t code, const std::string& de
     std::string sentence = m_registry.errorName(code);
     sentence += detail.empty() ? std::string() : ": " + detail;
     // What tells where the records are wants DESCRIBE, which READ brings with it.
-    if (code == kTopicAuthorizationFailed) {
+    if (code == error_code::kTopicAuthorizationFailed) {
         sentence += fmt::format(": the operation READ on topic {} is not allowed", m_options.topic);
     }
     FetchProblem problem = otherProblem(std::move(sentence));

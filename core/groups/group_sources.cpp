@@ -10,6 +10,7 @@
 #include "core/internal_topics/group_type.h"
 #include "core/records/record_reader.h"
 #include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -19,7 +20,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int16_t kTopicAuthorizationFailed = 29;
 // An answer that refuses has no records: longer ones are not looked through for it.
 constexpr std::size_t kLongestRefusal = 65536;
 
@@ -94,7 +94,7 @@ void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
     const NodeRef request = bodyOf(requestTree(registry, exchange, options.choice, options.limits));
     if (const TopicInfo* topic = snapshot.topic(kOffsetsTopic)) {
         offsets = *topic;
-        if (options.isReadingFetches && topic->errorCode == kTopicAuthorizationFailed) {
+        if (options.isReadingFetches && topic->errorCode == error_code::kTopicAuthorizationFailed) {
             tellRecords(-1, 0, exchange.times.wallMs, {refusalOf(topic->errorCode), false}, *out);
         }
     }
@@ -112,8 +112,9 @@ void GroupSources::Builders::takeFetch(const Exchange& exchange) {
 
 std::string GroupSources::Builders::refusalOf(std::int16_t code) const {
     const std::string name = registry.errorName(code);
-    return code == kTopicAuthorizationFailed ? name + ": the operation READ on topic __consumer_offsets is not allowed"
-                                             : name;
+    return code == error_code::kTopicAuthorizationFailed
+               ? name + ": the operation READ on topic __consumer_offsets is not allowed"
+               : name;
 }
 
 // Whoever read the records was blind where its answers say so.

@@ -19,7 +19,6 @@ constexpr std::int64_t kConfigsMs = 60'000;
 constexpr std::int64_t kClockMarginMs = 60'000;
 // What is refused ends with the first.
 constexpr std::uint64_t kAnswersOfGoodReading = 2;
-constexpr std::int16_t kTopicAuthorizationFailed = 29;
 
 GroupSourcesOptions sourcesOptions(const GroupWatchOptions& options, const Limits& limits) {
     GroupSourcesOptions wanted;
@@ -149,7 +148,7 @@ void GroupWatch::followRecords() {
         m_status.recordsProblem = topic != nullptr && topic->errorCode != 0
                                       ? m_registry.errorName(topic->errorCode)
                                       : "there is no topic __consumer_offsets yet";
-        m_status.isTopicRefused = topic != nullptr && topic->errorCode == kTopicAuthorizationFailed;
+        m_status.isTopicRefused = topic != nullptr && topic->errorCode == error_code::kTopicAuthorizationFailed;
         if (m_status.isTopicRefused) {
             m_status.recordsProblem += ": the operation READ on topic __consumer_offsets is not allowed";
         }

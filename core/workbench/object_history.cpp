@@ -33,8 +33,6 @@ bool isDecision(const RecordSubject& subject) {
     return subject.step == TransactionStep::Commits || subject.step == TransactionStep::Aborts;
 }
 
-}  // namespace
-
 // What the record said of the offset `name` of the group.
 std::vector<StateFact> waitingFacts(const TopicState& state, const std::string& group, const std::string& name,
                                     const RecordPlace& record) {
@@ -48,6 +46,8 @@ std::vector<StateFact> waitingFacts(const TopicState& state, const std::string& 
     std::erase_if(facts, [&](const StateFact& fact) { return fact.from != record; });
     return facts;
 }
+
+}  // namespace
 
 // An object as the last record left it.
 struct ObjectHistory::Followed {
