@@ -44,7 +44,8 @@ GroupWatch::GroupWatch(Workbench& workbench, const SchemaRegistry& registry, Gro
     , m_registry(registry)
     , m_options(std::move(options))
     , m_sources(registry, sourcesOptions(m_options, limits))
-    , m_poll(workbench.pollGroups(watchedPoll(m_options))) {
+    , m_poll(workbench.pollGroups(watchedPoll(m_options)))
+    , m_beganMs(currentTime().wallMs) {
     m_poll->setNotice([this] { noticed(); });
 }
 
@@ -151,6 +152,7 @@ void GroupWatch::followRecords() {
         m_status.isTopicRefused = topic != nullptr && topic->errorCode == error_code::kTopicAuthorizationFailed;
         if (m_status.isTopicRefused) {
             m_status.recordsProblem += ": the operation READ on topic __consumer_offsets is not allowed";
+            m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
         }
         return;
     }
@@ -172,7 +174,8 @@ void GroupWatch::followRecords() {
         // What was written meanwhile; the replay passes over what it has.
         fetch.from = FetchFrom::Timestamp;
         m_isResuming = true;
-        fetch.value = *m_lostSinceMs - kClockMarginMs;
+        const std::int64_t earliest = m_options.recordsSinceMs.value_or(m_beganMs);
+        fetch.value = m_status.records == 0 ? earliest : std::max(earliest, *m_lostSinceMs - kClockMarginMs);
     }
     if (wanted.size() == 1) {
         fetch.partition = *wanted.begin();
@@ -229,8 +232,8 @@ void GroupWatch::endRecords(const FetchStream::End& end, std::vector<GroupEvent>
         }
     }
     // The next look at the topic begins anew: what was not allowed may be by then.
+    m_tail->setNotice(nullptr);  // waits for a notice that is under way, which takes the mutex
     const std::lock_guard lock(m_mutex);
-    m_tail->setNotice(nullptr);
     m_tail = nullptr;
 }
 

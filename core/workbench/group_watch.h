@@ -73,6 +73,7 @@ private:
     GroupWatchOptions m_options;
     GroupSources m_sources;
     std::shared_ptr<GroupPollStream> m_poll;
+    std::int64_t m_beganMs;               // since 1970
     std::shared_ptr<FetchStream> m_tail;  // null: not begun; set by the reader, with m_mutex locked
     std::vector<std::string> m_topics;
     GroupWatchStatus m_status;
