@@ -16,6 +16,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <fmt/format.h>
+#include <numeric>
 #include <ostream>
 
 namespace brokerscope {
@@ -174,19 +175,29 @@ public:
     // All of them before the first answer is waited for. False: one was refused that nobody allows, and nothing more is
     // to be sent.
     bool atOnce(std::optional<std::int16_t> version, std::uint32_t count) {
-        auto results = sendAtOnce(version, count);
-        const auto refused = std::ranges::find_if(results, [](const Result<SendResult>& result) {
-            return !result && result.error().id == MessageId::ChangeNotAllowed;
-        });
-        if (refused != results.end()) {
-            m_mayMakeTopics = mayChangeCluster(m_context, refused->error().arguments.front());
-            if (!m_mayMakeTopics) {
-                m_status = std::max<int>(m_status, kUsageError);
-                return false;
+        std::vector<std::size_t> numbers(count * std::max<std::size_t>(m_plan.rawFrames.size(), 1));
+        std::iota(numbers.begin(), numbers.end(), std::size_t{0});
+        const auto results = sendAtOnce(version, numbers);
+        std::vector<std::size_t> refused;
+        std::string question;
+        for (const std::size_t number : numbers) {
+            const Result<SendResult>& result = results[static_cast<qsizetype>(number)];
+            if (!result && result.error().id == MessageId::ChangeNotAllowed) {
+                refused.push_back(number);
+                question = result.error().arguments.front();
+            } else {
+                show(result, version);
             }
-            results = sendAtOnce(version, count);
         }
-        for (const Result<SendResult>& result : results) {
+        if (refused.empty()) {
+            return true;
+        }
+        m_mayMakeTopics = mayChangeCluster(m_context, question);
+        if (!m_mayMakeTopics) {
+            m_status = std::max<int>(m_status, kUsageError);
+            return false;
+        }
+        for (const Result<SendResult>& result : sendAtOnce(version, refused)) {
             show(result, version);
         }
         return true;
@@ -195,15 +206,12 @@ public:
     int status() const { return m_status; }
 
 private:
-    QList<Result<SendResult>> sendAtOnce(std::optional<std::int16_t> version, std::uint32_t count) {
+    // `numbers` count raw frames round and round.
+    QList<Result<SendResult>> sendAtOnce(std::optional<std::int16_t> version, const std::vector<std::size_t>& numbers) {
         std::vector<SendRequest> requests;
-        for (std::uint32_t i = 0; i < count; ++i) {
-            if (!m_plan.raw) {
-                requests.push_back(makeRequest(m_plan, version, nullptr, m_mayMakeTopics));
-            }
-            for (const ByteBuffer& frame : m_plan.rawFrames) {
-                requests.push_back(makeRequest(m_plan, version, &frame, m_mayMakeTopics));
-            }
+        for (const std::size_t number : numbers) {
+            const ByteBuffer* frame = m_plan.raw ? &m_plan.rawFrames[number % m_plan.rawFrames.size()] : nullptr;
+            requests.push_back(makeRequest(m_plan, version, frame, m_mayMakeTopics));
         }
         auto sending = m_cluster.workbench().sendPipelined(std::move(requests));
         sending.waitForFinished();
