@@ -50,7 +50,9 @@ void CaptureReader::finish() {
         return;
     }
     m_parser.noMore();
-    readPackets();
+    if (!m_parser.error()) {
+        readPackets();
+    }
     m_connections.finish();
     sayFragments();
     if (const auto left = m_parser.finish()) {
