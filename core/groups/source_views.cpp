@@ -385,7 +385,9 @@ void SourceViews::takeSaid(const GroupEvent& event, const CoordinatorSeen& seen)
     if (seen.brokerId < 0) {
         // Members are told so as well, and join again.
         hint(event, GroupReason::CoordinatorMoved, MemberIndex::None,
-             fmt::format("it did not know the group (error {})", seen.errorCode), true);
+             seen.errorCode == 0 ? "its partition of __consumer_offsets had no leader"
+                                 : fmt::format("it did not answer for the group (error {})", seen.errorCode),
+             true);
         return;
     }
     if (seen.brokerId == group.coordinator) {
