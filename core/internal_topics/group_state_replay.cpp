@@ -103,7 +103,7 @@ struct GroupStateReplay::Fold {
         const GroupType type = groupTypeOfRecordType(record.key.type);
         if (type != typeBefore) {
             clearFacts(group);
-            group.doubtful.clear();
+            std::erase_if(group.doubtful, [](const auto& doubt) { return !isOffsetCommit(doubt.first.type); });
             group.type = type;
         }
         bool isDoubtful = record.isDoubtful;

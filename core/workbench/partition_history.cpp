@@ -1,14 +1,22 @@
 #include "core/workbench/partition_history.h"
 
 #include "core/internal_topics/group_type.h"
+#include "core/log_files/log_file_name.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::string_view kCommittedFacts = "offsets";
+
+// Where the segment of a batch begins by its name; the cleaner may have taken its first records.
+std::int64_t namedOffsetOf(const TopicBatch& batch) {
+    return readLogFileName(std::filesystem::path(*batch.place.path).filename().string())
+        .offset.value_or(batch.baseOffset);
+}
 
 bool isOfCommit(const FactPath& path) {
     return !path.empty() && path.front() == kCommittedFacts;
@@ -100,17 +108,29 @@ bool PartitionHistory::index(const CancelToken& cancel) {
         m_history.begin(*before);
     }
     BatchBytes bytes;
+    SegmentGaps gaps(m_limits);
     RecordReader records(m_limits);
     for (std::size_t number = 0; number < m_batches.all.size() && !cancel.isCancelled(); ++number) {
-        if (!indexBatch(number, bytes, records)) {
+        if (!indexBatch(number, bytes, records, gaps)) {
             m_batches.unreadable.insert(number);
         }
     }
+    noteGaps(gaps);
     return !cancel.isCancelled();
 }
 
+// Where the reading began is the reader's choice, and told by firstOffset().
+void PartitionHistory::noteGaps(const SegmentGaps& gaps) {
+    for (const MissingRecords& missing : gaps.missing()) {
+        if (missing.first > firstOffset()) {
+            m_doubts.noteMissing(missing);
+            m_faults.note(m_partition, missing.first, Error{MessageId::Other, {missingText(missing)}, {}, {}});
+        }
+    }
+}
+
 // False: there are no bytes of it.
-bool PartitionHistory::indexBatch(std::size_t number, BatchBytes& bytes, RecordReader& records) {
+bool PartitionHistory::indexBatch(std::size_t number, BatchBytes& bytes, RecordReader& records, SegmentGaps& gaps) {
     const TopicBatch& batch = m_batches.batch(number);
     const auto stored = bytes.open(batch);
     BatchEntry entry;
@@ -122,8 +142,16 @@ bool PartitionHistory::indexBatch(std::size_t number, BatchBytes& bytes, RecordR
         m_faults.note(m_partition, batch.baseOffset, Error{MessageId::Other, {"no batch is there"}, {}, {}});
         return false;
     }
+    if (batch.place.path != nullptr && batch.place.origin == BatchOrigin::Log) {
+        const bool isFirst = number == 0 || m_batches.batch(number - 1).place.path != batch.place.path;
+        gaps.take({m_partition, *batch.place.path, 0, isFirst ? namedOffsetOf(batch) : 0, false}, entry);
+    }
     m_history.begin(number, entry.bytes.size());
-    if (records.open(entry)) {
+    const bool isOpen = records.open(entry);
+    if (batch.isFaulty) {
+        m_doubts.noteDamage(m_partition, entry, !isOpen);
+    }
+    if (isOpen) {
         const BatchContext context = BatchContext::of(records.header());
         while (records.next()) {
             m_history.record(records.record(), context);
@@ -175,7 +203,11 @@ Result<RecordedState> PartitionHistory::at(std::int64_t offset, std::int64_t bef
 
 std::optional<StateObject> PartitionHistory::object(const RecordedState& moment, const StateObjectId& id) const {
     const std::lock_guard lock(m_mutex);
-    return moment.state->object(id);
+    auto object = moment.state->object(id);
+    if (object) {
+        m_doubts.addTo(*object, m_partition, moment.offset);
+    }
+    return object;
 }
 
 Result<std::int64_t> PartitionHistory::offsetAt(std::int64_t timestampMs) const {

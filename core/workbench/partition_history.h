@@ -6,6 +6,7 @@
 #include "core/workbench/batch_bytes.h"
 #include "core/workbench/object_history.h"
 #include "core/workbench/record_faults.h"
+#include "core/workbench/state_doubts.h"
 #include "core/workbench/topic_row_fields.h"
 
 #include <cstdint>
@@ -46,7 +47,7 @@ public:
 
     std::int32_t partition() const { return m_partition; }
     const std::string& topic() const { return m_topicName; }
-    // Batches whose bytes are gone or broken: states lack what they said.
+    // Batches whose bytes are gone or broken, and segments that are not there: states lack what they said.
     const RecordFaults& faults() const { return m_faults; }
     std::int64_t firstOffset() const;  // that was read: what came before it is not known
     // What came before is known from a snapshot: the state before the first offset is that.
@@ -55,7 +56,7 @@ public:
     // The state after the record at `offset`, and what is another in it than after the one at `before`, which may also
     // be a later one; -1: than in nothing. Errors: FileUnreadable, Cancelled, and those of KeyHistory::rebuild().
     Result<RecordedState> at(std::int64_t offset, std::int64_t before, const CancelToken& cancel = {}) const;
-    // Nothing: the moment has no such object.
+    // With the facts that faults make doubtful. Nothing: the moment has no such object.
     std::optional<StateObject> object(const RecordedState& moment, const StateObjectId& id) const;
     // The offset of the last record that came by that time.
     Result<std::int64_t> offsetAt(std::int64_t timestampMs) const;
@@ -90,7 +91,8 @@ private:
     Result<void> takeCheckpoint(TopicState& state) const;
     Result<std::shared_ptr<TopicState>> rebuilt(std::int64_t offset, const CancelToken& cancel) const;
     bool index(const CancelToken& cancel);
-    bool indexBatch(std::size_t number, BatchBytes& bytes, RecordReader& records);
+    bool indexBatch(std::size_t number, BatchBytes& bytes, RecordReader& records, SegmentGaps& gaps);
+    void noteGaps(const SegmentGaps& gaps);
     std::vector<std::int64_t> neededBy(const SubjectHistory& subject, std::size_t first) const;
     Result<void> replay(const std::vector<std::size_t>& batches, TopicState& state, ObjectHistory& history,
                         const CancelToken& cancel) const;
@@ -104,6 +106,7 @@ private:
     Batches m_checkpoint;  // of the snapshot that the log goes on from; empty: there is none
     KeyHistory m_history;
     RecordFaults m_faults;
+    StateDoubts m_doubts;
     mutable std::mutex m_mutex;
 };
 

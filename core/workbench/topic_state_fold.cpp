@@ -93,7 +93,7 @@ bool TopicStateFold::isTooLate(const TopicEntry& entry) {
     if (isLate) {
         m_tooLate[entry.partition] = entry.checkpoint;
         m_begun.insert(entry.partition);
-        m_missing.push_back({entry.partition, 0, entry.checkpoint - 1});
+        m_doubts.noteMissing({entry.partition, 0, entry.checkpoint - 1});
     }
     return isLate;
 }
@@ -105,7 +105,7 @@ void TopicStateFold::noteMissing(const TopicEntry& entry, const TopicState& stat
         m_gaps.take(*entry.segment, entry.entry);
     }
     if (m_begun.insert(entry.partition).second && state.hasCheckpoints() && entry.entry.offset > wanted) {
-        m_missing.push_back({entry.partition, wanted, entry.entry.offset - 1});
+        m_doubts.noteMissing({entry.partition, wanted, entry.entry.offset - 1});
     }
 }
 
@@ -126,17 +126,18 @@ bool TopicStateFold::take(const TopicEntry& entry) {
     }
     turnTo(entry, state);
     const bool isOpen = m_records.open(entry.entry);
+    const bool isOfLog = entry.checkpoint < 0 && (isOpen || entry.entry.kind == EntryKind::Batch);
     bool goesOn = true;
     if (isOpen && entry.checkpoint >= 0) {
         state.entry(m_records, entry.entry.bytes.size());
-    } else if (isOpen) {
+    } else if (isOfLog) {
         noteMissing(entry, state);
-        goesOn = fold(entry, state);
+        goesOn = !isOpen || fold(entry, state);
     }
     const std::uint64_t before = m_faults.count();
     m_faults.note(entry.partition, entry.entry.offset, m_records.takeRemarks());
-    if (isOpen && entry.checkpoint < 0 && (entry.isDamaged || m_faults.count() > before)) {
-        noteDamage(entry);
+    if (isOfLog && (entry.isDamaged || m_faults.count() > before)) {
+        m_doubts.noteDamage(entry.partition, entry.entry, !isOpen && entry.entry.offset <= m_moment.offset);
     }
     return goesOn;
 }
@@ -173,41 +174,6 @@ bool TopicStateFold::fold(const TopicEntry& entry, TopicState& state) {
     return true;
 }
 
-void TopicStateFold::noteDamage(const TopicEntry& entry) {
-    constexpr std::size_t kMost = 10'000;
-    auto& damaged = m_damaged[entry.partition];
-    if (damaged.size() < kMost) {
-        damaged[entry.entry.offset] = entry.entry.kind == EntryKind::Batch
-                                          ? BatchHeader::read(entry.entry.bytes).lastOffset()
-                                          : entry.entry.offset;
-    }
-}
-
-void TopicStateFold::addDoubts(StateObject& object, std::int32_t partition) const {
-    const auto damaged = m_damaged.find(partition);
-    for (const StateFact& fact : object.facts) {
-        const std::int64_t offset = fact.from.offset;
-        if (offset < 0) {
-            continue;
-        }
-        std::string name = factName(fact.path);
-        const auto behind = damaged == m_damaged.end() ? std::map<std::int64_t, std::int64_t>::const_iterator()
-                                                       : damaged->second.upper_bound(offset);
-        if (damaged != m_damaged.end() && behind != damaged->second.begin() && std::prev(behind)->second >= offset) {
-            const auto& [first, last] = *std::prev(behind);
-            object.doubtful.push_back({std::move(name), {partition, first, -1}, last, DoubtfulFact::Reason::Damaged});
-            continue;
-        }
-        const auto later = std::ranges::find_if(m_missing, [&](const MissingRecords& missing) {
-            return missing.partition == partition && missing.first > offset;
-        });
-        if (later != m_missing.end()) {
-            object.doubtful.push_back(
-                {std::move(name), {partition, later->first, -1}, later->last, DoubtfulFact::Reason::Missing});
-        }
-    }
-}
-
 std::unique_ptr<TopicState> TopicStateFold::takeState(std::int32_t partition) {
     auto node = m_states.extract(partition);
     return node.empty() ? nullptr : std::move(node.mapped());
@@ -218,7 +184,9 @@ void TopicStateFold::finish() {
         endCheckpoint(*m_states.at(partition));
     }
     m_checkpoints.clear();
-    std::ranges::copy(m_gaps.missing(), std::back_inserter(m_missing));
+    for (const MissingRecords& missing : m_gaps.missing()) {
+        m_doubts.noteMissing(missing);
+    }
     // Operations end with their batch; one that was not read to its end leaves one open.
     for (const auto& [partition, state] : m_states) {
         if (auto* groups = dynamic_cast<GroupTopicState*>(state.get())) {

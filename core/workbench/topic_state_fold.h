@@ -5,6 +5,7 @@
 #include "core/workbench/file_topics.h"
 #include "core/workbench/record_faults.h"
 #include "core/workbench/segment_gaps.h"
+#include "core/workbench/state_doubts.h"
 
 #include <cstdint>
 #include <functional>
@@ -77,9 +78,9 @@ public:
     std::int64_t latestMs() const { return m_latestMs; }
 
     // Records that neither the log nor a snapshot had: the state lacks what they said. Complete after finish().
-    const std::vector<MissingRecords>& missing() const { return m_missing; }
+    const std::vector<MissingRecords>& missing() const { return m_doubts.missing(); }
     // Adds the facts of an object of the partition that what is missing, or damaged, makes doubtful.
-    void addDoubts(StateObject& object, std::int32_t partition) const;
+    void addDoubts(StateObject& object, std::int32_t partition) const { m_doubts.addTo(object, partition); }
 
     const RecordFaults& faults() const { return m_faults; }
 
@@ -89,7 +90,6 @@ private:
     void turnTo(const TopicEntry& entry, TopicState& state);
     bool isTooLate(const TopicEntry& entry);
     void noteMissing(const TopicEntry& entry, const TopicState& state);
-    void noteDamage(const TopicEntry& entry);
     bool fold(const TopicEntry& entry, TopicState& state);
     bool isReached(const RecordView& record) const;
 
@@ -104,8 +104,7 @@ private:
     std::set<std::int32_t> m_begun;                      // partitions of whose log something was seen
     std::set<std::int32_t> m_reached;                    // partitions whose moment has passed
     SegmentGaps m_gaps;
-    std::vector<MissingRecords> m_missing;
-    std::map<std::int32_t, std::map<std::int64_t, std::int64_t>> m_damaged;  // first and last offsets of entries
+    StateDoubts m_doubts;
     RecordFaults m_faults;
     std::int64_t m_latestMs = -1;
 };

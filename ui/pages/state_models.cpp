@@ -115,6 +115,9 @@ void StateFactModel::setFacts(const std::optional<StateObject>& object, const Ob
             add(path, nullptr, &*change->before, true);
         }
     }
+    if (object) {
+        markDoubts(object->doubtful);
+    }
     endResetModel();
 }
 
@@ -124,6 +127,23 @@ int StateFactModel::rowCount(const QModelIndex& parent) const {
 
 int StateFactModel::columnCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : ColumnCount;
+}
+
+// A fact that a broken record would have set has a row too.
+void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
+    std::map<QString, QString> reasons;
+    for (const DoubtfulFact& doubt : doubts) {
+        reasons.emplace(QString::fromStdString(doubt.name),
+                        tr("doubtful: %1").arg(QString::fromStdString(doubt.sentence())));
+    }
+    for (Row& row : m_rows) {
+        if (const auto reason = reasons.extract(row.fact)) {
+            row.from += QStringLiteral(" · ") + reason.mapped();
+        }
+    }
+    for (const auto& [fact, reason] : reasons) {
+        m_rows.push_back({fact, tr("not known"), {}, reason, -1, false});
+    }
 }
 
 QVariant StateFactModel::data(const QModelIndex& index, int role) const {

@@ -70,6 +70,8 @@ private:
         bool isChanged = false;
     };
 
+    void markDoubts(const std::vector<DoubtfulFact>& doubts);
+
     std::vector<Row> m_rows;
 };
 

@@ -144,5 +144,25 @@ TEST(PartitionHistory, BatchesThatCannotBeReadAreSaid) {
                 ::testing::HasSubstr("42"));
 }
 
+TEST(PartitionHistory, WhatABatchThatNobodyCanReadMayHaveChangedIsDoubtfulFromThenOn) {
+    constexpr std::size_t kCodecByte = 22;
+    TopicRowBuilder builder(SchemaRegistry::embedded(), {"__consumer_offsets", {}, {}, {}});
+    for (std::int32_t i = 0; i < 3; ++i) {
+        WrittenBatch batch;
+        batch.records = {commitRecord("payments", "orders", i, 41)};
+        ByteBuffer bytes = sealed(batch, i);
+        bytes[kCodecByte] = i == 1 ? 7 : 0;
+        addBatch(builder, 18, bytes);
+    }
+    const auto history = PartitionHistory::read({builder.take()}, kOffsetsHistory, 18).value();
+    const auto doubtsAt = [&](std::int64_t offset) {
+        return history->object(history->at(offset, -1).value(), {StateObjectKind::Group, "payments"})->doubtful;
+    };
+    EXPECT_TRUE(doubtsAt(0).empty());
+    ASSERT_EQ(doubtsAt(2).size(), 1U);
+    EXPECT_EQ(doubtsAt(2)[0].name, "offsets[orders-0]");
+    EXPECT_EQ(doubtsAt(2)[0].record.offset, 1);
+}
+
 }  // namespace
 }  // namespace brokerscope
