@@ -115,7 +115,7 @@ void OffsetsState::tellMoment() {
     }
     if (!moment.partition) {
         const bool isEarly = !states().empty() && std::ranges::all_of(states(), [](const auto& of) {
-            return of.second->counts().lastOffset < 0 && !of.second->hasCheckpoints();
+            return of.second->counts().lastOffset < 0;
         });
         if (isEarly) {
             m_status = m_context.fail(kDataError,
@@ -125,14 +125,13 @@ void OffsetsState::tellMoment() {
     }
     const auto found = states().find(*moment.partition);
     const std::int64_t last = found == states().end() ? -1 : found->second->counts().lastOffset;
-    const bool isSnapshot = found != states().end() && found->second->hasCheckpoints();
     const bool isPassed = m_fold.isPassed(*moment.partition);
     const std::string partition = fmt::format("{}-{}", m_printing.topic, *moment.partition);
-    if (last < moment.offset && !isPassed && !isSnapshot) {
+    if (last < moment.offset && !isPassed) {
         const std::string end = last < 0 ? "it has no records" : fmt::format("the log ends with offset {}", last);
         m_status =
             m_context.fail(kDataError, fmt::format("{}: there is no offset {}: {}", partition, moment.offset, end));
-    } else if (last < 0 && isPassed && !isSnapshot) {
+    } else if (last < 0 && isPassed) {
         m_status =
             m_context.fail(kDataError, fmt::format("{}: the log begins behind offset {}", partition, moment.offset));
     }
