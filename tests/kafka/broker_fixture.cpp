@@ -36,6 +36,8 @@ BrokerAddresses brokerAddresses(const std::string& fixture) {
             addresses.controller = line.mid(11).trimmed().toStdString();
         } else if (line.startsWith(QStringLiteral("log="))) {
             addresses.log = line.mid(4).trimmed().toStdString();
+        } else if (line.startsWith(QStringLiteral("data="))) {
+            addresses.data = line.mid(5).trimmed().toStdString();
         }
     }
     return addresses;

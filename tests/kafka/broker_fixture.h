@@ -8,7 +8,8 @@ namespace brokerscope::testing {
 struct BrokerAddresses {
     std::string bootstrap;
     std::string controller;
-    std::string log;  // the file that the broker writes
+    std::string log;   // the file that the broker writes
+    std::string data;  // its log directory
 };
 BrokerAddresses brokerAddresses(const std::string& fixture);
 

@@ -1,6 +1,11 @@
 #include "tests/kafka/group_lives.h"
 
+#include "core/topology/endpoint.h"
 #include "tests/kafka/broker_fixture.h"
+#include "tests/support/temporary_path.h"
+#include "tests/unit/app/cli/cli_run.h"
+
+#include <QDateTime>
 
 #include <gmock/gmock.h>
 
@@ -72,6 +77,41 @@ void GroupLives::begin(const std::vector<std::string>& options) {
     m_watch->waitUntil([](const std::vector<Json>&) { return false; }, 1'500);
 }
 
+void GroupLives::keepOfflineSources() {
+    m_capture = temporaryPath(unique("lives") + ".pcapng").string();
+    if (!DumpcapRun::isPossible()) {
+        EXPECT_NE(qEnvironmentVariable("CI"), QLatin1String("true")) << "dumpcap is not there, or may not capture";
+        return;
+    }
+    m_dumpcap = std::make_unique<DumpcapRun>(QStringLiteral("lo"), QString(),
+                                             Endpoint::parse(brokerAddresses(fixture()).bootstrap)->port, m_capture);
+    EXPECT_TRUE(m_dumpcap->isCapturing()) << m_dumpcap->said();
+}
+
+void GroupLives::expectToldBy(const std::vector<std::string>& source) const {
+    SCOPED_TRACE(source.back());
+    std::vector<std::string> arguments{"--format", "json", "groups", "watch"};
+    std::ranges::transform(m_lives, std::back_inserter(arguments), &Life::group);
+    arguments.insert(arguments.end(), source.begin(), source.end());
+    const std::vector<Json> all = objectsOf(runBscope(arguments));
+    for (const auto& life : m_lives) {
+        std::vector<Json> own = ownOf(all, *life, 0);
+        EXPECT_THAT(namedFrom(own, 0, "violation"), ::testing::IsEmpty());
+        for (auto played = life->played.rbegin(); played != life->played.rend(); ++played) {
+            const auto first = std::stable_partition(own.begin(), own.end(),
+                                                     [&](const Json& event) { return timeOf(event) < played->fromMs; });
+            const std::vector<Json> told(first, own.end());
+            own.erase(first, own.end());
+            EXPECT_EQ(named(*life, movesTold(told, 0)), played->moves) << life->group << linesOf(told);
+            LifeStep step = played->step;
+            if (source.back() == m_capture && !step.wireReasons.empty()) {
+                step.reasons = step.wireReasons;
+            }
+            expectReasons(*life, step, told);
+        }
+    }
+}
+
 void GroupLives::playAll() {
     std::size_t most = 0;
     for (const auto& life : m_lives) {
@@ -86,6 +126,7 @@ void GroupLives::play(std::size_t step) {
     const std::size_t from = m_watch->events().size();
     for (const auto& life : m_lives) {
         if (step < life->steps.size()) {
+            life->played.push_back({life->steps[step], QDateTime::currentMSecsSinceEpoch(), {}});
             life->steps[step].act();
         }
     }
@@ -106,6 +147,16 @@ void GroupLives::end() {
         EXPECT_THAT(namedFrom(own, 0, "groupDeleted"), ::testing::IsEmpty());
         if (life->isExclusive) {
             EXPECT_EQ(ownersReported(m_watch->reportOf(life->group)), ownersOf(life->description)) << linesOf(own);
+        }
+    }
+    if (!m_capture.empty()) {
+        expectToldBy({"--file", brokerAddresses(fixture()).data});
+    }
+    if (m_dumpcap != nullptr) {
+        m_dumpcap->stop();
+        expectToldBy({"--source", "exchange", "--file", m_capture});
+        if (!HasFailure()) {
+            std::filesystem::remove(m_capture);
         }
     }
 }
@@ -156,6 +207,7 @@ void GroupLives::expectTold(Life& life, const LifeStep& step, std::size_t from) 
         std::exchange(life.description, m_members.awaitStable(life.group, step.members, step.partitions));
     expectCallbacksAgree(life);
     const Moves moves = movesOf(before, life.description);
+    life.played.back().moves = moves;
     const auto isTold = [&](const std::vector<Json>& all) {
         const std::vector<Json> own = ownOf(all, life, from);
         return (!life.isExclusive || named(life, movesTold(own, 0)) == moves) &&

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "tests/kafka/dumpcap_run.h"
 #include "tests/kafka/members_peer.h"
 #include "tests/kafka/told_moves.h"
 #include "tests/kafka/watch_run.h"
@@ -21,6 +22,14 @@ struct LifeStep {
     // Each is one of the reasons of the step's rebalances. Several in one text: either ("left|unknown"), since what
     // ends a membership is in no record.
     std::vector<std::string> reasons;
+    std::vector<std::string> wireReasons = {};  // in their place, where the members' own requests tell more, or less
+};
+
+// A step as it went, for sources that are read afterwards.
+struct PlayedStep {
+    LifeStep step;
+    std::int64_t fromMs = 0;  // since 1970; it lasts until the next one
+    Moves moves;              // by the broker's descriptions
 };
 
 // One group and what becomes of it.
@@ -28,6 +37,7 @@ struct Life {
     std::string group;
     std::string topic;
     std::vector<LifeStep> steps;
+    std::vector<PlayedStep> played;
     bool isExclusive = true;  // a partition has one owner: all but share groups
     // Static members that came back: a classic group keeps the client id of the first, by the client that has its
     // place.
@@ -66,6 +76,9 @@ protected:
 
     // The watch begins. `options`: for all commands, such as --record.
     void begin(const std::vector<std::string>& options = {});
+    // Before begin(): end() then wants the same of a capture of the members' own requests, and of the broker's
+    // segments.
+    void keepOfflineSources();
     void playAll();
     void play(std::size_t step);
     // The watch ends: its report has the owners that the broker had, and no rule was violated.
@@ -85,7 +98,11 @@ private:
     void expectTold(Life& life, const LifeStep& step, std::size_t from);
     static void expectReasons(const Life& life, const LifeStep& step, const std::vector<nlohmann::json>& own);
 
+    void expectToldBy(const std::vector<std::string>& source) const;
+
     std::map<std::string, MembersPeer*> m_homes;  // of clients
+    std::unique_ptr<DumpcapRun> m_dumpcap;
+    std::string m_capture;
 };
 
 }  // namespace brokerscope::testing

@@ -18,6 +18,7 @@ protected:
     void addRollingRestart(const std::string& protocol, Json config);
     void addExpression(const std::string& protocol, Json config, const std::string& kind, const std::string& reason);
     void addMigration();
+    void addAssignor(const std::string& name, const std::string& protocol, Json config);
     void addLibrdkafka(const std::string& protocol, Json config);
 
     std::unique_ptr<MembersPeer> m_librdkafka;
@@ -106,6 +107,18 @@ void GroupScenarios::addExpression(const std::string& protocol, Json config, con
                          3,
                          {"joined"}});
     own.steps.push_back({[this, &own] { makeTopic(own, own.topic + "-too", 2); }, 2, 5, {reason}});
+    if (kind == "brokerPattern") {
+        own.steps.back().wireReasons = {"unknown|" + reason};  // no member is told what the expression matches
+    }
+}
+
+// One comes and goes, and what moves for that is the assignor's affair.
+void GroupScenarios::addAssignor(const std::string& name, const std::string& protocol, Json config) {
+    Life& own = life(name, 4);
+    own.hasCallbacks = protocol != "streams-classic";
+    own.steps.push_back({[this, &own, protocol, config] { join(own, "a", protocol, config); }, 1, 4, {"joined"}});
+    own.steps.push_back({[this, &own, protocol, config] { join(own, "b", protocol, config); }, 2, 4, {"joined"}});
+    own.steps.push_back({[this, &own] { leave(own, "b"); }, 1, 4, {"left|unknown"}});
 }
 
 // A classic group is upgraded by a member of the consumer protocol, and downgraded when that one leaves.
@@ -152,6 +165,8 @@ TEST_P(GroupScenarios, AreToldAsMembersAndBrokerTellThem) {
     addRollingRestart("classic", assignedBy("CooperativeStickyAssignor"));
     addExpression("classic", assignedBy("RangeAssignor"), "pattern", "subscriptionChanged");
     addLibrdkafka("classic", assignedBy("RangeAssignor"));
+    addAssignor("round-robin", "classic", assignedBy("RoundRobinAssignor"));
+    addAssignor("sticky", "classic", assignedBy("StickyAssignor"));
     if (isNew()) {
         addStaticRestart("consumer", Json::object());
         addStoppedPolling("consumer", Json::object());
@@ -159,7 +174,10 @@ TEST_P(GroupScenarios, AreToldAsMembersAndBrokerTellThem) {
         addExpression("consumer", Json::object(), "brokerPattern", "metadataChanged");
         addLibrdkafka("consumer", Json::object());
         addMigration();
+        addAssignor("consumer-range", "consumer", {{"group.remote.assignor", "range"}});
+        addAssignor("streams-classic", "streams-classic", Json::object());
     }
+    keepOfflineSources();
     begin();
     playAll();
     end();
@@ -186,6 +204,7 @@ TEST_P(GroupScenarios, ACoordinatorThatRestartsIsABlindTime) {
                                   3,
                                   {"joined"}});
     }
+    keepOfflineSources();
     // So short that the records are given up meanwhile too, and read on when they can be.
     begin({"--timeout", "3s"});
     playAll();
@@ -203,7 +222,9 @@ TEST_P(GroupScenarios, ACoordinatorThatRestartsIsABlindTime) {
         EXPECT_TRUE(isBlind) << linesOf(ownOf(m_watch->events(), *life, from));
     }
     for (const auto& life : m_lives) {
-        life->steps.assign(1, {[this, &life] { leave(*life, "b"); }, 1, 3, {"left|unknown"}});
+        // A client that has not found its coordinator again goes without a word.
+        life->steps.assign(
+            1, {[this, &life] { leave(*life, "b"); }, 1, 3, {"left|unknown"}, {"left|sessionTimeout|unknown"}});
     }
     play(0);
     end();
