@@ -1,11 +1,15 @@
 #include "ui/forms/draft_tree.h"
 
 #include "ui/forms/draft_delegate.h"
+#include "ui/forms/structure_dialog.h"
+#include "ui/models/byte_arrays.h"
 #include "ui/models/roles.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
 
+#include <QClipboard>
 #include <QContextMenuEvent>
+#include <QGuiApplication>
 #include <QInputDialog>
 #include <QMenu>
 
@@ -38,6 +42,8 @@ const QList<DraftTree::Command>& DraftTree::commands() {
          [](DraftTree& t, Row r) { t.add(t.m_model.isElement(r) ? r.parent() : r); }},
         {QKeySequence(Qt::SHIFT | Qt::Key_Insert), tr("Add many…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftTree& t, Row r) { t.addMany(r); }},
+        {QKeySequence(Qt::CTRL | Qt::Key_V), tr("Paste lines as elements"), [](Model m, Row r) { return m.isArray(r); },
+         [](DraftTree& t, Row r) { t.m_model.addLines(r, QGuiApplication::clipboard()->text()); }},
         {QKeySequence(Qt::CTRL | Qt::Key_D), tr("Duplicate"), [](Model m, Row r) { return m.isElement(r); },
          [](DraftTree& t, Row r) { t.openNew(t.m_model.duplicate(r)); }},
         {QKeySequence(Qt::ALT | Qt::Key_Up), tr("Move up"), [](Model m, Row r) { return m.isElement(r); },
@@ -59,6 +65,11 @@ const QList<DraftTree::Command>& DraftTree::commands() {
          [](DraftTree& t, Row r) { t.m_model.resetToDefault(r); }},
         {QKeySequence(Qt::Key_Return), tr("Compose the records…"), [](Model m, Row r) { return m.holdsRecords(r); },
          [](DraftTree& t, Row r) { Q_EMIT t.recordsWanted(r); }},
+        {QKeySequence(Qt::Key_Return), tr("Write the structure within…"),
+         [](Model m, Row r) { return !StructureDialog::structuresOf(m, r).isEmpty(); },
+         [](DraftTree& t, Row r) { t.askForStructure(r); }},
+        {QKeySequence(Qt::ALT | Qt::Key_L), tr("Write another length or count…"),
+         [](Model m, Row r) { return m.hasLength(r); }, [](DraftTree& t, Row r) { t.askForLength(r); }},
         {QKeySequence(QKeySequence::Undo), tr("Undo"), [](Model m, Row /*r*/) { return m.canUndo(); },
          [](DraftTree& t, Row /*r*/) { t.m_model.undo(); }, false},
         {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), tr("Redo"), [](Model m, Row /*r*/) { return m.canRedo(); },
@@ -172,6 +183,30 @@ void DraftTree::addTag(const QModelIndex& tags) {
     if (taken) {
         openNew(m_model.addTag(tags, static_cast<std::uint32_t>(tag), {}));
     }
+}
+
+void DraftTree::askForLength(const QModelIndex& field) {
+    const QPersistentModelIndex kept(field);
+    bool taken = false;
+    const int length =
+        QInputDialog::getInt(this, tr("Write another length or count"), tr("What the prefix is to say (-1 is null):"),
+                             0, INT32_MIN, INT32_MAX, 1, &taken);
+    if (taken) {
+        m_model.setWrittenLength(kept, length);
+    }
+}
+
+void DraftTree::askForStructure(const QModelIndex& field) {
+    const QPersistentModelIndex value(field.siblingAtColumn(TreeColumn::Value));
+    const QByteArray bytes = value.data(Qt::EditRole).toByteArray();
+    auto* dialog =
+        new StructureDialog(m_model.registry(), StructureDialog::structuresOf(m_model, field), viewOf(bytes), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, value] {
+        m_model.endTyping();
+        m_model.setData(value, arrayOf(dialog->bytes()));
+    });
+    dialog->open();
 }
 
 // The first cell of a new row that can be edited.

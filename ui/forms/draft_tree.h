@@ -52,6 +52,8 @@ private:
     void add(const QModelIndex& index);
     void addMany(const QModelIndex& index);
     void addTag(const QModelIndex& tags);
+    void askForLength(const QModelIndex& field);
+    void askForStructure(const QModelIndex& field);
     void openNew(const QModelIndex& index);
 
     DraftModel& m_model;

@@ -22,12 +22,17 @@ void DraftModel::setDraft(ValueDraft header, ValueDraft body, int version) {
         std::make_unique<DraftDocument>(m_state->texts.registry(), std::move(header), std::move(body), version);
     m_state->document->setAutomatic(m_state->clientId.toStdString(), m_state->correlationId);
     m_state->rows = std::make_unique<DraftRows>(m_state->document->header(), m_state->document->body());
+    m_state->editedBytes = nullptr;
     m_state->undo.clear();
     m_state->redo.clear();
     m_state->typedIn = nullptr;
     endResetModel();
     Q_EMIT versionChanged(version);
     Q_EMIT draftChanged();
+}
+
+const SchemaRegistry& DraftModel::registry() const {
+    return m_state->texts.registry();
 }
 
 bool DraftModel::isEmpty() const {

@@ -28,8 +28,12 @@ public:
     void setDraft(ValueDraft header, ValueDraft body, int version);
     bool isEmpty() const;
     // Another header and body, such as edited bytes say, as a step that can be undone, the version included. They are
-    // of the same message.
-    void adopt(ValueDraft header, ValueDraft body, int version);
+    // of the same message. `isSameStep`: it goes on with the step before, as typing does.
+    void adopt(ValueDraft header, ValueDraft body, int version, bool isSameStep = false);
+    // A frame that stands in the place of the form, as a step of the same history; null: the form counts.
+    void setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool isSameStep = false);
+    const std::shared_ptr<const ByteBuffer>& editedBytes() const;
+    const SchemaRegistry& registry() const;
     void setVersion(int version);  // keeps all values and rows
     int version() const;
     // What untouched ClientId and CorrelationId stand for.
@@ -55,6 +59,9 @@ public:
     bool holdsRecords(const QModelIndex& index) const;  // a field whose bytes are batches of records
     QModelIndex addElement(const QModelIndex& array);   // at the end; the new element's index
     bool addElements(const QModelIndex& array, int count);
+    bool addLines(const QModelIndex& array, const QString& text);  // as elementsOfLines() reads them, in one step
+    bool hasLength(const QModelIndex& index) const;                // a field that a length or count stands before
+    bool setWrittenLength(const QModelIndex& index, std::int64_t length);  // in place of the right one
     QModelIndex duplicate(const QModelIndex& element);
     bool move(const QModelIndex& element, int by);  // -1 up, 1 down
     bool removeElement(const QModelIndex& elementOrTag);
@@ -83,6 +90,7 @@ public:
 Q_SIGNALS:
     void draftChanged();
     void versionChanged(int version);
+    void stepped();  // back or forth: editedBytes() may be other ones
     void editRefused(const QModelIndex& index, const QString& reason);
 
 private:

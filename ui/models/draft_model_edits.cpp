@@ -1,4 +1,5 @@
 #include "core/value/draft_defaults.h"
+#include "ui/models/draft_lines.h"
 #include "ui/models/draft_model.h"
 #include "ui/models/draft_model_state.h"
 #include "ui/models/draft_size.h"
@@ -205,6 +206,21 @@ bool DraftModel::addElements(const QModelIndex& array, int count) {
     return insert(row, m_state->rows->childCount(row), std::move(values));
 }
 
+bool DraftModel::addLines(const QModelIndex& array, const QString& text) {
+    if (!isArray(array)) {
+        return false;
+    }
+    DraftRow& row = *rowOf(array);
+    auto values = elementsOfLines(*row.field, version(), text);
+    if (!values || values->empty()) {
+        Q_EMIT editRefused(array,
+                           values ? tr("There is no line to paste.") : QString::fromStdString(values.error().text()));
+        return false;
+    }
+    remember();
+    return insert(row, m_state->rows->childCount(row), std::move(*values));
+}
+
 QModelIndex DraftModel::addElement(const QModelIndex& array) {
     if (!addElements(array, 1)) {
         return {};
@@ -293,7 +309,8 @@ bool DraftModel::canRedo() const {
 // A step between versions leads back to the version of then, and forth again.
 DraftModel::State::Snapshot DraftModel::State::now(bool withVersion) const {
     return {document->header().clone(), document->body().clone(),
-            withVersion ? std::optional(document->version()) : std::nullopt, heldBytes(document->body().root)};
+            withVersion ? std::optional(document->version()) : std::nullopt,
+            heldBytes(document->body().root) + (editedBytes ? editedBytes->size() : 0), editedBytes};
 }
 
 void DraftModel::State::keep(Snapshot step) {
@@ -314,6 +331,8 @@ void DraftModel::undo() {
         m_state->undo.pop_back();
         m_state->redo.push_back(m_state->now(step.version.has_value()));
         restore(std::move(step.header), std::move(step.body), step.version.value_or(version()));
+        m_state->editedBytes = step.editedBytes;
+        Q_EMIT stepped();
     }
 }
 
@@ -323,12 +342,31 @@ void DraftModel::redo() {
         m_state->redo.pop_back();
         m_state->keep(m_state->now(step.version.has_value()));
         restore(std::move(step.header), std::move(step.body), step.version.value_or(version()));
+        m_state->editedBytes = step.editedBytes;
+        Q_EMIT stepped();
     }
 }
 
-void DraftModel::adopt(ValueDraft header, ValueDraft body, int version) {
-    remember();
-    m_state->undo.back().version = this->version();
+void DraftModel::setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool isSameStep) {
+    if (isEmpty() || frame == m_state->editedBytes) {
+        return;
+    }
+    if (!isSameStep) {
+        remember();
+    }
+    m_state->editedBytes = std::move(frame);
+}
+
+const std::shared_ptr<const ByteBuffer>& DraftModel::editedBytes() const {
+    return m_state->editedBytes;
+}
+
+void DraftModel::adopt(ValueDraft header, ValueDraft body, int version, bool isSameStep) {
+    if (!isSameStep) {
+        remember();
+        m_state->undo.back().version = this->version();
+    }
+    m_state->editedBytes = nullptr;
     restore(std::move(header), std::move(body), version);
 }
 

@@ -81,4 +81,26 @@ bool DraftModel::holdsRecords(const QModelIndex& index) const {
            !row->field->isArray;
 }
 
+bool DraftModel::hasLength(const QModelIndex& index) const {
+    const DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
+    return row != nullptr && row->kind == RowKind::Field &&
+           (row->field->isArray || (row->field->type != FieldType::Struct && fixedSize(row->field->type) == 0));
+}
+
+bool DraftModel::setWrittenLength(const QModelIndex& index, std::int64_t length) {
+    DraftStruct* structure = hasLength(index) ? m_state->rows->structureOf(*rowOf(index)->parent, true) : nullptr;
+    if (structure == nullptr) {
+        return false;
+    }
+    remember();
+    DraftRow& row = *rowOf(index);
+    takeBackBytes(row);
+    dropOverride(row);
+    FieldOverride told;
+    (row.field->isArray ? told.count : told.length) = length;
+    structure->overrides.emplace_back(overrideIndex(row), std::move(told));
+    announce();
+    return true;
+}
+
 }  // namespace brokerscope

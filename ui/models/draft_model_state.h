@@ -18,6 +18,7 @@ struct DraftModel::State {
         ValueDraft body;
         std::optional<int> version;  // where the step is one to another version as well
         std::size_t bytes = 0;       // that it holds, about
+        std::shared_ptr<const ByteBuffer> editedBytes;
     };
 
     explicit State(FieldTexts fieldTexts) : texts(std::move(fieldTexts)) {}
@@ -31,6 +32,7 @@ struct DraftModel::State {
     std::int32_t correlationId = 0;
     std::unique_ptr<DraftDocument> document;
     std::unique_ptr<DraftRows> rows;
+    std::shared_ptr<const ByteBuffer> editedBytes;
     std::deque<Snapshot> undo;
     std::vector<Snapshot> redo;
     const DraftRow* typedIn = nullptr;  // typing on in one row is one undo step

@@ -3,6 +3,7 @@
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "ui/forms/draft_form.h"
+#include "ui/forms/draft_json_view.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/field_tree.h"
@@ -27,7 +28,7 @@ namespace brokerscope {
 
 namespace {
 
-enum Mode : int { FormMode, BytesMode };
+enum Mode : int { FormMode, JsonMode, BytesMode };
 
 // Nothing is hidden of what is being written.
 std::shared_ptr<OpenDocument> ownDocument(const ReadingContext& context, std::shared_ptr<const ValueTree> frame) {
@@ -43,10 +44,11 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     , m_context(context)
     , m_draft(draft)
     , m_form(new DraftForm(draft, this))
+    , m_json(new DraftJsonView(draft, this))
     , m_readModel(new ValueTreeModel(FieldTexts(context.registry()), this))
     , m_read(new FieldTree(*m_readModel, m_link, this))
     , m_left(new QStackedWidget(this))
-    , m_mode(new SegmentedControl({tr("Form"), tr("Bytes")}, this))
+    , m_mode(new SegmentedControl({tr("Form"), tr("JSON"), tr("Bytes")}, this))
     , m_bytes(new BytesPane(context.registry(), m_link, this))
     , m_messages(new MessageBar(this)) {
     setUpLeft();
@@ -68,12 +70,14 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
 
 void RequestPane::setUpLeft() {
     m_left->addWidget(m_form);
+    m_left->addWidget(m_json);
     m_left->addWidget(m_read);
     m_leftPanel = new TitledPanel(tr("Request"), m_left, this);
     m_leftPanel->addToTitle(m_mode);
     m_mode->setAccessibleName(tr("What is edited"));
     connect(m_mode, &SegmentedControl::currentIndexChanged, this,
-            [this](int mode) { setEditingBytes(mode == BytesMode); });
+            [this](int mode) { mode == BytesMode ? setEditingBytes(true) : setShowingJson(mode == JsonMode); });
+    connect(&m_draft, &DraftModel::stepped, this, &RequestPane::followStep);
     connect(&m_draft, &DraftModel::draftChanged, this, &RequestPane::showPreview);
     connect(&m_draft, &DraftModel::versionChanged, this, &RequestPane::showPreview);
     connect(&m_draft, &QAbstractItemModel::modelReset, this, &RequestPane::showPreview);
@@ -132,9 +136,26 @@ void RequestPane::setEditingBytes(bool editing) {
         return;
     }
     if (editing) {
-        editFrame(frame());
+        showBytes(decoded(frame()));
     } else {
         leaveBytes();
+    }
+}
+
+void RequestPane::setShowingJson(bool showing) {
+    m_wantsJson = showing;
+    isEditingBytes() ? leaveBytes() : showForm();
+}
+
+bool RequestPane::isShowingJson() const {
+    return m_wantsJson && !isEditingBytes();
+}
+
+void RequestPane::followStep() {
+    if (const auto& bytes = m_draft.editedBytes()) {
+        showBytes(decoded(*bytes));
+    } else if (isEditingBytes()) {
+        showForm();
     }
 }
 
@@ -186,6 +207,7 @@ void RequestPane::ask(const FrameReading& reading) {
 }
 
 void RequestPane::dropBytes() {
+    m_draft.setEditedBytes(nullptr);
     if (isEditingBytes()) {
         showForm();
     }
@@ -195,8 +217,9 @@ void RequestPane::showForm() {
     m_frame.reset();
     m_frameTree.reset();
     m_messages->clear();
-    m_mode->setCurrentIndex(FormMode);
-    m_left->setCurrentWidget(m_form);
+    const QSignalBlocker blocker(m_mode);
+    m_mode->setCurrentIndex(m_wantsJson ? JsonMode : FormMode);
+    m_left->setCurrentIndex(m_mode->currentIndex());
     m_leftPanel->setRemark({});
     m_byteTools->hide();
     m_bytes->hexView().setEditing(false);
@@ -214,6 +237,12 @@ void RequestPane::editFrame(ByteBuffer frame) {
 }
 
 void RequestPane::editFrame(const std::shared_ptr<const ValueTree>& frame) {
+    m_draft.setEditedBytes(frame->bytes);
+    showBytes(frame);
+}
+
+void RequestPane::showBytes(const std::shared_ptr<const ValueTree>& frame) {
+    m_typedAt.reset();
     const bool wasEditing = isEditingBytes();
     showFrame(frame);
     m_mode->setCurrentIndex(BytesMode);
@@ -246,7 +275,7 @@ void RequestPane::replaceByte(std::uint64_t offset, std::uint8_t value) {
     if (m_frame && offset < m_frame->size()) {
         ByteBuffer changed = *m_frame;
         changed[offset] = value;
-        showFrame(std::move(changed));
+        changeBytes(std::move(changed), offset);
     }
 }
 
@@ -258,7 +287,7 @@ void RequestPane::insertByte() {
     const std::uint64_t cursor = m_bytes->hexView().selection().cursor();
     const std::uint64_t at = std::min<std::uint64_t>(cursor + 1, changed.size());
     changed.insert(changed.begin() + static_cast<std::ptrdiff_t>(at), 0);
-    showFrame(std::move(changed));
+    changeBytes(std::move(changed));
     m_bytes->hexView().goTo(at);
 }
 
@@ -270,7 +299,7 @@ void RequestPane::deleteBytes() {
     ByteBuffer changed = *m_frame;
     const auto first = changed.begin() + static_cast<std::ptrdiff_t>(selected.first());
     changed.erase(first, first + static_cast<std::ptrdiff_t>(selected.length()));
-    showFrame(std::move(changed));
+    changeBytes(std::move(changed));
 }
 
 void RequestPane::setSizePrefix() {
@@ -278,11 +307,8 @@ void RequestPane::setSizePrefix() {
         return;
     }
     ByteBuffer changed = *m_frame;
-    const auto size = static_cast<std::uint32_t>(changed.size() - kFrameSizeBytes);
-    for (std::size_t i = 0; i < kFrameSizeBytes; ++i) {
-        changed[i] = static_cast<std::uint8_t>(size >> (8 * (kFrameSizeBytes - 1 - i)));
-    }
-    showFrame(std::move(changed));
+    fitFrameSize(changed);
+    changeBytes(std::move(changed));
 }
 
 void RequestPane::showPreview() {
@@ -292,8 +318,11 @@ void RequestPane::showPreview() {
     }
 }
 
-void RequestPane::showFrame(ByteBuffer frame) {
-    showFrame(decoded(std::move(frame)));
+void RequestPane::changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typedAt) {
+    const auto tree = decoded(std::move(frame));
+    m_draft.setEditedBytes(tree->bytes, typedAt && typedAt == m_typedAt);
+    m_typedAt = typedAt;
+    showFrame(tree);
 }
 
 void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {

@@ -7,6 +7,7 @@
 #include <QWidget>
 
 #include <memory>
+#include <optional>
 
 class QPushButton;
 class QStackedWidget;
@@ -15,6 +16,7 @@ namespace brokerscope {
 
 class BytesPane;
 class DraftForm;
+class DraftJsonView;
 class DraftModel;
 class FieldTree;
 class MessageBar;
@@ -27,8 +29,8 @@ struct FrameReading;
 
 // The request that is being made: its form and its bytes side by side. The bytes follow the form; or they are edited
 // themselves, and then the left side shows what they say. Back in the form, edited bytes are taken over: their values,
-// and overrides where they are written otherwise. What no form can keep is said, and nothing is dropped unasked. GUI
-// thread. Registry and draft must outlive it.
+// and overrides where they are written otherwise. What no form can keep is said, and nothing is dropped unasked. Edits
+// of form, JSON and bytes are steps of the draft's one history. GUI thread. Registry and draft must outlive it.
 class RequestPane : public QWidget {
     Q_OBJECT
 
@@ -38,6 +40,8 @@ public:
     // Turning it on takes the form's bytes as the beginning. Turning it off takes them over into the form; where that
     // would lose something it asks first and goes on editing until it is answered.
     void setEditingBytes(bool editing);
+    void setShowingJson(bool showing);  // in the place of the form; edited bytes are left as above
+    bool isShowingJson() const;
     // Returns to the form as it was.
     void dropBytes();
     // The edited bytes are other ones than the form's.
@@ -55,6 +59,7 @@ public:
 
     BytesPane& bytes() const { return *m_bytes; }
     DraftForm& form() const { return *m_form; }
+    DraftJsonView& json() const { return *m_json; }
     RecordsWindow& records();  // made when it is first asked for
     MessageBar& messages() const { return *m_messages; }
     SelectionLink& link() { return m_link; }
@@ -81,7 +86,9 @@ private:
     void showForm();
     void showPreview();
     std::shared_ptr<const ValueTree> decoded(ByteBuffer frame) const;
-    void showFrame(ByteBuffer frame);
+    void changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typedAt = std::nullopt);
+    void showBytes(const std::shared_ptr<const ValueTree>& frame);
+    void followStep();
     void showFrame(const std::shared_ptr<const ValueTree>& frame);
     void followLink(const LinkedSelection& selection, const QObject* origin);
 
@@ -90,7 +97,10 @@ private:
     SelectionLink m_link;
     std::shared_ptr<const ByteBuffer> m_frame;     // while the bytes are edited
     std::shared_ptr<const ValueTree> m_frameTree;  // what they say
+    std::optional<std::uint64_t> m_typedAt;        // both digits of a byte are one step
+    bool m_wantsJson = false;                      // where no bytes are edited
     DraftForm* m_form = nullptr;
+    DraftJsonView* m_json = nullptr;
     ValueTreeModel* m_readModel = nullptr;
     FieldTree* m_read = nullptr;
     QStackedWidget* m_left = nullptr;

@@ -158,12 +158,12 @@ void MainWindow::setUpEditing() {
     });
     // What is not seen is not undone.
     on(ActionId::UndoChange, [this] {
-        if (page() == Page::Compose && !m_compose->isEditingBytes()) {
+        if (page() == Page::Compose) {
             m_compose->draft().undo();
         }
     });
     on(ActionId::RedoChange, [this] {
-        if (page() == Page::Compose && !m_compose->isEditingBytes()) {
+        if (page() == Page::Compose) {
             m_compose->draft().redo();
         }
     });

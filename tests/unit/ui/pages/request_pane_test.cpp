@@ -4,6 +4,9 @@
 #include "tests/support/decoding.h"
 #include "tests/unit/ui/models/model_text.h"
 #include "tests/unit/ui/models/reading.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/forms/structure_dialog.h"
 #include "ui/models/draft_model.h"
 #include "ui/models/roles.h"
 #include "ui/pages/request_draft.h"
@@ -167,6 +170,75 @@ TEST_F(RequestPaneTest, nothingEditedIsNothingToTakeOver) {
     pane.setEditingBytes(false);
     EXPECT_FALSE(pane.isEditingBytes());
     EXPECT_FALSE(pane.messages().isVisible());
+}
+
+TEST_F(RequestPaneTest, formJsonAndBytesHaveOneHistory) {
+    std::vector<ByteBuffer> frames{pane.frame()};
+    pane.setShowingJson(true);
+    pane.json().editor().setPlainText(QStringLiteral(R"({"topics":[{"name":"p"}]})"));
+    pane.json().editor().setPlainText(QStringLiteral(R"({"topics":[{"name":"pay"}]})"));
+    EXPECT_EQ(text("topics[0].name"), QStringLiteral("pay"));
+    frames.push_back(pane.frame());
+    pane.setEditingBytes(true);
+    pane.replaceByte(3, 0xf0);
+    pane.replaceByte(3, 0xff);
+    frames.push_back(pane.frame());
+    pane.insertByte();
+    frames.push_back(pane.frame());
+    for (std::size_t step = frames.size() - 1; step-- > 0;) {
+        model.undo();
+        EXPECT_EQ(pane.frame(), frames[step]) << step;
+    }
+    EXPECT_THAT(pane.json().editor().toPlainText().toStdString(), HasSubstr("orders"));
+    for (std::size_t step = 1; step < frames.size(); ++step) {
+        model.redo();
+        EXPECT_EQ(pane.frame(), frames[step]) << step;
+    }
+}
+
+TEST_F(RequestPaneTest, wrongJsonSaysWhereAndLeavesTheRequestAlone) {
+    const ByteBuffer before = pane.frame();
+    pane.setShowingJson(true);
+    const QString typed = QStringLiteral("{\n  \"topcs\": []\n}");
+    pane.json().editor().setPlainText(typed);
+    EXPECT_THAT(pane.json().messages().cause().toStdString(),
+                HasSubstr("line 2, column 3: no field is called \"topcs\""));
+    EXPECT_EQ(pane.frame(), before);
+    model.setAutomatic(QStringLiteral("me"), 8);
+    EXPECT_EQ(pane.json().editor().toPlainText(), typed);
+}
+
+TEST_F(RequestPaneTest, linesBecomeElementsAllOrNone) {
+    ASSERT_TRUE(model.addLines(at("topics"), QStringLiteral("a\r\n\nAAAAAAAAAAAAAAAAAAAAAQ\tb\n")));
+    EXPECT_EQ(text("topics[1].name"), QStringLiteral("a"));
+    EXPECT_EQ(text("topics[2].name"), QStringLiteral("b"));
+    model.undo();
+    QSignalSpy refused(&model, &DraftModel::editRefused);
+    EXPECT_FALSE(model.addLines(at("topics"), QStringLiteral("a\nno id\tb")));
+    EXPECT_THAT(refused.at(0).at(1).toString().toStdString(), HasSubstr("line 2: "));
+    EXPECT_EQ(model.rowCount(at("topics")), 1);
+}
+
+TEST_F(RequestPaneTest, anotherLengthChangesThePrefixAlone) {
+    ByteBuffer expected = pane.frame();
+    expected[offsetOf("topics[0].name")] = 100;
+    ASSERT_TRUE(model.setWrittenLength(at("topics[0].name"), 99));
+    EXPECT_EQ(pane.frame(), expected);
+    EXPECT_FALSE(model.setWrittenLength(at("topics[0].topicId"), 99));
+}
+
+TEST_F(RequestPaneTest, aSubscriptionIsWrittenAsWhatItIs) {
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("JoinGroupRequest").value()), 5);
+    model.addElement(at("protocols"));
+    EXPECT_TRUE(StructureDialog::structuresOf(model, at("groupId")).isEmpty());
+    const QStringList structures = StructureDialog::structuresOf(model, at("protocols[0].metadata"));
+    ASSERT_FALSE(structures.isEmpty());
+    StructureDialog dialog(model.registry(), structures, *fromHex("0000 00000001 0001 61 ffffffff"));
+    dialog.editor().setPlainText(
+        dialog.editor().toPlainText().replace(QStringLiteral("\"a\""), QStringLiteral("\"bc\"")));
+    EXPECT_EQ(dialog.bytes(), *fromHex("0000 00000001 0002 6263 ffffffff"));
+    EXPECT_EQ(StructureDialog(model.registry(), structures, {}).bytes(),
+              *fromHex("0003 00000000 ffffffff 00000000 ffffffff ffff"));
 }
 
 }  // namespace

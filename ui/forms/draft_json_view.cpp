@@ -1,0 +1,69 @@
+#include "ui/forms/draft_json_view.h"
+
+#include "core/value/draft_json.h"
+#include "ui/forms/json_editor.h"
+#include "ui/models/draft_model.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QScopedValueRollback>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace brokerscope {
+
+DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
+    : QWidget(parent), m_model(model), m_editor(new JsonEditor(this)), m_messages(new MessageBar(this)) {
+    m_editor->setFrameShape(QFrame::NoFrame);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_editor, 1);
+    layout->addWidget(m_messages);
+    connect(&model, &DraftModel::draftChanged, this, &DraftJsonView::follow);
+    connect(m_editor, &JsonEditor::draftRead, this, &DraftJsonView::take);
+    connect(m_editor, &JsonEditor::problemChanged, this, &DraftJsonView::showProblem);
+}
+
+void DraftJsonView::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    follow();
+}
+
+std::string DraftJsonView::fingerprint() const {
+    const ValueDraft& body = m_model.body();
+    return body.spec->release + body.spec->name + draftToJson(body, -1).text;
+}
+
+void DraftJsonView::follow() {
+    m_isSameStep = m_isTaking;
+    if (!isVisible() || m_model.isEmpty()) {
+        return;
+    }
+    const std::string before = std::exchange(m_shown, fingerprint());
+    if (m_isTaking || before == m_shown) {
+        m_editor->setVersion(m_model.version());
+    } else {
+        m_editor->showDraft(m_model.body(), m_model.version());
+    }
+}
+
+void DraftJsonView::take(const ValueDraft* body) {
+    const QScopedValueRollback taking(m_isTaking, true);
+    m_model.adopt(m_model.writtenHeader().clone(), body->clone(), m_model.version(), m_isSameStep);
+}
+
+void DraftJsonView::showProblem(const QString& sentence) {
+    if (!m_editor->isReadable()) {
+        m_messages->showMessage(StatusKind::Error, sentence,
+                                tr("The request is still the last text that could be read."));
+    } else if (!sentence.isEmpty()) {
+        m_messages->showMessage(StatusKind::Warning, sentence);
+    } else if (const auto& problems = m_model.problems(); !problems.empty()) {
+        m_messages->showMessage(StatusKind::Warning, QString::fromStdString(problems.front().text()));
+    } else {
+        m_messages->clear();
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <QWidget>
+
+#include <string>
+
+namespace brokerscope {
+
+class DraftModel;
+class JsonEditor;
+class MessageBar;
+struct ValueDraft;
+
+// The body of a request as JSON, in step with its form: each text that can be read becomes the draft, what is typed in
+// one go as one step of its history. The text stays as it was typed until the body is changed elsewhere. Does no work
+// while it is hidden. GUI thread. The model must outlive it.
+class DraftJsonView : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit DraftJsonView(DraftModel& model, QWidget* parent = nullptr);
+
+    JsonEditor& editor() const { return *m_editor; }
+    MessageBar& messages() const { return *m_messages; }
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void follow();
+    void take(const ValueDraft* body);
+    void showProblem(const QString& sentence);
+    std::string fingerprint() const;
+
+    DraftModel& m_model;
+    JsonEditor* m_editor;
+    MessageBar* m_messages;
+    std::string m_shown;  // fingerprint of the body that the text stands for
+    bool m_isTaking = false;
+    bool m_isSameStep = false;  // the last change of the draft was one of the text
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,111 @@
+#include "ui/forms/structure_dialog.h"
+
+#include "core/codec/decoder.h"
+#include "core/schema/nested_rules.h"
+#include "core/schema/overlays.h"
+#include "ui/forms/json_editor.h"
+#include "ui/models/draft_model.h"
+#include "ui/widgets/first_size.h"
+
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QSpinBox>
+
+namespace brokerscope {
+namespace {
+
+constexpr QSize kStructureDialogSize(560, 460);
+
+ByteBuffer versionedBytes(const ValueDraft& draft, int version) {
+    ByteBuffer bytes = encodeBytes(*MessageLayout::make(draft.spec, static_cast<std::int16_t>(version)), draft);
+    bytes.insert(bytes.begin(), {static_cast<std::uint8_t>(version >> 8), static_cast<std::uint8_t>(version)});
+    return bytes;
+}
+
+}  // namespace
+
+QStringList StructureDialog::structuresOf(const DraftModel& model, const QModelIndex& row) {
+    const NestedRule* rule = model.registry().overlays().nested().find(
+        model.body().spec->name, row.data(PathRole).toString().toStdString(), model.version());
+    QStringList names;
+    for (const NestedSelector& selector : rule != nullptr ? rule->selectors : std::vector<NestedSelector>()) {
+        if (selector.frame == NestedFrame::None && selector.versionFrom == NestedVersion::Prefix &&
+            model.registry().spec(selector.definition)) {
+            names.append(QString::fromStdString(selector.definition));
+        }
+    }
+    return names;
+}
+
+StructureDialog::StructureDialog(const SchemaRegistry& registry, const QStringList& structures, ByteView bytes,
+                                 QWidget* parent)
+    : QDialog(parent)
+    , m_registry(registry)
+    , m_structure(new QComboBox(this))
+    , m_version(new QSpinBox(this))
+    , m_editor(new JsonEditor(this)) {
+    setWindowTitle(tr("Structure within the bytes"));
+    m_structure->addItems(structures);
+    setUpLayout();
+    if (std::ranges::none_of(structures, [&](const QString& structure) { return showBytes(structure, bytes); })) {
+        showEmpty();
+    }
+    connect(m_structure, &QComboBox::activated, this, &StructureDialog::showEmpty);
+    connect(m_version, &QSpinBox::valueChanged, m_editor, &JsonEditor::setVersion);
+    connect(m_editor, &JsonEditor::draftRead, this, [this](const ValueDraft* draft) { m_draft = draft->clone(); });
+    resize(firstSize(kStructureDialogSize, *this));
+    m_editor->setFocus();
+}
+
+void StructureDialog::setUpLayout() {
+    auto* problem = new QLabel(this);
+    problem->setTextFormat(Qt::PlainText);
+    problem->setWordWrap(true);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_editor, &JsonEditor::problemChanged, this, [this, problem, buttons](const QString& sentence) {
+        problem->setText(sentence);
+        buttons->button(QDialogButtonBox::Ok)->setEnabled(m_editor->isReadable());
+    });
+    auto* form = new QFormLayout(this);
+    form->addRow(tr("Structure"), m_structure);
+    form->addRow(tr("Version"), m_version);
+    form->addRow(m_editor);
+    form->addRow(problem);
+    form->addRow(buttons);
+}
+
+bool StructureDialog::showBytes(const QString& structure, ByteView bytes) {
+    const int version = bytes.size() < sizeof(std::int16_t) ? -1 : bytes[0] << 8 | bytes[1];
+    const auto layout = m_registry.layout(structure.toStdString(), version);
+    if (!layout) {
+        return false;
+    }
+    const auto tree =
+        decodeMessage(*layout, std::make_shared<const ByteBuffer>(bytes.begin() + sizeof(std::int16_t), bytes.end()));
+    if (tree->hasErrors()) {
+        return false;
+    }
+    m_draft = draftFromTree(*tree);
+    m_editor->showDraft(m_draft, version);
+    m_structure->setCurrentText(structure);
+    m_version->setRange(m_draft.spec->validVersions.min, m_draft.spec->validVersions.max);
+    m_version->setValue(version);
+    return true;
+}
+
+// By way of its bytes, so that every field stands in the text.
+void StructureDialog::showEmpty() {
+    const auto spec = *m_registry.spec(m_structure->currentText().toStdString());
+    showBytes(m_structure->currentText(), versionedBytes(ValueDraft::fromDefaults(spec), spec->validVersions.max));
+}
+
+ByteBuffer StructureDialog::bytes() const {
+    return versionedBytes(m_draft, m_version->value());
+}
+
+}  // namespace brokerscope

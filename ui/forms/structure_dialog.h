@@ -1,0 +1,44 @@
+#pragma once
+
+#include "core/schema/schema_registry.h"
+#include "core/value/value_draft.h"
+
+#include <QDialog>
+
+class QComboBox;
+class QSpinBox;
+
+namespace brokerscope {
+
+class DraftModel;
+class JsonEditor;
+
+// Writes the structure that a bytes field holds behind its int16 version, such as the subscription of a JoinGroup. The
+// overlays say which ones it may be. GUI thread. The registry must outlive it.
+class StructureDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    // Names of the definitions that a row of the form may hold so; empty: none.
+    static QStringList structuresOf(const DraftModel& model, const QModelIndex& row);
+
+    // Begins with the first of `structures` that reads all of `bytes`, else with the first one, empty.
+    StructureDialog(const SchemaRegistry& registry, const QStringList& structures, ByteView bytes,
+                    QWidget* parent = nullptr);
+
+    ByteBuffer bytes() const;  // of the last text that could be read
+    JsonEditor& editor() const { return *m_editor; }
+
+private:
+    void setUpLayout();
+    bool showBytes(const QString& structure, ByteView bytes);
+    void showEmpty();
+
+    const SchemaRegistry& m_registry;
+    ValueDraft m_draft;
+    QComboBox* m_structure;
+    QSpinBox* m_version;
+    JsonEditor* m_editor;
+};
+
+}  // namespace brokerscope
