@@ -1,5 +1,6 @@
 #include "ui/charts/line_chart.h"
 
+#include "ui/charts/plot_library.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 
@@ -7,15 +8,6 @@
 #include <QPainter>
 #include <QTimer>
 #include <QVBoxLayout>
-
-// Its header uses the words that the project's builds leave undefined.
-#define signals Q_SIGNALS
-#define slots Q_SLOTS
-#define foreach(variable, container) for (variable : container)
-#include <qcustomplot.h>
-#undef signals
-#undef slots
-#undef foreach
 
 #include <algorithm>
 #include <limits>
@@ -51,7 +43,6 @@ LineChart::LineChart(const QString& title, QWidget* parent)
     m_plot->yAxis->setVisible(false);
     m_plot->axisRect()->setAutoMargins(QCP::msNone);
     m_plot->setNoAntialiasingOnDrag(true);
-    m_plot->setMinimumSize(1, 1);  // a plot without any pixel has nothing to paint on, and complains
     m_graph->setLineStyle(QCPGraph::lsStepLeft);
     m_graph->setAntialiased(false);
     m_graph->setAntialiasedFill(false);
