@@ -51,8 +51,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     WindowSettings settings = line.isUnattended() ? WindowSettings{} : readStoredSettings();
     settings.theme = line.theme.value_or(settings.theme);
     if (!line.isUnattended()) {
-        settings.historyFile =
-            QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + QStringLiteral("/history.bsrec");
+        settings.dataFolder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
     }
     auto registry = registryOf(line, settings.limits);
     if (!registry) {

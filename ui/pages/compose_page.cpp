@@ -1,6 +1,5 @@
 #include "ui/pages/compose_page.h"
 
-#include "core/exchange/close_cause.h"
 #include "core/schema/api_keys.h"
 #include "ui/models/pool_work.h"
 #include "ui/models/value_format.h"
@@ -9,12 +8,13 @@
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_header.h"
 #include "ui/pages/compose_side.h"
+#include "ui/pages/delivery_bar.h"
 #include "ui/pages/exchange_texts.h"
 #include "ui/pages/history_model.h"
 #include "ui/pages/history_panel.h"
 #include "ui/pages/request_history.h"
-#include "ui/pages/request_objects.h"
 #include "ui/pages/request_pane.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/response_panel.h"
 #include "ui/pages/target_box.h"
 #include "ui/pages/version_story.h"
@@ -44,6 +44,7 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_workbench(workbench)
     , m_context(context)
     , m_draft(FieldTexts(context.registry()))
+    , m_kept(context.registry(), [this] { return touchedDraft(); })
     , m_apis(new ApiPanel(context.registry(), this))
     , m_history(new RequestHistory(context, workbench.exchanges(), this))
     , m_historyPanel(new HistoryPanel(context, *m_history, this))
@@ -53,6 +54,7 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
                              this))
     , m_header(new ComposeHeader(context.registry(), this))
     , m_story(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_tools(new RequestTools(*this, workbench, context))
     , m_messages(new MessageBar(this))
     , m_request(new RequestPane(context, m_draft, this))
     , m_response(new ResponsePanel(context, this)) {
@@ -64,7 +66,9 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     m_apis->choose(api_key::kMetadata);
 }
 
-ComposePage::~ComposePage() = default;
+ComposePage::~ComposePage() {
+    m_kept.flush();
+}
 
 void ComposePage::setUpLayout() {
     m_rows = new QSplitter(Qt::Vertical, this);
@@ -81,7 +85,11 @@ void ComposePage::setUpLayout() {
     workLayout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     workLayout->setSpacing(Metrics::Spacing);
     workLayout->addWidget(m_header);
-    workLayout->addWidget(m_story);
+    auto* story = new QHBoxLayout;
+    story->addWidget(m_story, 1);
+    story->addWidget(m_tools, 0, Qt::AlignTop);
+    workLayout->addLayout(story);
+    workLayout->addWidget(&m_tools->delivery());
     workLayout->addWidget(m_messages);
     workLayout->addWidget(m_rows, 1);
 
@@ -103,7 +111,10 @@ void ComposePage::setUpConnections() {
     connect(m_historyPanel, &HistoryPanel::exchangeWanted, this, &ComposePage::restoreExchange);
     connect(&m_workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
     connect(m_collection, &CollectionPanel::requestOpened, this,
-            [this](const std::shared_ptr<const OpenedRequestFile>& opened) { openComposed(opened->request); });
+            [this](const std::shared_ptr<const OpenedRequestFile>& opened) {
+                openComposed(opened->request,
+                             tr("The request is one of the collection. Change it, save it, or send it."));
+            });
     connect(m_collection, &CollectionPanel::answerWanted, this, [this](const SendResult& sent) {
         m_response->showResult(sent, tr("sent %1").arg(historyTimeText(sent.exchange->times.wallMs)));
         showAge();
@@ -122,6 +133,12 @@ void ComposePage::setUpConnections() {
                 replaceDrafts(std::move(*drafts), version);
             });
     connect(&m_draft, &DraftModel::versionChanged, this, &ComposePage::followVersion);
+    connect(&m_draft, &DraftModel::draftChanged, &m_kept, &KeptDrafts::noteChange);
+    connect(m_request, &RequestPane::bytesEdited, &m_kept, &KeptDrafts::noteChange);
+    connect(m_request, &RequestPane::editingBytesChanged, &m_kept, &KeptDrafts::noteChange);
+    connect(&m_kept, &KeptDrafts::opened, this, &ComposePage::beginAnew);
+    connect(&m_kept, &KeptDrafts::failed, this,
+            [this](const QString& sentence) { m_messages->showMessage(StatusKind::Warning, sentence); });
     connect(m_request, &RequestPane::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::nextStepWanted, this, &ComposePage::send);
@@ -134,14 +151,12 @@ void ComposePage::setCluster(const ClusterView& view) {
     m_collection->setCluster(view);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
+    m_tools->setCluster(view);
     m_draft.setOffers(entityOffers(view.snapshot.get()));
     m_response->setNames(entityNames(view.snapshot.get()));
     showVersion();
-    if (view.versions && !wasKnown && isUntouched()) {
-        m_kept.erase(m_apiKey);
-        const int key = m_apiKey;
-        m_apiKey = -1;
-        chooseApi(key);
+    if (view.versions && !wasKnown) {
+        beginAnew(m_apiKey);
     }
     if (view.versions && m_connectButton) {
         m_messages->clear();  // there is a cluster now; what else is said stays
@@ -153,25 +168,30 @@ void ComposePage::setState(ClusterState state) {
     m_collection->setState(state);
 }
 
+// With what has become known, unless somebody is at work in the form.
+void ComposePage::beginAnew(int apiKey) {
+    if (isUntouched()) {
+        m_apiKey = -1;
+        chooseApi(apiKey);
+    }
+}
+
 void ComposePage::chooseApi(int apiKey) {
     if (apiKey == m_apiKey) {
         return;
     }
-    keepDraft();
+    m_kept.keepPresent();
     m_opening = nullptr;
     m_apiKey = apiKey;
-    const auto kept = m_kept.find(apiKey);
-    const int version = kept != m_kept.end() ? kept->second.version
-                                             : startingVersion(m_context.registry(), m_view.versions.get(), apiKey);
+    auto kept = m_kept.take(apiKey);
+    const int version = kept ? kept->version : startingVersion(m_context.registry(), m_view.versions.get(), apiKey);
     m_header->setApi(apiKey, version);
     m_apis->choose(apiKey);
     m_messages->clear();
-    if (kept != m_kept.end()) {
-        ByteBuffer frame = std::move(kept->second.frame);
-        takeDrafts(std::move(kept->second.drafts), version);
-        m_kept.erase(kept);
-        if (!frame.empty()) {
-            m_request->editFrame(std::move(frame));
+    if (kept) {
+        takeDrafts({std::move(*kept->header), std::move(*kept->body)}, version);
+        if (kept->raw) {
+            m_request->editFrame(std::move(*kept->raw));
         }
         return;
     }
@@ -187,14 +207,15 @@ bool ComposePage::isUntouched() const {
     return m_draft.isEmpty() || (m_isStartingDraft && !m_draft.canUndo() && !isEditingBytes());
 }
 
-void ComposePage::keepDraft() {
-    const bool hasBytes = m_request->hasOwnBytes();
-    const bool isOwn = !m_isStartingDraft || m_draft.canUndo() || hasBytes;
-    if (m_apiKey >= 0 && !m_draft.isEmpty() && isOwn) {
-        m_kept.insert_or_assign(m_apiKey, Kept{{m_draft.writtenHeader().clone(), m_draft.body().clone()},
-                                               m_draft.version(),
-                                               hasBytes ? m_request->frame() : ByteBuffer()});
+std::optional<ComposedRequest> ComposePage::touchedDraft() const {
+    if (m_apiKey < 0 || m_draft.isEmpty() || (m_isStartingDraft && !m_draft.canUndo())) {
+        return std::nullopt;
     }
+    return ComposedRequest{.apiKey = m_draft.body().spec->apiKey.value_or(-1),
+                           .version = static_cast<std::int16_t>(m_draft.version()),
+                           .header = m_draft.writtenHeader().clone(),
+                           .body = m_draft.body().clone(),
+                           .raw = m_request->hasOwnBytes() ? std::optional(m_request->frame()) : std::nullopt};
 }
 
 void ComposePage::beginDraft() {
@@ -354,14 +375,14 @@ void ComposePage::takeRequest(const Exchange& exchange, const OpenedRequest& ope
     }
 }
 
-void ComposePage::openComposed(const ComposedRequest& request) {
+void ComposePage::openComposed(const ComposedRequest& request, const QString& origin) {
     const SchemaRegistry& registry = m_context.registry();
     if (registry.api(request.apiKey)) {
         chooseApi(request.apiKey);
     }
     m_opening = nullptr;
     m_header->target().setValue(QString::fromStdString(request.target));
-    m_response->clear(tr("The request is one of the collection. Change it, save it, or send it."), tr("Send"));
+    m_response->clear(origin, tr("Send"));
     if (request.raw) {
         const ByteBuffer aside = ownBytes();
         m_request->editFrame(*request.raw);
@@ -417,155 +438,6 @@ void ComposePage::showHistory() {
 void ComposePage::showCollection() {
     m_side->showList(*m_collection);
     m_collection->tree().setFocus(Qt::ShortcutFocusReason);
-}
-
-void ComposePage::updateSendState() {
-    if (m_sending.isRunning()) {
-        m_header->setSendState(ComposeHeader::SendState::InFlight);
-        return;
-    }
-    const bool problems = isEditingBytes() ? m_request->areBytesMalformed() : !m_draft.problems().empty();
-    m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
-    m_response->setAnyway(problems);
-}
-
-// What the edited bytes ask for may be another API, or another version, than the form's.
-void ComposePage::followBytes() {
-    const FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
-    m_header->setBytesFacts(facts.apiKey, facts.apiVersion);
-    updateSendState();
-    showAge();
-}
-
-std::optional<SendRequest> ComposePage::makeRequest() {
-    auto target = m_header->target().target();
-    if (!target) {
-        report(QString::fromStdString(target.error().text()));
-        return std::nullopt;
-    }
-    SendRequest request;
-    request.apiKey = static_cast<std::int16_t>(m_apiKey);
-    request.target = std::move(*target);
-    request.timeout = m_header->timeout();
-    if (isEditingBytes()) {
-        request.rawFrame = m_request->frame();
-        return request;
-    }
-    request.version = static_cast<std::int16_t>(m_draft.version());
-    request.body = m_draft.writtenBody().clone();
-    request.header = m_draft.header();
-    return request;
-}
-
-void ComposePage::send() {
-    if (m_sending.isRunning()) {
-        m_sending.cancel();
-        return;
-    }
-    if (m_state == ClusterState::Disconnected) {
-        m_messages->showMessage(StatusKind::Info, tr("The request was not sent: there is no cluster to send it to."),
-                                tr("Connect to a broker first."));
-        m_connectButton = m_messages->addAction(tr("Connect…"));
-        connect(m_connectButton, &QPushButton::clicked, this, &ComposePage::connectWanted);
-        Q_EMIT notSent(m_messages->cause());
-        return;
-    }
-    const int apiKey = sentApiKey();
-    if (Workbench::isMutating(apiKey) && !m_workbench.settings().readOnly) {
-        askBeforeChange(apiKey);
-        return;
-    }
-    sendNow();
-}
-
-void ComposePage::sendNow() {
-    if (auto request = makeRequest()) {
-        start(std::move(*request));
-    }
-}
-
-// Edited bytes may ask for another API than the one that was chosen.
-int ComposePage::sentApiKey() const {
-    return isEditingBytes() ? frameFacts(m_request->frame()).apiKey.value_or(m_apiKey) : m_apiKey;
-}
-
-// A yes holds for what the question was about: other bytes, another target or cluster are another question.
-void ComposePage::askBeforeChange(int apiKey) {
-    const ApiInfo* api = m_context.registry().api(apiKey);
-    const QString name = api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
-    m_messages->showMessage(StatusKind::Warning,
-                            api ? tr("%1 changes the cluster.").arg(name)
-                                : tr("%1 is not known here and may change the cluster.").arg(name),
-                            whatIsChanged());
-    QPushButton* sure = m_messages->addAction(tr("Send %1").arg(name));
-    sure->setDefault(true);
-    sure->setFocus(Qt::OtherFocusReason);
-    m_header->beginQuestion(sure);
-    connect(sure, &QObject::destroyed, m_header, [header = m_header, sure] { header->endQuestion(sure); });
-    connect(sure, &QPushButton::clicked, this, [this, frame = m_request->frame(), asked = whatIsChanged()] {
-        if (frame == m_request->frame() && asked == whatIsChanged()) {
-            sendNow();
-        } else {
-            send();
-        }
-    });
-}
-
-// Which topics and groups, where, and of which cluster.
-QString ComposePage::whatIsChanged() const {
-    QStringList parts;
-    const auto tree = m_request->tree();
-    if (const QString objects = tree ? requestObjects(NodeRef::root(tree)) : QString(); !objects.isEmpty()) {
-        parts.append(objects + u'.');
-    }
-    parts.append(m_header->target().explanation());
-    QStringList addresses;
-    for (const Endpoint& address : m_workbench.settings().bootstrap) {
-        addresses.append(QString::fromStdString(address.toString()));
-    }
-    parts.append(tr("Cluster: %1.").arg(addresses.join(QLatin1String(", "))));
-    return parts.join(u' ');
-}
-
-void ComposePage::start(SendRequest request) {
-    m_messages->clear();
-    m_response->showWaiting(tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
-    m_sending = m_workbench.send(std::move(request));
-    // What was given up may be told only after the next one was sent.
-    const std::uint64_t number = ++m_sendings;
-    whenDone(
-        m_sending, this, [this](const Result<SendResult>& result) { finish(result); },
-        [this, number] {
-            if (number == m_sendings) {
-                m_response->clear(tr("The request was given up. Its answer, if any, is in Traffic."), tr("Send again"));
-                updateSendState();
-            }
-        });
-    updateSendState();
-}
-
-void ComposePage::finish(const Result<SendResult>& result) {
-    m_draft.setAutomatic(QString::fromStdString(m_workbench.settings().clientId), ++m_correlationId);
-    updateSendState();
-    if (!result) {
-        m_response->clear(tr("The request was not sent."));
-        report(QString::fromStdString(result.error().text()));
-        return;
-    }
-    m_response->showResult(*result);
-    showAge();
-    Q_EMIT answered(*result);
-}
-
-// What the answer below is an answer to, where it is no longer what is being made.
-void ComposePage::showAge() {
-    const int version = isEditingBytes() ? frameFacts(m_request->frame()).apiVersion.value_or(-1) : this->version();
-    m_response->setFormRequest(sentApiKey(), version);
-}
-
-void ComposePage::report(const QString& sentence) {
-    m_messages->showMessage(StatusKind::Error, sentence);
-    Q_EMIT notSent(sentence);
 }
 
 }  // namespace brokerscope

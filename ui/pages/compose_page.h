@@ -4,13 +4,13 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/draft_model.h"
 #include "ui/models/reading_context.h"
+#include "ui/pages/kept_drafts.h"
 #include "ui/pages/request_draft.h"
 
 #include <QPointer>
 #include <QWidget>
 
 #include <functional>
-#include <map>
 #include <optional>
 
 class QPushButton;
@@ -27,10 +27,11 @@ class HistoryPanel;
 class MessageBar;
 class RequestHistory;
 class RequestPane;
+class RequestTools;
 class ResponsePanel;
 
 // Makes a request of any API at any version, shows its bytes while it is made, sends it, and shows the answer. Drafts
-// of other APIs are kept while the program runs. GUI thread. Workbench and registry must outlive it.
+// of other APIs are kept. GUI thread. Workbench and registry must outlive it.
 class ComposePage : public QWidget {
     Q_OBJECT
 
@@ -53,12 +54,15 @@ public:
     // The same with the answer that it got. `isMasked`: secrets of the request are '*', which is said.
     void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
 
-    // A request of a collection, in the place of what is being made of its API.
-    void openComposed(const ComposedRequest& request);
+    // In the place of what is being made of its API; `origin` stands where the answer will.
+    void openComposed(const ComposedRequest& request, const QString& origin);
     // What is being made, for a request file.
     std::optional<ComposedRequest> composed() const;
 
     void send();
+    std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
+    std::optional<int> changingApi() const;    // of a frame that is to be asked about before it is sent
+    QString whatIsChanged() const;
     void setEditingBytes(bool editing);
     bool isEditingBytes() const;
     void focusFilter();
@@ -69,6 +73,8 @@ public:
     RequestHistory& history() const { return *m_history; }
     HistoryPanel& historyPanel() const { return *m_historyPanel; }
     DraftModel& draft() { return m_draft; }
+    KeptDrafts& keptDrafts() { return m_kept; }
+    RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
     MessageBar& messages() const { return *m_messages; }
@@ -84,15 +90,10 @@ Q_SIGNALS:
     void connectWanted();
 
 private:
-    struct Kept {
-        DraftPair drafts;
-        int version = 0;
-        ByteBuffer frame;  // edited bytes; empty: the form was edited
-    };
-
     void setUpLayout();
     void setUpConnections();
-    void keepDraft();
+    std::optional<ComposedRequest> touchedDraft() const;
+    void beginAnew(int apiKey);
     void replaceDrafts(DraftPair drafts, int version);
     ByteBuffer ownBytes() const;  // empty: the form is edited
     void offerBytes(const ByteBuffer& frame);
@@ -104,7 +105,6 @@ private:
     void followVersion(int version);
     void updateSendState();
     void askBeforeChange(int apiKey);
-    QString whatIsChanged() const;
     void followBytes();
     void openFrame(const std::shared_ptr<const Exchange>& exchange,
                    std::function<void(const OpenedRequest& opened)> then);
@@ -115,14 +115,13 @@ private:
     void finish(const Result<SendResult>& result);
     void showAge();
     void report(const QString& sentence);
-    std::optional<SendRequest> makeRequest();
 
     Workbench& m_workbench;
     ReadingContext m_context;
     ClusterView m_view;
     ClusterState m_state = ClusterState::Disconnected;
     DraftModel m_draft;
-    std::map<int, Kept> m_kept;
+    KeptDrafts m_kept;
     int m_apiKey = -1;
     bool m_isStartingDraft = false;             // the draft is the minimal request, edits aside
     std::shared_ptr<const Exchange> m_opening;  // is being read; null: none
@@ -138,6 +137,7 @@ private:
     ComposeSide* m_side = nullptr;
     ComposeHeader* m_header = nullptr;
     ElidedLabel* m_story = nullptr;
+    RequestTools* m_tools = nullptr;
     MessageBar* m_messages = nullptr;
     RequestPane* m_request = nullptr;
     ResponsePanel* m_response = nullptr;

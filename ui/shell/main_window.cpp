@@ -14,6 +14,7 @@
 #include "ui/pages/reference_page.h"
 #include "ui/pages/replay_window.h"
 #include "ui/pages/request_history.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/topics_page.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
@@ -203,7 +204,10 @@ void MainWindow::restore() {
     }
     m_reference->restoreState(m_settings.layouts.value(kReferenceState));
     m_cluster->setAddress(m_settings.bootstrap);
-    m_compose->history().open(m_settings.historyFile);
+    if (!m_settings.dataFolder.isEmpty()) {
+        m_compose->history().open(m_settings.dataFolder + QStringLiteral("/history.bsrec"));
+        m_compose->keptDrafts().open(m_settings.dataFolder + QStringLiteral("/drafts.jsonl"));
+    }
     if (!m_settings.collection.isEmpty()) {
         m_compose->collection().open(m_settings.collection);
     }
@@ -284,6 +288,7 @@ void MainWindow::connectTo(const QString& bootstrap) {
 // What was meant for one cluster must not reach another.
 void MainWindow::leaveCluster() {
     m_compose->collection().leaveCluster();
+    m_compose->tools().leaveCluster();
     if (m_replay != nullptr) {
         m_replay->leaveCluster();
     }

@@ -8,6 +8,7 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <memory>
 
 class QSplitter;
@@ -31,6 +32,7 @@ class ReplayWindow;
 class StatusLine;
 class TopicsPage;
 class TrafficPage;
+enum class ActionId : int;
 enum class SearchMode : int;
 
 // The window: connection bar, page rail, pages and status line around one workbench. It joins them and does no work of
@@ -82,6 +84,7 @@ protected:
 private:
     void setUpLayout();
     void setUpActions();
+    void onPage(Page page, ActionId id, std::function<void()> handler);  // the action shows the page first
     void setUpMessageActions();
     void setUpRequestActions();
     void setUpEditing();

@@ -1,3 +1,5 @@
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/comparison_window.h"
@@ -10,6 +12,8 @@
 #include "ui/pages/files_page.h"
 #include "ui/pages/reference_page.h"
 #include "ui/pages/replay_window.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/response_panel.h"
 #include "ui/pages/topic_record_panel.h"
 #include "ui/pages/topics_page.h"
@@ -33,6 +37,13 @@ namespace {
 constexpr int kSmallestFontSize = 9;
 
 }  // namespace
+
+void MainWindow::onPage(Page page, ActionId id, std::function<void()> handler) {
+    m_actions->on(id, this, [this, page, handler = std::move(handler)] {
+        showPage(page);
+        handler();
+    });
+}
 
 void MainWindow::setUpActions() {
     const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
@@ -93,20 +104,13 @@ void MainWindow::setUpMessageActions() {
 void MainWindow::setUpRequestActions() {
     setUpEditing();
     const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
-    on(ActionId::Send, [this] {
-        showPage(Page::Compose);
-        m_compose->send();
-    });
-    on(ActionId::FilterApis, [this] {
-        showPage(Page::Compose);
-        m_compose->focusFilter();
-    });
-    const auto onCompose = [this, on](ActionId id, std::function<void()> handler) {
-        on(id, [this, handler = std::move(handler)] {
-            showPage(Page::Compose);
-            handler();
-        });
-    };
+    const auto onCompose = std::bind_front(&MainWindow::onPage, this, Page::Compose);
+    onCompose(ActionId::Send, [this] { m_compose->send(); });
+    onCompose(ActionId::SendAtAllVersions, [this] { m_compose->tools().sendAtAllVersions(); });
+    onCompose(ActionId::RepeatRequest, [this] { m_compose->tools().askToRepeat(); });
+    onCompose(ActionId::PasteRequest, [this] { m_compose->tools().paste(); });
+    onCompose(ActionId::ShowRequestTools, [this] { m_compose->tools().showMenu(); });
+    onCompose(ActionId::FilterApis, [this] { m_compose->focusFilter(); });
     onCompose(ActionId::ShowHistory, [this] { m_compose->showHistory(); });
     onCompose(ActionId::ShowCollection, [this] { m_compose->showCollection(); });
     onCompose(ActionId::OpenCollection, [this] {
@@ -128,17 +132,9 @@ void MainWindow::setUpRequestActions() {
             m_compose->chooseNewestVersion();
         }
     });
-    on(ActionId::FilterTraffic, [this] {
-        showPage(Page::Traffic);
-        m_traffic->focusFilter();
-    });
     on(ActionId::OpenInCompose, [this] { m_traffic->openInCompose(); });
-    const auto onTraffic = [this, on](ActionId id, std::function<void()> handler) {
-        on(id, [this, handler = std::move(handler)] {
-            showPage(Page::Traffic);
-            handler();
-        });
-    };
+    const auto onTraffic = std::bind_front(&MainWindow::onPage, this, Page::Traffic);
+    onTraffic(ActionId::FilterTraffic, [this] { m_traffic->focusFilter(); });
     onTraffic(ActionId::OpenTraffic, [this] { m_traffic->askForFile(); });
     onTraffic(ActionId::SaveRecording, [this] { m_traffic->askForExport(ExchangeForm::Recording); });
     onTraffic(ActionId::ReplayRecording, [this] { m_traffic->askForReplay(); });
@@ -155,6 +151,12 @@ void MainWindow::setUpEditing() {
     on(ActionId::EditBytes, [this] {
         showPage(Page::Compose);
         m_compose->setEditingBytes(!m_compose->isEditingBytes());
+    });
+    onPage(Page::Compose, ActionId::EditJson, [&request = m_compose->request()] {
+        request.setShowingJson(!request.isShowingJson());
+        if (request.isShowingJson()) {
+            request.json().editor().setFocus(Qt::ShortcutFocusReason);
+        }
     });
     // What is not seen is not undone.
     on(ActionId::UndoChange, [this] {

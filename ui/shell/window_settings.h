@@ -22,8 +22,9 @@ struct WindowSettings {
     Limits limits;
     HexOptions hex;
     int fontSize = 0;  // pixels of plain text; 0: as the desktop has it
-    QString
-        historyFile;  // where what was sent is kept; empty: nowhere. Not remembered: whoever starts the window knows
+    // Where what was sent and what is being written is kept; empty: nowhere. Not remembered: whoever starts the window
+    // knows.
+    QString dataFolder;
 };
 
 // The limits that are not as they are by default, by name, and back again; a name that nobody knows, and a zero, are

@@ -1,0 +1,96 @@
+#include "core/collections/draft_file.h"
+
+#include "core/base/hex.h"
+#include "core/base/output_file.h"
+#include "core/codec/decoder.h"
+#include "core/codec/encoder.h"
+#include "core/collections/commented_json.h"
+#include "core/value/draft_json.h"
+#include "core/value/json_reader.h"
+#include "core/value/overlay_values.h"
+
+#include <charconv>
+#include <fmt/format.h>
+#include <fstream>
+
+namespace brokerscope {
+namespace {
+
+bool draftHasSecret(const ComposedRequest& draft, const SchemaRegistry& registry) {
+    const auto isIn = [](const std::shared_ptr<const ValueTree>& tree) {
+        return std::ranges::any_of(hiddenSpans(NodeRef::root(tree)),
+                                   [](const ByteSpan& span) { return span.length > 0; });
+    };
+    return (mayHoldSecrets(*draft.body->spec) &&
+            isIn(encodeMessage(MessageLayout::make(draft.body->spec, draft.version), *draft.body))) ||
+           (draft.raw && isIn(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*draft.raw))));
+}
+
+std::string lineOfDraft(const ComposedRequest& draft) {
+    return fmt::format(R"({{"apiKey":{},"version":{},"header":{},"body":{}{}}})", draft.apiKey, draft.version,
+                       draftToJson(*draft.header, -1).text, draftToJson(*draft.body, -1).text,
+                       draft.raw ? fmt::format(R"(,"raw":"{}")", toHex(*draft.raw)) : std::string()) +
+           '\n';
+}
+
+Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegistry& registry) {
+    const auto member = [&line](std::string_view name) { return line.textOf(line.nearestPart(name)); };
+    ComposedRequest draft;
+    for (const auto& [digits, number] :
+         {std::pair{member("apiKey"), &draft.apiKey}, {member("version"), &draft.version}}) {
+        std::from_chars(digits.data(), digits.data() + digits.size(), *number);
+    }
+    auto header = registry.spec("RequestHeader").and_then([&](const auto& spec) {
+        return draftFromJson(spec, member("header"));
+    });
+    auto body = registry.request(draft.apiKey, draft.version).and_then([&](const auto& layout) {
+        return draftFromJson(layout->spec, member("body"));
+    });
+    if (!header || !body) {
+        return tl::unexpected(body ? header.error() : body.error());
+    }
+    draft.header = std::move(header->draft);
+    draft.body = std::move(body->draft);
+    if (const JsonPart& raw = line.nearestPart("raw"); raw.kind == JsonPart::Kind::String) {
+        auto bytes = fromHex(line.stringOf(raw));
+        if (!bytes) {
+            return tl::unexpected(bytes.error());
+        }
+        draft.raw = std::move(*bytes);
+    }
+    return draft;
+}
+
+}  // namespace
+
+Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
+                        const SchemaRegistry& registry) {
+    std::string text;
+    for (const ComposedRequest& draft : drafts) {
+        text += draftHasSecret(draft, registry) ? std::string() : lineOfDraft(draft);
+    }
+    auto file = OutputFile::toFile(path);
+    if (!file) {
+        return tl::unexpected(file.error());
+    }
+    file->makePrivate();
+    return file->write(text).and_then([&file] { return file->finish(); });
+}
+
+LoadedDrafts loadDrafts(const std::string& path, const SchemaRegistry& registry) {
+    LoadedDrafts loaded;
+    std::ifstream file(path, std::ios::binary);
+    std::string line;
+    for (std::size_t number = 1; std::getline(file, line); ++number) {
+        auto draft =
+            CommentedJson::parse(line).and_then([&](const CommentedJson& json) { return draftOfLine(json, registry); });
+        if (draft) {
+            loaded.drafts.push_back(std::move(*draft));
+        } else {
+            loaded.problems.push_back(fmt::format("{}:{}: {}", path, number, draft.error().text()));
+        }
+    }
+    return loaded;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "core/collections/composed_request.h"
+#include "core/schema/schema_registry.h"
+
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+// Requests that are being written, kept from one run of the program to the next. JSON lines, a draft each:
+//   {"apiKey":3,"version":12,"header":{…},"body":{…},"raw":"0000…"}
+// Header and body are as draftToJson() writes them; "raw" is there where bytes stand in their place. Any thread.
+
+// Each draft has a header and a body. One with a secret in it is left out. The file is its owner's alone, and is
+// replaced whole or not at all. Errors: FileUnwritable.
+Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
+                        const SchemaRegistry& registry);
+
+struct LoadedDrafts {
+    std::vector<ComposedRequest> drafts;  // in the file's order
+    std::vector<std::string> problems;    // of lines that could not be read: "FILE:2: why"
+};
+// A file that is not there has none.
+LoadedDrafts loadDrafts(const std::string& path, const SchemaRegistry& registry);
+
+}  // namespace brokerscope

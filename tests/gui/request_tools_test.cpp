@@ -1,0 +1,183 @@
+#include "tests/gui/connected_window.h"
+
+#include "core/schema/api_keys.h"
+#include "ui/charts/histogram_chart.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/hexview/hex_view.h"
+#include "ui/models/comparison_model.h"
+#include "ui/pages/all_versions_window.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/delivery_bar.h"
+#include "ui/pages/latency_panel.h"
+#include "ui/pages/repeat_window.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/request_tools.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QMenu>
+#include <QSignalSpy>
+#include <QSpinBox>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+class ToolsOfARequest : public ConnectedWindow {
+protected:
+    void SetUp() override {
+        ConnectedWindow::SetUp();
+        compose(api_key::kMetadata, 12);
+    }
+    void choose(const char* entry) {
+        for (QMenu* menu : m_tools.findChildren<QMenu*>()) {
+            Q_EMIT menu->aboutToShow();
+            for (QAction* action : menu->actions()) {
+                if (action->text() == QString::fromUtf8(entry)) {
+                    action->trigger();
+                    return;
+                }
+            }
+        }
+        FAIL() << "no entry " << entry;
+    }
+    auto exchangesBeside(const Exchange& one) {
+        auto all = m_window.workbench().exchanges()->since({});
+        std::erase_if(all, [&one](const auto& other) { return other->connection != one.connection; });
+        return all;
+    }
+
+    ComposePage& m_page = m_window.compose();
+    RequestTools& m_tools = m_page.tools();
+};
+
+TEST_F(ToolsOfARequest, WhatIsCopiedInAnyShapeIsPastedAsTheSameForm) {
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.clientId")), QStringLiteral("{\"b'"));
+    const ByteBuffer frame = m_page.request().frame();
+    for (const char* entry :
+         {"Copy as hex", "Copy as hex dump", "Copy as base64", "Copy as C array", "Copy as Java array",
+          "Copy as Go slice", "Copy as Python bytes", "Copy message as test vector"}) {
+        choose(entry);
+        m_page.setVersion(4);
+        m_page.chooseApi(api_key::kHeartbeat);
+        QTest::keyClick(&m_window, Qt::Key_V, Qt::ControlModifier | Qt::ShiftModifier);
+        ASSERT_TRUE(waitUntil([&] { return m_page.messages().isVisible(); })) << entry;
+        EXPECT_EQ(m_page.request().frame(), frame) << entry << m_page.messages().cause().toStdString();
+        EXPECT_FALSE(m_page.isEditingBytes()) << entry;
+    }
+}
+
+TEST_F(ToolsOfARequest, JsonIsCompletedAndSent) {
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::ControlModifier | Qt::ShiftModifier);
+    JsonEditor& editor = m_page.request().json().editor();
+    editor.selectAll();
+    QTest::keyClicks(&editor, QStringLiteral("{al"));
+    ASSERT_NE(QApplication::activePopupWidget(), nullptr);
+    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
+    QTest::keyClicks(&editor, QStringLiteral(R"(false, "topics": [{"name": "nobody-has-it"}]})"));
+    const auto sent = sendAndWait();
+    ASSERT_NE(sent, nullptr);
+    EXPECT_EQ(sent->errors.findings, (std::vector<ErrorFinding>{{"topics[0].errorCode", 3}}))
+        << editor.toPlainText().toStdString();
+}
+
+TEST_F(ToolsOfARequest, ATruncatedProduceIsClosedOnAndUndone) {
+    compose(api_key::kProduce, 9);
+    const std::size_t whole = m_page.request().frame().size();
+    choose("Truncate the body");
+    std::shared_ptr<const Exchange> sent;
+    QObject::connect(&m_page, &ComposePage::answered, &m_page,
+                     [&sent](const SendResult& result) { sent = result.exchange; });
+    m_page.send();
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send Produce")));
+    ASSERT_TRUE(waitUntil([&] { return sent != nullptr; }));
+    ASSERT_TRUE(sent->failure && sent->failure->cause);
+    EXPECT_EQ(sent->failure->error.id, MessageId::ConnectionClosed);
+    EXPECT_LT(sent->requestBytes(), whole);
+    hexOf(m_page.request()).setFocus();
+    QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_EQ(m_page.request().frame().size(), whole);
+}
+
+TEST_F(ToolsOfARequest, TwoFramesInPiecesWithoutApiVersionsAreTwoAnsweredExchanges) {
+    choose("Twice in one write, same correlation id");
+    m_tools.delivery().showDelivery({{7, std::chrono::milliseconds(1)}, true});
+    const auto sent = sendAndWait();
+    ASSERT_NE(sent, nullptr);
+    const auto all = exchangesBeside(*sent);
+    ASSERT_EQ(all.size(), 2U);
+    for (const auto& exchange : all) {
+        EXPECT_EQ(*exchange->request, *sent->request);
+        EXPECT_NE(exchange->response, nullptr);
+    }
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("2 frames went out in one write."));
+}
+
+TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
+    ByteBuffer frames = m_page.request().frame();
+    compose(api_key::kLeaveGroup, 0);
+    std::ranges::copy(m_page.request().frame(), std::back_inserter(frames));
+    m_page.request().editFrame(frames);
+    m_page.send();
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("LeaveGroup changes the cluster."));
+}
+
+TEST_F(ToolsOfARequest, AllVersionsAreSentAndCompared) {
+    choose("Send at all versions");
+    AllVersionsWindow& window = m_tools.allVersions();
+    ASSERT_TRUE(waitUntil([&] { return !window.isRunning(); }));
+    ASSERT_EQ(window.table().model()->rowCount(), 14) << window.messages().cause().toStdString();
+    window.table().selectRow(3);
+    ASSERT_TRUE(waitUntil([&] { return !window.comparison().isComparing(); }));
+    QString differences;
+    const ComparisonModel& model = window.comparison().model();
+    for (int cell = 0; cell < model.rowCount() * model.columnCount(); ++cell) {
+        differences += model.index(cell / model.columnCount(), cell % model.columnCount()).data().toString();
+    }
+    EXPECT_THAT(differences.toStdString(), ::testing::HasSubstr("throttleTimeMs"));
+}
+
+TEST_F(ToolsOfARequest, RepeatsAreDrawnAndEndWithTheirCluster) {
+    choose("Repeat…");
+    RepeatWindow& window = m_tools.repeat();
+    window.atOnce().setValue(8);
+    window.startOrStop();
+    EXPECT_TRUE(waitUntil([&] { return !window.isRunning() && window.latencies().chart().total() == 100; }));
+    window.times().setValue(window.times().maximum());
+    window.startOrStop();
+    ASSERT_TRUE(waitUntil([&] { return window.latencies().chart().total() > 0; }));
+    m_window.connectTo(QStringLiteral("127.0.0.1:1"));
+    EXPECT_FALSE(window.isRunning());
+}
+
+TEST_F(ToolsOfARequest, AChangeIsNotRepeatedUnasked) {
+    compose(api_key::kLeaveGroup, 0);
+    choose("Send at all versions");
+    EXPECT_FALSE(m_tools.allVersions().isRunning());
+    EXPECT_EQ(m_tools.allVersions().messages().kind(), StatusKind::Warning);
+}
+
+TEST(WindowWithoutCluster, ADraftIsInItsFileWithoutTheWindowBeingClosed) {
+    const QTemporaryDir folder;
+    WindowSettings settings;
+    settings.dataFolder = folder.path();
+    MainWindow today(nullptr, settings);
+    today.compose().chooseApi(api_key::kHeartbeat);
+    DraftModel& draft = today.compose().draft();
+    draft.setData(draft.indexOfPath(QStringLiteral("groupId")), QStringLiteral("unfinished"));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return QFile::exists(folder.filePath(QStringLiteral("drafts.jsonl"))); }, 20'000));
+    MainWindow tomorrow(nullptr, settings);
+    ASSERT_TRUE(QSignalSpy(&tomorrow.compose().keptDrafts(), &KeptDrafts::opened).wait());
+    EXPECT_EQ(tomorrow.compose().request().frame(), today.compose().request().frame());
+}
+
+}  // namespace
+
+}  // namespace brokerscope

@@ -1,0 +1,42 @@
+#include "core/collections/draft_file.h"
+
+#include "core/value/draft_json.h"
+#include "core/value/json_reader.h"
+#include "tests/support/temporary_path.h"
+
+#include <fstream>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+ComposedRequest unfinished(std::int16_t apiKey, std::string_view body) {
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    return {apiKey,
+            1,
+            "auto",
+            ValueDraft::fromDefaults(*registry.spec("RequestHeader")),
+            std::move(draftFromJson((*registry.request(apiKey, 1))->spec, body)->draft),
+            std::nullopt};
+}
+
+TEST(DraftFile, KeepsWhatWasTouchedButNoSecretAndReadsOnBehindABadLine) {
+    const std::string path = temporaryPath("drafts.jsonl").string();
+    std::vector<ComposedRequest> drafts;
+    drafts.push_back(unfinished(36, R"({"authBytes":"cHc="})"));
+    drafts.push_back(unfinished(12, R"({"groupInstanceId":"of a later version"})"));
+    drafts.back().raw = ByteBuffer{1, 2};
+    ASSERT_TRUE(saveDrafts(path, drafts, SchemaRegistry::embedded()));
+    std::ofstream(path, std::ios::app) << "{\"apiKey\":\n"
+                                       << R"({"apiKey":3,"version":0,"header":{},"body":{}})";
+    const LoadedDrafts loaded = loadDrafts(path, SchemaRegistry::embedded());
+    std::filesystem::remove(path);
+    ASSERT_EQ(loaded.drafts.size(), 2U);
+    EXPECT_EQ(draftToJson(*loaded.drafts[0].body, -1).text, R"({"groupInstanceId":"of a later version"})");
+    EXPECT_EQ(loaded.drafts[0].raw, (ByteBuffer{1, 2}));
+    EXPECT_THAT(loaded.problems, ::testing::ElementsAre(::testing::StartsWith(path + ":2: ")));
+}
+
+}  // namespace
+
+}  // namespace brokerscope

@@ -1,0 +1,184 @@
+#include "core/codec/frame_size.h"
+#include "core/exchange/frame_facts.h"
+#include "core/workbench/raw_request.h"
+#include "ui/models/pool_work.h"
+#include "ui/pages/compose_header.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/delivery_bar.h"
+#include "ui/pages/request_objects.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/request_tools.h"
+#include "ui/pages/response_panel.h"
+#include "ui/pages/target_box.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace brokerscope {
+
+void ComposePage::updateSendState() {
+    if (m_sending.isRunning()) {
+        m_header->setSendState(ComposeHeader::SendState::InFlight);
+        return;
+    }
+    const bool problems = isEditingBytes() ? m_request->areBytesMalformed() : !m_draft.problems().empty();
+    m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
+    m_response->setAnyway(problems);
+}
+
+// What the edited bytes ask for may be another API, or another version, than the form's.
+void ComposePage::followBytes() {
+    const FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
+    m_header->setBytesFacts(facts.apiKey, facts.apiVersion);
+    updateSendState();
+    showAge();
+}
+
+std::optional<SendRequest> ComposePage::makeRequest() {
+    if (m_state == ClusterState::Disconnected) {
+        m_messages->showMessage(StatusKind::Info, tr("The request was not sent: there is no cluster to send it to."),
+                                tr("Connect to a broker first."));
+        m_connectButton = m_messages->addAction(tr("Connect…"));
+        connect(m_connectButton, &QPushButton::clicked, this, &ComposePage::connectWanted);
+        Q_EMIT notSent(m_messages->cause());
+        return std::nullopt;
+    }
+    auto target = m_header->target().target();
+    if (!target) {
+        report(QString::fromStdString(target.error().text()));
+        return std::nullopt;
+    }
+    SendRequest request;
+    request.apiKey = static_cast<std::int16_t>(m_apiKey);
+    request.target = std::move(*target);
+    request.timeout = m_header->timeout();
+    request.delivery = m_tools->delivery().delivery();
+    if (isEditingBytes()) {
+        request.rawFrame = m_request->frame();
+        return request;
+    }
+    request.version = static_cast<std::int16_t>(m_draft.version());
+    request.body = m_draft.writtenBody().clone();
+    request.header = m_draft.header();
+    return request;
+}
+
+void ComposePage::send() {
+    if (m_sending.isRunning()) {
+        m_sending.cancel();
+        return;
+    }
+    const auto changing = changingApi();
+    if (changing && m_state != ClusterState::Disconnected) {
+        askBeforeChange(*changing);
+    } else {
+        sendNow();
+    }
+}
+
+// Edited bytes may be several requests.
+std::optional<int> ComposePage::changingApi() const {
+    std::vector<int> apiKeys{sentApiKey()};
+    for (const ByteBuffer& frame : splitRequests(ownBytes())) {
+        const auto apiKey = frameFacts(frame).apiKey;
+        if (apiKey && frame.size() == kFrameSizeBytes + static_cast<std::size_t>(*frameFacts(frame).sizePrefix)) {
+            apiKeys.push_back(*apiKey);
+        }
+    }
+    const auto changing = std::ranges::find_if(apiKeys, &Workbench::isMutating);
+    return changing == apiKeys.end() || m_workbench.settings().readOnly ? std::nullopt : std::optional(*changing);
+}
+
+void ComposePage::sendNow() {
+    if (auto request = makeRequest()) {
+        start(std::move(*request));
+    }
+}
+
+// Edited bytes may ask for another API than the one that was chosen.
+int ComposePage::sentApiKey() const {
+    return isEditingBytes() ? frameFacts(m_request->frame()).apiKey.value_or(m_apiKey) : m_apiKey;
+}
+
+// A yes holds for what the question was about: other bytes, another target or cluster are another question.
+void ComposePage::askBeforeChange(int apiKey) {
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    const QString name = api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
+    m_messages->showMessage(StatusKind::Warning,
+                            api ? tr("%1 changes the cluster.").arg(name)
+                                : tr("%1 is not known here and may change the cluster.").arg(name),
+                            whatIsChanged());
+    QPushButton* sure = m_messages->addAction(tr("Send %1").arg(name));
+    sure->setDefault(true);
+    sure->setFocus(Qt::OtherFocusReason);
+    m_header->beginQuestion(sure);
+    connect(sure, &QObject::destroyed, m_header, [header = m_header, sure] { header->endQuestion(sure); });
+    connect(sure, &QPushButton::clicked, this, [this, frame = m_request->frame(), asked = whatIsChanged()] {
+        if (frame == m_request->frame() && asked == whatIsChanged()) {
+            sendNow();
+        } else {
+            send();
+        }
+    });
+}
+
+// Which topics and groups, where, and of which cluster.
+QString ComposePage::whatIsChanged() const {
+    QStringList parts;
+    const auto tree = m_request->tree();
+    if (const QString objects = tree ? requestObjects(NodeRef::root(tree)) : QString(); !objects.isEmpty()) {
+        parts.append(objects + u'.');
+    }
+    parts.append(m_header->target().explanation());
+    QStringList addresses;
+    for (const Endpoint& address : m_workbench.settings().bootstrap) {
+        addresses.append(QString::fromStdString(address.toString()));
+    }
+    parts.append(tr("Cluster: %1.").arg(addresses.join(QLatin1String(", "))));
+    return parts.join(u' ');
+}
+
+void ComposePage::start(SendRequest request) {
+    m_messages->clear();
+    m_response->showWaiting(tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
+    m_sending = m_workbench.send(std::move(request));
+    // What was given up may be told only after the next one was sent.
+    const std::uint64_t number = ++m_sendings;
+    whenDone(
+        m_sending, this, [this](const Result<SendResult>& result) { finish(result); },
+        [this, number] {
+            if (number == m_sendings) {
+                m_response->clear(tr("The request was given up. Its answer, if any, is in Traffic."), tr("Send again"));
+                updateSendState();
+            }
+        });
+    updateSendState();
+}
+
+void ComposePage::finish(const Result<SendResult>& result) {
+    m_draft.setAutomatic(QString::fromStdString(m_workbench.settings().clientId), ++m_correlationId);
+    updateSendState();
+    if (!result) {
+        m_response->clear(tr("The request was not sent."));
+        report(QString::fromStdString(result.error().text()));
+        return;
+    }
+    m_response->showResult(*result);
+    showAge();
+    Q_EMIT answered(*result);
+}
+
+// What the answer below is an answer to, where it is no longer what is being made.
+void ComposePage::showAge() {
+    const int version = isEditingBytes() ? frameFacts(m_request->frame()).apiVersion.value_or(-1) : this->version();
+    m_response->setFormRequest(sentApiKey(), version);
+}
+
+void ComposePage::report(const QString& sentence) {
+    m_messages->showMessage(StatusKind::Error, sentence);
+    Q_EMIT notSent(sentence);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "core/collections/composed_request.h"
+#include "core/schema/schema_registry.h"
+
+#include <QObject>
+#include <QThreadPool>
+#include <QTimer>
+
+#include <functional>
+#include <map>
+
+namespace brokerscope {
+
+// The drafts of the APIs that are not in the form now, one for each; and the file in which they and the form's outlive
+// the program (core/collections/draft_file.h), written in the background soon after each change. GUI thread. The
+// registry must outlive it.
+class KeptDrafts : public QObject {
+    Q_OBJECT
+
+public:
+    // What the form holds, with header and body; nothing: nobody has touched it.
+    using Present = std::function<std::optional<ComposedRequest>()>;
+
+    KeptDrafts(const SchemaRegistry& registry, Present present);
+
+    void open(const QString& path);  // opened() follows where the file has drafts
+    void keepPresent();
+    std::optional<ComposedRequest> take(int apiKey);  // it is kept no longer
+    void noteChange();
+    void flush();  // what was noted is in the file once this object is gone
+
+Q_SIGNALS:
+    void opened(int lastApiKey);
+    void failed(const QString& sentence);
+
+private:
+    void save();
+
+    const SchemaRegistry& m_registry;
+    Present m_present;
+    std::map<int, ComposedRequest> m_drafts;
+    QString m_path;  // empty: none has been read
+    QTimer m_soon;
+    bool m_hasFailed = false;  // of the writer's thread: it is said once
+    QThreadPool m_writer;  // one thread, so that the last one written is the newest; the last member, since it waits
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,237 @@
+#include "ui/pages/request_tools.h"
+
+#include "core/collections/pasted_request.h"
+#include "core/exchange/frame_facts.h"
+#include "core/schema/error_codes.h"
+#include "core/text/request_commands.h"
+#include "core/topology/node_values.h"
+#include "core/value/overlay_values.h"
+#include "ui/models/open_document.h"
+#include "ui/models/value_format.h"
+#include "ui/pages/all_versions_window.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/delivery_bar.h"
+#include "ui/pages/repeat_window.h"
+#include "ui/pages/request_pane.h"
+#include "ui/style/icons.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMenu>
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+// Of more bytes a command is longer than systems take one argument.
+constexpr std::size_t kLargestCommandFrame = 65'536;
+
+bool isOfOtherBroker(const ErrorFinding& error) {
+    using namespace error_code;
+    return error.code == kNotLeaderOrFollower || error.code == kLeaderNotAvailable || error.code == kNotCoordinator ||
+           error.code == kCoordinatorNotAvailable || error.code == kNotController;
+}
+
+}  // namespace
+
+RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const ReadingContext& context)
+    : QPushButton(tr("Tools"), &page)
+    , m_page(page)
+    , m_workbench(workbench)
+    , m_context(context)
+    , m_delivery(new DeliveryBar(&page)) {
+    setToolTip(tr("Paste, copy, malform or repeat the request"));
+    auto* all = new QMenu(this);
+    all->addAction(tr("Paste a request"), this, &RequestTools::paste);
+    QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
+    connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
+    all->addSeparator();
+    addFaults(*all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform")));
+    all->addAction(tr("Write in pieces, or without ApiVersions…"), this, [this] {
+        m_delivery->show();
+        m_delivery->setFocus();
+    });
+    all->addSeparator();
+    all->addAction(brokerscope::icon(QStringLiteral("compare")), tr("Send at all versions"), this,
+                   &RequestTools::sendAtAllVersions);
+    all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Repeat…"), this, &RequestTools::askToRepeat);
+    setMenu(all);
+    connect(&page, &ComposePage::answered, this, &RequestTools::remarkOn);
+}
+
+void RequestTools::addFaults(QMenu& menu) {
+    using enum FrameFault;
+    for (const auto& [fault, name] : {std::pair{CutBody, tr("Truncate the body")},
+                                      {CutFrame, tr("Truncate the body, keep the size prefix")},
+                                      {TrailingBytes, tr("Add trailing bytes")},
+                                      {NegativeSize, tr("Size prefix -1")},
+                                      {HugeSize, tr("Size prefix 2 GiB")},
+                                      {BadUtf8, tr("Invalid UTF-8 in the first text")},
+                                      {UnknownVersion, tr("A version that nobody knows")},
+                                      {HeaderV0, tr("Header v0: no client id")},
+                                      {HeaderV1, tr("Header v1: no tag section")},
+                                      {HeaderV2, tr("Header v2: with a tag section")},
+                                      {Twice, tr("Twice in one write, same correlation id")}}) {
+        menu.addAction(name, this, [this, fault = fault] { malform(fault); });
+    }
+}
+
+void RequestTools::malform(FrameFault fault) {
+    const auto frame = m_page.request().tree();
+    if (auto bytes = frame ? withFault(m_context.registry(), frame, fault) : std::nullopt) {
+        m_page.messages().clear();
+        m_page.request().editFrame(std::move(*bytes));
+    } else {
+        m_page.messages().showMessage(StatusKind::Info,
+                                      tr("Nothing changed: the request is so already, or has no such part."));
+    }
+}
+
+void RequestTools::fillCopies(QMenu& menu) {
+    menu.clear();
+    const auto frame = m_page.request().tree();
+    if (frame == nullptr) {
+        return;
+    }
+    const bool isMasked = !hiddenSpans(NodeRef::root(frame)).empty();
+    if (frame->bytes->size() <= kLargestCommandFrame) {
+        const auto& bootstrap = m_workbench.settings().bootstrap;
+        const CommandPlace place{bootstrap.empty() ? "HOST:PORT" : bootstrap.front().toString(),
+                                 m_page.composed()->target};
+        std::vector<std::string> commands = toolCommands(frame, place);
+        commands.insert(commands.begin(), bscopeCommand(frame, place));
+        for (const std::string& command : commands) {
+            const QString line = QString::fromStdString(command);
+            const QString name = isMasked ? tr("Copy as %1 command, secrets masked") : tr("Copy as %1 command");
+            menu.addAction(name.arg(line.section(u' ', 0, 0)), this,
+                           [line] { QGuiApplication::clipboard()->setText(line); });
+        }
+        menu.addSeparator();
+    }
+    for (const CopyFormat format : nodeCopyFormats(isMasked)) {
+        const NodeRef node =
+            format == CopyFormat::Json || format == CopyFormat::KafkaJson ? bodyOf(frame) : NodeRef::root(frame);
+        if (node.isValid() && format != CopyFormat::Value && format != CopyFormat::Path) {
+            menu.addAction(copyFormatName(format, isMasked), this, [this, frame, node, format] {
+                m_copying.copyNode(OpenDocument(frame, m_context.document()), node, {}, format);
+            });
+        }
+    }
+}
+
+void RequestTools::paste() {
+    const PastePlace place{static_cast<std::int16_t>(m_page.apiKey()), static_cast<std::int16_t>(m_page.version())};
+    m_pasting.start(
+        this,
+        [context = m_context.frozen(), text = QGuiApplication::clipboard()->text(), place](const CancelToken&) {
+            return std::make_shared<const Result<PastedRequest>>(
+                readPastedRequest(context.registry(), text.toStdString(), place, context.limits()));
+        },
+        [this](const auto& pasted) { takePasted(*pasted); });
+}
+
+void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
+    if (!pasted) {
+        m_page.messages().showMessage(
+            StatusKind::Error, tr("Nothing was pasted: %1.").arg(QString::fromStdString(pasted.error().text())),
+            tr("Copy hex, a hex dump, a byte literal, base64, JSON, or a line of a broker's request log."));
+        return;
+    }
+    ComposedRequest request = pasted->request.clone();
+    if (request.raw) {
+        request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
+    }
+    m_page.openComposed(request, tr("The request was pasted. Change it, or send it."));
+    if (!m_page.request().areBytesMalformed()) {
+        m_page.setEditingBytes(false);
+    }
+    QStringList remarks;
+    std::ranges::transform(pasted->remarks, std::back_inserter(remarks), &QString::fromStdString);
+    m_page.messages().showMessage(remarks.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
+                                  tr("Pasted %1.").arg(QString::fromStdString(pasted->what)), remarks.join(u'\n'));
+    Q_EMIT m_page.exchangeOpened();
+}
+
+void RequestTools::remarkOn(const SendResult& result) {
+    MessageBar& messages = m_page.messages();
+    if (result.followers > 0) {
+        messages.showMessage(StatusKind::Info, tr("%1 frames went out in one write.").arg(result.followers + 1),
+                             tr("Below is what came of the first; all are in Traffic."));
+    } else if (std::ranges::any_of(result.exchange->errors.findings, isOfOtherBroker)) {
+        messages.showMessage(StatusKind::Info, tr("This broker is not the one for the request, or not yet."));
+        connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this, [this] {
+            whenDone(m_workbench.refresh(), this, [this](const Result<ClusterView>& view) {
+                if (view) {
+                    m_page.send();
+                } else {
+                    m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(view.error().text()));
+                }
+            });
+        });
+    }
+}
+
+std::optional<SeriesRequest> RequestTools::seriesRequest() {
+    auto composed = m_page.composed();
+    const auto once = composed ? m_page.makeRequest() : std::nullopt;
+    if (!once) {
+        return std::nullopt;
+    }
+    const int apiKey = composed->raw ? frameFacts(*composed->raw).apiKey.value_or(-1) : composed->apiKey;
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    return SeriesRequest{std::move(*composed),
+                         once->target,
+                         once->timeout,
+                         once->delivery,
+                         m_view.versions ? apiUsability(m_context.registry(), *m_view.versions, apiKey).usable
+                                         : VersionRange(),
+                         api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),
+                         m_page.changingApi() ? m_page.whatIsChanged() : QString()};
+}
+
+void RequestTools::sendAtAllVersions() {
+    auto series = seriesRequest();
+    if (!series) {
+        return;
+    }
+    if (series->request.raw) {
+        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes are of one version."),
+                                      tr("Go back to the form first."));
+    } else if (series->versions.isEmpty()) {
+        m_page.messages().showMessage(StatusKind::Info,
+                                      tr("No version of %1 is known to both sides.").arg(series->name));
+    } else {
+        allVersions().open(std::move(*series));
+        allVersions().startOrStop();
+    }
+}
+
+void RequestTools::askToRepeat() {
+    if (auto series = seriesRequest()) {
+        repeat().open(std::move(*series));
+    }
+}
+
+void RequestTools::leaveCluster() {
+    for (SeriesWindow* window : m_page.findChildren<SeriesWindow*>(Qt::FindDirectChildrenOnly)) {
+        window->close();
+    }
+}
+
+AllVersionsWindow& RequestTools::allVersions() {
+    if (m_allVersions == nullptr) {
+        m_allVersions = new AllVersionsWindow(m_workbench, m_context, &m_page);
+    }
+    return *m_allVersions;
+}
+
+RepeatWindow& RequestTools::repeat() {
+    if (m_repeat == nullptr) {
+        m_repeat = new RepeatWindow(m_workbench, m_context, &m_page);
+    }
+    return *m_repeat;
+}
+
+}  // namespace brokerscope

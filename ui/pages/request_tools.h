@@ -1,0 +1,57 @@
+#pragma once
+
+#include "core/exchange/frame_fault.h"
+#include "core/workbench/workbench.h"
+#include "ui/inspector/copy_formats.h"
+#include "ui/models/reading_context.h"
+#include "ui/pages/series_window.h"
+
+#include <QPushButton>
+
+#include <optional>
+
+namespace brokerscope {
+
+class AllVersionsWindow;
+class ComposePage;
+class DeliveryBar;
+class RepeatWindow;
+struct PastedRequest;
+
+// What can be done with the request of the Compose page beside sending it once, as a button with a menu. What comes of
+// it is said in the page's messages. GUI thread. Page, workbench and registry must outlive it.
+class RequestTools : public QPushButton {
+    Q_OBJECT
+
+public:
+    RequestTools(ComposePage& page, Workbench& workbench, const ReadingContext& context);
+
+    void setCluster(const ClusterView& view) { m_view = view; }
+    void leaveCluster();  // what was meant for it is not sent to the next one
+    void paste();         // the clipboard, as readPastedRequest() takes it
+    void malform(FrameFault fault);
+    void sendAtAllVersions();
+    void askToRepeat();
+    DeliveryBar& delivery() const { return *m_delivery; }  // the page gives it its place
+    AllVersionsWindow& allVersions();                      // made when it is first asked for
+    RepeatWindow& repeat();                                // the same
+
+private:
+    void fillCopies(QMenu& menu);
+    void addFaults(QMenu& menu);
+    void takePasted(const Result<PastedRequest>& pasted);
+    void remarkOn(const SendResult& result);
+    std::optional<SeriesRequest> seriesRequest();
+
+    ComposePage& m_page;
+    Workbench& m_workbench;
+    ReadingContext m_context;
+    ClusterView m_view;
+    LatestWork m_pasting;
+    Copying m_copying{this};
+    DeliveryBar* m_delivery;
+    AllVersionsWindow* m_allVersions = nullptr;
+    RepeatWindow* m_repeat = nullptr;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,41 @@
+#include "ui/widgets/text_table.h"
+
+#include "ui/widgets/plain_table.h"
+
+#include <QHeaderView>
+
+namespace brokerscope {
+
+TextTable::TextTable(const QStringList& titles, int firstNumber, int endOfNumbers, QObject* parent)
+    : QStandardItemModel(parent), m_firstNumber(firstNumber), m_endOfNumbers(endOfNumbers) {
+    for (int column = 0; column < titles.size(); ++column) {
+        setHorizontalHeaderItem(column, makeItem(column, titles[column]));
+    }
+}
+
+QStandardItem* TextTable::makeItem(int column, const QString& text) const {
+    auto* made = new QStandardItem(text);
+    made->setToolTip(text);
+    if (column >= m_firstNumber && column < m_endOfNumbers) {
+        made->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    }
+    return made;
+}
+
+void TextTable::addTexts(const QStringList& texts) {
+    QList<QStandardItem*> items;
+    for (int column = 0; column < texts.size(); ++column) {
+        items.append(makeItem(column, texts[column]));
+    }
+    appendRow(items);
+}
+
+QTableView* TextTable::makeView(const QString& accessibleName, QWidget* parent) {
+    QTableView* view = makePlainTable(*this, accessibleName, parent);
+    for (int column = 0; column + 1 < columnCount(); ++column) {
+        view->horizontalHeader()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
+    }
+    return view;
+}
+
+}  // namespace brokerscope
