@@ -1,3 +1,4 @@
+#include "core/collections/collection_template.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/support/documented_collection.h"
@@ -213,6 +214,21 @@ std::string collectionBrokerName(const ::testing::TestParamInfo<const char*>& in
     std::string name = std::string("groups_") + instance.param + "_collections";
     std::replace(name.begin(), name.end(), '.', '_');
     return name;
+}
+
+TEST_P(CollectionRuns, EveryTemplatePasses) {
+    std::size_t requests = 0;
+    for (const CollectionTemplate& chain : collectionTemplates()) {
+        if (chain.name != "consumer-group" || std::string(GetParam()) != "3.9.2") {
+            ASSERT_TRUE(writeTemplate(chain, m_root.string()));
+            EXPECT_FALSE(writeTemplate(chain, m_root.string())) << "nothing is written over";
+            requests += chain.files.size();
+        }
+    }
+    const CliRun ran = run({"--yes"});
+    EXPECT_EQ(ran.status, 0) << ran.out << ran.err;
+    EXPECT_EQ(std::ranges::count_if(linesOf(ran.out), [](const std::string& line) { return line.starts_with("ok "); }),
+              requests);
 }
 
 INSTANTIATE_TEST_SUITE_P(Kafka, CollectionRuns, ::testing::Values("4.4.0", "3.9.2"), collectionBrokerName);

@@ -1,5 +1,6 @@
 #include "ui/pages/collection_panel.h"
 
+#include "core/collections/collection_template.h"
 #include "ui/models/value_format.h"
 #include "ui/pages/collection_model.h"
 #include "ui/pages/exchange_texts.h"
@@ -104,7 +105,18 @@ QWidget* CollectionPanel::makeEmpty() {
                                    "and run them with what you expect of the answers."),
                                 tr("Open folder…"), this);
     connect(empty, &EmptyPage::actionWanted, this, &CollectionPanel::askForFolder);
+    empty->setOtherAction(tr("Template…"));
+    connect(empty, &EmptyPage::otherActionWanted, this,
+            [empty, menu = makeTemplates()] { menu->popup(empty->mapToGlobal(empty->rect().center())); });
     return empty;
+}
+
+QMenu* CollectionPanel::makeTemplates() {
+    auto* menu = new QMenu(tr("Add a template"), this);
+    for (const CollectionTemplate& chain : collectionTemplates()) {
+        menu->addAction(QString::fromStdString(chain.title), this, [this, &chain] { addTemplate(chain); });
+    }
+    return menu;
 }
 
 QWidget* CollectionPanel::makeBar() {
@@ -127,6 +139,7 @@ QWidget* CollectionPanel::makeBar() {
         menu->addAction(*iconName != '\0' ? icon(QLatin1String(iconName)) : QIcon(), text, this, handler);
     };
     add("open", tr("Open folder…"), [this] { askForFolder(); });
+    menu->addMenu(makeTemplates());
     add("refresh", tr("Read again"), [this] { read(chosenFile()); });
     menu->addSeparator();
     add("compose", tr("Open in the form"), [this] { openChosen(); });
@@ -275,7 +288,8 @@ void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read
 }
 
 void CollectionPanel::showEnvironments() {
-    const QVariant chosen = m_environment->currentData();
+    const bool isFirst = m_environment->count() == 0;
+    const QVariant chosen = isFirst ? m_preferred : m_environment->currentData();
     m_environment->clear();
     m_environment->addItem(tr("no environment"), QString());
     for (const std::string& name : m_read->collection->environments()) {
@@ -283,6 +297,9 @@ void CollectionPanel::showEnvironments() {
     }
     m_environment->setCurrentIndex(std::max(m_environment->findData(chosen), 0));
     m_environment->setEnabled(m_environment->count() > 1);
+    if (isFirst && m_environment->currentIndex() > 0) {
+        read();  // with its variables
+    }
 }
 
 std::string CollectionPanel::chosenFile() const {

@@ -17,6 +17,7 @@
 #include <string>
 
 class QComboBox;
+class QMenu;
 class QPushButton;
 class QSplitter;
 class QStackedWidget;
@@ -28,6 +29,7 @@ namespace brokerscope {
 class CollectionModel;
 class ElidedLabel;
 class MessageBar;
+struct CollectionTemplate;
 struct ReadCollection;
 
 // A folder of request files: its requests as a tree, what came of the chosen one below. Requests are opened for the
@@ -50,7 +52,9 @@ public:
     // A folder, or one request file.
     void open(const QString& path);
     void askForFolder();
-    QString path() const { return m_path; }  // empty: none is open
+    void addTemplate(const CollectionTemplate& chain);  // to the open folder; asks for one where none is
+    void preferEnvironment(const QString& name) { m_preferred = name; }  // of collections that are opened and have it
+    QString path() const { return m_path; }                              // empty: none is open
     void openChosen();
     // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
     // replaced by something else. A file that has other bytes than it had is left alone.
@@ -81,6 +85,8 @@ private:
     QWidget* makeBar();
     QWidget* makeParts();
     QWidget* makeEmpty();
+    QMenu* makeTemplates();
+    QString folderToSaveIn();  // empty: none is open, and none was chosen
     CollectionTerms terms() const;
     void read(const std::string& choose = {});
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
@@ -113,6 +119,7 @@ private:
     ClusterView m_view;
     ClusterState m_state = ClusterState::Disconnected;
     QString m_path;
+    QString m_preferred;
     std::shared_ptr<const ReadCollection> m_read;
     std::optional<EditedRequest> m_edited;
     LatestWork m_reading;

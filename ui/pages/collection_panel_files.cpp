@@ -1,3 +1,4 @@
+#include "core/collections/collection_template.h"
 #include "core/collections/request_file_changes.h"
 #include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
@@ -74,14 +75,32 @@ void CollectionPanel::saveOver() {
     takeSaved(m_edited->save(m_edited->path(), *request, m_context.registry()));
 }
 
-void CollectionPanel::saveAs() {
-    const QFileInfo open(m_path);
-    QString folder = open.isDir() ? m_path : open.path();
+QString CollectionPanel::folderToSaveIn() {
     if (m_path.isEmpty()) {
-        folder = QFileDialog::getExistingDirectory(this, tr("Folder of the collection"));
-        if (folder.isEmpty()) {
-            return;
-        }
+        return QFileDialog::getExistingDirectory(this, tr("Folder of the collection"));
+    }
+    const QFileInfo open(m_path);
+    return open.isDir() ? m_path : open.path();
+}
+
+void CollectionPanel::addTemplate(const CollectionTemplate& chain) {
+    const QString folder = folderToSaveIn();
+    if (folder.isEmpty()) {
+        return;
+    }
+    if (const auto first = writeTemplate(chain, folder.toStdString())) {
+        m_messages->clear();
+        m_path = folder;
+        read(*first);
+    } else {
+        tell(first.error());
+    }
+}
+
+void CollectionPanel::saveAs() {
+    const QString folder = folderToSaveIn();
+    if (folder.isEmpty()) {
+        return;
     }
     const QString first = m_edited ? QString::fromStdString(m_edited->path()) : folder + QStringLiteral("/new.request");
     const QString path =
