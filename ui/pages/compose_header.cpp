@@ -1,5 +1,6 @@
 #include "ui/pages/compose_header.h"
 
+#include "core/text/layout_diff.h"
 #include "ui/pages/target_box.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
@@ -24,6 +25,24 @@ constexpr int kSliderWidth = 230;
 constexpr int kSliderStretch = 100;  // before the gap beside it
 constexpr int kLeastTitle = 170;
 constexpr int kRoomForCaptions = 760;
+
+void markVersions(VersionSlider& slider, const SchemaRegistry& registry, const ApiInfo& api) {
+    const auto differs = [](const auto& before, const auto& now) {
+        return before && now && !layoutDiff(**before, **now).empty();
+    };
+    QList<int> changed;
+    QList<int> unstable;
+    for (int version = api.request.min; version <= api.request.max; ++version) {
+        if (differs(registry.request(api.key, version - 1), registry.request(api.key, version)) ||
+            differs(registry.response(api.key, version - 1), registry.response(api.key, version))) {
+            changed.append(version);
+        }
+        if (version > api.latestStable) {
+            unstable.append(version);
+        }
+    }
+    slider.setMarks(changed, unstable);
+}
 
 }  // namespace
 
@@ -157,6 +176,7 @@ void ComposeHeader::updateSlider() {
     }
     const QSignalBlocker blocker(m_slider);
     m_slider->setVersions(api->request.min, api->request.max);
+    markVersions(*m_slider, m_registry, *api);
     m_slider->setFirstFlexible(api->flexibleSince ? std::optional<int>(*api->flexibleSince) : std::nullopt);
     if (m_view.versions) {
         const ApiUsability usable = apiUsability(m_registry, *m_view.versions, m_apiKey);

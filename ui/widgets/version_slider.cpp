@@ -71,6 +71,13 @@ void VersionSlider::setFirstFlexible(std::optional<int> version) {
     update();
 }
 
+void VersionSlider::setMarks(const QList<int>& changed, const QList<int>& unstable) {
+    m_changed = changed;
+    m_unstable = unstable;
+    updateTexts();
+    update();
+}
+
 bool VersionSlider::isKnownToBroker(int version) const {
     return m_broker && version >= m_broker->lowest && version <= m_broker->highest;
 }
@@ -87,6 +94,12 @@ void VersionSlider::updateTexts() {
     }
     if (m_firstFlexible) {
         parts << tr("flexible from %1").arg(*m_firstFlexible);
+    }
+    if (!m_changed.isEmpty()) {
+        parts << tr("dots mark where the layout changed");
+    }
+    for (const int version : std::as_const(m_unstable)) {
+        parts << tr("%1 is unstable").arg(version);
     }
     const QString text = parts.join(QStringLiteral(", "));
     setAccessibleDescription(text);
@@ -122,6 +135,7 @@ void VersionSlider::paintEvent(QPaintEvent* /*event*/) {
     painter.setRenderHint(QPainter::Antialiasing);
     paintTrack(painter);
     paintTicks(painter);
+    paintMarks(painter);
     paintKnob(painter);
 }
 
@@ -170,6 +184,20 @@ void VersionSlider::paintTicks(QPainter& painter) const {
     for (int version = minimum(); version <= maximum() && maximum() - minimum() <= 40; ++version) {
         const int x = xOf(version);
         painter.drawLine(x, trackMiddle() + TrackHeight / 2 + 2, x, trackMiddle() + TrackHeight / 2 + 4);
+    }
+}
+
+void VersionSlider::paintMarks(QPainter& painter) const {
+    const Palette& palette = Palette::of(this->palette());
+    painter.setPen(QPen(palette.warning, 1.5));
+    painter.setBrush(palette.surface);
+    for (const int version : m_unstable) {
+        painter.drawEllipse(QPointF(xOf(version), trackMiddle()), TrackHeight * 0.75, TrackHeight * 0.75);
+    }
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(palette.text);
+    for (const int version : m_changed) {
+        painter.drawEllipse(QPointF(xOf(version), trackMiddle()), TrackHeight * 0.25, TrackHeight * 0.25);
     }
 }
 

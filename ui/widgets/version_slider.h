@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QAbstractSlider>
+#include <QList>
 
 #include <optional>
 
@@ -25,6 +26,8 @@ public:
     // Versions that the broker lists below this one it refuses (Produce 0-2 of Kafka 4).
     void setServedFrom(std::optional<int> version);
     void setFirstFlexible(std::optional<int> version);
+    // Versions whose layout is another than the one before have a dot on the track; unstable ones a ring.
+    void setMarks(const QList<int>& changed, const QList<int>& unstable);
 
     int version() const { return value(); }
     void setVersion(int version) { setValue(version); }
@@ -54,12 +57,15 @@ private:
     void updateTexts();
     void paintTrack(QPainter& painter) const;
     void paintTicks(QPainter& painter) const;
+    void paintMarks(QPainter& painter) const;
     void paintKnob(QPainter& painter) const;
     int trackMiddle() const;
 
     std::optional<Range> m_broker;
     std::optional<int> m_servedFrom;
     std::optional<int> m_firstFlexible;
+    QList<int> m_changed;
+    QList<int> m_unstable;
 };
 
 }  // namespace brokerscope
