@@ -6,6 +6,7 @@
 #include "ui/models/roles.h"
 #include "ui/pages/compose_page.h"
 
+#include <QMenu>
 #include <QProcess>
 #include <QPushButton>
 #include <QTest>
@@ -92,6 +93,19 @@ HexView& ConnectedWindow::hexOf(QWidget& widget) {
 
 QString ConnectedWindow::selectedPath(Inspector& inspector) {
     return inspector.findChild<FieldTree*>()->currentIndex().data(Role::PathRole).toString();
+}
+
+void ConnectedWindow::chooseEntry(const QWidget& within, const char* entry) {
+    for (QMenu* menu : within.findChildren<QMenu*>()) {
+        Q_EMIT menu->aboutToShow();
+        for (QAction* action : menu->actions()) {
+            if (action->text() == QString::fromUtf8(entry)) {
+                action->trigger();
+                return;
+            }
+        }
+    }
+    FAIL() << "no entry " << entry;
 }
 
 }  // namespace brokerscope

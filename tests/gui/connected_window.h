@@ -28,6 +28,7 @@ protected:
     static HexView& hexOf(QWidget& widget);
     // Clicks the newest button with that text, which need not be shown yet; false: there is none.
     static bool clickLast(const QWidget& within, const QString& text);
+    static void chooseEntry(const QWidget& within, const char* entry);  // of any of its menus
     static QString selectedPath(Inspector& inspector);
 
     MainWindow m_window{nullptr, WindowSettings{}};

@@ -35,18 +35,7 @@ protected:
         ConnectedWindow::SetUp();
         compose(api_key::kMetadata, 12);
     }
-    void choose(const char* entry) {
-        for (QMenu* menu : m_tools.findChildren<QMenu*>()) {
-            Q_EMIT menu->aboutToShow();
-            for (QAction* action : menu->actions()) {
-                if (action->text() == QString::fromUtf8(entry)) {
-                    action->trigger();
-                    return;
-                }
-            }
-        }
-        FAIL() << "no entry " << entry;
-    }
+    void choose(const char* entry) { chooseEntry(m_tools, entry); }
     auto exchangesBeside(const Exchange& one) {
         auto all = m_window.workbench().exchanges()->since({});
         std::erase_if(all, [&one](const auto& other) { return other->connection != one.connection; });

@@ -14,14 +14,15 @@ constexpr std::size_t kReadAtOnce = 500;
 }  // namespace
 
 void ExchangeDigests::read(const std::vector<Row>& rows) {
+    if (rows.empty() || rows.back()->id <= m_asked) {
+        return;
+    }
     for (const Row& row : rows) {
         if (row->id > m_asked && (isOddlyRead(*row) || summaryText(m_context.registry(), *row).isEmpty())) {
             m_unread.push_back(row);
         }
     }
-    if (!rows.empty()) {
-        m_asked = std::max(m_asked, rows.back()->id);
-    }
+    m_asked = rows.back()->id;
     readNext();
 }
 
@@ -63,7 +64,7 @@ void ExchangeDigests::dropUpTo(ExchangeId last) {
     m_dropped = last;
     m_digests.erase(m_digests.begin(), m_digests.upper_bound(last));
     // Waiting rows keep their exchange, which is to be free now.
-    std::erase_if(m_unread, [last](const Row& row) { return row->id <= last; });
+    m_unread.erase(m_unread.begin(), std::ranges::upper_bound(m_unread, last, {}, &Exchange::id));
 }
 
 void ExchangeDigests::clear() {

@@ -4,9 +4,51 @@
 #include "ui/style/palette.h"
 #include "ui/widgets/status_kind.h"
 
+#include <QPainter>
+#include <QTableView>
+
+#include <algorithm>
+
 namespace brokerscope {
 
-TrafficDelegate::TrafficDelegate(QObject* parent) : QStyledItemDelegate(parent) {}
+TrafficDelegate::TrafficDelegate(const SchemaRegistry& registry, const TrafficModel& model, QTableView& table)
+    : QStyledItemDelegate(&table), m_registry(registry), m_model(model), m_table(table) {
+    connect(table.selectionModel(), &QItemSelectionModel::currentRowChanged, table.viewport(),
+            qOverload<>(&QWidget::update));
+}
+
+void TrafficDelegate::setRules(const std::vector<ColourRule>& rules) {
+    m_rules = rules;
+    m_last.reset();
+    m_table.viewport()->update();
+}
+
+std::optional<int> TrafficDelegate::tintOf(const std::shared_ptr<const Exchange>& exchange) const {
+    if (m_last.lock() != exchange) {
+        const auto rule = std::ranges::find_if(
+            m_rules, [&](const ColourRule& one) { return one.filter.matches(m_registry, *exchange, {}); });
+        m_last = exchange;
+        m_lastTint = rule == m_rules.end() ? std::nullopt : std::optional(rule->tint);
+    }
+    return m_lastTint;
+}
+
+void TrafficDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    const Palette& palette = Palette::of(option.palette);
+    const auto exchange = m_model.exchange(index);
+    if (const auto tint = tintOf(exchange)) {
+        painter->fillRect(option.rect, palette.tintFill(*tint));
+    }
+    QStyledItemDelegate::paint(painter, option, index);
+    const auto chosen = m_model.exchange(m_table.currentIndex());
+    if (option.rect.left() <= 0 && chosen != nullptr && chosen->connection == exchange->connection) {
+        painter->fillRect(0, option.rect.top(), 2, option.rect.height(), palette.accent);
+    }
+    const auto above = m_model.isGrouped() ? m_model.exchange(index.siblingAtRow(index.row() - 1)) : nullptr;
+    if (above != nullptr && above->connection != exchange->connection) {
+        painter->fillRect(QRect(option.rect.topLeft(), option.rect.topRight()), palette.frame);
+    }
+}
 
 void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     QStyledItemDelegate::initStyleOption(option, index);
@@ -20,6 +62,10 @@ void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModel
     option->palette.setColor(QPalette::Text, colour);
     option->palette.setColor(QPalette::HighlightedText, colour);
     option->textElideMode = Qt::ElideRight;
+    if (index.column() == TrafficModel::SummaryColumn && index.data(TrafficModel::PinnedRole).toBool()) {
+        option->features |= QStyleOptionViewItem::HasDecoration;
+        option->icon = icon(QStringLiteral("pin"));
+    }
 }
 
 }  // namespace brokerscope

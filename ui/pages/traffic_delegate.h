@@ -1,19 +1,44 @@
 #pragma once
 
+#include "ui/pages/colour_rule.h"
+
 #include <QStyledItemDelegate>
+
+#include <optional>
+#include <vector>
+
+class QTableView;
 
 namespace brokerscope {
 
-// Paints rows of the traffic list: what the program sent for itself is muted, errors have the colour of errors.
-// GUI thread.
+class TrafficModel;
+
+// Paints rows of the traffic list: what the program sent for itself is muted, errors have the colour of errors, rules
+// give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection.
+// Belongs to the table. GUI thread. Model and registry must outlive it.
 class TrafficDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    explicit TrafficDelegate(QObject* parent = nullptr);
+    TrafficDelegate(const SchemaRegistry& registry, const TrafficModel& model, QTableView& table);
+
+    void setRules(const std::vector<ColourRule>& rules);
+    const std::vector<ColourRule>& rules() const { return m_rules; }
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
+
+private:
+    std::optional<int> tintOf(const std::shared_ptr<const Exchange>& exchange) const;
+
+    const SchemaRegistry& m_registry;
+    const TrafficModel& m_model;
+    QTableView& m_table;
+    std::vector<ColourRule> m_rules;
+    // The cells of a row are painted one after the other.
+    mutable std::weak_ptr<const Exchange> m_last;
+    mutable std::optional<int> m_lastTint;
 };
 
 }  // namespace brokerscope

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace brokerscope {
 
@@ -16,7 +17,9 @@ namespace {
 constexpr qint64 kSliceMs = 8;     // half a frame
 constexpr qint64 kInsertMs = 100;  // views lay out and paint again for each batch
 constexpr std::size_t kRowsAtOnce = 256;
-constexpr std::size_t kRowsAsked = 64;  // of the filter in one piece of work
+// Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
+constexpr std::size_t kRowsAsked = 256;
+constexpr std::size_t kSummariesAsked = 8192;
 
 std::uint64_t numberOf(ExchangeId id) {
     return static_cast<std::uint64_t>(id);
@@ -36,7 +39,10 @@ TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const 
 }
 
 void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store) {
+    m_otherMarks[m_store] = std::move(m_marks);
+    m_marks = std::exchange(m_otherMarks[store], {});
     m_store = std::move(store);
+    std::erase_if(m_otherMarks, [](const auto& marks) { return marks.first.expired(); });
     m_digests->clear();
     m_texts.clear();
     reload();
@@ -49,19 +55,55 @@ void TrafficModel::append() {
 void TrafficModel::lookOn() {
     dropEvicted();
     lookAtSome();
-    if (!m_more.isActive() || m_inserted.elapsed() >= kInsertMs) {
+    const bool isFirst = m_rows.empty() && !m_found.empty();
+    if (waitingCount() == 0 || isFirst || m_inserted.elapsed() >= kInsertMs) {
         insertFound();
         Q_EMIT lookedOn();
     }
 }
 
 void TrafficModel::insertFound() {
-    const auto gone =
-        std::find_if(m_found.begin(), m_found.end(), [this](const Row& row) { return numberOf(row->id) > m_evicted; });
-    m_found.erase(m_found.begin(), gone);
+    std::erase_if(m_found, std::bind_front(&TrafficModel::isGone, this));
+    const auto order = std::bind_front(&TrafficModel::isBefore, this);
+    if (m_isGrouped) {
+        std::ranges::sort(m_found, order);
+    }
+    const bool isBetween = !m_rows.empty() && !m_found.empty() && order(m_found.front(), m_rows.back());
     showRows(m_rows.size(), m_found);
+    if (isBetween) {
+        reorder([&] { std::ranges::inplace_merge(m_rows, m_rows.end() - std::ssize(m_found), order); });
+    }
     m_found.clear();
     m_inserted.start();
+}
+
+bool TrafficModel::isBefore(const Row& first, const Row& second) const {
+    return m_isGrouped && first->connection != second->connection ? first->connection < second->connection
+                                                                  : first->id < second->id;
+}
+
+bool TrafficModel::isGone(const Row& row) const {
+    return numberOf(row->id) <= m_evicted && !m_marks.pinned.contains(row->id);
+}
+
+// What is selected goes along with its row.
+void TrafficModel::reorder(const std::function<void()>& change) {
+    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
+    std::map<Row, QModelIndexList> held;
+    for (const QModelIndex& before : persistentIndexList()) {
+        held[exchange(before)].append(before);
+    }
+    change();
+    QModelIndexList from;
+    QModelIndexList to;
+    for (const auto& [row, indexes] : held) {
+        const auto now = static_cast<int>(std::ranges::find(m_rows, row) - m_rows.begin());
+        from += indexes;
+        std::ranges::transform(indexes, std::back_inserter(to),
+                               [&](const QModelIndex& one) { return index(now, one.column()); });
+    }
+    changePersistentIndexList(from, to);
+    Q_EMIT layoutChanged({}, VerticalSortHint);
 }
 
 void TrafficModel::showRows(std::size_t at, const std::vector<Row>& rows) {
@@ -105,7 +147,8 @@ void TrafficModel::askFilter() {
     if (m_asking.isRunning()) {
         return;
     }
-    std::vector<Row> rows = m_store->since(m_last, kRowsAsked);
+    const bool isSlow = m_filter.looksAtRow || m_filter.filter->usesPaths();
+    std::vector<Row> rows = m_store->since(m_last, isSlow ? kRowsAsked : kSummariesAsked);
     if (rows.empty()) {
         return;
     }
@@ -114,22 +157,24 @@ void TrafficModel::askFilter() {
     if (m_filter.looksAtRow) {
         std::ranges::transform(rows, texts.begin(), [this](const Row& row) { return allTexts(*row).toStdString(); });
     }
+    const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
     m_asking.start(
         this,
-        [&registry = m_context.registry(), filter = m_filter, rows, texts](const CancelToken& cancel) {
-            std::vector<bool> holds(rows.size(), false);
-            for (std::size_t i = 0; i < rows.size() && !cancel.isCancelled(); ++i) {
-                holds[i] = filter.matches(registry, *rows[i], texts[i]);
+        [&registry = m_context.registry(), filter = m_filter, asked,
+         texts = std::move(texts)](const CancelToken& cancel) {
+            std::vector<bool> holds(asked->size(), false);
+            for (std::size_t i = 0; i < asked->size() && !cancel.isCancelled(); ++i) {
+                holds[i] = filter.matches(registry, *(*asked)[i], texts[i]);
             }
             return holds;
         },
-        [this, rows](const std::vector<bool>& holds) { takeAsked(rows, holds); });
+        [this, asked](const std::vector<bool>& holds) { takeAsked(*asked, holds); });
 }
 
 void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds) {
     m_last = rows.back()->id;
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        if (holds[i] && (m_showInternal || !rows[i]->internal)) {
+        if ((holds[i] && (m_showInternal || !rows[i]->internal)) || m_marks.pinned.contains(rows[i]->id)) {
             m_found.push_back(rows[i]);
         }
     }
@@ -138,18 +183,23 @@ void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<boo
 
 // Ids ascend from 1 without gaps and the oldest go first, so the number of evicted ones is the highest id among them.
 void TrafficModel::dropEvicted() {
-    m_evicted = m_store->status().evicted;
+    const std::uint64_t before = std::exchange(m_evicted, m_store->status().evicted);
     m_digests->dropUpTo(ExchangeId{m_evicted});
     m_texts.dropUpTo(ExchangeId{m_evicted});
-    const auto kept =
-        std::find_if(m_rows.begin(), m_rows.end(), [this](const Row& row) { return numberOf(row->id) > m_evicted; });
-    const auto dropped = static_cast<int>(std::distance(m_rows.begin(), kept));
-    if (dropped == 0) {
+    if (m_evicted == before) {
         return;
     }
-    beginRemoveRows({}, 0, dropped - 1);
-    m_rows.erase(m_rows.begin(), kept);
-    endRemoveRows();
+    const auto gone = std::bind_front(&TrafficModel::isGone, this);
+    const auto end =
+        m_isGrouped ? m_rows.end() : std::ranges::upper_bound(m_rows, ExchangeId{m_evicted}, {}, &Exchange::id);
+    if (!std::is_partitioned(m_rows.begin(), end, gone)) {
+        reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
+    }
+    if (const auto kept = std::partition_point(m_rows.begin(), end, gone); kept != m_rows.begin()) {
+        beginRemoveRows({}, 0, static_cast<int>(kept - m_rows.begin()) - 1);
+        m_rows.erase(m_rows.begin(), kept);
+        endRemoveRows();
+    }
 }
 
 void TrafficModel::setFilter(TrafficFilter filter) {
@@ -164,10 +214,52 @@ void TrafficModel::setShowInternal(bool show) {
     reload();
 }
 
+void TrafficModel::setGrouped(bool byConnection) {
+    m_isGrouped = byConnection;
+    reload();
+}
+
+void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
+    if (const Row row = exchange(index)) {
+        m_marks.pinned.erase(row->id);
+        if (pinned) {
+            m_marks.pinned.emplace(row->id, row);
+        }
+        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
+    }
+}
+
+void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
+    if (const Row row = exchange(index)) {
+        m_marks.notes[row->id] = note;
+        m_texts.forget(row->id);
+        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
+    }
+}
+
+QString TrafficModel::note(ExchangeId id) const {
+    const auto found = m_marks.notes.find(id);
+    return found == m_marks.notes.end() ? QString() : found->second;
+}
+
+QModelIndex TrafficModel::nextProblem(const QModelIndex& from, bool backwards) const {
+    const int count = rowCount();
+    int row = from.isValid() || !backwards ? from.row() : 0;
+    for (int looked = 0; looked < count; ++looked) {
+        row = (row + (backwards ? count - 1 : 1)) % count;
+        if (hasProblem(*m_rows[static_cast<std::size_t>(row)])) {
+            return index(row, 0);
+        }
+    }
+    return {};
+}
+
 // By ids: the store goes on while it is asked one thing after the other.
 std::uint64_t TrafficModel::hiddenCount() const {
     const std::uint64_t looked = std::max(numberOf(m_last), m_evicted) - m_evicted;
-    return looked - std::min<std::uint64_t>(looked, m_rows.size() + m_found.size());
+    const auto outlived = static_cast<std::uint64_t>(
+        std::distance(m_marks.pinned.begin(), m_marks.pinned.upper_bound(ExchangeId{m_evicted})));
+    return looked + outlived - std::min<std::uint64_t>(looked + outlived, m_rows.size() + m_found.size());
 }
 
 std::uint64_t TrafficModel::waitingCount() const {
@@ -184,7 +276,15 @@ void TrafficModel::reload() {
     m_last = ExchangeId::None;
     m_evicted = m_store->status().evicted;
     m_found.clear();
+    for (const auto& [id, row] : m_marks.pinned) {
+        if (numberOf(id) <= m_evicted) {
+            m_found.push_back(row);
+        }
+    }
     lookAtSome();
+    if (m_isGrouped) {
+        std::ranges::sort(m_found, std::bind_front(&TrafficModel::isBefore, this));
+    }
     m_rows.assign(m_found.begin(), m_found.end());
     m_found.clear();
     m_inserted.start();
@@ -193,6 +293,9 @@ void TrafficModel::reload() {
 }
 
 bool TrafficModel::matches(const Exchange& exchange) {
+    if (m_marks.pinned.contains(exchange.id)) {
+        return true;
+    }
     if (exchange.internal && !m_showInternal) {
         return false;
     }
@@ -220,7 +323,7 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
     int lastChanged = -1;
     for (const Row& row : rows) {
         m_texts.forget(row->id);
-        const std::size_t at = positionOf(row->id);
+        const std::size_t at = positionOf(row);
         if (at < m_rows.size() && m_rows[at]->id == row->id) {
             firstChanged = std::min(firstChanged, static_cast<int>(at));
             lastChanged = std::max(lastChanged, static_cast<int>(at));
@@ -247,19 +350,23 @@ std::shared_ptr<const Exchange> TrafficModel::exchange(const QModelIndex& index)
     return index.isValid() && index.row() < rowCount() ? m_rows[static_cast<std::size_t>(index.row())] : nullptr;
 }
 
-// The row of that id, or where it would stand.
-std::size_t TrafficModel::positionOf(ExchangeId id) const {
-    const auto row = std::lower_bound(m_rows.begin(), m_rows.end(), id,
-                                      [](const Row& candidate, ExchangeId wanted) { return candidate->id < wanted; });
+// Where it stands, or would.
+std::size_t TrafficModel::positionOf(const Row& wanted) const {
+    const auto row = std::ranges::lower_bound(m_rows, wanted, std::bind_front(&TrafficModel::isBefore, this));
     return static_cast<std::size_t>(std::distance(m_rows.begin(), row));
 }
 
 std::vector<std::shared_ptr<const Exchange>> TrafficModel::shown() const {
-    return {m_rows.begin(), m_rows.end()};
+    std::vector<Row> rows(m_rows.begin(), m_rows.end());
+    if (m_isGrouped) {
+        std::ranges::sort(rows, {}, &Exchange::id);
+    }
+    return rows;
 }
 
 QModelIndex TrafficModel::indexOf(ExchangeId id) const {
-    const std::size_t at = positionOf(id);
+    const Row row = m_marks.pinned.contains(id) ? m_marks.pinned.at(id) : m_store->find(id);
+    const std::size_t at = row != nullptr ? positionOf(row) : m_rows.size();
     const bool found = at < m_rows.size() && m_rows[at]->id == id;
     return found ? index(static_cast<int>(at), 0) : QModelIndex();
 }
@@ -295,7 +402,8 @@ QString TrafficModel::text(const Exchange& exchange, int column) const {
         case ErrorColumn:
             return errorText(m_context.registry(), exchange);
         case SummaryColumn:
-            return summary(exchange);
+            return note(exchange.id).isEmpty() ? summary(exchange)
+                                               : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
         default:
             return {};
     }
@@ -324,6 +432,8 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
             return QVariant::fromValue(static_cast<qulonglong>(row->id));
         case InternalRole:
             return row->internal;
+        case PinnedRole:
+            return m_marks.pinned.contains(row->id);
         case ProblemRole:
             return hasProblem(*row);
         case OutcomeRole:

@@ -6,12 +6,15 @@
 #include "ui/models/reading_context.h"
 #include "ui/pages/filter_texts.h"
 #include "ui/pages/traffic_filter.h"
+#include "ui/pages/traffic_marks.h"
 
 #include <QAbstractTableModel>
 #include <QElapsedTimer>
 #include <QTimer>
 
 #include <deque>
+#include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -48,7 +51,8 @@ public:
         ExchangeIdRole = Qt::UserRole + 1,  // qulonglong
         InternalRole,                       // bool: sent by the program for itself
         ProblemRole,                        // bool: an error code, a failure, bytes left over
-        OutcomeRole                         // int: StatusKind, how bad it is
+        OutcomeRole,                        // int: StatusKind, how bad it is
+        PinnedRole                          // bool
     };
 
     TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent = nullptr);
@@ -60,9 +64,17 @@ public:
     // Shows what the filter lets through; words are looked for in every column, in any case.
     void setFilter(TrafficFilter filter);
     void setShowInternal(bool show);
+    void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
+    bool isGrouped() const { return m_isGrouped; }
+    // Marks stay with their store as long as it is open. A note stands before the summary; empty: none.
+    void setPinned(const QModelIndex& index, bool pinned);
+    void setNote(const QModelIndex& index, const QString& note);
+    QString note(ExchangeId id) const;
+    // The next row with a problem, around the end; invalid: none has one.
+    QModelIndex nextProblem(const QModelIndex& from, bool backwards) const;
 
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
-    std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in their order
+    std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, oldest first
     QModelIndex indexOf(ExchangeId id) const;                                  // invalid where it is not shown
     std::uint64_t hiddenCount() const;                                         // kept and looked at, but not shown
     std::uint64_t waitingCount() const;                                        // kept, but not looked at yet
@@ -86,7 +98,10 @@ private:
     void insertFound();
     void showRows(std::size_t at, const std::vector<Row>& rows);
     void showDigests(const std::vector<Row>& rows);
-    std::size_t positionOf(ExchangeId id) const;
+    bool isBefore(const Row& first, const Row& second) const;
+    void reorder(const std::function<void()>& change);
+    bool isGone(const Row& row) const;
+    std::size_t positionOf(const Row& wanted) const;
     QString summary(const Exchange& exchange) const;
     void dropEvicted();
     bool matches(const Exchange& exchange);
@@ -106,6 +121,9 @@ private:
     LatestWork m_asking;  // the filter, of the next rows
     QTimer m_more;
     bool m_showInternal = true;
+    bool m_isGrouped = false;
+    TrafficMarks m_marks;
+    std::map<std::weak_ptr<const ExchangeStore>, TrafficMarks, std::owner_less<>> m_otherMarks;
 };
 
 }  // namespace brokerscope

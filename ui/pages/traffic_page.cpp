@@ -9,16 +9,14 @@
 #include "ui/pages/failure_notice.h"
 #include "ui/pages/filter_field.h"
 #include "ui/pages/page_metrics.h"
-#include "ui/pages/traffic_columns.h"
-#include "ui/pages/traffic_delegate.h"
 #include "ui/pages/traffic_exporter.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_sources.h"
+#include "ui/pages/traffic_tools.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
-#include "ui/widgets/end_follower.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
@@ -34,19 +32,12 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
-#include <array>
-
 namespace brokerscope {
 
 namespace {
 
 constexpr int kFilterWidth = 420;
 constexpr int kTrafficTypingMs = 200;
-constexpr int kLeastSummaryLetters = 26;
-// Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
-constexpr std::array kUsualRow{
-    "00:00:00.000", "Conn.",     "127.0.0.1:00000", "AddPartitionsToTxn", "Version",
-    "Correlation",  "999 999 B", "Response",        "999.9 ms",           "UNKNOWN_TOPIC_OR_PARTITION"};
 
 }  // namespace
 
@@ -107,20 +98,16 @@ void TrafficPage::showSource() {
     // The same id means another exchange there.
     showExchange(nullptr);
     // A capture is read from its beginning, what goes on now from its end.
-    m_follower->setEnabled(!m_sources->isCapture());
     m_model->setStore(m_sources->store());
-    if (m_sources->isCapture()) {
-        m_table->scrollToTop();
-    } else {
-        m_table->scrollToBottom();
-    }
+    m_table->scrollToTop();
+    m_tools->setFollowing(!m_sources->isCapture());
 }
 
 QWidget* TrafficPage::makeBar() {
     auto* bar = new QWidget(this);
     m_filter = new FilterField(tr("Filter: api:Fetch version>=12 error!=NONE, any text…"),
                                trafficVocabulary(m_context.registry()), bar);
-    followFontWidth(*m_filter, kFilterWidth);
+    followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
     m_internal = new QCheckBox(tr("internal ones"), bar);
     m_internal->setChecked(true);
     m_internal->setToolTip(tr("Also what the program sends for itself: ApiVersions, Metadata, FindCoordinator"));
@@ -134,9 +121,11 @@ QWidget* TrafficPage::makeBar() {
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Margin);
-    layout->addWidget(m_filter);
+    layout->addWidget(m_filter, 2);
     layout->addWidget(m_internal);
     layout->addWidget(m_count, 1);
+    m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
+    layout->addWidget(m_tools);
     auto* open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), bar);
     open->setToolTip(tr("Open a recording or a packet capture (Ctrl+Shift+E)"));
     connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
@@ -212,10 +201,7 @@ void TrafficPage::readFilter() {
 }
 
 void TrafficPage::setUpTable() {
-    m_table->setItemDelegate(new TrafficDelegate(m_table));
-    m_follower = new EndFollower(*m_table);
     m_nothing = new ListPlaceholder(*m_table, {});
-    followFont(*this, [this] { fitColumns(); });
     connect(m_model, &QAbstractItemModel::rowsInserted, this, &TrafficPage::updateCount);
     connect(m_model, &TrafficModel::lookedOn, this, &TrafficPage::afterLooking);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &TrafficPage::showChosen);
@@ -247,29 +233,11 @@ QWidget* TrafficPage::makeDetails() {
     return details;
 }
 
-void TrafficPage::fitColumns() {
-    const QFontMetrics metrics = m_table->fontMetrics();
-    for (std::size_t column = 0; column < kUsualRow.size(); ++column) {
-        m_usualWidths[column] = metrics.horizontalAdvance(QLatin1String(kUsualRow[column])) + Metrics::CellRoom;
-        m_table->setColumnWidth(static_cast<int>(column), m_usualWidths[column]);
-    }
-    m_usualWidths[TrafficModel::SummaryColumn] = kLeastSummaryLetters * metrics.averageCharWidth();
-    hideColumns();
-}
-
-void TrafficPage::hideColumns() {
-    // The table itself is laid out later.
-    const int room =
-        width() - 2 * Metrics::Margin - 2 * m_table->frameWidth() - m_table->verticalScrollBar()->sizeHint().width();
-    const auto hidden = TrafficColumns::hidden(room, m_usualWidths);
-    for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
-        m_table->setColumnHidden(column, hidden[static_cast<std::size_t>(column)]);
-    }
-}
-
 void TrafficPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    hideColumns();
+    // The table itself is laid out later.
+    m_tools->setRoom(width() - 2 * Metrics::Margin - 2 * m_table->frameWidth() -
+                     m_table->verticalScrollBar()->sizeHint().width());
 }
 
 // The chosen exchange stays chosen where the list still shows it, or shows it again.

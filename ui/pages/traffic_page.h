@@ -4,7 +4,6 @@
 #include "ui/models/pool_work.h"
 #include "ui/models/reading_context.h"
 #include "ui/pages/assumed_request.h"
-#include "ui/pages/traffic_columns.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -23,7 +22,6 @@ namespace brokerscope {
 
 class AssumedRequestBox;
 class ElidedLabel;
-class EndFollower;
 class FilterField;
 class Inspector;
 class ListPlaceholder;
@@ -33,6 +31,7 @@ class OpenDocument;
 class TrafficExporter;
 class TrafficModel;
 class TrafficSources;
+class TrafficTools;
 enum class ExchangeForm : std::uint8_t;
 
 // Every exchange of this run, or of a packet capture that was opened; the chosen one opens below, request or answer.
@@ -63,6 +62,7 @@ public:
     AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
     TrafficSources& sources() const { return *m_sources; }
     QTableView& table() const { return *m_table; }
+    TrafficTools& tools() const { return *m_tools; }
     Inspector& inspector() const { return *m_inspector; }
     QPushButton& compose() const { return *m_compose; }
     QSplitter& rows() const { return *m_rows; }
@@ -84,8 +84,6 @@ private:
     QPushButton* makeExport(QWidget* bar);
     QWidget* makeDetails();
     void setUpTable();
-    void fitColumns();
-    void hideColumns();
     void readFilter();
     void afterLooking();
     void updateCount();
@@ -102,10 +100,9 @@ private:
     TrafficModel* m_model = nullptr;
     TrafficSources* m_sources = nullptr;
     QTableView* m_table = nullptr;
-    std::array<int, TrafficColumns::kCount> m_usualWidths{};
+    TrafficTools* m_tools = nullptr;
     FilterField* m_filter = nullptr;
     ListPlaceholder* m_nothing = nullptr;
-    EndFollower* m_follower = nullptr;
     QTimer m_typing;  // in the filter
     QCheckBox* m_internal = nullptr;
     ElidedLabel* m_count = nullptr;

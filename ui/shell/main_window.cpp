@@ -19,6 +19,7 @@
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/pages/traffic_sources.h"
+#include "ui/pages/traffic_tools.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/connection_bar.h"
 #include "ui/shell/groups_link.h"
@@ -49,6 +50,8 @@ namespace {
 
 constexpr QSize kFirstSize(1440, 900);
 const QString kReferenceState = QStringLiteral("reference/state");
+const QString kTrafficState = QStringLiteral("traffic/state");
+constexpr ExchangeStoreLimits kKeptOfARun{.count = 1'000'000};
 
 QString factsText(const SchemaRegistry& registry, const ClusterView& view) {
     QStringList facts;
@@ -73,7 +76,8 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     : m_registry(registry ? std::move(registry)
                           : std::shared_ptr<const SchemaRegistry>(std::shared_ptr<void>(), &SchemaRegistry::embedded()))
     , m_settings(std::move(settings))
-    , m_context(*m_registry, m_settings.limits) {
+    , m_context(*m_registry, m_settings.limits)
+    , m_workbench(std::make_shared<ExchangeStore>(kKeptOfARun)) {
     setWindowTitle(tr("Brokerscope"));
     setObjectName(QStringLiteral("window"));
     m_actions = new Actions(*this);
@@ -203,6 +207,7 @@ void MainWindow::restore() {
         }
     }
     m_reference->restoreState(m_settings.layouts.value(kReferenceState));
+    m_traffic->tools().restoreState(m_settings.layouts.value(kTrafficState));
     m_cluster->setAddress(m_settings.bootstrap);
     if (!m_settings.dataFolder.isEmpty()) {
         m_compose->history().open(m_settings.dataFolder + QStringLiteral("/history.bsrec"));
@@ -246,6 +251,7 @@ WindowSettings MainWindow::settings() const {
         settings.layouts.insert(name, splitter->saveState());
     }
     settings.layouts.insert(kReferenceState, m_reference->state());
+    settings.layouts.insert(kTrafficState, m_traffic->tools().state());
     return settings;
 }
 

@@ -87,6 +87,7 @@ private:
     void onPage(Page page, ActionId id, std::function<void()> handler);  // the action shows the page first
     void setUpMessageActions();
     void setUpRequestActions();
+    void setUpTrafficActions();
     void setUpEditing();
     void setUpPages();
     void setUpTopics();

@@ -19,6 +19,7 @@
 #include "ui/pages/topics_page.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
+#include "ui/pages/traffic_tools.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/quick_go.h"
@@ -67,6 +68,7 @@ void MainWindow::setUpActions() {
     });
     setUpMessageActions();
     setUpRequestActions();
+    setUpTrafficActions();
 }
 
 // Of the message that the shown page has in its inspector, and of the look of all of them.
@@ -132,9 +134,17 @@ void MainWindow::setUpRequestActions() {
             m_compose->chooseNewestVersion();
         }
     });
-    on(ActionId::OpenInCompose, [this] { m_traffic->openInCompose(); });
+}
+
+void MainWindow::setUpTrafficActions() {
+    m_actions->on(ActionId::OpenInCompose, this, [this] { m_traffic->openInCompose(); });
     const auto onTraffic = std::bind_front(&MainWindow::onPage, this, Page::Traffic);
     onTraffic(ActionId::FilterTraffic, [this] { m_traffic->focusFilter(); });
+    onTraffic(ActionId::PinExchange, [this] { m_traffic->tools().togglePin(); });
+    onTraffic(ActionId::NoteExchange, [this] { m_traffic->tools().askForNote(); });
+    onTraffic(ActionId::NextError, [this] { m_traffic->tools().stepToProblem(false); });
+    onTraffic(ActionId::PreviousError, [this] { m_traffic->tools().stepToProblem(true); });
+    onTraffic(ActionId::ShowStatistics, [this] { m_traffic->tools().showStatistics(); });
     onTraffic(ActionId::OpenTraffic, [this] { m_traffic->askForFile(); });
     onTraffic(ActionId::SaveRecording, [this] { m_traffic->askForExport(ExchangeForm::Recording); });
     onTraffic(ActionId::ReplayRecording, [this] { m_traffic->askForReplay(); });

@@ -238,5 +238,60 @@ TEST_F(TrafficModelTest, whatIsFilteredStaysOutWhenNewOnesCome) {
     EXPECT_TRUE(model.index(0, 0).data(TrafficModel::InternalRole).toBool());
 }
 
+std::vector<int> listedIds(const TrafficModel& model) {
+    std::vector<int> ids;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        ids.push_back(model.index(row, 0).data(TrafficModel::ExchangeIdRole).toInt());
+    }
+    return ids;
+}
+
+TEST_F(TrafficModelTest, aPinOutlivesEvictionFiltersAndALookAtAnotherStore) {
+    for (int id = 1; id <= 6; ++id) {
+        store->append(answeredMetadata());
+        model.append();
+        model.setPinned(model.indexOf(ExchangeId{2}), true);
+    }
+    EXPECT_EQ(listedIds(model), (std::vector{2, 4, 5, 6}));
+    model.setNote(model.indexOf(ExchangeId{5}), QStringLiteral("suspect"));
+    model.setStore(std::make_shared<ExchangeStore>());
+    EXPECT_EQ(model.rowCount(), 0);
+    model.setStore(store);
+    model.setFilter(filterOf(QStringLiteral("suspect")));
+    EXPECT_EQ(listedIds(model), (std::vector{2, 5}));
+    EXPECT_EQ(model.hiddenCount(), 2U);
+}
+
+TEST_F(TrafficModelTest, groupedRowsComeAndGoWithinTheirConnection) {
+    const auto add = [this](std::uint32_t connection) {
+        Exchange exchange = answeredMetadata();
+        exchange.connection = ConnectionId{connection};
+        store->append(exchange);
+        model.append();
+    };
+    model.setGrouped(true);
+    add(2);
+    add(2);
+    const QPersistentModelIndex second = model.index(1, 0);
+    add(1);
+    EXPECT_EQ(listedIds(model), (std::vector{3, 1, 2}));
+    add(1);
+    EXPECT_EQ(listedIds(model), (std::vector{3, 4, 2}));
+    EXPECT_EQ(second, model.indexOf(ExchangeId{2}));
+    EXPECT_EQ(model.shown().front()->id, ExchangeId{2}) << "exports and replays keep the order of time";
+}
+
+TEST_F(TrafficModelTest, problemsAreFoundAroundTheEnd) {
+    EXPECT_FALSE(model.nextProblem({}, false).isValid());
+    for (const Exchange& exchange : {closedMetadata(), answeredMetadata(), closedMetadata()}) {
+        store->append(exchange);
+    }
+    model.append();
+    EXPECT_EQ(model.nextProblem({}, false).row(), 0);
+    EXPECT_EQ(model.nextProblem(model.index(0, 0), false).row(), 2);
+    EXPECT_EQ(model.nextProblem(model.index(2, 0), false).row(), 0);
+    EXPECT_EQ(model.nextProblem(model.index(0, 0), true).row(), 2);
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -1,0 +1,70 @@
+#include "tests/gui/connected_window.h"
+
+#include "core/schema/api_keys.h"
+#include "ui/pages/colour_rules_dialog.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/request_tools.h"
+#include "ui/pages/statistics_window.h"
+#include "ui/pages/traffic_delegate.h"
+#include "ui/pages/traffic_model.h"
+#include "ui/pages/traffic_page.h"
+#include "ui/pages/traffic_tools.h"
+#include "ui/style/palette.h"
+
+#include <QLineEdit>
+#include <QTableView>
+#include <QTest>
+
+namespace brokerscope {
+namespace {
+
+TEST_F(ConnectedWindow, AnErrorIsFoundPinnedAndCounted) {
+    compose(api_key::kMetadata, 9);
+    ASSERT_NE(sendAndWait(), nullptr);
+    m_window.compose().tools().malform(FrameFault::UnknownVersion);
+    m_window.compose().send();
+    clickLast(m_window.compose(), QStringLiteral("Send Metadata"));
+    TrafficPage& page = m_window.traffic();
+    ASSERT_TRUE(waitUntil([&] { return page.model().nextProblem({}, false).isValid(); }));
+    QTest::keyClick(&m_window, Qt::Key_F7);
+    QTest::keyClick(&m_window, Qt::Key_P, Qt::ControlModifier);
+    page.setFilterText(QStringLiteral("api:Metadata version:9"));
+    ASSERT_TRUE(waitUntil([&] { return page.model().rowCount() == 2; }));
+    QTest::keyClick(&m_window, Qt::Key_I, Qt::ControlModifier);
+    const QAbstractItemModel& sums = *page.tools().statistics().table().model();
+    ASSERT_TRUE(waitUntil([&] { return sums.rowCount() == 2; }));
+    EXPECT_EQ(sums.index(1, 0).data().toString(), QStringLiteral("Metadata"));
+    EXPECT_EQ(sums.index(1, 1).data().toInt(), 2);
+    EXPECT_EQ(sums.index(1, 2).data().toInt(), 1);
+}
+
+TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
+    m_window.showPage(Page::Traffic);
+    TrafficPage& page = m_window.traffic();
+    ASSERT_TRUE(waitUntil([&] { return page.model().rowCount() >= 2; }));
+    chooseEntry(page.tools(), "Colour rules…");
+    auto* dialog = page.findChild<ColourRulesDialog*>();
+    auto* line = dialog->findChild<QLineEdit*>();
+    line->setText(QStringLiteral("apy:Metadata"));
+    dialog->accept();
+    ASSERT_TRUE(dialog->isVisible());
+    line->setText(QStringLiteral("api:Metadata"));
+    dialog->accept();
+    page.table().clearSelection();
+    const auto groundOf = [&table = page.table()](int row) {
+        return table.viewport()->grab().toImage().pixel(table.columnWidth(0) - 2, table.rowViewportPosition(row) + 2);
+    };
+    EXPECT_EQ(groundOf(1), Palette::of(page.palette()).tintFill(0).rgb());
+    EXPECT_NE(groundOf(0), groundOf(1));
+    chooseEntry(page.tools(), "Broker");
+    page.table().setColumnWidth(TrafficModel::ApiColumn, 77);
+
+    const MainWindow tomorrow(nullptr, m_window.settings());
+    EXPECT_TRUE(tomorrow.traffic().table().isColumnHidden(TrafficModel::BrokerColumn));
+    EXPECT_EQ(tomorrow.traffic().table().columnWidth(TrafficModel::ApiColumn), 77);
+    EXPECT_EQ(tomorrow.traffic().tools().delegate().rules().size(), 1U);
+}
+
+}  // namespace
+
+}  // namespace brokerscope
