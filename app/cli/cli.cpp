@@ -48,6 +48,11 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
     app.add_option("--bootstrap", options.bootstrap, "Brokers to begin with: HOST:PORT[,HOST:PORT]")
         ->group(kConnection)
         ->type_name("HOST:PORT");
+    app.add_option_function<std::string>(
+           "--profile", [&options](const std::string& name) { options.profile = name; },
+           "Connect as a profile of the window does; other options go before it")
+        ->group(kConnection)
+        ->type_name("NAME");
     app.add_option("--timeout", options.timeout, "How long to wait for each answer: 500ms, 30s, 2m (default 30s)")
         ->group(kConnection)
         ->type_name("TIME");
@@ -293,7 +298,7 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
         streams.err << app.help();
         return kUsageError;
     }
-    if (const auto prepared = context.prepare(); !prepared) {
+    if (const auto prepared = applyProfile(context).and_then([&context] { return context.prepare(); }); !prepared) {
         return context.fail(prepared.error());
     }
     if (const auto checked = checkConnectionOptions(context); !checked) {

@@ -21,6 +21,7 @@ struct GlobalOptions {
 // Options of the commands that talk to brokers. Others accept and ignore them, since they may stand before the command.
 struct ConnectionOptions {
     std::string bootstrap;
+    std::optional<std::string> profile;
     std::string timeout = "30s";
     std::optional<std::string> clientId;  // absent: bscope
     std::vector<std::string> resolve;     // HOST:PORT=HOST:PORT

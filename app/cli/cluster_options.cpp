@@ -1,28 +1,36 @@
 #include "app/cli/cluster_options.h"
 
+#include "core/workbench/profile.h"
+
 #include <array>
 #include <charconv>
 #include <istream>
 #include <ostream>
 
 namespace brokerscope {
-namespace {
 
-Result<void> readResolve(ClusterSettings& settings, const std::string& text) {
-    const std::size_t equals = text.find('=');
-    if (equals == std::string::npos) {
-        return failure(MessageId::InvalidValue, {"--resolve", text, "HOST:PORT=HOST:PORT"});
+Result<void> applyProfile(CommandContext& context) {
+    ConnectionOptions& options = context.connection;
+    if (!options.profile) {
+        return {};
     }
-    const auto from = Endpoint::parse(text.substr(0, equals));
-    const auto to = Endpoint::parse(text.substr(equals + 1));
-    if (!from || !to) {
-        return failure(MessageId::InvalidValue, {"--resolve", text, "HOST:PORT=HOST:PORT"});
+    const auto profile = loadProfile(profilesPath(), QString::fromStdString(*options.profile));
+    if (!profile) {
+        return tl::unexpected(profile.error());
     }
-    settings.resolve[*from] = *to;
+    if (options.bootstrap.empty()) {
+        options.bootstrap = profile->bootstrap.toStdString();
+    }
+    if (!options.clientId && !profile->clientId.isEmpty()) {
+        options.clientId = profile->clientId.toStdString();
+    }
+    options.readOnly = options.readOnly || profile->readOnly;
+    // Of mappings the last one counts, of definitions the first.
+    std::ranges::transform(profile->resolve, std::inserter(options.resolve, options.resolve.begin()),
+                           &QString::toStdString);
+    std::ranges::transform(profile->schemas, std::back_inserter(context.global.schemas), &QString::toStdString);
     return {};
 }
-
-}  // namespace
 
 Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::string_view text) {
     struct Unit {
@@ -63,9 +71,11 @@ Result<ClusterSettings> readSettings(const CommandContext& context) {
     settings.timeout = *timeout;
     settings.clientId = options.clientId.value_or("bscope");
     for (const std::string& resolve : options.resolve) {
-        if (const auto read = readResolve(settings, resolve); !read) {
-            return tl::unexpected<Error>(read.error());
+        const auto mapping = parseAddressMapping("--resolve", resolve);
+        if (!mapping) {
+            return tl::unexpected(mapping.error());
         }
+        settings.resolve[mapping->first] = mapping->second;
     }
     settings.negotiate = !options.noNegotiation;
     settings.readOnly = options.readOnly;

@@ -8,6 +8,10 @@
 
 namespace brokerscope {
 
+// Fills in what --profile says and the command line does not; a read-only profile stays so. Before the context is
+// prepared. Errors: as loadProfile().
+Result<void> applyProfile(CommandContext& context);
+
 // The connection options as the workbench wants them. Errors: InvalidValue naming the option; Other where --bootstrap
 // is missing.
 Result<ClusterSettings> clusterSettings(const CommandContext& context);

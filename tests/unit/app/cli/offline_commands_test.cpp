@@ -374,8 +374,7 @@ TEST(CommandLine, GlobalOptionsStandOnEitherSide) {
 }
 
 TEST(CommandLine, OptionsOfLaterIssuesAreUnknown) {
-    for (const std::vector<std::string>& line : {std::vector<std::string>{"send", "Metadata", "--profile", "p"},
-                                                 {"send", "Metadata", "--config", "c"},
+    for (const std::vector<std::string>& line : {std::vector<std::string>{"send", "Metadata", "--config", "c"},
                                                  {"send", "Metadata", "-X", "a=b"},
                                                  {"send", "Metadata", "--keylog", "k"}}) {
         const CliRun run = runBscope(line);

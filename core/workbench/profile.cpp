@@ -1,0 +1,162 @@
+#include "core/workbench/profile.h"
+
+#include "core/collections/commented_json.h"
+#include "core/collections/text_place.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSaveFile>
+#include <QStandardPaths>
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr qint64 kLargestProfilesFile = 1 << 20;  // bytes
+
+QJsonObject objectOfProfile(const Profile& profile) {
+    QJsonObject object;
+    object[u"name"] = profile.name;
+    object[u"id"] = profile.id;
+    object[u"colour"] = profile.colour;
+    object[u"bootstrap"] = profile.bootstrap;
+    object[u"clientId"] = profile.clientId;
+    object[u"schemas"] = QJsonArray::fromStringList(profile.schemas);
+    object[u"resolve"] = QJsonArray::fromStringList(profile.resolve);
+    object[u"environment"] = profile.environment;
+    object[u"readOnly"] = profile.readOnly;
+    return object;
+}
+
+Profile profileOfObject(const QJsonObject& object) {
+    const QString name = object[u"name"].toString();
+    const QString id = object[u"id"].toString();
+    return {.name = name,
+            .id = id.isEmpty() ? name : id,
+            .colour = object[u"colour"].toInt(),
+            .bootstrap = object[u"bootstrap"].toString(),
+            .clientId = object[u"clientId"].toString(),
+            .schemas = object[u"schemas"].toVariant().toStringList(),
+            .resolve = object[u"resolve"].toVariant().toStringList(),
+            .environment = object[u"environment"].toString(),
+            .readOnly = object[u"readOnly"].toBool()};
+}
+
+Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
+    const auto refuse = [&json](const std::string& path, std::string_view why) {
+        const TextPlace place = placeOf(json.text(), json.nearestPart(path).begin);
+        return failure(MessageId::Other,
+                       {fmt::format("line {}, column {}: {} {}", place.line, place.column, path, why)});
+    };
+    const QJsonValue all = QJsonDocument::fromJson(QByteArray::fromStdString(json.plain()))[u"profiles"];
+    if (!all.isArray()) {
+        return refuse("profiles", "is no list");
+    }
+    const QJsonObject pattern = objectOfProfile({});
+    QList<Profile> profiles;
+    for (const QJsonValue entry : all.toArray()) {
+        const QJsonObject object = entry.toObject();
+        const std::string path = fmt::format("profiles[{}]", profiles.size());
+        for (const QString& key : object.keys()) {
+            if (pattern[key].type() != object[key].type()) {
+                return refuse(path + '.' + key.toStdString(),
+                              pattern.contains(key) ? "has a value of another type" : "is no key of a profile");
+            }
+        }
+        const Profile profile = profileOfObject(object);
+        if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
+            return refuse(path, "needs a name of its own");
+        }
+        profiles.append(profile);
+    }
+    return profiles;
+}
+
+}  // namespace
+
+Result<std::pair<Endpoint, Endpoint>> parseAddressMapping(const std::string& what, const std::string& text) {
+    const std::size_t equals = text.find('=');
+    const auto from = Endpoint::parse(text.substr(0, equals));
+    const auto to = Endpoint::parse(equals == std::string::npos ? std::string() : text.substr(equals + 1));
+    if (!from || !to) {
+        return failure(MessageId::InvalidValue, {what, text, "HOST:PORT=HOST:PORT"});
+    }
+    return std::pair{*from, *to};
+}
+
+Result<ClusterSettings> Profile::clusterSettings() const {
+    auto addresses = Endpoint::parseList(bootstrap.toStdString());
+    if (!addresses) {
+        return tl::unexpected(addresses.error());
+    }
+    ClusterSettings settings;
+    settings.bootstrap = std::move(*addresses);
+    settings.readOnly = readOnly;
+    if (!clientId.isEmpty()) {
+        settings.clientId = clientId.toStdString();
+    }
+    for (const QString& text : resolve) {
+        const auto mapping = parseAddressMapping("address mapping", text.toStdString());
+        if (!mapping) {
+            return tl::unexpected(mapping.error());
+        }
+        settings.resolve[mapping->first] = mapping->second;
+    }
+    return settings;
+}
+
+QString profilesPath() {
+    return qEnvironmentVariable("BROKERSCOPE_PROFILES",
+                                QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
+                                    QStringLiteral("/brokerscope/profiles.json"));
+}
+
+Result<QList<Profile>> loadProfiles(const QString& path) {
+    QFile file(path);
+    if (!file.exists()) {
+        return QList<Profile>();
+    }
+    if (!file.open(QIODevice::ReadOnly) || file.size() > kLargestProfilesFile) {
+        return failure(
+            MessageId::FileUnreadable,
+            {path.toStdString(), file.isOpen() ? "it has more than 1 MiB" : file.errorString().toStdString()});
+    }
+    auto profiles =
+        CommentedJson::parse(QString::fromUtf8(file.read(kLargestProfilesFile)).toStdString()).and_then(profilesOfJson);
+    return profiles ? profiles : failure(MessageId::FileUnreadable, {path.toStdString(), profiles.error().text()});
+}
+
+Result<Profile> loadProfile(const QString& path, const QString& name) {
+    return loadProfiles(path).and_then([&](const QList<Profile>& profiles) -> Result<Profile> {
+        std::vector<std::string> names;
+        for (const Profile& profile : profiles) {
+            if (profile.name == name) {
+                return profile;
+            }
+            names.push_back(profile.name.toStdString());
+        }
+        return failure(MessageId::Other,
+                       {fmt::format("no profile is called \"{}\"; {} has {}{}", name.toStdString(), path.toStdString(),
+                                    fmt::join(names, ", "), names.empty() ? "none" : "")});
+    });
+}
+
+Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles) {
+    QJsonArray all;
+    for (const Profile& profile : profiles) {
+        all.append(objectOfProfile(profile));
+    }
+    QDir().mkpath(QFileInfo(path).path());
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly) ||
+        file.write(QJsonDocument(QJsonObject{{QStringLiteral("profiles"), all}}).toJson()) < 0 || !file.commit()) {
+        return failure(MessageId::FileUnwritable, {path.toStdString(), file.errorString().toStdString()});
+    }
+    return {};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,45 @@
+#include "tests/unit/app/cli/cli_run.h"
+
+#include "tests/support/temporary_path.h"
+
+#include <QByteArray>
+
+#include <fstream>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+using ::testing::HasSubstr;
+
+testing::CliRun runWithProfiles(std::string_view file, const std::vector<std::string>& arguments) {
+    const std::string path = temporaryPath("profiles.json").string();
+    std::ofstream(path) << file;
+    qputenv("BROKERSCOPE_PROFILES", QByteArray::fromStdString(path));
+    const auto run = testing::runBscope(arguments);
+    qunsetenv("BROKERSCOPE_PROFILES");
+    std::filesystem::remove(path);
+    return run;
+}
+
+TEST(ProfileOption, SaysWhatTheCommandLineDoesNot) {
+    const auto* file = R"({"profiles":[{"name":"p","bootstrap":"k:1","resolve":["k:1=127.0.0.1:1"],"readOnly":true}]})";
+    EXPECT_THAT(runWithProfiles(file, {"--profile", "p", "versions"}).err, HasSubstr("k:1 at 127.0.0.1:1"));
+    EXPECT_THAT(runWithProfiles(file, {"--profile", "p", "--resolve", "k:1=127.0.0.1:2", "versions"}).err,
+                HasSubstr("k:1 at 127.0.0.1:2"));
+    EXPECT_THAT(runWithProfiles(file, {"--profile", "p", "--yes", "send", "DeleteTopics"}).err, HasSubstr("read-only"));
+    EXPECT_THAT(runWithProfiles(file, {"--profile", "q", "versions"}).err, HasSubstr("has p\n"));
+}
+
+TEST(ProfileOption, ALockThatIsMisspelledIsNoProfile) {
+    for (const std::string lock : {R"("readonly":true)", R"("readOnly":"yes")"}) {
+        const auto run =
+            runWithProfiles("{\"profiles\":[{\"name\":\"p\",\n" + lock + "}]}", {"--profile", "p", "apis"});
+        EXPECT_EQ(run.status, 2);
+        EXPECT_THAT(run.err, HasSubstr("line 2, column 12: profiles[0].read"));
+    }
+}
+
+}  // namespace
+
+}  // namespace brokerscope
