@@ -152,7 +152,6 @@ void ComposePage::setCluster(const ClusterView& view) {
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
     m_tools->setCluster(view);
-    m_draft.setOffers(entityOffers(view.snapshot.get()));
     m_response->setNames(entityNames(view.snapshot.get()));
     showVersion();
     if (view.versions && !wasKnown) {

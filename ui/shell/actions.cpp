@@ -33,7 +33,7 @@ constexpr std::array kActions{
     ActionSpec{ActionId::ShowTopics, "Go", QT_TR_NOOP("Topics"), "topics", "Ctrl+5"},
     ActionSpec{ActionId::ShowFiles, "Go", QT_TR_NOOP("Files"), "files", "Ctrl+6"},
     ActionSpec{ActionId::ShowReference, "Go", QT_TR_NOOP("Reference"), "reference", "Ctrl+7"},
-    ActionSpec{ActionId::QuickGo, "Go", QT_TR_NOOP("Go to API, page or action…"), "search", "Ctrl+K"},
+    ActionSpec{ActionId::QuickGo, "Go", QT_TR_NOOP("Go to anything…"), "search", "Ctrl+K"},
     ActionSpec{ActionId::FindInMessage, QT_TR_NOOP("Message"), QT_TR_NOOP("Find in message…"), "search", "Ctrl+F"},
     ActionSpec{ActionId::GoToOffset, "Message", QT_TR_NOOP("Go to offset…"), "bytes", "Ctrl+G"},
     ActionSpec{ActionId::FirstError, "Message", QT_TR_NOOP("Go to the first error"), "error", "F8"},

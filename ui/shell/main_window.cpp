@@ -7,6 +7,7 @@
 #include "ui/pages/cluster_page.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
+#include "ui/pages/entity_directory.h"
 #include "ui/pages/exchange_texts.h"
 #include "ui/pages/file_view.h"
 #include "ui/pages/files_page.h"
@@ -22,6 +23,7 @@
 #include "ui/pages/traffic_tools.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/connection_bar.h"
+#include "ui/shell/destinations.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/limits_dialog.h"
 #include "ui/shell/quick_go.h"
@@ -81,7 +83,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     setWindowTitle(tr("Brokerscope"));
     setObjectName(QStringLiteral("window"));
     m_actions = new Actions(*this);
-    m_quickGo = new QuickGo(*m_registry, m_actions->all(), this);
+    m_quickGo = new QuickGo(this);
     m_quickGo->setShortcutHint(m_actions->keys(ActionId::QuickGo));
     m_bar = new ConnectionBar(*m_actions, *m_quickGo, this);
     m_rail = new PageRail(this);
@@ -89,6 +91,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     m_status = new StatusLine(this);
     m_cluster = new ClusterPage(m_workbench, *m_registry, this);
     m_compose = new ComposePage(m_workbench, m_context, this);
+    m_directory = new EntityDirectory(m_workbench, m_compose->draft());
     m_traffic = new TrafficPage(m_context, m_workbench.exchanges(), this);
     m_groups = new GroupsPage(*m_registry, this);
     m_groupsLink = new GroupsLink(m_workbench, m_context, *m_groups, this);
@@ -138,14 +141,11 @@ void MainWindow::setUpLayout() {
 
 void MainWindow::setUpPages() {
     connect(m_rail, &PageRail::currentPageChanged, this, [this](int page) { showPage(static_cast<Page>(page)); });
-    connect(m_quickGo, &QuickGo::pageChosen, this, &MainWindow::showPage);
-    connect(m_quickGo, &QuickGo::actionChosen, this, [](QAction* action) { action->trigger(); });
-    const auto composeApi = [this](int apiKey) {
+    new Destinations(*this, *m_quickGo, *m_directory);
+    connect(m_cluster, &ClusterPage::composeWanted, this, [this](int apiKey) {
         showPage(Page::Compose);
         m_compose->chooseApi(apiKey);
-    };
-    connect(m_quickGo, &QuickGo::apiChosen, this, composeApi);
-    connect(m_cluster, &ClusterPage::composeWanted, this, composeApi);
+    });
     connect(m_cluster, &ClusterPage::connectRequested, this, &MainWindow::connectTo);
     connect(m_cluster, &ClusterPage::disconnectRequested, m_actions->action(ActionId::Disconnect), &QAction::trigger);
     connect(m_cluster, &ClusterPage::openFilesRequested, m_actions->action(ActionId::OpenFiles), &QAction::trigger);
@@ -352,6 +352,7 @@ void MainWindow::showState(ClusterState state, const QString& sentence) {
 
 void MainWindow::showCluster(const ClusterView& view) {
     m_cluster->setCluster(view);
+    m_directory->setCluster(view);
     m_compose->setCluster(view);
     m_traffic->setCluster(view);
     m_topics->setCluster(view);

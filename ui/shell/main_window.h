@@ -21,6 +21,7 @@ class ClusterPage;
 class ComparisonWindow;
 class ComposePage;
 class ConnectionBar;
+class EntityDirectory;
 class FilesPage;
 class GroupsLink;
 class GroupsPage;
@@ -132,6 +133,7 @@ private:
     StatusLine* m_status = nullptr;
     ClusterPage* m_cluster = nullptr;
     ComposePage* m_compose = nullptr;
+    EntityDirectory* m_directory = nullptr;
     TrafficPage* m_traffic = nullptr;
     GroupsPage* m_groups = nullptr;
     GroupsLink* m_groupsLink = nullptr;

@@ -3,80 +3,91 @@
 #include "ui/style/icons.h"
 
 #include <QAbstractItemView>
-#include <QAction>
 #include <QCompleter>
 #include <QStandardItemModel>
 
-namespace brokerscope {
+#include <algorithm>
+#include <utility>
 
+namespace brokerscope {
 namespace {
 
-enum Kind : int { ApiEntry, PageEntry, ActionEntry };
-enum Role : int { KindRole = Qt::UserRole + 1, ValueRole };
 constexpr int kVisibleEntries = 14;
+constexpr std::size_t kMostOffered = 200;
 
 }  // namespace
 
-QuickGo::QuickGo(const SchemaRegistry& registry, const std::vector<QAction*>& actions, QWidget* parent)
-    : SearchField(tr("Go to API, page or action…"), parent)
+QuickGo::QuickGo(QWidget* parent)
+    : SearchField(tr("Go to API, field, topic, group, action…"), parent)
     , m_entries(new QStandardItemModel(this))
     , m_completer(new QCompleter(m_entries, this)) {
-    for (const Page page : kPages) {
-        addEntry(tr("%1 page").arg(pageTitle(page)), pageIcon(page), PageEntry, static_cast<int>(page));
+    m_completer->setWidget(this);
+    m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
+    m_completer->setMaxVisibleItems(kVisibleEntries);
+    connect(m_completer, qOverload<const QModelIndex&>(&QCompleter::activated), this,
+            [this](const QModelIndex& index) { take(index.row()); });
+    connect(this, &SearchField::resultsWanted, this,
+            [this] { take(std::max(m_completer->popup()->currentIndex().row(), 0)); });
+    connect(this, &QLineEdit::textChanged, this, [this] {
+        if (!std::exchange(m_isTyping, !text().isEmpty())) {
+            Q_EMIT destinationsWanted();
+        }
+        offer();
+    });
+}
+
+void QuickGo::setDestinations(std::vector<Destination> destinations) {
+    m_destinations = std::move(destinations);
+    offer();
+}
+
+QStringList QuickGo::offers() const {
+    QStringList texts;
+    for (int row = 0; row < m_entries->rowCount(); ++row) {
+        texts.append(m_entries->item(row)->text());
     }
-    for (const ApiInfo& api : registry.apis()) {
-        if (!api.request.isEmpty()) {
-            addEntry(QStringLiteral("%1 · %2").arg(QString::fromStdString(api.name)).arg(api.key),
-                     QStringLiteral("compose"), ApiEntry, api.key);
+    return texts;
+}
+
+void QuickGo::offer() {
+    const QString typed = text().simplified();
+    const QStringList words = typed.split(u' ', Qt::SkipEmptyParts);
+    m_offered.clear();
+    for (const Destination& one : m_destinations) {
+        const auto has = [&one](const QString& word) {
+            return one.name.contains(word, Qt::CaseInsensitive) || one.detail.contains(word, Qt::CaseInsensitive);
+        };
+        if (!words.isEmpty() && std::ranges::all_of(words, has)) {
+            m_offered.push_back(&one);
         }
     }
-    for (QAction* action : actions) {
-        addEntry(action->text(), QString(), ActionEntry, QVariant::fromValue<QObject*>(action));
+    std::ranges::stable_sort(m_offered, std::greater(), [&typed](const Destination* one) {
+        const bool begins = one->name.startsWith(typed, Qt::CaseInsensitive);
+        return std::tuple{(begins && one->name.size() == typed.size()) || one->detail.endsWith(u' ' + typed), begins,
+                          one->name.contains(typed, Qt::CaseInsensitive)};
+    });
+    m_offered.resize(std::min(m_offered.size(), kMostOffered));
+    QList<QStandardItem*> items;
+    for (const Destination* one : m_offered) {
+        items.append(
+            new QStandardItem(icon(one->icon, IconRole::Muted), QStringLiteral("%1 · %2").arg(one->name, one->detail)));
     }
-
-    m_completer->setCaseSensitivity(Qt::CaseInsensitive);
-    m_completer->setFilterMode(Qt::MatchContains);
-    m_completer->setMaxVisibleItems(kVisibleEntries);
-    setCompleter(m_completer);
-    connect(
-        m_completer, qOverload<const QModelIndex&>(&QCompleter::activated), this,
-        [this](const QModelIndex& index) { take(index); }, Qt::QueuedConnection);
-    connect(this, &SearchField::resultsWanted, this, &QuickGo::takeFirst);
-}
-
-void QuickGo::addEntry(const QString& text, const QString& iconName, int kind, const QVariant& value) {
-    auto* item = new QStandardItem(text);
-    if (!iconName.isEmpty()) {
-        item->setIcon(icon(iconName, IconRole::Muted));
-    }
-    item->setData(kind, KindRole);
-    item->setData(value, ValueRole);
-    m_entries->appendRow(item);
-}
-
-void QuickGo::takeFirst() {
-    const bool popupTakesIt = m_completer->popup()->isVisible() && m_completer->popup()->currentIndex().isValid();
-    if (text().isEmpty() || popupTakesIt) {
-        return;
-    }
-    m_completer->setCompletionPrefix(text());
-    m_completer->popup()->hide();
-    if (m_completer->completionCount() > 0) {
-        take(m_completer->completionModel()->index(0, 0));
+    m_entries->clear();
+    m_entries->appendColumn(items);
+    if (items.isEmpty() || !hasFocus()) {
+        m_completer->popup()->hide();
+    } else {
+        m_completer->complete();
+        m_completer->popup()->setCurrentIndex(m_completer->completionModel()->index(0, 0));
     }
 }
 
-void QuickGo::take(const QModelIndex& index) {
-    const QVariant value = index.data(ValueRole);
-    const int kind = index.data(KindRole).toInt();
-    clear();
-    clearFocus();
-    if (kind == ApiEntry) {
-        Q_EMIT apiChosen(value.toInt());
-    } else if (kind == PageEntry) {
-        Q_EMIT pageChosen(static_cast<Page>(value.toInt()));
-    } else if (auto* action = qobject_cast<QAction*>(value.value<QObject*>())) {
-        Q_EMIT actionChosen(action);
+void QuickGo::take(int row) {
+    if (row >= 0 && row < std::ssize(m_offered)) {
+        // When the list has closed, and has given the keyboard back.
+        QMetaObject::invokeMethod(this, m_offered[static_cast<std::size_t>(row)]->go, Qt::QueuedConnection);
+        clear();
+        clearFocus();
     }
 }
 

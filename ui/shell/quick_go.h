@@ -1,37 +1,46 @@
 #pragma once
 
-#include "core/schema/schema_registry.h"
-#include "ui/shell/page.h"
 #include "ui/widgets/search_field.h"
 
+#include <functional>
 #include <vector>
 
-class QAction;
 class QCompleter;
 class QStandardItemModel;
 
 namespace brokerscope {
 
-// The field that goes anywhere: an API by name or key, a page, an action. Typing offers what contains the text; Enter
-// takes the first. GUI thread.
+// Somewhere to go, or something to do.
+struct Destination {
+    QString name;    // what is typed for it
+    QString detail;  // what it is: "topic", "API 3", a shortcut
+    QString icon;
+    std::function<void()> go;
+};
+
+// The command palette. Typing offers the destinations that have every word, those that are called so first, then those
+// that begin so, else in the order in which they were given; Enter takes the chosen one. GUI thread.
 class QuickGo : public SearchField {
     Q_OBJECT
 
 public:
-    QuickGo(const SchemaRegistry& registry, const std::vector<QAction*>& actions, QWidget* parent = nullptr);
+    explicit QuickGo(QWidget* parent = nullptr);
+
+    void setDestinations(std::vector<Destination> destinations);
+    QStringList offers() const;
 
 Q_SIGNALS:
-    void apiChosen(int apiKey);
-    void pageChosen(brokerscope::Page page);
-    void actionChosen(QAction* action);
+    void destinationsWanted();  // somebody begins to type
 
 private:
-    void addEntry(const QString& text, const QString& iconName, int kind, const QVariant& value);
-    void take(const QModelIndex& index);
-    void takeFirst();
+    void offer();
+    void take(int row);
 
-    QStandardItemModel* m_entries = nullptr;
-    QCompleter* m_completer = nullptr;
+    std::vector<Destination> m_destinations;
+    std::vector<const Destination*> m_offered;
+    bool m_isTyping = false;
+    QStandardItemModel* m_entries;
+    QCompleter* m_completer;
 };
 
 }  // namespace brokerscope
