@@ -4,13 +4,16 @@
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/reference_page.h"
+#include "ui/pages/traffic_page.h"
 #include "ui/shell/quick_go.h"
+#include "ui/shell/status_line.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 namespace brokerscope {
 namespace {
@@ -53,6 +56,19 @@ TEST_F(FrameOfTheWindow, AGroupThatATemplateJoinedIsOffered) {
     goTo("by-hand-", " · group");
     EXPECT_EQ(m_window.page(), Page::Groups);
     EXPECT_FALSE(m_window.compose().draft().offers().of(QStringLiteral("groupId")).isEmpty());
+}
+
+TEST_F(FrameOfTheWindow, WorkOfAnotherPageIsInTheStatusLineWhileItRuns) {
+    const auto jobs = [this] {
+        QStringList texts;
+        for (const QToolButton* job : m_window.findChild<StatusLine*>()->findChildren<QToolButton*>()) {
+            texts += job->isVisible() ? QStringList{job->text()} : QStringList();
+        }
+        return texts.join(u'|').toStdString();
+    };
+    m_window.traffic().openCapture(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/streams.pcap"));
+    EXPECT_EQ(jobs(), "reading the capture 0 % · Cancel");
+    EXPECT_TRUE(waitUntil([&] { return jobs().empty(); }));
 }
 
 }  // namespace

@@ -17,6 +17,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_marker.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
@@ -130,6 +131,7 @@ void FileView::setUpBar() {
     m_bar->addAfter(m_cancel);
     m_bar->addAfter(m_again);
     connect(m_cancel, &QPushButton::clicked, this, &FileView::cancel);
+    new JobMarker(tr("reading the file"), *m_progressBar, *m_cancel);
     connect(m_again, &QPushButton::clicked, this, &FileView::readAgain);
     showControls();
 }

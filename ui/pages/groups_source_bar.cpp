@@ -2,6 +2,7 @@
 
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/job_marker.h"
 
 #include <QHBoxLayout>
 #include <QMenu>
@@ -50,6 +51,7 @@ QWidget* GroupsSourceBar::makeReading() {
     auto* cancel = new QPushButton(tr("Cancel"), m_reading);
     cancel->setToolTip(tr("Stop reading; what was read stays"));
     connect(cancel, &QPushButton::clicked, this, &GroupsSourceBar::cancelWanted);
+    new JobMarker(tr("reading groups"), *m_progress, *cancel);
     auto* layout = new QHBoxLayout(m_reading);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);

@@ -3,6 +3,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_marker.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
 
@@ -76,6 +77,7 @@ QWidget* TopicPicker::makeOpening() {
     auto* cancel = new QPushButton(tr("Cancel"), m_reading);
     cancel->setToolTip(tr("Stop reading; the topics of what was read are listed"));
     connect(cancel, &QPushButton::clicked, this, &TopicPicker::cancelWanted);
+    new JobMarker(tr("looking for topics"), *m_progress, *cancel);
     auto* reading = new QHBoxLayout(m_reading);
     reading->setContentsMargins(0, 0, 0, 0);
     reading->setSpacing(Metrics::Spacing);

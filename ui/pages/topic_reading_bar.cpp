@@ -10,6 +10,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_marker.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -107,6 +108,7 @@ void TopicReadingBar::addButtons() {
     connect(m_read, &QPushButton::clicked, this, &TopicReadingBar::readWanted);
     connect(m_pause, &QPushButton::clicked, this, &TopicReadingBar::pauseWanted);
     connect(m_cancel, &QPushButton::clicked, this, &TopicReadingBar::cancelWanted);
+    new JobMarker(tr("reading the topic"), *m_progress, *m_cancel);
     for (QWidget* widget :
          {static_cast<QWidget*>(m_progress), static_cast<QWidget*>(m_read), static_cast<QWidget*>(m_pause),
           static_cast<QWidget*>(m_cancel), static_cast<QWidget*>(m_export)}) {

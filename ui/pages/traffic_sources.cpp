@@ -6,6 +6,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_marker.h"
 
 #include <QComboBox>
 #include <QFileInfo>
@@ -52,6 +53,7 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     layout->addWidget(m_cancel);
     layout->addWidget(m_close);
     connect(m_chooser, &QComboBox::currentIndexChanged, this, &TrafficSources::showSource);
+    new JobMarker(tr("reading the capture"), *m_progress, *m_cancel);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         if (Capture* capture = shownCapture()) {
             capture->reading.cancel();
@@ -174,7 +176,7 @@ QString TrafficSources::factsOf(const Capture& capture) const {
 void TrafficSources::showFacts() {
     const Capture* capture = shownCapture();
     m_facts->setText(capture != nullptr ? factsOf(*capture) : tr("live"));
-    m_progress->setValue(capture != nullptr ? capture->last.progress.percent() : 0);
+    m_progress->setValue(capture != nullptr && capture->last.progress.read > 0 ? capture->last.progress.percent() : 0);
     m_progress->setVisible(isReading());
     m_cancel->setVisible(isReading());
     m_close->setVisible(capture != nullptr);

@@ -6,10 +6,12 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_marker.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
+#include <QToolButton>
 
 namespace brokerscope {
 
@@ -76,6 +78,20 @@ void StatusLine::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.fillRect(rect(), palette.surface);
     painter.fillRect(0, 0, width(), 1, palette.border);
+}
+
+void StatusLine::addJob(JobMarker& job) {
+    auto* button = new QToolButton(this);
+    button->setAutoRaise(true);
+    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    button->hide();
+    static_cast<QHBoxLayout*>(layout())->insertWidget(1, button);
+    connect(button, &QToolButton::clicked, &job, &JobMarker::cancel);
+    connect(&job, &JobMarker::changed, button, [button, &job] {
+        button->setFont(smallFont());
+        button->setText(tr("%1 · Cancel").arg(job.text()));
+        button->setVisible(job.isRunning());
+    });
 }
 
 }  // namespace brokerscope

@@ -8,8 +8,10 @@ class QLabel;
 
 namespace brokerscope {
 
-// The bottom line: what is under the mouse, and what is kept of this run, or known of the files that the page shows.
-// GUI thread.
+class JobMarker;
+
+// The bottom line: what is under the mouse, long work, and what is kept of this run, or known of the files that the
+// page shows. GUI thread.
 class StatusLine : public QWidget {
     Q_OBJECT
 
@@ -20,6 +22,8 @@ public:
     void setActivity(const QString& sentence);  // shown while nothing is under the mouse
     void setStatus(const ExchangeStoreStatus& status, std::uint64_t warnings);
     void setOpened(const QString& sentence);  // stands in place of the run's; empty: no files are shown
+
+    void addJob(JobMarker& job);  // told, with a way to cancel it, whenever it runs
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -1,0 +1,35 @@
+#include "ui/widgets/job_marker.h"
+
+#include <QAbstractButton>
+#include <QEvent>
+#include <QProgressBar>
+
+namespace brokerscope {
+
+JobMarker::JobMarker(QString activity, QProgressBar& progress, QAbstractButton& cancel)
+    : QObject(&progress), m_activity(std::move(activity)), m_progress(progress), m_cancel(cancel) {
+    progress.installEventFilter(this);
+    progress.parentWidget()->installEventFilter(this);
+    connect(&progress, &QProgressBar::valueChanged, this, &JobMarker::changed);
+}
+
+bool JobMarker::isRunning() const {
+    return !m_progress.isHidden() && !m_progress.parentWidget()->isHidden();
+}
+
+QString JobMarker::text() const {
+    return tr("%1 %2 %").arg(m_activity).arg(std::max(m_progress.value(), 0));
+}
+
+void JobMarker::cancel() {
+    m_cancel.click();
+}
+
+bool JobMarker::eventFilter(QObject* /*watched*/, QEvent* event) {
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) {
+        Q_EMIT changed();
+    }
+    return false;
+}
+
+}  // namespace brokerscope
