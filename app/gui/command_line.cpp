@@ -22,6 +22,7 @@ QString helpText() {
         "Opens segments, indexes, snapshots, checkpoints, log directories and packet captures.\n"
         "\n"
         "  --bootstrap HOST:PORT[,…]    connect to the first of these addresses that answers\n"
+        "  --profile NAME               connect as this profile says\n"
         "  --theme NAME                 colours: light, dark, high-contrast-light, high-contrast-dark or system\n"
         "  --schemas PATH               more message definitions: a folder, a jar or a source checkout (may repeat)\n"
         "  --first-steps                compose Metadata, send it, print what was sent and received, and end\n"
@@ -41,6 +42,7 @@ CommandLine usageError(const QString& sentence) {
 
 void addOptions(QCommandLineParser& parser) {
     parser.addOptions({{QStringLiteral("bootstrap"), {}, QStringLiteral("addresses")},
+                       {QStringLiteral("profile"), {}, QStringLiteral("name")},
                        {QStringLiteral("theme"), {}, QStringLiteral("theme")},
                        {QStringLiteral("schemas"), {}, QStringLiteral("path")},
                        {QStringLiteral("picture"), {}, QStringLiteral("file")},
@@ -54,7 +56,10 @@ void addOptions(QCommandLineParser& parser) {
 
 // What cannot be together, as a sentence; empty where all is well.
 QString contradiction(const CommandLine& line) {
-    if (line.isUnattended() && line.bootstrap.isEmpty()) {
+    if (!line.profile.isEmpty() && !line.bootstrap.isEmpty()) {
+        return text("--profile has its own addresses: leave out --bootstrap.");
+    }
+    if (line.isUnattended() && line.bootstrap.isEmpty() && line.profile.isEmpty()) {
         return text("--first-steps and --pictures need a broker: name one with --bootstrap HOST:PORT.");
     }
     if (!line.picture.isEmpty() && !line.firstSteps) {
@@ -84,6 +89,7 @@ CommandLine parseCommandLine(const QStringList& arguments) {
         return line;
     }
     line.bootstrap = parser.value(QStringLiteral("bootstrap"));
+    line.profile = parser.value(QStringLiteral("profile"));
     line.schemas = parser.values(QStringLiteral("schemas"));
     line.files = parser.positionalArguments();
     line.firstSteps = parser.isSet(QStringLiteral("first-steps"));

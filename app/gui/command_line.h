@@ -13,6 +13,7 @@ namespace brokerscope {
 // What the program was told on its command line.
 struct CommandLine {
     QString bootstrap;
+    QString profile;
     std::optional<Theme> theme;
     QStringList schemas;
     QStringList files;  // and folders to open

@@ -7,6 +7,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/picture_tour.h"
 #include "ui/shell/window_messages.h"
+#include "ui/shell/window_set.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -27,18 +28,6 @@ QStringList argumentsOf(int argc, char** argv) {
     return arguments;
 }
 
-// Null and no error: the embedded definitions.
-Result<std::shared_ptr<const SchemaRegistry>> registryOf(const CommandLine& line, const Limits& limits) {
-    if (line.schemas.isEmpty()) {
-        return nullptr;
-    }
-    std::vector<std::string> paths;
-    for (const QString& path : line.schemas) {
-        paths.push_back(path.toStdString());
-    }
-    return SchemaRegistry::load(paths, limits);
-}
-
 // Makes `run` end the program with its own status.
 template <typename Run>
 void begin(Run& run, QApplication& application) {
@@ -53,13 +42,17 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     if (!line.isUnattended()) {
         settings.dataFolder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
     }
-    auto registry = registryOf(line, settings.limits);
-    if (!registry) {
-        QTextStream(stderr) << QStringLiteral("brokerscope: ") << QString::fromStdString(registry.error().text())
-                            << '\n';
+    WindowSet windows(std::move(settings), line.schemas, profilesPath());
+    if (!line.isUnattended()) {
+        QObject::connect(&windows, &WindowSet::settingsTold, &windows, storeSettings);
+    }
+    const auto profile = line.profile.isEmpty() ? Profile() : loadProfile(profilesPath(), line.profile);
+    const auto opened = profile.and_then([&windows](const Profile& chosen) { return windows.open(chosen); });
+    if (!opened) {
+        QTextStream(stderr) << QStringLiteral("brokerscope: ") << QString::fromStdString(opened.error().text()) << '\n';
         return 1;
     }
-    MainWindow window(std::move(*registry), std::move(settings));
+    MainWindow& window = **opened;
     std::optional<FirstSteps> firstSteps;
     std::optional<PictureTour> tour;
     if (line.firstSteps) {
@@ -77,11 +70,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     if (!line.files.isEmpty() && line.pictures.isEmpty()) {
         window.openFiles(line.files);
     }
-    const int status = QApplication::exec();
-    if (!line.isUnattended()) {
-        storeSettings(window.settings());
-    }
-    return status;
+    return QApplication::exec();
 }
 
 }  // namespace

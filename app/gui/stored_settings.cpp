@@ -19,6 +19,28 @@ const QString kHexDecimal = QStringLiteral("bytes/decimalOffsets");
 constexpr int kMostColumns = 32;
 const QString kLimits = QStringLiteral("limits");
 const QString kLayouts = QStringLiteral("layouts");
+const QString kShortcuts = QStringLiteral("shortcuts");
+
+template <typename Value>
+QHash<QString, Value> storedGroup(QSettings& stored, const QString& group) {
+    QHash<QString, Value> values;
+    stored.beginGroup(group);
+    for (const QString& name : stored.allKeys()) {
+        values.insert(name, stored.value(name).value<Value>());
+    }
+    stored.endGroup();
+    return values;
+}
+
+template <typename Value>
+void storeGroup(QSettings& stored, const QString& group, const QHash<QString, Value>& values) {
+    if (values != storedGroup<Value>(stored, group)) {
+        stored.remove(group);
+        for (const auto& [name, value] : values.asKeyValueRange()) {
+            stored.setValue(group + u'/' + name, value);
+        }
+    }
+}
 
 }  // namespace
 
@@ -34,41 +56,31 @@ WindowSettings readStoredSettings() {
     settings.hex.columns = std::clamp(stored.value(kHexColumns, settings.hex.columns).toInt(), 0, kMostColumns);
     settings.hex.offsets = stored.value(kHexDecimal).toBool() ? HexOffsets::Decimal : HexOffsets::Hex;
     settings.fontSize = std::max(stored.value(kFontSize).toInt(), 0);
-    QHash<QString, qulonglong> limits;
-    stored.beginGroup(kLimits);
-    for (const QString& name : stored.allKeys()) {
-        limits.insert(name, stored.value(name).toULongLong());
-    }
-    stored.endGroup();
-    settings.limits = limitsFrom(limits);
-    stored.beginGroup(kLayouts);
-    for (const QString& name : stored.allKeys()) {
-        settings.layouts.insert(name, stored.value(name).toByteArray());
-    }
+    settings.limits = limitsFrom(storedGroup<qulonglong>(stored, kLimits));
+    settings.layouts = storedGroup<QByteArray>(stored, kLayouts);
+    settings.shortcuts = storedGroup<QString>(stored, kShortcuts);
     return settings;
 }
 
+// QSettings replaces its file whole, and only where something was set.
 void storeSettings(const WindowSettings& settings) {
     QSettings stored;
-    stored.setValue(kGeometry, settings.geometry);
-    stored.setValue(kPage, settings.page);
-    stored.setValue(kTheme, static_cast<int>(settings.theme));
-    stored.setValue(kBootstrap, settings.bootstrap);
-    stored.setValue(kCollection, settings.collection);
-    stored.setValue(kHexColumns, settings.hex.columns);
-    stored.setValue(kHexDecimal, settings.hex.offsets == HexOffsets::Decimal);
-    stored.setValue(kFontSize, settings.fontSize);
-    stored.remove(kLimits);
-    stored.beginGroup(kLimits);
-    const QHash<QString, qulonglong> limits = changedLimits(settings.limits);
-    for (auto limit = limits.cbegin(); limit != limits.cend(); ++limit) {
-        stored.setValue(limit.key(), limit.value());
-    }
-    stored.endGroup();
-    stored.beginGroup(kLayouts);
-    for (auto layout = settings.layouts.cbegin(); layout != settings.layouts.cend(); ++layout) {
-        stored.setValue(layout.key(), layout.value());
-    }
+    const auto store = [&stored](const QString& key, const QVariant& value) {
+        if (stored.value(key).toByteArray() != value.toByteArray()) {
+            stored.setValue(key, value);
+        }
+    };
+    store(kGeometry, settings.geometry);
+    store(kPage, settings.page);
+    store(kTheme, static_cast<int>(settings.theme));
+    store(kBootstrap, settings.bootstrap);
+    store(kCollection, settings.collection);
+    store(kHexColumns, settings.hex.columns);
+    store(kHexDecimal, settings.hex.offsets == HexOffsets::Decimal);
+    store(kFontSize, settings.fontSize);
+    storeGroup(stored, kLimits, changedLimits(settings.limits));
+    storeGroup(stored, kLayouts, settings.layouts);
+    storeGroup(stored, kShortcuts, settings.shortcuts);
 }
 
 }  // namespace brokerscope

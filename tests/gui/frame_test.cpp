@@ -4,13 +4,20 @@
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/reference_page.h"
+#include "ui/pages/request_history.h"
 #include "ui/pages/traffic_page.h"
+#include "ui/shell/profiles_dialog.h"
 #include "ui/shell/quick_go.h"
+#include "ui/shell/shortcuts_dialog.h"
 #include "ui/shell/status_line.h"
+#include "ui/shell/window_set.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
+#include <QCheckBox>
+#include <QKeySequenceEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -38,7 +45,7 @@ TEST_F(FrameOfTheWindow, ThePaletteLeadsToApisFieldsAndErrorCodes) {
     EXPECT_EQ(m_window.compose().apiKey(), 12);
     goTo("not_coord", "error 16");
     EXPECT_EQ(m_window.page(), Page::Reference);
-    EXPECT_EQ(m_window.reference().target().number, 16);
+    EXPECT_EQ(m_window.reference().target().kind, ReferenceTarget::Kind::ErrorCodes);
     goTo("retentiontimems", "field of OffsetCommitRequest");
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("OffsetCommit"));
 }
@@ -69,6 +76,53 @@ TEST_F(FrameOfTheWindow, WorkOfAnotherPageIsInTheStatusLineWhileItRuns) {
     m_window.traffic().openCapture(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/streams.pcap"));
     EXPECT_EQ(jobs(), "reading the capture 0 % · Cancel");
     EXPECT_TRUE(waitUntil([&] { return jobs().empty(); }));
+}
+
+TEST_F(FrameOfTheWindow, AShortcutIsTakenFromAnotherAction) {
+    QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+    auto* dialog = m_window.findChild<ShortcutsDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    QTest::keyClicks(dialog->findChild<SearchField*>(), QStringLiteral("Ctrl+7"));
+    QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_3, Qt::ControlModifier);
+    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("“Traffic” had these keys, and has none now."));
+    dialog->accept();
+    MainWindow tomorrow(nullptr, m_window.settings());
+    tomorrow.show();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&tomorrow));
+    QTest::keyClick(&tomorrow, Qt::Key_3, Qt::ControlModifier);
+    EXPECT_EQ(tomorrow.page(), Page::Reference);
+}
+
+TEST_F(FrameOfTheWindow, AProfileHasAWindowAConnectionAndAHistoryOfItsOwn) {
+    WindowSettings settings = m_window.settings();
+    settings.dataFolder = m_folder.path();
+    const QString file = m_folder.filePath(QStringLiteral("profiles.json"));
+    WindowSet windows(settings, {}, file);
+    MainWindow& first = **windows.open({});
+    first.show();
+    first.connectTo(settings.bootstrap);
+    ASSERT_TRUE(clickLast(first, QStringLiteral("Profiles…")));
+    auto* dialog = first.findChild<ProfilesDialog*>();
+    clickLast(*dialog, QStringLiteral("Connect"));
+    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("A profile needs a name of its own."));
+    QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("staging"));
+    dialog->findChild<QCheckBox*>()->click();
+    clickLast(*dialog, QStringLiteral("Connect"));
+    ASSERT_EQ(windows.windows().size(), 2U);
+    MainWindow& second = *windows.windows().back();
+    ASSERT_TRUE(QSignalSpy(&second, &MainWindow::connected).wait(10'000));
+    EXPECT_TRUE(second.workbench().settings().readOnly);
+    EXPECT_FALSE(first.workbench().settings().readOnly);
+    EXPECT_TRUE(waitUntil([&] { return first.compose().history().file() && second.compose().history().file(); }));
+    EXPECT_EQ(*windows.open(loadProfile(file, QStringLiteral("staging")).value()), &second);
+
+    first.close();
+    ASSERT_TRUE(waitUntil([&] { return windows.windows().size() == 1; }));
+    second.compose().send();
+    EXPECT_TRUE(QSignalSpy(&second.compose(), &ComposePage::answered).wait(10'000));
+    EXPECT_TRUE(second.windowTitle().startsWith(QLatin1String("staging")));
+    second.connectTo(QStringLiteral("127.0.0.1:1"));
+    EXPECT_EQ(second.windowTitle(), QStringLiteral("Brokerscope")) << "another address is not the profile's";
 }
 
 }  // namespace

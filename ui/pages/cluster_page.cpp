@@ -137,6 +137,10 @@ QWidget* ClusterPage::makeAddressBar() {
     layout->addWidget(m_address);
     layout->addWidget(m_connect);
     layout->addWidget(m_disconnect);
+    auto* profiles = new QPushButton(tr("Profiles…"), bar);
+    profiles->setToolTip(tr("Clusters by name, each in a window of its own"));
+    connect(profiles, &QPushButton::clicked, this, &ClusterPage::profilesRequested);
+    layout->addWidget(profiles);
     layout->addStretch(1);
     return bar;
 }

@@ -44,6 +44,7 @@ Q_SIGNALS:
     void connectRequested(const QString& bootstrap);
     void disconnectRequested();
     void openFilesRequested();
+    void profilesRequested();
     void composeWanted(int apiKey);
     void exchangeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange);
 

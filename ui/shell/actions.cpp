@@ -22,6 +22,7 @@ struct ActionSpec {
 
 constexpr std::array kActions{
     ActionSpec{ActionId::Connect, QT_TR_NOOP("Cluster"), QT_TR_NOOP("Connect…"), "connect", "Ctrl+O"},
+    ActionSpec{ActionId::EditProfiles, "Cluster", QT_TR_NOOP("Profiles…"), "cluster", "Ctrl+Shift+P"},
     ActionSpec{ActionId::Disconnect, "Cluster", QT_TR_NOOP("Disconnect"), "disconnect", "Ctrl+Shift+O"},
     ActionSpec{ActionId::Refresh, "Cluster", QT_TR_NOOP("Refresh metadata"), "refresh", "F5"},
     ActionSpec{ActionId::ReadOnly, "Cluster", QT_TR_NOOP("Read-only"), "lock", "Ctrl+L", true},
@@ -55,6 +56,7 @@ constexpr std::array kActions{
     ActionSpec{ActionId::LargerText, "View", QT_TR_NOOP("Larger text"), "", "Ctrl++"},
     ActionSpec{ActionId::SmallerText, "View", QT_TR_NOOP("Smaller text"), "", "Ctrl+-"},
     ActionSpec{ActionId::DesktopText, "View", QT_TR_NOOP("Text as large as the desktop's"), "", "Ctrl+0"},
+    ActionSpec{ActionId::EditShortcuts, "View", QT_TR_NOOP("Shortcuts…"), "settings", "Ctrl+Shift+K"},
     ActionSpec{ActionId::Send, QT_TR_NOOP("Request"), QT_TR_NOOP("Send"), "send", "Ctrl+Return"},
     ActionSpec{ActionId::FilterApis, "Request", QT_TR_NOOP("Filter the API list"), "filter", "Ctrl+Shift+F"},
     ActionSpec{ActionId::ShowHistory, "Request", QT_TR_NOOP("History of what was sent"), "history", "Ctrl+H"},
@@ -153,12 +155,20 @@ QMenu* Actions::makeMenu(QWidget* parent) const {
     return menu;
 }
 
-std::vector<QAction*> Actions::all() const {
-    std::vector<QAction*> actions;
-    for (const auto& [id, action] : m_actions) {
-        actions.push_back(action);
+std::vector<Shortcut> Actions::shortcuts() const {
+    std::vector<Shortcut> all;
+    for (const ActionSpec& spec : kActions) {
+        all.push_back({QString::fromUtf8(spec.name), tr(spec.menu), tr(spec.name),
+                       QKeySequence::fromString(QLatin1String(spec.shortcut)), action(spec.id)->shortcut()});
     }
-    return actions;
+    return all;
+}
+
+void Actions::setShortcuts(const ChangedShortcuts& changed) {
+    for (const ActionSpec& spec : kActions) {
+        action(spec.id)->setShortcut(
+            QKeySequence::fromString(changed.value(QString::fromUtf8(spec.name), QLatin1String(spec.shortcut))));
+    }
 }
 
 }  // namespace brokerscope

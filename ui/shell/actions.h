@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/shell/window_settings.h"
 #include "ui/style/theme.h"
 
 #include <QAction>
@@ -18,6 +19,7 @@ namespace brokerscope {
 
 enum class ActionId : int {
     Connect,
+    EditProfiles,
     Disconnect,
     Refresh,
     ReadOnly,
@@ -48,6 +50,7 @@ enum class ActionId : int {
     LargerText,
     SmallerText,
     DesktopText,
+    EditShortcuts,
     Send,
     FilterApis,
     ShowHistory,
@@ -101,6 +104,15 @@ inline constexpr std::array kThemeActions{
     std::pair{Theme::Dark, ActionId::ThemeDark}, std::pair{Theme::HighContrastLight, ActionId::ThemeHighContrastLight},
     std::pair{Theme::HighContrastDark, ActionId::ThemeHighContrastDark}};
 
+// The keys of one action.
+struct Shortcut {
+    QString id;  // the same in every language
+    QString menu;
+    QString name;
+    QKeySequence usual;
+    QKeySequence keys;
+};
+
 // Every action of the window: its name, icon, shortcut and place in the menu stand in one table; what it does is given
 // by the window as a typed handler. The actions belong to this object and work in the whole of `window`.
 class Actions : public QObject {
@@ -116,7 +128,8 @@ public:
     void on(ActionId id, const QObject* context, std::function<void()> handler);
     // All of them as one menu with a submenu for each group.
     QMenu* makeMenu(QWidget* parent) const;
-    std::vector<QAction*> all() const;
+    std::vector<Shortcut> shortcuts() const;             // in the order of the menu
+    void setShortcuts(const ChangedShortcuts& changed);  // all others have their usual ones
 
 private:
     std::map<ActionId, QAction*> m_actions;

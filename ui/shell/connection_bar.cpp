@@ -21,6 +21,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kQuickGoWidth = 380;
+constexpr int kProfileLine = 3;  // pixels
 
 StatusKind kindOf(ClusterState state) {
     switch (state) {
@@ -63,6 +64,7 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing, 1);
     layout->setSpacing(Metrics::Margin);
+    layout->addWidget(m_profile);
     layout->addWidget(m_chip);
     layout->addWidget(m_facts, 1);
     layout->addWidget(&quickGo);
@@ -72,7 +74,19 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     setReadOnly(false);
 }
 
+void ConnectionBar::setProfile(const QString& name, int tint) {
+    m_tint = tint;
+    m_profile->setText(name);
+    m_profile->setVisible(!name.isEmpty());
+    updateDot();
+    update();
+}
+
 void ConnectionBar::setUpChip() {
+    m_profile = new Chip({}, this);
+    m_profile->hide();
+    m_profile->setToolTip(m_actions.withKeys(ActionId::EditProfiles, tr("Profiles")));
+    connect(m_profile, &Chip::clicked, m_actions.action(ActionId::EditProfiles), &QAction::trigger);
     m_chip = new Chip({}, this);
     m_chip->setToolTip(m_actions.withKeys(ActionId::Connect, tr("Connect to another address")));
     connect(m_chip, &Chip::clicked, m_actions.action(ActionId::Connect), &QAction::trigger);
@@ -93,6 +107,7 @@ void ConnectionBar::setState(ClusterState state, const QString& sentence) {
 }
 
 void ConnectionBar::updateDot() {
+    m_profile->setDotColour(Palette::of(palette()).tintFor(m_tint));
     m_chip->setDotColour(statusColour(Palette::of(palette()), kindOf(m_state)));
 }
 
@@ -127,6 +142,9 @@ void ConnectionBar::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.fillRect(rect(), palette.surface);
     painter.fillRect(0, height() - 1, width(), 1, palette.border);
+    if (m_profile->isVisible()) {
+        painter.fillRect(0, height() - kProfileLine, width(), kProfileLine, palette.tintFor(m_tint));
+    }
 }
 
 }  // namespace brokerscope

@@ -24,6 +24,8 @@ public:
     // "localhost:9092" and "3 brokers · Kafka 4.4".
     void setCluster(const QString& address, const QString& facts);
     void setReadOnly(bool readOnly);
+    // Before the address, and its tint along the bar; an empty name: none.
+    void setProfile(const QString& name, int tint);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -35,6 +37,8 @@ private:
 
     const Actions& m_actions;
     ClusterState m_state = ClusterState::Disconnected;
+    int m_tint = 0;
+    Chip* m_profile = nullptr;
     Chip* m_chip = nullptr;
     ElidedLabel* m_facts = nullptr;
     QToolButton* m_lock = nullptr;

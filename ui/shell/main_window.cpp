@@ -27,6 +27,7 @@
 #include "ui/shell/groups_link.h"
 #include "ui/shell/limits_dialog.h"
 #include "ui/shell/quick_go.h"
+#include "ui/shell/shortcuts_dialog.h"
 #include "ui/shell/status_line.h"
 #include "ui/style/application_style.h"
 #include "ui/widgets/first_size.h"
@@ -84,6 +85,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     setWindowTitle(tr("Brokerscope"));
     setObjectName(QStringLiteral("window"));
     m_actions = new Actions(*this);
+    m_actions->setShortcuts(m_settings.shortcuts);
     m_quickGo = new QuickGo(this);
     m_quickGo->setShortcutHint(m_actions->keys(ActionId::QuickGo));
     m_bar = new ConnectionBar(*m_actions, *m_quickGo, this);
@@ -113,10 +115,27 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
 // Pages work with the workbench and the registry, which are members: they go first, each giving up what it is about.
 // Trees may still be decoded with the registry on threads of the pool.
 MainWindow::~MainWindow() {
-    delete m_groupsLink;
-    delete m_replay;
-    delete m_pages;
+    retire();
     QThreadPool::globalInstance()->waitForDone();
+}
+
+void MainWindow::retire() {
+    if (m_pages == nullptr) {
+        return;
+    }
+    for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        if (part->isWindow()) {
+            part->hide();
+        }
+    }
+    hide();
+    ++m_attempt;
+    m_workbench.disconnect(this);
+    m_workbench.disconnectFromCluster();
+    delete std::exchange(m_groupsLink, nullptr);
+    delete std::exchange(m_replay, nullptr);
+    delete m_pages;
+    m_pages = nullptr;
 }
 
 void MainWindow::setUpLayout() {
@@ -151,6 +170,7 @@ void MainWindow::setUpPages() {
         m_compose->chooseApi(apiKey);
     });
     connect(m_cluster, &ClusterPage::connectRequested, this, &MainWindow::connectTo);
+    connect(m_cluster, &ClusterPage::profilesRequested, this, &MainWindow::profilesWanted);
     connect(m_cluster, &ClusterPage::disconnectRequested, m_actions->action(ActionId::Disconnect), &QAction::trigger);
     connect(m_cluster, &ClusterPage::openFilesRequested, m_actions->action(ActionId::OpenFiles), &QAction::trigger);
     connect(m_cluster, &ClusterPage::exchangeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
@@ -217,6 +237,7 @@ void MainWindow::restore() {
         m_compose->history().open(m_settings.dataFolder + QStringLiteral("/history.bsrec"));
         m_compose->keptDrafts().open(m_settings.dataFolder + QStringLiteral("/drafts.jsonl"));
     }
+    m_compose->collection().preferEnvironment(m_settings.profile.environment);
     if (!m_settings.collection.isEmpty()) {
         m_compose->collection().open(m_settings.collection);
     }
@@ -259,11 +280,24 @@ WindowSettings MainWindow::settings() const {
     return settings;
 }
 
+void MainWindow::connectAs(const Profile& profile) {
+    if (profile == m_settings.profile && profile.bootstrap == m_settings.bootstrap &&
+        m_state == ClusterState::Connected) {
+        return;
+    }
+    m_settings.profile = profile;
+    m_compose->collection().preferEnvironment(profile.environment);
+    setReadOnly(profile.readOnly);
+    connectTo(profile.bootstrap);
+}
+
 void MainWindow::connectTo(const QString& bootstrap) {
     m_cluster->setAddress(bootstrap);
-    auto addresses = Endpoint::parseList(bootstrap.toStdString());
-    if (!addresses) {
-        const QString sentence = QString::fromStdString(addresses.error().text());
+    Profile profile = bootstrap == m_settings.profile.bootstrap ? m_settings.profile : Profile();
+    profile.bootstrap = bootstrap;
+    auto read = profile.clusterSettings();
+    if (!read) {
+        const QString sentence = QString::fromStdString(read.error().text());
         showPage(Page::Cluster);
         m_cluster->showUnreadableAddress(sentence);
         Q_EMIT connectFailed(sentence);
@@ -271,9 +305,10 @@ void MainWindow::connectTo(const QString& bootstrap) {
     }
     m_settings.bootstrap = bootstrap;
     leaveCluster();
+    setWindowTitle(profile.name.isEmpty() ? tr("Brokerscope") : tr("%1 – Brokerscope").arg(profile.name));
+    m_bar->setProfile(profile.name, profile.colour);
     m_bar->setCluster(bootstrap, {});
-    ClusterSettings settings;
-    settings.bootstrap = std::move(*addresses);
+    ClusterSettings settings = std::move(*read);
     settings.readOnly = m_readOnly;
     settings.registry = m_registry;
     settings.limits = m_settings.limits;
@@ -317,6 +352,29 @@ void MainWindow::setReadOnly(bool readOnly) {
     m_readOnly = readOnly;
     m_bar->setReadOnly(readOnly);
     m_workbench.setReadOnly(readOnly);
+}
+
+void MainWindow::askForShortcuts() {
+    auto* dialog = new ShortcutsDialog(m_actions->shortcuts(), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        WindowSettings look = m_settings;
+        look.shortcuts = dialog->changed();
+        takeLook(look);
+    });
+    dialog->open();
+}
+
+void MainWindow::takeLook(const WindowSettings& other) {
+    if (other.shortcuts != m_settings.shortcuts) {
+        m_settings.shortcuts = other.shortcuts;
+        m_actions->setShortcuts(other.shortcuts);
+        m_quickGo->setShortcutHint(m_actions->keys(ActionId::QuickGo));
+    }
+    if (other.theme != m_settings.theme || other.fontSize != m_settings.fontSize) {
+        m_settings.fontSize = other.fontSize;
+        setTheme(other.theme);
+    }
 }
 
 void MainWindow::askForLimits() {
@@ -440,7 +498,7 @@ void MainWindow::setTheme(Theme theme) {
 }
 
 void MainWindow::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::ThemeChange && m_settings.theme == Theme::System) {
+    if (event->type() == QEvent::ThemeChange && m_settings.theme == Theme::System && m_pages != nullptr) {
         setTheme(Theme::System);
     }
     QWidget::changeEvent(event);

@@ -4,6 +4,7 @@
 #include "ui/inspector/comparison_view.h"
 #include "ui/models/reading_context.h"
 #include "ui/shell/page.h"
+#include "ui/shell/window_parts.h"
 #include "ui/shell/window_settings.h"
 
 #include <QWidget>
@@ -15,26 +16,6 @@ class QSplitter;
 class QStackedWidget;
 
 namespace brokerscope {
-
-class Actions;
-class ClusterPage;
-class ComparisonWindow;
-class ComposePage;
-class ConnectionBar;
-class EntityDirectory;
-class FilesPage;
-class GroupsLink;
-class GroupsPage;
-class Inspector;
-class PageRail;
-class QuickGo;
-class ReferencePage;
-class ReplayWindow;
-class StatusLine;
-class TopicsPage;
-class TrafficPage;
-enum class ActionId : int;
-enum class SearchMode : int;
 
 // The window: connection bar, page rail, pages and status line around one workbench. It joins them and does no work of
 // its own. GUI thread.
@@ -48,10 +29,16 @@ public:
 
     // Takes up a cluster: "HOST:PORT[,HOST:PORT…]". What is wrong with the text is said on the Cluster page.
     void connectTo(const QString& bootstrap);
+    // The cluster of a profile, unless it is connected so. Its name, client id and mappings hold for its address alone.
+    void connectAs(const Profile& profile);
+    void setReadOnly(bool readOnly);
+    // Gives up all work, the connection and the pages, without waiting. Nothing but the destructor may follow.
+    void retire();
     // Files and folders open on the Files page, packet captures in Traffic.
     void openFiles(const QStringList& paths);
     void showPage(Page page);
     Page page() const;
+    void takeLook(const WindowSettings& other);  // theme, font size and shortcuts
     void setTheme(Theme theme);
     void setFontSize(int pixels);  // of plain text; 0: as the desktop has it
     void setHexOptions(const HexOptions& options);
@@ -76,6 +63,7 @@ public:
 Q_SIGNALS:
     void connected(const brokerscope::ClusterView& view);
     void connectFailed(const QString& sentence);
+    void profilesWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -103,7 +91,7 @@ private:
     void showRecordsOf(const QString& group);
     void openInCompose(const std::shared_ptr<const Exchange>& exchange);
     void showInReference();
-    void setReadOnly(bool readOnly);
+    void askForShortcuts();
     void askForLimits();
     void disconnectFromCluster();
     Inspector* inspector() const;

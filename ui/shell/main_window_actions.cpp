@@ -27,6 +27,7 @@
 #include "ui/style/fonts.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QApplication>
 #include <QTableView>
 
 #include <algorithm>
@@ -55,7 +56,9 @@ void MainWindow::setUpActions() {
     on(ActionId::Disconnect, [this] { disconnectFromCluster(); });
     on(ActionId::Refresh, [this] { m_workbench.refresh(); });
     on(ActionId::ReadOnly, [this] { setReadOnly(!m_readOnly); });
-    on(ActionId::Quit, [this] { close(); });
+    on(ActionId::EditProfiles, [this] { Q_EMIT profilesWanted(); });
+    on(ActionId::EditShortcuts, [this] { askForShortcuts(); });
+    on(ActionId::Quit, &QApplication::closeAllWindows);
     on(ActionId::ShowCluster, [this] { showPage(Page::Cluster); });
     on(ActionId::ShowCompose, [this] { showPage(Page::Compose); });
     on(ActionId::ShowTraffic, [this] { showPage(Page::Traffic); });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
+#include "core/workbench/profile.h"
 #include "ui/hexview/hex_options.h"
 #include "ui/style/theme.h"
 
@@ -10,8 +11,11 @@
 
 namespace brokerscope {
 
+// Keys that are not the usual ones, as portable text, by Shortcut::id; an empty text: none.
+using ChangedShortcuts = QHash<QString, QString>;
+
 // What the window remembers from one run to the next. A value: whoever owns the place where it is kept reads it before
-// the window is made and writes it after the window closed. Empty parts stand for the first start.
+// the window is made and writes it when it changes. Empty parts stand for the first start.
 struct WindowSettings {
     QByteArray geometry;                 // of the window
     QString page;                        // pageName() of the page that was shown
@@ -21,10 +25,12 @@ struct WindowSettings {
     Theme theme = Theme::System;
     Limits limits;
     HexOptions hex;
+    ChangedShortcuts shortcuts;
     int fontSize = 0;  // pixels of plain text; 0: as the desktop has it
     // Where what was sent and what is being written is kept; empty: nowhere. Not remembered: whoever starts the window
     // knows.
     QString dataFolder;
+    Profile profile;  // whose window it is; without a name: nobody's. Not remembered either
 };
 
 // The limits that are not as they are by default, by name, and back again; a name that nobody knows, and a zero, are

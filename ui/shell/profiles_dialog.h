@@ -1,0 +1,64 @@
+#pragma once
+
+#include "core/workbench/profile.h"
+
+#include <QDialog>
+
+class QCheckBox;
+class QComboBox;
+class QLineEdit;
+class QListWidget;
+class QPlainTextEdit;
+class QPushButton;
+
+namespace brokerscope {
+
+class MessageBar;
+
+// The profiles of a file: a list, and the chosen one's fields. Save and Connect write the file once all of them are
+// right; what is not is said in the dialog. A file that cannot be read is not written over. GUI thread.
+class ProfilesDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    // `bootstrap`: what a new profile begins with.
+    ProfilesDialog(QString path, QString bootstrap, QWidget* parent = nullptr);
+
+    void choose(const QString& name);
+    MessageBar& messages() const { return *m_messages; }
+
+Q_SIGNALS:
+    void saved(const QList<brokerscope::Profile>& profiles);
+    void connectWanted(const brokerscope::Profile& profile);  // the dialog stays: whoever connects closes it
+
+private:
+    QWidget* makeList();
+    QWidget* makeFields();
+    QWidget* makeButtons();
+    void add(const Profile& profile);
+    void addNew();
+    void removeChosen();
+    void showProfile(int row);
+    void takeFields();
+    bool save();
+
+    QString m_path;
+    QString m_firstBootstrap;
+    QList<Profile> m_profiles;  // by row
+    int m_shown = -1;           // whose values the fields have
+    QListWidget* m_list = nullptr;
+    QWidget* m_fields = nullptr;
+    QLineEdit* m_name = nullptr;
+    QComboBox* m_colour = nullptr;
+    QLineEdit* m_bootstrap = nullptr;
+    QLineEdit* m_clientId = nullptr;
+    QLineEdit* m_environment = nullptr;
+    QPlainTextEdit* m_resolve = nullptr;
+    QPlainTextEdit* m_schemas = nullptr;
+    QCheckBox* m_readOnly = nullptr;
+    QPushButton* m_connect = nullptr;
+    QPushButton* m_save = nullptr;
+    MessageBar* m_messages;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,26 @@
+#pragma once
+
+namespace brokerscope {
+
+// What a main window is made of, by name alone.
+class Actions;
+class ClusterPage;
+class ComparisonWindow;
+class ComposePage;
+class ConnectionBar;
+class EntityDirectory;
+class FilesPage;
+class GroupsLink;
+class GroupsPage;
+class Inspector;
+class PageRail;
+class QuickGo;
+class ReferencePage;
+class ReplayWindow;
+class StatusLine;
+class TopicsPage;
+class TrafficPage;
+enum class ActionId : int;
+enum class SearchMode : int;
+
+}  // namespace brokerscope

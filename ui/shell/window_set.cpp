@@ -1,0 +1,136 @@
+#include "ui/shell/window_set.h"
+
+#include "ui/shell/main_window.h"
+#include "ui/shell/profiles_dialog.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QEvent>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::chrono::seconds kRememberedEvery{3};
+
+}  // namespace
+
+WindowSet::WindowSet(WindowSettings settings, QStringList schemas, QString profilesFile)
+    : m_settings(std::move(settings))
+    , m_dataFolder(m_settings.dataFolder)
+    , m_schemas(std::move(schemas))
+    , m_profilesFile(std::move(profilesFile)) {
+    m_remembering.callOnTimeout(this, [this] {
+        if (const auto active = std::ranges::find_if(m_open, &QWidget::isActiveWindow); active != m_open.end()) {
+            remember(**active);
+        }
+    });
+    m_remembering.start(kRememberedEvery);
+}
+
+// All give up their work before the first one waits for the pool.
+WindowSet::~WindowSet() {
+    while (!m_open.empty()) {
+        retire(*m_open.back());
+    }
+}
+
+MainWindow* WindowSet::windowOf(const Profile& profile) const {
+    const auto found =
+        std::ranges::find(m_open, profile.id, [](const MainWindow* one) { return one->settings().profile.id; });
+    return found == m_open.end() ? nullptr : *found;
+}
+
+// Null and no error: the embedded definitions.
+Result<std::shared_ptr<const SchemaRegistry>> WindowSet::registryOf(const Profile& profile) const {
+    std::vector<std::string> paths;
+    std::ranges::transform(m_schemas + profile.schemas, std::back_inserter(paths), &QString::toStdString);
+    return paths.empty() ? nullptr : SchemaRegistry::load(paths, m_settings.limits);
+}
+
+Result<MainWindow*> WindowSet::open(const Profile& profile) {
+    MainWindow* window = windowOf(profile);
+    if (window == nullptr || window->settings().profile.schemas != profile.schemas) {
+        auto registry = registryOf(profile);
+        if (!registry) {
+            return tl::unexpected(registry.error());
+        }
+        if (window != nullptr) {
+            retire(*window);
+        }
+        WindowSettings settings = m_settings;
+        settings.profile = profile;
+        settings.dataFolder = m_dataFolder;
+        if (!m_dataFolder.isEmpty() && !profile.id.isEmpty()) {
+            settings.dataFolder +=
+                QStringLiteral("/profile-") + QString::fromLatin1(QUrl::toPercentEncoding(profile.id));
+        }
+        window = m_all.emplace_back(std::make_unique<MainWindow>(std::move(*registry), std::move(settings))).get();
+        m_open.push_back(window);
+        window->installEventFilter(this);
+        connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
+    }
+    if (!profile.name.isEmpty()) {
+        window->connectAs(profile);
+    }
+    return window;
+}
+
+void WindowSet::askForProfile(MainWindow& window) {
+    remember(window);
+    auto* dialog = new ProfilesDialog(m_profilesFile, window.settings().bootstrap, &window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->choose(window.settings().profile.name);
+    connect(dialog, &ProfilesDialog::saved, this, [this](const QList<Profile>& profiles) {
+        // A lock holds at once; all else from the next connection on.
+        for (const Profile& profile : profiles) {
+            MainWindow* own = windowOf(profile);
+            if (own != nullptr && profile.readOnly && !own->settings().profile.readOnly) {
+                own->setReadOnly(true);
+            }
+        }
+    });
+    connect(dialog, &ProfilesDialog::connectWanted, this, [this, dialog](const Profile& profile) {
+        if (const auto opened = open(profile)) {
+            (*opened)->show();
+            dialog->accept();
+            (*opened)->raise();
+            (*opened)->activateWindow();
+        } else {
+            dialog->messages().showMessage(StatusKind::Error, QString::fromStdString(opened.error().text()));
+        }
+    });
+    dialog->open();
+}
+
+void WindowSet::remember(const MainWindow& window) {
+    const QString typed = m_settings.bootstrap;
+    m_settings = window.settings();
+    if (!m_settings.profile.name.isEmpty()) {
+        m_settings.bootstrap = typed;  // a profile's address is not offered without its lock
+    }
+    for (MainWindow* other : m_open) {
+        other->takeLook(m_settings);
+    }
+    Q_EMIT settingsTold(m_settings);
+}
+
+void WindowSet::retire(MainWindow& window) {
+    window.removeEventFilter(this);
+    std::erase(m_open, &window);
+    window.retire();
+}
+
+bool WindowSet::eventFilter(QObject* watched, QEvent* event) {
+    auto* window = static_cast<MainWindow*>(watched);
+    if (event->type() == QEvent::Close || event->type() == QEvent::WindowDeactivate) {
+        remember(*window);
+    }
+    if (event->type() == QEvent::Close) {
+        QTimer::singleShot(0, this, [this, window] { retire(*window); });
+    }
+    return false;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "ui/shell/window_settings.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <memory>
+#include <vector>
+
+namespace brokerscope {
+
+class MainWindow;
+
+// The windows of the program: one for each profile that is connected, and one of nobody's. Each has its own connection,
+// definitions, history and drafts; look and shortcuts are those of all (docs/decisions/0015). GUI thread.
+class WindowSet : public QObject {
+    Q_OBJECT
+
+public:
+    // `settings`: what windows begin with; profiles have folders within its data folder. `schemas`: as --schemas,
+    // before those of a profile.
+    WindowSet(WindowSettings settings, QStringList schemas, QString profilesFile);
+    ~WindowSet() override;
+
+    // The window of a profile, connecting; of one without a name, not connected. Not shown yet, unless it was there.
+    // One that had other definitions is replaced. Errors: as SchemaRegistry::load().
+    Result<MainWindow*> open(const Profile& profile);
+    const std::vector<MainWindow*>& windows() const { return m_open; }
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+Q_SIGNALS:
+    // Every few seconds, and when a window is left or closed: a crash loses little.
+    void settingsTold(const brokerscope::WindowSettings& settings);
+
+private:
+    MainWindow* windowOf(const Profile& profile) const;  // null: none is open
+    Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
+    void askForProfile(MainWindow& window);
+    void remember(const MainWindow& window);
+    void retire(MainWindow& window);
+
+    WindowSettings m_settings;
+    QString m_dataFolder;
+    QStringList m_schemas;
+    QString m_profilesFile;
+    std::vector<std::unique_ptr<MainWindow>> m_all;  // closed ones too: work on the pool may still borrow from them
+    std::vector<MainWindow*> m_open;
+    QTimer m_remembering;
+};
+
+}  // namespace brokerscope
