@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
 # Measures side by side in one run: scripts/bench.sh codec [--release R] [--seconds S], scripts/bench.sh fetch [--release R] [--records N],
-# scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh window [--bytes N] [--records N],
+# scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
 # scripts/bench.sh offsets [--records N], scripts/bench.sh timeline
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
 #   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
 #   capture a loopback capture of N bytes (220000000): tshark and ours in turns, all fields to text and six columns.
-#   window  ours alone, offscreen: a segment of N bytes (1 GiB) in the Files page, and N exchanges (200000) filtered in the Traffic page.
+#   ui      ours alone, offscreen: first window, a segment of N bytes (1 GiB), N exchanges (1000000) filtered, a large request and answer.
 #   offsets N offset commits (10000000) replayed to the state of their groups, indexed, and jumped to; from segment files; and from a
 #           local broker, where plain fetch and the console consumer with its offsets formatter read the same in turns.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members.
-# records, capture, window and offsets make their data in build/bench, where it is kept; all but window print the greatest memory of each.
+# records, capture, ui and offsets make their data in build/bench, where it is kept; all but ui print the greatest memory of each.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -177,13 +177,16 @@ bench_capture() {
   side_by_side "six columns" "$megabytes" tshark_columns bscope_columns "tshark -T fields" "bscope --fields"
 }
 
-bench_window() {
+bench_ui() {
   scripts/install.sh build test >&2
   cmake --preset release >/dev/null
-  cmake --build build/release --target window_bench segment_maker >&2
+  cmake --build build/release --target brokerscope window_bench segment_maker >&2
   local file=build/bench/window/00000000000000000000.log
   data_file segment_maker "$file" "${bytes:-1073741824}"
-  build/release/tests/bench/window_bench "$file" "${records:-200000}"
+  # Without anybody's settings, and until it is ended.
+  XDG_CONFIG_HOME=$PWD/build/bench/home XDG_DATA_HOME=$PWD/build/bench/home QT_QPA_PLATFORM=offscreen \
+    timeout 2 build/release/app/gui/brokerscope --timing 2>&1 || [ $? = 124 ]
+  build/release/tests/bench/window_bench "$file" "${records:-1000000}"
 }
 
 bench_timeline() {
@@ -277,7 +280,7 @@ case $what in
   fetch) bench_fetch ;;
   records) bench_records ;;
   capture) bench_capture ;;
-  window) bench_window ;;
+  ui) bench_ui ;;
   offsets) bench_offsets ;;
   timeline) bench_timeline ;;
   *) fail "Unknown benchmark '$what'; see scripts/bench.sh" ;;

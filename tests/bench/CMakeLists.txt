@@ -22,7 +22,7 @@ target_link_libraries(offsets_bench PRIVATE offset_batches core_internal_topics 
 add_executable(history_bench history_bench.cpp)
 target_link_libraries(history_bench PRIVATE offset_batches core_internal_topics brokerscope_config)
 
-# What the window takes to show a segment and to filter exchanges; scripts/bench.sh window.
+# What the window takes to show a segment and to filter exchanges; scripts/bench.sh ui.
 if(TARGET ui_pages)
   add_executable(window_bench window_bench.cpp)
   target_link_libraries(window_bench PRIVATE ui_pages brokerscope_qt_config)

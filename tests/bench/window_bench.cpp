@@ -1,13 +1,30 @@
-// window_bench SEGMENT ROWS: how long the window takes to show a segment, and to filter so many exchanges, for
-// scripts/bench.sh window. Offscreen; painting is part of what is measured.
+// window_bench SEGMENT ROWS: how long the window takes to show a segment, a keystroke in a large request and frames of
+// a large answer, and to filter so many exchanges, for scripts/bench.sh ui. Offscreen; painting is part of what is
+// measured.
+#include "core/base/hex.h"
+#include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
+#include "core/schema/api_keys.h"
 #include "tests/unit/ui/models/reading.h"
+#include "ui/forms/draft_form.h"
+#include "ui/hexview/hex_view.h"
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
 #include "ui/pages/batch_list_model.h"
+#include "ui/pages/compose_page.h"
 #include "ui/pages/file_view.h"
 #include "ui/pages/files_page.h"
+#include "ui/pages/request_pane.h"
 #include "ui/pages/traffic_model.h"
+#include "ui/style/application_style.h"
+#include "ui/style/fonts.h"
+#include "ui/widgets/plain_table.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
+#include <QFile>
+#include <QScrollBar>
 #include <QTableView>
 #include <QThreadPool>
 #include <QTimer>
@@ -96,6 +113,70 @@ int openSegment(const QString& path) {
     return batches > 0 ? 0 : 1;
 }
 
+// `change(i)`, and all the painting that follows from it.
+template <typename Change>
+void printFrames(const char* title, Change change) {
+    constexpr int kFrames = 100;
+    std::vector<double> times;
+    QApplication::processEvents();
+    for (int frame = 0; frame < kFrames; ++frame) {
+        QElapsedTimer clock;
+        clock.start();
+        change(frame);
+        QApplication::processEvents();
+        QApplication::processEvents();
+        times.push_back(millis(clock));
+    }
+    std::ranges::sort(times);
+    fmt::print("{:44} median {:6.1f} ms   worst {:6.1f} ms\n", title, times[kFrames / 2], times.back());
+}
+
+void printScrolling(const char* title, QAbstractScrollArea& view) {
+    QScrollBar& bar = *view.verticalScrollBar();
+    printFrames(title, [&bar](int frame) {
+        bar.setValue(static_cast<int>(std::int64_t{bar.maximum()} * (frame * 37 % 100) / 99));
+    });
+}
+
+void typeInLargeRequest() {
+    Workbench workbench;
+    ComposePage page(workbench, testing::reading());
+    page.resize(1280, 800);
+    page.show();
+    DraftModel& draft = page.draft();
+    draft.addElements(draft.indexOfPath(QStringLiteral("topics")), 10'000);
+    const QString path = QStringLiteral("topics[5000].name");
+    page.request().form().goTo(path);
+    printFrames("keystroke in a request of 10 000 elements",
+                [&](int frame) { draft.setData(draft.indexOfPath(path), QString(frame + 1, u'x')); });
+}
+
+// ListGroups v0: a million groups with ids of 100 bytes.
+void scrollLargeAnswer() {
+    ByteBuffer frame = *fromHex("00000000 00000001 0000 000f4240");
+    for (int group = 0; group < 1'000'000; ++group) {
+        fmt::format_to(std::back_inserter(frame), "{0}{1}{2:0100}{0}{0}", '\0', '\x64', group);
+    }
+    fitFrameSize(frame);
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    Inspector inspector(registry);
+    inspector.resize(1280, 800);
+    inspector.show();
+    inspector.setDocument(testing::documentOf(
+        decodeResponseFrame(registry, api_key::kListGroups, 0, std::make_shared<const ByteBuffer>(std::move(frame)))));
+    inspector.goToPath(QStringLiteral("groups[500000].groupId"));
+    QThreadPool::globalInstance()->waitForDone();
+    printScrolling("scrolling the tree of an answer of 104 MB", inspector.fieldTree());
+    printScrolling("scrolling its bytes", inspector.bytesPane().hexView());
+}
+
+// As Linux tells it; 0 elsewhere.
+std::int64_t residentBytes() {
+    QFile status(QStringLiteral("/proc/self/status"));
+    const QString text = status.open(QIODevice::ReadOnly) ? QString::fromLatin1(status.readAll()) : QString();
+    return 1024 * text.section(QLatin1String("VmRSS:"), 1).section(u'k', 0, 0).toLongLong();
+}
+
 Exchange sample(std::size_t number) {
     Exchange exchange;
     exchange.connection = ConnectionId{static_cast<std::uint32_t>(number % 7)};
@@ -111,25 +192,31 @@ Exchange sample(std::size_t number) {
 }
 
 void filterExchanges(std::size_t count) {
+    const std::int64_t before = residentBytes();
     const auto store = std::make_shared<ExchangeStore>(ExchangeStoreLimits{count, std::uint64_t{1} << 40});
     for (std::size_t i = 0; i < count; ++i) {
         store->append(sample(i));
     }
     TrafficModel model(testing::reading(), store);
-    QTableView table;
-    table.setModel(&model);
+    const std::unique_ptr<QTableView> view(makePlainTable(model, {}, nullptr));
+    QTableView& table = *view;
     table.resize(1280, 800);
     table.show();
     runUntil([&] { return model.waitingCount() == 0; });
-    for (const char* text : {"m", "me", "metadata", "metadata v3", "metadata v3 1", "", "nothing has this"}) {
+    fmt::print("memory of a kept exchange with 258 B of frames: {} B\n",
+               (residentBytes() - before) / static_cast<std::int64_t>(count));
+    printScrolling("scrolling the exchanges", table);
+    for (const char* text : {"api:Metadata", "latency>1ms", "error!=NONE", "response.errorCode:0", "m", "metadata v3 1",
+                             "", "nothing has this"}) {
         QElapsedTimer clock;
         LongestBlock block;
         clock.start();
         model.setFilter(*TrafficFilter::parse(SchemaRegistry::embedded(), QString::fromLatin1(text)));
-        const double call = millis(clock);
+        runUntil([&] { return model.rowCount() > 0 || model.waitingCount() == 0; });
+        const double first = millis(clock);
         runUntil([&] { return model.waitingCount() == 0; });
-        fmt::print("filter {:18}   keystroke {:7.1f} ms   all rows {:8.1f} ms   longest block {:6.1f} ms   {} of {}\n",
-                   fmt::format("\"{}\"", text), call, millis(clock), block.millisOf(), model.rowCount(), count);
+        fmt::print("filter {:22}   first rows {:7.1f} ms   all rows {:8.1f} ms   longest block {:6.1f} ms   {} of {}\n",
+                   fmt::format("\"{}\"", text), first, millis(clock), block.millisOf(), model.rowCount(), count);
     }
 }
 
@@ -144,7 +231,10 @@ int main(int argc, char** argv) {
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
     QApplication application(argc, argv);
+    applyStyle(application, Theme::Light, kStandardFontSize);
     const int status = openSegment(QString::fromLocal8Bit(argv[1]));
     filterExchanges(std::strtoull(argv[2], nullptr, 10));
+    typeInLargeRequest();
+    scrollLargeAnswer();
     return status;
 }
