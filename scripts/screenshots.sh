@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Saves pictures of each page of the running program, light and dark, made on a real Kafka.
+# Saves pictures of each page of the running program, light and dark, made on a real Kafka; at 200 % in DIR/2x.
 # Usage: scripts/screenshots.sh [DIR (default screenshots)] [options of scripts/run.sh]
 set -euo pipefail
 directory=screenshots
@@ -8,4 +8,6 @@ case ${1:-} in
   ''|-*) ;;
   *) directory=$1; shift ;;
 esac
-exec bash "$(dirname "${BASH_SOURCE[0]}")/run.sh" --pictures "$directory" "$@"
+run=$(dirname "${BASH_SOURCE[0]}")/run.sh
+bash "$run" --pictures "$directory" "$@"
+QT_SCALE_FACTOR=2 bash "$run" --pictures "$directory/2x" "$@"

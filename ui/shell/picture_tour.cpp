@@ -103,6 +103,10 @@ void PictureTour::makeSteps() {
     });
     makeRecordSteps();
     makeInspectorSteps();
+    makeToolSteps();
+    makeKeepingSteps();
+    makeTrafficSteps();
+    makeFrameSteps();
     makeGroupSteps();
     makeTopicSteps();
     makeFileSteps();
@@ -113,6 +117,11 @@ void PictureTour::makeSteps() {
         disconnect(&m_window, &MainWindow::connectFailed, this, nullptr);
         m_window.connectTo(QStringLiteral("127.0.0.1:1"));
     });
+}
+
+void PictureTour::addWindowScene(const QString& name, QWidget& window, std::function<void()> prepare) {
+    addScene(name, std::move(prepare), &window);
+    addStep([&window] { window.hide(); });
 }
 
 // The records of a Produce request: as they should be, and with a checksum that is set by hand.

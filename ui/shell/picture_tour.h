@@ -8,6 +8,7 @@
 #include <QSize>
 #include <QString>
 #include <QStringList>
+#include <QTemporaryDir>
 
 #include <functional>
 #include <vector>
@@ -42,6 +43,11 @@ private:
     };
 
     void makeSteps();
+    void makeToolSteps();
+    void makeKeepingSteps();
+    void makeTrafficSteps();
+    void makeFrameSteps();
+    void addWindowScene(const QString& name, QWidget& window, std::function<void()> prepare);  // hidden afterwards
     void makeRecordSteps();
     void makeInspectorSteps();
     void makeGroupSteps();
@@ -79,6 +85,7 @@ private:
     std::size_t m_step = 0;
     ComparedMessage m_compared;
     PictureSamples m_samples;
+    QTemporaryDir m_folder;  // of history, collection and profiles
 };
 
 }  // namespace brokerscope

@@ -1,0 +1,112 @@
+#include "ui/shell/picture_tour.h"
+
+#include "core/collections/collection_template.h"
+#include "core/schema/api_keys.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/pages/all_versions_window.h"
+#include "ui/pages/collection_panel.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/delivery_bar.h"
+#include "ui/pages/repeat_window.h"
+#include "ui/pages/request_history.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/request_tools.h"
+#include "ui/pages/statistics_window.h"
+#include "ui/pages/traffic_delegate.h"
+#include "ui/pages/traffic_model.h"
+#include "ui/pages/traffic_page.h"
+#include "ui/pages/traffic_tools.h"
+#include "ui/shell/main_window.h"
+#include "ui/shell/profiles_dialog.h"
+#include "ui/shell/shortcuts_dialog.h"
+
+#include <QTableView>
+
+namespace brokerscope {
+
+void PictureTour::makeToolSteps() {
+    ComposePage& page = m_window.compose();
+    RequestTools& tools = page.tools();
+    addScene(QStringLiteral("compose-json"), [this, &page] {
+        m_window.showPage(Page::Compose);
+        page.chooseApi(api_key::kMetadata);
+        page.request().dropBytes();
+        page.request().setShowingJson(true);
+        const QString body = QStringLiteral(
+            "{\n  \"topics\": [\n    {\"%1\": \"orders\"}\n  ],\n  \"allowAutoTopicCreation\": false\n}");
+        page.request().json().editor().setPlainText(body.arg(u"name"));
+        page.request().json().editor().setPlainText(body.arg(u"nme"));
+        page.send();
+    });
+    // Before version 4 a topic that is named may be created.
+    addStep([&page] {
+        page.request().json().editor().setPlainText(QStringLiteral("{\"topics\": null}"));
+        page.request().setShowingJson(false);
+    });
+    addWindowScene(QStringLiteral("compose-versions"), tools.allVersions(), [this, &tools] {
+        tools.sendAtAllVersions();
+        tools.allVersions().resize(m_size);
+    });
+    addWindowScene(QStringLiteral("compose-repeat"), tools.repeat(), [&tools] {
+        tools.askToRepeat();
+        tools.repeat().startOrStop();
+    });
+    addScene(QStringLiteral("compose-malformed"), [&page, &tools] {
+        tools.malform(FrameFault::CutBody);
+        tools.delivery().showDelivery({{8, std::chrono::milliseconds(10)}, true});
+        page.send();
+    });
+}
+
+void PictureTour::makeKeepingSteps() {
+    ComposePage& page = m_window.compose();
+    addScene(QStringLiteral("compose-history"), [this, &page] {
+        page.tools().delivery().hide();
+        page.request().dropBytes();
+        page.history().open(m_folder.filePath(QStringLiteral("history.bsrec")));
+        page.showHistory();
+        page.send();
+    });
+    addStep([this, &page] {
+        page.showCollection();
+        page.collection().open(m_folder.path());
+        page.collection().addTemplate(
+            *std::ranges::find(collectionTemplates(), "admin-reads", &CollectionTemplate::name));
+    });
+    addStep([&page] { page.collection().run(); });
+    addScene(QStringLiteral("compose-collection"), [&page] { page.collection().openChosen(); });
+}
+
+void PictureTour::makeTrafficSteps() {
+    TrafficPage& page = m_window.traffic();
+    addScene(QStringLiteral("traffic-marks"), [this, &page] {
+        m_window.showPage(Page::Traffic);
+        page.tools().delegate().setRules(
+            {*ColourRule::parse(m_window.registry(), QStringLiteral("api:ListGroups or api:ListTransactions"), 2)});
+        chooseLastExchange();
+        page.tools().stepToProblem(true);
+        page.tools().togglePin();
+        page.model().setNote(page.table().currentIndex(), tr("on purpose"));
+        chooseLastExchange();
+    });
+    addWindowScene(QStringLiteral("traffic-statistics"), page.tools().statistics(),
+                   [&page] { page.tools().showStatistics(); });
+}
+
+void PictureTour::makeFrameSteps() {
+    Profile staging;
+    staging.name = QStringLiteral("staging");
+    staging.bootstrap = QStringLiteral("kafka-1:9092,kafka-2:9092");
+    staging.resolve = {QStringLiteral("kafka-1:9092=127.0.0.1:19092"), QStringLiteral("kafka-2:9092=127.0.0.1:29092")};
+    staging.readOnly = true;
+    const QString file = m_folder.filePath(QStringLiteral("profiles.json"));
+    if (saveProfiles(file, {staging})) {
+        auto* profiles = new ProfilesDialog(file, {}, &m_window);
+        addWindowScene(QStringLiteral("profiles"), *profiles, [profiles] { profiles->show(); });
+    }
+    auto* shortcuts = new ShortcutsDialog(m_window.findChild<Actions*>()->shortcuts(), &m_window);
+    addWindowScene(QStringLiteral("shortcuts"), *shortcuts, [shortcuts] { shortcuts->show(); });
+}
+
+}  // namespace brokerscope
