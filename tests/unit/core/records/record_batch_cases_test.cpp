@@ -1,4 +1,5 @@
 // The cases about record batches with magic 2, read as the bulk path reads them.
+#include "core/base/hex.h"
 #include "tests/unit/core/records/case_bytes.h"
 #include "tests/unit/core/records/record_set_support.h"
 
@@ -239,6 +240,22 @@ TEST(RecordBatchCases, LengthsThatAreNoneEndTheSet) {
         EXPECT_EQ(set[0].remarks.at(0).id, MessageId::BatchLengthInvalid) << length;
     }
     EXPECT_THAT(ReadSet("").entries, IsEmpty());
+}
+
+TEST(RecordBatchCases, E15EachAttributeBitSaysOneThingAndIsWithinTheCrc) {
+    constexpr std::size_t kLowAttributes = 22;
+    for (int bit = 0; bit < 8; ++bit) {
+        ByteBuffer bytes = *fromHex(kC045_0);
+        bytes[kLowAttributes] = static_cast<std::uint8_t>(1 << bit);
+        const BatchHeader header = BatchHeader::read(bytes);
+        EXPECT_EQ(header.batchLength + 12, std::ssize(bytes));
+        EXPECT_EQ(static_cast<int>(header.compression().value()), bit < 3 ? 1 << bit : 0);
+        EXPECT_EQ(header.timestampType() == TimestampType::LogAppendTime, bit == 3);
+        EXPECT_EQ(header.isTransactional(), bit == 4);
+        EXPECT_EQ(header.isControl(), bit == 5);
+        EXPECT_EQ(header.hasDeleteHorizon(), bit == 6);
+        EXPECT_FALSE(ReadSet(toHex(bytes))[0].crc->isGood()) << bit;
+    }
 }
 
 }  // namespace
