@@ -1,6 +1,7 @@
 # brokerscope_library(FOLDER core/base [LINKS <targets>] [PRIVATE_LINKS <targets>] [QT] [PCH <target>])
 # One static library from all sources of a folder; its target is the folder's path with _ for /.
-# PCH: the target whose precompiled header it uses, brokerscope_pch where none is named.
+# PCH: the target whose precompiled header it uses, brokerscope_pch where none is named; with QT
+# brokerscope_qt_pch, and then debug builds do not optimize it.
 function(brokerscope_library)
   cmake_parse_arguments(arg "QT" "FOLDER;PCH" "LINKS;PRIVATE_LINKS" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})
@@ -13,7 +14,10 @@ function(brokerscope_library)
   else()
     target_link_libraries(${target} PUBLIC brokerscope_config)
   endif()
-  if(NOT arg_PCH)
+  if(NOT arg_PCH AND arg_QT)
+    set(arg_PCH brokerscope_qt_pch)
+    target_link_libraries(${target} PRIVATE brokerscope_unoptimized)
+  elseif(NOT arg_PCH)
     set(arg_PCH brokerscope_pch)
   endif()
   target_precompile_headers(${target} REUSE_FROM ${arg_PCH})

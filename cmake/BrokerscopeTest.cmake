@@ -16,8 +16,8 @@ endif()
 
 # brokerscope_test(FOLDER unit/core/base [LINKS <targets>] [LABELS <labels>] [QT] [TIMEOUT s] [ENVIRONMENT ...] [PCH <target>]
 #                  [OPTIMIZED])
-# One GoogleTest program from all sources of tests/<FOLDER>; ctest runs each case. OPTIMIZED: its own code is what takes the time, so
-# that it is compiled as core/ is.
+# One GoogleTest program from all sources of tests/<FOLDER>; ctest runs each case, under sanitizers the whole program. OPTIMIZED: its own
+# code is what takes the time, so that it is compiled as core/ is.
 function(brokerscope_test)
   cmake_parse_arguments(arg "QT;OPTIMIZED" "FOLDER;TIMEOUT;PCH" "LINKS;LABELS;ENVIRONMENT;FIXTURES" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})
@@ -59,6 +59,12 @@ function(brokerscope_test)
   endforeach()
   if(arg_FIXTURES)
     list(APPEND properties FIXTURES_REQUIRED ${arg_FIXTURES} RESOURCE_LOCK ${arg_FIXTURES})
+  endif()
+  # There a process takes far longer to read the definitions than a case takes to run.
+  if(BROKERSCOPE_SANITIZE)
+    add_test(NAME ${preset}/${arg_FOLDER}:all COMMAND ${target})
+    set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES ${properties} TIMEOUT 900)
+    return()
   endif()
   gtest_discover_tests(
     ${target}

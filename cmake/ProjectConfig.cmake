@@ -6,7 +6,7 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
-# core/ is what the tests run over and over, so it is optimized a little; see brokerscope_unoptimized for the rest.
+# The offline half is what the tests run over and over, so it is optimized a little; see brokerscope_unoptimized for the rest.
 set(BROKERSCOPE_DEBUG_FLAGS "-O1 -g1" CACHE STRING "Flags of debug builds, but MSVC's")
 if(NOT MSVC)
   set(CMAKE_CXX_FLAGS_DEBUG "${BROKERSCOPE_DEBUG_FLAGS}")
@@ -40,6 +40,8 @@ else()
     if(CMAKE_UNITY_BUILD)
       # In a unity build a source looks like a header, whose unnamed types would have another meaning in every file.
       target_compile_options(brokerscope_config INTERFACE -Wno-subobject-linkage)
+      # Below 1 GiB the compiler does not collect its garbage: a tenth of its time.
+      target_compile_options(brokerscope_config INTERFACE $<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=1048576>)
     endif()
   else()
     # So that a precompiled header is the same whenever it is made.
@@ -51,7 +53,7 @@ if(MOLD_PROGRAM AND UNIX AND NOT APPLE)
   target_link_options(brokerscope_config INTERFACE -fuse-ld=mold)
 endif()
 
-# For folders in which a debug build spends its time compiling, not running: front ends and tests.
+# For folders in which a debug build spends its time compiling, not running: the live half, front ends and tests.
 add_library(brokerscope_unoptimized INTERFACE)
 target_compile_options(brokerscope_unoptimized INTERFACE $<$<AND:$<CONFIG:Debug>,$<NOT:$<CXX_COMPILER_ID:MSVC>>>:-O0>)
 
@@ -91,3 +93,9 @@ file(WRITE ${CMAKE_BINARY_DIR}/pch/anchor.cpp "\n")
 add_library(brokerscope_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_pch PRIVATE brokerscope_config fmt::fmt tl::expected nlohmann_json::nlohmann_json)
 target_precompile_headers(brokerscope_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})
+if(BROKERSCOPE_QT)
+  add_library(brokerscope_qt_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
+  target_link_libraries(brokerscope_qt_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized fmt::fmt tl::expected
+                                                   nlohmann_json::nlohmann_json Qt6::Core)
+  target_precompile_headers(brokerscope_qt_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS} <QFuture> <QObject> <QTimer> <QVariant>)
+endif()

@@ -32,6 +32,7 @@ Options
   --client C       members: java (default), librdkafka (the newest) or librdkafka-debian (Debian's)
 
 start and status print bootstrap=, controller=, version=, name=, pid=, log= and data= lines.
+BROKERSCOPE_KAFKA_JAVA_OPTIONS has more options for a broker's JVM.
 Jars and librdkafka are kept in $XDG_CACHE_HOME/brokerscope (~/.cache/brokerscope), brokers in
 $BROKERSCOPE_KAFKA_STATE or else $XDG_STATE_HOME/brokerscope/kafka (~/.local/state/brokerscope/kafka).
 TEXT
@@ -378,7 +379,8 @@ launch() {
   local folder=$1 detach=nohup
   ! command -v setsid >/dev/null || detach=setsid
   rm -f "$folder/server.log"
-  $detach java -Xmx512m -XX:+UseSerialGC \
+  # shellcheck disable=SC2086  # several words, or none
+  $detach java -Xmx512m -XX:+UseSerialGC ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-} \
     -Dorg.slf4j.simpleLogger.showDateTime=true \
     "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS" \
     -cp "$(jars_folder kafka "$version")/*" kafka.Kafka "$folder/server.properties" \

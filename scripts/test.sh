@@ -72,6 +72,8 @@ fetch_kafka() {
 
 # Where the tests have their brokers, apart from those that someone works with: what a run left behind is stopped.
 export BROKERSCOPE_KAFKA_STATE=$PWD/build/dev/kafka
+# They do not live long enough for the optimizing compiler to pay.
+export BROKERSCOPE_KAFKA_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
 stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 
 extra='' without=() together=()

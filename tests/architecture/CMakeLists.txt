@@ -1,3 +1,7 @@
+# They read the sources, which are the same for every build.
+if(BROKERSCOPE_SANITIZE)
+  return()
+endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
