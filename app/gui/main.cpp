@@ -56,6 +56,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     std::optional<FirstSteps> firstSteps;
     std::optional<PictureTour> tour;
     if (line.firstSteps) {
+        window.resize(line.pictureSize);
         begin(firstSteps.emplace(window, line.picture), application);
     } else if (!line.pictures.isEmpty()) {
         begin(tour.emplace(window, line.pictures, line.pictureSize, line.files), application);
