@@ -87,7 +87,11 @@ struct GroupSources::Builders {
 };
 
 void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
-    const NodeRef body = bodyOf(responseTree(registry, exchange, options.choice, options.limits));
+    const auto answer = responseTree(registry, exchange, options.choice, options.limits);
+    if (answer == nullptr || failureOf(exchange, answer.get())) {
+        return;  // what it lacks was not deleted
+    }
+    const NodeRef body = bodyOf(answer);
     names->learn(body);
     ClusterSnapshot snapshot = snapshotFromMetadata(body);
     snapshot.wallMs = exchange.times.wallMs;

@@ -161,10 +161,11 @@ void ReplayEvents::take(const GroupOperation& operation, std::vector<GroupEvent>
     }
     list.at(operation.timestampMs);
     sayCommits(operation, list);
-    if (last == nullptr && !group.isGone) {
+    // Also where nothing is left of the group: a replay that began late may have known its offsets alone.
+    if (last == nullptr) {
         return;
     }
-    list.from(last != nullptr ? last->record : RecordPlace{operation.partition, operation.lastOffset}, kConsequence);
+    list.from(last->record, kConsequence);
     if (group.isGone) {
         list.say(GroupGone{std::string(operationName(operation.kind))});
     } else if (group.classic == nullptr && group.type != GroupType::Unknown && isStateKnown(group)) {

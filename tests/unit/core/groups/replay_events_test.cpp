@@ -319,5 +319,10 @@ TEST_F(ReplayEventsTest, WhoNeverSaidWhoItIsWasThereBeforeTheRecordsBegin) {
     EXPECT_EQ(member->earliestMs, 0);
 }
 
+TEST_F(ReplayEventsTest, OffsetsThatGoWithTheirTopicDeleteNoGroup) {
+    write({commit(0, 1)});
+    EXPECT_THAT(write({testing::commitGone(0)}), ::testing::IsEmpty());
+}
+
 }  // namespace
 }  // namespace brokerscope
