@@ -178,6 +178,10 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
     MemberStep step =
         stepOf(id, MemberStepKind::JoinSent, -1, exchange, textField(exchange.request, "reason").value_or(""));
     step.isNew = group.givenIds.erase(id) > 0 || idIn(exchange.request).empty();
+    const auto before =
+        group.members.find(idOfInstance(group, textField(exchange.request, "groupInstanceId").value_or("")));
+    step.keepsGeneration = exchange.isDone() && before != group.members.end() && before->first != id &&
+                           before->second.generation == generationIn(exchange.answer);
     events.at(exchange.sentMs);
     events.say(std::move(step));
     if (id.empty()) {

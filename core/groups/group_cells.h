@@ -36,7 +36,7 @@ struct MemberCell {
     bool isNewTarget = false;  // since its last state code
     std::int64_t arrivedMs = -1;
     std::int64_t pendingSinceMs = -1;  // what it must give up
-    bool isJoining = false;            // JoinGroup sent and not answered
+    bool isJoining = false;            // it has asked to join, and is not answered yet
     bool isSettled = false;            // at the assignment epoch with all that it is to have
     GroupReason goneWhy = GroupReason::Unknown;
     Certainty goneCertainty = Certainty::Observed;  // of the reason

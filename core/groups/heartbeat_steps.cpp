@@ -100,7 +100,10 @@ void HeartbeatSteps::saySent(const GroupExchange& exchange, const Derived* befor
     said.assigned = nullptr;
     said.pendingRevocation = nullptr;
     if (now.saysOwned && before != nullptr && before->status.assigned != nullptr) {
-        said.pendingRevocation = m_names.named(shared(assignmentMinus(*now.holding, *before->status.assigned)));
+        // What it holds now has what this very answer gave it.
+        const Assignment more = assignmentMinus(*now.holding, *before->status.assigned);
+        said.pendingRevocation =
+            m_names.named(shared(now.status.assigned != nullptr ? assignmentMinus(more, *now.status.assigned) : more));
     }
     events.say(std::move(said));
 }

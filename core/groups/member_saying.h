@@ -90,7 +90,8 @@ struct MemberStep {
     std::int32_t epoch = -1;
     std::string words;  // reason that the client gave, the id to use next
     std::int64_t answeredMs = -1;
-    bool isNew = false;  // of JoinSent: it was no member before. False: it was one, or that is not known
+    bool isNew = false;            // of JoinSent: it was no member before. False: it was one, or that is not known
+    bool keepsGeneration = false;  // of JoinSent: a static member took its place again without a rebalance (KIP-345)
 };
 
 // Offsets were committed. One event for each request or operation.

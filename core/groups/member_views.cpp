@@ -309,6 +309,8 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
         takeClassicStep(event, step, index);
     } else if (isJoin && cell.arrivedMs < event.timeMs) {
         cell.now.epoch = -1;  // its epochs begin anew
+    } else if (isJoin || step.kind == MemberStepKind::JoinAnswered) {
+        cell.isJoining = isJoin && step.answeredMs >= 0;
     }
 }
 
@@ -321,7 +323,9 @@ void SourceViews::takeClassicStep(const GroupEvent& event, const MemberStep& ste
                 cell.now.assigned = noPartitions();
                 cell.assignment = saidBy(event, Certainty::Inferred);
             }
-            m_tracker.joinSent(index);
+            if (!step.keepsGeneration) {
+                m_tracker.joinSent(index);
+            }
             break;
         case MemberStepKind::JoinAnswered:
             m_tracker.joinAnswered(index);

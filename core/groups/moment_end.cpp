@@ -242,8 +242,14 @@ void MomentEnd::tellMember(const MemberDelta& delta) {
 
 bool MomentEnd::isMemberSettled(const MemberCell& cell) const {
     const GroupStatus& group = m_state.group.now;
-    if (cell.now.isAway.value_or(false) || cell.now.epoch < 0) {
+    if (cell.now.isAway.value_or(false)) {
         return true;
+    }
+    if (cell.now.epoch < 0) {
+        // Who came through a migration has yet to be heard in the new protocol.
+        const Said& migrated = m_state.group.typeTold;
+        return !cell.isJoining &&
+               (migrated.evidence.source != EventSource::Exchange || cell.arrivedMs >= migrated.timeMs);
     }
     const std::int32_t epoch = group.assignmentEpoch >= 0 ? group.assignmentEpoch : group.epoch;
     if (cell.now.epoch != epoch || !contents(cell.now.pendingRevocation).empty()) {

@@ -11,6 +11,13 @@ bool isCalm(const std::string& state) {
     return state == "Stable" || state == "Empty";
 }
 
+// Requests are seen before the epochs that they raise: members that join together are one rebalance of several epochs.
+bool awaitsEpochsOfItsTriggers(const Rebalance& rebalance) {
+    const auto heard = std::ranges::count(rebalance.triggers, EventSource::Exchange,
+                                          [](const RebalanceTrigger& trigger) { return trigger.evidence.source; });
+    return heard > rebalance.epochAfter - std::max(rebalance.epochBefore, 1);
+}
+
 }  // namespace
 
 // The first epoch that is told was so before anybody looked, but where something just seen has raised it.
@@ -100,7 +107,8 @@ void RebalanceTracker::beginByState() {
         return;
     }
     if (isOpen() && isRisen && group.open.targetMs >= 0 && !m_state.isClassic() &&
-        group.open.above < group.roundEpoch) {
+        group.open.above < group.roundEpoch &&
+        (m_triggers.hasHints() || !awaitsEpochsOfItsTriggers(m_state.rebalances.back()))) {
         finish(true);
     }
     if (isRisen || isOfState || (isOfSteps && !isOpen())) {
@@ -204,7 +212,8 @@ bool RebalanceTracker::isDone() const {
         return isClassicDone();
     }
     // Else the members alone show it: an epoch that was told before, by a source that looks now and then, is old.
-    const bool isEpochTold = group.epochTold.timeMs >= 0 && !group.isRaised && !open.isAhead;
+    const bool isEpochTold = group.epochTold.timeMs >= 0 && group.epochTold.evidence.source != EventSource::Exchange &&
+                             !group.isRaised && !open.isAhead;
     const bool isAssigned = group.now.assignmentEpoch < 0 || group.now.assignmentEpoch >= group.now.epoch;
     if (m_state.present.empty()) {
         return isAssigned || !isEpochTold;
