@@ -62,6 +62,7 @@ struct MemberLane {
     std::string instanceId;                    // empty: dynamic
     MemberIndex replaces = MemberIndex::None;  // the lane before, of the same instance id
     std::vector<MemberInterval> intervals;     // ascending; gaps between them: not in the group
+    std::string undecoded = {};  // why its subscription or assignment last stayed raw, with sizes; empty: none did
 };
 
 enum class Ownership : std::uint8_t {

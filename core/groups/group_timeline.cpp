@@ -113,6 +113,8 @@ void GroupTimeline::Fold::foldMoment(std::span<const GroupEvent> said) {
         mark.kind = LaneMark::Kind::ClockJump;
         mark.words = fmt::format("the clock was set by {} ms", jump->second.second);
         mark.evidence = jump->second.first;
+        state.conclude(BlindPeriod{state.momentMs, state.momentMs, mark.words + ": later times go on from here", true},
+                       mark.evidence, Certainty::Blind);
         state.mark(std::move(mark));
     }
     for (const GroupEvent& event : said) {

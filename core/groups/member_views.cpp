@@ -160,6 +160,10 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
     if (!status.undecoded.empty()) {
         cell.now.undecoded = status.undecoded;
     }
+    if (const std::string& before = m_state.lane(index).undecoded; before != cell.now.undecoded) {
+        m_state.journal.add([&state, index, before] { state.change(index).undecoded = before; });
+        m_state.change(index).undecoded = cell.now.undecoded;
+    }
     const bool isOtherList = status.topics && cell.now.topics && *status.topics != *cell.now.topics;
     const bool isOtherExpression = status.regularExpression.has_value() && cell.now.regularExpression.has_value() &&
                                    status.regularExpression != cell.now.regularExpression;

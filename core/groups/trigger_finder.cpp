@@ -127,8 +127,11 @@ TriggerFinder::Guess TriggerFinder::whyGoneWithin(const MemberCell& cell, const 
     const std::int64_t endsMs =
         std::min(sessionMs * 8 / 10, sessionMs - 2 * std::max<std::int64_t>(session.heartbeatMs, 0));
     if (silence.leastMs >= endsMs && isMissed(cell, session, silence.leastMs)) {
-        return {GroupReason::SessionTimeout,
-                fmt::format("{} ms without a sign of it, its session lasts {} ms", silence.leastMs, sessionMs)};
+        return {GroupReason::SessionTimeout, fmt::format("{} ms without a sign of it, its session lasts {} ms",
+                                                         silence.leastMs == silence.mostMs
+                                                             ? std::to_string(silence.leastMs)
+                                                             : fmt::format("{} to {}", silence.leastMs, silence.mostMs),
+                                                         sessionMs)};
     }
     if (silence.mostMs >= endsMs || isHeard() || isPollingOver(silence.mostMs)) {
         return {};

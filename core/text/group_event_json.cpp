@@ -105,6 +105,9 @@ private:
             m_object.addNull("subscription");
         }
         addTextOrNull(m_object, "regularExpression", member.regularExpression.value_or(""));
+        if (!member.undecoded.empty()) {
+            m_object.add("undecoded", shownName(member.undecoded));
+        }
     }
 
     JsonObject& m_object;

@@ -2,6 +2,7 @@
 
 #include "core/base/saturated.h"
 #include "core/base/utc_time.h"
+#include "core/groups/rebalance.h"
 #include "core/text/assignment_text.h"
 
 #include <fmt/format.h>
@@ -91,6 +92,9 @@ public:
         if (member.regularExpression && !member.regularExpression->empty()) {
             text += fmt::format(", subscribed to expression {}", escapedName(*member.regularExpression));
         }
+        if (!member.undecoded.empty()) {
+            text += "; " + escapedName(member.undecoded);
+        }
         return text;
     }
     std::string operator()(const MemberDeparted& fact) const {
@@ -118,8 +122,12 @@ public:
         return isNamed ? text : text + " by " + escapedName(fact.memberId);
     }
     std::string operator()(const RebalanceFinished& fact) const {
-        return fmt::format("rebalance {} ended after {}: {}{}{}", fact.number, millisecondsText(fact.durationMs),
-                           reasonWords(fact.why, fact.words), movedText(fact), slowestText(fact));
+        const bool isNotLogged = std::ranges::any_of(fact.phases, [](const auto& phase) {
+            return phase.phase == rebalancePhaseName(RebalancePhaseKind::NotLogged);
+        });
+        return fmt::format("rebalance {} ended after {}: {}{}{}{}", fact.number, millisecondsText(fact.durationMs),
+                           reasonWords(fact.why, fact.words), movedText(fact), slowestText(fact),
+                           isNotLogged ? "; when it really began was not seen" : "");
     }
     std::string operator()(const TargetComputed& fact) const {
         std::string text = "target";

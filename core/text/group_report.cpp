@@ -141,12 +141,24 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
         out += fmt::format("  {} {} {}{}: {}\n", escapedName(lane.memberId), escapedName(lane.clientId),
                            escapedName(lane.host),
                            lane.instanceId.empty() ? "" : " instance " + escapedName(lane.instanceId), presence);
+        if (!lane.undecoded.empty()) {
+            out += fmt::format("    {}\n", escapedName(lane.undecoded));
+        }
     }
 }
 
 void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
     const auto times = unownedTimes(facts);
     out += fmt::format("\nPartitions unowned for a time: {} of {}\n", times.size(), facts.lanes.partitions.size());
+    std::ptrdiff_t unmeasured = 0;
+    for (const Rebalance& rebalance : facts.rebalances) {
+        unmeasured += std::ranges::count_if(rebalance.moved, [](const MovedPartition& moved) {
+            return moved.from != MemberIndex::None && moved.to != MemberIndex::None && moved.unownedMs < 0;
+        });
+    }
+    if (unmeasured > 0) {
+        out += fmt::format("  moves whose time without an owner no source showed: {}\n", unmeasured);
+    }
     for (std::size_t i = 0; i < std::min(times.size(), kMostUnowned); ++i) {
         out += fmt::format("  {:>14}  {}\n", millisecondsText(times[i].first),
                            shownPartition(facts.lanes, times[i].second));
@@ -158,6 +170,12 @@ void appendBlind(std::string& out, const TimelineSnapshot& facts, const EventTex
     for (const BlindInterval& blind : facts.lanes.blind) {
         out += fmt::format("  {} by {}{}: {}\n", spanText(blind.span, options), eventSourceName(blind.source),
                            blind.isTotal ? ", nor by any other" : "", escapedName(blind.why));
+    }
+    for (const LaneMark& mark : facts.lanes.marks) {
+        if (mark.kind == LaneMark::Kind::ClockJump) {
+            out +=
+                fmt::format("  at {} {}: later times go on from there\n", clockText(mark.timeMs, options), mark.words);
+        }
     }
 }
 

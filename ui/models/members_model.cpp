@@ -113,7 +113,8 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
         case CountColumn:
             return as.assigned ? grouped(static_cast<std::int64_t>(partitionCount(*as.assigned))) : QStringLiteral("–");
         case CurrentColumn:
-            return assignmentShown(as.assigned);
+            return sizeOf(as.assigned) > 0 || lane.undecoded.empty() ? assignmentShown(as.assigned)
+                                                                     : QString::fromStdString(lane.undecoded);
         case TargetColumn:
             return as.target ? assignmentShown(as.target) : QStringLiteral("–");
         case TopicsColumn:

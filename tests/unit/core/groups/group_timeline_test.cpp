@@ -494,7 +494,9 @@ TEST(GroupTimeline, AClockThatIsSetBackKeepsTheOrderOfItsLog) {
     GroupStory story = alone(1'000'000);
     story.at(400'000).member(coded(has("A", 3, {0}), 0)).group("Stable", 3, 3);
     story.at(401'000).member(coded(has("A", 4, {0, 1}), 0)).group("Stable", 4, 4);
-    const GroupTimeline timeline = timelineOf(story.events());
+    GroupTimeline timeline("g");
+    timeline.append(story.events());
+    EXPECT_EQ(std::ranges::count(timeline.takeEvents(), Certainty::Blind, &TimelineEvent::certainty), 1);
     EXPECT_EQ(timeline.lanes().states.back().epoch, 4);
     EXPECT_EQ(timeline.lastMs(), 1'001'000);
     ASSERT_EQ(timeline.lanes().marks.size(), 1u);

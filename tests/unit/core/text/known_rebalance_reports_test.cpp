@@ -121,6 +121,7 @@ Rebalance 4: 03:02:10.001 to 03:02:10.001, generation 3 -> 4, eager, 0 ms
   phase notLogged: 0 ms (blind)
 
 Partitions unowned for a time: 0 of 6
+  moves whose time without an owner no source showed: 6
 
 Violations: 0
 
