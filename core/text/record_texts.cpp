@@ -171,6 +171,9 @@ void appendHeaders(std::string& out, const RecordView& record, const TakeText& t
         out += ",\"value\":";
         appendBase64(out, header.value, take);
         out += '}';
+        if (take) {
+            take(out);
+        }
     }
     out += ']';
 }
@@ -291,6 +294,9 @@ void appendRecordLine(std::string& out, const RecordView& record, std::string_vi
             appendHeaderKey(out, header.key);
             out += ": ";
             appendReadable(out, header.value, take);
+            if (take) {
+                take(out);
+            }
         }
         out += '}';
     }
