@@ -43,15 +43,14 @@ bool isBeginning(const FactPath& path, const FactPath& of) {
 }  // namespace
 
 KeyHistory::KeyHistory(const TopicRecordReader& reader, const InternalTopicFacts& topic, std::int32_t partition,
-                       const Limits& limits, std::uint64_t mostBytes)
+                       const Limits& limits)
     : m_subjects(makeSubjectReader(reader, topic, limits))
     , m_partition(partition)
     , m_areObjectsApart(topic.form == RecordForm::Keyed)
-    , m_limits(limits)
-    , m_mostBytes(mostBytes) {}
+    , m_limits(limits) {}
 
 void KeyHistory::begin(std::uint64_t position, std::uint64_t storedBytes) {
-    if (!m_end && bytes() > m_mostBytes) {
+    if (!m_end && bytes() > m_limits.state) {
         m_end = m_lastOffset + 1;
     }
     if (m_end) {
@@ -259,8 +258,8 @@ std::vector<std::int64_t> KeyHistory::needed(std::int64_t moment, std::span<cons
 Error KeyHistory::notIndexed() const {
     const bool isFull = *m_end <= kMostOffset;
     return {MessageId::LimitExceeded,
-            {isFull ? "bytes of history" : "offset of history", std::to_string(isFull ? bytes() : *m_end),
-             std::to_string(isFull ? m_mostBytes : kMostOffset)},
+            {isFull ? "state" : "offset of history", std::to_string(isFull ? bytes() : *m_end),
+             std::to_string(isFull ? m_limits.state : kMostOffset)},
             std::nullopt,
             {}};
 }

@@ -42,12 +42,11 @@ struct SubjectHistory {
 class KeyHistory {
 public:
     // Beyond so many bytes no more is indexed, nor is from an offset beyond this one on: a step's has 60 bits.
-    static constexpr std::uint64_t kMostBytes = 2ULL << 30;
     static constexpr std::int64_t kMostOffset = (std::int64_t{1} << 60) - 1;
 
     // `topic` has states (makeTopicState). Borrows both.
     KeyHistory(const TopicRecordReader& reader, const InternalTopicFacts& topic, std::int32_t partition,
-               const Limits& limits = {}, std::uint64_t mostBytes = kMostBytes);
+               const Limits& limits = {});
 
     // What a snapshot left, before the first entry: the state that rebuild() is given holds the same.
     void begin(const TopicState& checkpoint) { m_subjects->begin(checkpoint); }
@@ -103,7 +102,6 @@ private:
     std::int32_t m_partition;
     bool m_areObjectsApart;  // those of a topic whose records have keys
     Limits m_limits;
-    std::uint64_t m_mostBytes;
     KeyTable m_table;
     std::vector<std::vector<std::uint64_t>> m_entries;  // by key, packed (PackedStep)
     std::uint64_t m_entryBytes = 0;

@@ -113,12 +113,38 @@ bool TopicStateFold::isReached(const RecordView& record) const {
     return record.offset > m_moment.offset || record.timestamp > m_moment.timeMs;
 }
 
+// Weighing walks through everything.
+bool TopicStateFold::isFullBefore(const TopicEntry& entry) {
+    constexpr std::uint64_t kWeighings = 4;      // on the way to the limit
+    constexpr std::uint64_t kBytesARecord = 64;  // which a compressed batch does not show
+    if (!m_isFull && m_unweighed > m_limits.state / kWeighings) {
+        m_unweighed = 0;
+        std::uint64_t held = 0;
+        for (const auto& [partition, state] : m_states) {
+            held += state->stateBytes();
+        }
+        m_isFull = held > m_limits.state;
+        if (m_isFull) {
+            const std::string what = "nothing is folded from here on: a state of " + std::to_string(held) + " bytes";
+            m_faults.note(entry.partition, entry.entry.offset,
+                          failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_limits.state)}).value());
+        }
+    }
+    const std::int32_t records =
+        entry.entry.kind == EntryKind::Batch ? BatchHeader::read(entry.entry.bytes).recordsCount : 1;
+    m_unweighed += entry.entry.bytes.size() + kBytesARecord * static_cast<std::uint64_t>(std::max(records, 0));
+    return m_isFull;
+}
+
 bool TopicStateFold::take(const TopicEntry& entry) {
     if (m_moment.partition && entry.partition != *m_moment.partition) {
         return true;
     }
     if (m_reached.contains(entry.partition)) {
         return !m_moment.partition;
+    }
+    if (isFullBefore(entry)) {
+        return false;
     }
     TopicState& state = stateOf(entry.partition);
     if (isTooLate(entry)) {

@@ -63,7 +63,8 @@ public:
     TopicStateFold(MakeState make, StateMoment moment, const Limits& limits = {}, Follower follower = {});
     ~TopicStateFold();
 
-    // False: the moment of the one partition that is wanted has passed.
+    // False: the moment of the one partition that is wanted has passed; or the states hold more than the limit "state",
+    // which is a fault at this entry. They are weighed now and then, and may be somewhat beyond it.
     bool take(const TopicEntry& entry);
     // No entry comes any more.
     void finish();
@@ -89,6 +90,7 @@ private:
     void endCheckpoint(TopicState& state);
     void turnTo(const TopicEntry& entry, TopicState& state);
     bool isTooLate(const TopicEntry& entry);
+    bool isFullBefore(const TopicEntry& entry);
     void noteMissing(const TopicEntry& entry, const TopicState& state);
     bool fold(const TopicEntry& entry, TopicState& state);
     bool isReached(const RecordView& record) const;
@@ -107,6 +109,8 @@ private:
     StateDoubts m_doubts;
     RecordFaults m_faults;
     std::int64_t m_latestMs = -1;
+    std::uint64_t m_unweighed = 0;  // bytes that the states may have grown by, about
+    bool m_isFull = false;
 };
 
 }  // namespace brokerscope

@@ -34,6 +34,8 @@ constexpr std::array kHelp{
     LimitHelp{"decompressed", QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "What one compressed batch may become")},
     LimitHelp{"ratio", QT_TRANSLATE_NOOP("brokerscope::LimitsDialog",
                                          "How many bytes one compressed byte may become, once 16 MiB are out")},
+    LimitHelp{"state",
+              QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "What is rebuilt from the records of an internal topic")},
     LimitHelp{"nodes",
               QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "Fields of one message; what follows them stays bytes")},
     LimitHelp{"depth", QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "How deep structures lie in each other")},

@@ -519,5 +519,12 @@ TEST(OffsetsCommand, ManyThreadsPrintWhatOneDoes) {
     }
 }
 
+TEST(OffsetsCommand, AStateAboveItsLimitIsRefusedWithTheNumber) {
+    const LogDirectory log("__consumer_offsets-18", {kPendingCommit, kCommitMarker});
+    const CliRun run = runBscope({"offsets", "--state", "--file", log.path(), "--limit", "state=10"});
+    EXPECT_EQ(run.status, 1);
+    EXPECT_THAT(run.err, HasSubstr("bytes is more than the limit \"state\" of 10"));
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -207,7 +207,7 @@ TEST(KeyHistory, ChangedObjectsAreEnoughForTheDifference) {
 
 TEST(KeyHistory, TheIndexHasALimit) {
     const InternalTopicFacts& topic = *topicReader().topicByWord("offsets");
-    KeyHistory history(topicReader(), topic, 7, {}, 1);
+    KeyHistory history(topicReader(), topic, 7, {.state = 1});
     StateLog log("offsets");
     log.write({commit(0, 5)}).write({commit(0, 6)});
     RecordReader reader;
