@@ -74,7 +74,11 @@ void SendJob::run() {
         fail(notConnected());
         return;
     }
-    QTimer::singleShot(timeout, Qt::PreciseTimer, m_session.pool(), [self] { self->timeIsOver(); });
+    QTimer::singleShot(timeout, Qt::PreciseTimer, m_session.pool(), [job = weak_from_this()] {
+        if (const auto running = job.lock()) {
+            running->timeIsOver();
+        }
+    });
     if (m_request.target.kind == TargetKind::Address) {
         m_home = m_request.target.address;
         findGuide();
