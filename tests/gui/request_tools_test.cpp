@@ -145,10 +145,13 @@ TEST_F(ToolsOfARequest, RepeatsAreDrawnAndEndWithTheirCluster) {
     EXPECT_FALSE(window.isRunning());
 }
 
-TEST_F(ToolsOfARequest, AChangeIsNotRepeatedUnasked) {
-    compose(api_key::kLeaveGroup, 0);
+TEST_F(ToolsOfARequest, AnOldVersionThatWouldCreateATopicIsNotSentUnasked) {
+    m_page.request().setShowingJson(true);
+    m_page.request().json().editor().setPlainText(
+        QStringLiteral(R"({"topics":[{"name":"unwanted"}],"allowAutoTopicCreation":false})"));
     choose("Send at all versions");
-    EXPECT_FALSE(m_tools.allVersions().isRunning());
+    ASSERT_TRUE(waitUntil([&] { return !m_tools.allVersions().isRunning(); }));
+    EXPECT_EQ(m_tools.allVersions().table().model()->rowCount(), 0);
     EXPECT_EQ(m_tools.allVersions().messages().kind(), StatusKind::Warning);
 }
 

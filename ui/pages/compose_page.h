@@ -61,7 +61,6 @@ public:
 
     void send();
     std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
-    std::optional<int> changingApi() const;    // of a frame that is to be asked about before it is sent
     QString whatIsChanged() const;
     void setEditingBytes(bool editing);
     bool isEditingBytes() const;
@@ -110,6 +109,7 @@ private:
                    std::function<void(const OpenedRequest& opened)> then);
     void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
     int sentApiKey() const;
+    std::optional<int> changingApi() const;  // of a frame that is to be asked about before it is sent
     void sendNow();
     void start(SendRequest request);
     void finish(const Result<SendResult>& result);

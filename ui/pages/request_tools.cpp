@@ -188,7 +188,7 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
                          m_view.versions ? apiUsability(m_context.registry(), *m_view.versions, apiKey).usable
                                          : VersionRange(),
                          api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),
-                         m_page.changingApi() ? m_page.whatIsChanged() : QString()};
+                         m_page.whatIsChanged()};
 }
 
 void RequestTools::sendAtAllVersions() {
@@ -203,6 +203,7 @@ void RequestTools::sendAtAllVersions() {
         m_page.messages().showMessage(StatusKind::Info,
                                       tr("No version of %1 is known to both sides.").arg(series->name));
     } else {
+        series->change += u' ' + tr("Old versions may lack the field that keeps a request from changing anything.");
         allVersions().open(std::move(*series));
         allVersions().startOrStop();
     }

@@ -35,9 +35,7 @@ SeriesWindow::SeriesWindow(Workbench& workbench, const ReadingContext& context, 
     connect(m_start, &QPushButton::clicked, this, &SeriesWindow::startOrStop);
     connect(&m_series, &RequestSeries::answered, this, &SeriesWindow::take);
     connect(&m_series, &RequestSeries::ended, this, &SeriesWindow::showState);
-    connect(&m_series, &RequestSeries::notSent, this, [this](const Error& error) {
-        m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()), tr("Nothing more was sent."));
-    });
+    connect(&m_series, &RequestSeries::notSent, this, &SeriesWindow::tellRefusal);
     showState();
 }
 
@@ -93,20 +91,32 @@ SendRequest SeriesWindow::requestAt(int version) const {
 void SeriesWindow::startOrStop() {
     if (isRunning()) {
         m_series.stop();
-    } else if (m_wanted.change.isEmpty()) {
-        start();
     } else {
-        m_messages->showMessage(StatusKind::Warning, tr("This changes the cluster, each time that it is sent."),
-                                m_wanted.change);
-        connect(m_messages->addAction(tr("Send %1 times").arg(count())), &QPushButton::clicked, this,
-                [this, asked = count()] { asked == count() ? start() : startOrStop(); });
+        start(false);
     }
 }
 
-void SeriesWindow::start() {
+// Each request is judged by its own bytes, and by the lock as it is then.
+void SeriesWindow::tellRefusal(const Error& error) {
+    if (error.id != MessageId::ChangeNotAllowed) {
+        m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()), tr("Nothing more was sent."));
+        return;
+    }
+    m_messages->showMessage(StatusKind::Warning, QString::fromStdString(error.arguments.front() + '.'),
+                            m_wanted.change);
+    connect(m_messages->addAction(tr("Send %1 times").arg(count())), &QPushButton::clicked, this,
+            [this, asked = count()] { start(asked == count()); });
+}
+
+void SeriesWindow::start(bool mayChange) {
     m_messages->clear();
     clearResults();
-    m_series.start([this](std::size_t number) { return request(number); }, count(), inFlight());
+    const auto make = [this, mayChange](std::size_t number) {
+        SendRequest made = request(number);
+        made.mayChange = mayChange;
+        return made;
+    };
+    m_series.start(make, count(), inFlight());
     showState();
 }
 

@@ -22,7 +22,7 @@ struct SeriesRequest {
     Delivery delivery;
     VersionRange versions;  // that both sides know
     QString name;           // of the API
-    QString change;         // what it does to the cluster, in sentences; empty: nothing
+    QString change;         // what it is about and where, in sentences, should it change the cluster
 };
 
 // A window that sends one request several times: title, Send and Stop, and the question before what changes the
@@ -55,7 +55,8 @@ protected:
     virtual void take(const SendResult& result) = 0;
 
 private:
-    void start();
+    void start(bool mayChange);
+    void tellRefusal(const Error& error);
     void showState();
 
     ReadingContext m_context;
