@@ -4,6 +4,7 @@
 #include "core/base/output_file.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
+#include "core/codec/masked_requests.h"
 #include "core/collections/commented_json.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
@@ -23,7 +24,8 @@ bool draftHasSecret(const ComposedRequest& draft, const SchemaRegistry& registry
     };
     return (mayHoldSecrets(*draft.body->spec) &&
             isIn(encodeMessage(MessageLayout::make(draft.body->spec, draft.version), *draft.body))) ||
-           (draft.raw && isIn(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*draft.raw))));
+           (draft.raw && isIn(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*draft.raw)))) ||
+           (draft.raw && maskedRequests(registry, *draft.raw) != *draft.raw);
 }
 
 std::string lineOfDraft(const ComposedRequest& draft) {
@@ -64,8 +66,8 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
 }  // namespace
 
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
-                        const SchemaRegistry& registry) {
-    std::string text;
+                        const SchemaRegistry& registry, const std::string& unread) {
+    std::string text = unread;
     for (const ComposedRequest& draft : drafts) {
         text += draftHasSecret(draft, registry) ? std::string() : lineOfDraft(draft);
     }
@@ -88,6 +90,7 @@ LoadedDrafts loadDrafts(const std::string& path, const SchemaRegistry& registry)
             loaded.drafts.push_back(std::move(*draft));
         } else {
             loaded.problems.push_back(fmt::format("{}:{}: {}", path, number, draft.error().text()));
+            loaded.unread += line + '\n';
         }
     }
     return loaded;

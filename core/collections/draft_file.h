@@ -15,11 +15,12 @@ namespace brokerscope {
 // Each draft has a header and a body. One with a secret in it is left out. The file is its owner's alone, and is
 // replaced whole or not at all. Errors: FileUnwritable.
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
-                        const SchemaRegistry& registry);
+                        const SchemaRegistry& registry, const std::string& unread = {});
 
 struct LoadedDrafts {
     std::vector<ComposedRequest> drafts;  // in the file's order
     std::vector<std::string> problems;    // of lines that could not be read: "FILE:2: why"
+    std::string unread;                   // those lines, to be saved again: other definitions may read them
 };
 // A file that is not there has none.
 LoadedDrafts loadDrafts(const std::string& path, const SchemaRegistry& registry);

@@ -68,7 +68,10 @@ bool isRowFor(const nlohmann::json& row, const nlohmann::json& body) {
 
 std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {
     const NodeRef root = NodeRef::root(frame);
-    const std::string program = "bscope --bootstrap " + shellWord(place.bootstrap);
+    std::string program = "bscope --bootstrap " + shellWord(place.bootstrap);
+    for (const std::string& option : place.options) {
+        program += ' ' + shellWord(option);
+    }
     const std::string target = place.target == "auto" ? std::string() : " --target " + shellWord(place.target);
     const auto clientId = isWellFormedRequest(frame) ? textField(*root.find("header"), "clientId") : std::nullopt;
     if (!clientId || clientId->find('\0') != std::string::npos) {

@@ -11,8 +11,9 @@ namespace brokerscope {
 // Command lines for a POSIX shell that send a request, or ask for the same. Secrets are masked. Any thread.
 
 struct CommandPlace {
-    std::string bootstrap;        // HOST:PORT[,HOST:PORT]
-    std::string target = "auto";  // as `send --target` takes it
+    std::string bootstrap;                  // HOST:PORT[,HOST:PORT]
+    std::string target = "auto";            // as `send --target` takes it
+    std::vector<std::string> options = {};  // more words for bscope: "--read-only"
 };
 
 // `bscope send` with the body as JSON; with --raw where JSON would not give these bytes. `frame`: of a request.

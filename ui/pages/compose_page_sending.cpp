@@ -1,6 +1,8 @@
 #include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
 #include "core/workbench/raw_request.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
 #include "ui/models/pool_work.h"
 #include "ui/pages/compose_header.h"
 #include "ui/pages/compose_page.h"
@@ -43,6 +45,10 @@ std::optional<SendRequest> ComposePage::makeRequest() {
         m_connectButton = m_messages->addAction(tr("Connect…"));
         connect(m_connectButton, &QPushButton::clicked, this, &ComposePage::connectWanted);
         Q_EMIT notSent(m_messages->cause());
+        return std::nullopt;
+    }
+    if (m_request->isShowingJson() && !m_request->json().editor().isReadable()) {
+        report(tr("The request was not sent: its JSON cannot be read. Mend it, or go back to the form."));
         return std::nullopt;
     }
     auto target = m_header->target().target();

@@ -29,6 +29,7 @@ void KeptDrafts::open(const QString& path) {
     });
     whenDone(loading, this, [this, path](const std::shared_ptr<LoadedDrafts>& loaded) {
         m_path = path;
+        m_unread = loaded->unread;
         int last = -1;
         for (ComposedRequest& draft : loaded->drafts) {
             last = draft.apiKey;
@@ -81,8 +82,8 @@ void KeptDrafts::save() {
     if (present) {
         all->push_back(std::move(*present));
     }
-    m_writer.start([this, all, path = m_path.toStdString()] {
-        const auto saved = saveDrafts(path, *all, m_registry);
+    m_writer.start([this, all, path = m_path.toStdString(), unread = m_unread] {
+        const auto saved = saveDrafts(path, *all, m_registry, unread);
         if (!std::exchange(m_hasFailed, !saved) && !saved) {
             Q_EMIT failed(tr("Drafts are not saved: %1").arg(QString::fromStdString(saved.error().text())));
         }

@@ -40,7 +40,8 @@ private:
     const SchemaRegistry& m_registry;
     Present m_present;
     std::map<int, ComposedRequest> m_drafts;
-    QString m_path;  // empty: none has been read
+    QString m_path;        // empty: none has been read
+    std::string m_unread;  // lines of the file
     QTimer m_soon;
     bool m_hasFailed = false;  // of the writer's thread: it is said once
     QThreadPool m_writer;  // one thread, so that the last one written is the newest; the last member, since it waits

@@ -1,5 +1,7 @@
 #include "ui/pages/request_tools.h"
 
+#include "core/codec/decoder.h"
+#include "core/codec/masked_requests.h"
 #include "core/collections/pasted_request.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/error_codes.h"
@@ -27,6 +29,18 @@ namespace {
 
 // Of more bytes a command is longer than systems take one argument.
 constexpr std::size_t kLargestCommandFrame = 65'536;
+
+CommandPlace commandPlaceOf(const ClusterSettings& settings, std::string target) {
+    CommandPlace place{settings.bootstrap.empty() ? "HOST:PORT" : settings.bootstrap.front().toString(),
+                       std::move(target)};
+    for (const auto& [from, to] : settings.resolve) {
+        place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
+    }
+    if (settings.readOnly) {
+        place.options.emplace_back("--read-only");
+    }
+    return place;
+}
 
 bool isOfOtherBroker(const ErrorFinding& error) {
     using namespace error_code;
@@ -91,15 +105,18 @@ void RequestTools::malform(FrameFault fault) {
 
 void RequestTools::fillCopies(QMenu& menu) {
     menu.clear();
-    const auto frame = m_page.request().tree();
+    auto frame = m_page.request().tree();
     if (frame == nullptr) {
         return;
     }
-    const bool isMasked = !hiddenSpans(NodeRef::root(frame)).empty();
+    // The tree is that of the first frame, and knows nothing of secrets in those behind it.
+    const auto masked = std::make_shared<const ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
+    const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
+    if (isMasked) {
+        frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
+    }
     if (frame->bytes->size() <= kLargestCommandFrame) {
-        const auto& bootstrap = m_workbench.settings().bootstrap;
-        const CommandPlace place{bootstrap.empty() ? "HOST:PORT" : bootstrap.front().toString(),
-                                 m_page.composed()->target};
+        const CommandPlace place = commandPlaceOf(m_workbench.settings(), m_page.composed()->target);
         std::vector<std::string> commands = toolCommands(frame, place);
         commands.insert(commands.begin(), bscopeCommand(frame, place));
         for (const std::string& command : commands) {
@@ -140,6 +157,7 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
         return;
     }
     ComposedRequest request = pasted->request.clone();
+    request.target = m_page.composed().value_or(ComposedRequest()).target;
     if (request.raw) {
         request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
     }

@@ -36,8 +36,8 @@ void PictureTour::makeToolSteps() {
         const QString body = QStringLiteral(
             "{\n  \"topics\": [\n    {\"%1\": \"orders\"}\n  ],\n  \"allowAutoTopicCreation\": false\n}");
         page.request().json().editor().setPlainText(body.arg(u"name"));
-        page.request().json().editor().setPlainText(body.arg(u"nme"));
         page.send();
+        page.request().json().editor().setPlainText(body.arg(u"nme"));
     });
     // Before version 4 a topic that is named may be created.
     addStep([&page] {

@@ -1,5 +1,6 @@
 #include "core/collections/draft_file.h"
 
+#include "core/base/hex.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 #include "tests/support/temporary_path.h"
@@ -24,6 +25,8 @@ TEST(DraftFile, KeepsWhatWasTouchedButNoSecretAndReadsOnBehindABadLine) {
     const std::string path = temporaryPath("drafts.jsonl").string();
     std::vector<ComposedRequest> drafts;
     drafts.push_back(unfinished(36, R"({"authBytes":"cHc="})"));
+    drafts.push_back(unfinished(18, "{}"));
+    drafts.back().raw = *fromHex("0000000a 0012 0000 00000001 ffff  00000010 0024 0000 00000002 ffff 00000002 7077");
     drafts.push_back(unfinished(12, R"({"groupInstanceId":"of a later version"})"));
     drafts.back().raw = ByteBuffer{1, 2};
     ASSERT_TRUE(saveDrafts(path, drafts, SchemaRegistry::embedded()));
@@ -32,6 +35,7 @@ TEST(DraftFile, KeepsWhatWasTouchedButNoSecretAndReadsOnBehindABadLine) {
     const LoadedDrafts loaded = loadDrafts(path, SchemaRegistry::embedded());
     std::filesystem::remove(path);
     ASSERT_EQ(loaded.drafts.size(), 2U);
+    EXPECT_EQ(loaded.unread, "{\"apiKey\":\n");
     EXPECT_EQ(draftToJson(*loaded.drafts[0].body, -1).text, R"({"groupInstanceId":"of a later version"})");
     EXPECT_EQ(loaded.drafts[0].raw, (ByteBuffer{1, 2}));
     EXPECT_THAT(loaded.problems, ::testing::ElementsAre(::testing::StartsWith(path + ":2: ")));
