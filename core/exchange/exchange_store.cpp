@@ -1,6 +1,7 @@
 #include "core/exchange/exchange_store.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -74,6 +75,13 @@ std::vector<std::shared_ptr<const Exchange>> ExchangeStore::since(ExchangeId aft
 ExchangeStoreStatus ExchangeStore::status() const {
     const std::lock_guard lock(m_mutex);
     return m_status;
+}
+
+void ExchangeStore::evictAll() {
+    const std::lock_guard lock(m_mutex);
+    m_exchanges.clear();
+    m_status.evicted += std::exchange(m_status.kept, 0);
+    m_status.evictedBytes += std::exchange(m_status.keptBytes, 0);
 }
 
 }  // namespace brokerscope

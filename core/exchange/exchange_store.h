@@ -39,6 +39,7 @@ public:
     // Kept exchanges with an id above `after`, oldest first, at most `most`.
     std::vector<std::shared_ptr<const Exchange>> since(ExchangeId after, std::size_t most = SIZE_MAX) const;
     ExchangeStoreStatus status() const;
+    void evictAll();
 
 private:
     void evict();

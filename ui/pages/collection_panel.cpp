@@ -410,4 +410,11 @@ void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<con
     }
 }
 
+void CollectionPanel::preferEnvironment(const QString& name) {
+    if (std::exchange(m_preferred, name) != name) {
+        m_environment->clear();
+        read();
+    }
+}
+
 }  // namespace brokerscope

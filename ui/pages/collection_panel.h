@@ -53,8 +53,8 @@ public:
     void open(const QString& path);
     void askForFolder();
     void addTemplate(const CollectionTemplate& chain);  // to the open folder; asks for one where none is
-    void preferEnvironment(const QString& name) { m_preferred = name; }  // of collections that are opened and have it
-    QString path() const { return m_path; }                              // empty: none is open
+    void preferEnvironment(const QString& name);        // of the open collection and later ones, where they have it
+    QString path() const { return m_path; }             // empty: none is open
     void openChosen();
     // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
     // replaced by something else. A file that has other bytes than it had is left alone.

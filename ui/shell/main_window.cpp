@@ -136,6 +136,7 @@ void MainWindow::retire() {
     delete std::exchange(m_replay, nullptr);
     delete m_pages;
     m_pages = nullptr;
+    m_workbench.exchanges()->evictAll();
 }
 
 void MainWindow::setUpLayout() {
@@ -285,9 +286,10 @@ void MainWindow::connectAs(const Profile& profile) {
         m_state == ClusterState::Connected) {
         return;
     }
+    const bool isLockedByHand = m_readOnly && !m_settings.profile.readOnly;
     m_settings.profile = profile;
     m_compose->collection().preferEnvironment(profile.environment);
-    setReadOnly(profile.readOnly);
+    setReadOnly(profile.readOnly || isLockedByHand);
     connectTo(profile.bootstrap);
 }
 

@@ -52,6 +52,7 @@ ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
     } else if (profiles->isEmpty()) {
         addNew();
     } else {
+        m_stored = *profiles;
         std::ranges::for_each(*profiles, std::bind_front(&ProfilesDialog::add, this));
         m_list->setCurrentRow(0);
     }
@@ -200,12 +201,18 @@ bool ProfilesDialog::save() {
             return false;
         }
     }
+    if (loadProfiles(m_path) != m_stored) {
+        m_messages->showMessage(StatusKind::Error,
+                                tr("The profiles were changed elsewhere meanwhile; nothing was saved."),
+                                tr("Open this dialog again."));
+        return false;
+    }
     // A file that somebody wrote by hand keeps its comments while nothing changes.
-    if (const auto written = loadProfiles(m_path) == m_profiles ? Result<void>() : saveProfiles(m_path, m_profiles);
-        !written) {
+    if (const auto written = m_stored == m_profiles ? Result<void>() : saveProfiles(m_path, m_profiles); !written) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(written.error().text()));
         return false;
     }
+    m_stored = m_profiles;
     Q_EMIT saved(m_profiles);
     return true;
 }

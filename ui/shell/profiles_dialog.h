@@ -44,6 +44,7 @@ private:
 
     QString m_path;
     QString m_firstBootstrap;
+    QList<Profile> m_stored;    // as the file had them
     QList<Profile> m_profiles;  // by row
     int m_shown = -1;           // whose values the fields have
     QListWidget* m_list = nullptr;

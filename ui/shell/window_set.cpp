@@ -68,6 +68,7 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
         }
         window = m_all.emplace_back(std::make_unique<MainWindow>(std::move(*registry), std::move(settings))).get();
         m_open.push_back(window);
+        m_told[window] = window->settings();
         window->installEventFilter(this);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
     }
@@ -105,10 +106,19 @@ void WindowSet::askForProfile(MainWindow& window) {
 }
 
 void WindowSet::remember(const MainWindow& window) {
-    const QString typed = m_settings.bootstrap;
-    m_settings = window.settings();
+    const WindowSettings others = std::exchange(m_settings, window.settings());
+    // What this window has not changed stays as another one left it.
+    const WindowSettings before = std::exchange(m_told[&window], m_settings);
+    if (changedLimits(before.limits) == changedLimits(m_settings.limits)) {
+        m_settings.limits = others.limits;
+    }
+    for (const auto& [name, layout] : others.layouts.asKeyValueRange()) {
+        if (before.layouts.value(name) == m_settings.layouts.value(name)) {
+            m_settings.layouts.insert(name, layout);
+        }
+    }
     if (!m_settings.profile.name.isEmpty()) {
-        m_settings.bootstrap = typed;  // a profile's address is not offered without its lock
+        m_settings.bootstrap = others.bootstrap;  // a profile's address is not offered without its lock
     }
     for (MainWindow* other : m_open) {
         other->takeLook(m_settings);

@@ -5,6 +5,7 @@
 #include <QObject>
 #include <QTimer>
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -46,6 +47,7 @@ private:
     QString m_profilesFile;
     std::vector<std::unique_ptr<MainWindow>> m_all;  // closed ones too: work on the pool may still borrow from them
     std::vector<MainWindow*> m_open;
+    std::map<const MainWindow*, WindowSettings> m_told;  // last
     QTimer m_remembering;
 };
 
