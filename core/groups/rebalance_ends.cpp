@@ -224,7 +224,12 @@ bool RebalanceTracker::isDone() const {
     const bool isStable =
         group.now.state == "Stable" && group.type != GroupType::Share && group.stateTold.timeMs == m_state.momentMs;
     if (isEpochTold) {
-        return isStable || group.unsettled == 0;
+        // To its coordinator a group is stable while joins that were seen on the wire still wait in its queue.
+        const auto isQueued = [this](MemberIndex index) {
+            const MemberCell& cell = m_state.member(index);
+            return cell.isJoining && cell.now.epoch < 0;
+        };
+        return group.unsettled == 0 || (isStable && std::ranges::none_of(m_state.present, isQueued));
     }
     return group.unsettled == 0 && group.now.epoch > open.above && m_state.loose.empty();
 }

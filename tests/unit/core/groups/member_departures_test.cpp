@@ -301,6 +301,23 @@ TEST(MemberDepartures, AJoinIsARebalanceThoughAnAnswerToldAnEpochBefore) {
     EXPECT_EQ(timeline.rebalances()[0].moved[0].unownedMs, 300);
 }
 
+// A coordinator that is cold writes the first member as stable while the join of the second waits in its queue.
+TEST(MemberDepartures, AJoinThatIsNotAnsweredYetKeepsItsRebalanceOpen) {
+    GroupStory wire(GroupType::Consumer, EventSource::Exchange);
+    wire.at(1'000).say(MemberStep{"A", MemberStepKind::JoinSent, 0, {}, 1'200, true});
+    wire.at(1'040).say(MemberStep{"B", MemberStepKind::JoinSent, 0, {}, 1'400, true});
+    GroupStory records(GroupType::Consumer);
+    records.at(1'160).group("Stable", 2, 2).member(has("A", 2, {0, 1}));
+    records.at(1'330).group("Reconciling", 3, 3).member(has("B", 3, {}));
+    records.at(1'900).group("Stable", 3, 3).member(has("A", 3, {0})).member(has("B", 3, {1}));
+    std::vector<GroupEvent> events = wire.events();
+    events.insert(events.end(), records.events().begin(), records.events().end());
+    const GroupTimeline timeline = timelineOf(events);
+    ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);
+    EXPECT_EQ(timeline.rebalances()[0].triggers.at(0).reason, GroupReason::Joined);
+    EXPECT_EQ(timeline.rebalances()[0].durationMs(), 900);
+}
+
 // A static member that came back half a second before does not explain the next rebalance.
 TEST(MemberDepartures, AStaticMemberThatIsBackExplainsNothingElse) {
     GroupStory wire(GroupType::Consumer, EventSource::Exchange);
