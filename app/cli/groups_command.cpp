@@ -300,7 +300,7 @@ private:
             return;
         }
         for (const std::string& group : m_options.groups) {
-            if (!m_watched.hasSeen(group)) {
+            if (m_watched.isAbsent(group)) {
                 m_context.remark(fmt::format("bscope: no broker knows group {} yet", escapedName(group)));
             }
         }

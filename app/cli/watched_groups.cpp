@@ -6,6 +6,7 @@
 #include "core/text/group_event_text.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
+#include "core/topology/coordinator_errors.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -26,8 +27,25 @@ void WatchedGroups::take(const std::vector<GroupEvent>& events) {
         if (timeline != m_timelines.timelines().end()) {
             const RebalanceList& rebalances = timeline->second.rebalances();
             m_busy[event.group] = !rebalances.empty() && rebalances.back().span.toMs == kStillGoing;
+            tellRefusal(event);
         }
     }
+}
+
+// Who is never let in makes no event.
+void WatchedGroups::tellRefusal(const GroupEvent& event) {
+    const auto* refused = std::get_if<MemberRefused>(&event.said);
+    if (refused != nullptr && !isCoordinatorTrouble(refused->errorCode) &&
+        m_refusals.emplace(event.group, refused->errorCode).second) {
+        m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused->api,
+                                     escapedName(refused->words)));
+    }
+}
+
+bool WatchedGroups::isAbsent(const std::string& group) const {
+    const auto found = m_timelines.timelines().find(group);
+    return found == m_timelines.timelines().end() ||
+           (found->second.lanes().states.empty() && found->second.lanes().blind.empty());
 }
 
 void WatchedGroups::advance(std::int64_t nowMs) {

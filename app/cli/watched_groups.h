@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace brokerscope {
@@ -22,6 +23,7 @@ public:
     WatchedGroups(const CommandContext& context, WatchPrinting printing)
         : m_context(context), m_printing(std::move(printing)) {}
 
+    // On stderr: with which errors members were refused, each once a group.
     void take(const std::vector<GroupEvent>& events);
     // It is so late now (ms since 1970), and nothing else came.
     void advance(std::int64_t nowMs);
@@ -39,11 +41,17 @@ public:
     std::string sightOf(const std::string& group, bool isEnough) const;
     bool hasSeen(const std::string& group) const { return m_timelines.timelines().contains(group); }
 
+    // Neither a state of it is known, nor a time at which it could not be seen.
+    bool isAbsent(const std::string& group) const;
+
 private:
+    void tellRefusal(const GroupEvent& event);
+
     const CommandContext& m_context;
     WatchPrinting m_printing;
     TimelineSet m_timelines;
     std::map<std::string, bool> m_busy;
+    std::set<std::pair<std::string, std::int16_t>> m_refusals;  // group and error code
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,9 @@
 #include "core/groups/followed_group.h"
 
+#include "core/groups/group_answer.h"
+#include "core/groups/heartbeat_steps.h"
+#include "core/schema/error_codes.h"
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -14,6 +18,17 @@ constexpr std::array<std::pair<std::int16_t, GroupReason>, 2> kEndingErrors{{
     {82, GroupReason::Fenced},   // FENCED_INSTANCE_ID
 }};
 
+std::string errorWords(const GroupExchange& exchange, std::int16_t errorCode) {
+    if (exchange.registry == nullptr) {
+        return {};
+    }
+    // With a message it is about something that the member asked for.
+    const GroupType type = HeartbeatSteps::heartbeatType(exchange.apiKey);
+    const bool isSwitchedOff =
+        errorCode == error_code::kUnsupportedVersion && type != GroupType::Unknown && exchange.errorMessage.empty();
+    return isSwitchedOff ? refusalText(*exchange.registry, errorCode, type) : exchange.registry->errorName(errorCode);
+}
+
 }  // namespace
 
 void sayRefused(EventList& events, const GroupExchange& exchange, const std::string& memberId, std::int16_t errorCode) {
@@ -21,7 +36,7 @@ void sayRefused(EventList& events, const GroupExchange& exchange, const std::str
         return;
     }
     events.at(exchange.endMs());
-    std::string words = exchange.registry != nullptr ? exchange.registry->errorName(errorCode) : std::string();
+    std::string words = errorWords(exchange, errorCode);
     words += exchange.errorMessage.empty() ? "" : ": " + exchange.errorMessage;
     events.say(MemberRefused{memberId, exchange.api, errorCode, words});
     const auto* const ending =

@@ -297,10 +297,17 @@ TEST_P(WatchedGroup, OffsetsAndLagAreThoseOfKafka) {
 }
 
 TEST_P(WatchedGroup, AGroupThatIsNotThereIsSaid) {
+    // A new cluster makes its offsets topic when it is first asked for a coordinator.
+    runBscope({"--bootstrap", bootstrap(), "send", "DescribeGroups", "--yes", "--body",
+               Json{{"groups", Json::array({m_group})}}.dump()});
     const CliRun run = runBscope({"--bootstrap", bootstrap(), "groups", "describe", m_group});
     EXPECT_EQ(run.status, 1);
     EXPECT_EQ(run.out, "");
     EXPECT_THAT(run.err, HasSubstr("group " + m_group + ": there is no such group"));
+    if (GetParam().name == std::string("range")) {  // all kinds are alike while there is none
+        const CliRun watch = runBscope({"--bootstrap", bootstrap(), "groups", "watch", m_group, "--for", "4s"});
+        EXPECT_THAT(watch.err, HasSubstr("no broker knows group " + m_group));
+    }
 }
 
 const WatchedKind kRange{"4.4.0",

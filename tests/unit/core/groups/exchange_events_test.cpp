@@ -99,6 +99,13 @@ TEST(ExchangeEvents, WhoIsRefusedIsNoMember) {
                 ElementsAre("1001 refused c-1 JoinGroup 26 words=INVALID_SESSION_TIMEOUT (26)", "1001 coordinator 1"));
 }
 
+TEST(ExchangeEvents, AProtocolThatIsSwitchedOffIsSaid) {
+    Wire wire;
+    EXPECT_THAT(wire.take(exchangeOf("ConsumerGroupHeartbeat", 1, R"({"groupId":"g","memberId":"m"})",
+                                     R"({"errorCode":35})", 1000, 1001)),
+                ::testing::Contains(::testing::HasSubstr("the consumer protocol is switched off on the broker")));
+}
+
 TEST(ExchangeEvents, E10TheCoordinatorCannotCall) {
     Wire wire;
     EXPECT_THAT(wire.real(kHeartbeat, kRebalancing, 2000, 2002),
