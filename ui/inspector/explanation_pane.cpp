@@ -171,8 +171,17 @@ QString ExplanationPane::fieldHtml(const Palette& palette) const {
     // What is hidden is asked of the document.
     const ReadableOptions options{&m_registry, false};
     const NodeRef root = NodeRef::root(part->tree);
-    const std::vector<Explanation> parts = partsOf(root, m_span, options);
-    QString html = helpHtml(m_registry, deepestNodeAt(root, m_span.offset), palette);
+    std::vector<Explanation> parts = partsOf(root, m_span, options);
+    const bool isStruct = m_node.kind() == NodeKind::Struct;
+    QString html = helpHtml(m_registry, isStruct ? m_node : deepestNodeAt(root, m_span.offset), palette);
+    if (isStruct) {
+        // Its own byte is at most the marker that says whether it is null.
+        std::erase_if(parts, [this](const Explanation& explained) { return explained.node != m_node; });
+        html += paragraph(tr("A structure of %1 at offset %2. Select a field to see how it is read.")
+                              .arg(countText(m_span.length, tr("byte"), tr("bytes")))
+                              .arg(m_span.offset)
+                              .toHtmlEscaped());
+    }
     for (const QString& line : recordFieldLines(*part, m_node)) {
         html += paragraph(line.toHtmlEscaped());
     }

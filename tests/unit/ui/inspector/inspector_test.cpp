@@ -140,6 +140,13 @@ TEST_F(InspectorTest, anExplanationNamesTheTypeOfItsField) {
         inspector.findChild<ExplanationPane*>()->toPlainText().contains(QStringLiteral("compact nullable string")));
 }
 
+TEST_F(InspectorTest, aStructureIsNotExplainedAsItsFirstField) {
+    inspector.goToPath(QStringLiteral("assignment.topicPartitions[0]"));
+    const QString explained = inspector.findChild<ExplanationPane*>()->toPlainText();
+    EXPECT_TRUE(explained.contains(QStringLiteral("A structure of"))) << explained.toStdString();
+    EXPECT_FALSE(explained.contains(QStringLiteral("TopicId"))) << explained.toStdString();
+}
+
 TEST_F(InspectorTest, fewBytesLeaveTheirRoomToTheExplanation) {
     inspector.goToPath(QStringLiteral("memberEpoch"));
     EXPECT_LE(hex().height(), hex().heightOfAll() + 1);
