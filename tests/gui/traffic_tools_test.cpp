@@ -36,6 +36,12 @@ TEST_F(ConnectedWindow, AnErrorIsFoundPinnedAndCounted) {
     EXPECT_EQ(sums.index(1, 0).data().toString(), QStringLiteral("Metadata"));
     EXPECT_EQ(sums.index(1, 1).data().toInt(), 2);
     EXPECT_EQ(sums.index(1, 2).data().toInt(), 1);
+    const QTableView& table = page.tools().statistics().table();
+    for (int column = 0; column < sums.columnCount(); ++column) {
+        EXPECT_TRUE(waitUntil([&] {
+            return table.columnWidth(column) >= table.sizeHintForIndex(sums.index(1, column)).width();
+        })) << column;
+    }
 }
 
 TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {

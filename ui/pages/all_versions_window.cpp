@@ -13,6 +13,7 @@
 #include <QComboBox>
 #include <QSplitter>
 #include <QTableView>
+#include <QTimer>
 
 namespace brokerscope {
 namespace {
@@ -81,6 +82,7 @@ void AllVersionsWindow::take(const SendResult& result) {
     m_rows->item(row, kVersionOutcomeColumn)->setData(hasProblem(exchange), Qt::UserRole);
     if (m_results.size() == count() && !m_table->selectionModel()->hasSelection()) {
         m_table->selectRow(row);
+        QTimer::singleShot(0, m_table, &QTableView::scrollToBottom);  // once the comparison has taken its room
     }
     compare();
 }

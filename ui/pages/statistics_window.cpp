@@ -55,8 +55,9 @@ StatisticsWindow::StatisticsWindow(const SchemaRegistry& registry, const Traffic
     , m_panel(new TitledPanel(tr("By API"), m_table, this))
     , m_latencies(new LatencyPanel(this)) {
     setWindowTitle(tr("Statistics"));
-    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    m_table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
+    m_table->horizontalHeader()->setStretchLastSection(false);
+    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
     auto* again = new QPushButton(icon(QStringLiteral("refresh")), tr("Count again"), this);
     m_panel->addToTitle(again);
     auto* layout = new QVBoxLayout(this);

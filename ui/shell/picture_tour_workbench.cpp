@@ -88,7 +88,7 @@ void PictureTour::makeTrafficSteps() {
         page.tools().stepToProblem(true);
         page.tools().togglePin();
         page.model().setNote(page.table().currentIndex(), tr("on purpose"));
-        chooseLastExchange();
+        page.table().selectRow(page.table().currentIndex().row() + 1);
     });
     addWindowScene(QStringLiteral("traffic-statistics"), page.tools().statistics(),
                    [&page] { page.tools().showStatistics(); });

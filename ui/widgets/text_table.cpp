@@ -35,6 +35,9 @@ QTableView* TextTable::makeView(const QString& accessibleName, QWidget* parent) 
     for (int column = 0; column + 1 < columnCount(); ++column) {
         view->horizontalHeader()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
     }
+    // A header does not measure rows that come later; setting a mode makes it do so, once for all of them.
+    connect(this, &QAbstractItemModel::rowsInserted, view,
+            [header = view->horizontalHeader()] { header->setSectionResizeMode(0, header->sectionResizeMode(0)); });
     return view;
 }
 

@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include <array>
+
 namespace brokerscope {
 
 QIcon tintIcon(int tint, const QPalette& palette) {
@@ -18,8 +20,13 @@ QIcon tintIcon(int tint, const QPalette& palette) {
 QComboBox* makeTintBox(QWidget* parent) {
     auto* box = new QComboBox(parent);
     box->setAccessibleName(QCoreApplication::translate("TintBox", "Colour"));
-    for (int tint = 0; tint < Palette::TintCount; ++tint) {
-        box->addItem(tintIcon(tint, box->palette()), QString::number(tint + 1));
+    constexpr std::array kTintNames{QT_TRANSLATE_NOOP("TintBox", "blue"),   QT_TRANSLATE_NOOP("TintBox", "orange"),
+                                    QT_TRANSLATE_NOOP("TintBox", "green"),  QT_TRANSLATE_NOOP("TintBox", "vermilion"),
+                                    QT_TRANSLATE_NOOP("TintBox", "violet"), QT_TRANSLATE_NOOP("TintBox", "sky"),
+                                    QT_TRANSLATE_NOOP("TintBox", "pink"),   QT_TRANSLATE_NOOP("TintBox", "grey")};
+    static_assert(kTintNames.size() == Palette::TintCount);
+    for (const char* name : kTintNames) {
+        box->addItem(tintIcon(box->count(), box->palette()), QCoreApplication::translate("TintBox", name));
     }
     return box;
 }
