@@ -143,8 +143,12 @@ bool ChainRun::retries(const ChainAnswer& answer, const ChainTime& now, RequestV
 
 void ChainRun::setVariables(const AnsweredRequest& messages, RequestVerdict& verdict) {
     declareVariables(m_scope, *m_plan, request().path);
+    if (const VariableValue* runId = m_scope.find("runId")) {
+        verdict.handedOn.emplace_back("runId", *runId);
+    }
     for (const AnswerVariable& variable : m_plan->variables) {
         if (auto value = valueAt(messages, variable.path)) {
+            verdict.handedOn.emplace_back(variable.name, VariableValue{value, std::nullopt, request().path});
             m_scope.set(VariableLayer::Answer, variable.name, {std::move(value)});
         } else if (messages.response.isValid() || variable.path.scope != PathScope::Response) {
             verdict.problems.push_back(

@@ -45,6 +45,7 @@ struct RequestVerdict {
     std::vector<std::string> problems;          // sentences, beside expectations that do not hold
     std::vector<FileRemark> remarks;            // with their places in the file
     std::size_t attempts = 0;                   // how often it was sent
+    NamedVariables handedOn;                    // to the requests behind it: "runId", and what its answer has set
 };
 
 // The course of a chain, without sockets and clocks: it says what is to be sent next or until when to wait, is told

@@ -28,7 +28,7 @@ bool isUsed(const std::string& text, const std::string& name) {
     return false;
 }
 
-// Variables that requests before this one set, as far as this one names them.
+// Variables that requests before this one set, as far as this one names them and no answer has set them yet.
 std::vector<StandIn> standInsFor(const CollectedChain& chain, std::size_t index, const VariableScope& scope,
                                  const PlanContext& context) {
     const std::string& text = chain.requests[index].content.text();
@@ -37,7 +37,9 @@ std::vector<StandIn> standInsFor(const CollectedChain& chain, std::size_t index,
     for (std::size_t i = 0; i < index; ++i) {
         for (const AnswerVariable& variable : plans[i].variables) {
             const bool isNew = std::ranges::find(standIns, variable.name, &StandIn::name) == standIns.end();
-            if (isNew && isUsed(text, variable.name)) {
+            const VariableValue* value = scope.find(variable.name);
+            const bool isAnswered = value != nullptr && value->json && !value->setBy.empty();
+            if (isNew && !isAnswered && isUsed(text, variable.name)) {
                 standIns.push_back({variable.name, chain.requests[i].path, false});
             }
         }

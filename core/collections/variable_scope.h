@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace brokerscope {
@@ -20,13 +21,15 @@ enum class VariableLayer : std::uint8_t { BuiltIn, Environment, CommandLine, Ans
 struct VariableValue {
     std::optional<std::string> json;
     std::optional<ByteSpan> where = std::nullopt;  // in the file that gives it
-    std::string setBy = {};                        // Answer: the request that is to set it
+    std::string setBy = {};                        // Answer: the request that has set it, or is to
 
     static VariableValue ofText(std::string_view text);
     static VariableValue ofNumber(std::int64_t number);
     // As a text: a string is what it says, anything else its JSON.
     std::string text() const;
 };
+
+using NamedVariables = std::vector<std::pair<std::string, VariableValue>>;
 
 // Letters, digits, "_", "-" and ".", at least one.
 bool isVariableName(std::string_view name);

@@ -22,6 +22,9 @@ tl::expected<VariableScope, FileRemark> collectionVariables(const Collection& co
     for (const auto& [name, value] : terms.assignments) {
         scope.set(VariableLayer::CommandLine, name, value);
     }
+    for (const auto& [name, value] : terms.handedOn) {
+        scope.set(VariableLayer::Answer, name, value);
+    }
     std::string environment;
     if (!terms.environment.empty()) {
         auto text = collection.addEnvironment(terms.environment, scope, terms.context.limits);

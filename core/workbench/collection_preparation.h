@@ -13,9 +13,11 @@ namespace brokerscope {
 
 // What a collection is run with beside itself.
 struct CollectionTerms {
-    std::string environment;                                              // empty: none
-    std::vector<std::pair<std::string, VariableValue>> assignments = {};  // of the command line
+    std::string environment;          // empty: none
+    NamedVariables assignments = {};  // of the command line
     PlanContext context;
+    NamedVariables handedOn =
+        {};  // by requests that were run before, where a chain is run step by step; the last counts
 };
 
 // Everything that is known of a run before a broker is asked.

@@ -150,6 +150,8 @@ QWidget* CollectionPanel::makeBar() {
     add("", tr("Rename"), [this] { m_tree->edit(m_tree->currentIndex()); });
     add("delete", tr("Delete…"), [this] { askToDelete(); });
     more->setMenu(menu);
+    m_tree->addActions(menu->actions());
+    m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -220,11 +222,19 @@ void CollectionPanel::tell(const Error& error) {
     m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()));
 }
 
-CollectionTerms CollectionPanel::terms() const {
+CollectionTerms CollectionPanel::terms(const std::string& file) const {
     CollectionTerms terms;
     terms.environment = m_environment->currentData().toString().toStdString();
     terms.context = collectionContext(m_context.registry(), m_workbench.settings());
     terms.context.limits = m_context.limits();
+    std::size_t index = 0;
+    const CollectedChain* chain = m_read && !file.empty() ? m_read->chainOf(file, index) : nullptr;
+    for (std::size_t before = 0; chain != nullptr && before < index; ++before) {
+        if (const CollectedOutcome* outcome = m_model->outcome(chain->requests[before].file)) {
+            const NamedVariables& handedOn = outcome->verdict.handedOn;
+            terms.handedOn.insert(terms.handedOn.end(), handedOn.begin(), handedOn.end());
+        }
+    }
     return terms;
 }
 
@@ -361,14 +371,18 @@ void CollectionPanel::openChosen() {
 void CollectionPanel::open(const std::string& file) {
     m_opening.start(
         this,
-        [read = m_read, file, context = terms().context, versions = m_view.versions](const CancelToken& /*cancel*/) {
+        [read = m_read, file, terms = terms(file), versions = m_view.versions](const CancelToken& /*cancel*/) {
             std::size_t index = 0;
             const CollectedChain* chain = read->chainOf(file, index);
             if (chain == nullptr) {
                 return OpenedShared(tl::unexpected<std::vector<FileRemark>>(read->problemsOf(file)));
             }
-            auto opened = openRequestFile(*chain, index, read->prepared.variables, context, [&](int apiKey) {
-                return startingVersion(*context.registry, versions.get(), apiKey);
+            VariableScope variables = read->prepared.variables;
+            if (!terms.handedOn.empty()) {
+                variables = collectionVariables(*read->collection, terms).value_or(variables);
+            }
+            auto opened = openRequestFile(*chain, index, std::move(variables), terms.context, [&](int apiKey) {
+                return startingVersion(*terms.context.registry, versions.get(), apiKey);
             });
             return opened ? OpenedShared(OpenedText{chain->requests[index].content.text(),
                                                     std::make_shared<const OpenedRequestFile>(std::move(*opened))})
@@ -402,7 +416,7 @@ void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<con
     if (!waiting.isEmpty()) {
         m_messages->showMessage(
             StatusKind::Info, tr("Has no value yet: %1").arg(waiting.join(QStringLiteral(", "))),
-            tr("Run the collection, or put a value in. In numbers %1 stands for it.").arg(StandIn::kNumber));
+            tr("Run the requests before it, or put a value in. In numbers %1 stands for it.").arg(StandIn::kNumber));
     }
     const CollectedOutcome* outcome = m_model->outcome(file);
     if (outcome != nullptr && outcome->sent) {

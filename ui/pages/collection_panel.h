@@ -86,8 +86,8 @@ private:
     QWidget* makeParts();
     QWidget* makeEmpty();
     QMenu* makeTemplates();
-    QString folderToSaveIn();  // empty: none is open, and none was chosen
-    CollectionTerms terms() const;
+    QString folderToSaveIn();                                   // empty: none is open, and none was chosen
+    CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on
     void read(const std::string& choose = {});
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
     void showNone(const Error& error);

@@ -39,7 +39,7 @@ void CollectionPanel::leaveCluster() {
     m_question.clear();
 }
 
-// One request is a collection of its own: what requests before it would have set is not there then.
+// One request is a collection of its own, which begins with what those before it left when they were last run.
 void CollectionPanel::run(const QString& file) {
     if (!m_read || m_running.isRunning()) {
         return;
@@ -54,7 +54,7 @@ void CollectionPanel::run(const QString& file) {
     m_preparing.start(
         this,
         [path = file.isEmpty() ? m_path.toStdString() : file.toStdString(),
-         terms = terms()](const CancelToken& /*cancel*/) { return readCollection(path, terms); },
+         terms = terms(file.toStdString())](const CancelToken& /*cancel*/) { return readCollection(path, terms); },
         [this, isWhole = file.isEmpty()](const Result<std::shared_ptr<const ReadCollection>>& read) {
             if (!read) {
                 tell(read.error());
@@ -108,7 +108,8 @@ void CollectionPanel::askForChanges(const std::shared_ptr<const Collection>& col
                             prepared.changes.size() > 1 ? tr("So may %1. They would change %2.").arg(others, cluster)
                                                         : tr("It would change %1.").arg(cluster));
     m_question = m_messages->cause();
-    connect(m_messages->addAction(tr("Run them")), &QPushButton::clicked, this, [this, collection, prepared] {
+    const QString yes = requestCount(*collection) > 1 ? tr("Run them") : tr("Run it");
+    connect(m_messages->addAction(yes), &QPushButton::clicked, this, [this, collection, prepared] {
         m_messages->clear();
         start(collection, prepared, true);
     });
@@ -141,6 +142,9 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
             m_model->setOutcome(outcome);
             if (outcome.file().file == chosenFile()) {
                 showResults();
+            }
+            if (outcome.sent && m_edited && m_edited->path() == outcome.file().file) {
+                Q_EMIT answerWanted(*outcome.sent);
             }
             if (outcome.request + 1 < outcome.chain->requests.size()) {
                 m_model->setRunning(outcome.chain->requests[outcome.request + 1].file);
