@@ -21,7 +21,8 @@ namespace {
 constexpr const char* kRunFooter =
     R"(A collection is a folder of text files, one request a file (NAME.request), in the order of their names; each folder in it is
 a chain of its own. docs/collections.md has the format: header lines such as "api: Metadata", "expect: response.errorCode == NONE"
-and "set: member = response.memberId", a blank line, and the body as JSON with comments.
+and "set: member = response.memberId", a blank line, and the body as JSON with comments. A request that is malformed on purpose
+passes with "expect: failure == CONNECTION_CLOSED".
 
 Everything is read and checked before anything is sent: files with errors are said with line and column, and the status is 2.
 Requests that change the cluster ask first on a terminal, and need --yes elsewhere.

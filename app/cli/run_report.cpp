@@ -26,7 +26,7 @@ struct OutcomeRow {
 // By Outcome.
 constexpr std::array kOutcomes{
     OutcomeRow{"ok", "passed", JunitCase::Outcome::Passed}, OutcomeRow{"FAIL", "failed", JunitCase::Outcome::Failed},
-    OutcomeRow{"NONE", "noAnswer", JunitCase::Outcome::Error}, OutcomeRow{"BAD", "notSent", JunitCase::Outcome::Error},
+    OutcomeRow{"LOST", "noAnswer", JunitCase::Outcome::Error}, OutcomeRow{"BAD", "notSent", JunitCase::Outcome::Error},
     OutcomeRow{"skip", "skipped", JunitCase::Outcome::Skipped}};
 
 const OutcomeRow& rowOf(const CollectedOutcome& outcome) {

@@ -24,7 +24,12 @@ ChainTime chainNow() {
 }
 
 std::string causeOf(const TransportError& failure) {
-    return failure.cause ? fmt::format("{} ({})", failure.text(), failure.cause->sentence) : failure.text();
+    std::string text = failure.text();
+    if (failure.cause) {
+        text += text.find(failure.cause->sentence) == std::string::npos ? " (" + failure.cause->sentence + ')' : "";
+        text += fmt::format("; if that is meant, add \"expect: failure == {}\"", failure.error.code());
+    }
+    return text;
 }
 
 ChainAnswer chainAnswer(const SendResult& sent, const SchemaRegistry& registry) {
