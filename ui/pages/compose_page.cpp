@@ -257,12 +257,12 @@ ByteBuffer ComposePage::ownBytes() const {
 }
 
 void ComposePage::offerBytes(const ByteBuffer& frame) {
-    if (frame.empty()) {
+    if (frame.empty() || frame == m_request->frame()) {
         return;
     }
     m_messages->showMessage(
         StatusKind::Info, tr("The bytes that you edited were set aside."),
-        tr("%1 are kept until you dismiss this.").arg(countText(frame.size(), tr("byte"), tr("bytes"))));
+        tr("%1 are kept as long as this is shown.").arg(countText(frame.size(), tr("byte"), tr("bytes"))));
     connect(m_messages->addAction(tr("Bring them back")), &QPushButton::clicked, this,
             [this, frame, apiKey = m_apiKey] {
                 chooseApi(apiKey);

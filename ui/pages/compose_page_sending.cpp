@@ -49,6 +49,14 @@ std::optional<SendRequest> ComposePage::makeRequest() {
     }
     if (m_request->isShowingJson() && !m_request->json().editor().isReadable()) {
         report(tr("The request was not sent: its JSON cannot be read. Mend it, or go back to the form."));
+        connect(
+            &m_request->json().editor(), &JsonEditor::problemChanged, this,
+            [this, said = m_messages->cause()] {
+                if (m_messages->cause() == said) {
+                    m_messages->clear();
+                }
+            },
+            Qt::SingleShotConnection);
         return std::nullopt;
     }
     auto target = m_header->target().target();

@@ -101,6 +101,8 @@ QWidget* HistoryPanel::makeFooter() {
     menu->addSeparator();
     menu->addAction(tr("Clear the history…"), this, &HistoryPanel::askToClear);
     m_more->setMenu(menu);
+    m_list->addActions(menu->actions());
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto* layout = new QHBoxLayout(footer);
     layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing, Metrics::Spacing);
     layout->addWidget(m_status, 1);

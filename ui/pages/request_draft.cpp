@@ -68,7 +68,8 @@ QFuture<OpenedRequest> openRequest(const ReadingContext& context, std::shared_pt
     return onPool([context = context.frozen(), exchange = std::move(exchange)] {
         OpenedRequest opened{requestTree(context.registry(), *exchange, {}, context.limits()), nullptr,
                              responseTree(context.registry(), *exchange, {}, context.limits())};
-        if (auto drafts = draftsOfFrame(context.registry(), opened.tree)) {
+        // A form could say many malformed ones too, but would not show that they are.
+        if (auto drafts = draftsOfFrame(context.registry(), opened.tree); drafts && !opened.tree->hasErrors()) {
             opened.drafts = std::make_shared<DraftPair>(std::move(*drafts));
         }
         return opened;

@@ -231,9 +231,12 @@ void MainWindow::chooseForComparison(Inspector& shown) {
 }
 
 void MainWindow::compareWithChosen(Inspector& shown) {
-    if (m_compared.document == nullptr || shown.document() == nullptr) {
-        m_status->setPath(tr("Nothing is chosen to compare with. Choose a message first, with %1.")
-                              .arg(m_actions->keys(ActionId::ChooseForComparison)));
+    if (m_compared.document == nullptr && shown.document() != nullptr) {
+        chooseForComparison(shown);  // who asks to compare begins with this one
+        return;
+    }
+    if (shown.document() == nullptr) {
+        m_status->setPath(tr("No message is shown that could be compared."));
         return;
     }
     comparison().compare(m_compared, {shown.titleBar().heading(), shown.document()});
