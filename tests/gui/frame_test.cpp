@@ -1,10 +1,14 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/collections/collection_template.h"
+#include "core/schema/api_keys.h"
+#include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/reference_page.h"
 #include "ui/pages/request_history.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/quick_go.h"
@@ -21,6 +25,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
+#include <QTreeView>
 
 namespace brokerscope {
 namespace {
@@ -37,6 +42,19 @@ protected:
         QCoreApplication::sendPostedEvents(palette);
     }
 
+    // Says yes where it is asked; gives the sentence with which the run ends.
+    std::string runChosen(CollectionPanel& panel) {
+        panel.messages().clear();
+        chooseEntry(panel, "Run this request");
+        EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+        if (!panel.messages().cause().isEmpty() && panel.messages().kind() == StatusKind::Warning) {
+            panel.messages().findChildren<QPushButton*>().constLast()->click();
+        }
+        EXPECT_TRUE(
+            QTest::qWaitFor([&] { return panel.messages().cause().endsWith(QLatin1String("passed.")); }, 60'000));
+        return panel.messages().cause().toStdString();
+    }
+
     QTemporaryDir m_folder;
 };
 
@@ -48,6 +66,40 @@ TEST_F(FrameOfTheWindow, ThePaletteLeadsToApisFieldsAndErrorCodes) {
     EXPECT_EQ(m_window.reference().target().kind, ReferenceTarget::Kind::ErrorCodes);
     goTo("retentiontimems", "field of OffsetCommitRequest");
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("OffsetCommit"));
+}
+
+TEST_F(FrameOfTheWindow, AClassicGroupIsJoinedStepByStep) {
+    CollectionPanel& panel = m_window.compose().collection();
+    panel.open(m_folder.path());
+    chooseEntry(panel, "Join a classic group");
+    for (int step = 0; step < 5; ++step) {
+        ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+        panel.tree().setCurrentIndex(panel.model().index(step, 0, panel.model().index(0, 0)));
+        chooseEntry(panel, "Open in the form");
+        ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+        EXPECT_EQ(asText(m_window.compose().request().frame()).find("{{"), std::string_view::npos) << step;
+        EXPECT_EQ(runChosen(panel), "1 of 1 request passed.") << step;
+    }
+}
+
+TEST_F(FrameOfTheWindow, AMalformedRequestComesBackSoAndIsToldWhatToExpect) {
+    ComposePage& page = m_window.compose();
+    compose(api_key::kMetadata, 12);
+    page.tools().malform(FrameFault::CutBody);
+    const auto sent = sendAndWait();
+    ASSERT_NE(sent, nullptr);
+    page.request().dropBytes();
+    page.restoreExchange(sent, false);
+    ASSERT_TRUE(waitUntil([&] { return page.isEditingBytes(); }));
+    EXPECT_TRUE(page.request().areBytesMalformed());
+
+    CollectionPanel& panel = page.collection();
+    panel.saveAs(m_folder.filePath(QStringLiteral("cut.request")));
+    ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+    EXPECT_EQ(runChosen(panel), "0 of 1 request passed.");
+    const QString told = panel.results().index(0, 0).data().toString();
+    EXPECT_EQ(told.count(QStringLiteral("is malformed")), 1) << told.toStdString();
+    EXPECT_TRUE(told.contains(QStringLiteral("expect: failure == CONNECTION_CLOSED"))) << told.toStdString();
 }
 
 TEST_F(FrameOfTheWindow, AGroupThatATemplateJoinedIsOffered) {
