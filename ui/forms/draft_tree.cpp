@@ -21,6 +21,7 @@ namespace {
 
 constexpr int kMostAtOnce = 100000;
 constexpr int kRowsOfHeaderAndBody = 9;
+constexpr int kMostMeasuredRows = 100;
 
 }  // namespace
 
@@ -148,6 +149,21 @@ void DraftTree::goTo(const QModelIndex& index) {
     }
     setCurrentIndex(index.siblingAtColumn(TreeColumn::Value));
     scrollTo(index);
+}
+
+// Each keystroke moves the bytes of all elements behind it, and Qt would find the place of every one of their cells.
+void DraftTree::dataChanged(const QModelIndex& first, const QModelIndex& last, const QList<int>& roles) {
+    for (QModelIndex above = first.parent(); above.isValid(); above = above.parent()) {
+        if (!isExpanded(above)) {
+            return;
+        }
+    }
+    if (last.row() - first.row() < kMostMeasuredRows) {
+        QTreeView::dataChanged(first, last, roles);
+        return;
+    }
+    updateEditorData();
+    viewport()->update();
 }
 
 void DraftTree::currentChanged(const QModelIndex& current, const QModelIndex& previous) {

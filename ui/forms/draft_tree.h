@@ -26,6 +26,7 @@ Q_SIGNALS:
     void recordsWanted(const QModelIndex& field);  // to be composed
 
 protected:
+    void dataChanged(const QModelIndex& first, const QModelIndex& last, const QList<int>& roles) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
     bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
