@@ -3,6 +3,7 @@
 #include "core/base/utf8.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace brokerscope {
 namespace {
@@ -26,6 +27,18 @@ bool hasControls(ByteView bytes) {
     return found;
 }
 
+// What follows the first words whose eight bytes are all from 0x20 to 0x7e.
+ByteView behindPrintableAscii(ByteView bytes) {
+    constexpr std::uint64_t kEachByte = 0x0101010101010101ULL;
+    for (std::uint64_t word = 0; bytes.size() >= sizeof(word); bytes = bytes.subspan(sizeof(word))) {
+        std::memcpy(&word, bytes.data(), sizeof(word));
+        if (((word | (word - kEachByte * 0x20) | (word + kEachByte)) & kEachByte * 0x80) != 0) {
+            break;
+        }
+    }
+    return bytes;
+}
+
 }  // namespace
 
 std::size_t cutCharacterSize(ByteView piece) {
@@ -39,7 +52,8 @@ std::size_t cutCharacterSize(ByteView piece) {
 }
 
 bool isPlainText(ByteView bytes) {
-    return !hasControls(bytes) && !firstInvalidUtf8(bytes);
+    const ByteView rest = behindPrintableAscii(bytes);
+    return !hasControls(rest) && !firstInvalidUtf8(rest);
 }
 
 void TextScan::add(ByteView piece) {

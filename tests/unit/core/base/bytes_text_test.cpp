@@ -124,5 +124,17 @@ TEST(MessageText, PutsArgumentsIn) {
     EXPECT_EQ(messageCode(MessageId::ConnectionClosed), "CONNECTION_CLOSED");
 }
 
+TEST(PlainText, AByteCountsTheSameAtEveryPlaceOfALongText) {
+    for (int byte = 0; byte <= 0xff; ++byte) {
+        const std::string alone(1, static_cast<char>(byte));
+        for (std::size_t at = 0; at < 19; ++at) {
+            for (const char around : {' ', '~'}) {
+                const std::string text = std::string(19, around).replace(at, 1, alone);
+                ASSERT_EQ(isPlainText(asBytes(text)), isPlainText(asBytes(alone))) << byte << " at " << at;
+            }
+        }
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope
