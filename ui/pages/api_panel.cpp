@@ -89,7 +89,7 @@ int ApiPanel::widthOf(int column) const {
 }
 
 QSize ApiPanel::sizeHint() const {
-    return {std::min(kWidestName, widthOf(0)) + widthOf(1) + kScrollBarWidth, QWidget::sizeHint().height()};
+    return {m_wantedWidth, QWidget::sizeHint().height()};
 }
 
 void ApiPanel::setVersions(const BrokerVersions* versions) {
@@ -135,7 +135,9 @@ void ApiPanel::showWithHeading(const QModelIndex& index) {
 
 // Fonts and paddings are known now, and may change later.
 void ApiPanel::fitVersions() {
-    m_view->header()->resizeSection(1, widthOf(1));
+    const int versions = widthOf(1);
+    m_view->header()->resizeSection(1, versions);
+    m_wantedWidth = std::min(kWidestName, widthOf(0)) + versions + kScrollBarWidth;
 }
 
 void ApiPanel::showEvent(QShowEvent* event) {

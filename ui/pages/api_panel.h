@@ -47,6 +47,7 @@ private:
     SearchField* m_filter = nullptr;
     QTreeView* m_view = nullptr;
     std::optional<int> m_chosen;
+    int m_wantedWidth = 0;  // layouts ask at each keystroke in the form
     bool m_isKeepingChoice = false;
 };
 
