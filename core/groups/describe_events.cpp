@@ -46,6 +46,7 @@ struct DescribeEvents::Last {
     std::uint32_t gaps = 0;  // told to blind(): they have no exchange to be told apart by
     ExchangeClock clock;
     GroupListings listings;
+    std::optional<std::int64_t> noGroupsMs;
     std::map<std::string, DescribedGroup, std::less<>> groups;
     // Gone, or of another type, by which broker: its lists will tell.
     std::map<std::string, GroupListings::Broker, std::less<>> doubtful;
@@ -154,6 +155,9 @@ void DescribeEvents::Last::describeGroup(const Exchange& exchange, std::int64_t 
         dead(exchange, nowMs, *known, answer, events);
     } else {
         doubtful.erase(answer.group);
+        if (noGroupsMs) {
+            known->wasMissing(*noGroupsMs);
+        }
         known->observed(events, nowMs, exchange.brokerId, type, std::move(answer));
     }
 }
@@ -222,6 +226,10 @@ void DescribeEvents::blind(std::string_view group, std::int64_t nowMs, std::stri
         EventList list(events, evidence);
         known->blind(list, nowMs, std::string(why));
     }
+}
+
+void DescribeEvents::noGroups(std::int64_t thenMs) {
+    m_last->noGroupsMs = thenMs;
 }
 
 GroupType DescribeEvents::typeOf(std::string_view group) const {

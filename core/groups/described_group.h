@@ -28,6 +28,8 @@ public:
     void coordinatorSays(EventList& events, std::int64_t nowMs, std::int16_t errorCode, std::string why);
     void blind(EventList& events, std::int64_t nowMs, std::string why);
     void gone(EventList& events, std::int64_t nowMs, std::string words);
+    // There was no group at all then: who is shown first has joined since.
+    void wasMissing(std::int64_t thenMs) { m_lookedMs = m_lookedMs.value_or(thenMs); }
     // It has another type than it was asked for as; a list tells which. Where none has by the next answer, it cannot be
     // seen.
     void hasOtherType(EventList& events, std::int64_t nowMs, std::string why);

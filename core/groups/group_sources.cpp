@@ -98,6 +98,9 @@ void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
     const NodeRef request = bodyOf(requestTree(registry, exchange, options.choice, options.limits));
     if (const TopicInfo* topic = snapshot.topic(kOffsetsTopic)) {
         offsets = *topic;
+        if (topic->errorCode == error_code::kUnknownTopicOrPartition) {
+            describe.noGroups(exchange.times.wallMs);
+        }
         if (options.isReadingFetches && topic->errorCode == error_code::kTopicAuthorizationFailed) {
             tellRecords(-1, 0, exchange.times.wallMs, {refusalOf(topic->errorCode), false}, *out);
         }

@@ -145,7 +145,7 @@ void GroupWatch::followRecords() {
     const TopicInfo* topic = m_sources.offsetsTopic();
     if (topic == nullptr || topic->partitions.empty()) {
         // It is made with the first group: what is in it then was written since.
-        m_isTopicNew = topic != nullptr && topic->errorCode == error_code::kUnknownTopicOrPartition;
+        m_isTopicNew = m_isTopicNew || (topic != nullptr && topic->errorCode == error_code::kUnknownTopicOrPartition);
         m_status.recordsProblem = topic != nullptr && topic->errorCode != 0
                                       ? m_registry.errorName(topic->errorCode)
                                       : "there is no topic __consumer_offsets yet";

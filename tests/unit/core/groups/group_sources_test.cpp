@@ -111,5 +111,16 @@ TEST(GroupSources, WithoutRecordsEveryGroupIsToldSo) {
     EXPECT_EQ(events.size(), 1U);
 }
 
+TEST(GroupSources, TheFirstMembersOfAClusterWithoutGroupsHaveJoinedSince) {
+    GroupSources sources(SchemaRegistry::embedded(), {});
+    std::vector<GroupEvent> events;
+    const Exchange without = exchangeOf("Metadata", 9, R"({"topics":[{"name":"__consumer_offsets"}]})",
+                                        R"({"topics":[{"errorCode":3,"name":"__consumer_offsets"}]})", 100, 105);
+    sources.exchange(without, events);
+    sources.exchange(toldExchanges()[1], events);
+    ASSERT_TRUE(std::holds_alternative<MemberRoster>(events.back().said));
+    EXPECT_EQ(events.back().earliestMs, without.times.wallMs);
+}
+
 }  // namespace
 }  // namespace brokerscope
