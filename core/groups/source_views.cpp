@@ -459,7 +459,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupGone& gone) {
     GroupCell& group = m_state.group;
     // Of a group that nobody has seen it says that there is none yet.
     const bool wasThere = !m_state.lanes.states.empty() || !m_state.present.empty() || group.stateTold.timeMs >= 0;
-    if (!wasThere || group.isDeleted || isOlderView(event, group.stateTold)) {
+    // A coordinator describes a new group once its first record is replicated.
+    const bool isEarly = event.evidence.source == EventSource::Describe && group.lookState.empty() &&
+                         event.timeMs - group.stateTold.timeMs <= kReplicationMs;
+    if (!wasThere || isEarly || group.isDeleted || isOlderView(event, group.stateTold)) {
         return;
     }
     const std::set<MemberIndex> members = m_state.present;

@@ -136,5 +136,19 @@ TEST(FirstLooks, AGroupThatIsLeftWithinARebalanceIsDone) {
     EXPECT_EQ(timeline.rebalances()[0].span.toMs, 1'250);
 }
 
+TEST(FirstLooks, AGroupThatIsNotDescribedYetIsNotDeleted) {
+    const auto isDeleted = [](std::int64_t lookMs) {
+        GroupStory log(GroupType::Consumer);
+        GroupTimeline timeline = timelineOf(log.at(1'000).member(with("A", 2, 0)).group("Stable", 2, 2).events());
+        GroupStory polled(GroupType::Unknown, EventSource::Describe);
+        timeline.append(polled.at(lookMs).since(lookMs).say(GroupGone{"Group g not found."}).events());
+        return std::ranges::any_of(timeline.takeEvents(), [](const TimelineEvent& event) {
+            return std::holds_alternative<GroupDeleted>(event.fact);
+        });
+    };
+    EXPECT_FALSE(isDeleted(1'020));
+    EXPECT_TRUE(isDeleted(9'000));
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
