@@ -45,15 +45,17 @@ void MomentEnd::settleOwners(PartitionIndex index) {
 }
 
 void MomentEnd::checkOwners(PartitionIndex index, const PartitionOwner& left, const PartitionOwner& right) {
+    const auto ownerText = [this](const PartitionOwner& owner) {
+        return fmt::format("{} at epoch {}{}", m_state.memberName(owner.member), m_state.member(owner.member).now.epoch,
+                           owner.isPending ? " (not revoked yet)" : "");
+    };
     m_state.violate(
         {GroupRule::OneOwner,
          0,
          index,
          left.member,
          right.member,
-         fmt::format("{}: {} at epoch {} and {} at epoch {}", m_state.partitionName(index),
-                     m_state.memberName(left.member), m_state.member(left.member).now.epoch,
-                     m_state.memberName(right.member), m_state.member(right.member).now.epoch),
+         fmt::format("{}: {} and {}", m_state.partitionName(index), ownerText(left), ownerText(right)),
          {m_state.member(left.member).assignment.evidence, m_state.member(right.member).assignment.evidence}});
 }
 

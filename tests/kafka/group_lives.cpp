@@ -18,6 +18,18 @@ namespace brokerscope::testing {
 
 using Json = nlohmann::json;
 
+namespace {
+
+// A Java member may take up an assignment that has been withdrawn meanwhile, and say so in its next heartbeat. Then a
+// partition does have two owners, which only the wire shows.
+bool isTakenUpLate(const Json& violation) {
+    return violation.at("rule") == "oneOwner" && violation.at("source") == "exchange" &&
+           violation.at("type") == "consumer" &&
+           violation.at("found").get<std::string>().find("(not revoked yet)") != std::string::npos;
+}
+
+}  // namespace
+
 std::string GroupLives::unique(const std::string& name) {
     return name + '-' + std::to_string(std::chrono::steady_clock::now().time_since_epoch().count());
 }
@@ -96,7 +108,7 @@ void GroupLives::expectToldBy(const std::vector<std::string>& source) const {
     const std::vector<Json> all = objectsOf(runBscope(arguments));
     for (const auto& life : m_lives) {
         std::vector<Json> own = ownOf(all, *life, 0);
-        EXPECT_THAT(namedFrom(own, 0, "violation"), ::testing::IsEmpty());
+        EXPECT_THAT(namedFrom(own, 0, "violation"), ::testing::Each(::testing::Truly(isTakenUpLate)));
         for (auto played = life->played.rbegin(); played != life->played.rend(); ++played) {
             const auto first = std::stable_partition(own.begin(), own.end(),
                                                      [&](const Json& event) { return timeOf(event) < played->fromMs; });

@@ -239,5 +239,18 @@ TEST(GroupInvariants, EveryRuleHasWords) {
     }
 }
 
+// As Java clients of 4.4.0 were seen to do: A says that it has nothing, is told less than at first, and then takes up
+// what it was told at first.
+TEST(GroupInvariants, AnAssignmentThatIsTakenUpLateHasTwoOwners) {
+    GroupStory wire(GroupType::Consumer, EventSource::Exchange);
+    wire.at(1'000).member(has("A", 2, {0, 1}));
+    wire.at(1'120).member(has("A", 3, {0}));
+    wire.at(1'170).member(has("A", -1, {0}, {1}));
+    wire.at(1'270).member(has("B", 3, {1}));
+    const GroupTimeline timeline = timelineOf(wire.events());
+    ASSERT_EQ(timeline.violations().size(), 1U);
+    EXPECT_EQ(timeline.violations()[0].found, "orders-1: A at epoch 3 (not revoked yet) and B at epoch 3");
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
