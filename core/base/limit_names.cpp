@@ -14,6 +14,7 @@ std::span<const LimitName> limitNames() {
         LimitName{"schemaFile", &Limits::schemaFile, true},
         LimitName{"decompressed", &Limits::decompressed, true},
         LimitName{"ratio", &Limits::ratio, false},
+        LimitName{"window", &Limits::window, true},
         LimitName{"state", &Limits::state, true},
     };
     return kNames;

@@ -21,6 +21,7 @@ struct Limits {
     std::uint64_t schemaFile = 16777216;      // bytes of one message definition
     std::uint64_t decompressed = 268435456;   // bytes that one compressed batch may become
     std::uint64_t ratio = 20000;              // bytes that one compressed byte may become, once 16 MiB are out
+    std::uint64_t window = 67108864;          // bytes of its output that zstd may keep to refer back to
     std::uint64_t state = 2147483648;  // bytes of what records of an internal topic make, and of an index of them
 
     // Sets the limit called `name` (limitNames()).

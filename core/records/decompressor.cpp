@@ -89,7 +89,7 @@ CodecStep Decompressor::step() {
         case CompressionType::Lz4:
             return isBegun ? now.lz4.step(now.run) : now.lz4.begin(now.run, now.magic);
         case CompressionType::Zstd:
-            return isBegun ? now.zstd.step(now.run) : now.zstd.begin(now.run);
+            return isBegun ? now.zstd.step(now.run, now.limits.window) : now.zstd.begin(now.run);
     }
     return CodecStep::Failed;
 }

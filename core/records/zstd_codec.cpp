@@ -7,6 +7,8 @@ namespace {
 
 constexpr std::uint32_t kZstdMagic = 0xfd2fb528;
 constexpr std::uint32_t kSkippable = 0x184d2a50;  // and the fifteen after it
+constexpr std::size_t kBesideWindow = 1048576;    // at most: a context's tables and blocks
+constexpr std::size_t kLargestKeptContext = 16777216;
 
 bool beginsFrame(ByteView bytes) {
     if (bytes.size() < 4) {
@@ -27,7 +29,8 @@ ZstdCodec::ZstdCodec() = default;
 ZstdCodec::~ZstdCodec() = default;
 
 CodecStep ZstdCodec::begin(CodecRun& run) {
-    if (m_context == nullptr) {
+    // The window of an earlier batch is not to count for this one.
+    if (m_context == nullptr || ZSTD_sizeof_DCtx(m_context->zstd.get()) > kLargestKeptContext) {
         m_context = std::make_unique<Context>();
     }
     if (m_context->zstd == nullptr) {
@@ -38,7 +41,7 @@ CodecStep ZstdCodec::begin(CodecRun& run) {
     return CodecStep::More;
 }
 
-CodecStep ZstdCodec::step(CodecRun& run) {
+CodecStep ZstdCodec::step(CodecRun& run, std::uint64_t mostWindow) {
     ZSTD_inBuffer in{run.input.data(), run.input.size(), m_at};
     const std::span<std::uint8_t> room = run.output.room();
     ZSTD_outBuffer out{room.data(), room.size(), 0};
@@ -49,6 +52,13 @@ CodecStep ZstdCodec::step(CodecRun& run) {
     }
     if (ZSTD_isError(left) != 0) {
         return run.failed(ZSTD_getErrorName(left), in.pos);
+    }
+    if (run.output.size() > mostWindow) {
+        if (const std::size_t held = ZSTD_sizeof_DCtx(m_context->zstd.get()); held > mostWindow + kBesideWindow) {
+            run.say(Severity::Error, MessageId::LimitExceeded,
+                    {"window", std::to_string(held), std::to_string(mostWindow)}, 0, run.input.size());
+            return CodecStep::Failed;
+        }
     }
     if (left == 0) {
         if (in.pos == in.size) {

@@ -14,7 +14,8 @@ public:
 
     // Failed after a failure or a limit, which is among the findings; what came before it is in the output.
     CodecStep begin(CodecRun& run);
-    CodecStep step(CodecRun& run);
+    // `mostWindow`: the limit "window". A frame may name a larger one, as level 22 does, while it does not fill it.
+    CodecStep step(CodecRun& run, std::uint64_t mostWindow);
     static ByteBuffer compress(ByteView bytes);  // one frame at the library's own level
 
 private:

@@ -34,6 +34,8 @@ constexpr std::array kHelp{
     LimitHelp{"decompressed", QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "What one compressed batch may become")},
     LimitHelp{"ratio", QT_TRANSLATE_NOOP("brokerscope::LimitsDialog",
                                          "How many bytes one compressed byte may become, once 16 MiB are out")},
+    LimitHelp{"window",
+              QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "What zstd may keep of a batch to refer back to")},
     LimitHelp{"state",
               QT_TRANSLATE_NOOP("brokerscope::LimitsDialog", "What is rebuilt from the records of an internal topic")},
     LimitHelp{"nodes",

@@ -1,5 +1,6 @@
 #include "core/base/text_scan.h"
 #include "core/records/byte_pieces.h"
+#include "core/records/decompressor.h"
 #include "core/records/large_record.h"
 #include "core/records/record_reader.h"
 #include "core/records/snappy_stream.h"
@@ -290,6 +291,22 @@ TEST(SnappyStream, DamageKeepsWhatCameBefore) {
         EXPECT_EQ(done.findings[0].arguments.at(1), "the block is damaged");
         EXPECT_EQ(decompressor.output().size(), 200'000U + 64 * 49'999U);
     }
+}
+
+TEST(LargeRecords, AZstdWindowCountsOnceItIsFilled) {
+    // A frame of blocks that repeat one byte 128 Ki times.
+    const auto findingsOf = [](std::string_view windowDescriptor, int blocks) {
+        std::string frame = "28b52ffd 00" + std::string(windowDescriptor);
+        for (int block = 1; block <= blocks; ++block) {
+            frame += block < blocks ? "02001078" : "03001078";
+        }
+        return Decompressor({.window = 1048576}).run(CompressionType::Zstd, fromHex(frame).value()).findings;
+    };
+    EXPECT_THAT(findingsOf("50", 16), IsEmpty()) << "a window of 1 MiB";
+    EXPECT_THAT(findingsOf("88", 8), IsEmpty()) << "one of 128 MiB";
+    const auto findings = findingsOf("88", 16);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].arguments.at(0), "window");
 }
 
 }  // namespace
