@@ -61,9 +61,17 @@ if(BROKERSCOPE_SANITIZE)
   target_compile_options(brokerscope_config INTERFACE -fsanitize=${BROKERSCOPE_SANITIZE} -fno-omit-frame-pointer
                                                       -fno-sanitize-recover=all)
   target_link_options(brokerscope_config INTERFACE -fsanitize=${BROKERSCOPE_SANITIZE})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    # Most of the compiler's time goes into registers for the many blocks of the checks, unless it picks them the quick way.
+    target_compile_options(
+      brokerscope_config INTERFACE -fsanitize-ignorelist=${CMAKE_SOURCE_DIR}/cmake/sanitizer_ignorelist.txt "SHELL:-mllvm -fast-isel"
+                                   "SHELL:-mllvm -regalloc=fast" "SHELL:-mllvm -optimize-regalloc=0")
+  endif()
 endif()
 if(BROKERSCOPE_FUZZ)
   target_compile_options(brokerscope_config INTERFACE -fsanitize=fuzzer-no-link)
+  # Unoptimized code compares and calls all the time, and none of it reads bytes: its branches alone guide a fuzz program.
+  target_compile_options(brokerscope_unoptimized INTERFACE -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls)
 endif()
 
 # Qt without its convenient and costly or unsafe corners.

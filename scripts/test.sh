@@ -38,6 +38,8 @@ lacking() {
 build() {
   local preset=$1
   shift
+  # Compilers are a tenth faster with huge pages.
+  local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
   say "building $preset"
   mkdir -p build
   if ! { cmake --preset "$preset" "$@" && cmake --build --preset "$preset"; } >"build/test-$preset.log" 2>&1; then
@@ -79,6 +81,8 @@ stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 extra='' without=() together=()
 # Nobody edits and builds again there, so that files compiled as one save half the time (docs/decisions/0007-unity-builds.md).
 [ "${CI:-}" != true ] || together=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=30)
+# For the same reason nothing would be found in the compiler cache, which costs time to fill.
+[ "${CI:-}" != true ] || export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka test
 fetch_kafka
 build_extra
