@@ -37,7 +37,8 @@ Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::st
         std::string_view name;
         std::int64_t milliseconds;
     };
-    static constexpr std::array kUnits{Unit{"ms", 1}, Unit{"s", 1000}, Unit{"m", 60000}, Unit{"", 1000}};
+    static constexpr std::array kUnits{Unit{"ms", 1}, Unit{"s", 1000}, Unit{"m", 60000}, Unit{"h", 3600000},
+                                       Unit{"", 1000}};
     constexpr std::int64_t kLongest = 86'400'000;
     std::int64_t number = 0;
     const char* end = text.data() + text.size();

@@ -33,7 +33,8 @@ watch takes what coordinators answer (describe) and what they write to __consume
 one of them. Without permission to read the topic describe goes on alone, and it is said; reading begins again when it
 is allowed, with what was written meanwhile. --report adds the story of the whole as its end. --file takes a recording
 (--record), a capture or segments in place of a broker; then the requests of members that are in it are a source too
-(exchange), and it ends with the file. Where a segment is missing, nothing was seen.
+(exchange), and it ends with the file. Where a segment is missing, nothing was seen. --since begins with what the
+topic still has of that time; compaction takes old rebalances away.
 
 Only a member's own requests tell why it went. By the other sources it left, or its session ended; what can be inferred
 (who committed until a session before it was missed did not leave; how long sessions are the broker is asked) is marked
@@ -50,7 +51,7 @@ The status is 1 where a group does not exist or may not be described, 3 where a 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 groups list
   bscope --bootstrap 127.0.0.1:9092 groups describe orders --format json
-  bscope --bootstrap 127.0.0.1:9092 groups watch orders payments
+  bscope --bootstrap 127.0.0.1:9092 groups watch orders payments --since 2h
   bscope --bootstrap 127.0.0.1:9092 --record night.bsrec groups watch orders --for 30m --report
   bscope groups watch orders --file night.bsrec --format json
   bscope groups watch --file /var/lib/kafka/__consumer_offsets-18)";
@@ -68,6 +69,8 @@ struct GroupsOptions {
     std::vector<std::string> files;
     std::string source;
     std::string duration;  // of --for
+    std::string since;
+    std::string pace;
     bool report = false;
 };
 
@@ -106,6 +109,12 @@ std::string groupsMisuse(const GroupsOptions& options) {
     if (options.action != "watch" &&
         (!options.files.empty() || !options.source.empty() || !options.duration.empty() || options.report)) {
         return "--source, --for, --report and --file belong to groups watch";
+    }
+    if ((options.action != "watch" || !options.files.empty()) && (!options.since.empty() || !options.pace.empty())) {
+        return "--since and --pace belong to groups watch with a broker";
+    }
+    if (!options.since.empty() && options.source == "describe") {
+        return "--since needs the source offsets: answers tell the present alone";
     }
     if (options.action == "list" && !options.groups.empty()) {
         return "groups list takes no GROUP; groups describe does";
@@ -260,6 +269,10 @@ public:
                 return;
             }
             m_watched.take(m_watch.next(kPatience));
+            if (m_watch.status().isCatchingUp) {
+                m_watched.print();
+                continue;
+            }
             m_watched.advance(wallMs());
             m_watched.print();
             tellFirstSight(passed > kSilence);
@@ -318,12 +331,16 @@ private:
 
 int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing) {
     std::optional<std::chrono::milliseconds> duration;
-    if (!options.duration.empty()) {
-        const auto parsed = parseDuration("--for", options.duration);
-        if (!parsed) {
+    std::optional<std::chrono::milliseconds> since;
+    std::optional<std::chrono::milliseconds> pace;
+    for (const auto& [option, text, time] : {std::tuple{"--for", options.duration, &duration},
+                                             {"--since", options.since, &since},
+                                             {"--pace", options.pace, &pace}}) {
+        if (const auto parsed = parseDuration(option, text)) {
+            *time = *parsed;
+        } else if (!text.empty()) {
             return context.fail(parsed.error());
         }
-        duration = *parsed;
     }
     LiveCluster cluster(kKeptExchanges);
     if (const int status = cluster.connect(context); status != kDone) {
@@ -334,6 +351,8 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     wanted.poll.groups = {options.groups.begin(), options.groups.end()};
     wanted.poll.isDescribing = printing.sources.contains(EventSource::Describe);
     wanted.isReadingRecords = printing.sources.contains(EventSource::Offsets);
+    wanted.recordsSinceMs = since ? std::optional(wallMs() - since->count()) : std::nullopt;
+    wanted.poll.calmMs = pace ? pace->count() : wanted.poll.calmMs;
     WatchedGroups watched(context, std::move(printing));
     GroupWatch watch(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
     LiveWatch(context, options, watch, watched).run(duration);
@@ -385,6 +404,9 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_option("--source", options->source, "Watch by describe, offsets, or both with a comma (default both)")
         ->type_name("SOURCE");
     command->add_option("--for", options->duration, "Watch for so long: 500ms, 30s, 2m")->type_name("TIME");
+    command->add_option("--since", options->since, "Begin with the records of so long before now, at most 24h")
+        ->type_name("TIME");
+    command->add_option("--pace", options->pace, "Describe calm groups so often (default 2s)")->type_name("TIME");
     command->add_flag("--report", options->report, "End a watch with the report of each group");
     command
         ->add_option("--file", options->files,

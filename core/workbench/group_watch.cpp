@@ -19,6 +19,14 @@ constexpr std::int64_t kConfigsMs = 60'000;
 constexpr std::int64_t kClockMarginMs = 60'000;
 // What is refused ends with the first.
 constexpr std::uint64_t kAnswersOfGoodReading = 2;
+// What is so much older than the newest event still finds its place in a timeline.
+constexpr std::int64_t kRecentMs = 4'000;
+constexpr int kMostPasses = 4;
+
+std::int64_t wallMsOfNews(const GroupPollNews& news) {
+    const auto* lost = std::get_if<GroupsNotAsked>(&news);
+    return lost != nullptr ? lost->wallMs : std::get<std::shared_ptr<const Exchange>>(news)->times.wallMs;
+}
 
 GroupSourcesOptions sourcesOptions(const GroupWatchOptions& options, const Limits& limits) {
     GroupSourcesOptions wanted;
@@ -33,6 +41,7 @@ GroupSourcesOptions sourcesOptions(const GroupWatchOptions& options, const Limit
 GroupPollOptions watchedPoll(const GroupWatchOptions& options) {
     GroupPollOptions poll = options.poll;
     poll.configsMs = kConfigsMs;
+    poll.busyMs = std::min(poll.busyMs, poll.calmMs);
     return poll;
 }
 
@@ -46,6 +55,7 @@ GroupWatch::GroupWatch(Workbench& workbench, const SchemaRegistry& registry, Gro
     , m_sources(registry, sourcesOptions(m_options, limits))
     , m_poll(workbench.pollGroups(watchedPoll(m_options)))
     , m_beganMs(currentTime().wallMs) {
+    m_status.isCatchingUp = m_options.isReadingRecords && m_options.recordsSinceMs.has_value();
     m_poll->setNotice([this] { noticed(); });
 }
 
@@ -100,10 +110,15 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
     bool isMore = true;
     while (isMore && events.size() < kMostEvents) {
         const auto news = m_poll->next();
-        if (news) {
+        if (news && m_status.isCatchingUp) {
+            holdBack(*news);
+        } else if (news) {
             takePoll(*news, events);
         }
         isMore = takeRecords(events) || news.has_value();
+        for (; !m_status.isCatchingUp && !m_heldBack.empty(); m_heldBack.pop_front()) {
+            takePoll(m_heldBack.front(), events);
+        }
     }
     if (isMore) {
         const std::lock_guard lock(m_mutex);
@@ -140,6 +155,29 @@ void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& ev
     }
 }
 
+// Metadata says where the records are. Answers that grow old meanwhile are said again by later ones.
+void GroupWatch::holdBack(const GroupPollNews& news) {
+    m_heldBack.push_back(news);
+    while (wallMsOfNews(m_heldBack.front()) < wallMsOfNews(news) - kRecentMs) {
+        m_heldBack.pop_front();
+    }
+    const auto* exchange = std::get_if<std::shared_ptr<const Exchange>>(&news);
+    if (m_tail == nullptr && exchange != nullptr && (*exchange)->apiKey == api_key::kMetadata) {
+        std::vector<GroupEvent> none;
+        m_sources.exchange(**exchange, none);
+        followRecords();
+        m_status.isCatchingUp = m_tail != nullptr;
+    }
+}
+
+// What was written during a long pass is the past as well.
+void GroupWatch::endPass() {
+    m_status.isCatchingUp = currentTime().wallMs - m_passBeganMs > kRecentMs && ++m_passes < kMostPasses;
+    m_options.recordsSinceMs = std::max(*m_options.recordsSinceMs, m_passBeganMs - kClockMarginMs);
+    m_tail->setNotice(nullptr);
+    followRecords();
+}
+
 // One partition where all groups that were named are in it; else all of them.
 void GroupWatch::followRecords() {
     const TopicInfo* topic = m_sources.offsetsTopic();
@@ -165,8 +203,9 @@ void GroupWatch::followRecords() {
     }
     FetchOptions fetch;
     fetch.topic = kOffsetsTopic;
-    fetch.follow = true;
-    fetch.isPatient = true;
+    fetch.follow = !m_status.isCatchingUp;
+    fetch.isPatient = fetch.follow;
+    m_passBeganMs = currentTime().wallMs;
     const FetchFrom now = m_isTopicNew ? FetchFrom::Beginning : FetchFrom::End;
     fetch.from = m_options.recordsSinceMs ? FetchFrom::Timestamp : now;
     fetch.value = m_options.recordsSinceMs.value_or(0);
@@ -198,7 +237,11 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
         takePiece(*piece, events);
         return true;
     }
-    if (const auto end = m_tail->end()) {
+    const auto end = m_tail->end();
+    if (end && m_status.isCatchingUp && !end->problem) {
+        endPass();
+    } else if (end) {
+        m_status.isCatchingUp = false;
         endRecords(*end, events);
     } else if (m_isResuming && m_tail->progress().answers >= kAnswersOfGoodReading) {
         resumed(events);
@@ -214,7 +257,7 @@ void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& eve
     }
     if (piece.problem) {
         recordsLost(piece.partition, *piece.problem, events);
-    } else if (piece.records.empty()) {
+    } else if (piece.records.empty() && !m_status.isCatchingUp) {
         m_problems.seen(piece.partition);
         if (m_problems.text().empty()) {
             m_lostSinceMs.reset();

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -24,7 +25,8 @@ struct GroupWatchOptions {
     SchemaChoice choice;  // by whose definitions answers and records are read
     bool isReadingRecords =
         true;  // follow __consumer_offsets; without permission polling goes on alone, and it is said
-    std::optional<std::int64_t> recordsSinceMs;  // ms since 1970; absent: from now on
+    // ms since 1970; absent: from now on. What was written since is told first, and answers after it.
+    std::optional<std::int64_t> recordsSinceMs;
 };
 
 struct GroupWatchStatus {
@@ -33,6 +35,7 @@ struct GroupWatchStatus {
     std::uint64_t records = 0;
     std::int32_t offsetsPartitions = 0;  // of __consumer_offsets; 0: not known yet
     bool isTopicRefused = false;         // the user may not read it
+    bool isCatchingUp = false;           // events are of the past: the present must not be folded yet
     std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted
 };
 
@@ -59,6 +62,8 @@ private:
     void noticed();
     void takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events);
     void learnNames();
+    void holdBack(const GroupPollNews& news);
+    void endPass();
     void followRecords();
     bool takeRecords(std::vector<GroupEvent>& events);
     void takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events);
@@ -80,6 +85,9 @@ private:
     PartitionProblems m_problems;               // of __consumer_offsets
     bool m_isResuming = false;                  // reading began anew, and has not shown yet that it goes on
     std::optional<std::int64_t> m_lostSinceMs;  // when the first partition was, of those that are not read
+    std::deque<GroupPollNews> m_heldBack;       // while catching up
+    std::int64_t m_passBeganMs = 0;             // of the last one through the past
+    int m_passes = 0;
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 

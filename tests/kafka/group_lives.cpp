@@ -105,7 +105,28 @@ void GroupLives::expectToldBy(const std::vector<std::string>& source) const {
     std::vector<std::string> arguments{"--format", "json", "groups", "watch"};
     std::ranges::transform(m_lives, std::back_inserter(arguments), &Life::group);
     arguments.insert(arguments.end(), source.begin(), source.end());
-    const std::vector<Json> all = objectsOf(runBscope(arguments));
+    expectAllTold(objectsOf(runBscope(arguments)), source.back() == m_capture);
+}
+
+// The first steps are longer ago than an event may come late.
+void GroupLives::expectToldAfterwards() const {
+    SCOPED_TRACE("--since");
+    std::vector<std::string> arguments{
+        "--bootstrap", brokerAddresses(fixture()).bootstrap, "--format", "json", "groups", "watch", "--since", "1h"};
+    std::ranges::transform(m_lives, std::back_inserter(arguments), &Life::group);
+    WatchRun watch(arguments);
+    const auto hasAll = [this](const std::vector<Json>& all) {
+        return std::ranges::all_of(m_lives, [&](const auto& life) {
+            const std::vector<Json> own = ownOf(all, *life, 0);
+            return !own.empty() && timeOf(own.back()) >= life->played.back().fromMs;
+        });
+    };
+    EXPECT_TRUE(watch.waitUntil(hasAll, 30'000));
+    EXPECT_EQ(watch.stop(), 0);
+    expectAllTold(watch.events(), false);
+}
+
+void GroupLives::expectAllTold(const std::vector<Json>& all, bool isOfWire) const {
     for (const auto& life : m_lives) {
         std::vector<Json> own = ownOf(all, *life, 0);
         EXPECT_THAT(namedFrom(own, 0, "violation"), ::testing::Each(::testing::Truly(isTakenUpLate)));
@@ -116,7 +137,7 @@ void GroupLives::expectToldBy(const std::vector<std::string>& source) const {
             own.erase(first, own.end());
             EXPECT_EQ(named(*life, movesTold(told, 0)), played->moves) << life->group << linesOf(told);
             LifeStep step = played->step;
-            if (source.back() == m_capture && !step.wireReasons.empty()) {
+            if (isOfWire && !step.wireReasons.empty()) {
                 step.reasons = step.wireReasons;
             }
             expectReasons(*life, step, told);
@@ -163,6 +184,7 @@ void GroupLives::end() {
     }
     if (!m_capture.empty()) {
         expectToldBy({"--file", brokerAddresses(fixture()).data});
+        expectToldAfterwards();
     }
     if (m_dumpcap != nullptr) {
         m_dumpcap->stop();

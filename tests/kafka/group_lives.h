@@ -99,6 +99,8 @@ private:
     static void expectReasons(const Life& life, const LifeStep& step, const std::vector<nlohmann::json>& own);
 
     void expectToldBy(const std::vector<std::string>& source) const;
+    void expectToldAfterwards() const;
+    void expectAllTold(const std::vector<nlohmann::json>& all, bool isOfWire) const;
 
     std::map<std::string, MembersPeer*> m_homes;  // of clients
     std::unique_ptr<DumpcapRun> m_dumpcap;
