@@ -1,5 +1,6 @@
 #include "tests/gui/connected_window.h"
 
+#include "core/schema/api_keys.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/temporary_path.h"
 #include "ui/models/group_list_model.h"
@@ -106,6 +107,26 @@ TEST_F(GroupsOfTheWindow, AWatchIsRecordedAndOpenedAgain) {
     EXPECT_EQ(link.file(), nullptr);
     EXPECT_TRUE(waitUntil([&] { return page.model().indexOf(kGroup).isValid(); }));
     std::filesystem::remove(path);
+}
+
+TEST_F(GroupsOfTheWindow, AWatchFromEarlierHasWhatWasOverBefore) {
+    ASSERT_TRUE(join());
+    for (const std::string epoch : {"0", "-1"}) {
+        SendRequest request;
+        request.apiKey = api_key::kConsumerGroupHeartbeat;
+        request.body = JsonBody{R"({"groupId":"over","memberId":"came-and-went","rebalanceTimeoutMs":1000,
+            "subscribedTopicNames":["t"],"topicPartitions":[],"memberEpoch":)" +
+                                epoch + '}'};
+        const auto answer = m_window.workbench().send(std::move(request));
+        ASSERT_TRUE(waitUntil([&] { return answer.isFinished(); }));
+    }
+    m_window.showPage(Page::Groups);
+    const auto timeline = [&] { return m_window.groups().timelines().timeline("over"); };
+    ASSERT_TRUE(waitUntil([&] { return timeline() != nullptr; }));
+    EXPECT_TRUE(timeline()->lanes.members.empty());
+    chooseEntry(m_window.groups(), "From an hour ago");
+    ASSERT_TRUE(waitUntil([&] { return timeline() != nullptr && !timeline()->lanes.members.empty(); }));
+    EXPECT_EQ(timeline()->lanes.members[0].memberId, "came-and-went");
 }
 
 }  // namespace

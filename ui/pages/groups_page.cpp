@@ -39,6 +39,7 @@ constexpr int kTablesShare = 320;
 constexpr int kWhyShare = 460;
 constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
+constexpr std::int64_t kNewsMs = 60'000;  // what is older is told by a watch of the past
 
 }  // namespace
 
@@ -322,7 +323,8 @@ void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
 void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
     for (const TimelineEvent& event : events) {
         const auto* began = std::get_if<RebalanceBegan>(&event.fact);
-        if (began != nullptr && !event.isCorrection && m_feed && m_feed->isLive()) {
+        if (began != nullptr && !event.isCorrection && m_feed && m_feed->isLive() &&
+            m_feed->nowMs() - event.timeMs < kNewsMs) {
             const QString words = QString::fromStdString(began->words);
             const QString group = QString::fromStdString(event.group);
             Q_EMIT rebalanceBegan(group,

@@ -1,9 +1,11 @@
 #include "ui/pages/groups_source_bar.h"
 
+#include "core/workbench/group_watch.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/job_marker.h"
 
+#include <QActionGroup>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QProgressBar>
@@ -38,10 +40,43 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(makeReading());
+    layout->addWidget(makeWatch());
     layout->addLayout(buttons);
     setRecording(false);
     setProgress(100);
     showButtons();
+}
+
+QPushButton* GroupsSourceBar::makeWatch() {
+    using namespace std::chrono_literals;
+    m_watch = new QPushButton(icon(QStringLiteral("history")), tr("From now on"), this);
+    m_watch->setToolTip(
+        tr("Begin the watch anew: with what __consumer_offsets still has of the past, or at another pace"));
+    auto* menu = new QMenu(m_watch);
+    const auto add = [this, menu](QActionGroup* among, const QString& text, bool isChosen, auto handler) {
+        QAction* action = among->addAction(menu->addAction(text, this, handler));
+        action->setCheckable(true);
+        action->setChecked(isChosen);
+        return action;
+    };
+    auto* pasts = new QActionGroup(menu);
+    for (const auto& [past, text] : {std::pair{0s, m_watch->text()},
+                                     {10min, tr("From 10 minutes ago")},
+                                     {1h, tr("From an hour ago")},
+                                     {24h, tr("From a day ago")}}) {
+        m_pasts[past] = add(pasts, text, past == 0s, [this, past = past, text = text] {
+            m_watch->setText(text);
+            Q_EMIT pastWanted(past);
+        });
+    }
+    menu->addSeparator();
+    auto* paces = new QActionGroup(menu);
+    for (const std::chrono::seconds pace : {1s, 2s, 10s, 60s}) {
+        add(paces, tr("Describe calm groups every %1 s").arg(pace.count()),
+            pace == std::chrono::milliseconds(GroupPollOptions().calmMs), [this, pace] { Q_EMIT paceWanted(pace); });
+    }
+    m_watch->setMenu(menu);
+    return m_watch;
 }
 
 QWidget* GroupsSourceBar::makeReading() {
@@ -80,6 +115,7 @@ void GroupsSourceBar::setLive(bool isThere) {
 void GroupsSourceBar::showButtons() {
     m_live->setVisible(m_isFile && m_isLiveThere);
     m_record->setVisible(m_isLiveThere && !m_isFile);
+    m_watch->setVisible(m_isLiveThere && !m_isFile);
 }
 
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {
@@ -90,6 +126,10 @@ void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {
     m_record->setToolTip(tip.isEmpty() ? tr("Keep what is seen from now on in a file, secrets masked; it can be opened "
                                             "here again, and by bscope groups watch --file")
                                        : tip);
+}
+
+void GroupsSourceBar::choosePast(std::chrono::seconds past) {
+    m_pasts.at(past)->trigger();
 }
 
 }  // namespace brokerscope

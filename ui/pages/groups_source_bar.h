@@ -2,6 +2,9 @@
 
 #include <QWidget>
 
+#include <chrono>
+#include <map>
+
 class QProgressBar;
 class QPushButton;
 
@@ -22,6 +25,7 @@ public:
     // Whether there is a cluster to be live with, and to record.
     void setLive(bool isThere);
     void setRecording(bool isRecording, const QString& tip = {});
+    void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
 
 Q_SIGNALS:
     void fileWanted();
@@ -29,14 +33,19 @@ Q_SIGNALS:
     void liveWanted();
     void cancelWanted();
     void recordWanted(bool isWanted);
+    void pastWanted(std::chrono::seconds past);  // how far back a watch begins
+    void paceWanted(std::chrono::seconds pace);  // of questions about calm groups
 
 private:
     QWidget* makeReading();
+    QPushButton* makeWatch();
     void showButtons();
 
     QPushButton* m_open = nullptr;
     QPushButton* m_record = nullptr;
     QPushButton* m_live = nullptr;
+    QPushButton* m_watch = nullptr;
+    std::map<std::chrono::seconds, QAction*> m_pasts;
     QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;
     bool m_isFile = false;

@@ -39,8 +39,13 @@ GroupLag lagOf(const GroupOffsets& offsets, const SchemaRegistry& registry, std:
 
 }  // namespace
 
-LiveGroupsFeed::LiveGroupsFeed(Workbench& workbench, const ReadingContext& context, QString cluster, QObject* parent)
-    : GroupsFeed(parent), m_workbench(workbench), m_context(context), m_cluster(std::move(cluster)) {
+LiveGroupsFeed::LiveGroupsFeed(Workbench& workbench, const ReadingContext& context, QString cluster,
+                               GroupWatchOptions options, QObject* parent)
+    : GroupsFeed(parent)
+    , m_workbench(workbench)
+    , m_context(context)
+    , m_cluster(std::move(cluster))
+    , m_options(std::move(options)) {
     m_lagTimer.setInterval(kLagMs);
     connect(&m_lagTimer, &QTimer::timeout, this, &LiveGroupsFeed::askLag);
 }
@@ -65,8 +70,7 @@ std::int64_t LiveGroupsFeed::nowMs() const {
 
 void LiveGroupsFeed::start() {
     if (m_watch == nullptr) {
-        m_watch =
-            std::make_unique<GroupWatch>(m_workbench, m_context.registry(), GroupWatchOptions{}, m_context.limits());
+        m_watch = std::make_unique<GroupWatch>(m_workbench, m_context.registry(), m_options, m_context.limits());
         m_thread = std::thread([this] { listen(); });
         m_lagTimer.start();
     }
@@ -141,7 +145,9 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
                                               .arg(static_cast<qulonglong>(status.lost))});
     sources.push_back({tr("offsets every %1 s").arg(kLagMs / 1000), {}});
     const QString why = QString::fromStdString(status.recordsProblem);
-    if (why.isEmpty() && status.offsetsPartitions > 0) {
+    if (status.isCatchingUp) {
+        sources.push_back({tr("reading earlier records: %1").arg(static_cast<qulonglong>(status.records)), {}});
+    } else if (why.isEmpty() && status.offsetsPartitions > 0) {
         sources.push_back({tr("__consumer_offsets, records: %1").arg(static_cast<qulonglong>(status.records)), {}});
     } else {
         sources.push_back(

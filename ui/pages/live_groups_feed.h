@@ -22,7 +22,8 @@ class LiveGroupsFeed : public GroupsFeed {
     Q_OBJECT
 
 public:
-    LiveGroupsFeed(Workbench& workbench, const ReadingContext& context, QString cluster, QObject* parent = nullptr);
+    LiveGroupsFeed(Workbench& workbench, const ReadingContext& context, QString cluster, GroupWatchOptions options = {},
+                   QObject* parent = nullptr);
     ~LiveGroupsFeed() override;
 
     QString name() const override;
@@ -50,6 +51,7 @@ private:
     Workbench& m_workbench;
     ReadingContext m_context;
     QString m_cluster;
+    GroupWatchOptions m_options;
     std::unique_ptr<GroupWatch> m_watch;
     std::thread m_thread;
     std::atomic<bool> m_isEnding = false;

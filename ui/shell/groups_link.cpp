@@ -38,6 +38,11 @@ void GroupsLink::connectSourceBar() {
     connect(&bar, &GroupsSourceBar::folderWanted, this, &GroupsLink::askForFolder);
     connect(&bar, &GroupsSourceBar::liveWanted, this, &GroupsLink::showLive);
     connect(&bar, &GroupsSourceBar::recordWanted, this, &GroupsLink::toggleRecording);
+    connect(&bar, &GroupsSourceBar::pastWanted, this, &GroupsLink::watchFrom);
+    connect(&bar, &GroupsSourceBar::paceWanted, this, [this](std::chrono::seconds pace) {
+        m_pace = pace;
+        showLive();
+    });
     connect(&bar, &GroupsSourceBar::cancelWanted, this, [this] {
         if (m_file != nullptr) {
             m_file->cancel();
@@ -71,7 +76,12 @@ void GroupsLink::pageShown() {
 
 void GroupsLink::start() {
     if (m_wasSeen && m_feed == nullptr && !m_cluster.isEmpty()) {
-        m_feed = std::make_unique<LiveGroupsFeed>(m_workbench, m_context, m_cluster);
+        GroupWatchOptions options;
+        options.poll.calmMs = m_pace ? m_pace->count() : options.poll.calmMs;
+        if (m_past.count() > 0) {
+            options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - m_past.count();
+        }
+        m_feed = std::make_unique<LiveGroupsFeed>(m_workbench, m_context, m_cluster, std::move(options));
         if (m_file == nullptr) {
             m_page.setFeed(m_feed.get());
         }
@@ -107,9 +117,16 @@ void GroupsLink::open(const QString& path) {
 
 // What the cluster said meanwhile is asked for anew.
 void GroupsLink::showLive() {
+    const QString group = m_page.group();
     closeFile();
     m_feed.reset();
     start();
+    m_page.chooseGroup(group);
+}
+
+void GroupsLink::watchFrom(std::chrono::seconds past) {
+    m_past = past;
+    showLive();
 }
 
 void GroupsLink::closeFile() {

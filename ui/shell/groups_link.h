@@ -6,7 +6,9 @@
 
 #include <QObject>
 
+#include <chrono>
 #include <memory>
+#include <optional>
 
 namespace brokerscope {
 
@@ -36,6 +38,7 @@ public:
     void askForFile();
     void askForFolder();
     void showLive();
+    void watchFrom(std::chrono::seconds past);  // anew, from so long ago
     // From now on into that file; one that is a recording is added to. Nothing happens without a cluster.
     void record(const QString& path);
     void toggleRecording();  // asks where to, or ends it
@@ -55,6 +58,8 @@ private:
     EvidenceFinder* m_evidence;
     QString m_cluster;
     bool m_wasSeen = false;
+    std::chrono::milliseconds m_past{0};
+    std::optional<std::chrono::milliseconds> m_pace;  // nothing: the usual one
     std::unique_ptr<LiveGroupsFeed> m_feed;
     std::unique_ptr<FileGroupsFeed> m_file;
     std::unique_ptr<RunRecording> m_recording;

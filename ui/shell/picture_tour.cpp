@@ -15,6 +15,7 @@
 #include "ui/pages/file_view.h"
 #include "ui/pages/files_page.h"
 #include "ui/pages/groups_page.h"
+#include "ui/pages/groups_source_bar.h"
 #include "ui/pages/records_window.h"
 #include "ui/pages/reference_definition.h"
 #include "ui/pages/reference_page.h"
@@ -227,9 +228,10 @@ void PictureTour::makeInspectorSteps() {
     addStep([this] { m_window.setHexOptions({}); });
 }
 
-// The first group of the list, as it is at that moment.
+// The first group of the list, with what its records tell.
 void PictureTour::makeGroupSteps() {
     addStep([this] { m_window.showPage(Page::Groups); });
+    addStep([this] { m_window.groups().sourceBar().choosePast(std::chrono::hours(1)); });
     addStep([this] { chooseFirstGroup(); });
     addScene(QStringLiteral("groups"), [this] { m_window.groups().timeline().showAll(); });
 }
