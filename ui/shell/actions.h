@@ -84,6 +84,7 @@ enum class ActionId : int {
     RecordsOfGroup,
     OpenGroupsFile,
     RecordGroups,
+    NotifyOfRebalances,
     ReadTopic,
     PauseReading,
     CancelReading,

@@ -3,6 +3,7 @@
 #include "ui/shell/actions.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/rebalance_notifier.h"
 #include "ui/shell/status_line.h"
 
 #include <QApplication>
@@ -38,8 +39,14 @@ void MainWindow::setUpTopics() {
         m_groupsLink->toggleRecording();
     });
     m_actions->on(ActionId::RecordsOfGroup, this, [this] { showRecordsOf(m_groups->group()); });
-    // The desktop marks a window that is not looked at.
-    connect(m_groups, &GroupsPage::rebalanceBegan, this, [this] { QApplication::alert(this); });
+    connect(m_groups, &GroupsPage::rebalanceBegan, this,
+            [this, notifier = new RebalanceNotifier(*this)](const QString& group, const QString& sentence) {
+                QApplication::alert(this);  // the desktop marks a window that is not looked at
+                if (m_actions->action(ActionId::NotifyOfRebalances)->isChecked() && group == m_groups->group() &&
+                    notifier->notify(sentence)) {
+                    m_status->setPath(sentence);
+                }
+            });
     connect(m_groups, &GroupsPage::recordsWanted, this, &MainWindow::showRecordsOf);
     connect(m_topics, &TopicsPage::groupWanted, this, [this](const QString& group) {
         showPage(Page::Groups);
