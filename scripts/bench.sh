@@ -10,7 +10,7 @@
 #   offsets N offset commits (10000000) replayed to the state of their groups, indexed, and jumped to; from segment files; and from a
 #           local broker, where plain fetch and the console consumer with its offsets formatter read the same in turns.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
-#           its thread while such a group lives, and one of 10 000 members.
+#           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 # records, capture, ui and offsets make their data in build/bench, where it is kept; all but ui print the greatest memory of each.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -190,12 +190,14 @@ bench_ui() {
 }
 
 bench_timeline() {
-  scripts/install.sh build test >&2
+  scripts/install.sh build kafka test >&2
   cmake --preset release >/dev/null
-  cmake --build build/release --target timeline_bench groups_bench >&2
+  cmake --build build/release --target timeline_bench groups_bench tail_bench >&2
   build/release/tests/bench/timeline_bench
   build/release/tests/bench/groups_bench 50 5000 10000
   build/release/tests/bench/groups_bench 10000 5000 20000
+  trap 'scripts/kafka.sh stop --name bench-tail >&2' EXIT
+  build/release/tests/bench/tail_bench "$(scripts/kafka.sh start --name bench-tail --port 0 | sed -n 's/^bootstrap=//p')"
 }
 
 # Runs commands in turns, three rounds, their output thrown away; those that take long only once. Prints the best time and the

@@ -13,7 +13,7 @@ namespace {
 // How long the thread waits without looking whether it is to end.
 constexpr std::chrono::milliseconds kListenMs{200};
 // Batches come no faster than this: a burst of records is one repaint.
-constexpr std::chrono::milliseconds kBatchMs{30};
+constexpr std::chrono::milliseconds kBatchMs{16};
 constexpr int kLagMs = 5000;
 constexpr std::size_t kLagTurn = 20;  // groups beside the watched one
 constexpr std::int64_t kRateMs = 2000;
