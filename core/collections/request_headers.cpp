@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 #include "core/base/nearest_name.h"
 #include "core/collections/expectation_parser.h"
+#include "core/collections/header_draft.h"
 #include "core/collections/text_place.h"
 #include "core/collections/variable_text.h"
 #include "core/query/filter_syntax.h"
@@ -20,7 +21,7 @@ namespace brokerscope {
 
 using KeyReader = Result<void> (RequestHeaders::*)(const std::string& value);
 
-// The keys, in the order of the documentation. Those of the second pass need to know the API.
+// The keys, in the order of the documentation. Those of the second pass need to know the API, or the header's version.
 struct RequestKeyTable {
     struct Row {
         std::string_view key;
@@ -37,7 +38,8 @@ struct RequestKeyTable {
                                       Row{"expect", &RequestHeaders::readExpectation, true, true},
                                       Row{"set", &RequestHeaders::readVariable, true, true},
                                       Row{"retry", &RequestHeaders::readRetry, false, true},
-                                      Row{"on-failure", &RequestHeaders::readOnFailure, false, false}};
+                                      Row{"on-failure", &RequestHeaders::readOnFailure, false, false},
+                                      Row{"header.version", &RequestHeaders::readHeaderVersion, false, false}};
 };
 
 namespace {
@@ -45,6 +47,13 @@ namespace {
 constexpr std::string_view kHeaderFieldKeys = "header.";
 constexpr std::size_t kApiKeyEnd = 6;   // of a frame: size prefix, API key
 constexpr std::size_t kVersionEnd = 8;  // and version
+
+std::optional<std::int16_t> versionNumber(std::string_view text) {
+    std::int16_t version = 0;
+    const char* end = text.data() + text.size();
+    const auto [at, error] = std::from_chars(text.data(), end, version);
+    return error == std::errc() && at == end ? std::optional(version) : std::nullopt;
+}
 
 std::string trimmed(std::string_view text) {
     const std::size_t first = std::min(text.find_first_not_of(" \t"), text.size());
@@ -119,7 +128,7 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
                      [&](const RequestKeyTable::Row& each) { return equalIgnoringCase(each.key, line.key); });
     const bool isKnown = row != RequestKeyTable::kRows.end();
     const bool isHeaderField = asciiLowered(line.key.substr(0, kHeaderFieldKeys.size())) == kHeaderFieldKeys;
-    if ((isKnown && row->isSecondPass) != isSecondPass) {
+    if ((isKnown ? row->isSecondPass : isHeaderField) != isSecondPass) {
         return;
     }
     if (!isKnown && !isHeaderField) {
@@ -235,14 +244,19 @@ Result<void> RequestHeaders::readVersion(const std::string& value) {
     if (equalIgnoringCase(value, "highest")) {
         return {};
     }
-    std::int16_t version = 0;
-    const char* end = value.data() + value.size();
-    const auto [at, error] = std::from_chars(value.data(), end, version);
-    if (error != std::errc() || at != end) {
+    m_plan.version = versionNumber(value);
+    if (!m_plan.version) {
         return failure(MessageId::InvalidValue, {"version", value, "a version or \"highest\""});
     }
-    m_plan.version = version;
     return {};
+}
+
+Result<void> RequestHeaders::readHeaderVersion(const std::string& value) {
+    const auto version = versionNumber(value);
+    if (!version) {
+        return failure(MessageId::InvalidValue, {"header.version", value, "a version"});
+    }
+    return requestHeaderSpec(m_context, version).map([&](const auto&) { m_plan.headerVersion = version; });
 }
 
 Result<void> RequestHeaders::readTarget(const std::string& value) {
@@ -353,7 +367,7 @@ Result<void> RequestHeaders::readOnFailure(const std::string& value) {
 
 // A text is what it says; of others, and of null, the value is JSON.
 Result<void> RequestHeaders::readHeaderField(const std::string& name, const std::string& value) {
-    const auto spec = m_context.registry->spec("RequestHeader", m_context.choice);
+    const auto spec = requestHeaderSpec(m_context, m_plan.headerVersion);
     const FieldSpec* field = spec ? (*spec)->root.find(name) : nullptr;
     std::string member;
     appendJsonString(member, name);
@@ -366,16 +380,15 @@ Result<void> RequestHeaders::readHeaderField(const std::string& name, const std:
         }
         member += value;
     }
-    const auto draft = spec ? draftFromJson(*spec, '{' + member + '}', m_context.limits) : tl::unexpected(spec.error());
-    if (!draft) {
-        return tl::unexpected(Error{draft.error().id, draft.error().arguments, {}, {}});
+    if (const auto draft = requestHeaderDraft(m_context, '{' + member + '}', m_plan.headerVersion); !draft) {
+        return tl::unexpected(draft.error());
     }
     m_headerJson += (m_headerJson.empty() ? "" : ",") + member;
     return {};
 }
 
 void RequestHeaders::makeHeader() {
-    if (!m_headerJson.empty()) {
+    if (!m_headerJson.empty() || m_plan.headerVersion) {
         m_plan.header = '{' + m_headerJson + '}';
     }
 }

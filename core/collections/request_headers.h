@@ -29,6 +29,7 @@ private:
     Result<void> readVersion(const std::string& value);
     Result<void> readTarget(const std::string& value);
     Result<void> readClientId(const std::string& value);
+    Result<void> readHeaderVersion(const std::string& value);
     Result<void> readRaw(const std::string& value);
     Result<void> readExpectation(const std::string& value);
     Result<void> readVariable(const std::string& value);

@@ -1,6 +1,7 @@
 #include "core/collections/request_opening.h"
 
 #include "core/collections/chain_run.h"
+#include "core/collections/header_draft.h"
 #include "core/collections/request_draft.h"
 #include "core/collections/variable_text.h"
 #include "core/value/json_reader.h"
@@ -88,12 +89,9 @@ Result<std::optional<ValueDraft>> headerDraft(const RequestPlan& plan, const Pla
     if (!plan.header) {
         return std::nullopt;
     }
-    const auto spec = context.registry->spec("RequestHeader", context.choice);
-    auto draft = spec ? draftFromJson(*spec, *plan.header, context.limits) : tl::unexpected(spec.error());
-    if (!draft) {
-        return tl::unexpected<Error>(draft.error());
-    }
-    return std::optional(std::move(draft->draft));
+    return requestHeaderDraft(context, *plan.header, plan.headerVersion).map([](ValueDraft draft) {
+        return std::optional(std::move(draft));
+    });
 }
 
 Result<std::optional<ValueDraft>> draftOfBody(const RequestFile& file, const RequestPlan& plan, int version,

@@ -48,14 +48,15 @@ struct AnswerVariable {
 struct RequestPlan {
     std::string name;  // empty: it has none
     std::optional<std::int16_t> apiKey;
-    std::string apiName;                    // "API 99" where it has none
-    std::optional<std::int16_t> version;    // absent: the highest stable one that both sides know
-    std::string target = "auto";            // as `send --target` takes it
-    std::optional<std::string> header;      // fields of the request header that are told, as JSON
-    std::optional<std::string> body;        // JSON without comments; absent: the minimal request
-    std::optional<ByteBuffer> raw;          // these bytes instead, size prefix included
-    std::vector<Expectation> expectations;  // in their order
-    std::vector<AnswerVariable> variables;  // in their order
+    std::string apiName;                        // "API 99" where it has none
+    std::optional<std::int16_t> version;        // absent: the highest stable one that both sides know
+    std::string target = "auto";                // as `send --target` takes it
+    std::optional<std::string> header;          // fields of the request header that are told, as JSON
+    std::optional<std::int16_t> headerVersion;  // absent: the one that belongs to the request
+    std::optional<std::string> body;            // JSON without comments; absent: the minimal request
+    std::optional<ByteBuffer> raw;              // these bytes instead, size prefix included
+    std::vector<Expectation> expectations;      // in their order
+    std::vector<AnswerVariable> variables;      // in their order
     std::optional<RetryRule> retry;
     bool stopsOnFailure = true;
 

@@ -36,6 +36,9 @@ HeaderFields headerFields(const std::optional<ValueDraft>& header, std::vector<s
     if (!header) {
         return fields;
     }
+    if (header->headerVersion) {
+        fields[std::string(kFieldKeys) + "version"] = {std::to_string(*header->headerVersion)};
+    }
     const auto written = nlohmann::json::parse(draftToJson(*header, -1).text, nullptr, false);
     for (const auto& [name, value] : written.items()) {
         if (value.is_structured() || name.starts_with('_')) {

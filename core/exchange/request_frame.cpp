@@ -47,7 +47,8 @@ Result<RequestFrame> makeRequestFrame(const SchemaRegistry& registry, const Requ
     if (!headerVersion) {
         return tl::unexpected(headerVersion.error());
     }
-    const auto headerLayout = registry.requestHeader(*headerVersion);
+    const auto headerLayout = registry.requestHeader(
+        parts.header != nullptr ? parts.header->headerVersion.value_or(*headerVersion) : *headerVersion);
     if (!headerLayout) {
         return tl::unexpected(headerLayout.error());
     }

@@ -48,6 +48,7 @@ ValueDraft rebindDraft(const ValueDraft& draft, std::shared_ptr<const MessageSpe
     made.root = rebindStruct(draft.root, spec->root);
     made.spec = std::move(spec);
     made.trailing = draft.trailing;
+    made.headerVersion = draft.headerVersion;
     return made;
 }
 

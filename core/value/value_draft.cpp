@@ -34,6 +34,7 @@ ValueDraft ValueDraft::clone() const {
     copy.spec = spec;
     copy.root = cloneStruct(root);
     copy.trailing = trailing;
+    copy.headerVersion = headerVersion;
     return copy;
 }
 

@@ -61,6 +61,8 @@ struct ValueDraft {
     std::shared_ptr<const MessageSpec> spec;
     DraftStruct root;
     ByteBuffer trailing;  // bytes after the message, on purpose
+    // Of a request header: it is written at this version, whichever belongs to its request.
+    std::optional<std::int16_t> headerVersion = std::nullopt;
 
     static ValueDraft fromDefaults(std::shared_ptr<const MessageSpec> spec);
     ValueDraft clone() const;

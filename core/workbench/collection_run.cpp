@@ -1,5 +1,6 @@
 #include "core/workbench/collection_run.h"
 
+#include "core/collections/header_draft.h"
 #include "core/text/diagnostic_json.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
@@ -167,12 +168,11 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
         request.body = JsonBody{*plan.body};
     }
     if (plan.header) {
-        const auto spec = m_context.registry->spec("RequestHeader", m_context.choice);
-        auto header = spec ? draftFromJson(*spec, *plan.header, m_context.limits) : tl::unexpected(spec.error());
+        auto header = requestHeaderDraft(m_context, *plan.header, plan.headerVersion);
         if (!header) {
-            return tl::unexpected(Error{header.error().id, header.error().arguments, {}, {}});
+            return tl::unexpected(header.error());
         }
-        request.header = std::move(header->draft);
+        request.header = std::move(*header);
     }
     return request;
 }
