@@ -29,8 +29,9 @@ bool draftHasSecret(const ComposedRequest& draft, const SchemaRegistry& registry
 }
 
 std::string lineOfDraft(const ComposedRequest& draft) {
-    return fmt::format(R"({{"apiKey":{},"version":{},"header":{},"body":{}{}}})", draft.apiKey, draft.version,
-                       draftToJson(*draft.header, -1).text, draftToJson(*draft.body, -1).text,
+    return fmt::format(R"({{"apiKey":{},"version":{},"headerVersion":{},"header":{},"body":{}{}}})", draft.apiKey,
+                       draft.version, draft.header->headerVersion.value_or(-1), draftToJson(*draft.header, -1).text,
+                       draftToJson(*draft.body, -1).text,
                        draft.raw ? fmt::format(R"(,"raw":"{}")", toHex(*draft.raw)) : std::string()) +
            '\n';
 }
@@ -38,20 +39,27 @@ std::string lineOfDraft(const ComposedRequest& draft) {
 Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegistry& registry) {
     const auto member = [&line](std::string_view name) { return line.textOf(line.nearestPart(name)); };
     ComposedRequest draft;
-    for (const auto& [digits, number] :
-         {std::pair{member("apiKey"), &draft.apiKey}, {member("version"), &draft.version}}) {
+    std::int16_t headerVersion = -1;
+    for (const auto& [digits, number] : {std::pair{member("apiKey"), &draft.apiKey},
+                                         {member("version"), &draft.version},
+                                         {member("headerVersion"), &headerVersion}}) {
         std::from_chars(digits.data(), digits.data() + digits.size(), *number);
     }
-    auto header = registry.spec("RequestHeader").and_then([&](const auto& spec) {
-        return draftFromJson(spec, member("header"));
-    });
-    auto body = registry.request(draft.apiKey, draft.version).and_then([&](const auto& layout) {
+    const auto headerBy = [&](const SchemaChoice& choice) {
+        return registry.spec("RequestHeader", choice).and_then([&](const auto& spec) {
+            return draftFromJson(spec, member("header"));
+        });
+    };
+    const SchemaChoice withPreviews{{}, true};
+    auto header = headerBy({}).or_else([&](const Error&) { return headerBy(withPreviews); });
+    auto body = registry.request(draft.apiKey, draft.version, withPreviews).and_then([&](const auto& layout) {
         return draftFromJson(layout->spec, member("body"));
     });
     if (!header || !body) {
         return tl::unexpected(body ? header.error() : body.error());
     }
     draft.header = std::move(header->draft);
+    draft.header->headerVersion = headerVersion >= 0 ? std::optional(headerVersion) : std::nullopt;
     draft.body = std::move(body->draft);
     if (const JsonPart& raw = line.nearestPart("raw"); raw.kind == JsonPart::Kind::String) {
         auto bytes = fromHex(line.stringOf(raw));

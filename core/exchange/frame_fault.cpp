@@ -1,10 +1,8 @@
 #include "core/exchange/frame_fault.h"
 
-#include "core/codec/encoder.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
 #include "core/topology/node_values.h"
-#include "core/value/draft_rebind.h"
 
 namespace brokerscope {
 namespace {
@@ -43,15 +41,6 @@ void spoilVersion(ByteBuffer& bytes, const SchemaRegistry& registry) {
     }
 }
 
-ByteBuffer withHeaderVersion(const SchemaRegistry& registry, const ValueTree& frame, int version) {
-    const auto draft = frameDraftFromTree(frame);
-    const auto header = registry.requestHeader(version);
-    return draft && header
-               ? *encodeFrame(*header, rebindDraft(draft->header, (*header)->spec), frame.layouts.back(), draft->body)
-                      ->bytes
-               : *frame.bytes;
-}
-
 }  // namespace
 
 std::optional<ByteBuffer> withFault(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& frame,
@@ -80,12 +69,6 @@ std::optional<ByteBuffer> withFault(const SchemaRegistry& registry, const std::s
             break;
         case FrameFault::UnknownVersion:
             spoilVersion(bytes, registry);
-            break;
-        case FrameFault::HeaderV0:
-        case FrameFault::HeaderV1:
-        case FrameFault::HeaderV2:
-            bytes =
-                withHeaderVersion(registry, *frame, static_cast<int>(fault) - static_cast<int>(FrameFault::HeaderV0));
             break;
         case FrameFault::Twice:
             bytes.insert(bytes.end(), frame->bytes->begin(), frame->bytes->end());

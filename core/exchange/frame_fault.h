@@ -18,10 +18,7 @@ enum class FrameFault : std::uint8_t {
     HugeSize,        // the prefix is the largest int32
     BadUtf8,         // 0xff begins the body's first text that has a byte, else the client id
     UnknownVersion,  // one above the newest that is known
-    HeaderV0,        // the header at that version, whichever belongs to the request
-    HeaderV1,
-    HeaderV2,
-    Twice  // the frame and itself again, with the same correlation id
+    Twice            // the frame and itself again, with the same correlation id
 };
 
 // The bytes of a request's frame with that fault. Nothing where the frame has no place for it (no body, no text, a

@@ -1,12 +1,17 @@
 #include "tests/gui/connected_window.h"
 
+#include "core/base/hex.h"
+#include "core/collections/draft_file.h"
 #include "core/schema/api_keys.h"
 #include "ui/charts/histogram_chart.h"
+#include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/models/comparison_model.h"
 #include "ui/pages/all_versions_window.h"
+#include "ui/pages/collection_model.h"
+#include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
 #include "ui/pages/latency_panel.h"
@@ -17,12 +22,14 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QComboBox>
 #include <QMenu>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeView>
 
 #include <gmock/gmock.h>
 
@@ -168,6 +175,57 @@ TEST(WindowWithoutCluster, ADraftIsInItsFileWithoutTheWindowBeingClosed) {
     MainWindow tomorrow(nullptr, settings);
     ASSERT_TRUE(QSignalSpy(&tomorrow.compose().keptDrafts(), &KeptDrafts::opened).wait());
     EXPECT_EQ(tomorrow.compose().request().frame(), today.compose().request().frame());
+}
+
+TEST_F(ToolsOfARequest, AClientInstanceIdIsSentKeptAndRun) {
+    DraftModel& draft = m_page.draft();
+    QTreeView& form = *m_page.request().form().findChild<QTreeView*>();
+    form.edit(draft.index(0, TreeColumn::Value));
+    ASSERT_NE(form.findChild<QComboBox*>(), nullptr);
+    QTest::keyClick(form.findChild<QComboBox*>(), Qt::Key_End);
+    ASSERT_TRUE(draft.setData(draft.indexOfPath(QStringLiteral("header.clientInstanceId")),
+                              QStringLiteral("11111111-2222-3333-4444-555555555555")));
+    const auto hasTheTag = ::testing::HasSubstr("01001011111111222233334444555555555555");
+    const auto sent = sendAndWait();
+    ASSERT_TRUE(sent && sent->response);
+    EXPECT_THAT(toHex(*sent->request), hasTheTag);
+
+    const QTemporaryDir folder;
+    const std::string kept = folder.filePath(QStringLiteral("drafts")).toStdString();
+    std::vector<ComposedRequest> drafts;
+    drafts.push_back(*m_page.composed());
+    ASSERT_TRUE(saveDrafts(kept, drafts, m_window.registry(), {}));
+    EXPECT_EQ(loadDrafts(kept, m_window.registry()).drafts.at(0).header->headerVersion, 3);
+
+    CollectionPanel& collection = m_page.collection();
+    const QString file = folder.filePath(QStringLiteral("a.request"));
+    collection.saveAs(file);
+    ASSERT_TRUE(waitUntil([&] { return !collection.isReading(); }));
+    collection.run();
+    ASSERT_TRUE(waitUntil([&] { return collection.model().outcome(file.toStdString()) != nullptr; }));
+    EXPECT_THAT(toHex(*collection.model().outcome(file.toStdString())->sent.value().exchange->request), hasTheTag);
+}
+
+TEST_F(ToolsOfARequest, AHeaderOfAnotherFormIsAProblemAndIsSent) {
+    DraftModel& draft = m_page.draft();
+    draft.setData(draft.index(0, TreeColumn::Value), 0);
+    EXPECT_FALSE(draft.problems().empty());
+    const ByteBuffer shown = m_page.request().frame();
+    const auto sent = sendAndWait();
+    ASSERT_TRUE(sent && sent->failure);
+    EXPECT_EQ(*sent->request, shown);
+    draft.undo();
+    EXPECT_TRUE(draft.problems().empty());
+}
+
+TEST_F(ToolsOfARequest, APreviewIsNeverTheFirstChoiceAndCanBeSent) {
+    m_page.chooseApi(m_window.registry().apiByName("GetTelemetrySubscriptions")->key);
+    EXPECT_EQ(m_page.version(), 0);
+    m_page.stepVersion(1);
+    EXPECT_EQ(m_page.draft().index(0, TreeColumn::Value).data().toString(), QStringLiteral("v3"));
+    const auto answer = m_window.workbench().send(m_page.makeRequest().value());
+    ASSERT_TRUE(waitUntil([&] { return answer.isFinished(); }));
+    EXPECT_EQ(answer.result().value().exchange->apiVersion, 1);
 }
 
 }  // namespace

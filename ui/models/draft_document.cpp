@@ -14,11 +14,14 @@ DraftDocument::DraftDocument(const SchemaRegistry& registry, ValueDraft header, 
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownBody(int version) const {
-    return m_registry.request(m_body.spec->apiKey.value_or(-1), version, {{}, m_body.spec->isPreview});
+    return m_registry.request(m_body.spec->apiKey.value_or(-1), version, {{}, true});
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownHeader(int version) const {
-    return m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), version, {{}, m_body.spec->isPreview})
+    if (m_header.headerVersion) {
+        return m_registry.requestHeader(*m_header.headerVersion);
+    }
+    return m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), version, {{}, true})
         .and_then([this](int headerVersion) { return m_registry.requestHeader(headerVersion); });
 }
 
@@ -124,6 +127,16 @@ const std::vector<Diagnostic>& DraftDocument::problems() const {
             for (Diagnostic& problem : *m_problems) {
                 problem.path = problem.path.empty() ? "header" : "header." + problem.path;
             }
+        }
+        // Version 3 is version 2 with a name for a tag.
+        const int usual =
+            m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), m_version, {{}, true}).value_or(-1);
+        if (m_header.headerVersion && std::min<int>(*m_header.headerVersion, 2) != std::min(usual, 2)) {
+            m_problems->push_back({Severity::Warning,
+                                   MessageId::Other,
+                                   {"brokers read header v" + std::to_string(usual) + " here"},
+                                   {},
+                                   "header"});
         }
         if (m_bodyLayout != nullptr) {
             std::vector<Diagnostic> ofBody = validateDraft(*m_bodyLayout, writtenBody());

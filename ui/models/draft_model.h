@@ -14,7 +14,8 @@ namespace brokerscope {
 // below; each edit emits draftChanged() once. Values are refused only when the draft cannot hold them (editRefused);
 // what Kafka would refuse is a problem.
 //
-// Untouched header fields follow the message: api key, version, and what setAutomatic() gave.
+// Untouched header fields follow the message: api key, version, and what setAutomatic() gave. The value of the
+// header's own row is its version; -1: the one that belongs to the request.
 // Bytes, tints and remarks of rows come from the preview: the draft encoded as a frame. GUI thread.
 class DraftModel : public QAbstractItemModel {
     Q_OBJECT
@@ -105,6 +106,8 @@ private:
     void announce();
     bool assign(DraftRow& row, DraftValue value);
     bool setListChoice(const QModelIndex& index, ListChoice choice);
+    bool setHeaderVersion(int version);
+    QVariantList headerVersions() const;
     bool insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values);
     bool setTagBytes(DraftRow& row, const QVariant& value);
     void restore(ValueDraft header, ValueDraft body, int version);

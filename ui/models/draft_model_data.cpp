@@ -36,7 +36,8 @@ QString versionsText(const VersionRange& field, const VersionRange& message) {
 bool DraftModel::isInVersion(const DraftRow& row) const {
     const int version = m_state->document->layoutVersion(row.isHeader);
     if (row.kind == RowKind::Section) {
-        return m_state->document->layout(row.isHeader) != nullptr;
+        const MessageLayout* layout = m_state->document->layout(row.isHeader);
+        return layout != nullptr && !layout->unknownBody;
     }
     if (row.kind == RowKind::Tags || row.kind == RowKind::UnknownTag) {
         return m_state->rows->message(row).flexibleVersions.contains(version) && isInVersion(*row.parent);
@@ -103,7 +104,7 @@ QString DraftModel::valueText(const DraftRow& row) const {
     if (row.kind == RowKind::Section) {
         const QString version = QStringLiteral("v%1").arg(m_state->document->layoutVersion(row.isHeader));
         if (row.isHeader) {
-            return version;
+            return withMeaning(version, writtenHeader().headerVersion ? tr("by hand") : QString());
         }
         const QString message = QString::fromStdString(rows.message(row).name) + QLatin1Char(' ') + version;
         const std::size_t more = m_state->document->body().trailing.size();
@@ -163,6 +164,10 @@ QString DraftModel::typeText(const DraftRow& row) const {
 }
 
 QString DraftModel::bytesText(const DraftRow& row) const {
+    if (const MessageLayout* layout = m_state->document->layout(row.isHeader);
+        layout != nullptr && layout->unknownBody) {
+        return tr("not known");
+    }
     if (!isInVersion(row)) {
         return row.kind == RowKind::Section ? tr("no such version")
                                             : tr("not in v%1").arg(m_state->document->layoutVersion(row.isHeader));
@@ -198,7 +203,19 @@ Loss DraftModel::lossOf(const DraftRow& row) const {
     return row.field->ignorable ? Loss::Dropped : Loss::Refused;
 }
 
+QVariantList DraftModel::headerVersions() const {
+    QVariantList choices{QVariant::fromValue(Choice{-1, tr("automatic")})};
+    for (int version = 0; const auto layout = registry().requestHeader(version); ++version) {
+        choices.append(QVariant::fromValue(
+            Choice{version, ((*layout)->spec->isPreview ? tr("v%1, preview") : tr("v%1")).arg(version)}));
+    }
+    return choices;
+}
+
 EditorKind DraftModel::editorOf(const DraftRow& row) const {
+    if (row.kind == RowKind::Section && row.isHeader) {
+        return EditorKind::ListChoice;
+    }
     if (row.kind == RowKind::UnknownTag) {
         return EditorKind::Bytes;
     }
@@ -231,6 +248,9 @@ bool DraftModel::isNullable(const DraftRow& row) const {
 }
 
 QVariant DraftModel::editValue(const DraftRow& row) const {
+    if (row.kind == RowKind::Section && row.isHeader) {
+        return int{writtenHeader().headerVersion.value_or(-1)};
+    }
     if (const DraftTag* tag = m_state->rows->unknownTag(row)) {
         return arrayOf(tag->bytes);
     }
@@ -251,6 +271,9 @@ QVariant DraftModel::editorData(const DraftRow& row, int role) const {
             return limits ? QVariant(qlonglong{role == LeastRole ? limits->least : limits->greatest}) : QVariant();
         }
         case ChoicesRole:
+            if (row.kind == RowKind::Section && row.isHeader) {
+                return headerVersions();
+            }
             if (editorOf(row) == EditorKind::ListChoice) {
                 return listChoices(*row.field, m_state->document->layoutVersion(row.isHeader));
             }

@@ -82,6 +82,9 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     if (row.kind == RowKind::UnknownTag) {
         return setTagBytes(row, value);
     }
+    if (row.kind == RowKind::Section) {
+        return row.isHeader && setHeaderVersion(value.toInt());
+    }
     if (editorOf(row) == EditorKind::ListChoice) {
         return setListChoice(index, static_cast<ListChoice>(value.toInt()));
     }
@@ -97,6 +100,16 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     takeBackBytes(row);
     assign(row, std::move(*made));
     announce();
+    return true;
+}
+
+bool DraftModel::setHeaderVersion(int version) {
+    ValueDraft header = writtenHeader().clone();
+    if (version == header.headerVersion.value_or(-1) || (version >= 0 && !registry().requestHeader(version))) {
+        return false;
+    }
+    header.headerVersion = version >= 0 ? std::optional(static_cast<std::int16_t>(version)) : std::nullopt;
+    adopt(std::move(header), body().clone(), this->version());
     return true;
 }
 

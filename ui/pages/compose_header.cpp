@@ -1,6 +1,7 @@
 #include "ui/pages/compose_header.h"
 
 #include "core/text/layout_diff.h"
+#include "ui/pages/request_draft.h"
 #include "ui/pages/target_box.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
@@ -32,7 +33,7 @@ void markVersions(VersionSlider& slider, const SchemaRegistry& registry, const A
     };
     QList<int> changed;
     QList<int> unstable;
-    for (int version = api.request.min; version <= api.request.max; ++version) {
+    for (int version = api.request.min; version <= composableVersions(registry, api).max; ++version) {
         if (differs(registry.request(api.key, version - 1), registry.request(api.key, version)) ||
             differs(registry.response(api.key, version - 1), registry.response(api.key, version))) {
             changed.append(version);
@@ -175,7 +176,7 @@ void ComposeHeader::updateSlider() {
         return;
     }
     const QSignalBlocker blocker(m_slider);
-    m_slider->setVersions(api->request.min, api->request.max);
+    m_slider->setVersions(api->request.min, composableVersions(m_registry, *api).max);
     markVersions(*m_slider, m_registry, *api);
     m_slider->setFirstFlexible(api->flexibleSince ? std::optional<int>(*api->flexibleSince) : std::nullopt);
     if (m_view.versions) {
@@ -205,7 +206,9 @@ std::chrono::milliseconds ComposeHeader::timeout() const {
 }
 
 void ComposeHeader::updateVersion() {
-    m_version->setText(QStringLiteral("v%1").arg(m_bytesVersion.value_or(m_slider->version())));
+    const ApiInfo* api = m_registry.api(m_apiKey);
+    const bool isPreview = !m_bytesVersion && api != nullptr && version() > api->request.max;
+    m_version->setText((isPreview ? tr("v%1 preview") : tr("v%1")).arg(m_bytesVersion.value_or(version())));
 }
 
 QString ComposeHeader::facts() const {

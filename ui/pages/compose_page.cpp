@@ -296,7 +296,7 @@ int ComposePage::version() const {
 
 void ComposePage::stepVersion(int by) {
     const ApiInfo* api = m_context.registry().api(m_apiKey);
-    if (api && api->request.contains(version() + by)) {
+    if (api && composableVersions(m_context.registry(), *api).contains(version() + by)) {
         setVersion(version() + by);
     }
 }
@@ -407,7 +407,7 @@ std::optional<ComposedRequest> ComposePage::composed() const {
     request.apiKey = static_cast<std::int16_t>(m_apiKey);
     request.version = static_cast<std::int16_t>(m_draft.version());
     request.target = m_header->target().value().toStdString();
-    if (isEditingBytes()) {
+    if (isSentAsBytes()) {
         request.raw = m_request->frame();
         return request;
     }

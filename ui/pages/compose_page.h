@@ -109,6 +109,7 @@ private:
                    std::function<void(const OpenedRequest& opened)> then);
     void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
     int sentApiKey() const;
+    bool isSentAsBytes() const;
     std::optional<int> changingApi() const;  // of a frame that is to be asked about before it is sent
     void sendNow();
     void start(SendRequest request);

@@ -69,7 +69,7 @@ std::optional<SendRequest> ComposePage::makeRequest() {
     request.target = std::move(*target);
     request.timeout = m_header->timeout();
     request.delivery = m_tools->delivery().delivery();
-    if (isEditingBytes()) {
+    if (isSentAsBytes()) {
         request.rawFrame = m_request->frame();
         return request;
     }
@@ -109,6 +109,12 @@ void ComposePage::sendNow() {
     if (auto request = makeRequest()) {
         start(std::move(*request));
     }
+}
+
+// Connections and request files know no previews.
+bool ComposePage::isSentAsBytes() const {
+    return isEditingBytes() ||
+           (m_draft.preview() != nullptr && !m_context.registry().request(m_apiKey, m_draft.version()));
 }
 
 // Edited bytes may ask for another API than the one that was chosen.

@@ -90,4 +90,8 @@ int startingVersion(const SchemaRegistry& registry, const BrokerVersions* versio
     return info->latestStable >= 0 ? info->latestStable : std::max<int>(info->request.max, 0);
 }
 
+VersionRange composableVersions(const SchemaRegistry& registry, const ApiInfo& api) {
+    return registry.versionsOf(api.name + "Request", {{}, true});
+}
+
 }  // namespace brokerscope

@@ -35,6 +35,9 @@ struct OpenedRequest {
 // work: until the pool has been waited for.
 QFuture<OpenedRequest> openRequest(const ReadingContext& context, std::shared_ptr<const Exchange> exchange);
 
+// The versions that a request can be made at: those of releases, and above them those of previews.
+VersionRange composableVersions(const SchemaRegistry& registry, const ApiInfo& api);
+
 // The version to begin with: the newest stable one that both sides know, else the newest stable one of ours.
 int startingVersion(const SchemaRegistry& registry, const BrokerVersions* versions, int apiKey);
 

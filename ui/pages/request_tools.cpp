@@ -84,9 +84,6 @@ void RequestTools::addFaults(QMenu& menu) {
                                       {HugeSize, tr("Size prefix 2 GiB")},
                                       {BadUtf8, tr("Invalid UTF-8 in the first text")},
                                       {UnknownVersion, tr("A version that nobody knows")},
-                                      {HeaderV0, tr("Header v0: no client id")},
-                                      {HeaderV1, tr("Header v1: no tag section")},
-                                      {HeaderV2, tr("Header v2: with a tag section")},
                                       {Twice, tr("Twice in one write, same correlation id")}}) {
         menu.addAction(name, this, [this, fault = fault] { malform(fault); });
     }

@@ -85,6 +85,12 @@ VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int versio
         return {};
     }
     const QString head = QStringLiteral("v%1").arg(version);
+    if (version > api->request.max) {
+        return {
+            VersionTexts::tr("%1 is in no release yet. Its header is known and its body is not: add that under Bytes.")
+                .arg(head),
+            {}};
+    }
     const QStringList noted = noteTexts(*api, version);
     if (version <= api->request.min) {
         return {VersionTexts::tr("%1 · the first version that is known").arg(head) +

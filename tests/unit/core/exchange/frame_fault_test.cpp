@@ -21,16 +21,14 @@ TEST(FrameFault, EachChangesWhatItSaysAndNothingElse) {
                                      {NegativeSize, "ffffffff 0003 0001 00000007 000163 00000001 00026162"},
                                      {HugeSize, "7fffffff 0003 0001 00000007 000163 00000001 00026162"},
                                      {BadUtf8, "00000013 0003 0001 00000007 000163 00000001 0002ff62"},
-                                     {UnknownVersion, "00000013 0003 000e 00000007 000163 00000001 00026162"},
-                                     {HeaderV0, "00000010 0003 0001 00000007 00000001 00026162"},
-                                     {HeaderV2, "00000014 0003 0001 00000007 000163 00 00000001 00026162"}}) {
+                                     {UnknownVersion, "00000013 0003 000e 00000007 000163 00000001 00026162"}}) {
         EXPECT_EQ(spoiled("00000013 0003 0001 00000007 000163 00000001 00026162", fault), *fromHex(hex)) << hex;
     }
 }
 
 TEST(FrameFault, IsNotMadeWhereItHasNoPlace) {
     using enum FrameFault;
-    for (const FrameFault fault : {CutBody, CutFrame, BadUtf8, HeaderV1}) {
+    for (const FrameFault fault : {CutBody, CutFrame, BadUtf8}) {
         EXPECT_FALSE(spoiled("0000000a 0012 0000 00000007 ffff", fault));
         EXPECT_FALSE(spoiled("0000", fault));
     }
