@@ -228,6 +228,14 @@ TEST_F(ToolsOfARequest, APreviewIsNeverTheFirstChoiceAndCanBeSent) {
     EXPECT_EQ(answer.result().value().exchange->apiVersion, 1);
 }
 
+TEST_F(ToolsOfARequest, TheBytesAboveAnAnswerAreThoseThatWereSent) {
+    const auto first = sendAndWait();
+    const auto second = sendAndWait();
+    ASSERT_TRUE(first && second);
+    EXPECT_NE(first->correlationId, second->correlationId);
+    EXPECT_EQ(m_page.request().frame(), *second->request);
+}
+
 }  // namespace
 
 }  // namespace brokerscope

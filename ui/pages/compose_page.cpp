@@ -28,6 +28,8 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace brokerscope {
 
 namespace {
@@ -219,6 +221,11 @@ std::optional<ComposedRequest> ComposePage::touchedDraft() const {
 
 void ComposePage::beginDraft() {
     m_request->dropBytes();
+    renewAutomatic();
+}
+
+void ComposePage::renewAutomatic() {
+    m_correlationId += std::exchange(m_isIdSpent, false) ? 1 : 0;
     m_draft.setAutomatic(QString::fromStdString(m_workbench.settings().clientId), m_correlationId);
 }
 

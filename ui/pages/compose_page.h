@@ -41,8 +41,7 @@ public:
 
     void setCluster(const ClusterView& view);
     void setState(ClusterState state);  // a request is sent unless disconnected
-    // Takes up an API at its newest common version, or as it was left.
-    void chooseApi(int apiKey);
+    void chooseApi(int apiKey);         // at its newest common version, or as it was left
     int apiKey() const { return m_apiKey; }
     void setVersion(int version);
     int version() const;
@@ -56,8 +55,7 @@ public:
 
     // In the place of what is being made of its API; `origin` stands where the answer will.
     void openComposed(const ComposedRequest& request, const QString& origin);
-    // What is being made, for a request file.
-    std::optional<ComposedRequest> composed() const;
+    std::optional<ComposedRequest> composed() const;  // what is being made, for a request file
 
     void send();
     std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
@@ -100,6 +98,7 @@ private:
     void takeStartingDraft(ValueDraft body, int version);
     void takeDrafts(DraftPair drafts, int version);
     void beginDraft();
+    void renewAutomatic();
     void showVersion();
     void followVersion(int version);
     void updateSendState();
@@ -127,6 +126,7 @@ private:
     bool m_isStartingDraft = false;             // the draft is the minimal request, edits aside
     std::shared_ptr<const Exchange> m_opening;  // is being read; null: none
     std::int32_t m_correlationId = 1;
+    bool m_isIdSpent = false;               // it is that of the last request, which is still shown above its answer
     QPointer<QPushButton> m_connectButton;  // of the message that there is no cluster
     QFuture<Result<SendResult>> m_sending;
     std::uint64_t m_sendings = 0;

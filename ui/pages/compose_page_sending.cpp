@@ -106,7 +106,11 @@ std::optional<int> ComposePage::changingApi() const {
 }
 
 void ComposePage::sendNow() {
+    if (!isEditingBytes()) {
+        renewAutomatic();
+    }
     if (auto request = makeRequest()) {
+        m_isIdSpent = true;
         start(std::move(*request));
     }
 }
@@ -178,7 +182,6 @@ void ComposePage::start(SendRequest request) {
 }
 
 void ComposePage::finish(const Result<SendResult>& result) {
-    m_draft.setAutomatic(QString::fromStdString(m_workbench.settings().clientId), ++m_correlationId);
     updateSendState();
     if (!result) {
         m_response->clear(tr("The request was not sent."));
