@@ -103,6 +103,8 @@ public:
         if (before.kind() != after.kind() || before.isNull() != after.isNull() || isLeaf(after.kind())) {
             if (!isLeaf(before.kind()) || !saysTheSame(before, after)) {
                 change(before, after, before.span(), after.span());
+            } else {
+                noteEncoding(before, after, after.kind() == NodeKind::Scalar ? &NodeRef::span : &NodeRef::prefixSpan);
             }
         } else if (after.kind() == NodeKind::Array) {
             compareArrays(before, after);
@@ -122,6 +124,24 @@ private:
     }
     void change(const NodeRef& before, const NodeRef& after, ByteSpan beforeBytes, ByteSpan afterBytes) {
         push({Change::Changed, after.path(), before, after, beforeBytes, afterBytes});
+    }
+    // One of them may be invalid.
+    void noteEncoding(const NodeRef& before, const NodeRef& after, ByteSpan (NodeRef::*part)() const) {
+        const ByteSpan old = before.isValid() ? (before.*part)() : ByteSpan();
+        const ByteSpan now = after.isValid() ? (after.*part)() : ByteSpan();
+        const bool isAlike =
+            old.length == now.length &&
+            (old.length == 0 || std::ranges::equal(ByteView(*before.tree().bytes).subspan(old.offset, old.length),
+                                                   ByteView(*after.tree().bytes).subspan(now.offset, now.length)));
+        if (!isAlike && m_found.encodings.size() < m_most) {
+            m_found.encodings.push_back(
+                {Change::Encoding, (after.isValid() ? after : before).path(), before, after, old, now});
+        }
+    }
+    // Invalid: it has none.
+    static NodeRef tagSectionOf(const NodeRef& node) {
+        const NodeRef last = node.childCount() > 0 ? node.child(node.childCount() - 1) : NodeRef();
+        return last.isValid() && last.kind() == NodeKind::Tags ? last : NodeRef();
     }
     // An empty section of tags, as a version writes it that has some, is nothing.
     static bool isNothing(const NodeRef& node) { return node.kind() == NodeKind::Tags && node.childCount() == 0; }
@@ -162,6 +182,9 @@ private:
             places.emplace(nameOf(old[i]), i);
         }
         pair(old, fieldsOf(after), std::move(places), nameOf);
+        if (tagSectionOf(before).isValid() != tagSectionOf(after).isValid()) {
+            noteEncoding(tagSectionOf(before), tagSectionOf(after), &NodeRef::span);
+        }
     }
 
     // Pairs by name or key; what no partner was found for was removed or added, told where it stands.
@@ -202,6 +225,8 @@ private:
     void compareArrays(const NodeRef& before, const NodeRef& after) {
         if (before.childCount() != after.childCount()) {
             change(before, after, before.prefixSpan(), after.prefixSpan());
+        } else {
+            noteEncoding(before, after, &NodeRef::prefixSpan);
         }
         if (hasKeys(before) || hasKeys(after)) {
             compareByKeys(before, after);
@@ -232,12 +257,14 @@ private:
         const std::size_t shorter = std::min(old, now);
         std::size_t first = 0;
         while (first < shorter && !isOver() && isAlike(before.child(first), after.child(first))) {
+            compare(before.child(first), after.child(first));  // for how they are written
             ++first;
         }
         std::size_t last = 0;
         // Where none came or went, elements belong together by their places.
         while (old != now && last < shorter - first && !isOver() &&
                isAlike(before.child(old - 1 - last), after.child(now - 1 - last))) {
+            compare(before.child(old - 1 - last), after.child(now - 1 - last));
             ++last;
         }
         const std::size_t paired = shorter - first - last;

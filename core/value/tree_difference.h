@@ -10,7 +10,7 @@ namespace brokerscope {
 
 // One place where two messages do not say the same.
 struct TreeDifference {
-    enum class Change : std::uint8_t { Added, Removed, Changed };
+    enum class Change : std::uint8_t { Added, Removed, Changed, Encoding };
 
     Change change = Change::Changed;
     std::string path;     // of the node in `after`, else in `before`; empty: the message itself
@@ -28,6 +28,8 @@ struct TreeDifference {
 struct TreeDifferences {
     std::vector<TreeDifference> differences;  // in the order of `after`; what was removed stands where it would be
     bool isCut = false;                       // there are more than were wanted, or it was cancelled
+    // What says the same by another length prefix or width, and tag sections that one side lacks; as many at most.
+    std::vector<TreeDifference> encodings = {};
 };
 
 inline constexpr std::size_t kMostDifferences = 10'000;

@@ -107,14 +107,18 @@ void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
         [this](const TreeDifferences& found) { take(found); });
 }
 
-void ComparisonView::take(const TreeDifferences& found) {
+void ComparisonView::take(TreeDifferences found) {
+    const QString count = countText(found.differences.size(), tr("difference"), tr("differences"));
+    const QString said = found.differences.empty() ? tr("both say the same")
+                         : found.isCut             ? tr("the first %1").arg(count)
+                                                   : count;
+    const QString both = found.encodings.size() < kMostDifferences ? tr("%1 · %2 encoded otherwise")
+                                                                   : tr("%1 · %2 or more encoded otherwise");
+    m_bar->setFacts(found.encodings.empty() ? said : both.arg(said).arg(found.encodings.size()));
+    std::ranges::move(std::exchange(found.encodings, {}), std::back_inserter(found.differences));
     m_sides[0].bytes->setChanged(changedBytes(found, &TreeDifference::beforeBytes));
     m_sides[1].bytes->setChanged(changedBytes(found, &TreeDifference::afterBytes));
-    m_model->setDifferences(m_sides[0].message.document, m_sides[1].message.document, found);
-    const QString count = countText(found.differences.size(), tr("difference"), tr("differences"));
-    m_bar->setFacts(found.differences.empty() ? tr("both say the same")
-                    : found.isCut             ? tr("the first %1").arg(count)
-                                              : count);
+    m_model->setDifferences(m_sides[0].message.document, m_sides[1].message.document, std::move(found));
     fitColumns();
     step(false);
 }

@@ -63,7 +63,7 @@ private:
 
     QWidget* makeSide(Side& side, const SchemaRegistry& registry);
     void setUpTable();
-    void take(const TreeDifferences& found);
+    void take(TreeDifferences found);
     void fitColumns();
     void showRow();
     void follow(std::size_t side, const LinkedSelection& selection);

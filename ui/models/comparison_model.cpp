@@ -49,6 +49,8 @@ QString ComparisonModel::changeText(const TreeDifference& difference) const {
             return tr("added");
         case TreeDifference::Change::Removed:
             return tr("removed");
+        case TreeDifference::Change::Encoding:
+            return tr("encoding");
         case TreeDifference::Change::Changed:
             break;
     }
@@ -72,6 +74,10 @@ QVariant ComparisonModel::data(const QModelIndex& index, int role) const {
     }
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
         return {};
+    }
+    if (one->change == TreeDifference::Change::Encoding && index.column() >= BeforeColumn) {
+        const NodeRef& node = index.column() == BeforeColumn ? one->before : one->after;
+        return node.isValid() ? m_texts.type(node) : QString();
     }
     switch (index.column()) {
         case ChangeColumn:

@@ -135,5 +135,17 @@ TEST(TreeDifference, ItStopsWhereItIsToldTo) {
     EXPECT_THAT(treeDifferences(NodeRef::root(before), NodeRef::root(after), cancelled).differences, IsEmpty());
 }
 
+TEST(TreeDifference, WhatIsOnlyWrittenOtherwiseIsToldApart) {
+    constexpr std::string_view kBody = R"({"groupsNames":["g"]})";
+    const TreeDifferences found =
+        differencesOf(treeOf("DeleteGroupsRequest", 1, kBody), treeOf("DeleteGroupsRequest", 2, kBody));
+    EXPECT_THAT(found.differences, IsEmpty());
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> sizes;
+    for (const TreeDifference& one : found.encodings) {
+        sizes.emplace_back(one.beforeBytes.length, one.afterBytes.length);
+    }
+    EXPECT_EQ(sizes, (decltype(sizes){{4, 1}, {2, 1}, {0, 1}})) << "count, length, tag section";
+}
+
 }  // namespace
 }  // namespace brokerscope
