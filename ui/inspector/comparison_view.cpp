@@ -45,18 +45,18 @@ ComparisonView::ComparisonView(const SchemaRegistry& registry, QWidget* parent)
     aboveLayout->setSpacing(0);
     aboveLayout->addWidget(m_bar);
     aboveLayout->addWidget(m_table, 1);
-    auto* sides = new QSplitter(Qt::Horizontal);
-    sides->setChildrenCollapsible(false);
-    sides->setHandleWidth(Metrics::Spacing);
+    m_bytes = new QSplitter(Qt::Horizontal);
+    m_bytes->setChildrenCollapsible(false);
+    m_bytes->setHandleWidth(Metrics::Spacing);
     m_sides.resize(2);
     for (Side& side : m_sides) {
-        sides->addWidget(makeSide(side, registry));
+        m_bytes->addWidget(makeSide(side, registry));
     }
     auto* rows = new QSplitter(Qt::Vertical);
     rows->setChildrenCollapsible(false);
     rows->setHandleWidth(Metrics::Spacing);
     rows->addWidget(framed(above));
-    rows->addWidget(sides);
+    rows->addWidget(m_bytes);
     rows->setStretchFactor(0, kDifferencesShare);
     rows->setStretchFactor(1, kSidesShare);
     auto* layout = new QVBoxLayout(this);
@@ -92,6 +92,7 @@ QString ComparisonView::facts() const {
 
 void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
     m_model->setDifferences(nullptr, nullptr, {});
+    m_model->setTitles(left.title, right.title);
     m_sides[0].message = std::move(left);
     m_sides[1].message = std::move(right);
     for (const Side& side : m_sides) {
@@ -181,6 +182,16 @@ void ComparisonView::follow(std::size_t side, const LinkedSelection& selection) 
     } else {
         other.link->clear(this);
     }
+}
+
+void ComparisonView::hideBytes(QWidget* inPlace) {
+    m_bytes->hide();
+    m_bar->addAfter(inPlace);
+}
+
+void ComparisonView::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fitColumns();
 }
 
 }  // namespace brokerscope

@@ -50,9 +50,14 @@ public:
     void setHexOptions(const HexOptions& options);
     // Selects the next difference, around the end; or the one before.
     void step(bool backwards);
+    // The differences alone, where room is short: `inPlace` stands in their title for the bytes, and is taken over.
+    void hideBytes(QWidget* inPlace);
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct Side {
@@ -72,6 +77,7 @@ private:
     ComparisonModel* m_model;
     QTableView* m_table;
     TitleBar* m_bar;
+    QSplitter* m_bytes = nullptr;
     std::vector<Side> m_sides;  // left, right
     bool m_isFollowing = false;
 };

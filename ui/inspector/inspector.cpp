@@ -20,11 +20,6 @@
 #include <QVBoxLayout>
 
 namespace brokerscope {
-namespace {
-
-constexpr int kEmptyPage = 3;  // after the views
-
-}  // namespace
 
 Inspector::Inspector(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent)
@@ -197,6 +192,7 @@ void Inspector::showSecrets(bool shown) {
     m_secrets->setChecked(shown);
     if (document() != nullptr) {
         document()->showSecrets(shown);
+        Q_EMIT shownChanged();
     }
 }
 
@@ -279,9 +275,17 @@ void Inspector::updateShownPage() {
     const bool hasRecords = tree() != nullptr && mayHoldRecords(*tree());
     const bool lacksView = view() == View::Records && !hasRecords;
     const int shown = lacksView ? static_cast<int>(View::TreeAndHex) : m_switch->currentIndex();
-    m_stack->setCurrentIndex(tree() == nullptr ? kEmptyPage : shown);
+    m_stack->setCurrentIndex(tree() == nullptr ? m_stack->indexOf(m_empty) : shown);
     m_switch->setEnabled(tree() != nullptr);
     m_switch->setItemEnabled(static_cast<int>(View::Records), hasRecords);
+    Q_EMIT shownChanged();
+}
+
+Inspector::View Inspector::addView(const QString& name, QWidget* view) {
+    const int place = m_stack->insertWidget(m_stack->indexOf(m_empty), view);
+    m_switch->setItems(m_switch->items() + QStringList{name});
+    updateShownPage();
+    return static_cast<View>(place);
 }
 
 void Inspector::goToPath(const QString& path) {

@@ -52,6 +52,7 @@ public:
     EmptyPage& emptyPage() const { return *m_empty; }
     void setView(View view);
     View view() const;
+    View addView(const QString& name, QWidget* view);  // one of the page's own, behind the others; takes it over
 
     SelectionLink* link() const { return m_link; }
     BytesPane& bytesPane() { return *m_bytes; }
@@ -75,6 +76,7 @@ Q_SIGNALS:
     // For the status line: path, offset and size of what is under the mouse; empty where there is nothing.
     void pathHovered(const QString& text);
     void emptyActionWanted();
+    void shownChanged();  // another message, or another view of it
 
 private:
     void setUpViews();

@@ -95,7 +95,13 @@ QVariant ComparisonModel::headerData(int section, Qt::Orientation orientation, i
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Change"), tr("Field"), tr("Left"), tr("Right")}.value(section);
+    return QStringList{tr("Change"), tr("Field"), m_titles.value(0, tr("Left")), m_titles.value(1, tr("Right"))}.value(
+        section);
+}
+
+void ComparisonModel::setTitles(const QString& before, const QString& after) {
+    m_titles = before != after ? QStringList{before, after} : QStringList();
+    Q_EMIT headerDataChanged(Qt::Horizontal, BeforeColumn, AfterColumn);
 }
 
 }  // namespace brokerscope

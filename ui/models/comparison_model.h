@@ -23,6 +23,7 @@ public:
     // Of the messages of these documents. Null documents: none.
     void setDifferences(std::shared_ptr<OpenDocument> before, std::shared_ptr<OpenDocument> after,
                         TreeDifferences found);
+    void setTitles(const QString& before, const QString& after);  // of their columns, where they tell the sides apart
     const TreeDifferences& differences() const { return m_found; }
     const TreeDifference* difference(const QModelIndex& index) const;  // null: none
     // The row of the difference at that node of the left message, or of the right one, or at the nearest above it;
@@ -42,6 +43,7 @@ private:
     std::shared_ptr<OpenDocument> m_before;
     std::shared_ptr<OpenDocument> m_after;
     TreeDifferences m_found;
+    QStringList m_titles;  // two, or none
 };
 
 }  // namespace brokerscope

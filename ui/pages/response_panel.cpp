@@ -1,6 +1,7 @@
 #include "ui/pages/response_panel.h"
 
 #include "ui/inspector/inspector.h"
+#include "ui/pages/answer_views.h"
 #include "ui/pages/exchange_documents.h"
 #include "ui/pages/exchange_texts.h"
 #include "ui/pages/failure_notice.h"
@@ -12,7 +13,10 @@
 namespace brokerscope {
 
 ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
-    : QFrame(parent), m_context(context), m_inspector(new Inspector(context.registry(), this)) {
+    : QFrame(parent)
+    , m_context(context)
+    , m_inspector(new Inspector(context.registry(), this))
+    , m_views(new AnswerViews(context.registry(), *m_inspector)) {
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
     setFrameShape(QFrame::StyledPanel);
@@ -43,7 +47,9 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     showNextStep();
     m_inspector->setEmptyText(tr("This request is never answered (acks=0)."));
     showFailure(m_inspector->emptyPage(), exchange);
-    m_inspector->setDocument(documentsOf(m_context, exchange, {result.request, result.response}).response);
+    const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
+    m_views->take(exchange, answer);
+    m_inspector->setDocument(answer);
 }
 
 void ResponsePanel::showWaiting(const QString& what) {

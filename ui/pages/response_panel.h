@@ -11,6 +11,7 @@
 
 namespace brokerscope {
 
+class AnswerViews;
 class Inspector;
 
 // What came of the last request: one line of result, and the answer in an inspector; or why there is none. GUI thread.
@@ -32,6 +33,7 @@ public:
     void setAnyway(bool anyway);
     bool isOfEarlierRequest() const;
     Inspector& inspector() const { return *m_inspector; }
+    AnswerViews& views() const { return *m_views; }
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
@@ -48,6 +50,7 @@ private:
 
     ReadingContext m_context;
     Inspector* m_inspector = nullptr;
+    AnswerViews* m_views = nullptr;
     Request m_inForm;
     std::optional<Request> m_answered;  // nothing: there is no result
     QString m_outcome;

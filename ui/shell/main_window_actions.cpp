@@ -5,6 +5,7 @@
 #include "ui/inspector/comparison_window.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_search.h"
+#include "ui/pages/answer_views.h"
 #include "ui/pages/cluster_page.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
@@ -92,6 +93,9 @@ void MainWindow::setUpMessageActions() {
     onMessage(ActionId::PreviousBookmark, [](Inspector& shown) { shown.stepBookmark(true); });
     onMessage(ActionId::ChooseForComparison, [this](Inspector& shown) { chooseForComparison(shown); });
     onMessage(ActionId::CompareWithChosen, [this](Inspector& shown) { compareWithChosen(shown); });
+    connect(
+        &m_compose->response().views(), &AnswerViews::bytesWanted, this,
+        [this](const ComparedMessage& before, const ComparedMessage& after) { comparison().compare(before, after); });
     on(ActionId::LargerText, [this] { setFontSize(fontSize() + 1); });
     on(ActionId::SmallerText, [this] { setFontSize(fontSize() - 1); });
     on(ActionId::DesktopText, [this] { setFontSize(0); });

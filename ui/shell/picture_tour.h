@@ -44,6 +44,7 @@ private:
 
     void makeSteps();
     void makeToolSteps();
+    void makeAnswerSteps();
     void makeKeepingSteps();
     void makeTrafficSteps();
     void makeFrameSteps();

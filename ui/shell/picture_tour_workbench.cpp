@@ -5,6 +5,7 @@
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/pages/all_versions_window.h"
+#include "ui/pages/answer_views.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
@@ -12,6 +13,7 @@
 #include "ui/pages/request_history.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
+#include "ui/pages/response_panel.h"
 #include "ui/pages/statistics_window.h"
 #include "ui/pages/traffic_delegate.h"
 #include "ui/pages/traffic_model.h"
@@ -44,6 +46,7 @@ void PictureTour::makeToolSteps() {
         page.request().json().editor().setPlainText(QStringLiteral("{\"topics\": null}"));
         page.request().setShowingJson(false);
     });
+    makeAnswerSteps();
     addWindowScene(QStringLiteral("compose-versions"), tools.allVersions(), [this, &tools] {
         tools.sendAtAllVersions();
         tools.allVersions().resize(m_size);
@@ -57,6 +60,24 @@ void PictureTour::makeToolSteps() {
         tools.delivery().showDelivery({{8, std::chrono::milliseconds(10)}, true});
         page.send();
     });
+}
+
+void PictureTour::makeAnswerSteps() {
+    ComposePage& page = m_window.compose();
+    for (const int version : {8, 12}) {
+        addStep([&page, version] {
+            page.setVersion(version);
+            page.send();
+        });
+    }
+    Inspector& inspector = page.response().inspector();
+    const AnswerViews& views = page.response().views();
+    for (const auto& [name, view] : {std::pair{"compose-table", views.tableView()},
+                                     {"compose-diff", views.diffView()},
+                                     {"compose-timing", views.timingView()}}) {
+        addScene(QLatin1String(name), [&inspector, view = view] { inspector.setView(view); });
+    }
+    addStep([&inspector] { inspector.setView(Inspector::View::TreeAndHex); });
 }
 
 void PictureTour::makeKeepingSteps() {

@@ -1,0 +1,70 @@
+#include "tests/gui/connected_window.h"
+
+#include "core/schema/api_keys.h"
+#include "ui/inspector/comparison_window.h"
+#include "ui/inspector/element_table_pane.h"
+#include "ui/models/comparison_model.h"
+#include "ui/pages/answer_views.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/response_panel.h"
+#include "ui/widgets/text_table.h"
+
+#include <QAbstractItemModelTester>
+#include <QTableView>
+#include <QTest>
+
+namespace brokerscope {
+namespace {
+
+class ViewsOfAnAnswer : public ConnectedWindow {
+protected:
+    Inspector& m_inspector = m_window.compose().response().inspector();
+    AnswerViews& m_views = m_window.compose().response().views();
+};
+
+TEST_F(ViewsOfAnAnswer, AnArrayIsATableWhoseCellsAreFields) {
+    QTableView& table = m_inspector.findChild<ElementTablePane*>()->table();
+    QAbstractItemModel& model = *table.model();
+    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    compose(api_key::kApiVersions, 3);
+    ASSERT_NE(sendAndWait(), nullptr);
+    m_inspector.setView(m_views.tableView());
+    EXPECT_EQ(model.headerData(2, Qt::Horizontal).toString(), QStringLiteral("MaxVersion"));
+    EXPECT_TRUE(model.index(3, 0).data().toString().contains(u"Metadata"));
+    table.setCurrentIndex(model.index(3, 2));
+    EXPECT_EQ(selectedPath(m_inspector), QStringLiteral("apiKeys[3].maxVersion"));
+    const int apis = model.rowCount();
+    ASSERT_TRUE(clickLast(m_inspector, QStringLiteral("Up")));
+    EXPECT_EQ(model.rowCount(), 1);
+    table.setCurrentIndex(model.index(0, 1));
+    table.setFocus();
+    QTest::keyClick(&table, Qt::Key_Return);
+    EXPECT_EQ(model.rowCount(), apis);
+}
+
+TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {
+    for (const int version : {8, 9}) {
+        compose(api_key::kMetadata, version);
+        ASSERT_NE(sendAndWait(), nullptr);
+    }
+    m_inspector.setView(m_views.diffView());
+    const auto* comparison = m_inspector.findChild<ComparisonView*>();
+    ASSERT_TRUE(comparison != nullptr && waitUntil([&] { return !comparison->isComparing(); }));
+    const ComparisonModel& model = comparison->model();
+    EXPECT_FALSE(
+        model.match(model.index(0, ComparisonModel::AfterColumn), Qt::DisplayRole, QStringLiteral("compact string"))
+            .isEmpty());
+    ASSERT_TRUE(clickLast(m_inspector, QStringLiteral("Bytes side by side")));
+    EXPECT_TRUE(m_window.comparison().windowTitle().startsWith(u"Metadata v8"));
+
+    compose(api_key::kApiVersions, 3);
+    ASSERT_NE(sendAndWait(), nullptr);
+    EXPECT_FALSE(comparison->isVisible()) << "an answer of another API";
+    const TextTable& times = *m_views.findChild<TextTable*>();
+    EXPECT_EQ(times.rowCount(), 3);
+    EXPECT_EQ(times.index(0, 1).data().toString(), QStringLiteral("ApiVersions v3"));
+}
+
+}  // namespace
+
+}  // namespace brokerscope

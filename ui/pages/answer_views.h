@@ -1,0 +1,54 @@
+#pragma once
+
+#include "core/exchange/exchange.h"
+#include "ui/inspector/comparison_view.h"
+#include "ui/inspector/inspector.h"
+
+#include <QObject>
+
+class QStackedWidget;
+
+namespace brokerscope {
+
+class ElementTablePane;
+class TextTable;
+
+// What Compose shows of an answer beside the views of every inspector: its arrays as tables, what differs from the
+// answer before it, and the times of the last ones. Table and differences are made only while they are shown. Belongs
+// to the inspector. GUI thread.
+class AnswerViews : public QObject {
+    Q_OBJECT
+
+public:
+    AnswerViews(const SchemaRegistry& registry, Inspector& inspector);
+
+    // Before the inspector shows it. `answer` is null where none came.
+    void take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer);
+
+    Inspector::View tableView() const { return m_tableView; }
+    Inspector::View diffView() const { return m_diffView; }
+    Inspector::View timingView() const { return m_timingView; }
+
+Q_SIGNALS:
+    void bytesWanted(const brokerscope::ComparedMessage& before, const brokerscope::ComparedMessage& after);
+
+private:
+    void follow();
+    void compare();
+
+    const SchemaRegistry& m_registry;
+    Inspector& m_inspector;
+    ElementTablePane* m_table;
+    QStackedWidget* m_diff;
+    ComparisonView* m_comparison = nullptr;  // null: not needed yet
+    TextTable* m_times;
+    Inspector::View m_tableView;
+    Inspector::View m_diffView;
+    Inspector::View m_timingView;
+    ExchangeTimes m_lastTimes;             // tell an exchange that is shown again
+    std::optional<std::int16_t> m_apiKey;  // of the two answers
+    ComparedMessage m_before;
+    ComparedMessage m_latest;
+};
+
+}  // namespace brokerscope
