@@ -143,6 +143,8 @@ QWidget* CollectionPanel::makeBar() {
     add("refresh", tr("Read again"), [this] { read(chosenFile()); });
     menu->addSeparator();
     add("compose", tr("Open in the form"), [this] { openChosen(); });
+    add("note", tr("Edit expectations and text…"), [this] { editText(chosenFile()); });
+    add("", tr("Edit the environment's variables…"), [this] { editEnvironment(); });
     add("play", tr("Run this request"), [this] { run(QString::fromStdString(chosenFile())); });
     add("save", tr("Save the form"), [this] { save(); });
     add("", tr("Save the form as…"), [this] { saveAs(); });
@@ -197,7 +199,11 @@ QWidget* CollectionPanel::makeParts() {
     layout->setSpacing(Metrics::Spacing / 2);
     auto* title = new QHBoxLayout;
     title->setContentsMargins(Metrics::Margin, 0, Metrics::Margin, 0);
-    title->addWidget(m_resultTitle);
+    title->addWidget(m_resultTitle, 1);
+    auto* edit = new QPushButton(tr("Expect…"), below);
+    edit->setToolTip(tr("Edit the file: what is expected of the answer, what it hands on, when it is sent again"));
+    connect(edit, &QPushButton::clicked, this, [this] { editText(chosenFile()); });
+    title->addWidget(edit);
     layout->addLayout(title);
     layout->addWidget(m_resultList, 1);
     m_rows = new QSplitter(Qt::Vertical, this);
@@ -256,7 +262,7 @@ void CollectionPanel::open(const QString& path) {
     read();
 }
 
-void CollectionPanel::read(const std::string& choose) {
+void CollectionPanel::read(const std::string& choose, bool opensIt) {
     if (m_path.isEmpty()) {
         return;
     }
@@ -265,9 +271,12 @@ void CollectionPanel::read(const std::string& choose) {
         [path = m_path.toStdString(), terms = terms()](const CancelToken& /*cancel*/) {
             return readCollection(path, terms);
         },
-        [this, choose](const ReadResult& read) {
+        [this, choose, opensIt](const ReadResult& read) {
             if (read) {
                 takeRead(*read, choose);
+                if (opensIt) {
+                    open(choose);
+                }
             } else {
                 showNone(read.error());
             }
@@ -397,6 +406,7 @@ void CollectionPanel::open(const std::string& file) {
                                     opened.error().empty() ? tr("%1 cannot be opened.").arg(requestTitle(file))
                                                            : sentenceOf(opened.error().front()),
                                     tr("The form is as it was. Mend the file and read the collection again."));
+            connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this, [this, file] { editText(file); });
             connect(m_messages->addAction(tr("Read again")), &QPushButton::clicked, this, [this, file] {
                 m_messages->clear();
                 read(file);
@@ -409,6 +419,7 @@ void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<con
     m_edited = std::move(edited);
     m_messages->clear();
     Q_EMIT requestOpened(opened);
+    m_formOfFile = formText();
     QStringList waiting;
     for (const StandIn& standIn : opened->standIns) {
         waiting.append(tr("%1 (set by %2)").arg(QString::fromStdString(standIn.text()), requestTitle(standIn.setBy)));

@@ -49,8 +49,7 @@ public:
     void setState(ClusterState state);
     // Another cluster is connected next, or none: a run ends, and what was asked about one is asked anew.
     void leaveCluster();
-    // A folder, or one request file.
-    void open(const QString& path);
+    void open(const QString& path);  // a folder, or one request file
     void askForFolder();
     void addTemplate(const CollectionTemplate& chain);  // to the open folder; asks for one where none is
     void preferEnvironment(const QString& name);        // of the open collection and later ones, where they have it
@@ -88,7 +87,10 @@ private:
     QMenu* makeTemplates();
     QString folderToSaveIn();                                   // empty: none is open, and none was chosen
     CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on
-    void read(const std::string& choose = {});
+    void read(const std::string& choose = {}, bool opensIt = false);
+    void editText(const std::string& file, const QString& firstText = {});
+    void editEnvironment();
+    std::string formText() const;  // as a new file would have it
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
     void showNone(const Error& error);
     void showEnvironments();
@@ -122,6 +124,7 @@ private:
     QString m_preferred;
     std::shared_ptr<const ReadCollection> m_read;
     std::optional<EditedRequest> m_edited;
+    std::string m_formOfFile;  // formText() when that was opened or saved
     LatestWork m_reading;
     LatestWork m_opening;
     LatestWork m_preparing;  // a run

@@ -1,10 +1,13 @@
 #include "core/collections/collection_template.h"
 #include "core/collections/request_file_changes.h"
+#include "core/collections/request_writing.h"
+#include "ui/pages/collection_file_editor.h"
 #include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/save_path.h"
 
+#include <QComboBox>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QPushButton>
@@ -150,6 +153,7 @@ void CollectionPanel::takeSaved(const Saved& saved) {
             tr("Saved, but a text file cannot say all of it: %1.").arg(lost.join(QStringLiteral(", "))));
     }
     const std::string file = m_edited->path();
+    m_formOfFile = formText();
     if (m_path.isEmpty()) {
         m_path = QFileInfo(QString::fromStdString(file)).path();
     }
@@ -209,6 +213,59 @@ void CollectionPanel::askToDelete() {
         }
         read();
     });
+}
+
+std::string CollectionPanel::formText() const {
+    const auto request = m_composed();
+    return request ? newRequestFile(*request, m_context.registry()).file.text() : std::string();
+}
+
+void CollectionPanel::editText(const std::string& file, const QString& firstText) {
+    if (file.empty()) {
+        return;
+    }
+    if (m_edited && m_edited->path() == file && formText() != m_formOfFile) {
+        m_messages->showMessage(StatusKind::Warning,
+                                tr("The form has changes that are not in %1.").arg(requestTitle(file)));
+        connect(m_messages->addAction(tr("Save them")), &QPushButton::clicked, this, [this, file] {
+            save();
+            if (formText() == m_formOfFile) {
+                editText(file);
+            }
+        });
+        connect(m_messages->addAction(tr("Drop them")), &QPushButton::clicked, this, [this, file] {
+            m_messages->clear();
+            m_formOfFile = formText();
+            editText(file);
+        });
+        return;
+    }
+    auto* editor = new CollectionFileEditor(QString::fromStdString(file), firstText, this);
+    editor->setAttribute(Qt::WA_DeleteOnClose);
+    connect(editor, &QDialog::accepted, this, [this, file] {
+        m_messages->clear();
+        if (!file.ends_with(kRequestSuffix)) {
+            m_preferred = QFileInfo(QString::fromStdString(file)).completeBaseName();
+            m_environment->clear();
+        }
+        read(chosenFile(), m_edited && m_edited->path() == file);
+    });
+    editor->open();
+}
+
+// Where none is chosen: the one that the profile prefers, which may be new.
+void CollectionPanel::editEnvironment() {
+    if (m_read == nullptr) {
+        return;
+    }
+    const QString chosen = m_environment->currentData().toString();
+    const std::string name = !chosen.isEmpty()       ? chosen.toStdString()
+                             : m_preferred.isEmpty() ? "local"
+                                                     : m_preferred.toStdString();
+    const Collection& collection = *m_read->collection;
+    editText(collection.environments().empty() ? folderToSaveIn().toStdString() + "/environments/" + name + ".json"
+                                               : collection.environmentFile(name),
+             QStringLiteral("{\n  \"group\": \"my-group\"\n}\n"));
 }
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "tests/support/temporary_path.h"
 #include "tests/unit/ui/models/reading.h"
+#include "ui/pages/collection_file_editor.h"
 #include "ui/pages/collection_model.h"
 #include "ui/widgets/message_bar.h"
 
@@ -9,6 +10,8 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QFileDialog>
+#include <QMenu>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStandardItemModel>
 #include <QTest>
@@ -297,6 +300,49 @@ TEST_F(CollectionPanelTest, WithoutAClusterNothingIsSent) {
     EXPECT_FALSE(panel.isRunning());
     EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("no cluster")))
         << panel.messages().cause().toStdString();
+}
+
+TEST_F(CollectionPanelTest, EverySampleLineIsOneThatFilesMayHave) {
+    write("4-join.request", "api: JoinGroup\r\n\r\n{\"groupId\": \"\u00a0\"}\r\n");
+    openFolder();
+    openRequest("4-join.request");
+    press(QStringLiteral("Expect…"));
+    auto& editor = *panel.findChild<CollectionFileEditor*>();
+    std::string lines;
+    for (QAction* sample : editor.findChild<QMenu*>()->actions()) {
+        sample->trigger();
+        lines += sample->text().toStdString() + "\r\n";
+    }
+    opened = nullptr;
+    editor.accept();
+    ASSERT_TRUE(settled());
+    EXPECT_EQ(textOf("4-join.request"), "api: JoinGroup\r\n" + lines + "\r\n{\"groupId\": \"\u00a0\"}\r\n");
+    EXPECT_EQ(result(0).toStdString(), "");
+    EXPECT_NE(opened, nullptr) << "the form follows its file";
+}
+
+TEST_F(CollectionPanelTest, TheEditorLosesNeitherItsTextNorThatOfAnotherProgram) {
+    openFolder();
+    press(QStringLiteral("Expect…"));
+    auto& editor = *panel.findChild<CollectionFileEditor*>();
+    QTest::keyClicks(editor.findChild<QPlainTextEdit*>(), QStringLiteral("#"));
+    write("1-brokers.request", "api: Fetch\n");
+    editor.accept();
+    editor.reject();
+    EXPECT_TRUE(editor.isVisible());
+    EXPECT_EQ(textOf("1-brokers.request"), "api: Fetch\n");
+}
+
+TEST_F(CollectionPanelTest, ChangesOfTheFormAreAskedAboutBeforeItsFileIsEdited) {
+    openFolder();
+    openRequest("1-brokers.request");
+    composed = opened->request.clone();
+    composed->target = "controller";
+    press(QStringLiteral("Expect…"));
+    ASSERT_EQ(panel.findChild<QPlainTextEdit*>(), nullptr);
+    press(QStringLiteral("Save them"));
+    ASSERT_NE(panel.findChild<QPlainTextEdit*>(), nullptr);
+    EXPECT_TRUE(panel.findChild<QPlainTextEdit*>()->toPlainText().contains(u"target: controller"));
 }
 
 }  // namespace
