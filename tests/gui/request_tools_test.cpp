@@ -18,6 +18,7 @@
 #include "ui/pages/repeat_window.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
+#include "ui/pages/traffic_page.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -234,6 +235,26 @@ TEST_F(ToolsOfARequest, TheBytesAboveAnAnswerAreThoseThatWereSent) {
     ASSERT_TRUE(first && second);
     EXPECT_NE(first->correlationId, second->correlationId);
     EXPECT_EQ(m_page.request().frame(), *second->request);
+}
+
+TEST_F(ToolsOfARequest, AnExchangeOfTrafficIsSentAgain) {
+    const auto first = sendAndWait();
+    m_page.setVersion(4);
+    m_page.chooseApi(api_key::kHeartbeat);
+    m_window.showPage(Page::Traffic);
+    m_window.traffic().takeNew();
+    m_window.traffic().choose(first->id);
+    std::shared_ptr<const Exchange> again;
+    QObject::connect(&m_page, &ComposePage::answered, &m_page,
+                     [&again](const SendResult& result) { again = result.exchange; });
+    QTest::keyClick(&m_window, Qt::Key_A, Qt::ControlModifier | Qt::AltModifier);
+    ASSERT_TRUE(waitUntil([&] { return again != nullptr; }));
+    EXPECT_EQ(again->apiKey, api_key::kMetadata);
+    auto masked = std::make_shared<Exchange>(*first);
+    masked->isRequestMasked = true;
+    m_page.sendAgain(masked, false);
+    EXPECT_TRUE(QSignalSpy(&m_page, &ComposePage::notSent).wait());
+    EXPECT_EQ(again->apiVersion, 12);
 }
 
 }  // namespace

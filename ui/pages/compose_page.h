@@ -50,6 +50,7 @@ public:
     // A request that was sent before, to be changed and sent again. What no form can say is opened as bytes.
     // exchangeOpened follows when the frame has been read.
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
+    void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
     // The same with the answer that it got. `isMasked`: secrets of the request are '*', which is said.
     void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
 

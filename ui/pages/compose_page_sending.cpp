@@ -204,4 +204,19 @@ void ComposePage::report(const QString& sentence) {
     Q_EMIT notSent(sentence);
 }
 
+void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker) {
+    openFrame(exchange, [this, exchange, toItsBroker](const OpenedRequest& /*opened*/) {
+        m_header->target().setValue(toItsBroker && exchange->brokerId >= 0 ? QString::number(exchange->brokerId)
+                                                                           : QStringLiteral("auto"));
+        m_tools->delivery().hide();
+        if (exchange->isRequestMasked || exchange->saslMechanism) {
+            report(tr("The request was not sent: its secrets are masked, or those of another login."));
+        } else if (m_sending.isRunning()) {
+            report(tr("The request was not sent: the one before it is still on its way."));
+        } else {
+            send();
+        }
+    });
+}
+
 }  // namespace brokerscope

@@ -81,6 +81,7 @@ constexpr std::array kActions{
     ActionSpec{ActionId::FilterTraffic, QT_TR_NOOP("Traffic"), QT_TR_NOOP("Filter the traffic"), "filter",
                "Ctrl+Shift+T"},
     ActionSpec{ActionId::OpenInCompose, "Traffic", QT_TR_NOOP("Open in Compose"), "compose", "Ctrl+E"},
+    ActionSpec{ActionId::SendAgain, "Traffic", QT_TR_NOOP("Send again"), "send", "Ctrl+Alt+A"},
     ActionSpec{ActionId::PinExchange, "Traffic", QT_TR_NOOP("Pin or unpin the exchange"), "pin", "Ctrl+P"},
     ActionSpec{ActionId::NoteExchange, "Traffic", QT_TR_NOOP("Note on the exchange…"), "note", "Ctrl+Alt+N"},
     ActionSpec{ActionId::NextError, "Traffic", QT_TR_NOOP("Next exchange with an error"), "error", "F7"},

@@ -72,6 +72,7 @@ enum class ActionId : int {
     RedoChange,
     FilterTraffic,
     OpenInCompose,
+    SendAgain,
     PinExchange,
     NoteExchange,
     NextError,

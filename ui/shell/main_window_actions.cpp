@@ -20,6 +20,7 @@
 #include "ui/pages/topics_page.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
+#include "ui/pages/traffic_sources.h"
 #include "ui/pages/traffic_tools.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
@@ -29,6 +30,7 @@
 #include "ui/widgets/title_bar.h"
 
 #include <QApplication>
+#include <QMenu>
 #include <QTableView>
 
 #include <algorithm>
@@ -145,6 +147,18 @@ void MainWindow::setUpRequestActions() {
 
 void MainWindow::setUpTrafficActions() {
     m_actions->on(ActionId::OpenInCompose, this, [this] { m_traffic->openInCompose(); });
+    m_actions->on(ActionId::SendAgain, this, [this] {
+        const auto exchange = m_traffic->model().exchange(m_traffic->table().currentIndex());
+        if (exchange != nullptr && page() == Page::Traffic) {
+            showPage(Page::Compose);
+            m_compose->sendAgain(exchange, !m_traffic->sources().isCapture());
+        }
+    });
+    QMenu& menu = *m_traffic->tools().menu();
+    QAction* const ownEntries = menu.insertSeparator(menu.actions().constFirst());
+    for (const ActionId id : {ActionId::SendAgain, ActionId::ChooseForComparison, ActionId::CompareWithChosen}) {
+        menu.insertAction(ownEntries, m_actions->action(id));
+    }
     const auto onTraffic = std::bind_front(&MainWindow::onPage, this, Page::Traffic);
     onTraffic(ActionId::FilterTraffic, [this] { m_traffic->focusFilter(); });
     onTraffic(ActionId::PinExchange, [this] { m_traffic->tools().togglePin(); });
