@@ -24,12 +24,14 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
+#include <QHelpEvent>
 #include <QMenu>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolTip>
 #include <QTreeView>
 
 #include <gmock/gmock.h>
@@ -255,6 +257,16 @@ TEST_F(ToolsOfARequest, AnExchangeOfTrafficIsSentAgain) {
     m_page.sendAgain(masked, false);
     EXPECT_TRUE(QSignalSpy(&m_page, &ComposePage::notSent).wait());
     EXPECT_EQ(again->apiVersion, 12);
+}
+
+TEST(WindowWithoutCluster, AToolTipHasTheKeysThatWereChosen) {
+    WindowSettings settings;
+    settings.shortcuts.insert(QStringLiteral("Send"), QStringLiteral("F9"));
+    MainWindow window(nullptr, settings);
+    window.show();
+    QHelpEvent event(QEvent::ToolTip, {}, {});
+    QApplication::sendEvent(window.findChild<QPushButton*>(QStringLiteral("send")), &event);
+    EXPECT_EQ(QToolTip::text(), QStringLiteral("Send the request (F9)"));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/shortcut_tip.h"
 #include "ui/widgets/version_slider.h"
 
 #include <QHBoxLayout>
@@ -104,6 +105,7 @@ void ComposeHeader::setUpSend() {
     m_send = new QPushButton(this);
     m_send->setDefault(true);
     m_send->setObjectName(QStringLiteral("send"));
+    addShortcutToTip(*m_send, "Ctrl+Return");
     connect(m_send, &QPushButton::clicked, this, [this] {
         if (m_state == SendState::InFlight) {
             Q_EMIT cancelRequested();
@@ -120,10 +122,10 @@ void ComposeHeader::setSendState(SendState state) {
     m_send->setText(inFlight ? tr("Cancel") : state == SendState::Problems ? tr("Send anyway") : tr("Send"));
     m_send->setIcon(icon(inFlight ? QStringLiteral("stop") : QStringLiteral("send"),
                          m_send->isDefault() ? IconRole::OnAccent : IconRole::Text));
-    m_send->setToolTip(inFlight ? tr("Give the request up (Ctrl+Enter)")
+    m_send->setToolTip(inFlight ? tr("Give the request up")
                        : state == SendState::Problems
-                           ? tr("Kafka would not send this; the problems are listed below the form (Ctrl+Enter)")
-                           : tr("Send the request (Ctrl+Enter)"));
+                           ? tr("Kafka would not send this; the problems are listed below the form")
+                           : tr("Send the request"));
 }
 
 void ComposeHeader::beginQuestion(const QObject* button) {

@@ -3,6 +3,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/shortcut_tip.h"
 
 #include <QHBoxLayout>
 #include <QMenu>
@@ -55,7 +56,8 @@ void TimelineBar::addSpans() {
 
 void TimelineBar::addExport() {
     m_records = new QPushButton(icon(QStringLiteral("topics")), tr("Records"), this);
-    m_records->setToolTip(tr("What the group's coordinator wrote about it (Ctrl+Shift+G)"));
+    m_records->setToolTip(tr("What the group's coordinator wrote about it"));
+    addShortcutToTip(*m_records, "Ctrl+Shift+G");
     connect(m_records, &QPushButton::clicked, this, &TimelineBar::recordsWanted);
     layout()->addWidget(m_records);
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);

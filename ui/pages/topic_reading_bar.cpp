@@ -11,6 +11,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_marker.h"
+#include "ui/widgets/shortcut_tip.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -89,10 +90,12 @@ void TopicReadingBar::addButtons() {
     m_progress->setMaximumWidth(PageMetrics::kProgressWidth);
     m_progress->setAccessibleName(tr("How much of the topic is read"));
     m_read = new QPushButton(icon(QStringLiteral("play")), tr("Read"), this);
-    m_read->setToolTip(tr("Read records from there (Ctrl+R)"));
+    m_read->setToolTip(tr("Read records from there"));
+    addShortcutToTip(*m_read, "Ctrl+R");
     m_pause = new QPushButton(icon(QStringLiteral("pause")), tr("Pause"), this);
     m_pause->setCheckable(true);
-    m_pause->setToolTip(tr("Hold what is read; nothing is lost (Ctrl+Alt+P)"));
+    m_pause->setToolTip(tr("Hold what is read; nothing is lost"));
+    addShortcutToTip(*m_pause, "Ctrl+Alt+P");
     m_cancel = new QPushButton(icon(QStringLiteral("stop")), tr("Cancel"), this);
     m_cancel->setToolTip(tr("Stop reading; what is listed stays"));
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);

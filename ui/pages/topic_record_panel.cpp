@@ -11,6 +11,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/shortcut_tip.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QPlainTextEdit>
@@ -54,7 +55,8 @@ QWidget* TopicRecordPanel::makeTextSide() {
     m_writing = new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, m_bar);
     m_writing->setAccessibleName(tr("How key and value are written"));
     m_toGroup = new QPushButton(icon(QStringLiteral("groups")), tr("Group"), m_bar);
-    m_toGroup->setToolTip(tr("Show the group that this record is about (Ctrl+Alt+G)"));
+    m_toGroup->setToolTip(tr("Show the group that this record is about"));
+    addShortcutToTip(*m_toGroup, "Ctrl+Alt+G");
     m_bar->addAfter(m_toGroup);
     m_bar->addAfter(m_writing);
     m_text = new QPlainTextEdit(side);

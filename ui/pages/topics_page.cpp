@@ -88,8 +88,7 @@ void TopicsPage::setUpEmpty() {
     m_empty = new EmptyPage(QStringLiteral("topics"), tr("No topics yet"),
                             tr("Every record of a topic is readable here, those of Kafka's own topics decoded: who "
                                "committed which offset, which transaction is open. Connect to a broker, or open a "
-                               "log folder that was copied from one (Ctrl+Shift+L), a capture or a recording "
-                               "(Ctrl+Alt+T)."),
+                               "log folder that was copied from one, a capture or a recording."),
                             tr("Connect…"), this);
     connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
     connect(m_nothingRead, &EmptyPage::actionWanted, this, &TopicsPage::read);

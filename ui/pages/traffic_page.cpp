@@ -22,6 +22,7 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/shortcut_tip.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QCheckBox>
@@ -127,10 +128,12 @@ QWidget* TrafficPage::makeBar() {
     m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
     layout->addWidget(m_tools);
     auto* open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), bar);
-    open->setToolTip(tr("Open a recording or a packet capture (Ctrl+Shift+E)"));
+    open->setToolTip(tr("Open a recording or a packet capture"));
+    addShortcutToTip(*open, "Ctrl+Shift+E");
     connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
     auto* replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
-    replay->setToolTip(tr("Send the shown requests again and compare the answers (Ctrl+Alt+Y)"));
+    replay->setToolTip(tr("Send the shown requests again and compare the answers"));
+    addShortcutToTip(*replay, "Ctrl+Alt+Y");
     connect(replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
     m_ofShown = {replay, makeExport(bar)};
     for (QWidget* button : {static_cast<QWidget*>(open), m_ofShown[0], m_ofShown[1]}) {
@@ -215,7 +218,8 @@ QWidget* TrafficPage::makeDetails() {
     m_side->setCurrentIndex(1);
     m_side->setAccessibleName(tr("Side of the exchange"));
     m_compose = new QPushButton(icon(QStringLiteral("compose")), tr("Open in Compose"), details);
-    m_compose->setToolTip(tr("Change the request and send it again (Ctrl+E)"));
+    m_compose->setToolTip(tr("Change the request and send it again"));
+    addShortcutToTip(*m_compose, "Ctrl+E");
     m_inspector = new Inspector(m_context.registry(), details);
     connect(m_side, &SegmentedControl::currentIndexChanged, this, &TrafficPage::showTree);
     connect(m_compose, &QPushButton::clicked, this, &TrafficPage::openInCompose);

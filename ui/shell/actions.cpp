@@ -121,6 +121,7 @@ Actions::Actions(QWidget& window) : QObject(&window) {
         auto* action = new QAction(tr(spec.name), this);
         action->setShortcut(QKeySequence::fromString(QLatin1String(spec.shortcut), QKeySequence::PortableText));
         action->setCheckable(spec.checkable);
+        action->setObjectName(QLatin1String(spec.shortcut));  // for addShortcutToTip()
         if (*spec.icon != '\0') {
             action->setIcon(icon(QLatin1String(spec.icon)));
         }

@@ -25,7 +25,7 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Grou
     , m_evidence(new EvidenceFinder(workbench, context, this)) {
     m_page.setIdleText(
         tr("Connect to a cluster to see its groups live: who owns what, when, and why it moved. Or open a "
-           "recording, a capture or a segment of __consumer_offsets (Ctrl+Alt+K)."),
+           "recording, a capture or a segment of __consumer_offsets."),
         tr("Connect…"));
     connect(&m_page, &GroupsPage::evidenceWanted, this, &GroupsLink::showEvidence);
     connect(m_evidence, &EvidenceFinder::found, &m_page, &GroupsPage::showEvidence);
