@@ -269,6 +269,15 @@ TEST(WindowWithoutCluster, AToolTipHasTheKeysThatWereChosen) {
     EXPECT_EQ(QToolTip::text(), QStringLiteral("Send the request (F9)"));
 }
 
+TEST_F(ToolsOfARequest, UndoInJsonGoesOnWithTheStepsOfTheForm) {
+    const ByteBuffer before = m_page.request().frame();
+    m_page.draft().addElement(m_page.draft().indexOfPath(QStringLiteral("topics")));
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::ControlModifier | Qt::ShiftModifier);
+    ASSERT_NE(m_page.request().frame(), before);
+    QTest::keyClick(&m_page.request().json().editor(), Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_EQ(m_page.request().frame(), before);
+}
+
 }  // namespace
 
 }  // namespace brokerscope

@@ -135,4 +135,15 @@ void JsonEditor::keyPressEvent(QKeyEvent* event) {
     }
 }
 
+// Where the text has no steps of its own, the keys are the window's, whose history began before it.
+bool JsonEditor::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride && !document()->isUndoAvailable() && !document()->isRedoAvailable()) {
+        const auto& key = *static_cast<QKeyEvent*>(event);
+        if (key.matches(QKeySequence::Undo) || key.matches(QKeySequence::Redo)) {
+            return false;
+        }
+    }
+    return QPlainTextEdit::event(event);
+}
+
 }  // namespace brokerscope
