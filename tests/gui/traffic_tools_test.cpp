@@ -60,7 +60,7 @@ TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     const auto groundOf = [&table = page.table()](int row) {
         return table.viewport()->grab().toImage().pixel(table.columnWidth(0) - 2, table.rowViewportPosition(row) + 2);
     };
-    EXPECT_EQ(groundOf(1), Palette::of(page.palette()).tintFill(0).rgb());
+    EXPECT_EQ(groundOf(1), Palette::of(page.palette()).tintFill(1).rgb());
     EXPECT_NE(groundOf(0), groundOf(1));
     chooseEntry(page.tools(), "Broker");
     page.table().setColumnWidth(TrafficModel::ApiColumn, 77);

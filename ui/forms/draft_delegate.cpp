@@ -70,6 +70,7 @@ FieldCell cellOf(const QModelIndex& index, bool hovered) {
         describeValue(cell, row, kind);
     } else {
         cell.muted = true;
+        cell.isType = index.column() == TreeColumn::Type;
     }
     return cell;
 }

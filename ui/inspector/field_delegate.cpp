@@ -57,6 +57,7 @@ FieldCell cellOf(const QModelIndex& index, bool hovered) {
             break;
         default:
             cell.muted = true;
+            cell.isType = index.column() == TreeColumn::Type;
             break;
     }
     return cell;

@@ -120,6 +120,10 @@ QString DraftModel::valueText(const DraftRow& row) const {
         return withMeaning(count == 0 ? tr("none") : countText(count, tr("tagged field"), tr("tagged fields")),
                            overrideText(row));
     }
+    if (const NodeRef element = row.kind == RowKind::Element && isStructure(row) ? nodeOf(row) : NodeRef();
+        element.isValid()) {
+        return m_state->texts.value(element);  // which one it is, also while it is closed
+    }
     DraftValue holder;
     const DraftValue& value = *shownValue(row, holder);
     const bool isList = editorOf(row) == EditorKind::ListChoice;

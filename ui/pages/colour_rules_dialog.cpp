@@ -17,7 +17,7 @@ ColourRulesDialog::ColourRulesDialog(const SchemaRegistry& registry, const std::
     for (const ColourRule& rule : rules) {
         addLine(rule.text, rule.tint);
     }
-    addLine({}, static_cast<int>(rules.size()));
+    addLine({}, static_cast<int>(rules.size()) + 1);  // the first tint is close to the selection's
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -45,7 +45,7 @@ void ColourRulesDialog::addLine(const QString& text, int tint) {
     m_lines.emplace_back(filter, colour);
     connect(filter, &QLineEdit::textChanged, this, [this, filter] {
         if (filter == m_lines.back().first) {
-            addLine({}, static_cast<int>(m_lines.size()));
+            addLine({}, static_cast<int>(m_lines.size()) + 1);
         }
     });
 }

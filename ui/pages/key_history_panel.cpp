@@ -79,7 +79,7 @@ void KeyHistoryPanel::fitColumns() {
     fit(KeyRecordModel::RecordColumn, "18:1 000 000");
     const bool hasTransactions = std::ranges::any_of(
         m_model->records().records, [](const KeyRecord& record) { return record.transaction.has_value(); });
-    fit(KeyRecordModel::EffectColumn, hasTransactions ? "set by producer 1000, committed at 1 204" : "What it did");
+    fit(KeyRecordModel::EffectColumn, hasTransactions ? "set by producer 1000, committed at 1 204" : "assigned anew");
 }
 
 void KeyHistoryPanel::say(const QString& sentence) {

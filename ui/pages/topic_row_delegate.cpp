@@ -31,7 +31,8 @@ void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     const QColor colour = rowColour(Palette::of(option->palette), index);
     option->palette.setColor(QPalette::Text, colour);
     option->palette.setColor(QPalette::HighlightedText, colour);
-    option->textElideMode = Qt::ElideRight;
+    // Names of types begin alike.
+    option->textElideMode = index.column() == TopicRowsModel::TypeColumn ? Qt::ElideLeft : Qt::ElideRight;
     if (index.data(TopicRowsModel::TombstoneRole).toBool() && index.column() == TopicRowsModel::AboutColumn) {
         option->font.setStrikeOut(true);
     }

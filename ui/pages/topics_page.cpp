@@ -30,7 +30,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kPickerWidth = 340;
+constexpr int kPickerWidth = 315;
 constexpr int kRecordsWidth = 950;
 
 }  // namespace

@@ -51,7 +51,10 @@ public:
         for (const TimeTick& tick : m_ticks) {
             const int x = m_area.left() + static_cast<int>(tick.x);
             m_painter.fillRect(x, ruler.bottom() - 4, 1, 4, m_scene.palette.frame);
-            m_painter.drawText(QRect(x + 4, 0, 120, ruler.height() - 4), Qt::AlignLeft | Qt::AlignVCenter, tick.label);
+            if (x + 4 + m_painter.fontMetrics().horizontalAdvance(tick.label) <= m_scene.frame.ruler().right()) {
+                m_painter.drawText(QRect(x + 4, 0, 120, ruler.height() - 4), Qt::AlignLeft | Qt::AlignVCenter,
+                                   tick.label);
+            }
         }
         paintFlags();
         m_painter.restore();

@@ -53,6 +53,16 @@ QColor partColour(const Palette& palette, const FieldCell& cell, qsizetype part)
     return part > 0 || cell.muted ? palette.muted : palette.text;
 }
 
+// What follows a dot is no word of the type.
+QString lastWordsOfType(const QString& type, const QFontMetrics& metrics, int room) {
+    const qsizetype adjectives = type.section(QStringLiteral(" · "), 0, 0).count(u' ');
+    QString shown = type;
+    for (int dropped = 1; dropped <= adjectives && metrics.horizontalAdvance(shown) > room; ++dropped) {
+        shown = QStringLiteral("…") + type.section(u' ', dropped);
+    }
+    return shown;
+}
+
 // Draws the parts one after the other, as far as there is room; gives the first free x.
 int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFont& base, const FieldCell& cell) {
     const QStringList parts = cell.text.split(QChar(FieldCell::kPartSeparator));
@@ -60,12 +70,14 @@ int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFon
         QFont font = base;
         font.setBold(cell.bold || (cell.isError && i == 1));
         const QFontMetrics metrics(font);
-        const int wanted = i + 1 < parts.size() ? metrics.horizontalAdvance(parts[i + 1]) + kPartGap : 0;
+        const bool isNumber = parts[i].toLongLong() != 0;  // half of one is another one
+        const int wanted = i + 1 < parts.size() && !isNumber ? metrics.horizontalAdvance(parts[i + 1]) + kPartGap : 0;
         const int room = roomOfFieldPart(area.width(), metrics.horizontalAdvance(parts[i]), wanted);
         if (i > 0 && room < kFewestLetters * metrics.averageCharWidth() && room < metrics.horizontalAdvance(parts[i])) {
             break;  // an ellipsis alone says nothing
         }
-        const QString shown = metrics.elidedText(parts[i], Qt::ElideRight, room);
+        const QString shown =
+            metrics.elidedText(cell.isType ? lastWordsOfType(parts[i], metrics, room) : parts[i], Qt::ElideRight, room);
         painter.setFont(font);
         painter.setPen(partColour(palette, cell, i));
         painter.drawText(area, static_cast<int>(Qt::AlignVCenter | cell.alignment) | Qt::TextSingleLine, shown);
