@@ -203,9 +203,12 @@ TEST(FieldHelp, WhatIsSaidOfOneMessageIsSaidThereAndNowhereElse) {
     for (const auto& [path, text] : glossary.items()) {
         unused.insert(path);
     }
-    std::vector<std::string> wrong;
+    std::vector specs{registry.layout("RecordBatch", 2).value()->spec};
     for (std::size_t i = 0; i < registry.definitions().size(); ++i) {
-        const auto spec = registry.definition(i).value();
+        specs.push_back(registry.definition(i).value());
+    }
+    std::vector<std::string> wrong;
+    for (const auto& spec : specs) {
         eachField(spec->root, spec->name, [&](const std::string& path, const FieldSpec& field) {
             const std::string help = fieldHelp(*spec, field);
             const auto entry = glossary.find(path);
