@@ -68,7 +68,7 @@ void FetchJob::perform(fetch_step::Prepare& step) {
 }
 
 void FetchJob::perform(fetch_step::Ask& step) {
-    ask({step.broker, step.apiKey, step.version, step.body, step.patienceMs, step.internal},
+    ask({step.broker, step.apiKey, step.version, step.body, step.patienceMs, step.internal || m_options.isInternal},
         [this, id = step.id](const AnsweredResult& result) {
             perform(m_planner->answered(id, result, steadyNow()));
             if (!isOver() && !m_stream->hasRoom()) {

@@ -9,8 +9,8 @@
 
 namespace brokerscope {
 
-// Drives a FetchPlanner, over one connection a leader. Its exchanges are stored as all are; those of Fetch are not
-// internal.
+// Drives a FetchPlanner, over one connection a leader. Its exchanges are stored as all are; those of Fetch are
+// internal where the options say so.
 class FetchJob : public PlannedJob {
 public:
     // Made in any thread, run in the session's.

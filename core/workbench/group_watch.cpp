@@ -203,6 +203,7 @@ void GroupWatch::followRecords() {
     }
     FetchOptions fetch;
     fetch.topic = kOffsetsTopic;
+    fetch.isInternal = true;
     fetch.follow = !m_status.isCatchingUp;
     fetch.isPatient = fetch.follow;
     m_passBeganMs = currentTime().wallMs;

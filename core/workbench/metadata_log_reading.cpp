@@ -70,6 +70,7 @@ std::string_view MetadataLogReading::apiOf(Step step) {
 
 SendRequest MetadataLogReading::request(std::int16_t apiKey, std::string body) const {
     SendRequest request;
+    request.isInternal = true;
     request.apiKey = apiKey;
     request.body = JsonBody{std::move(body)};
     if (apiKey == api_key::kDescribeQuorum) {

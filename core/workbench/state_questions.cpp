@@ -28,6 +28,7 @@ StateQuestion askedOf(RequestTarget target, std::string about, std::int16_t apiK
     StateQuestion question;
     question.about = std::move(about);
     question.request.apiKey = apiKey;
+    question.request.isInternal = true;
     question.request.body = JsonBody{std::move(body)};
     question.request.target = std::move(target);
     question.take = std::move(take);

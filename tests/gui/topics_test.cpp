@@ -122,6 +122,10 @@ TEST_F(TopicsOfTheWindow, ARecordOfAGroupAndBack) {
     page().cancel();
     EXPECT_TRUE(waitUntil([&] { return !page().isReading(); }));
     EXPECT_EQ(rowCount(), 2) << "what was read stays";
+    for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
+        const bool isByHand = exchange->apiKey == kCreateTopicsApi || exchange->apiKey == kOffsetCommitApi;
+        EXPECT_TRUE(isByHand || exchange->internal) << "the history would have API " << *exchange->apiKey;
+    }
 }
 
 TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {

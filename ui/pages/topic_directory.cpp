@@ -81,6 +81,7 @@ void TopicDirectory::askSizes() {
 void TopicDirectory::ask(std::size_t broker, std::int16_t apiKey, std::string body,
                          std::function<void(const std::shared_ptr<const ValueTree>& answer)> take) {
     SendRequest request;
+    request.isInternal = true;
     request.apiKey = apiKey;
     request.body = JsonBody{std::move(body)};
     request.target.kind = TargetKind::Broker;

@@ -52,6 +52,7 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
     options.from = start.from;
     options.value = start.value;
     options.follow = start.follow;
+    options.isInternal = true;
     return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)));
 }
 

@@ -87,6 +87,7 @@ void EvidenceFinder::fetchRecord(const RecordPlace& place) {
     options.value = place.offset;
     options.partitionMaxBytes = 1;
     options.maxBytes = 1;
+    options.isInternal = true;
     m_record = m_workbench.fetch(std::move(options));
     // A queued call may come after another record was asked for: it says which stream it is about.
     m_record->setNotice([this, place, stream = std::weak_ptr(m_record)] {
