@@ -80,6 +80,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) 
     MemberCell& cell = m_state.touch(index);
     takeIdentity(event, status, index);
     takeSign(event, status, index);
+    // Records have ids alone: an answer brings the name, also one that brings nothing else.
+    for (const AssignedTopic& topic : *orNothing(status.assigned)) {
+        m_state.directory.learnName(topic);
+    }
     if (!isMemberUsed(event, status, index)) {
         return;
     }

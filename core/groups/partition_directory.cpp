@@ -103,4 +103,10 @@ std::vector<PartitionIndex> PartitionDirectory::partitionsOf(const std::string& 
     return named == m_byName.end() ? std::vector<PartitionIndex>() : m_topics[named->second].lanes;
 }
 
+void PartitionDirectory::learnName(const AssignedTopic& assigned) {
+    if (const auto known = m_byId.find({assigned.role, assigned.id}); known != m_byId.end()) {
+        complete(known->second, assigned);
+    }
+}
+
 }  // namespace brokerscope

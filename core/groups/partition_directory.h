@@ -24,6 +24,7 @@ public:
     Topic topic(const AssignedTopic& assigned);
     // A new lane where there is none; None beyond the limit.
     PartitionIndex partition(Topic topic, std::int32_t partition);
+    void learnName(const AssignedTopic& assigned);                    // of a topic that is known by its id; adds none
     PartitionIndex known(Topic topic, std::int32_t partition) const;  // None: no lane yet
     // All lanes of the topic as it is now, by name.
     std::vector<PartitionIndex> partitionsOf(const std::string& topic) const;

@@ -150,5 +150,19 @@ TEST(FirstLooks, AGroupThatIsNotDescribedYetIsNotDeleted) {
     EXPECT_TRUE(isDeleted(9'000));
 }
 
+TEST(FirstLooks, AnAnswerNamesATopicThatRecordsKnewByItsId) {
+    const auto owning = [](std::string topic) {
+        MemberStatus status = with("A", 2);
+        status.assigned = std::make_shared<const Assignment>(
+            Assignment{{std::move(topic), *Uuid::fromString("WCqeRKHYQt6clRnzpC7j9w"), TaskRole::Active, {0}, {}}});
+        return status;
+    };
+    GroupTimeline timeline = timelineOf(GroupStory(GroupType::Consumer).at(1'000).member(owning("")).events());
+    timeline.append(
+        GroupStory(GroupType::Consumer, EventSource::Describe).at(1'200).since(900).member(owning("new")).events());
+    ASSERT_EQ(timeline.lanes().partitions.size(), 1U);
+    EXPECT_EQ(timeline.lanes().partitions[0].topic, "new");
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
