@@ -302,6 +302,10 @@ private:
         }
     }
     void tellSilence(bool isLong) {
+        if (const std::string past = m_watch.status().pastProblem;
+            !past.empty() && !std::exchange(m_isPastTold, true)) {
+            m_context.remark("bscope: not all earlier records were read: " + past);
+        }
         const std::string why = m_watch.status().recordsProblem;
         const bool isSure = isLong || m_watch.status().isTopicRefused;
         if (!why.empty() && isSure && why != m_recordsProblem) {
@@ -327,6 +331,7 @@ private:
     std::set<std::string> m_told;  // groups whose first sight was
     std::string m_recordsProblem;
     bool m_isSilenceTold = false;
+    bool m_isPastTold = false;
 };
 
 int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing) {
@@ -358,6 +363,9 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     LiveWatch(context, options, watch, watched).run(duration);
     if (const auto problem = watch.problem()) {
         return cluster.fail(context, *problem);
+    }
+    if (watch.status().isCatchingUp) {
+        context.remark("bscope: the watch ended before all earlier records were read");
     }
     watched.finish();
     watched.print();

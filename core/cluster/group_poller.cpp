@@ -55,6 +55,20 @@ PollSteps GroupPoller::setTopics(std::vector<std::string> topics, std::int64_t n
     return advance();
 }
 
+PollSteps GroupPoller::askAnew(std::int64_t calmMs, std::int64_t nowNs) {
+    m_nowNs = nowNs;
+    m_options.calmMs = calmMs;
+    for (auto& [name, group] : m_groups) {
+        group.dueNs = group.configDueNs = nowNs;
+        group.isBlind = false;
+    }
+    for (auto& [broker, link] : m_links) {
+        link.isListBlind = false;
+    }
+    lookAround();
+    return advance();
+}
+
 PollSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) {
     m_nowNs = nowNs;
     Link& link = m_links[broker];

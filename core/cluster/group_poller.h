@@ -48,6 +48,8 @@ public:
     PollSteps setBusy(const std::string& group, bool isBusy, std::int64_t nowNs);
     // Topics that metadata is asked of, now and then, beside __consumer_offsets.
     PollSteps setTopics(std::vector<std::string> topics, std::int64_t nowNs);
+    // All is asked and told once more, as at the start, and from then on at that pace.
+    PollSteps askAnew(std::int64_t calmMs, std::int64_t nowNs);
 
     std::uint64_t requests() const { return m_lastId; }  // since the start
 

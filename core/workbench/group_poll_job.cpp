@@ -39,6 +39,9 @@ void GroupPollJob::woken() {
         return;
     }
     GroupPollStream::Wishes wishes = m_stream->takeWishes();
+    if (wishes.calmMs) {
+        perform(m_poller->askAnew(*wishes.calmMs, steadyNow()));
+    }
     if (wishes.topics) {
         perform(m_poller->setTopics(std::move(*wishes.topics), steadyNow()));
     }

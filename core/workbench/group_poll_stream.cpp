@@ -46,6 +46,12 @@ void GroupPollStream::setTopics(std::vector<std::string> topics) {
     wakeJob();
 }
 
+void GroupPollStream::askAnew(std::int64_t calmMs) {
+    const std::lock_guard lock(m_mutex);
+    m_wishes.calmMs = calmMs;
+    wakeJob();
+}
+
 void GroupPollStream::cancel() {
     const std::lock_guard lock(m_mutex);
     m_isCancelled = true;

@@ -35,6 +35,7 @@ public:
     struct Wishes {
         std::vector<std::pair<std::string, bool>> busy;  // groups in which something goes on, or no more
         std::optional<std::vector<std::string>> topics;  // that metadata is asked of
+        std::optional<std::int64_t> calmMs;              // all is to be asked anew, at this pace
     };
 
     // For the reader.
@@ -47,6 +48,7 @@ public:
     std::uint64_t lost() const;
     void setBusy(const std::string& group, bool isBusy);
     void setTopics(std::vector<std::string> topics);
+    void askAnew(std::int64_t calmMs);
     void cancel();
 
     // For the poll, which is woken when the reader wishes something or has cancelled.

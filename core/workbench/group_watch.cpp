@@ -23,11 +23,6 @@ constexpr std::uint64_t kAnswersOfGoodReading = 2;
 constexpr std::int64_t kRecentMs = 4'000;
 constexpr int kMostPasses = 4;
 
-std::int64_t wallMsOfNews(const GroupPollNews& news) {
-    const auto* lost = std::get_if<GroupsNotAsked>(&news);
-    return lost != nullptr ? lost->wallMs : std::get<std::shared_ptr<const Exchange>>(news)->times.wallMs;
-}
-
 GroupSourcesOptions sourcesOptions(const GroupWatchOptions& options, const Limits& limits) {
     GroupSourcesOptions wanted;
     wanted.groups = options.poll.groups;
@@ -111,14 +106,11 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
     while (isMore && events.size() < kMostEvents) {
         const auto news = m_poll->next();
         if (news && m_status.isCatchingUp) {
-            holdBack(*news);
+            beginPast(*news);
         } else if (news) {
             takePoll(*news, events);
         }
         isMore = takeRecords(events) || news.has_value();
-        for (; !m_status.isCatchingUp && !m_heldBack.empty(); m_heldBack.pop_front()) {
-            takePoll(m_heldBack.front(), events);
-        }
     }
     if (isMore) {
         const std::lock_guard lock(m_mutex);
@@ -155,24 +147,34 @@ void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& ev
     }
 }
 
-// Metadata says where the records are. Answers that grow old meanwhile are said again by later ones.
-void GroupWatch::holdBack(const GroupPollNews& news) {
-    m_heldBack.push_back(news);
-    while (wallMsOfNews(m_heldBack.front()) < wallMsOfNews(news) - kRecentMs) {
-        m_heldBack.pop_front();
-    }
+// Metadata says where the records are. Whatever else the poll tells meanwhile is asked again afterwards.
+void GroupWatch::beginPast(const GroupPollNews& news) {
     const auto* exchange = std::get_if<std::shared_ptr<const Exchange>>(&news);
-    if (m_tail == nullptr && exchange != nullptr && (*exchange)->apiKey == api_key::kMetadata) {
+    if (m_tail != nullptr || (exchange != nullptr && (*exchange)->apiKey != api_key::kMetadata)) {
+        return;
+    }
+    if (exchange != nullptr) {
         std::vector<GroupEvent> none;
         m_sources.exchange(**exchange, none);
         followRecords();
-        m_status.isCatchingUp = m_tail != nullptr;
     }
+    if (m_tail == nullptr) {
+        const std::string& why = exchange != nullptr ? m_status.recordsProblem : std::get<GroupsNotAsked>(news).why;
+        m_status.pastProblem = m_isTopicNew ? std::string() : why;
+        endPast();
+    }
+}
+
+void GroupWatch::endPast() {
+    m_status.isCatchingUp = false;
+    m_poll->askAnew(m_calmMs);
 }
 
 // What was written during a long pass is the past as well.
 void GroupWatch::endPass() {
-    m_status.isCatchingUp = currentTime().wallMs - m_passBeganMs > kRecentMs && ++m_passes < kMostPasses;
+    if (currentTime().wallMs - m_passBeganMs <= kRecentMs || ++m_passes == kMostPasses) {
+        endPast();
+    }
     m_options.recordsSinceMs = std::max(*m_options.recordsSinceMs, m_passBeganMs - kClockMarginMs);
     m_tail->setNotice(nullptr);
     followRecords();
@@ -239,10 +241,10 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
         return true;
     }
     const auto end = m_tail->end();
-    if (end && m_status.isCatchingUp && !end->problem) {
+    if (end && m_status.isCatchingUp) {
+        m_status.pastProblem = end->problem ? end->problem->error.text() : m_status.pastProblem;
         endPass();
     } else if (end) {
-        m_status.isCatchingUp = false;
         endRecords(*end, events);
     } else if (m_isResuming && m_tail->progress().answers >= kAnswersOfGoodReading) {
         resumed(events);
@@ -256,9 +258,11 @@ void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& eve
         m_sources.records(piece.partition, piece.records, events);
         m_status.records += recordsOf(piece.partition) - before;
     }
-    if (piece.problem) {
+    if (m_status.isCatchingUp) {
+        m_status.pastProblem = piece.problem ? piece.problem->error.text() : m_status.pastProblem;
+    } else if (piece.problem) {
         recordsLost(piece.partition, *piece.problem, events);
-    } else if (piece.records.empty() && !m_status.isCatchingUp) {
+    } else if (piece.records.empty()) {
         m_problems.seen(piece.partition);
         if (m_problems.text().empty()) {
             m_lostSinceMs.reset();

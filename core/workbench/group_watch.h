@@ -6,10 +6,10 @@
 #include "core/workbench/group_poll_stream.h"
 #include "core/workbench/partition_problems.h"
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -37,6 +37,7 @@ struct GroupWatchStatus {
     bool isTopicRefused = false;         // the user may not read it
     bool isCatchingUp = false;           // events are of the past: the present must not be folded yet
     std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted
+    std::string pastProblem;             // why not all of the past was read; empty: it was, or is not wanted
 };
 
 // Groups of a live cluster as events: describe answers at a pace, and the records of __consumer_offsets as the
@@ -55,6 +56,7 @@ public:
     GroupWatchStatus status() const;
     // Describe it at the quick pace, or no more.
     void setBusy(const std::string& group, bool isBusy) { m_poll->setBusy(group, isBusy); }
+    void setPace(std::int64_t calmMs) { m_poll->askAnew(m_calmMs = calmMs); }  // from any thread
     // From any thread: nothing more is wanted, and a next() that waits comes back at once.
     void cancel();
 
@@ -62,7 +64,8 @@ private:
     void noticed();
     void takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events);
     void learnNames();
-    void holdBack(const GroupPollNews& news);
+    void beginPast(const GroupPollNews& news);
+    void endPast();
     void endPass();
     void followRecords();
     bool takeRecords(std::vector<GroupEvent>& events);
@@ -85,8 +88,8 @@ private:
     PartitionProblems m_problems;               // of __consumer_offsets
     bool m_isResuming = false;                  // reading began anew, and has not shown yet that it goes on
     std::optional<std::int64_t> m_lostSinceMs;  // when the first partition was, of those that are not read
-    std::deque<GroupPollNews> m_heldBack;       // while catching up
-    std::int64_t m_passBeganMs = 0;             // of the last one through the past
+    std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
+    std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began

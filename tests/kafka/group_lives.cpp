@@ -117,8 +117,10 @@ void GroupLives::expectToldAfterwards() const {
     WatchRun watch(arguments);
     const auto hasAll = [this](const std::vector<Json>& all) {
         return std::ranges::all_of(m_lives, [&](const auto& life) {
-            const std::vector<Json> own = ownOf(all, *life, 0);
-            return !own.empty() && timeOf(own.back()) >= life->played.back().fromMs;
+            const PlayedStep& last = life->played.back();
+            std::vector<Json> own = ownOf(all, *life, 0);
+            std::erase_if(own, [&last](const Json& event) { return timeOf(event) < last.fromMs; });
+            return !own.empty() && named(*life, movesTold(own, 0)) == last.moves;
         });
     };
     EXPECT_TRUE(watch.waitUntil(hasAll, 30'000));

@@ -51,7 +51,7 @@ QPushButton* GroupsSourceBar::makeWatch() {
     using namespace std::chrono_literals;
     m_watch = new QPushButton(icon(QStringLiteral("history")), tr("From now on"), this);
     m_watch->setToolTip(
-        tr("Begin the watch anew: with what __consumer_offsets still has of the past, or at another pace"));
+        tr("Begin the watch anew with what __consumer_offsets still has of the past, or change its pace"));
     auto* menu = new QMenu(m_watch);
     const auto add = [this, menu](QActionGroup* among, const QString& text, bool isChosen, auto handler) {
         QAction* action = among->addAction(menu->addAction(text, this, handler));

@@ -90,6 +90,13 @@ void LiveGroupsFeed::watch(const std::string& group) {
     askLag();
 }
 
+void LiveGroupsFeed::setPace(std::chrono::milliseconds calm) {
+    m_options.poll.calmMs = calm.count();
+    if (m_watch != nullptr) {
+        m_watch->setPace(calm.count());
+    }
+}
+
 void LiveGroupsFeed::listen() {
     GroupRows rows;
     TimelineSet timelines;
@@ -131,13 +138,12 @@ void LiveGroupsFeed::take(const News& news) {
 
 void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
     const std::int64_t now = nowMs();
-    if (now - m_countedMs < kRateMs) {
-        return;
+    if (now - m_countedMs >= kRateMs) {
+        const auto asked = static_cast<double>(status.requests - m_requests);
+        m_rate = m_countedMs > 0 ? asked * 1000.0 / static_cast<double>(now - m_countedMs) : 0;
+        m_requests = status.requests;
+        m_countedMs = now;
     }
-    const auto asked = static_cast<double>(status.requests - m_requests);
-    m_rate = m_countedMs > 0 ? asked * 1000.0 / static_cast<double>(now - m_countedMs) : 0;
-    m_requests = status.requests;
-    m_countedMs = now;
     std::vector<FeedSource> sources;
     sources.push_back({tr("list and describe %1/s").arg(m_rate, 0, 'f', 1),
                        status.lost == 0 ? QString()
@@ -155,6 +161,9 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
                                                  : tr("__consumer_offsets cannot be read (%1): what happens between "
                                                       "two answers, and when, is not seen.")
                                                        .arg(why)});
+    }
+    if (!status.pastProblem.empty()) {
+        sources.push_back({tr("earlier records are missing"), QString::fromStdString(status.pastProblem)});
     }
     Q_EMIT sourcesChanged(sources);
 }

@@ -31,6 +31,7 @@ public:
     std::int64_t nowMs() const override;
     void start() override;
     void watch(const std::string& group) override;
+    void setPace(std::chrono::milliseconds calm);
 
 private:
     // What the thread hands over, a batch at a time.

@@ -41,7 +41,9 @@ void GroupsLink::connectSourceBar() {
     connect(&bar, &GroupsSourceBar::pastWanted, this, &GroupsLink::watchFrom);
     connect(&bar, &GroupsSourceBar::paceWanted, this, [this](std::chrono::seconds pace) {
         m_pace = pace;
-        showLive();
+        if (m_feed != nullptr) {
+            m_feed->setPace(pace);
+        }
     });
     connect(&bar, &GroupsSourceBar::cancelWanted, this, [this] {
         if (m_file != nullptr) {
@@ -125,8 +127,9 @@ void GroupsLink::showLive() {
 }
 
 void GroupsLink::watchFrom(std::chrono::seconds past) {
-    m_past = past;
-    showLive();
+    if (std::exchange(m_past, past) != past) {
+        showLive();
+    }
 }
 
 void GroupsLink::closeFile() {

@@ -456,5 +456,19 @@ TEST(GroupPoller, AnswersThatDoNotDecodeTellNothing) {
     EXPECT_GT(poll.wakeMs(), 100) << "the connection is good";
 }
 
+TEST(GroupPoller, AskedAnewItDescribesAtOnceAndThenAtTheNewPace) {
+    ScriptedPoll poll = begunPoll();
+    poll.answer("a", 16, list({listed("g1", "classic")}));
+    poll.answer("a", 15, classicAnswer("g1", "Stable"));
+    poll.askAnew(700);
+    const auto describes = ::testing::Contains("a:15 g1");
+    ASSERT_THAT(poll.asked(), describes);
+    poll.answer("a", 15, classicAnswer("g1", "Stable"));
+    poll.pass(300);
+    EXPECT_THAT(poll.asked(), ::testing::Not(describes));
+    poll.pass(400);
+    EXPECT_THAT(poll.asked(), describes);
+}
+
 }  // namespace
 }  // namespace brokerscope
