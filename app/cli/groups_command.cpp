@@ -60,6 +60,8 @@ constexpr std::chrono::milliseconds kPatience{100};
 // A group that nothing was heard of for so long is said not to be there yet.
 constexpr std::chrono::milliseconds kSilence{3000};
 constexpr std::size_t kWidestGroup = 32;
+// That a classic group lost a member is in no record before its rebalance ends, and is to be told within a second.
+constexpr std::int64_t kNamedGroupsCalmMs = 750;
 // What was read is not read again.
 constexpr ExchangeStoreLimits kKeptExchanges{1000, 16 * 1024 * 1024};
 
@@ -357,7 +359,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     wanted.poll.isDescribing = printing.sources.contains(EventSource::Describe);
     wanted.isReadingRecords = printing.sources.contains(EventSource::Offsets);
     wanted.recordsSinceMs = since ? std::optional(wallMs() - since->count()) : std::nullopt;
-    wanted.poll.calmMs = pace ? pace->count() : wanted.poll.calmMs;
+    wanted.poll.calmMs = pace ? pace->count() : options.groups.empty() ? wanted.poll.calmMs : kNamedGroupsCalmMs;
     WatchedGroups watched(context, std::move(printing));
     GroupWatch watch(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
     LiveWatch(context, options, watch, watched).run(duration);
@@ -414,7 +416,8 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_option("--for", options->duration, "Watch for so long: 500ms, 30s, 2m")->type_name("TIME");
     command->add_option("--since", options->since, "Begin with the records of so long before now, at most 24h")
         ->type_name("TIME");
-    command->add_option("--pace", options->pace, "Describe calm groups so often (default 2s)")->type_name("TIME");
+    command->add_option("--pace", options->pace, "Describe calm groups so often (default 750ms; of all groups 2s)")
+        ->type_name("TIME");
     command->add_flag("--report", options->report, "End a watch with the report of each group");
     command
         ->add_option("--file", options->files,
