@@ -216,6 +216,10 @@ bool isHidden(const NodeRef& node) {
     if (kind == NodeKind::Gap || kind == NodeKind::UnknownTag) {
         return mayHoldSecrets(bodyAround(node).tree());
     }
+    if (kind == NodeKind::String && !node.tree().diagnostics.empty() && mayHoldSecrets(node.tree()) &&
+        std::ranges::any_of(node.content(), [](std::uint8_t byte) { return byte < ' '; })) {
+        return true;
+    }
     return isSecret(node);
 }
 

@@ -25,7 +25,8 @@ bool mayHoldSecrets(const MessageSpec& message);
 bool mayHoldSecrets(const ValueTree& tree);
 
 // What is hidden where secrets are masked, the one rule of all that shows or keeps bytes: secrets, and in messages that
-// may hold some whatever nobody described: gaps and unknown tags. Prefixes are shown.
+// may hold some whatever nobody described: gaps and unknown tags. Where such a message is malformed also texts
+// with control bytes, since a wrong length takes the next fields in. Prefixes are shown.
 bool isHidden(const NodeRef& node);
 // Where hidden bytes are below a node, without their prefixes, ascending.
 std::vector<ByteSpan> hiddenSpans(const NodeRef& node);
