@@ -1,10 +1,9 @@
 #include "app/cli/offsets_differences.h"
 
 #include "app/cli/counted.h"
-#include "core/internal_topics/group_topic_state.h"
 #include "core/text/assignment_text.h"
 #include "core/text/json_object.h"
-#include "core/workbench/state_questions.h"
+#include "core/workbench/broker_comparison.h"
 
 #include <algorithm>
 #include <chrono>
@@ -15,17 +14,8 @@
 namespace brokerscope {
 namespace {
 
-// What a commit or a heartbeat sets off is over by then.
-constexpr std::chrono::milliseconds kBetweenLooks{1000};
-
 std::string orNothing(const std::string& text) {
     return text.empty() ? "nothing" : escapedName(text);
-}
-
-// What moves on from look to look, as commits do, is not the same difference.
-bool isSameFact(const StateDifference& left, const StateDifference& right) {
-    return left.object == right.object && left.fact == right.fact && left.logged == right.logged &&
-           left.from == right.from && left.told == right.told;
 }
 
 }  // namespace
@@ -35,7 +25,6 @@ int OffsetsDifferences::run(const Read& read) {
     if (!first.isRead || first.status == kNoAnswer || first.status == kUsageError) {
         return first.status;
     }
-    std::vector<StateDifference> lasting;
     StateComparison* last = &first.found;
     Look second;
     if (!first.found.differences.empty()) {
@@ -45,11 +34,9 @@ int OffsetsDifferences::run(const Read& read) {
             return std::max(first.status, second.status);
         }
         last = &second.found;
-        std::ranges::copy_if(second.found.differences, std::back_inserter(lasting), [&](const StateDifference& each) {
-            return std::ranges::any_of(first.found.differences,
-                                       [&each](const StateDifference& before) { return isSameFact(each, before); });
-        });
+        keepLasting(second.found, first.found);
     }
+    const std::vector<StateDifference>& lasting = last->differences;
     for (const StateDifference& difference : lasting) {
         print(difference);
     }
@@ -72,106 +59,17 @@ OffsetsDifferences::Look OffsetsDifferences::look(const Read& read) {
     if (!look.isRead || look.status == kNoAnswer || look.status == kUsageError) {
         return look;
     }
-    m_printing.decodedAs == kOffsetsTopic ? lookAtGroups(state, look) : lookAtOthers(state, look);
-    return look;
-}
-
-void OffsetsDifferences::lookAtGroups(const OffsetsState& state, Look& look) {
-    Told told;
-    Offsets offsets;
-    if (ask(state, told, look) && askOffsets(told, offsets, look)) {
-        compare(state, told, offsets, look.found);
-    }
-}
-
-void OffsetsDifferences::lookAtOthers(const OffsetsState& state, Look& look) {
-    const auto& snapshot = m_cluster.view().snapshot;
-    ToldState told;
-    if (snapshot == nullptr) {
-        told.unanswered("which brokers there are is not known");
+    BrokerAsking asking{m_cluster.workbench(), m_context.registry(), m_cluster.view().snapshot, m_context.limits, {}};
+    asking.survey.choice = m_context.choice();
+    asking.survey.groups = m_printing.groups;
+    asking.survey.patience = m_cluster.workbench().settings().timeout;
+    asking.isWanted = [this](const StateObjectId& id) { return m_printing.isWanted(id); };
+    if (auto found = compareWithBrokers(asking, state.topic(), state.states())) {
+        look.found = std::move(*found);
     } else {
-        for (StateQuestion& question : stateQuestions(state.topic().word, state.states(), *snapshot)) {
-            auto asking = m_cluster.workbench().send(std::move(question.request));
-            asking.waitForFinished();
-            takeAnswer(m_context.registry(), question, asking.result(), told);
-        }
-        if (snapshot->fromController) {
-            told.unanswered("controllers answer for a part of it alone: --bootstrap with a broker's listener asks for "
-                            "all");
-        }
+        look.status = std::max(look.status, m_cluster.fail(m_context, found.error()));
     }
-    told.compare(
-        state.states(), [this](const StateObjectId& id) { return m_printing.isWanted(id); }, look.found);
-}
-
-bool OffsetsDifferences::ask(const OffsetsState& state, Told& told, Look& look) {
-    GroupSurveyOptions wanted;
-    wanted.choice = m_context.choice();
-    wanted.groups = m_printing.groups;
-    wanted.patience = m_cluster.workbench().settings().timeout;
-    const GroupSurveyResult survey =
-        surveyGroups(m_cluster.workbench(), m_context.registry(), std::move(wanted), m_context.limits);
-    if (survey.problem) {
-        look.status = std::max(look.status, m_cluster.fail(m_context, *survey.problem));
-        return false;
-    }
-    look.found.unanswered = survey.unanswered;
-    for (const SurveyedGroup& group : survey.groups) {
-        told[group.group] = group;
-    }
-    // What no broker lists is not there.
-    for (const auto& [partition, folded] : state.states()) {
-        for (const StateObjectId& object : folded->objects()) {
-            if (m_printing.isWanted(object)) {
-                SurveyedGroup& group = told[object.id];
-                group.group = object.id;
-                if (!group.isThere && group.problem.empty() && !survey.unanswered.empty()) {
-                    group.problem = "not every broker listed its groups";
-                }
-            }
-        }
-    }
-    return true;
-}
-
-// Share groups commit no offsets.
-bool OffsetsDifferences::askOffsets(const Told& told, Offsets& offsets, Look& look) {
-    GroupOffsetsOptions asked;
-    for (const auto& [name, group] : told) {
-        if (group.isThere && group.type != GroupType::Share) {
-            asked.groups.push_back(name);
-        }
-    }
-    if (asked.groups.empty()) {
-        return true;
-    }
-    auto asking = m_cluster.workbench().groupOffsets(std::move(asked));
-    asking.waitForFinished();
-    const auto answered = asking.result();
-    if (!answered) {
-        look.status = std::max(look.status, m_context.fail(kNoAnswer, answered.error().text()));
-        return false;
-    }
-    for (const GroupOffsets& each : *answered) {
-        offsets[each.group] = each;
-    }
-    return true;
-}
-
-void OffsetsDifferences::compare(const OffsetsState& state, const Told& told, const Offsets& offsets,
-                                 StateComparison& found) const {
-    const TopicRecordReader reader(m_context.registry(), m_context.choice());
-    const GroupStateReplay nothing(reader, -1);
-    for (const auto& [name, group] : told) {
-        const GroupStateReplay* replay = &nothing;
-        for (const auto& [partition, folded] : state.states()) {
-            const GroupStateReplay& candidate = dynamic_cast<const GroupTopicState&>(*folded).replay();
-            replay = candidate.find(name) != nullptr ? &candidate : replay;
-        }
-        const auto committed = offsets.find(name);
-        compareGroup(*replay, replay->find(name), group, committed == offsets.end() ? nullptr : &committed->second,
-                     found);
-    }
+    return look;
 }
 
 void OffsetsDifferences::print(const StateDifference& difference) {

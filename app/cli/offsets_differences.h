@@ -29,16 +29,8 @@ private:
         int status = kDone;
         bool isRead = true;  // false: nothing of the log was, so there is nothing to compare
     };
-    using Told = std::map<std::string, SurveyedGroup>;
-    using Offsets = std::map<std::string, GroupOffsets>;
 
     Look look(const Read& read);
-    void lookAtGroups(const OffsetsState& state, Look& look);
-    void lookAtOthers(const OffsetsState& state, Look& look);
-    // False: nothing could be asked, which is said and in the look's status.
-    bool ask(const OffsetsState& state, Told& told, Look& look);
-    bool askOffsets(const Told& told, Offsets& offsets, Look& look);
-    void compare(const OffsetsState& state, const Told& told, const Offsets& offsets, StateComparison& found) const;
     void print(const StateDifference& difference);
 
     const CommandContext& m_context;

@@ -56,7 +56,7 @@ struct GroupSurveyResult {
 
 // Asks a cluster once about its groups: waits until every broker has listed, and every group that is wanted was
 // described; what was not answered in time is said with the rest. Blocks the calling thread, which must not be the
-// network thread. The workbench is called from its own thread, so this is too.
+// network thread.
 GroupSurveyResult surveyGroups(Workbench& workbench, const SchemaRegistry& registry, GroupSurveyOptions options,
                                const Limits& limits = {});
 

@@ -19,6 +19,8 @@ struct StateDifference {
     RecordPlace from;  // the record that says so; offset -1: none does
     std::string told;
     std::string source;  // the API whose answer told it: "OffsetFetch"
+
+    bool operator==(const StateDifference&) const = default;
 };
 
 struct StateComparison {

@@ -90,11 +90,11 @@ public:
     // over connections of its own. May be called from any thread.
     std::shared_ptr<FetchStream> fetch(FetchOptions options);
 
-    // Asks about groups until the stream is cancelled. Never null.
+    // Asks about groups until the stream is cancelled. Never null. May be called from any thread.
     std::shared_ptr<GroupPollStream> pollGroups(GroupPollOptions options);
 
     // How far groups have come with what they read, once: each group with what is known of it, or why nothing is. An
-    // error means that nothing could be asked.
+    // error means that nothing could be asked. May be called from any thread.
     QFuture<Result<std::vector<GroupOffsets>>> groupOffsets(GroupOffsetsOptions options);
 
     // Facts that need no cluster.
