@@ -4,17 +4,22 @@
 #include "core/topology/node_values.h"
 #include "core/workbench/workbench.h"
 #include "tests/unit/core/workbench/written_topic.h"
+#include "ui/pages/broker_comparison_window.h"
 #include "ui/pages/groups_page.h"
 #include "ui/pages/topic_picker.h"
 #include "ui/pages/topic_reading_bar.h"
 #include "ui/pages/topic_record_panel.h"
 #include "ui/pages/topic_rows_view.h"
 #include "ui/pages/topics_page.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/text_table.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
+#include <QFile>
 #include <QTableView>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <fmt/format.h>
@@ -173,6 +178,29 @@ TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
         const QModelIndex row = page().picker().model().indexOf(topic(), TopicOrigin::Cluster);
         return row.siblingAtColumn(TopicListModel::SizeColumn).data().toString() != QStringLiteral("–");
     })) << "the broker tells how large the topic is";
+}
+
+TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes) {
+    const std::string group = m_topic + "-group";
+    ASSERT_TRUE(commit(group, 42));
+    showTopics();
+    ASSERT_TRUE(waitUntil([&] { return page().chooseTopic(kOffsetsName); }));
+    const auto differencesOfGroup = [&] {
+        page().compareWithBrokers();
+        const auto& window = *page().findChild<BrokerComparisonWindow*>();
+        EXPECT_TRUE(waitUntil([&] { return !window.isComparing(); }));
+        EXPECT_THAT(window.findChild<MessageBar*>()->cause().toStdString(), HasSubstr("facts compared"));
+        return window.findChild<TextTable*>()->findItems(QString::fromStdString("group " + group)).size();
+    };
+    EXPECT_EQ(differencesOfGroup(), 0);
+    const QTemporaryDir folder;
+    const QString partition = folder.filePath(QStringLiteral("__consumer_offsets-0"));
+    const QDir others(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups"), QStringLiteral("*.log"));
+    ASSERT_TRUE(QDir().mkpath(partition) &&
+                QFile::copy(others.filePath(others[0]), partition + QStringLiteral("/00000000000000000000.log")));
+    page().open(partition);
+    ASSERT_TRUE(waitUntil([&] { return !page().picker().chosen()->isOfCluster(); }));
+    EXPECT_GT(differencesOfGroup(), 0);
 }
 
 }  // namespace

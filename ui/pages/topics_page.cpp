@@ -3,6 +3,7 @@
 #include "core/internal_topics/group_type.h"
 #include "core/workbench/captured_topics.h"
 #include "ui/models/value_format.h"
+#include "ui/pages/broker_comparison_window.h"
 #include "ui/pages/cluster_names.h"
 #include "ui/pages/filter_field.h"
 #include "ui/pages/page_metrics.h"
@@ -15,12 +16,15 @@
 #include "ui/pages/topic_rows_view.h"
 #include "ui/pages/topic_sources.h"
 #include "ui/pages/topic_words.h"
+#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/title_bar.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
 
@@ -68,6 +72,10 @@ QWidget* TopicsPage::makeRecordSide() {
     m_rows = new TopicRowsView(side);
     m_nothingRead = new EmptyPage(QStringLiteral("topics"), {}, {}, {}, side);
     m_detail = new TopicRecordPanel(m_context.registry(), side);
+    auto* compare = new QPushButton(icon(QStringLiteral("compare")), tr("Brokers…"), side);
+    compare->setToolTip(tr("Compare the state that the records make with what the brokers say now"));
+    connect(compare, &QPushButton::clicked, this, &TopicsPage::compareWithBrokers);
+    m_detail->answers().titleBar().addAfter(compare);
     m_parts = new QSplitter(Qt::Vertical, side);
     m_parts->addWidget(m_rows);
     m_parts->addWidget(m_detail);
@@ -163,7 +171,9 @@ void TopicsPage::setCluster(const ClusterView& view) {
     if (cluster != m_cluster && m_reading != nullptr && m_isOfCluster) {
         m_reading->cancel();
     }
-    m_cluster = cluster;
+    if (std::exchange(m_cluster, cluster) != cluster) {
+        delete findChild<BrokerComparisonWindow*>();
+    }
     updateShown();
 }
 
@@ -304,6 +314,20 @@ void TopicsPage::showStatus() {
         m_messages->showMessage(StatusKind::Error, problems,
                                 tr("What was read stays; read again once the cause is gone."));
     }
+}
+
+void TopicsPage::compareWithBrokers() {
+    if (m_snapshot == nullptr || m_picker->chosen() == nullptr) {
+        m_messages->showMessage(StatusKind::Info, tr("Nothing can be compared yet."),
+                                tr("Connect to a cluster, and choose an internal topic of it or of a log folder."));
+        return;
+    }
+    delete findChild<BrokerComparisonWindow*>();
+    auto* window = new BrokerComparisonWindow(this);
+    connect(window, &BrokerComparisonWindow::recordWanted, m_rows, &TopicRowsView::chooseRecord);
+    connect(m_picker, &TopicPicker::chosenChanged, window, &QWidget::close);
+    window->compare(m_workbench, m_context, *m_picker->chosen(), m_snapshot);
+    window->show();
 }
 
 void TopicsPage::togglePause() {

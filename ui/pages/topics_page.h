@@ -47,6 +47,7 @@ public:
     void showRecordsOf(const QString& group);
     void read();
     void togglePause();
+    void compareWithBrokers();  // the chosen topic, in a window of its own
     void cancel();
     void wantGroup();  // that the chosen record is about
     void focusFilter();

@@ -102,6 +102,8 @@ constexpr std::array kActions{
     ActionSpec{ActionId::CancelReading, "Topics", QT_TR_NOOP("Cancel reading"), "stop", "Ctrl+Alt+C"},
     ActionSpec{ActionId::FilterRecords, "Topics", QT_TR_NOOP("Filter the records"), "filter", "Ctrl+Shift+R"},
     ActionSpec{ActionId::GroupOfRecord, "Topics", QT_TR_NOOP("Group of the record"), "groups", "Ctrl+Alt+G"},
+    ActionSpec{ActionId::CompareWithBrokers, "Topics", QT_TR_NOOP("Compare the state with the brokers…"), "compare",
+               "Ctrl+Alt+X"},
     ActionSpec{ActionId::OpenLogFolder, "Topics", QT_TR_NOOP("Open log folder…"), "open", "Ctrl+Shift+L"},
     ActionSpec{ActionId::OpenTopicFile, "Topics", QT_TR_NOOP("Open capture, recording or segment…"), "traffic",
                "Ctrl+Alt+T"},

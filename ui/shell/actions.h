@@ -91,6 +91,7 @@ enum class ActionId : int {
     CancelReading,
     FilterRecords,
     GroupOfRecord,
+    CompareWithBrokers,
     OpenLogFolder,
     OpenTopicFile,
     OpenFiles,

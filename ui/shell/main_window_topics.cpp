@@ -52,6 +52,7 @@ void MainWindow::setUpTopics() {
         showPage(Page::Groups);
         m_groups->chooseGroup(group);
     });
+    onPage(Page::Topics, ActionId::CompareWithBrokers, [this] { m_topics->compareWithBrokers(); });
     connect(m_topics, &TopicsPage::connectWanted, m_actions->action(ActionId::Connect), &QAction::trigger);
     connect(m_topics, &TopicsPage::pathHovered, m_status, &StatusLine::setPath);
 }
