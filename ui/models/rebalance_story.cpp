@@ -137,7 +137,10 @@ private:
     void unowned() {
         std::vector<MovedPartition> all = m_rebalance.moved;
         all.insert(all.end(), m_rebalance.returned.begin(), m_rebalance.returned.end());
-        std::erase_if(all, [](const MovedPartition& moved) { return moved.unownedMs == 0; });
+        std::erase_if(all, [](const MovedPartition& moved) {
+            return moved.unownedMs == 0 ||
+                   (moved.unownedMs < 0 && (moved.from == MemberIndex::None || moved.to == MemberIndex::None));
+        });
         if (all.empty()) {
             return;
         }
