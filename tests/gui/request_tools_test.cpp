@@ -278,6 +278,13 @@ TEST_F(ToolsOfARequest, UndoInJsonGoesOnWithTheStepsOfTheForm) {
     EXPECT_EQ(m_page.request().frame(), before);
 }
 
+TEST_F(ToolsOfARequest, AChangeUnderTheNameOfAHarmlessApiIsAskedAbout) {
+    compose(api_key::kDescribeGroups, 0);
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.requestApiKey")), qlonglong{42});
+    m_page.send();
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("DeleteGroups changes the cluster."));
+}
+
 }  // namespace
 
 }  // namespace brokerscope

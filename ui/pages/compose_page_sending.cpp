@@ -121,9 +121,10 @@ bool ComposePage::isSentAsBytes() const {
            (m_draft.preview() != nullptr && !m_context.registry().request(m_apiKey, m_draft.version()));
 }
 
-// Edited bytes may ask for another API than the one that was chosen.
+// Edited bytes, and the header's fields, may ask for another API than the one that was chosen.
 int ComposePage::sentApiKey() const {
-    return isEditingBytes() ? frameFacts(m_request->frame()).apiKey.value_or(m_apiKey) : m_apiKey;
+    const auto frame = m_request->tree();
+    return frame != nullptr ? frameFacts(*frame->bytes).apiKey.value_or(m_apiKey) : m_apiKey;
 }
 
 // A yes holds for what the question was about: other bytes, another target or cluster are another question.
@@ -195,7 +196,8 @@ void ComposePage::finish(const Result<SendResult>& result) {
 
 // What the answer below is an answer to, where it is no longer what is being made.
 void ComposePage::showAge() {
-    const int version = isEditingBytes() ? frameFacts(m_request->frame()).apiVersion.value_or(-1) : this->version();
+    const auto frame = m_request->tree();
+    const int version = frame != nullptr ? frameFacts(*frame->bytes).apiVersion.value_or(-1) : this->version();
     m_response->setFormRequest(sentApiKey(), version);
 }
 
