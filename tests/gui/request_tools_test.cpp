@@ -285,6 +285,24 @@ TEST_F(ToolsOfARequest, AChangeUnderTheNameOfAHarmlessApiIsAskedAbout) {
     EXPECT_EQ(m_page.messages().cause(), QStringLiteral("DeleteGroups changes the cluster."));
 }
 
+TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
+    compose(api_key::kFetch, 13);
+    DraftModel& draft = m_page.draft();
+    const QString id = QStringLiteral("WCqeRKHYQt6clRnzpC7j9w");
+    draft.setNames({{{id, QStringLiteral("orders")}}});
+    const auto cell = [&](const char* field) {
+        return draft.indexOfPath(QStringLiteral("topics[0].") + QLatin1String(field))
+            .siblingAtColumn(TreeColumn::Value);
+    };
+    draft.setData(cell("topicId"), QStringLiteral("orders"));
+    EXPECT_EQ(cell("topicId").data(Qt::EditRole), id);
+    EXPECT_EQ(cell("topic").data(Qt::EditRole), QStringLiteral("orders"));
+    draft.setData(cell("topic"), QStringLiteral("unknown"));
+    EXPECT_NE(cell("topicId").data(Qt::EditRole), id);
+    draft.setData(cell("topic"), QStringLiteral("orders"));
+    EXPECT_EQ(cell("topicId").data(Qt::EditRole), id);
+}
+
 }  // namespace
 
 }  // namespace brokerscope

@@ -92,12 +92,20 @@ QWidget* makeListChoice(QWidget* parent, const QModelIndex& index, const Edited&
 
 QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edited) {
     const auto* model = qobject_cast<const DraftModel*>(index.model());
-    const QStringList names = model != nullptr ? model->offers().of(index.data(EntityRole).toString()) : QStringList();
+    const bool isUuid = static_cast<EditorKind>(index.data(EditorRole).toInt()) == EditorKind::Uuid;
+    const QString entity = index.data(EntityRole).toString();
+    const QStringList names = model != nullptr
+                                  ? model->offers().of(entity == u"topicId" ? QStringLiteral("topicName") : entity)
+                                  : QStringList();
+    if (names.isEmpty() && isUuid) {
+        return makeUuid(parent, index, edited);
+    }
     if (names.isEmpty()) {
         return index.data(LeastRole).isValid() ? makeInteger(parent, index, edited) : makeText(parent, index, edited);
     }
     QComboBox* combo = makeCombo(parent, edited);
     combo->addItems(names);
+    combo->setProperty("isUuid", isUuid);
     return combo;
 }
 
@@ -109,7 +117,7 @@ struct EditorEntry {
 constexpr std::array<EditorEntry, 8> kEditors{{{EditorKind::Integer, makeInteger},
                                                {EditorKind::Real, makeText},
                                                {EditorKind::Text, makeText},
-                                               {EditorKind::Uuid, makeUuid},
+                                               {EditorKind::Uuid, makeEntity},
                                                {EditorKind::Bytes, makeBytes},
                                                {EditorKind::Enumeration, makeEnumeration},
                                                {EditorKind::Entity, makeEntity},
@@ -161,7 +169,9 @@ QVariant fieldEditorValue(const QWidget* editor) {
         const QString text = combo->currentText().trimmed();
         const int at = combo->findText(text);
         if (!combo->property("isEnumeration").toBool()) {
-            return text;
+            const bool isUnfinished =
+                at < 0 && combo->property("isUuid").toBool() && !Uuid::fromString(text.toStdString());
+            return isUnfinished ? QVariant() : QVariant(text);
         }
         // "3" and "3  UNKNOWN_TOPIC_OR_PARTITION" both say 3.
         const auto number = parseInteger(text.section(QLatin1Char(' '), 0, 0).toStdString());

@@ -83,6 +83,11 @@ void DraftModel::setOffers(EntityOffers offers) {
     m_state->offers = std::move(offers);
 }
 
+void DraftModel::setNames(const EntityNames& names) {
+    m_state->names = names;
+    m_state->texts = FieldTexts(registry(), names);
+}
+
 const EntityOffers& DraftModel::offers() const {
     return m_state->offers;
 }

@@ -41,6 +41,8 @@ public:
     void setAutomatic(const QString& clientId, std::int32_t correlationId);
     void setOffers(EntityOffers offers);
     const EntityOffers& offers() const;
+    // A topic id then takes a name too; where a version has only one of the two, the other follows it.
+    void setNames(const EntityNames& names);
 
     const ValueDraft& body() const;
     const ValueDraft& writtenBody() const;    // as the version says it: what is sent
@@ -107,6 +109,7 @@ private:
     bool assign(DraftRow& row, DraftValue value);
     bool setListChoice(const QModelIndex& index, ListChoice choice);
     bool setHeaderVersion(int version);
+    void followTopic(const DraftRow& edited, const QString& text);
     QVariantList headerVersions() const;
     bool insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values);
     bool setTagBytes(DraftRow& row, const QVariant& value);

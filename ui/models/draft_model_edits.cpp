@@ -91,7 +91,9 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     if ((row.kind != RowKind::Field && row.kind != RowKind::Element) || brokerscope::isArray(row) || isStructure(row)) {
         return false;
     }
-    Result<DraftValue> made = draftValueFrom(*row.field, value);
+    const QString id = entityOf(*row.field) == "topicId" ? m_state->names.topicById.key(value.toString()) : QString();
+    const QVariant meant = id.isEmpty() ? value : id;
+    Result<DraftValue> made = draftValueFrom(*row.field, meant);
     if (!made) {
         Q_EMIT editRefused(index, QString::fromStdString(made.error().text()));
         return false;
@@ -99,8 +101,28 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     remember(&row);
     takeBackBytes(row);
     assign(row, std::move(*made));
+    followTopic(row, meant.toString());
     announce();
     return true;
+}
+
+// Else a name that the version leaves out would stand above the id of another topic.
+void DraftModel::followTopic(const DraftRow& edited, const QString& text) {
+    const std::string entity = entityOf(*edited.field);
+    const auto& names = m_state->names.topicById;
+    if (edited.kind != RowKind::Field || names.isEmpty() || (entity != "topicId" && entity != "topicName")) {
+        return;
+    }
+    const bool isId = entity == "topicId";
+    for (const auto& other : m_state->rows->childrenOf(*edited.parent)) {
+        const bool isInPlace = other->kind == RowKind::Field && !other->field->isArray &&
+                               (other->field->versions.max < edited.field->versions.min ||
+                                edited.field->versions.max < other->field->versions.min);
+        if (isInPlace && other->field->ignorable && entityOf(*other->field) == (isId ? "topicName" : "topicId")) {
+            assign(*other, isId ? DraftValue(DraftText{names.value(text).toStdString()})
+                                : DraftValue(Uuid::fromString(names.key(text).toStdString()).value_or(Uuid())));
+        }
+    }
 }
 
 bool DraftModel::setHeaderVersion(int version) {

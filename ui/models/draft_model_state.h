@@ -28,6 +28,7 @@ struct DraftModel::State {
 
     FieldTexts texts;
     EntityOffers offers;
+    EntityNames names;
     QString clientId;
     std::int32_t correlationId = 0;
     std::unique_ptr<DraftDocument> document;

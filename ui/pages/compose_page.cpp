@@ -154,7 +154,9 @@ void ComposePage::setCluster(const ClusterView& view) {
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
     m_tools->setCluster(view);
-    m_response->setNames(entityNames(view.snapshot.get()));
+    const EntityNames names = entityNames(view.snapshot.get());
+    m_response->setNames(names);
+    m_draft.setNames(names);
     showVersion();
     if (view.versions && !wasKnown) {
         beginAnew(m_apiKey);

@@ -25,7 +25,10 @@ void ComposePage::updateSendState() {
         m_header->setSendState(ComposeHeader::SendState::InFlight);
         return;
     }
-    const bool problems = isEditingBytes() ? m_request->areBytesMalformed() : !m_draft.problems().empty();
+    const bool problems = isEditingBytes() ? m_request->areBytesMalformed()
+                                           : std::ranges::any_of(m_draft.problems(), [](const Diagnostic& one) {
+                                                 return one.severity != Severity::Note;
+                                             });
     m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
     m_response->setAnyway(problems);
 }
