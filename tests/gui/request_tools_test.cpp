@@ -24,6 +24,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
+#include <QDir>
 #include <QHelpEvent>
 #include <QMenu>
 #include <QSignalSpy>
@@ -34,6 +35,7 @@
 #include <QToolTip>
 #include <QTreeView>
 
+#include <fstream>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -301,6 +303,23 @@ TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
     EXPECT_NE(cell("topicId").data(Qt::EditRole), id);
     draft.setData(cell("topic"), QStringLiteral("orders"));
     EXPECT_EQ(cell("topicId").data(Qt::EditRole), id);
+}
+
+TEST_F(ToolsOfARequest, AVariableThatIsTypedGetsTheValueOfTheEnvironment) {
+    const QTemporaryDir folder;
+    QDir(folder.path()).mkdir(QStringLiteral("environments"));
+    std::ofstream(folder.path().toStdString() + "/environments/local.json") << R"({"name":"of-the-file"})";
+    std::ofstream(folder.path().toStdString() + "/a.request") << "api: Metadata\n";
+    m_page.collection().preferEnvironment(QStringLiteral("local"));
+    m_page.collection().open(folder.path());
+    ASSERT_TRUE(waitUntil([&] { return !m_page.collection().isReading(); }));
+    compose(api_key::kApiVersions, 3);
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("clientSoftwareName")),
+                           QStringLiteral("{{name}}"));
+    m_page.send();
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Put their values in and send")));
+    ASSERT_TRUE(QSignalSpy(&m_page, &ComposePage::answered).wait());
+    EXPECT_THAT(std::string(asText(m_page.request().frame())), ::testing::HasSubstr("of-the-file"));
 }
 
 }  // namespace

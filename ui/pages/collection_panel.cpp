@@ -442,4 +442,11 @@ void CollectionPanel::preferEnvironment(const QString& name) {
     }
 }
 
+VariableScope CollectionPanel::variables() const {
+    return m_read != nullptr
+               ? collectionVariables(*m_read->collection, terms(m_edited ? m_edited->path() : std::string()))
+                     .value_or(VariableScope())
+               : VariableScope();
+}
+
 }  // namespace brokerscope

@@ -55,6 +55,7 @@ public:
     void preferEnvironment(const QString& name);        // of the open collection and later ones, where they have it
     QString path() const { return m_path; }             // empty: none is open
     void openChosen();
+    VariableScope variables() const;  // of the environment, and what the requests before the open one handed on
     // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
     // replaced by something else. A file that has other bytes than it had is left alone.
     void save();

@@ -87,6 +87,9 @@ void ComposePage::send() {
         m_sending.cancel();
         return;
     }
+    if (m_tools->askAboutVariables()) {
+        return;
+    }
     const auto changing = changingApi();
     if (changing && m_state != ClusterState::Disconnected) {
         askBeforeChange(*changing);

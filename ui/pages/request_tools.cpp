@@ -3,14 +3,18 @@
 #include "core/codec/decoder.h"
 #include "core/codec/masked_requests.h"
 #include "core/collections/pasted_request.h"
+#include "core/collections/variable_text.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/error_codes.h"
 #include "core/text/request_commands.h"
 #include "core/topology/node_values.h"
+#include "core/value/draft_json.h"
+#include "core/value/json_reader.h"
 #include "core/value/overlay_values.h"
 #include "ui/models/open_document.h"
 #include "ui/models/value_format.h"
 #include "ui/pages/all_versions_window.h"
+#include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
 #include "ui/pages/repeat_window.h"
@@ -248,6 +252,39 @@ RepeatWindow& RequestTools::repeat() {
         m_repeat = new RepeatWindow(m_workbench, m_context, &m_page);
     }
     return *m_repeat;
+}
+
+bool RequestTools::askAboutVariables() {
+    DraftModel& draft = m_page.draft();
+    const std::string json =
+        draft.isEmpty() || m_page.isEditingBytes() ? std::string() : draftToJson(draft.body(), -1).text;
+    if (json.find("{{") == std::string::npos || json == m_asTyped) {
+        return false;
+    }
+    const VariableScope scope = m_page.collection().variables();
+    const auto body = std::make_shared<const Result<DraftWithRemarks>>(
+        CommentedJson::parse(json)
+            .and_then([&scope](const CommentedJson& typed) { return expandJson(typed, lookUpIn(scope)); })
+            .and_then(
+                [&draft](const JsonExpansion& expanded) { return draftFromJson(draft.body().spec, expanded.text); }));
+    MessageBar& messages = m_page.messages();
+    messages.showMessage(StatusKind::Info, tr("The request has variables."),
+                         *body ? tr("Undo brings them back afterwards.")
+                               : QString::fromStdString(body->error().text()));
+    if (*body) {
+        connect(messages.addAction(tr("Put their values in and send")), &QPushButton::clicked, this,
+                [this, &draft, body, json] {
+                    if (draftToJson(draft.body(), -1).text == json) {
+                        draft.adopt(draft.writtenHeader().clone(), (*body)->draft.clone(), draft.version());
+                    }
+                    m_page.send();
+                });
+    }
+    connect(messages.addAction(tr("Send as typed")), &QPushButton::clicked, this, [this, json] {
+        m_asTyped = json;
+        m_page.send();
+    });
+    return true;
 }
 
 }  // namespace brokerscope

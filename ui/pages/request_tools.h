@@ -32,6 +32,8 @@ public:
     void malform(FrameFault fault);
     void sendAtAllVersions();
     void askToRepeat();
+    // Whether texts of the form have variables, about which it asks: the bytes that are shown are those that are sent.
+    bool askAboutVariables();
     DeliveryBar& delivery() const { return *m_delivery; }  // the page gives it its place
     AllVersionsWindow& allVersions();                      // made when it is first asked for
     RepeatWindow& repeat();                                // the same
@@ -44,6 +46,7 @@ private:
     std::optional<SeriesRequest> seriesRequest();
 
     ComposePage& m_page;
+    std::string m_asTyped;  // the body as JSON whose variables are to be none
     Workbench& m_workbench;
     ReadingContext m_context;
     ClusterView m_view;
