@@ -86,7 +86,12 @@ QWidget* makeEnumeration(QWidget* parent, const QModelIndex& index, const Edited
 QWidget* makeListChoice(QWidget* parent, const QModelIndex& index, const Edited& edited) {
     auto* combo = new QComboBox(parent);
     addChoices(*combo, index, [](const Choice& choice) { return choice.label; });
-    QObject::connect(combo, &QComboBox::activated, combo, [edited] { edited(); });
+    QObject::connect(combo, &QComboBox::activated, combo, [combo, parent, edited] {
+        edited();
+        if (combo->isHidden() && parent != nullptr) {
+            parent->setFocus();  // the choice made all rows anew
+        }
+    });
     return combo;
 }
 

@@ -228,7 +228,7 @@ void RequestPane::showForm() {
 }
 
 std::shared_ptr<const ValueTree> RequestPane::decoded(ByteBuffer frame) const {
-    return decodeRequestFrame(m_context.registry(), std::make_shared<const ByteBuffer>(std::move(frame)), {},
+    return decodeRequestFrame(m_context.registry(), std::make_shared<const ByteBuffer>(std::move(frame)), {{}, true},
                               m_context.limits());
 }
 

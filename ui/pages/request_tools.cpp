@@ -216,8 +216,8 @@ void RequestTools::sendAtAllVersions() {
         return;
     }
     if (series->request.raw) {
-        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes are of one version."),
-                                      tr("Go back to the form first."));
+        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes, and previews, are of one version."),
+                                      tr("Go to the form of a released version first."));
     } else if (series->versions.isEmpty()) {
         m_page.messages().showMessage(StatusKind::Info,
                                       tr("No version of %1 is known to both sides.").arg(series->name));

@@ -33,7 +33,8 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
                         .arg(exchange.apiVersion.value_or(-1))
                         .arg(factsText(exchange));
     if (!result.routing.empty()) {
-        facts += QStringLiteral(" · ") + QString::fromStdString(result.routing);
+        facts.insert(facts.indexOf(QStringLiteral(" · ")),
+                     QStringLiteral(" · ") + QString::fromStdString(result.routing));
     }
     if (!when.isEmpty()) {
         facts = QStringLiteral("%1 · %2").arg(when, facts);
