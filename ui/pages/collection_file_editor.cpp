@@ -1,6 +1,8 @@
 #include "ui/pages/collection_file_editor.h"
 
+#include "core/base/ascii.h"
 #include "core/collections/collection.h"
+#include "core/schema/schema_registry.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/message_bar.h"
@@ -17,13 +19,36 @@ namespace brokerscope {
 namespace {
 
 constexpr QSize kFileEditorSize{820, 560};
-constexpr const char* kSampleLines[] = {
-    "expect: response.errorCode == NONE",
-    "expect: failure == CONNECTION_CLOSED",
-    "expect: latency < 1s",
-    "set: member = response.memberId",
-    "retry: while response.errorCode in NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE for 30s",
-    "on-failure: continue"};
+
+// For each error code of the newest version, and each value that may be handed on.
+void addAnswerLines(const StructLayout& structure, const QString& path, QStringList& lines) {
+    for (const FieldLayout& field : structure.fields) {
+        const QString name = QString::fromStdString(field.spec->jsonName);
+        if (field.structure != nullptr) {
+            addAnswerLines(*field.structure, path + name + QLatin1String(field.spec->isArray ? "[]." : "."), lines);
+        } else if (name == u"errorCode") {
+            lines.append(QStringLiteral("expect: %1errorCode == NONE").arg(path));
+            lines.append(QStringLiteral("retry: while %1errorCode != NONE for 30s").arg(path));
+        } else if (!path.contains(u'[') && (name.endsWith(u"Id") || name.endsWith(u"Epoch"))) {
+            lines.append(QStringLiteral("set: %2 = %1%2").arg(path, name));
+        }
+    }
+}
+
+QStringList sampleLines(const SchemaRegistry& registry, const QByteArray& text) {
+    QStringList lines{QStringLiteral("expect: failure == CONNECTION_CLOSED"), QStringLiteral("expect: latency < 1s"),
+                      QStringLiteral("on-failure: continue")};
+    const auto file = RequestFile::parse(text.toStdString());
+    for (const HeaderLine& line : file ? file->headers() : std::vector<HeaderLine>()) {
+        const ApiInfo* api = equalIgnoringCase(line.key, "api") ? registry.apiByName(line.value) : nullptr;
+        if (const auto answer =
+                api != nullptr ? registry.response(api->key, api->response.max).value_or(nullptr) : nullptr) {
+            addAnswerLines(*answer->root, QStringLiteral("response."), lines);
+        }
+    }
+    lines.sort();
+    return lines;
+}
 
 // As much as a collection takes of it; empty where it cannot be read.
 QByteArray collectionFileBytes(const QString& path) {
@@ -35,7 +60,8 @@ QByteArray collectionFileBytes(const QString& path) {
 
 }  // namespace
 
-CollectionFileEditor::CollectionFileEditor(const QString& path, const QString& firstText, QWidget* parent)
+CollectionFileEditor::CollectionFileEditor(const SchemaRegistry& registry, const QString& path,
+                                           const QString& firstText, QWidget* parent)
     : QDialog(parent)
     , m_path(path)
     , m_read(collectionFileBytes(path))
@@ -57,7 +83,7 @@ CollectionFileEditor::CollectionFileEditor(const QString& path, const QString& f
     }
     auto* below = new QHBoxLayout;
     if (path.toStdString().ends_with(kRequestSuffix)) {
-        below->addWidget(makeSamples());
+        below->addWidget(makeSamples(sampleLines(registry, m_read)));
     }
     below->addWidget(buttons, 1);
     auto* layout = new QVBoxLayout(this);
@@ -67,12 +93,12 @@ CollectionFileEditor::CollectionFileEditor(const QString& path, const QString& f
     resize(firstSize(kFileEditorSize, *this));
 }
 
-QWidget* CollectionFileEditor::makeSamples() {
+QWidget* CollectionFileEditor::makeSamples(const QStringList& lines) {
     auto* button = new QPushButton(tr("Add a line"), this);
     button->setAutoDefault(false);
     button->setMenu(new QMenu(button));
-    for (const char* line : kSampleLines) {
-        button->menu()->addAction(QLatin1String(line), this, [this, line] { addLine(QLatin1String(line)); });
+    for (const QString& line : lines) {
+        button->menu()->addAction(line, this, [this, line] { addLine(line); });
     }
     return button;
 }

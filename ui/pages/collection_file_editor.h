@@ -7,6 +7,7 @@ class QPlainTextEdit;
 namespace brokerscope {
 
 class MessageBar;
+class SchemaRegistry;
 
 // A file of a collection as text, for what the form does not show: expectations, variables, retries, comments and
 // environments. Accepted once it is written; it is replaced whole or not at all, and not where another program has
@@ -16,13 +17,14 @@ class CollectionFileEditor : public QDialog {
 
 public:
     // A file that is not there begins as `firstText`.
-    CollectionFileEditor(const QString& path, const QString& firstText, QWidget* parent);
+    CollectionFileEditor(const SchemaRegistry& registry, const QString& path, const QString& firstText,
+                         QWidget* parent);
 
     void accept() override;
     void reject() override;  // asks once where something was typed
 
 private:
-    QWidget* makeSamples();
+    QWidget* makeSamples(const QStringList& lines);
     void addLine(const QString& line);
     QString write() const;  // why not; empty: done
 

@@ -258,6 +258,7 @@ void CollectionPanel::open(const QString& path) {
         m_environment->clear();
         m_edited.reset();
         m_path = clean;
+        m_messages->clear();
     }
     read();
 }
@@ -291,7 +292,12 @@ void CollectionPanel::showNone(const Error& error) {
     m_results->clear();
     m_pages->setCurrentIndex(0);
     updateRunState();
-    tell(error);
+    if (error.id == MessageId::Other && QFileInfo(m_path).isDir()) {
+        m_messages->showMessage(StatusKind::Info, tr("%1 has no requests yet.").arg(QFileInfo(m_path).fileName()),
+                                tr("Save the form into it, or begin with a template."));
+    } else {
+        tell(error);
+    }
 }
 
 void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose) {

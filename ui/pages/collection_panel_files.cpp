@@ -240,7 +240,7 @@ void CollectionPanel::editText(const std::string& file, const QString& firstText
         });
         return;
     }
-    auto* editor = new CollectionFileEditor(QString::fromStdString(file), firstText, this);
+    auto* editor = new CollectionFileEditor(m_context.registry(), QString::fromStdString(file), firstText, this);
     editor->setAttribute(Qt::WA_DeleteOnClose);
     connect(editor, &QDialog::accepted, this, [this, file] {
         m_messages->clear();
