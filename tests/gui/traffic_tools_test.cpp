@@ -3,6 +3,7 @@
 #include "core/schema/api_keys.h"
 #include "ui/pages/colour_rules_dialog.h"
 #include "ui/pages/compose_page.h"
+#include "ui/pages/filter_field.h"
 #include "ui/pages/request_tools.h"
 #include "ui/pages/statistics_window.h"
 #include "ui/pages/traffic_delegate.h"
@@ -69,6 +70,11 @@ TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     EXPECT_TRUE(tomorrow.traffic().table().isColumnHidden(TrafficModel::BrokerColumn));
     EXPECT_EQ(tomorrow.traffic().table().columnWidth(TrafficModel::ApiColumn), 77);
     EXPECT_EQ(tomorrow.traffic().tools().delegate().rules().size(), 1U);
+}
+
+TEST_F(ConnectedWindow, AWrongFilterIsToldWithItsColumn) {
+    m_window.traffic().setFilterText(QStringLiteral("api:Fetch latency>x"));
+    EXPECT_EQ(m_window.traffic().findChild<FilterField*>()->problem().left(10).toStdString(), "column 19:");
 }
 
 }  // namespace

@@ -69,7 +69,12 @@ void FilterField::insert(const QString& text) {
     offer();
 }
 
-void FilterField::setProblem(const QString& problem) {
+void FilterField::setProblem(const Error* error) {
+    QString problem = error != nullptr ? QString::fromStdString(error->text()) : QString();
+    if (error != nullptr && error->where) {
+        const QString before = QString::fromUtf8(text().toUtf8().left(static_cast<qsizetype>(error->where->offset)));
+        problem = tr("column %1: %2").arg(before.size() + 1).arg(problem);
+    }
     m_outline->setProblem(problem);
 }
 

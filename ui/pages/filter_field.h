@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/error.h"
 #include "core/query/filter_vocabulary.h"
 #include "ui/widgets/problem_outline.h"
 #include "ui/widgets/search_field.h"
@@ -21,8 +22,8 @@ public:
 
     // What the list offers now, best first.
     QStringList offers() const;
-    // A sentence on what is wrong with the text, which marks the field; empty: nothing.
-    void setProblem(const QString& problem);
+    // What is wrong with the text, which marks the field and is said with its column; null: nothing.
+    void setProblem(const Error* error);
     QString problem() const { return m_outline->hasProblem() ? toolTip() : QString(); }
 
 private:

@@ -157,7 +157,7 @@ void HistoryPanel::search() {
     m_ticking.stop();
     m_searching.cancel();
     auto filter = Filter::parse(m_filter->text().toStdString(), exchangeVocabulary(m_context.registry()));
-    m_filter->setProblem(filter ? QString() : QString::fromStdString(filter.error().text()));
+    m_filter->setProblem(filter ? nullptr : &filter.error());
     const auto& file = m_history.file();
     if (!filter || !file) {
         updateStatus();

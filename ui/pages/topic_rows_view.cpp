@@ -130,7 +130,7 @@ void TopicRowsView::readFilter() {
     m_typing.stop();
     const TopicRowContext& context = m_model->context();
     auto filter = parseRowFilter(m_filter->text().toStdString(), context);
-    m_filter->setProblem(filter ? QString() : QString::fromStdString(filter.error().text()));
+    m_filter->setProblem(filter ? nullptr : &filter.error());
     if (filter) {
         m_model->setFilter(std::move(*filter));
     }

@@ -196,7 +196,7 @@ void TrafficPage::setFilterText(const QString& text) {
 void TrafficPage::readFilter() {
     m_typing.stop();
     auto filter = TrafficFilter::parse(m_context.registry(), m_filter->text());
-    m_filter->setProblem(filter ? QString() : QString::fromStdString(filter.error().text()));
+    m_filter->setProblem(filter ? nullptr : &filter.error());
     if (filter) {
         m_model->setFilter(std::move(*filter));
     }
