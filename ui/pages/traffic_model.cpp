@@ -339,8 +339,8 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
 QString TrafficModel::summary(const Exchange& exchange) const {
     const QString text = summaryBesideError(m_context.registry(), exchange);
     const QString digest = m_digests->of(exchange.id);
-    // The digest says where and why an answer could not be read.
-    if (isOddlyRead(exchange) && !digest.isEmpty()) {
+    // The digest says where and why an answer could not be read, and whom an error is about.
+    if ((isOddlyRead(exchange) || !exchange.errors.isEmpty()) && !digest.isEmpty()) {
         return QStringLiteral("%1 · %2").arg(text, digest);
     }
     return text.isEmpty() ? digest : text;
@@ -399,6 +399,8 @@ QString TrafficModel::text(const Exchange& exchange, int column) const {
             return exchange.response ? bytesCountText(exchange.responseBytes()) : QString();
         case LatencyColumn:
             return millisText(timingOf(exchange.times).totalMs);
+        case ThrottleColumn:
+            return exchange.throttleMs.value_or(0) > 0 ? millisText(*exchange.throttleMs) : QString();
         case ErrorColumn:
             return errorText(m_context.registry(), exchange);
         case SummaryColumn:
@@ -424,7 +426,7 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
             return index.column() == SummaryColumn && row->failure ? failureText(*row) : text(*row, index.column());
         case Qt::TextAlignmentRole:
             if (index.column() == ConnectionColumn ||
-                (index.column() >= VersionColumn && index.column() <= LatencyColumn)) {
+                (index.column() >= VersionColumn && index.column() <= ThrottleColumn)) {
                 return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
             }
             return {};
@@ -448,7 +450,7 @@ QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int 
         return {};
     }
     if (role == Qt::TextAlignmentRole &&
-        (section == ConnectionColumn || (section >= VersionColumn && section <= LatencyColumn))) {
+        (section == ConnectionColumn || (section >= VersionColumn && section <= ThrottleColumn))) {
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
     if (role != Qt::DisplayRole) {
@@ -456,7 +458,7 @@ QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int 
     }
     const QStringList titles{tr("Time"),    tr("Conn."),       tr("Broker"),  tr("API"),
                              tr("Version"), tr("Correlation"), tr("Request"), tr("Response"),
-                             tr("Latency"), tr("Error"),       tr("Summary")};
+                             tr("Latency"), tr("Throttle"),    tr("Error"),   tr("Summary")};
     return titles.value(section);
 }
 

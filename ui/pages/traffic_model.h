@@ -43,6 +43,7 @@ public:
         RequestColumn,
         ResponseColumn,
         LatencyColumn,
+        ThrottleColumn,
         ErrorColumn,
         SummaryColumn,
         ColumnCount

@@ -36,6 +36,7 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_progress(new QProgressBar(this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_again(new QPushButton(tr("Read again"), this))
     , m_close(new QPushButton(tr("Close"), this)) {
     m_chooser->addItem(tr("This run"));
     m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
@@ -51,6 +52,7 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     layout->addWidget(m_facts, 1);
     layout->addWidget(m_progress);
     layout->addWidget(m_cancel);
+    layout->addWidget(m_again);
     layout->addWidget(m_close);
     connect(m_chooser, &QComboBox::currentIndexChanged, this, &TrafficSources::showSource);
     new JobMarker(tr("reading the capture"), *m_progress, *m_cancel);
@@ -60,6 +62,12 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
         }
     });
     connect(m_close, &QPushButton::clicked, this, &TrafficSources::closeShown);
+    connect(m_again, &QPushButton::clicked, this, [this] {
+        if (const QString path = isCapture() ? shownCapture()->path : QString(); !path.isEmpty()) {
+            closeShown();
+            openCapture(path);
+        }
+    });
     hide();
 }
 
@@ -179,6 +187,7 @@ void TrafficSources::showFacts() {
     m_progress->setValue(capture != nullptr && capture->last.progress.read > 0 ? capture->last.progress.percent() : 0);
     m_progress->setVisible(isReading());
     m_cancel->setVisible(isReading());
+    m_again->setVisible(capture != nullptr && !isReading());
     m_close->setVisible(capture != nullptr);
 }
 

@@ -68,6 +68,7 @@ private:
     ElidedLabel* m_facts;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
+    QPushButton* m_again = nullptr;
     QPushButton* m_close;
 };
 

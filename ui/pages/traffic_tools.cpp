@@ -24,8 +24,8 @@ namespace {
 constexpr int kLeastSummaryLetters = 26;
 // Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
 constexpr std::array kUsualRow{
-    "00:00:00.000", "Conn.",     "127.0.0.1:00000", "AddPartitionsToTxn", "Version",
-    "Correlation",  "999 999 B", "Response",        "999.9 ms",           "UNKNOWN_TOPIC_OR_PARTITION"};
+    "00:00:00.000", "Conn.",    "127.0.0.1:00000", "AddPartitionsToTxn",        "Version", "Correlation", "999 999 B",
+    "Response",     "999.9 ms", "Throttle",        "UNKNOWN_TOPIC_OR_PARTITION"};
 
 }  // namespace
 

@@ -11,7 +11,7 @@ namespace {
 
 using Widths = std::array<int, TrafficColumns::kCount>;
 
-constexpr Widths kWished{99, 55, 126, 142, 66, 90, 84, 80, 80, 215, 180};
+constexpr Widths kWished{99, 55, 126, 142, 66, 90, 84, 80, 80, 70, 215, 180};
 
 int shownWidth(const std::array<bool, TrafficColumns::kCount>& hidden) {
     int sum = 0;
@@ -27,7 +27,7 @@ TEST(TrafficColumns, AWideWindowHasAllOfThem) {
 
 TEST(TrafficColumns, WhatSaysLeastGoesFirst) {
     const auto hidden = TrafficColumns::hidden(std::accumulate(kWished.begin(), kWished.end(), 0) - 1, kWished);
-    EXPECT_TRUE(hidden[TrafficModel::CorrelationColumn]);
+    EXPECT_TRUE(hidden[TrafficModel::ThrottleColumn]);
     EXPECT_EQ(std::count(hidden.begin(), hidden.end(), true), 1);
 }
 
