@@ -27,6 +27,8 @@ public:
     void stop();
     bool isRunning() const { return m_make != nullptr; }
 
+    std::size_t sentCount() const { return m_sent; }
+
 Q_SIGNALS:
     void answered(const brokerscope::SendResult& result);  // or failed after it was sent
     void notSent(const brokerscope::Error& error);

@@ -19,6 +19,7 @@
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
 #include "ui/pages/traffic_page.h"
+#include "ui/shell/status_line.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -32,6 +33,7 @@
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 #include <QToolTip>
 #include <QTreeView>
 
@@ -320,6 +322,17 @@ TEST_F(ToolsOfARequest, AVariableThatIsTypedGetsTheValueOfTheEnvironment) {
     ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Put their values in and send")));
     ASSERT_TRUE(QSignalSpy(&m_page, &ComposePage::answered).wait());
     EXPECT_THAT(std::string(asText(m_page.request().frame())), ::testing::HasSubstr("of-the-file"));
+}
+
+TEST_F(ToolsOfARequest, ARepeatIsCancelledFromTheStatusLine) {
+    choose("Repeat…");
+    RepeatWindow& window = m_tools.repeat();
+    window.times().setValue(window.times().maximum());
+    window.startOrStop();
+    QToolButton* job = m_window.findChild<StatusLine*>()->findChildren<QToolButton*>().constLast();
+    EXPECT_TRUE(job->isVisible() && job->text().startsWith(u"sending"));
+    job->click();
+    EXPECT_FALSE(window.isRunning() || job->isVisible());
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/style/icons.h"
+#include "ui/widgets/job_board.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QPushButton>
@@ -138,6 +139,7 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
         this, runCollection(m_workbench, collection, terms().context, std::move(options)),
         [this](const CollectedOutcome& outcome) {
             ++m_told;
+            updateRunState();
             m_passed += outcome.verdict.outcome == RequestVerdict::Outcome::Passed ? 1 : 0;
             m_model->setOutcome(outcome);
             if (outcome.file().file == chosenFile()) {
@@ -171,6 +173,9 @@ void CollectionPanel::finishRun() {
 
 void CollectionPanel::updateRunState() {
     const bool isRunning = m_running.isRunning();
+    tellJob(*this,
+            isRunning ? tr("running the collection: %1 of %2").arg(m_told).arg(requestCount(*m_runs)) : QString(),
+            [this] { m_running.cancel(); });
     m_run->setText(isRunning ? tr("Stop") : tr("Run all"));
     m_run->setIcon(icon(isRunning ? QStringLiteral("stop") : QStringLiteral("play")));
     m_run->setEnabled(m_read != nullptr);

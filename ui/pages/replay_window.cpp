@@ -9,6 +9,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_board.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
 
@@ -212,6 +213,8 @@ void ReplayWindow::showState() {
     m_start->setIcon(icon(isRunning() ? QStringLiteral("stop") : QStringLiteral("play"), IconRole::OnAccent));
     m_start->setEnabled(isRunning() || !m_exchanges.empty());
     m_verbatim->setEnabled(!isRunning());
+    tellJob(*this, isRunning() ? tr("replaying %1 of %2").arg(m_model->rowCount()).arg(what) : QString(),
+            [this] { m_replaying.cancel(); });
 }
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/job_board.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QLabel>
@@ -53,6 +54,7 @@ void SeriesWindow::setContent(QWidget* content) {
 
 void SeriesWindow::setProgress(const QString& text) {
     m_progress->setText(text);
+    showState();
 }
 
 void SeriesWindow::open(SeriesRequest request) {
@@ -121,6 +123,8 @@ void SeriesWindow::start(bool mayChange) {
 }
 
 void SeriesWindow::showState() {
+    tellJob(*this, isRunning() ? tr("sending %1 of %2").arg(m_series.sentCount()).arg(count()) : QString(),
+            [this] { m_series.stop(); });
     m_start->setText(isRunning() ? tr("Stop") : tr("Send"));
     m_start->setIcon(icon(isRunning() ? QStringLiteral("stop") : QStringLiteral("send"), IconRole::OnAccent));
 }

@@ -18,6 +18,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_board.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
@@ -78,9 +79,11 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
     connect(m_sources, &TrafficSources::grew, m_model, &TrafficModel::append);
     connect(m_exporter, &TrafficExporter::finished, this, [this](bool isGood, const QString& sentence) {
+        tellJob(*m_exporter, {});
         m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, sentence);
     });
     connect(m_exporter, &TrafficExporter::progressed, this, [this](const QString& sentence) {
+        tellJob(*m_exporter, tr("exporting"), [this] { m_exporter->cancel(); });
         m_messages->showMessage(StatusKind::Info, sentence);
         connect(m_messages->addAction(tr("Cancel")), &QPushButton::clicked, m_exporter, &TrafficExporter::cancel);
     });
@@ -264,6 +267,10 @@ void TrafficPage::updateCount() {
     const auto shown = static_cast<std::uint64_t>(m_model->rowCount());
     const std::uint64_t waiting = m_model->waitingCount();
     const bool nothing = shown + m_model->hiddenCount() + waiting == 0 && !m_sources->isCapture();
+    constexpr std::uint64_t kLongFiltering = 10'000;
+    const bool isLong = waiting > kLongFiltering && !m_filter->text().isEmpty();
+    tellJob(*m_filter, isLong ? tr("filtering: %1 to go").arg(grouped(static_cast<std::int64_t>(waiting))) : QString(),
+            [this] { setFilterText({}); });
     m_empty->setVisible(nothing);
     m_rows->setVisible(!nothing);
     for (QWidget* button : m_ofShown) {

@@ -31,7 +31,6 @@
 #include "ui/shell/status_line.h"
 #include "ui/style/application_style.h"
 #include "ui/widgets/first_size.h"
-#include "ui/widgets/job_marker.h"
 #include "ui/widgets/page_focus.h"
 #include "ui/widgets/page_rail.h"
 
@@ -148,9 +147,6 @@ void MainWindow::setUpLayout() {
     }
     for (const Page page : kPages) {
         m_rail->addPage(pageIcon(page), pageTitle(page));
-    }
-    for (JobMarker* job : findChildren<JobMarker*>()) {
-        m_status->addJob(*job);
     }
     auto* layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -6,7 +6,6 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
-#include "ui/widgets/job_marker.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -80,18 +79,26 @@ void StatusLine::paintEvent(QPaintEvent*) {
     painter.fillRect(0, 0, width(), 1, palette.border);
 }
 
-void StatusLine::addJob(JobMarker& job) {
-    auto* button = new QToolButton(this);
-    button->setAutoRaise(true);
-    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
-    button->hide();
-    static_cast<QHBoxLayout*>(layout())->insertWidget(1, button);
-    connect(button, &QToolButton::clicked, &job, &JobMarker::cancel);
-    connect(&job, &JobMarker::changed, button, [button, &job] {
-        button->setFont(smallFont());
-        button->setText(tr("%1 · Cancel").arg(job.text()));
-        button->setVisible(job.isRunning());
-    });
+void StatusLine::showJob(QObject& owner, const QString& text, std::function<void()> cancel) {
+    if (text.isEmpty()) {
+        if (const auto job = m_jobs.find(&owner); job != m_jobs.end()) {
+            job->second->hide();
+        }
+        return;
+    }
+    QToolButton*& button = m_jobs[&owner];
+    if (button == nullptr) {
+        button = new QToolButton(this);
+        button->setAutoRaise(true);
+        button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+        static_cast<QHBoxLayout*>(layout())->insertWidget(1, button);
+        connect(button, &QToolButton::clicked, &owner, std::move(cancel));
+        connect(&owner, &QObject::destroyed, this,
+                [this](QObject* gone) { m_jobs.extract(gone).mapped()->deleteLater(); });
+    }
+    button->setFont(smallFont());
+    button->setText(tr("%1 · Cancel").arg(text));
+    button->show();
 }
 
 }  // namespace brokerscope

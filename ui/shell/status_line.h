@@ -1,18 +1,21 @@
 #pragma once
 
 #include "core/exchange/exchange_store.h"
+#include "ui/widgets/job_board.h"
 
 #include <QWidget>
 
+#include <map>
+
 class QLabel;
+
+class QToolButton;
 
 namespace brokerscope {
 
-class JobMarker;
-
 // The bottom line: what is under the mouse, long work, and what is kept of this run, or known of the files that the
 // page shows. GUI thread.
-class StatusLine : public QWidget {
+class StatusLine : public QWidget, public JobBoard {
     Q_OBJECT
 
 public:
@@ -23,7 +26,8 @@ public:
     void setStatus(const ExchangeStoreStatus& status, std::uint64_t warnings);
     void setOpened(const QString& sentence);  // stands in place of the run's; empty: no files are shown
 
-    void addJob(JobMarker& job);  // told, with a way to cancel it, whenever it runs
+    void showJob(QObject& owner, const QString& text,
+                 std::function<void()> cancel) override;  // told, with a way to cancel it, whenever it runs
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -38,6 +42,7 @@ private:
     QString m_activity;
     QString m_run;
     QString m_opened;
+    std::map<const QObject*, QToolButton*> m_jobs;  // by their owners
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #include "ui/widgets/job_marker.h"
 
+#include "ui/widgets/job_board.h"
+
 #include <QAbstractButton>
 #include <QEvent>
 #include <QProgressBar>
@@ -10,24 +12,18 @@ JobMarker::JobMarker(QString activity, QProgressBar& progress, QAbstractButton& 
     : QObject(&progress), m_activity(std::move(activity)), m_progress(progress), m_cancel(cancel) {
     progress.installEventFilter(this);
     progress.parentWidget()->installEventFilter(this);
-    connect(&progress, &QProgressBar::valueChanged, this, &JobMarker::changed);
+    connect(&progress, &QProgressBar::valueChanged, this, &JobMarker::tell);
 }
 
-bool JobMarker::isRunning() const {
-    return !m_progress.isHidden() && !m_progress.parentWidget()->isHidden();
-}
-
-QString JobMarker::text() const {
-    return tr("%1 %2 %").arg(m_activity).arg(std::max(m_progress.value(), 0));
-}
-
-void JobMarker::cancel() {
-    m_cancel.click();
+void JobMarker::tell() {
+    const bool isRunning = !m_progress.isHidden() && !m_progress.parentWidget()->isHidden();
+    tellJob(*this, isRunning ? tr("%1 %2 %").arg(m_activity).arg(std::max(m_progress.value(), 0)) : QString(),
+            [this] { m_cancel.click(); });
 }
 
 bool JobMarker::eventFilter(QObject* /*watched*/, QEvent* event) {
     if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) {
-        Q_EMIT changed();
+        tell();
     }
     return false;
 }

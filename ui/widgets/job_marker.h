@@ -17,15 +17,11 @@ class JobMarker : public QObject {
 public:
     JobMarker(QString activity, QProgressBar& progress, QAbstractButton& cancel);
 
-    bool isRunning() const;
-    QString text() const;  // "reading the topic 62 %"
-    void cancel();
     bool eventFilter(QObject* watched, QEvent* event) override;
 
-Q_SIGNALS:
-    void changed();
-
 private:
+    void tell();
+
     QString m_activity;
     QProgressBar& m_progress;
     QAbstractButton& m_cancel;
