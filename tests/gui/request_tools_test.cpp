@@ -8,6 +8,7 @@
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
+#include "ui/inspector/fields_and_bytes.h"
 #include "ui/models/comparison_model.h"
 #include "ui/pages/all_versions_window.h"
 #include "ui/pages/collection_model.h"
@@ -333,6 +334,16 @@ TEST_F(ToolsOfARequest, ARepeatIsCancelledFromTheStatusLine) {
     EXPECT_TRUE(job->isVisible() && job->text().startsWith(u"sending"));
     job->click();
     EXPECT_FALSE(window.isRunning() || job->isVisible());
+}
+
+TEST(WindowWithoutCluster, ADividerThatWasMovedIsThereTomorrow) {
+    MainWindow today(nullptr, {});
+    auto& moved = *today.compose().request().findChild<FieldsAndBytes*>();
+    moved.setSizes({700, 300});
+    Q_EMIT moved.splitterMoved(700, 1);
+    const MainWindow tomorrow(nullptr, today.settings());
+    EXPECT_EQ(tomorrow.compose().request().findChild<FieldsAndBytes*>()->handState(), moved.saveState());
+    EXPECT_TRUE(tomorrow.traffic().findChild<FieldsAndBytes*>()->handState().isEmpty());
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/hand_sized.h"
+
 #include <QSplitter>
 
 namespace brokerscope {
@@ -8,7 +10,7 @@ class HexView;
 
 // Bytes above and their explanation below. Until somebody moves the handle, the bytes have the height of their rows, up
 // to a share that leaves an explanation its lines, and the explanation has the rest. GUI thread.
-class BytesAndExplanation : public QSplitter {
+class BytesAndExplanation : public QSplitter, public HandSized {
     Q_OBJECT
 
 public:
@@ -19,6 +21,9 @@ public:
 
     // The part of `height` that the bytes get, in pixels: `all` is the height of all their rows, `row` that of one.
     static int heightOfBytes(int height, int all, int row);
+
+    QByteArray handState() const override { return m_movedByHand ? saveState() : QByteArray(); }
+    void restoreHandState(const QByteArray& state) override { m_movedByHand = restoreState(state); }
 
 protected:
     bool event(QEvent* event) override;

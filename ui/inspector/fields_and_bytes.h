@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/hand_sized.h"
+
 #include <QSplitter>
 
 namespace brokerscope {
@@ -9,12 +11,15 @@ class BytesPane;
 // Fields at the left and their bytes at the right. Until somebody moves the handle the bytes have the width of a row,
 // without its text column where the names of the fields would not be readable beside it, and the fields all other
 // width. GUI thread.
-class FieldsAndBytes : public QSplitter {
+class FieldsAndBytes : public QSplitter, public HandSized {
     Q_OBJECT
 
 public:
     // `right` is the pane or what it stands in.
     FieldsAndBytes(QWidget* fields, BytesPane& pane, QWidget* right, QWidget* parent = nullptr);
+
+    QByteArray handState() const override { return m_movedByHand ? saveState() : QByteArray(); }
+    void restoreHandState(const QByteArray& state) override { m_movedByHand = restoreState(state); }
 
 protected:
     bool event(QEvent* event) override;

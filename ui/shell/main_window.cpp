@@ -35,6 +35,7 @@
 #include "ui/widgets/page_rail.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QDragEnterEvent>
 #include <QGridLayout>
 #include <QMimeData>
@@ -54,6 +55,7 @@ namespace {
 constexpr QSize kFirstSize(1440, 900);
 const QString kReferenceState = QStringLiteral("reference/state");
 const QString kTrafficState = QStringLiteral("traffic/state");
+const QString kEnvironment = QStringLiteral("compose/environment");
 constexpr ExchangeStoreLimits kKeptOfARun{.count = 1'000'000};
 
 QString factsText(const SchemaRegistry& registry, const ClusterView& view) {
@@ -227,6 +229,16 @@ void MainWindow::restore() {
             splitter->restoreState(m_settings.layouts.value(name));
         }
     }
+    for (const Page page : kPages) {
+        int number = 0;
+        for (QObject* part : m_pages->widget(static_cast<int>(page))->findChildren<QObject*>()) {
+            if (auto* sized = dynamic_cast<HandSized*>(part)) {
+                const QString name = QStringLiteral("%1/part%2").arg(pageName(page)).arg(++number);
+                sized->restoreHandState(m_settings.layouts.value(name));
+                m_handSized.emplace(name, sized);
+            }
+        }
+    }
     m_reference->restoreState(m_settings.layouts.value(kReferenceState));
     m_traffic->tools().restoreState(m_settings.layouts.value(kTrafficState));
     m_cluster->setAddress(m_settings.bootstrap);
@@ -234,7 +246,9 @@ void MainWindow::restore() {
         m_compose->history().open(m_settings.dataFolder + QStringLiteral("/history.bsrec"));
         m_compose->keptDrafts().open(m_settings.dataFolder + QStringLiteral("/drafts.jsonl"));
     }
-    m_compose->collection().preferEnvironment(m_settings.profile.environment);
+    m_compose->collection().preferEnvironment(m_settings.profile.name.isEmpty()
+                                                  ? QString::fromUtf8(m_settings.layouts.value(kEnvironment))
+                                                  : m_settings.profile.environment);
     if (!m_settings.collection.isEmpty()) {
         m_compose->collection().open(m_settings.collection);
     }
@@ -271,6 +285,13 @@ WindowSettings MainWindow::settings() const {
     settings.collection = m_compose->collection().path();
     for (const auto& [name, splitter] : splitters()) {
         settings.layouts.insert(name, splitter->saveState());
+    }
+    for (const auto& [name, sized] : m_handSized) {
+        settings.layouts.insert(name, sized->handState());
+    }
+    if (const QComboBox& box = m_compose->collection().environment();
+        box.count() > 0 && settings.profile.name.isEmpty()) {
+        settings.layouts.insert(kEnvironment, box.currentData().toByteArray());
     }
     settings.layouts.insert(kReferenceState, m_reference->state());
     settings.layouts.insert(kTrafficState, m_traffic->tools().state());

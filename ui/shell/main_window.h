@@ -6,6 +6,7 @@
 #include "ui/shell/page.h"
 #include "ui/shell/window_parts.h"
 #include "ui/shell/window_settings.h"
+#include "ui/widgets/hand_sized.h"
 
 #include <QWidget>
 
@@ -104,6 +105,7 @@ private:
 
     std::shared_ptr<const SchemaRegistry> m_registry;
     WindowSettings m_settings;
+    std::map<QString, const HandSized*> m_handSized;  // those that pages have from the start, by their stored names
     ReadingContext m_context;
     Workbench m_workbench;
     bool m_readOnly = false;

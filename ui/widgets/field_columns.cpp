@@ -113,4 +113,12 @@ void FieldColumns::fit(int bytesWidth) {
     m_isFitting = false;
 }
 
+QByteArray FieldColumns::handState() const {
+    return m_sizedByHand ? m_view.header()->saveState() : QByteArray();
+}
+
+void FieldColumns::restoreHandState(const QByteArray& state) {
+    m_sizedByHand = m_view.header()->restoreState(state);
+}
+
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/hand_sized.h"
+
 #include <QObject>
 
 class QTreeView;
@@ -28,7 +30,7 @@ struct FieldColumnWidths {
 // Gives a tree of fields its look, and shares its width among the columns until somebody resizes one by hand, so that
 // nothing has to be scrolled sideways. The columns of names and types grow as rows with longer ones open, and shrink
 // only for another message. Belongs to the view, whose model must be set. GUI thread.
-class FieldColumns : public QObject {
+class FieldColumns : public QObject, public HandSized {
     Q_OBJECT
 
 public:
@@ -36,6 +38,8 @@ public:
 
     // `bytesWidth` is that of the widest text in the bytes column.
     void fit(int bytesWidth);
+    QByteArray handState() const override;
+    void restoreHandState(const QByteArray& state) override;
 
 private:
     void refit();
