@@ -242,9 +242,16 @@ void HistoryPanel::removeChosen() {
     for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes()) {
         ids.push_back(m_model->idAt(index));
     }
-    if (!ids.empty()) {
-        remove(std::move(ids));
+    if (ids.empty()) {
+        return;
     }
+    m_messages->showMessage(
+        StatusKind::Warning,
+        tr("This takes %1 out of the file for good.").arg(countText(ids.size(), tr("request"), tr("requests"))));
+    connect(m_messages->addAction(tr("Remove")), &QPushButton::clicked, this, [this, ids] {
+        remove(ids);
+        m_messages->clear();
+    });
 }
 
 void HistoryPanel::askToClear() {

@@ -128,6 +128,7 @@ TEST_F(HistoryPanelTest, RemovingAndClearingTakeThemOutOfTheFile) {
     ASSERT_TRUE(waitForRows(3));
     panel->list().setCurrentIndex(panel->model().index(1));
     panel->removeChosen();
+    panel->messages().findChildren<QPushButton*>().constLast()->click();
     ASSERT_TRUE(waitForRows(2));
     panel->askToClear();
     EXPECT_EQ(panel->messages().kind(), StatusKind::Warning);
