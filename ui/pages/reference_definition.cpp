@@ -254,4 +254,14 @@ void ReferenceDefinition::restoreColumnState(const QByteArray& state) {
     }
 }
 
+void ReferenceDefinition::showField(const QString& name, bool isOfResponse) {
+    setTab(Tab::Layout);
+    const QModelIndexList found = m_layoutModel->match(m_layoutModel->index(0, 0), Qt::DisplayRole, name, -1,
+                                                       Qt::MatchExactly | Qt::MatchRecursive);
+    if (!found.isEmpty()) {
+        m_layoutView->setCurrentIndex(isOfResponse ? found.last() : found.first());
+        m_layoutView->scrollTo(m_layoutView->currentIndex(), QAbstractItemView::PositionAtCenter);
+    }
+}
+
 }  // namespace brokerscope

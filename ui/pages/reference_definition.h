@@ -40,6 +40,7 @@ public:
     // "" for all releases, "4.4.0" …, "preview"; one that has no version of it shows that.
     void setRelease(const QString& release);
     void setTab(Tab tab);
+    void showField(const QString& name, bool isOfResponse);  // selects it in the layout
     Tab tab() const;
     LayoutTreeModel& layoutModel() const { return *m_layoutModel; }
     QTreeView& layoutView() const { return *m_layoutView; }

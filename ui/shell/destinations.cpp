@@ -4,6 +4,7 @@
 #include "ui/pages/compose_page.h"
 #include "ui/pages/entity_directory.h"
 #include "ui/pages/groups_page.h"
+#include "ui/pages/reference_definition.h"
 #include "ui/pages/reference_page.h"
 #include "ui/pages/topics_page.h"
 #include "ui/shell/main_window.h"
@@ -28,9 +29,11 @@ void addFieldsOf(MainWindow& window, const MessageSpec& message, const StructSpe
     const QString name = QString::fromStdString(message.name);
     for (const FieldSpec& field : structure.fields) {
         const int version = std::min<int>(newest, field.versions.max);
-        all.push_back({QString::fromStdString(field.name), Destinations::tr("field of %1").arg(name),
-                       QStringLiteral("tag"), onPageOf(window, Page::Reference, [name, version](MainWindow& at) {
+        const QString fieldName = QString::fromStdString(field.name);
+        all.push_back({fieldName, Destinations::tr("field of %1").arg(name), QStringLiteral("tag"),
+                       onPageOf(window, Page::Reference, [name, version, fieldName](MainWindow& at) {
                            at.reference().showDefinition(name, version);
+                           at.reference().definition().showField(fieldName, name.endsWith(u"Response"));
                        })});
         if (field.structure != nullptr) {
             addFieldsOf(window, message, *field.structure, version, all);
