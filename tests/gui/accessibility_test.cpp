@@ -1,9 +1,14 @@
 #include "tests/gui/connected_window.h"
 
+#include "ui/pages/answer_views.h"
 #include "ui/pages/compose_page.h"
+#include "ui/pages/reference_definition.h"
 #include "ui/pages/reference_page.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/response_panel.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
+#include "ui/shell/actions.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
@@ -13,6 +18,7 @@
 #include <QTableView>
 #include <QTest>
 #include <QToolButton>
+#include <QTreeView>
 
 #include <gmock/gmock.h>
 
@@ -72,6 +78,35 @@ TEST_F(AccessibleWindow, EveryWidgetThatTakesTheFocusHasAName) {
                 << described(*widget) << " on " << pageName(page).toStdString();
         }
     }
+}
+
+TEST_F(AccessibleWindow, WhatActionsBringUpHasNames) {
+    const auto expectNames = [this] {
+        for (QWidget* widget : focusableWidgets(m_window)) {
+            EXPECT_FALSE(accessibleName(*widget).isEmpty()) << described(*widget);
+        }
+    };
+    const AnswerViews& views = m_window.compose().response().views();
+    for (const Inspector::View view :
+         {Inspector::View::Json, views.tableView(), views.diffView(), views.timingView()}) {
+        m_window.compose().response().inspector().setView(view);
+        expectNames();
+    }
+    using enum ActionId;
+    for (const ActionId id : {ShowHistory, ShowCollection, EditJson, SendAtAllVersions, RepeatRequest, EditBytes,
+                              FindInMessage, ShowStatistics, ReplayRecording, EditShortcuts, ChangeLimits}) {
+        m_window.findChild<Actions*>()->action(id)->trigger();
+        expectNames();
+    }
+}
+
+TEST_F(AccessibleWindow, AnExchangeLeadsToItsLayoutInTheReference) {
+    m_window.showPage(Page::Traffic);
+    QTest::keyClick(&m_window, Qt::Key_I, Qt::ControlModifier | Qt::AltModifier);
+    ReferenceDefinition& definition = m_window.reference().definition();
+    EXPECT_EQ(definition.version(), 9);
+    definition.showField(QStringLiteral("IsrNodes"), true);
+    EXPECT_EQ(definition.layoutView().currentIndex().data().toString(), QStringLiteral("IsrNodes"));
 }
 
 TEST_F(AccessibleWindow, EveryPartOfTheReferenceHasNames) {
