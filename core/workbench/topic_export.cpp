@@ -1,6 +1,7 @@
 #include "core/workbench/topic_export.h"
 
 #include "core/base/hex.h"
+#include "core/base/output_file.h"
 #include "core/base/text_scan.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
@@ -15,6 +16,7 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <string_view>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -170,31 +172,31 @@ private:
 }  // namespace
 
 Result<ExportedRows> exportRows(const TopicExport& what, const std::string& path, const CancelToken& cancel) {
-    errno = 0;
-    std::ofstream file(path, std::ios::binary | std::ios::trunc);
+    auto file = OutputFile::toFile(path);
+    if (!file) {
+        return tl::unexpected(file.error());
+    }
+    file->keepPermissions();
+    Result<void> written;
     std::string out;
     ExportedRows done;
     RowWriter writer(what, out);
     writer.writeHead();
     for (const ChosenRows& chosen : what.chosen) {
         for (const std::uint32_t row : chosen.rows) {
-            if (cancel.isCancelled() || !file.good()) {
+            if (cancel.isCancelled() || !written) {
                 break;
             }
             ++(writer.write(*chosen.piece, chosen.piece->rows[row]) ? done.written : done.missing);
             if (out.size() >= kSpillAt) {
-                file << out;
+                written = file->write(out);
                 out.clear();
             }
         }
     }
-    file << out;
-    file.flush();
-    if (!file.good()) {
-        return failure(MessageId::FileUnwritable,
-                       {path, errno != 0 ? std::strerror(errno) : "it does not take all bytes"});
-    }
-    return done;
+    return written.and_then([&] { return file->write(out); }).and_then([&] { return file->finish(); }).map([&] {
+        return done;
+    });
 }
 
 }  // namespace brokerscope
