@@ -187,7 +187,7 @@ int printState(const CommandContext& context, const OffsetsOptions& options, Off
     }
     OffsetsState state(context, printing);
     const int status = read(state);
-    state.print();
+    state.print(source.topicNames());
     state.tellCounts();
     return std::max(status, state.status());
 }

@@ -78,7 +78,7 @@ std::unique_ptr<TopicState> OffsetsState::stateOf(std::int32_t partition) const 
     return makeTopicState(m_reader, m_topic, partition, m_context.limits);
 }
 
-void OffsetsState::print() {
+void OffsetsState::print(const TopicNameOf& nameOf) {
     bool isAny = false;
     for (const auto& [partition, state] : states()) {
         for (const StateObjectId& id : state->objects()) {
@@ -93,6 +93,7 @@ void OffsetsState::print() {
                 m_out += '\n';
             } else {
                 printText(*object, partition);
+                m_out = withTopicNames(m_out, nameOf);
             }
             m_context.streams.out << m_out;
             m_out.clear();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/command_context.h"
+#include "core/internal_topics/record_phrase.h"
 #include "core/internal_topics/topic_state.h"
 #include "core/workbench/topic_state_fold.h"
 
@@ -45,7 +46,7 @@ public:
     // All was read.
     void finish() { m_fold.finish(); }
     // Objects by partition, kind and id.
-    void print();
+    void print(const TopicNameOf& nameOf);
     // On stderr, how much was read, as brokers log it when they load, and what is missing.
     void tellCounts();
     int status() const { return m_status; }

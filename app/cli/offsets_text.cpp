@@ -21,7 +21,8 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
     , m_current(m_texts.reader(), context.limits)
     , m_topic(*m_texts.reader().topic(m_printing.decodedAs))
     , m_reader(context.limits)
-    , m_filter(m_printing.filter, {&context.registry(), m_printing.topic, m_printing.decodedAs, context.limits},
+    , m_filter(m_printing.filter,
+               {&context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf},
                {m_printing.decodedAs, m_nameOf, context.choice(), context.limits}) {}
 
 template <typename Take>
@@ -134,8 +135,15 @@ void OffsetsText::appendLines(const TopicRecord& read, const TopicRecordTrees& t
     }
     appendRecordLine(*m_out, record, says);
     *m_out += '\n';
+    if (const std::string meaning = tombstoneMeaning(read, subject); !meaning.empty()) {
+        *m_out += "  " + meaning + '\n';
+    }
     const bool isGood = m_texts.writeTrees(read, record, trees, 1, [this](std::string_view line) {
-        *m_out += line;
+        if (line.find("TopicId") == std::string_view::npos) {
+            *m_out += line;
+        } else {
+            *m_out += withTopicNames(line, m_nameOf);
+        }
         *m_out += '\n';
     });
     m_status = isGood ? m_status : kDataError;

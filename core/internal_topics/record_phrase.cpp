@@ -1,9 +1,12 @@
 #include "core/internal_topics/record_phrase.h"
 
 #include "core/base/utf8.h"
+#include "core/internal_topics/group_operation.h"
+#include "core/internal_topics/group_type.h"
 #include "core/records/record_trees.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace brokerscope {
 namespace {
@@ -93,6 +96,45 @@ RecordPhrase phraseOf(const TopicRecord& record, const std::shared_ptr<const Val
         subject.fields.emplace_back(piece.text, *text);
     }
     return subject;
+}
+
+std::string withTopicNames(std::string_view text, const TopicNameOf& nameOf) {
+    constexpr std::size_t kIdLetters = 22;
+    const auto isOfId = [](unsigned char letter) {
+        return std::isalnum(letter) != 0 || letter == '-' || letter == '_';
+    };
+    std::string named;
+    auto copied = text.begin();
+    for (auto at = text.begin(); nameOf && at != text.end();) {
+        const auto begin = std::find_if(at, text.end(), isOfId);
+        at = std::find_if_not(begin, text.end(), isOfId);
+        const std::string_view word(begin, at);
+        const Uuid id = word.size() == kIdLetters ? Uuid::fromString(word).value_or(Uuid()) : Uuid();
+        if (const auto name = id.isZero() ? std::nullopt : nameOf(id)) {
+            named.append(copied, at).append(" (").append(*name).append(")");
+            copied = at;
+        }
+    }
+    return named.append(copied, text.end());
+}
+
+std::string tombstoneMeaning(const TopicRecord& record, const RecordPhrase& phrase) {
+    if (!record.isTombstone || phrase.text.empty() || record.topic->topic != kOffsetsTopic) {
+        return {};
+    }
+    if (const std::string* member = phrase.field("memberId")) {
+        return "member " + *member + " left, or was removed or replaced";
+    }
+    switch (static_cast<GroupRecordType>(record.type.value_or(-1))) {
+        case GroupRecordType::LegacyOffsetCommit:
+        case GroupRecordType::OffsetCommit:
+            return "on request, with its topic, or expired (offsets.retention.minutes)";
+        case GroupRecordType::RegularExpression:
+        case GroupRecordType::ConsumerTopics:
+            return {};
+        default:
+            return "the group was deleted, expired, or changed its type";
+    }
 }
 
 }  // namespace brokerscope

@@ -31,6 +31,13 @@ struct RecordPhrase {
 // The names of topics by their ids; nothing: not known.
 using TopicNameOf = std::function<std::optional<std::string>(const Uuid& id)>;
 
+// A text for people, in which the name stands behind each topic id that has one: "hQ2G…Zw (orders)".
+std::string withTopicNames(std::string_view text, const TopicNameOf& nameOf);
+
+// What the coordinator did when it wrote a tombstone of __consumer_offsets, the same for all of one bundle: "member c-3
+// left…". Empty: it is none, or says no more than its key.
+std::string tombstoneMeaning(const TopicRecord& record, const RecordPhrase& phrase);
+
 // Puts the fields of `view` into the phrase that the overlay has for its record type ("subject" in recordTypes). In the
 // phrase topics are called by their names where `nameOf` knows them. `record` is what TopicRecordReader read of `view`.
 // Builds a small tree: not for work in bulk.

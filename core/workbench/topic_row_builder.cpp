@@ -221,7 +221,10 @@ void TopicRowBuilder::describeInternal(TopicRow& row, const RecordView& record) 
     row.isTombstone = read.isTombstone;
     row.isFaulty = row.isFaulty || hasError(read.remarks);
     row.about = keep(phrase.text.empty() ? recordPreview(record.key, kMostKey) : phrase.text);
-    row.says = keep(read.isTombstone ? std::string("deleted") : summaryOf(read, record.value));
+    const std::string meaning = tombstoneMeaning(read, phrase);
+    row.says = keep(!read.isTombstone ? summaryOf(read, record.value)
+                    : meaning.empty() ? "deleted"
+                                      : "deleted: " + meaning);
     if (const std::string* group = phrase.group()) {
         row.group = keep(*group);
     }

@@ -85,6 +85,7 @@ constexpr std::array kRowColumns{
               }},
     RowColumn{"group", FilterKind::Text, "group that the record is about",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().group, v); }},
+    RowColumn{"topic", FilterKind::Text, "topic that the record names", [](Fields f, Visitor v) { f.visitTopics(v); }},
     RowColumn{"member", FilterKind::Text, "member that the record is about",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().member, v); }},
     RowColumn{"about", FilterKind::Text, "what the record is about",
@@ -126,6 +127,28 @@ constexpr std::array kRowColumns{
                       visitHeaders(f, v);
                   }
               }}};
+
+// Definitions of records mostly lack entity types.
+bool namesTopic(const FieldSpec& field) {
+    constexpr std::array<std::string_view, 4> kNames{"topic", "topicName", "subscribedTopicNames", "sourceTopics"};
+    return field.entityType == "topicName" || std::ranges::find(kNames, field.jsonName) != kNames.end();
+}
+
+bool visitTopicsBelow(const NodeRef& node, const TopicNameOf& nameOf, Visitor visit) {
+    if (node.kind() == NodeKind::String && node.field() != nullptr && namesTopic(*node.field()->spec)) {
+        return visit({asText(node.content()), {}});
+    }
+    if (node.kind() == NodeKind::Uuid && nameOf && !node.isUnread()) {
+        const auto name = nameOf(Uuid::fromBytes(node.content()));
+        return name && visit({std::string_view(*name), {}});
+    }
+    for (std::size_t i = 0; i < node.childCount(); ++i) {
+        if (visitTopicsBelow(node.child(i), nameOf, visit)) {
+            return true;
+        }
+    }
+    return false;
+}
 
 bool isOfRecord(const FilterPath& path) {
     return path.scope == PathScope::Message && path.steps.size() > 1 &&
@@ -188,24 +211,39 @@ void TopicRowFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
     kRowColumns.at(column).visit(*this, visit);
 }
 
-void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit) const {
-    const RecordView* view = m_topic != nullptr && isOfRecord(path) ? record() : nullptr;
+NodeRef TopicRowFields::fieldsOf(bool isKey) const {
+    const RecordView* view = m_topic != nullptr ? record() : nullptr;
     if (view == nullptr || batchOf(*this).isControl) {
-        return;
+        return {};
     }
     const TopicRecord read = m_reader.read(*m_topic, view->key, view->value);
-    const bool isKey = path.steps.front().name == "key";
     const TopicRecordPart& part = isKey ? read.key : read.value;
     const NullableBytes& content = isKey ? view->key : view->value;
     if (content.isNull || part.layout == nullptr) {
-        return;
+        return {};
     }
     const auto bytes = std::make_shared<const ByteBuffer>(content.bytes.begin(), content.bytes.end());
     const auto tree = decodeWithin(part.layout, bytes, {BufferId::Main, part.fieldsAt, bytes->size() - part.fieldsAt},
                                    m_context.limits);
-    FilterPath inner = path;
-    inner.steps.erase(inner.steps.begin());
-    visitPathValues(NodeRef::root(tree), inner, m_context.registry, visit);
+    return NodeRef::root(tree);
+}
+
+void TopicRowFields::visitTopics(const FieldVisitor& visit) const {
+    for (const bool isKey : {true, false}) {
+        if (const NodeRef fields = fieldsOf(isKey);
+            fields.isValid() && visitTopicsBelow(fields, m_context.nameOf, visit)) {
+            return;
+        }
+    }
+}
+
+void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit) const {
+    if (const NodeRef fields = isOfRecord(path) ? fieldsOf(path.steps.front().name == "key") : NodeRef();
+        fields.isValid()) {
+        FilterPath inner = path;
+        inner.steps.erase(inner.steps.begin());
+        visitPathValues(fields, inner, m_context.registry, visit);
+    }
 }
 
 std::vector<std::uint32_t> matchingRows(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,

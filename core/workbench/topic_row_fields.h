@@ -1,9 +1,11 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/internal_topics/record_phrase.h"
 #include "core/internal_topics/topic_record_reader.h"
 #include "core/query/field_source.h"
 #include "core/query/filter.h"
+#include "core/value/node_ref.h"
 #include "core/workbench/topic_record_cursor.h"
 
 #include <memory>
@@ -19,12 +21,13 @@ struct TopicRowContext {
     std::string topic;
     std::string decodedAs;  // the internal topic whose definitions fit; empty: an ordinary topic
     Limits limits = {};
-    ZoneOffset zone = {};  // that filters are written in; empty: UTC
+    ZoneOffset zone = {};     // that filters are written in; empty: UTC
+    TopicNameOf nameOf = {};  // any thread
 };
 
-// The columns of a record, as filters call them: partition, offset, time, type, group, member, about, says, tombstone,
-// control, transactional, producer, faulty, size, key, value, header, text. Of records of internal topics also the
-// fields of key and value by their paths: key.topic:orders, value.members[].clientId~app.
+// The columns of a record, as filters call them: partition, offset, time, type, group, topic, member, about, says,
+// tombstone, control, transactional, producer, faulty, size, key, value, header, text. Of records of internal topics
+// also the fields of key and value by their paths: key.topic:orders, value.members[].clientId~app.
 FilterVocabulary topicRowVocabulary(const ZoneOffset& zone = {});
 
 // A filter over such columns. Errors: as Filter::parse, and UnknownField for a path that begins with neither key nor
@@ -48,7 +51,11 @@ public:
     const TopicRow& row() const { return *m_row; }
     const RecordView* record() const { return m_cursor.record(*m_piece, *m_row); }  // null: not there any more
 
+    // Those that key and value of an internal topic's record name, by name or by a known id.
+    void visitTopics(const FieldVisitor& visit) const;
+
 private:
+    NodeRef fieldsOf(bool isKey) const;  // invalid: it has none
     TopicRowContext m_context;
     TopicRecordReader m_reader;
     const InternalTopicFacts* m_topic;

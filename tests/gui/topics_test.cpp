@@ -114,6 +114,10 @@ TEST_F(TopicsOfTheWindow, ARecordOfAGroupAndBack) {
     EXPECT_THAT(cell(0, TopicRowsModel::SaysColumn).toStdString(), HasSubstr("offset 42"));
     ASSERT_TRUE(commit(group, 43));
     ASSERT_TRUE(waitUntil([&] { return rowCount() == 2; })) << "the reading follows";
+    page().rows().setFilterText(QStringLiteral("topic:nobody-has-it"));
+    ASSERT_TRUE(waitUntil([&] { return rowCount() == 0; }));
+    page().rows().setFilterText(QStringLiteral("topic:") + topic());
+    ASSERT_TRUE(waitUntil([&] { return rowCount() == 2; }));
     page().rows().table().setCurrentIndex(page().rows().model().index(1, 0));
     page().detail().writing().setCurrentIndex(1);
     EXPECT_TRUE(waitUntil([&] { return page().detail().text().contains(QLatin1String("\"offset\": 43")); }));

@@ -91,17 +91,21 @@ QVariant StateObjectModel::headerData(int section, Qt::Orientation orientation, 
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 
-void StateFactModel::setFacts(const std::optional<StateObject>& object, const ObjectDifference* difference) {
+void StateFactModel::setFacts(const std::optional<StateObject>& object, const ObjectDifference* difference,
+                              const TopicNameOf& nameOf) {
     beginResetModel();
     m_rows.clear();
     std::map<FactPath, const FactDifference*> changes;
     for (std::size_t i = 0; difference != nullptr && i < difference->facts.size(); ++i) {
         changes.emplace(difference->facts[i].path(), &difference->facts[i]);
     }
-    const auto add = [this](const FactPath& path, const StateFact* now, const StateFact* before, bool isChanged) {
+    const auto valueOf = [&nameOf](const StateFact* fact) {
+        return fact != nullptr ? QString::fromStdString(withTopicNames(factValue(*fact).toStdString(), nameOf))
+                               : QString();
+    };
+    const auto add = [&](const FactPath& path, const StateFact* now, const StateFact* before, bool isChanged) {
         const StateFact& fact = now != nullptr ? *now : *before;
-        m_rows.push_back({QString::fromStdString(factName(path)), now != nullptr ? factValue(*now) : QString(),
-                          before != nullptr ? factValue(*before) : QString(),
+        m_rows.push_back({QString::fromStdString(factName(path)), valueOf(now), valueOf(before),
                           fact.from.offset < 0 ? QString() : QString::fromStdString(placeText(fact.from)),
                           fact.from.checkpoint < 0 ? fact.from.offset : -1, isChanged});
     };

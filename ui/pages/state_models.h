@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/internal_topics/record_phrase.h"
 #include "core/workbench/partition_history.h"
 
 #include <QAbstractTableModel>
@@ -53,7 +54,8 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     // Nothing, or an object that is no more, has the facts of the difference alone.
-    void setFacts(const std::optional<StateObject>& object, const ObjectDifference* difference);
+    void setFacts(const std::optional<StateObject>& object, const ObjectDifference* difference,
+                  const TopicNameOf& nameOf = {});
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

@@ -308,7 +308,7 @@ void StatePanel::showObject() {
             return cancel.isCancelled() ? std::optional<StateObject>() : history->object(*moment, id);
         },
         [this](const std::optional<StateObject>& object) {
-            m_facts->setFacts(object, m_objects->difference(m_objectTable->currentIndex()));
+            m_facts->setFacts(object, m_objects->difference(m_objectTable->currentIndex()), m_context.nameOf);
         });
 }
 

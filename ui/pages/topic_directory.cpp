@@ -2,7 +2,9 @@
 
 #include "core/topology/node_values.h"
 #include "core/workbench/file_listing.h"
+#include "core/workbench/file_metadata.h"
 #include "ui/models/pool_work.h"
+#include "ui/pages/topic_sources.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -184,9 +186,27 @@ void TopicDirectory::askNext(const std::shared_ptr<HangingAsking>& asking) {
              });
 }
 
+TopicNameOf TopicDirectory::topicNames() const {
+    return [ofCluster = topicNamesOf(m_snapshot),
+            ofFiles = std::make_shared<const decltype(m_fileTopics)>(m_fileTopics)](const Uuid& id) {
+        const auto found = ofFiles->find(id);
+        return found != ofFiles->end() ? found->second : ofCluster(id);
+    };
+}
+
 void TopicDirectory::open(const QString& path) {
-    const auto listing = onPool([path = path.toStdString(), cancel = m_listing] { return listOpened(path, cancel); });
-    whenDone(listing, this, [this, path](const OpenedPath& opened) {
+    const auto names = std::make_shared<decltype(m_fileTopics)>();
+    const auto listing = onPool([path = path.toStdString(), cancel = m_listing, context = m_context.frozen(), names] {
+        const TopicRecordReader reader(context.registry());
+        if (const auto metadata = metadataOfFiles(reader, {path}, context.limits())) {
+            for (const auto& [id, topic] : metadata->image().topics) {
+                names->emplace(id, topic.name);
+            }
+        }
+        return listOpened(path, cancel);
+    });
+    whenDone(listing, this, [this, path, names](const OpenedPath& opened) {
+        m_fileTopics.merge(*names);
         if (opened.isCapture) {
             readCapture(path);
         } else if (opened.topics) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/internal_topics/record_phrase.h"
 #include "core/workbench/captured_topics.h"
 #include "core/workbench/file_topics.h"
 #include "core/workbench/hanging_producers.h"
@@ -10,6 +11,7 @@
 
 #include <QObject>
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -44,6 +46,9 @@ public:
     bool isReadingCapture() const { return m_captures > 0; }
     void cancelCapture();  // the topics of what was read are listed
 
+    // By the cluster as it is now, and by the copies of __cluster_metadata in what was opened. Any thread.
+    TopicNameOf topicNames() const;
+
 Q_SIGNALS:
     void sizesCame(const brokerscope::TopicSizes& sizes);
     void transactionNamed();
@@ -75,6 +80,7 @@ private:
     CancelToken m_listing;
     CancelToken m_cancelCapture;  // the latest
     int m_captures = 0;           // that are read, or were cancelled and have not ended
+    std::map<Uuid, std::string> m_fileTopics;
 };
 
 }  // namespace brokerscope

@@ -130,7 +130,13 @@ void writeDecoded(TopicRecordReading& reading, const TopicRowContext& context, c
             text += QString::fromUtf8(line.data(), static_cast<qsizetype>(line.size())) + QLatin1Char('\n');
         }
     });
-    reading.texts[0] = text.trimmed();
+    reading.texts[0] = QString::fromStdString(withTopicNames(text.trimmed().toStdString(), context.nameOf));
+    if (read.isTombstone) {
+        const QString meaning = QString::fromStdString(tombstoneMeaning(read, phraseOf(read, record)));
+        reading.texts[0] += RecordWords::tr("\n\nA tombstone%1.\nCompaction takes the values before it away, and later "
+                                            "the tombstone too: one without a value before it is normal.")
+                                .arg(meaning.isEmpty() ? meaning : QStringLiteral(": ") + meaning);
+    }
     reading.texts[1] = indented(texts.json(read, record, bytes, remarks));
     // The trees say those of what they show.
     for (const Diagnostic& remark : remarks) {

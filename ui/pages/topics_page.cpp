@@ -162,7 +162,6 @@ void TopicsPage::setCluster(const ClusterView& view) {
     m_snapshot = view.snapshot;
     const QString cluster = m_snapshot ? QString::fromStdString(m_snapshot->answeredBy.toString()) : QString();
     m_detail->setNames(entityNames(m_snapshot.get()));
-    m_detail->setTopicNames(topicNamesOf(m_snapshot));
     m_picker->setCluster(m_snapshot.get());
     m_directory->setCluster(m_snapshot);
     if (isVisible()) {
@@ -272,14 +271,15 @@ void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
     m_reading.reset();
     TopicRowOptions options;
     options.decodedAs = internalTopicOf(m_context.registry(), topic);
-    options.nameOf = topicNamesOf(m_snapshot);
+    options.nameOf = m_directory->topicNames();
+    m_detail->setTopicNames(options.nameOf);
     options.limits = m_context.limits();
     if (!options.decodedAs.empty() && options.decodedAs != topic) {
         m_messages->showMessage(
             StatusKind::Info,
             tr("Read as a copy of %1, which its name says it is.").arg(QString::fromStdString(options.decodedAs)));
     }
-    m_rows->begin({&m_context.registry(), topic, options.decodedAs, options.limits}, isFollowing);
+    m_rows->begin({&m_context.registry(), topic, options.decodedAs, options.limits, {}, options.nameOf}, isFollowing);
     m_reading = std::make_unique<TopicReading>(m_context.registry(), std::move(source), std::move(options));
     // Queued calls of a page that is gone are dropped; the reading goes before the page.
     m_reading->setNotice([this] { QMetaObject::invokeMethod(this, &TopicsPage::take, Qt::QueuedConnection); });

@@ -37,6 +37,19 @@ TEST(RecordPhrase, OffsetsGroupsAndMembers) {
     EXPECT_EQ(member.field("topic"), nullptr);
 }
 
+TEST(RecordPhrase, TheTombstonesOfOneMemberMeanTheSame) {
+    const auto meaning = [](std::string_view keyHex) {
+        const ByteBuffer key = fromHex(keyHex).value();
+        const TopicRecord record =
+            phraseReader().read(*phraseReader().topicByWord("offsets"), {key, false}, {{}, true});
+        return tombstoneMeaning(record, phrase("offsets", keyHex));
+    };
+    for (const std::string type : {"0005", "0007", "0008"}) {
+        EXPECT_EQ(meaning(type + "0001670003632d33"), "member c-3 left, or was removed or replaced") << type;
+    }
+    EXPECT_EQ(meaning("0002000167"), "the group was deleted, expired, or changed its type");
+}
+
 TEST(RecordPhrase, TransactionalIds) {
     const RecordPhrase read = phrase("transactions", "0000000474782d31");
     EXPECT_EQ(read.text, "transactional id tx-1");
