@@ -152,6 +152,7 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
     }
     GroupSourcesOptions ofGroups;
     ofGroups.limits = m_limits;
+    ofGroups.feed = m_feeds++;
     GroupSources groups(m_registry, ofGroups);
     const auto collect = [&] {
         CaptureOutput output = (*source)->take();

@@ -55,6 +55,7 @@ private:
     const SchemaRegistry& m_registry;
     Limits m_limits;
     std::shared_ptr<ExchangeStore> m_exchanges;
+    std::uint32_t m_feeds = 0;  // files that were read
     mutable std::mutex m_mutex;
     std::vector<TopicSegment> m_segments;  // of __consumer_offsets
 };

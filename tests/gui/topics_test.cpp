@@ -4,13 +4,16 @@
 #include "core/topology/node_values.h"
 #include "core/workbench/workbench.h"
 #include "tests/unit/core/workbench/written_topic.h"
+#include "ui/models/group_timelines.h"
 #include "ui/pages/broker_comparison_window.h"
+#include "ui/pages/file_groups_feed.h"
 #include "ui/pages/groups_page.h"
 #include "ui/pages/topic_picker.h"
 #include "ui/pages/topic_reading_bar.h"
 #include "ui/pages/topic_record_panel.h"
 #include "ui/pages/topic_rows_view.h"
 #include "ui/pages/topics_page.h"
+#include "ui/shell/groups_link.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/text_table.h"
@@ -205,6 +208,30 @@ TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes)
     page().open(partition);
     ASSERT_TRUE(waitUntil([&] { return !page().picker().chosen()->isOfCluster(); }));
     EXPECT_GT(differencesOfGroup(), 0);
+}
+
+TEST(FilesWithoutCluster, RecordsOfAGroupAndBackAndTwoSourcesAsOneStory) {
+    const QDir lives(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups"),
+                     QStringLiteral("classic-range*.log"));
+    const QTemporaryDir folder;
+    const QString partition = folder.filePath(QStringLiteral("__consumer_offsets-0"));
+    ASSERT_TRUE(QDir().mkpath(partition) &&
+                QFile::copy(lives.filePath(lives[0]), partition + QStringLiteral("/00000000000000000000.log")));
+    MainWindow window(nullptr, {});
+    GroupsLink& link = window.groupsLink();
+    const QString group = QStringLiteral("classic-range");
+    window.topics().showRecordsOf(group, partition);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return window.topics().rows().model().rowCount() > 0; }));
+    window.topics().rows().table().selectRow(0);
+    window.topics().wantGroup();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return window.groups().group() == group && !link.file()->isReading(); }));
+    const SharedTimeline logged = window.groups().timelines().timeline(group.toStdString());
+
+    link.open({partition, lives.filePath(QStringLiteral("classic-range.pcap"))});
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !link.file()->isReading(); }));
+    const SharedTimeline both = window.groups().timelines().timeline(group.toStdString());
+    ASSERT_EQ(both->rebalances.size(), logged->rebalances.size());
+    EXPECT_GT(both->rebalances[1].phases.size(), logged->rebalances[1].phases.size()) << "the wire has the phases";
 }
 
 }  // namespace

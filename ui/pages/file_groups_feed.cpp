@@ -9,8 +9,14 @@
 #include <utility>
 
 namespace brokerscope {
-FileGroupsFeed::FileGroupsFeed(const ReadingContext& context, QString path, QObject* parent)
-    : GroupsFeed(parent), m_context(context), m_path(std::move(path)) {}
+namespace {
+
+constexpr std::size_t kMostCombinedEvents = 1'000'000;
+
+}  // namespace
+
+FileGroupsFeed::FileGroupsFeed(const ReadingContext& context, QStringList paths, QObject* parent)
+    : GroupsFeed(parent), m_context(context), m_paths(std::move(paths)) {}
 
 FileGroupsFeed::~FileGroupsFeed() {
     m_cancel.cancel();
@@ -20,7 +26,11 @@ FileGroupsFeed::~FileGroupsFeed() {
 }
 
 QString FileGroupsFeed::name() const {
-    return QFileInfo(m_path).fileName();
+    QStringList names;
+    for (const QString& path : m_paths) {
+        names.append(QFileInfo(path).fileName());
+    }
+    return names.join(QStringLiteral(" + "));
 }
 
 void FileGroupsFeed::start() {
@@ -61,15 +71,27 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         QMetaObject::invokeMethod(
             this, [this, news] { take(news); }, Qt::QueuedConnection);
     };
+    // Each file begins at its own beginning: events of several are put in order together.
+    std::vector<GroupEvent> together;
     KeptGroupsPiece last;
-    kept->read(
-        m_path.toStdString(),
-        [&](KeptGroupsPiece piece) {
-            last = piece;
-            last.events.clear();
-            hand(std::move(piece), false);
-        },
-        m_cancel);
+    const auto take = [&](KeptGroupsPiece piece) {
+        std::ranges::move(std::exchange(piece.events, {}), std::back_inserter(together));
+        piece.progress.failure = last.progress.failure ? last.progress.failure : piece.progress.failure;
+        last = piece;
+        if (m_paths.size() == 1) {
+            piece.events = std::exchange(together, {});
+        } else if (together.size() > kMostCombinedEvents) {
+            last.progress.failure =
+                failure(MessageId::Other, {"too many events to combine: open one file at a time"}).value();
+            m_cancel.cancel();
+        }
+        hand(std::move(piece), false);
+    };
+    for (const QString& path : std::as_const(m_paths)) {
+        kept->read(path.toStdString(), take, m_cancel);
+    }
+    std::ranges::sort(together, isBefore);
+    last.events = std::move(together);
     hand(std::move(last), true);
 }
 

@@ -4,6 +4,8 @@
 #include "ui/models/groups_feed.h"
 #include "ui/models/reading_context.h"
 
+#include <QStringList>
+
 #include <memory>
 #include <thread>
 
@@ -15,7 +17,7 @@ class FileGroupsFeed : public GroupsFeed {
     Q_OBJECT
 
 public:
-    FileGroupsFeed(const ReadingContext& context, QString path, QObject* parent = nullptr);
+    FileGroupsFeed(const ReadingContext& context, QStringList paths, QObject* parent = nullptr);
     ~FileGroupsFeed() override;
 
     QString name() const override;
@@ -26,6 +28,7 @@ public:
     // What was read stays; finished() follows.
     void cancel() { m_cancel.cancel(); }
 
+    const QStringList& paths() const { return m_paths; }  // at least one; together they tell one story
     bool isReading() const { return m_isReading; }
     const FileProgress& progress() const { return m_progress; }
     // For what is behind an event; any thread.
@@ -49,7 +52,7 @@ private:
     void tellSource(const KeptGroupsPiece& piece);
 
     ReadingContext m_context;
-    QString m_path;
+    QStringList m_paths;
     std::shared_ptr<const KeptGroups> m_kept;
     std::thread m_thread;
     CancelToken m_cancel;

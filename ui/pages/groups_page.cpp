@@ -62,6 +62,9 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     m_columns->setStretchFactor(1, 1);
     m_columns->setSizes({kGroupListWidth, kGroupWidth});
     connect(m_empty, &EmptyPage::actionWanted, this, &GroupsPage::actionWanted);
+    m_empty->setOtherAction(tr("Open…"));
+    connect(m_empty, &EmptyPage::otherActionWanted, this,
+            [this] { m_sourceBar->offerFiles(mapToGlobal(rect().center())); });
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->setSpacing(Metrics::Spacing);

@@ -132,4 +132,8 @@ void GroupsSourceBar::choosePast(std::chrono::seconds past) {
     m_pasts.at(past)->trigger();
 }
 
+void GroupsSourceBar::offerFiles(QPoint globalPosition) {
+    m_open->menu()->popup(globalPosition);
+}
+
 }  // namespace brokerscope

@@ -20,6 +20,7 @@ public:
 
     // A file is shown; empty: the cluster.
     void setFile(const QString& name);
+    void offerFiles(QPoint globalPosition);  // the menu of Open, also while the bar is not seen
     // How far it is read; 100: all of it.
     void setProgress(int percent);
     // Whether there is a cluster to be live with, and to record.

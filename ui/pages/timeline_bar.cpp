@@ -83,7 +83,6 @@ void TimelineBar::setGroup(const QString& name, const QString& facts) {
 
 void TimelineBar::setLive(bool isLive) {
     m_live->setVisible(isLive);
-    m_records->setVisible(isLive);
 }
 
 void TimelineBar::setFollowing(bool following) {

@@ -99,6 +99,8 @@ void TopicsPage::setUpEmpty() {
                                "log folder that was copied from one, a capture or a recording."),
                             tr("Connect…"), this);
     connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
+    m_empty->setOtherAction(tr("Open log folder…"));
+    connect(m_empty, &EmptyPage::otherActionWanted, this, &TopicsPage::askForFolder);
     connect(m_nothingRead, &EmptyPage::actionWanted, this, &TopicsPage::read);
 }
 
@@ -134,6 +136,7 @@ void TopicsPage::connectParts() {
     connect(m_directory, &TopicDirectory::filesListed, this,
             [this](const QString& path, const std::vector<FileTopic>& topics) {
                 m_picker->addFiles(path, topics);
+                readGroup(std::exchange(m_wantedGroup, {}), TopicOrigin::Files, path);
                 updateShown();
             });
     connect(m_directory, &TopicDirectory::filesFailed, this, [this](const QString& sentence) {
@@ -178,6 +181,7 @@ void TopicsPage::setCluster(const ClusterView& view) {
 
 void TopicsPage::open(const QString& path) {
     m_messages->clear();
+    m_wantedGroup.clear();
     m_directory->open(path);
 }
 
@@ -186,6 +190,7 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
         m_picker->showReading({});
     }
     m_picker->addCaptured(piece.topics);
+    readGroup(std::exchange(m_wantedGroup, {}), TopicOrigin::Capture, path);
     updateShown();
     const QString name = QFileInfo(path).fileName();
     if (piece.progress.failure) {
@@ -224,17 +229,32 @@ bool TopicsPage::chooseTopic(const QString& topic) {
     return m_picker->choose(topic);
 }
 
-void TopicsPage::showRecordsOf(const QString& group) {
+void TopicsPage::showRecordsOf(const QString& group, const QString& path) {
+    if (path.isEmpty()) {
+        readGroup(group, TopicOrigin::Cluster, {});
+    } else {
+        open(path);
+        m_wantedGroup = group;
+    }
+}
+
+// Files may have some partitions only, so that the group's cannot be worked out.
+void TopicsPage::readGroup(const QString& group, TopicOrigin origin, const QString& path) {
+    if (group.isEmpty()) {
+        return;
+    }
     const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
-    if (!chooseTopic(topic)) {
-        m_messages->showMessage(StatusKind::Warning, tr("The cluster has no %1 yet.").arg(topic),
-                                tr("It is made when the first group comes."));
+    if (!m_picker->choose(topic, origin, path)) {
+        m_messages->showMessage(StatusKind::Warning,
+                                path.isEmpty() ? tr("The cluster has no %1 yet.").arg(topic)
+                                               : tr("%1 has no records of %2.").arg(QFileInfo(path).fileName(), topic),
+                                path.isEmpty() ? tr("It is made when the first group comes.") : QString());
         return;
     }
     ReadingStart start;
     const std::int32_t partition = groupPartition(group.toStdString(), m_picker->chosen()->partitions);
-    start.partition = partition >= 0 ? std::optional(partition) : std::nullopt;
-    start.follow = true;
+    start.partition = partition >= 0 && path.isEmpty() ? std::optional(partition) : std::nullopt;
+    start.follow = path.isEmpty();
     m_bar->setStart(start);
     m_rows->setFilterText(QStringLiteral("group:") + quotedForFilter(group));
     read();

@@ -3,6 +3,7 @@
 #include "core/workbench/topic_reading.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/reading_context.h"
+#include "ui/pages/topic_list_model.h"
 #include "ui/pages/topic_rows_model.h"
 
 #include <QWidget>
@@ -44,7 +45,7 @@ public:
     // False: there is no such topic.
     bool chooseTopic(const QString& topic);
     // The records of a group: its partition of __consumer_offsets is read, and filtered.
-    void showRecordsOf(const QString& group);
+    void showRecordsOf(const QString& group, const QString& path = {});  // in that file or folder; empty: the cluster
     void read();
     void togglePause();
     void compareWithBrokers();  // the chosen topic, in a window of its own
@@ -77,6 +78,7 @@ private:
     void setUpEmpty();
     void connectParts();
     void showTopic();
+    void readGroup(const QString& group, TopicOrigin origin, const QString& path);
     void takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled);
     void begin(std::unique_ptr<TopicSource> source, bool isFollowing);
     void take();
@@ -99,6 +101,7 @@ private:
     EmptyPage* m_empty = nullptr;        // in place of the page
     QSplitter* m_columns = nullptr;
     QSplitter* m_parts = nullptr;
+    QString m_wantedGroup;       // of what is being opened
     QString m_cluster;           // the address that answered
     bool m_isOfCluster = false;  // what is read
     QString m_toldProblems;      // of the reading

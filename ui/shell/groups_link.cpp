@@ -91,10 +91,10 @@ void GroupsLink::start() {
 }
 
 void GroupsLink::askForFile() {
-    const QString path = QFileDialog::getOpenFileName(
-        &m_page, tr("Open a recording, a packet capture or a segment of __consumer_offsets"));
-    if (!path.isEmpty()) {
-        open(path);
+    const QStringList paths = QFileDialog::getOpenFileNames(
+        &m_page, tr("Open recordings, packet captures or segments of __consumer_offsets"));
+    if (!paths.isEmpty()) {
+        open(paths);
     }
 }
 
@@ -106,10 +106,10 @@ void GroupsLink::askForFolder() {
     }
 }
 
-void GroupsLink::open(const QString& path) {
+void GroupsLink::open(const QStringList& paths) {
     m_evidence->cancel();
     m_page.setFeed(nullptr);
-    m_file = std::make_unique<FileGroupsFeed>(m_context, path);
+    m_file = std::make_unique<FileGroupsFeed>(m_context, paths);
     GroupsSourceBar& bar = m_page.sourceBar();
     bar.setFile(m_file->name());
     connect(m_file.get(), &FileGroupsFeed::progressed, &bar,

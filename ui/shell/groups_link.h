@@ -5,6 +5,7 @@
 #include "ui/models/reading_context.h"
 
 #include <QObject>
+#include <QStringList>
 
 #include <chrono>
 #include <memory>
@@ -34,7 +35,8 @@ public:
     // The page is shown now.
     void pageShown();
     // A recording, a packet capture, a segment of __consumer_offsets, a partition's folder or a log directory.
-    void open(const QString& path);
+    void open(const QString& path) { open(QStringList{path}); }
+    void open(const QStringList& paths);  // several, as one story
     void askForFile();
     void askForFolder();
     void showLive();

@@ -37,6 +37,7 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QDragEnterEvent>
+#include <QFileInfo>
 #include <QGridLayout>
 #include <QMimeData>
 #include <QSplitter>
@@ -470,6 +471,11 @@ void MainWindow::openInCompose(const std::shared_ptr<const Exchange>& exchange) 
 void MainWindow::openFiles(const QStringList& paths) {
     showPage(Page::Files);
     m_files->open(paths);
+    for (const QString& path : paths) {
+        if (QFileInfo(path).isDir()) {
+            m_topics->open(path);
+        }
+    }
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {

@@ -1,4 +1,6 @@
+#include "ui/pages/file_groups_feed.h"
 #include "ui/pages/groups_page.h"
+#include "ui/pages/topic_picker.h"
 #include "ui/pages/topics_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/groups_link.h"
@@ -50,6 +52,13 @@ void MainWindow::setUpTopics() {
     connect(m_groups, &GroupsPage::recordsWanted, this, &MainWindow::showRecordsOf);
     connect(m_topics, &TopicsPage::groupWanted, this, [this](const QString& group) {
         showPage(Page::Groups);
+        const QString path = m_topics->picker().chosen() != nullptr ? m_topics->picker().chosen()->path() : QString();
+        const FileGroupsFeed* file = m_groupsLink->file();
+        if (path.isEmpty() && file != nullptr) {
+            m_groupsLink->showLive();
+        } else if (!path.isEmpty() && (file == nullptr || !file->paths().contains(path))) {
+            m_groupsLink->open(path);
+        }
         m_groups->chooseGroup(group);
     });
     onPage(Page::Topics, ActionId::CompareWithBrokers, [this] { m_topics->compareWithBrokers(); });
@@ -60,7 +69,8 @@ void MainWindow::setUpTopics() {
 void MainWindow::showRecordsOf(const QString& group) {
     if (!group.isEmpty()) {
         showPage(Page::Topics);
-        m_topics->showRecordsOf(group);
+        const FileGroupsFeed* file = m_groupsLink->file();
+        m_topics->showRecordsOf(group, file != nullptr ? file->paths().constFirst() : QString());
     }
 }
 

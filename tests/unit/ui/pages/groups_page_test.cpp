@@ -323,7 +323,7 @@ protected:
 };
 
 TEST_F(GroupsOfFiles, theirLivesAreTold) {
-    FileGroupsFeed feed(testing::reading(), QString::fromStdString(logs.path()));
+    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
     page.setFeed(&feed);
     EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Reading"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
@@ -344,7 +344,7 @@ TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
     StoryFeed live;
     page.setFeed(&live);
     listAll(live);
-    FileGroupsFeed feed(testing::reading(), QString::fromStdString(logs.path()));
+    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     Q_EMIT live.sourcesChanged({{QStringLiteral("live 4.0/s"), {}}});
@@ -357,7 +357,7 @@ TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
 }
 
 TEST_F(GroupsOfFiles, aFileWithoutThemIsSaid) {
-    FileGroupsFeed feed(testing::reading(), QStringLiteral("/nowhere/at/all.bsrec"));
+    FileGroupsFeed feed(testing::reading(), {QStringLiteral("/nowhere/at/all.bsrec")});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("/nowhere/at/all.bsrec"));
