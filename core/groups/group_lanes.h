@@ -53,6 +53,7 @@ struct MemberInterval {
     SharedAssignment target;
     SharedNames topics;
     EventEvidence evidence;
+    bool wasThere = false;  // the member was in the group before anybody looked
 };
 
 struct MemberLane {

@@ -96,7 +96,8 @@ void LaneWriter::writeMember(MemberIndex index) {
                             cell.now.pendingRevocation,
                             cell.now.target,
                             cell.now.topics,
-                            cell.assignment.timeMs >= 0 ? cell.assignment.evidence : cell.presence.evidence};
+                            cell.assignment.timeMs >= 0 ? cell.assignment.evidence : cell.presence.evidence,
+                            cell.isLoaded};
     if (cell.hasOpen) {
         if (cell.isPresent && isSameAs(m_state.lane(index).intervals.back(), interval)) {
             return;

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -122,12 +123,14 @@ private:
             return;
         }
         std::map<std::pair<MemberIndex, MemberIndex>, std::vector<PartitionIndex>> ways;
+        std::set<PartitionIndex> distinct;  // one may move twice
         for (const MovedPartition& moved : m_rebalance.moved) {
+            distinct.insert(moved.partition);
             ways[{moved.from, moved.to}].push_back(moved.partition);
         }
         const auto active = std::ranges::count(m_lanes.partitions, TaskRole::Active, &PartitionLane::role);
         add(QCoreApplication::translate("RebalanceStory", "Moved %1 of %2")
-                .arg(grouped(static_cast<std::int64_t>(m_rebalance.moved.size())), grouped(active)),
+                .arg(grouped(static_cast<std::int64_t>(distinct.size())), grouped(active)),
             partsText(ways, [this](const auto& way, const auto& partitions) {
                 return QStringLiteral("%1  %2 → %3")
                     .arg(partitionsText(partitions), memberText(m_lanes, way.first), memberText(m_lanes, way.second));

@@ -217,12 +217,12 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
     for (; at < intervals.size() && intervals[at].span.fromMs < scale.toMs();) {
         const LaneSpan& span = intervals[at].span;
         const bool begins = at == 0 || !isFollowedBy(intervals[at - 1].span, span);
-        if (begins && span.fromMs > timeline.firstMs && scale.shows(span.fromMs)) {
+        if (begins && !intervals[at].wasThere && span.fromMs > timeline.firstMs && scale.shows(span.fromMs)) {
             const int room = at == 0 ? 0 : std::max(0, scale.pixelOf(intervals[at - 1].span.toMs));
             paintEnd(rect, scale.pixelOf(span.fromMs), QCoreApplication::translate("Timeline", "joined"), false, room);
         }
         const bool ends = at + 1 == intervals.size() || !isFollowedBy(span, intervals[at + 1].span);
-        if (ends && span.toMs < m_scene.nowMs && scale.shows(span.toMs)) {
+        if (ends && span.toMs <= timeline.lastMs && scale.shows(span.toMs)) {
             const GroupReason reason = departureReason(timeline.rebalances, MemberIndex{row.index}, span.toMs);
             const QString text = reason == GroupReason::Unknown || !m_scene.words.reason
                                      ? QCoreApplication::translate("Timeline", "gone")
