@@ -190,7 +190,7 @@ Result<Collection> Collection::open(const std::string& path, const CollectionLim
         reader.findEnvironments(made.m_root.empty() ? fs::path(".") : fs::path(made.m_root));
     }
     if (made.m_chains.empty() && made.m_problems.empty()) {
-        return failure(MessageId::FileUnreadable, {path, "it holds no request file (NAME.request)"});
+        return failure(MessageId::Other, {path + " holds no request file (NAME.request)"});
     }
     return made;
 }

@@ -127,7 +127,7 @@ TEST_F(CollectionFolder, WhatIsNoCollectionIsAnError) {
     write("readme.md", "x");
     const auto empty = Collection::open(m_root.string());
     ASSERT_FALSE(empty);
-    EXPECT_EQ(empty.error().id, MessageId::FileUnreadable);
+    EXPECT_EQ(empty.error().id, MessageId::Other);
 }
 
 TEST_F(CollectionFolder, LinksToFoldersAreNotFollowed) {
