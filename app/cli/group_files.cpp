@@ -17,6 +17,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kManyEvents = 10'000;
+constexpr std::size_t kMostHeldEvents = 1'000'000;
 
 class GroupFileReading {
 public:
@@ -30,6 +31,7 @@ public:
         , m_gaps(context.limits) {}
 
     void read(const std::string& path) { m_files.read(path); }
+    void giveAll();
     int status() const { return std::max(m_files.status(), m_status); }
 
 private:
@@ -72,7 +74,17 @@ GroupSourcesOptions GroupFileReading::sourceOptions() {
     return options;
 }
 
+// Each file begins at its own beginning: events of several wait to be put in order together.
 void GroupFileReading::give() {
+    if (m_paths.size() == 1 || m_events.size() >= kMostHeldEvents) {
+        giveAll();
+    }
+}
+
+void GroupFileReading::giveAll() {
+    if (m_feeds > 1) {
+        std::ranges::sort(m_events, isBefore);
+    }
     if (!m_events.empty()) {
         m_take(std::exchange(m_events, {}));
     }
@@ -133,6 +145,7 @@ int readGroupFiles(const CommandContext& context, const std::vector<std::string>
     for (const std::string& file : inOrderOfOffsets(files)) {
         reading.read(file);
     }
+    reading.giveAll();
     return reading.status();
 }
 
