@@ -176,6 +176,7 @@ int listGroups(const CommandContext& context, const GroupsOptions& options, bool
 GroupOffsetsOptions offsetsWanted(const SurveyedGroup& group) {
     GroupOffsetsOptions wanted;
     wanted.groups = {group.group};
+    wanted.isReadingCommitted = true;
     if (group.type == GroupType::Share) {
         wanted.shareGroups = {group.group};
     }

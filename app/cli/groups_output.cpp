@@ -99,6 +99,10 @@ void addMember(std::string& out, const MemberStatus& member, GroupType type) {
     }
 }
 
+bool isHeldBack(const PartitionOffsets& partition) {
+    return partition.lastStable >= 0 && partition.lastStable < partition.logEnd;
+}
+
 void addOffsets(std::string& out, const GroupOffsets& offsets, GroupType type) {
     JsonArray array(out);
     for (const PartitionOffsets& partition : offsets.partitions) {
@@ -112,6 +116,9 @@ void addOffsets(std::string& out, const GroupOffsets& offsets, GroupType type) {
         }
         object.add("logEnd", knownNumber(partition.logEnd));
         object.add("lag", partition.lag());
+        if (isHeldBack(partition)) {
+            object.add("lastStable", knownNumber(partition.lastStable));
+        }
         if (partition.committed >= 0) {
             object.add("metadata", shownName(partition.metadata));
         } else {
@@ -166,14 +173,19 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
         return "no " + what + '\n';
     }
     TextColumns table({"TOPIC", "PARTITION", isShare ? "START" : "COMMITTED", "LOG-END", "LAG", "METADATA"});
+    std::string heldBack;
     for (const PartitionOffsets& partition : offsets.partitions) {
+        if (isHeldBack(partition)) {
+            heldBack += fmt::format("{}-{}: read_committed consumers get no further than the last stable offset {}\n",
+                                    escapedName(partition.topic), partition.partition, partition.lastStable);
+        }
         const auto lag = partition.lag();
         table.add({escapedName(partition.topic), std::to_string(partition.partition),
                    numberText(isShare ? partition.shareStart : partition.committed), numberText(partition.logEnd),
                    lag ? std::to_string(*lag) : "-",
                    partition.endProblem.empty() ? escapedName(partition.metadata) : partition.endProblem});
     }
-    return table.text();
+    return table.text() + heldBack;
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <ostream>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -75,7 +76,14 @@ int readTopicOfBroker(const CommandContext& context, LiveCluster& cluster, const
         const auto takeEntry = [&](const TopicEntry& entry) { return takeChecked(fetch.topic, entry); };
         return std::max(runMetadata(context, cluster, fetch, takeEntry, idle, offsets, beginning), worst);
     }
+    std::set<std::int32_t> heldBack;
     const auto takePiece = [&](const FetchPiece& piece) {
+        if (piece.lastStableOffset >= 0 && piece.lastStableOffset < piece.highWatermark &&
+            heldBack.insert(piece.partition).second) {
+            context.remark(
+                fmt::format("{}-{}: a transaction is open: the last stable offset is {}, the high watermark {}",
+                            piece.topic, piece.partition, piece.lastStableOffset, piece.highWatermark));
+        }
         bool goesOn = true;
         BatchIterator entries(piece.records);
         for (BatchEntry entry; goesOn && entries.next(entry);) {

@@ -197,7 +197,8 @@ void InternalTopics::expectSameGroups() const {
     const CliRun run = ofBroker({"offsets", "--diff-broker"});
     EXPECT_EQ(run.status, 0) << run.err;
     EXPECT_EQ(run.out, "");
-    EXPECT_GE(std::atoi(run.err.c_str()), isNewer() ? 250 : 150) << run.err;
+    EXPECT_NE(run.err.find("a transaction is open: the last stable offset is"), std::string::npos) << run.err;
+    EXPECT_GE(std::atoi(run.lastRemark().c_str()), isNewer() ? 250 : 150) << run.err;
 }
 
 void InternalTopics::expectSameFromCopy() const {

@@ -58,7 +58,7 @@ protected:
         EXPECT_EQ(run.status, 0) << run.out << run.err;
         EXPECT_EQ(run.out, "");
         EXPECT_THAT(run.err, HasSubstr("compared, 0 differences"));
-        EXPECT_GE(std::atoi(run.err.c_str()), leastFacts) << topic << ": " << run.err;
+        EXPECT_GE(std::atoi(run.lastRemark().c_str()), leastFacts) << topic << ": " << run.err;
     }
     void send(const std::string& api, const std::string& body) const {
         const CliRun run =

@@ -14,6 +14,8 @@ struct CliRun {
     int status = -1;
     std::string out;
     std::string err;
+
+    std::string lastRemark() const { return err.substr(err.rfind('\n', err.size() - 2) + 1); }
 };
 
 inline CliRun runBscope(const std::vector<std::string>& arguments, const std::string& input = {}) {
