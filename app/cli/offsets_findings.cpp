@@ -192,6 +192,51 @@ private:
     std::string m_out;
 };
 
+int printHistoryWith(const TopicNameOf& names, const CommandContext& context, OffsetsSource& source,
+                     const StatePrinting& printing, const std::string& object, const std::vector<std::string>& facts) {
+    const TopicRecordReader reader(context.registry(), context.choice());
+    const InternalTopicFacts& topic = *reader.topic(printing.decodedAs);
+    ObjectHistory history(reader, topic, {object, facts}, names, context.limits);
+    OffsetsState state(context, printing,
+                       {[&history](const TopicState& folded, const RecordView& view, const BatchContext& batch) {
+                            history.take(folded, view, batch);
+                        },
+                        [&history](const TopicState& folded) { history.begin(folded); }},
+                       [&history](std::int32_t partition) { return history.makeState(partition); });
+    int status = source.readState(printing.moment, StateBeginning::WholeLog,
+                                  [&state](const TopicEntry& entry) { return state.take(entry); });
+    state.finish();
+    if (const TopicNameOf better = history.betterNames()) {
+        if (source.canBeReadAgain()) {
+            context.remark("bscope: only a commit told the topic's id: reading again, for the owners before it");
+            return printHistoryWith(better, context, source, printing, object, facts);
+        }
+        context.remark("bscope: only a commit told the topic's id: the owners before it are not known");
+    }
+    HistoryPrinter printer(context, printing.isJson);
+    std::vector<HistoryChange> changes = history.changes();
+    std::erase_if(changes, [](const HistoryChange& change) { return !change.isChange && change.waiting.empty(); });
+    std::ranges::for_each(changes, [&printer](const HistoryChange& change) { printer.print(change); });
+    context.streams.out.flush();
+    if (!history.isSeen()) {
+        status = std::max(
+            status, context.fail(kDataError, fmt::format("no record that was read is about {}", escapedName(object))));
+    } else if (changes.empty() && !facts.empty()) {
+        status = std::max(
+            status, context.fail(kDataError, fmt::format("{} never had {}: --state shows how facts are "
+                                                         "called",
+                                                         escapedName(object),
+                                                         escapedName(fmt::format("{}", fmt::join(facts, ", "))))));
+    } else {
+        context.remark(
+            fmt::format("{}: {}", object,
+                        counted(static_cast<std::uint64_t>(std::ranges::count(changes, true, &HistoryChange::isChange)),
+                                "change", "changes")));
+    }
+    state.tellCounts();
+    return std::max(status, state.status());
+}
+
 }  // namespace
 
 int printAnswers(const CommandContext& context, OffsetsSource& source, const StatePrinting& printing) {
@@ -234,40 +279,7 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
 
 int printHistory(const CommandContext& context, OffsetsSource& source, const StatePrinting& printing,
                  const std::string& object, const std::vector<std::string>& facts) {
-    const TopicRecordReader reader(context.registry(), context.choice());
-    const InternalTopicFacts& topic = *reader.topic(printing.decodedAs);
-    ObjectHistory history(reader, topic, {object, facts}, source.topicNames(), context.limits);
-    OffsetsState state(context, printing,
-                       {[&history](const TopicState& folded, const RecordView& view, const BatchContext& batch) {
-                            history.take(folded, view, batch);
-                        },
-                        [&history](const TopicState& folded) { history.begin(folded); }},
-                       [&history](std::int32_t partition) { return history.makeState(partition); });
-    int status = source.readState(printing.moment, StateBeginning::WholeLog,
-                                  [&state](const TopicEntry& entry) { return state.take(entry); });
-    state.finish();
-    HistoryPrinter printer(context, printing.isJson);
-    std::vector<HistoryChange> changes = history.changes();
-    std::erase_if(changes, [](const HistoryChange& change) { return !change.isChange && change.waiting.empty(); });
-    std::ranges::for_each(changes, [&printer](const HistoryChange& change) { printer.print(change); });
-    context.streams.out.flush();
-    if (!history.isSeen()) {
-        status = std::max(
-            status, context.fail(kDataError, fmt::format("no record that was read is about {}", escapedName(object))));
-    } else if (changes.empty() && !facts.empty()) {
-        status = std::max(
-            status, context.fail(kDataError, fmt::format("{} never had {}: --state shows how facts are "
-                                                         "called",
-                                                         escapedName(object),
-                                                         escapedName(fmt::format("{}", fmt::join(facts, ", "))))));
-    } else {
-        context.remark(
-            fmt::format("{}: {}", object,
-                        counted(static_cast<std::uint64_t>(std::ranges::count(changes, true, &HistoryChange::isChange)),
-                                "change", "changes")));
-    }
-    state.tellCounts();
-    return std::max(status, state.status());
+    return printHistoryWith(source.topicNames(), context, source, printing, object, facts);
 }
 
 }  // namespace brokerscope

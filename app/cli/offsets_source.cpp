@@ -5,6 +5,8 @@
 #include "core/workbench/file_metadata.h"
 #include "core/workbench/metadata_log_reading.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <set>
 
 namespace brokerscope {
@@ -77,6 +79,13 @@ std::uint64_t OffsetsSource::bytesOfState(const StateMoment& moment, StateBeginn
         }
     }
     return bytes;
+}
+
+bool OffsetsSource::canBeReadAgain() const {
+    return std::ranges::all_of(m_options.files, [](const std::string& path) {
+        std::error_code ignored;
+        return std::filesystem::is_regular_file(path, ignored) || std::filesystem::is_directory(path, ignored);
+    });
 }
 
 int OffsetsSource::readState(const StateMoment& moment, StateBeginning beginning, const TakeTopicEntry& take) {

@@ -29,6 +29,9 @@ Result<std::optional<KeyRecords>> keyRecordsOf(const PartitionHistory& history, 
     if (const auto read = history.follow(*subject, first, followed, cancel); !read) {
         return tl::unexpected<Error>(read.error());
     }
+    if (const TopicNameOf better = followed.betterNames()) {
+        return keyRecordsOf(history, offset, better, cancel);
+    }
     KeyRecords found{subject->object, subject->path, {}, first, followed.isOfOnePartition()};
     for (HistoryChange& change : followed.changes()) {
         const std::int64_t at = change.record.offset;

@@ -73,7 +73,7 @@ ObjectHistory::ObjectHistory(const TopicRecordReader& reader, const InternalTopi
     for (const std::string& fact : m_wanted.facts) {
         const auto committed = partitionIn(fact, kOffsetFacts);
         const auto owned = committed ? committed : partitionIn(fact, kOwnerFacts);
-        if (owned) {
+        if (owned && std::ranges::find(m_owned, *owned) == m_owned.end()) {
             m_owned.push_back(*owned);
         }
     }
@@ -102,13 +102,29 @@ bool ObjectHistory::isObject(const StateObjectId& id) const {
 
 // Commits change nothing of the members; one may tell the id of its topic, which assignments name.
 void ObjectHistory::findHolders(const GroupStateReplay& replay, const GroupState& group, Followed& followed,
-                                bool isAnew) const {
+                                bool isAnew) {
     followed.holders.resize(m_owned.size());
     for (std::size_t i = 0; i < m_owned.size(); ++i) {
         if (isAnew || followed.holders[i].empty()) {
             followed.holders[i] = holdersOf(replay, group, m_owned[i], m_data, m_nameOf);
+            const Uuid id = committedTopicId(replay, group, m_owned[i]);
+            if (!id.isZero() && group.type == GroupType::Consumer && !(m_nameOf && m_nameOf(id))) {
+                m_namesOfCommits.emplace(id, m_owned[i].topic);
+            }
         }
     }
+}
+
+TopicNameOf ObjectHistory::betterNames() const {
+    if (m_namesOfCommits.empty()) {
+        return {};
+    }
+    return [names = m_namesOfCommits, nameOf = m_nameOf](const Uuid& id) -> std::optional<std::string> {
+        if (const auto found = names.find(id); found != names.end()) {
+            return found->second;
+        }
+        return nameOf ? nameOf(id) : std::nullopt;
+    };
 }
 
 std::vector<StateFact> ObjectHistory::committedFacts(const GroupStateReplay& replay, const GroupState& group) const {
@@ -126,7 +142,7 @@ std::vector<StateFact> ObjectHistory::committedFacts(const GroupStateReplay& rep
 
 // Offsets alone are asked for one by one: a group may have many more.
 std::optional<StateObject> ObjectHistory::objectOf(const TopicState& state, const StateObjectId& id, Followed& followed,
-                                                   bool isAnew) const {
+                                                   bool isAnew) {
     const auto* groups = dynamic_cast<const GroupTopicState*>(&state);
     const GroupState* group = groups == nullptr ? nullptr : groups->replay().find(id.id);
     const bool isOfPartitions = group != nullptr && !m_owned.empty() && m_owned.size() == m_wanted.facts.size();

@@ -57,6 +57,9 @@ public:
     void take(const TopicState& state, const RecordView& view, const BatchContext& batch);
     // By partition, in the order of the records.
     std::vector<HistoryChange> changes() const;
+    // Assignments name topics by ids, and where `nameOf` does not know one, only the first commit tells it: owners
+    // before that were missed. Then these are the names to read the records again with; else it is empty.
+    TopicNameOf betterNames() const;
     // Whether any record was about the object, or a snapshot had it.
     bool isSeen() const { return m_isSeen; }
     // Whether it is the offset of one partition that is wanted, so that holders are told.
@@ -70,9 +73,9 @@ private:
     void operation(const GroupOperation& operation);
     bool isFact(const std::string& name) const;
     bool isObject(const StateObjectId& id) const;
-    void findHolders(const GroupStateReplay& replay, const GroupState& group, Followed& followed, bool isAnew) const;
+    void findHolders(const GroupStateReplay& replay, const GroupState& group, Followed& followed, bool isAnew);
     std::optional<StateObject> objectOf(const TopicState& state, const StateObjectId& id, Followed& followed,
-                                        bool isAnew) const;
+                                        bool isAnew);
     std::vector<StateFact> committedFacts(const GroupStateReplay& replay, const GroupState& group) const;
     void compare(Partition& partition, const TopicState& state, const StateObjectId& id, HistoryChange change,
                  bool isOfMembers);
@@ -84,6 +87,7 @@ private:
     NestedOpener m_opener;
     MemberData m_data;
     TopicNameOf m_nameOf;
+    std::map<Uuid, std::string> m_namesOfCommits;  // that m_nameOf does not know
     Limits m_limits;
     bool m_isSeen = false;
     std::map<std::int32_t, std::unique_ptr<Partition>> m_partitions;

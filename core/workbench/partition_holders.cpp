@@ -17,12 +17,12 @@ class HolderSearch {
 public:
     HolderSearch(const GroupStateReplay& replay, const GroupState& group, const HeldPartition& partition,
                  const MemberData& data, const TopicNameOf& nameOf)
-        : m_group(group), m_partition(partition), m_data(data), m_nameOf(nameOf) {
-        const auto topic = replay.topicNumber(partition.topic);
-        const auto commit = topic ? group.offsets.find({*topic, partition.partition}) : group.offsets.end();
-        m_topicId = commit != group.offsets.end() ? commit->second.topicId : Uuid();
-        m_subtopology = subtopologyOf(partition.topic);
-    }
+        : m_group(group)
+        , m_partition(partition)
+        , m_data(data)
+        , m_nameOf(nameOf)
+        , m_topicId(committedTopicId(replay, group, partition))
+        , m_subtopology(subtopologyOf(partition.topic)) {}
 
     std::vector<PartitionHolder> find() const {
         std::vector<PartitionHolder> holders;
@@ -105,6 +105,12 @@ std::optional<HeldPartition> heldPartition(std::string_view name) {
     const auto [at, error] = std::from_chars(name.data() + dash + 1, end, number);
     return error == std::errc() && at == end ? std::optional(HeldPartition{std::string(name.substr(0, dash)), number})
                                              : std::nullopt;
+}
+
+Uuid committedTopicId(const GroupStateReplay& replay, const GroupState& group, const HeldPartition& partition) {
+    const auto topic = replay.topicNumber(partition.topic);
+    const auto commit = topic ? group.offsets.find({*topic, partition.partition}) : group.offsets.end();
+    return commit != group.offsets.end() ? commit->second.topicId : Uuid();
 }
 
 std::vector<PartitionHolder> holdersOf(const GroupStateReplay& replay, const GroupState& group,

@@ -26,9 +26,14 @@ struct PartitionHolder {
 struct HeldPartition {
     std::string topic;
     std::int32_t partition = -1;
+
+    bool operator==(const HeldPartition&) const = default;
 };
 // "orders-3", as facts of a group call it; nothing: no number stands behind the last dash.
 std::optional<HeldPartition> heldPartition(std::string_view name);
+
+// As the group's commit of the partition has it; zero: there is none, or it is of a version without ids.
+Uuid committedTopicId(const GroupStateReplay& replay, const GroupState& group, const HeldPartition& partition);
 
 // Who has a partition by the records of its group: in a classic group by the assignment that the leader gave, in the
 // others by what the member reached, in the order of their ids. Several in share groups, and where records of compacted

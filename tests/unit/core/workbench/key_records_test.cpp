@@ -123,7 +123,7 @@ TEST(KeyRecords, CommitsTellTheIdOfTheirTopic) {
     ASSERT_NE(history, nullptr);
     const auto records = recordsOf(*history, 2);
     ASSERT_TRUE(records);
-    EXPECT_EQ(told(*records), "2 a") << "the commit told whose id it is";
+    EXPECT_EQ(told(*records), "1 a 2 a") << "the commit told whose id it is";
 }
 
 TEST(KeyRecords, CommitsOfTransactionsSayWhatBecameOfThem) {

@@ -30,12 +30,15 @@ std::string assigned(const std::vector<std::int32_t>& partitions) {
     return {all.begin(), all.end()};
 }
 
+std::optional<std::string> nameOfTheTopic(const Uuid& id) {
+    return id == kTopic ? std::optional<std::string>("t") : std::nullopt;
+}
+
 class HistoryOf {
 public:
-    HistoryOf(std::string_view word, HistoryWanted wanted)
+    HistoryOf(std::string_view word, HistoryWanted wanted, TopicNameOf nameOf = nameOfTheTopic)
         : m_reader(SchemaRegistry::embedded())
-        , m_history(m_reader, *m_reader.topicByWord(word), std::move(wanted),
-                    [](const Uuid& id) { return id == kTopic ? std::optional<std::string>("t") : std::nullopt; })
+        , m_history(m_reader, *m_reader.topicByWord(word), std::move(wanted), std::move(nameOf))
         , log(word, {},
               {[this](const TopicState& state, const RecordView& view, const BatchContext& batch) {
                    m_history.take(state, view, batch);
@@ -102,6 +105,18 @@ TEST(ObjectHistory, OwnersOfTheNewProtocolAreKnownByTheIdsOfTopics) {
     history.log.write({current(kCurrentOfConsumer, "a", {2, 1, 1, {1}, {2}, {}})});  // it still has what it gives up
     history.log.write({current(kCurrentOfConsumer, "a", {2, 1, 0, {1}, {}, {}})});
     EXPECT_THAT(history.lines(), ElementsAre("0:1 owners[t-2]: - -> a", "0:3 owners[t-2]: a -> -"));
+}
+
+TEST(ObjectHistory, ACommitTellsTheTopicIdForASecondReading) {
+    const auto read = [](TopicNameOf nameOf) {
+        HistoryOf history("offsets", {"g", {"owners[t-2]", "offsets[t-2]"}}, std::move(nameOf));
+        history.log.write({member(kMetadataOfConsumer, "a"), current(kCurrentOfConsumer, "a", {1, 0, 0, {2}, {}, {}})});
+        history.log.write({commit(2, 40)});
+        return std::pair(history.lines(), history.history().betterNames());
+    };
+    const auto [lines, stillBetter] = read(read({}).second);
+    EXPECT_THAT(lines, ElementsAre("0:1 owners[t-2]: - -> a", "0:2 offsets[t-2]: - -> 40"));
+    EXPECT_FALSE(stillBetter);
 }
 
 // The topology says which subtopology reads the topic.
