@@ -26,6 +26,11 @@ bool TopicSizes::add(const NodeRef& body) {
     return isTold;
 }
 
+std::map<std::int64_t, std::int64_t> TopicSizes::bytesByPartition(const std::string& topic) const {
+    const auto found = m_partitions.find(topic);
+    return found == m_partitions.end() ? std::map<std::int64_t, std::int64_t>() : found->second;
+}
+
 std::int64_t TopicSizes::bytes(const std::string& topic) const {
     const auto found = m_partitions.find(topic);
     if (found == m_partitions.end()) {

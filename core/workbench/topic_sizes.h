@@ -16,6 +16,7 @@ public:
     bool add(const NodeRef& body);
     // -1: not known.
     std::int64_t bytes(const std::string& topic) const;
+    std::map<std::int64_t, std::int64_t> bytesByPartition(const std::string& topic) const;  // of those that are known
 
 private:
     std::map<std::string, std::map<std::int64_t, std::int64_t>> m_partitions;

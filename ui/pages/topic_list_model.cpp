@@ -80,6 +80,19 @@ QString ListedTopic::path() const {
     return opened;
 }
 
+std::map<std::int64_t, std::int64_t> ListedTopic::bytesByPartition() const {
+    auto sizes = bytesOnBrokers;
+    for (const TopicSegment& segment : segments) {
+        sizes[segment.partition] += static_cast<std::int64_t>(segment.size);
+    }
+    if (captured != nullptr) {
+        for (const CapturedPartition& partition : captured->partitions) {
+            sizes[partition.partition] = static_cast<std::int64_t>(partition.bytes);
+        }
+    }
+    return sizes;
+}
+
 std::vector<int> ListedTopic::partitionNumbers() const {
     std::set<int> numbers;
     for (int i = 0; isOfCluster() && i < partitions; ++i) {
@@ -112,7 +125,10 @@ void TopicListModel::setCluster(const ClusterSnapshot* snapshot) {
 
 void TopicListModel::setSizes(const TopicSizes& sizes) {
     for (ListedTopic& topic : m_topics) {
-        topic.bytes = topic.isOfCluster() ? sizes.bytes(topic.name.toStdString()) : topic.bytes;
+        if (topic.isOfCluster()) {
+            topic.bytes = sizes.bytes(topic.name.toStdString());
+            topic.bytesOnBrokers = sizes.bytesByPartition(topic.name.toStdString());
+        }
     }
     if (!m_topics.empty()) {
         Q_EMIT dataChanged(index(0, SizeColumn), index(rowCount() - 1, SizeColumn));

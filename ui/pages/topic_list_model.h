@@ -8,6 +8,7 @@
 #include <QAbstractTableModel>
 #include <QSortFilterProxyModel>
 
+#include <map>
 #include <vector>
 
 namespace brokerscope {
@@ -20,9 +21,10 @@ struct ListedTopic {
     int partitions = 0;
     std::int64_t bytes = -1;  // -1: not known
     bool isInternal = false;
-    std::vector<TopicSegment> segments = {};  // of a topic in files
-    QString opened = {};                      // the folder or file that they were listed of
-    SharedCapturedTopic captured = nullptr;   // of one in a capture
+    std::vector<TopicSegment> segments = {};                   // of a topic in files
+    QString opened = {};                                       // the folder or file that they were listed of
+    SharedCapturedTopic captured = nullptr;                    // of one in a capture
+    std::map<std::int64_t, std::int64_t> bytesOnBrokers = {};  // by partition
 
     TopicOrigin origin() const {
         return captured != nullptr ? TopicOrigin::Capture
@@ -34,6 +36,7 @@ struct ListedTopic {
     QString path() const;
     // Ascending; of files and captures there may be some of the topic's partitions only.
     std::vector<int> partitionNumbers() const;
+    std::map<std::int64_t, std::int64_t> bytesByPartition() const;  // of those that are known
 };
 
 // The topics of the cluster, and of files and captures that were opened. GUI thread.

@@ -69,6 +69,8 @@ TopicReadingBar::TopicReadingBar(QWidget* parent)
 void TopicReadingBar::addChoices() {
     m_partition = new QComboBox(this);
     m_partition->setAccessibleName(tr("Partition"));
+    m_partition->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_partition->setMinimumWidth(PageMetrics::kProgressWidth / 2);
     m_from = new QComboBox(this);
     m_from->setAccessibleName(tr("Where to begin"));
     m_from->addItems({tr("from the beginning"), tr("from the end"), tr("from offset"), tr("from time")});
@@ -122,12 +124,12 @@ void TopicReadingBar::addButtons() {
 void TopicReadingBar::setTopic(const ListedTopic* topic) {
     m_isLive = topic != nullptr && topic->isOfCluster();
     m_name->setText(topic != nullptr ? topic->name : QString());
-    showSize(topic);
     m_partition->clear();
     m_partition->addItem(tr("all partitions"), kAllPartitions);
     for (const int partition : topic != nullptr ? topic->partitionNumbers() : std::vector<int>()) {
         m_partition->addItem(tr("partition %1").arg(partition), partition);
     }
+    showSize(topic);
     if (auto* places = qobject_cast<QStandardItemModel*>(m_from->model())) {
         places->item(static_cast<int>(FetchFrom::End))->setEnabled(m_isLive);
     }
@@ -145,6 +147,14 @@ void TopicReadingBar::showSize(const ListedTopic* topic) {
         facts = countText(static_cast<std::uint64_t>(topic->partitions), tr("partition"), tr("partitions"));
         if (topic->bytes >= 0) {
             facts += QStringLiteral(" · ") + bytesCountText(static_cast<std::uint64_t>(topic->bytes));
+        }
+        const auto sizes = topic->bytesByPartition();
+        for (int row = 0; row < m_partition->count(); ++row) {
+            if (const auto size = sizes.find(m_partition->itemData(row).toInt()); size != sizes.end()) {
+                m_partition->setItemText(row, tr("partition %1 · %2")
+                                                  .arg(size->first)
+                                                  .arg(bytesCountText(static_cast<std::uint64_t>(size->second))));
+            }
         }
     }
     m_facts->setText(facts);

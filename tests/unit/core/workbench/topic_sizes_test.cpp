@@ -30,6 +30,7 @@ TEST(TopicSizes, TheLargestReplicaOfEachPartitionCounts) {
         {"errorCode":0,"logDir":"/a","topics":[{"name":"orders","partitions":[
             {"partitionIndex":0,"partitionSize":90,"offsetLag":1,"isFutureKey":false}]}]}]})"))));
     EXPECT_EQ(sizes.bytes("orders"), 107);
+    EXPECT_EQ(sizes.bytesByPartition("orders").at(0), 100);
 }
 
 TEST(TopicSizes, ErrorsTellNothing) {
