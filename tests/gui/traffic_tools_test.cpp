@@ -29,6 +29,9 @@ TEST_F(ConnectedWindow, AnErrorIsFoundPinnedAndCounted) {
     ASSERT_TRUE(waitUntil([&] { return page.model().nextProblem({}, false).isValid(); }));
     QTest::keyClick(&m_window, Qt::Key_F7);
     QTest::keyClick(&m_window, Qt::Key_P, Qt::ControlModifier);
+    QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_FALSE(page.model().nextProblem({}, false).data(TrafficModel::PinnedRole).toBool());
+    QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
     page.setFilterText(QStringLiteral("api:Metadata version:9"));
     ASSERT_TRUE(waitUntil([&] { return page.model().rowCount() == 2; }));
     QTest::keyClick(&m_window, Qt::Key_I, Qt::ControlModifier);

@@ -17,6 +17,9 @@
 #include <QMenu>
 #include <QScopedValueRollback>
 #include <QTableView>
+#include <QUndoStack>
+
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -27,6 +30,27 @@ constexpr std::array kUsualRow{
     "00:00:00.000", "Conn.",    "127.0.0.1:00000", "AddPartitionsToTxn",        "Version", "Correlation", "999 999 B",
     "Response",     "999.9 ms", "Throttle",        "UNKNOWN_TOPIC_OR_PARTITION"};
 
+// Exchanges the marks of a row for others, and back.
+class MarkChange : public QUndoCommand {
+public:
+    MarkChange(TrafficModel& model, ExchangeId id, bool togglesPin, QString note)
+        : m_model(model), m_id(id), m_togglesPin(togglesPin), m_note(std::move(note)) {}
+
+    void undo() override { redo(); }
+    void redo() override {
+        const QModelIndex row = m_model.indexOf(m_id);
+        setObsolete(!row.isValid());  // evicted: there is nothing left to mark
+        m_model.setNote(row, std::exchange(m_note, m_model.note(m_id)));
+        m_model.setPinned(row, row.data(TrafficModel::PinnedRole).toBool() != m_togglesPin);
+    }
+
+private:
+    TrafficModel& m_model;
+    ExchangeId m_id;
+    bool m_togglesPin;
+    QString m_note;
+};
+
 }  // namespace
 
 TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, QWidget* parent)
@@ -35,7 +59,9 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
     , m_model(model)
     , m_table(table)
     , m_delegate(new TrafficDelegate(registry, model, table))
-    , m_follower(new EndFollower(table)) {
+    , m_follower(new EndFollower(table))
+    , m_markChanges(new QUndoStack(this)) {
+    connect(&model, &TrafficModel::modelReset, m_markChanges, &QUndoStack::clear);
     setToolTip(tr("Pins, notes, colours, columns and statistics"));
     table.setItemDelegate(m_delegate);
     setUpMenu();
@@ -134,7 +160,9 @@ void TrafficTools::setFollowing(bool following) {
 }
 
 void TrafficTools::togglePin() {
-    m_model.setPinned(m_table.currentIndex(), !m_table.currentIndex().data(TrafficModel::PinnedRole).toBool());
+    if (const auto exchange = m_model.exchange(m_table.currentIndex())) {
+        m_markChanges->push(new MarkChange(m_model, exchange->id, true, m_model.note(exchange->id)));
+    }
 }
 
 void TrafficTools::askForNote() {
@@ -147,8 +175,9 @@ void TrafficTools::askForNote() {
     dialog->setWindowTitle(tr("Note"));
     dialog->setLabelText(tr("Stands before the summary, where the filter finds it, as long as this list is open:"));
     dialog->setTextValue(m_model.note(exchange->id));
-    connect(dialog, &QInputDialog::textValueSelected, this,
-            [this, id = exchange->id](const QString& note) { m_model.setNote(m_model.indexOf(id), note.trimmed()); });
+    connect(dialog, &QInputDialog::textValueSelected, this, [this, id = exchange->id](const QString& note) {
+        m_markChanges->push(new MarkChange(m_model, id, false, note.trimmed()));
+    });
     dialog->open();
 }
 

@@ -8,6 +8,7 @@
 #include <map>
 
 class QTableView;
+class QUndoStack;
 
 namespace brokerscope {
 
@@ -29,6 +30,7 @@ public:
     void setFollowing(bool following);  // the end of the list
     void togglePin();                   // of the chosen exchange
     void askForNote();
+    QUndoStack& markChanges() const { return *m_markChanges; }  // of pins and notes, until other rows are listed
     void askForRules();
     void stepToProblem(bool backwards);
     void showStatistics();
@@ -51,6 +53,7 @@ private:
     QTableView& m_table;
     TrafficDelegate* m_delegate;
     EndFollower* m_follower;
+    QUndoStack* m_markChanges;
     QAction* m_following = nullptr;
     QAction* m_grouping = nullptr;
     StatisticsWindow* m_statistics = nullptr;

@@ -32,6 +32,7 @@
 #include <QApplication>
 #include <QMenu>
 #include <QTableView>
+#include <QUndoStack>
 
 #include <algorithm>
 
@@ -193,11 +194,15 @@ void MainWindow::setUpEditing() {
     on(ActionId::UndoChange, [this] {
         if (page() == Page::Compose) {
             m_compose->draft().undo();
+        } else if (page() == Page::Traffic) {
+            m_traffic->tools().markChanges().undo();
         }
     });
     on(ActionId::RedoChange, [this] {
         if (page() == Page::Compose) {
             m_compose->draft().redo();
+        } else if (page() == Page::Traffic) {
+            m_traffic->tools().markChanges().redo();
         }
     });
 }
