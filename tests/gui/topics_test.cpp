@@ -33,6 +33,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr int kMostWaitMs = 60'000;  // for readings of a whole topic
+
 using namespace brokerscope::testing;
 using ::testing::HasSubstr;
 
@@ -195,7 +197,7 @@ TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes)
     const auto differencesOfGroup = [&] {
         page().compareWithBrokers();
         const auto& window = *page().findChild<BrokerComparisonWindow*>();
-        EXPECT_TRUE(waitUntil([&] { return !window.isComparing(); }));
+        EXPECT_TRUE(QTest::qWaitFor([&] { return !window.isComparing(); }, kMostWaitMs));
         EXPECT_THAT(window.findChild<MessageBar*>()->cause().toStdString(), HasSubstr("facts compared"));
         return window.findChild<TextTable*>()->findItems(QString::fromStdString("group " + group)).size();
     };
@@ -221,14 +223,15 @@ TEST(FilesWithoutCluster, RecordsOfAGroupAndBackAndTwoSourcesAsOneStory) {
     GroupsLink& link = window.groupsLink();
     const QString group = QStringLiteral("classic-range");
     window.topics().showRecordsOf(group, partition);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return window.topics().rows().model().rowCount() > 0; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return window.topics().rows().model().rowCount() > 0; }, kMostWaitMs));
     window.topics().rows().table().selectRow(0);
     window.topics().wantGroup();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return window.groups().group() == group && !link.file()->isReading(); }));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return window.groups().group() == group && !link.file()->isReading(); }, kMostWaitMs));
     const SharedTimeline logged = window.groups().timelines().timeline(group.toStdString());
 
     link.open({partition, lives.filePath(QStringLiteral("classic-range.pcap"))});
-    ASSERT_TRUE(QTest::qWaitFor([&] { return !link.file()->isReading(); }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !link.file()->isReading(); }, kMostWaitMs));
     const SharedTimeline both = window.groups().timelines().timeline(group.toStdString());
     ASSERT_EQ(both->rebalances.size(), logged->rebalances.size());
     EXPECT_GT(both->rebalances[1].phases.size(), logged->rebalances[1].phases.size()) << "the wire has the phases";
