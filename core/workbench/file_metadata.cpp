@@ -10,13 +10,13 @@ namespace brokerscope {
 namespace {
 
 std::unique_ptr<MetadataImageReplay> foldMetadata(const TopicRecordReader& reader, const FileTopic& files,
-                                                  const Limits& limits) {
+                                                  const Limits& limits, const CancelToken& cancel) {
     using Step = TopicSegmentReader::Step;
     TopicStateFold fold(
         [&](std::int32_t partition) { return std::make_unique<MetadataImageReplay>(reader, partition, limits); }, {},
         limits);
     TopicSegmentReader segments(segmentsOfState(files, {}, limits), limits);
-    for (Step step{}; (step = segments.next()) != Step::End;) {
+    for (Step step{}; !cancel.isCancelled() && (step = segments.next()) != Step::End;) {
         if (step == Step::Part && segments.part().skipped == 0) {
             fold.take(entryOf(segments.segment(), segments.part().entry));
         }
@@ -29,15 +29,16 @@ std::unique_ptr<MetadataImageReplay> foldMetadata(const TopicRecordReader& reade
 }  // namespace
 
 std::unique_ptr<MetadataImageReplay> metadataOfFiles(const TopicRecordReader& reader,
-                                                     const std::vector<std::string>& paths, const Limits& limits) {
+                                                     const std::vector<std::string>& paths, const Limits& limits,
+                                                     const CancelToken& cancel) {
     for (const std::string& path : paths) {
-        const auto listing = listFileTopics(path);
+        const auto listing = listFileTopics(path, cancel);
         if (!listing) {
             continue;
         }
         const auto found = std::ranges::find(*listing, kMetadataTopic, &FileTopic::topic);
         if (found != listing->end()) {
-            return foldMetadata(reader, *found, limits);
+            return foldMetadata(reader, *found, limits, cancel);
         }
     }
     return nullptr;

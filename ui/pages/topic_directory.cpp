@@ -198,7 +198,7 @@ void TopicDirectory::open(const QString& path) {
     const auto names = std::make_shared<decltype(m_fileTopics)>();
     const auto listing = onPool([path = path.toStdString(), cancel = m_listing, context = m_context.frozen(), names] {
         const TopicRecordReader reader(context.registry());
-        if (const auto metadata = metadataOfFiles(reader, {path}, context.limits())) {
+        if (const auto metadata = metadataOfFiles(reader, {path}, context.limits(), cancel)) {
             for (const auto& [id, topic] : metadata->image().topics) {
                 names->emplace(id, topic.name);
             }
