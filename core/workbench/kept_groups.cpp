@@ -121,20 +121,28 @@ private:
 KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits)
     : m_registry(registry), m_limits(limits), m_exchanges(std::make_shared<ExchangeStore>(kKeptExchanges)) {}
 
-void KeptGroups::read(const std::string& path, const Take& take, const CancelToken& cancel) {
+bool KeptGroups::isOfSegments(const std::string& path) {
     std::error_code code;
-    const bool isFolder = std::filesystem::is_directory(path, code);
-    const auto files = isFolder ? Result<std::vector<FileEntry>>() : listFiles(path, cancel);
-    const bool isSegments = isFolder || (files && !files->empty() && files->front().content == FileContent::Batches);
-    if (isSegments) {
-        readSegments(path, take, cancel);
-        return;
+    if (std::filesystem::is_directory(path, code)) {
+        return true;
     }
-    auto file = FileByteSource::open(path);
-    if (file) {
-        readExchanges(path, std::move(*file), take, cancel);
-    } else {
-        take({{0, 0, false, file.error()}, {}, 0, 0});
+    const auto files = listFiles(path, {});
+    return files && !files->empty() && files->front().content == FileContent::Batches;
+}
+
+void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
+    std::vector<std::string> ofSegments;
+    for (const std::string& path : paths) {
+        if (isOfSegments(path)) {
+            ofSegments.push_back(path);
+        } else if (auto file = FileByteSource::open(path)) {
+            readExchanges(path, std::move(*file), take, cancel);
+        } else {
+            take({{0, 0, false, file.error()}, {}, 0, 0});
+        }
+    }
+    if (!ofSegments.empty()) {
+        readSegments(ofSegments, take, cancel);
     }
 }
 
@@ -185,30 +193,34 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
     give();
 }
 
-void KeptGroups::readSegments(const std::string& path, const Take& take, const CancelToken& cancel) {
+void KeptGroups::readSegments(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
     KeptGroupsPiece piece;
-    const auto topic = offsetsAt(path, cancel);
-    if (!topic) {
-        piece.progress.failure = topic.error();
-        take(std::move(piece));
-        return;
+    std::vector<TopicSegment> all;
+    for (const std::string& path : paths) {
+        if (const auto topic = offsetsAt(path, cancel)) {
+            all.insert(all.end(), topic->segments.begin(), topic->segments.end());
+            piece.progress.size += topic->bytes;
+        } else {
+            piece.progress.failure = topic.error();
+        }
     }
+    std::ranges::stable_sort(all, {}, [](const TopicSegment& one) { return std::pair(one.partition, one.offset); });
     {
         const std::lock_guard lock(m_mutex);
-        m_segments = topic->segments;
+        m_segments = all;
     }
-    piece.progress.size = topic->bytes;
     GroupSourcesOptions options;
+    options.feed = m_feeds++;
     options.limits = m_limits;
     GroupSources groups(m_registry, options);
     const TopicRecordReader names(m_registry);
-    if (const auto metadata = metadataOfFiles(names, {path}, m_limits)) {
+    if (const auto metadata = metadataOfFiles(names, paths, m_limits, cancel)) {
         for (const auto& [id, named] : metadata->image().topics) {
             groups.learnTopic(id, named.name);
         }
     }
     SegmentGroups segments(groups, piece, take, m_limits);
-    TopicSegmentReader reader(topic->segments, m_limits);
+    TopicSegmentReader reader(all, m_limits);
     using Step = TopicSegmentReader::Step;
     for (Step step{}; !cancel.isCancelled() && (step = reader.next()) != Step::End;) {
         step == Step::Part ? segments.part(reader) : segments.fileEnd(reader);

@@ -37,7 +37,10 @@ public:
     using Take = std::function<void(KeptGroupsPiece piece)>;
     // Gives piece after piece, the last one too where there is nothing in it. Cancelled: what was read stays good. The
     // files behind a segment that cannot be read to its end are read all the same; its failure is that of the progress.
-    void read(const std::string& path, const Take& take, const CancelToken& cancel = {});
+    // The segments of all paths are replayed as one log, after the captures and recordings, each of which begins anew.
+    void read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel = {});
+    // Whether it is a folder or segment rather than a capture or recording. Looks at the file's first bytes.
+    static bool isOfSegments(const std::string& path);
 
     // The exchanges that events name; the oldest of a long file are not kept. None of segments.
     const std::shared_ptr<ExchangeStore>& exchanges() const { return m_exchanges; }
@@ -48,7 +51,7 @@ public:
 private:
     void readExchanges(const std::string& path, std::shared_ptr<const ByteSource> file, const Take& take,
                        const CancelToken& cancel);
-    void readSegments(const std::string& path, const Take& take, const CancelToken& cancel);
+    void readSegments(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel);
     std::shared_ptr<const ValueTree> batchOfSegments(const RecordPlace& place) const;
     std::shared_ptr<const ValueTree> batchOfExchanges(const RecordPlace& place) const;
 

@@ -33,6 +33,11 @@ QString FileGroupsFeed::name() const {
     return names.join(QStringLiteral(" + "));
 }
 
+QString FileGroupsFeed::pathOfRecords() const {
+    const auto found = std::ranges::find_if(m_paths, KeptGroups::isOfSegments, &QString::toStdString);
+    return found != m_paths.end() ? *found : m_paths.constFirst();
+}
+
 void FileGroupsFeed::start() {
     if (m_kept == nullptr) {
         auto kept = std::make_shared<KeptGroups>(m_context.registry(), m_context.limits());
@@ -87,9 +92,9 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         }
         hand(std::move(piece), false);
     };
-    for (const QString& path : std::as_const(m_paths)) {
-        kept->read(path.toStdString(), take, m_cancel);
-    }
+    std::vector<std::string> paths;
+    std::ranges::transform(std::as_const(m_paths), std::back_inserter(paths), &QString::toStdString);
+    kept->read(paths, take, m_cancel);
     std::ranges::sort(together, isBefore);
     last.events = std::move(together);
     hand(std::move(last), true);

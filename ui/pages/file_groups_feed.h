@@ -29,6 +29,7 @@ public:
     void cancel() { m_cancel.cancel(); }
 
     const QStringList& paths() const { return m_paths; }  // at least one; together they tell one story
+    QString pathOfRecords() const;                        // the likeliest of them to have records of __consumer_offsets
     bool isReading() const { return m_isReading; }
     const FileProgress& progress() const { return m_progress; }
     // For what is behind an event; any thread.

@@ -70,7 +70,7 @@ void MainWindow::showRecordsOf(const QString& group) {
     if (!group.isEmpty()) {
         showPage(Page::Topics);
         const FileGroupsFeed* file = m_groupsLink->file();
-        m_topics->showRecordsOf(group, file != nullptr ? file->paths().constFirst() : QString());
+        m_topics->showRecordsOf(group, file != nullptr ? file->pathOfRecords() : QString());
     }
 }
 

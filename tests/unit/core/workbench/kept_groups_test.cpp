@@ -25,7 +25,7 @@ struct ReadGroups {
 ReadGroups readGroups(KeptGroups& kept, const std::string& path, const CancelToken& cancel = {}) {
     ReadGroups read;
     kept.read(
-        path,
+        {path},
         [&](KeptGroupsPiece piece) {
             read.events.insert(read.events.end(), piece.events.begin(), piece.events.end());
             read.last = std::move(piece);

@@ -142,6 +142,21 @@ TEST(SegmentGaps, FactsOfADamagedBatchAreDoubtful) {
     EXPECT_EQ(group->doubtful[0].sentence(), "the batch of records 0:0 is damaged");
 }
 
+TEST(SegmentGaps, SegmentsThatAreOpenedTogetherAreOneLog) {
+    SegmentsOnDisk log;
+    log.write(0, {0, 1});
+    log.write(2, {2});
+    const auto segments = listFileTopics(log.path()).value().front().segments;
+    KeptGroups kept(SchemaRegistry::embedded());
+    std::vector<GroupEvent> events;
+    kept.read({segments.at(1).path, segments.at(0).path},
+              [&](KeptGroupsPiece piece) { std::ranges::move(piece.events, std::back_inserter(events)); });
+    EXPECT_GE(events.size(), 3u);
+    EXPECT_TRUE(std::ranges::is_sorted(events, {}, &GroupEvent::timeMs));
+    EXPECT_NE(kept.batchOf({18, 0}), nullptr);
+    EXPECT_NE(kept.batchOf({18, 2}), nullptr);
+}
+
 TEST(SegmentGaps, GroupsAreNotSeenWhereASegmentIsNotThere) {
     SegmentsOnDisk log;
     log.write(0, {0, 1, 2});
@@ -149,7 +164,7 @@ TEST(SegmentGaps, GroupsAreNotSeenWhereASegmentIsNotThere) {
     KeptGroups kept(SchemaRegistry::embedded());
     std::vector<GroupEvent> events;
     RecordFaults faults;
-    kept.read(log.path(), [&](KeptGroupsPiece piece) {
+    kept.read({log.path()}, [&](KeptGroupsPiece piece) {
         events.insert(events.end(), piece.events.begin(), piece.events.end());
         faults = piece.faults;
     });
