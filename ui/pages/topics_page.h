@@ -55,6 +55,7 @@ public:
     // The records that are shown, to a file; saved() follows.
     void saveAs(TopicExportForm form, const QString& path);
 
+    bool hasReading() const { return m_reading != nullptr; }  // going on or over
     bool isReading() const { return m_reading != nullptr && !m_reading->status().isOver; }
     TopicPicker& picker() const { return *m_picker; }
     TopicReadingBar& bar() const { return *m_bar; }

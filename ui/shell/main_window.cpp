@@ -472,7 +472,8 @@ void MainWindow::openFiles(const QStringList& paths) {
     showPage(Page::Files);
     m_files->open(paths);
     for (const QString& path : paths) {
-        if (QFileInfo(path).isDir()) {
+        // Opening chooses a topic, which would end what is read there.
+        if (QFileInfo(path).isDir() && !m_topics->hasReading()) {
             m_topics->open(path);
         }
     }
