@@ -167,6 +167,7 @@ void TopicsPage::setCluster(const ClusterView& view) {
     m_detail->setNames(entityNames(m_snapshot.get()));
     m_picker->setCluster(m_snapshot.get());
     m_directory->setCluster(m_snapshot);
+    m_detail->setTopicNames(m_directory->topicNames());
     if (isVisible()) {
         m_directory->askSizes();
     }
