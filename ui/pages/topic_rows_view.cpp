@@ -189,7 +189,7 @@ void TopicRowsView::chooseRow(const SharedTopicPiece& piece, quint32 row) {
     }
 }
 
-void TopicRowsView::chooseRecord(int partition, qint64 offset) {
+bool TopicRowsView::chooseRecord(int partition, qint64 offset) {
     for (const SharedTopicPiece& piece : m_model->pieces()) {
         for (const TopicBatch& batch : piece->batches) {
             const bool isOfLog = batch.partition == partition && batch.place.checkpoint < 0;
@@ -199,11 +199,12 @@ void TopicRowsView::chooseRecord(int partition, qint64 offset) {
             for (std::uint32_t row = batch.firstRow; row < batch.firstRow + batch.rows; ++row) {
                 if (piece->rows[row].offset == offset) {
                     chooseRow(piece, row);
-                    return;
+                    return true;
                 }
             }
         }
     }
+    return false;
 }
 
 }  // namespace brokerscope

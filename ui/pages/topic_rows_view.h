@@ -26,8 +26,8 @@ public:
     void append(const std::vector<SharedTopicPiece>& pieces);
     void setFilterText(const QString& text);
     void focusFilter();
-    // Nothing where it was not read or the filter hides it.
-    void chooseRecord(int partition, qint64 offset);
+    // False: it was not read. Nothing happens where the filter hides it.
+    bool chooseRecord(int partition, qint64 offset);
     // What stands beside the count: why committed readers get no further.
     void setStability(const QString& text);
 

@@ -345,7 +345,12 @@ void TopicsPage::compareWithBrokers() {
     }
     delete findChild<BrokerComparisonWindow*>();
     auto* window = new BrokerComparisonWindow(this);
-    connect(window, &BrokerComparisonWindow::recordWanted, m_rows, &TopicRowsView::chooseRecord);
+    connect(window, &BrokerComparisonWindow::recordWanted, this, [this](int partition, qint64 offset) {
+        if (!m_rows->chooseRecord(partition, offset)) {
+            m_messages->showMessage(StatusKind::Info, tr("That record has not been read here."),
+                                    tr("Read partition %1 from offset %2 or before.").arg(partition).arg(offset));
+        }
+    });
     connect(m_picker, &TopicPicker::chosenChanged, window, &QWidget::close);
     window->compare(m_workbench, m_context, *m_picker->chosen(), m_snapshot);
     window->show();
