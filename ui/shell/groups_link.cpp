@@ -127,7 +127,7 @@ void GroupsLink::showLive() {
 }
 
 void GroupsLink::watchFrom(std::chrono::seconds past) {
-    if (std::exchange(m_past, past) != past) {
+    if (std::exchange(m_past, past) != past || past.count() > 0) {
         showLive();
     }
 }
