@@ -67,6 +67,7 @@ const QMap<QStyle::StyleHint, int>& styleHints() {
     static const QMap<QStyle::StyleHint, int> table = {
         {QStyle::SH_EtchDisabledText, 0},
         {QStyle::SH_DitherDisabledText, 0},
+        {QStyle::SH_DialogButtonBox_ButtonsHaveIcons, 0},
         {QStyle::SH_Widget_Animation_Duration, 0},
         {QStyle::SH_ItemView_ShowDecorationSelected, 1},
         {QStyle::SH_ItemView_PaintAlternatingRowColorsForEmptyArea, 0},
