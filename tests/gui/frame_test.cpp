@@ -64,14 +64,14 @@ TEST_F(FrameOfTheWindow, ThePaletteLeadsToApisFieldsAndErrorCodes) {
     goTo("not_coord", "error 16");
     EXPECT_EQ(m_window.page(), Page::Reference);
     EXPECT_EQ(m_window.reference().target().kind, ReferenceTarget::Kind::ErrorCodes);
-    goTo("retentiontimems", "field of OffsetCommitRequest");
+    goTo("retentiontimems", "field of OffsetCommitRequest up to v4");
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("OffsetCommit"));
 }
 
 TEST_F(FrameOfTheWindow, AClassicGroupIsJoinedStepByStep) {
     CollectionPanel& panel = m_window.compose().collection();
     panel.open(m_folder.path());
-    chooseEntry(panel, "Join a classic group");
+    goTo("join a classic", "chain");
     for (int step = 0; step < 5; ++step) {
         ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         panel.tree().setCurrentIndex(panel.model().index(step, 0, panel.model().index(0, 0)));

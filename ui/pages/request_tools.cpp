@@ -66,7 +66,8 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
     all->addSeparator();
-    addFaults(*all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform")));
+    m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
+    addFaults(*m_faults);
     all->addAction(tr("Write in pieces, or without ApiVersions…"), this, [this] {
         m_delivery->show();
         m_delivery->setFocus();

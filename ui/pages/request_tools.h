@@ -30,6 +30,7 @@ public:
     void leaveCluster();  // what was meant for it is not sent to the next one
     void paste();         // the clipboard, as readPastedRequest() takes it
     void malform(FrameFault fault);
+    const QMenu& faults() const { return *m_faults; }  // an action for each
     void sendAtAllVersions();
     void askToRepeat();
     // Whether texts of the form have variables, about which it asks: the bytes that are shown are those that are sent.
@@ -53,6 +54,7 @@ private:
     LatestWork m_pasting;
     Copying m_copying{this};
     DeliveryBar* m_delivery;
+    QMenu* m_faults = nullptr;
     AllVersionsWindow* m_allVersions = nullptr;
     RepeatWindow* m_repeat = nullptr;
 };

@@ -1,15 +1,19 @@
 #include "ui/shell/destinations.h"
 
+#include "core/collections/collection_template.h"
 #include "ui/models/reference_list_model.h"
+#include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/entity_directory.h"
 #include "ui/pages/groups_page.h"
 #include "ui/pages/reference_definition.h"
 #include "ui/pages/reference_page.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/topics_page.h"
 #include "ui/shell/main_window.h"
 
 #include <QAction>
+#include <QMenu>
 
 #include <utility>
 
@@ -30,7 +34,10 @@ void addFieldsOf(MainWindow& window, const MessageSpec& message, const StructSpe
     for (const FieldSpec& field : structure.fields) {
         const int version = std::min<int>(newest, field.versions.max);
         const QString fieldName = QString::fromStdString(field.name);
-        all.push_back({fieldName, Destinations::tr("field of %1").arg(name), QStringLiteral("tag"),
+        const QString place = version < message.validVersions.max
+                                  ? Destinations::tr("field of %1 up to v%2").arg(name).arg(version)
+                                  : Destinations::tr("field of %1").arg(name);
+        all.push_back({fieldName, place, QStringLiteral("tag"),
                        onPageOf(window, Page::Reference, [name, version, fieldName](MainWindow& at) {
                            at.reference().showDefinition(name, version);
                            at.reference().definition().showField(fieldName, name.endsWith(u"Response"));
@@ -86,6 +93,20 @@ void Destinations::addOfCluster(std::vector<Destination>& all) const {
     }
 }
 
+void Destinations::addOfCompose(std::vector<Destination>& all) const {
+    for (QAction* fault : m_window.compose().tools().faults().actions()) {
+        all.push_back({tr("Malform: %1").arg(fault->text()), tr("action"), QStringLiteral("warning"),
+                       onPageOf(m_window, Page::Compose, [fault](MainWindow&) { fault->trigger(); })});
+    }
+    for (const CollectionTemplate& chain : collectionTemplates()) {
+        all.push_back({tr("Template: %1").arg(QString::fromStdString(chain.title)), tr("chain"),
+                       pageIcon(Page::Compose), onPageOf(m_window, Page::Compose, [&chain](MainWindow& at) {
+                           at.compose().showCollection();
+                           at.compose().collection().addTemplate(chain);
+                       })});
+    }
+}
+
 void Destinations::addOfReference(std::vector<Destination>& all) const {
     for (const ErrorCodeInfo& error : m_window.registry().errorCodes()) {
         all.push_back({QString::fromStdString(error.name), tr("error %1").arg(error.code), QStringLiteral("error"),
@@ -121,6 +142,7 @@ void Destinations::give() {
         }
     }
     addOfCluster(all);
+    addOfCompose(all);
     for (QAction* action : m_window.actions()) {
         if (action->isEnabled() && std::ranges::count(kPages, action->text(), pageTitle) == 0) {
             const QString keys = action->shortcut().toString(QKeySequence::NativeText);

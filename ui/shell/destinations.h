@@ -24,6 +24,7 @@ private:
     void gatherFields();
     void give();
     void addOfCluster(std::vector<Destination>& all) const;
+    void addOfCompose(std::vector<Destination>& all) const;
     void addOfReference(std::vector<Destination>& all) const;
 
     MainWindow& m_window;
