@@ -3,6 +3,7 @@
 #include "core/base/error.h"
 #include "core/collections/request_file.h"
 
+#include <filesystem>
 #include <string>
 
 namespace brokerscope {
@@ -17,7 +18,15 @@ Result<std::string> requestFileName(const std::string& name);
 Result<void> saveRequestFile(const std::string& path, const RequestFile& file);
 // Nothing is replaced. Errors: FileUnwritable, also where `to` is there already.
 Result<void> renameRequestFile(const std::string& from, const std::string& to);
-// Errors: FileUnwritable.
-Result<void> deleteRequestFile(const std::string& path);
+// What it takes to bring a file back.
+struct DeletedRequestFile {
+    std::string path;
+    std::string text;
+    std::filesystem::perms permissions = {};
+};
+// Nothing: it is deleted, but was no plain file that could be read within CollectionLimits. Errors: FileUnwritable.
+Result<std::optional<DeletedRequestFile>> deleteRequestFile(const std::string& path);
+// Nothing is replaced. Errors: FileUnwritable, also where the file is there again.
+Result<void> restoreRequestFile(const DeletedRequestFile& file);
 
 }  // namespace brokerscope

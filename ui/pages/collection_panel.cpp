@@ -286,6 +286,7 @@ void CollectionPanel::read(const std::string& choose, bool opensIt) {
 
 // A folder without requests is none yet: the first one can be saved into it.
 void CollectionPanel::showNone(const Error& error) {
+    const bool hadRequests = m_read != nullptr;
     m_opening.cancel();
     m_read.reset();
     m_model->setCollection(nullptr);
@@ -293,6 +294,9 @@ void CollectionPanel::showNone(const Error& error) {
     m_pages->setCurrentIndex(0);
     updateRunState();
     if (error.id == MessageId::Other && QFileInfo(m_path).isDir()) {
+        if (hadRequests && !m_messages->isHidden()) {
+            return;  // the last one was deleted, and the message has the way back
+        }
         m_messages->showMessage(StatusKind::Info, tr("%1 has no requests yet.").arg(QFileInfo(m_path).fileName()),
                                 tr("Save the form into it, or begin with a template."));
     } else {

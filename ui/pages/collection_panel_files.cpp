@@ -204,7 +204,8 @@ void CollectionPanel::askToDelete() {
     m_messages->showMessage(StatusKind::Warning, tr("This deletes the file %1.").arg(QString::fromStdString(file)));
     connect(m_messages->addAction(tr("Delete %1").arg(requestTitle(file))), &QPushButton::clicked, this, [this, file] {
         m_messages->clear();
-        if (const auto deleted = deleteRequestFile(file); !deleted) {
+        const auto deleted = deleteRequestFile(file);
+        if (!deleted) {
             tell(deleted.error());
             return;
         }
@@ -212,6 +213,15 @@ void CollectionPanel::askToDelete() {
             m_edited.reset();
         }
         read();
+        if (!*deleted) {
+            return;
+        }
+        m_messages->showMessage(StatusKind::Info, tr("%1 is deleted.").arg(requestTitle(file)));
+        connect(m_messages->addAction(tr("Undo")), &QPushButton::clicked, this, [this, copy = **deleted] {
+            m_messages->clear();
+            const auto restored = restoreRequestFile(copy);
+            restored ? read(copy.path) : tell(restored.error());
+        });
     });
 }
 

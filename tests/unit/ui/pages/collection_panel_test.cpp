@@ -286,12 +286,17 @@ TEST_F(CollectionPanelTest, FilesAreRenamedAndDeleted) {
     ASSERT_TRUE(settled());
     EXPECT_FALSE(textOf("0-first.request").empty());
     EXPECT_EQ(panel.tree().currentIndex().data().toString(), QStringLiteral("0-first"));
+    const std::string text = textOf("0-first.request");
     panel.askToDelete();
     EXPECT_FALSE(textOf("0-first.request").empty()) << "it asks first";
     press(QStringLiteral("Delete 0-first"));
     ASSERT_TRUE(settled());
     EXPECT_FALSE(std::filesystem::exists(fileOf("0-first.request")));
     EXPECT_FALSE(panel.model().indexOf(fileOf("0-first.request")).isValid());
+    press(QStringLiteral("Undo"));
+    ASSERT_TRUE(settled());
+    EXPECT_EQ(textOf("0-first.request"), text);
+    EXPECT_TRUE(panel.model().indexOf(fileOf("0-first.request")).isValid());
 }
 
 TEST_F(CollectionPanelTest, WithoutAClusterNothingIsSent) {
