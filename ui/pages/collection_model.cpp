@@ -22,7 +22,7 @@ constexpr std::array kOutcomeRows{OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel"
                                   OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "skipped"), StatusKind::Neutral}};
 
 std::string summaryOf(const RequestPlan& plan) {
-    std::string text = plan.raw ? "bytes" : plan.apiName;
+    std::string text = !plan.raw ? plan.apiName : plan.apiName.empty() ? "bytes" : "bytes of " + plan.apiName;
     if (plan.version) {
         text += " v" + std::to_string(*plan.version);
     }
