@@ -2,14 +2,15 @@
 
 #include "core/records/record_trees.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace brokerscope {
 
-std::string valueSummary(const TopicRecordReader& reader, const TopicRecord& record, const NullableBytes& value,
-                         const ReadableOptions& options, const Limits& limits, std::size_t most) {
+ValueSummary valueSummary(const TopicRecordReader& reader, const TopicRecord& record, const NullableBytes& value,
+                          const ReadableOptions& options, const Limits& limits, std::size_t most) {
     if (!value.isNull && options.mask && reader.mayHideSecrets(record)) {
-        return fmt::format("*** ({} bytes)", value.bytes.size());
+        return {fmt::format("*** ({} bytes)", value.bytes.size())};
     }
     if (value.isNull || record.value.layout == nullptr) {
         return {};
@@ -17,7 +18,10 @@ std::string valueSummary(const TopicRecordReader& reader, const TopicRecord& rec
     const auto bytes = std::make_shared<const ByteBuffer>(value.bytes.begin(), value.bytes.end());
     const ByteSpan fields{BufferId::Main, record.value.fieldsAt, bytes->size() - record.value.fieldsAt};
     const NodeRef root = NodeRef::root(decodeWithin(record.value.layout, bytes, fields, limits));
-    std::string text;
+    const auto& remarks = root.tree().diagnostics;
+    const auto error =
+        std::ranges::find(remarks, Severity::Error, [](const NodeDiagnostic& one) { return one.diagnostic.severity; });
+    std::string text = error != remarks.end() ? "malformed: " + error->diagnostic.text() : std::string();
     for (std::size_t i = 0; i < root.childCount() && text.size() < most; ++i) {
         const NodeRef child = root.child(i);
         const NodeKind kind = child.kind();
@@ -26,7 +30,7 @@ std::string valueSummary(const TopicRecordReader& reader, const TopicRecord& rec
             text += fmt::format("{}{} {}", text.empty() ? "" : " \u00b7 ", child.path(), readableValue(child, options));
         }
     }
-    return text;
+    return {std::move(text), error != remarks.end()};
 }
 
 }  // namespace brokerscope

@@ -219,12 +219,14 @@ void TopicRowBuilder::describeInternal(TopicRow& row, const RecordView& record) 
                             : read.name.empty() ? fmt::format("unknown {}", *read.type)
                                                 : read.name);
     row.isTombstone = read.isTombstone;
-    row.isFaulty = row.isFaulty || hasError(read.remarks);
+    ValueSummary value = valueSummary(m_reader, read, record.value, m_readable, m_options.limits, kMostValue);
+    if (value.text.empty()) {
+        value.text = recordPreview(record.value, kMostValue);
+    }
+    row.isFaulty = row.isFaulty || hasError(read.remarks) || value.isMalformed;
     row.about = keep(phrase.text.empty() ? recordPreview(record.key, kMostKey) : phrase.text);
     const std::string meaning = tombstoneMeaning(read, phrase);
-    row.says = keep(!read.isTombstone ? summaryOf(read, record.value)
-                    : meaning.empty() ? "deleted"
-                                      : "deleted: " + meaning);
+    row.says = keep(!read.isTombstone ? std::move(value.text) : meaning.empty() ? "deleted" : "deleted: " + meaning);
     if (const std::string* group = phrase.group()) {
         row.group = keep(*group);
     }
@@ -237,11 +239,6 @@ void TopicRowBuilder::describeOrdinary(TopicRow& row, const RecordView& record) 
     row.isTombstone = record.value.isNull && !record.key.isNull;
     row.about = keep(recordPreview(record.key, kMostKey));
     row.says = keep(recordPreview(record.value, kMostValue));
-}
-
-std::string TopicRowBuilder::summaryOf(const TopicRecord& read, const NullableBytes& value) const {
-    const std::string summary = valueSummary(m_reader, read, value, m_readable, m_options.limits, kMostValue);
-    return summary.empty() ? recordPreview(value, kMostValue) : summary;
 }
 
 PieceText TopicRowBuilder::keep(std::string_view text) {

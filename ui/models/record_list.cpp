@@ -62,7 +62,7 @@ public:
         }
         row.deciphered = read.isTombstone
                              ? "null (tombstone)"
-                             : valueSummary(m_reader, read, record.value, m_options, m_limits, kMostSummary);
+                             : valueSummary(m_reader, read, record.value, m_options, m_limits, kMostSummary).text;
     }
 
 private:

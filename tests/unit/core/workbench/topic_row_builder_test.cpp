@@ -54,6 +54,18 @@ TEST(TopicRowBuilder, RecordsOfGroupsAreNamedByWhatTheyAreAbout) {
     EXPECT_EQ(builder.faults(), 0U);
 }
 
+TEST(TopicRowBuilder, AValueThatDoesNotFitItsLayoutIsMarkedAndCounted) {
+    auto cut = commitRecord("payments", "orders", 3, 42);
+    cut.value->resize(11);
+    TopicRowBuilder builder = offsetsRows();
+    addBatch(builder, 18, batchOf({cut}, 40));
+    const SharedTopicPiece piece = builder.take();
+    EXPECT_TRUE(piece->rows.at(0).isFaulty);
+    EXPECT_THAT(std::string(piece->text(piece->rows.at(0).says)),
+                ::testing::AllOf(StartsWith("malformed: "), HasSubstr("offset 42")));
+    EXPECT_EQ(builder.faults(), 1U);
+}
+
 TEST(TopicRowBuilder, OffsetsAtTheEndsOfTheirRangeAreOnlyStrange) {
     constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
     TopicRowBuilder builder = ordinaryRows();
