@@ -57,7 +57,13 @@ build_extra() {
   fi
   build asan
   extra="$PWD/build/asan"
-  # That it builds is the test: the same programs run in the other two builds, with one compiler each.
+}
+
+# That it builds is the test: the same programs run in the other two builds, with one compiler each. For a subshell, which
+# takes the time in which tests wait for brokers.
+build_without_qt() {
+  [ -n "$extra" ] || return 0
+  renice -n 19 -p $BASHPID >/dev/null || true
   build core-only -DBROKERSCOPE_TESTS=OFF
 }
 
@@ -78,15 +84,17 @@ export BROKERSCOPE_KAFKA_STATE=$PWD/build/dev/kafka
 export BROKERSCOPE_KAFKA_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
 stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 
-extra='' without=() together=()
+extra='' without=() for_ci=()
 # Nobody edits and builds again there, so that files compiled as one save half the time (docs/decisions/0007-unity-builds.md).
-[ "${CI:-}" != true ] || together=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=30)
-# For the same reason nothing would be found in the compiler cache, which costs time to fill.
+[ "${CI:-}" != true ] || for_ci=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=30)
+# Nor does anybody start a debugger; the sanitizers' build keeps its lines.
+[ "${CI:-}" != true ] || for_ci+=(-DBROKERSCOPE_DEBUG_FLAGS=-O1)
+# And nothing would be found in the compiler cache, which costs time to fill.
 [ "${CI:-}" != true ] || export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka test
 fetch_kafka
 build_extra
-build dev "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" ${together[@]+"${together[@]}"}
+build dev "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" ${for_ci[@]+"${for_ci[@]}"}
 
 # A build folder whose tests ctest does not see would pass unseen.
 [ -z "$extra" ] || ctest --test-dir build/dev -N | grep ': asan/' >/dev/null ||
@@ -94,8 +102,12 @@ build dev "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" ${together[@]+"${together[@]}"}
 
 stop_leftover_brokers
 trap stop_leftover_brokers EXIT
+build_without_qt &
+without_qt=$! status=0
 say "running the tests"
 export QT_QPA_PLATFORM=${QT_QPA_PLATFORM:-offscreen}
 # One more than there are processors: those with brokers wait much of their time.
 ctest --test-dir build/dev --output-on-failure --no-tests=error -j "$(($(nproc 2>/dev/null || echo 2) + 1))" \
-  ${filter[@]+"${filter[@]}"} ${without[@]+"${without[@]}"}
+  ${filter[@]+"${filter[@]}"} ${without[@]+"${without[@]}"} || status=$?
+wait $without_qt || fail "The build without Qt failed: see build/test-core-only.log."
+exit $status
