@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/value/node_ref.h"
 #include "core/value/value_tree.h"
 #include "ui/inspector/bookmarks.h"
 #include "ui/models/entity_names.h"
