@@ -84,17 +84,17 @@ export BROKERSCOPE_KAFKA_STATE=$PWD/build/dev/kafka
 export BROKERSCOPE_KAFKA_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
 stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 
-extra='' without=() for_ci=()
-# Nobody edits and builds again there, so that files compiled as one save half the time (docs/decisions/0007-unity-builds.md).
-[ "${CI:-}" != true ] || for_ci=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=30)
-# Nor does anybody start a debugger; the sanitizers' build keeps its lines.
-[ "${CI:-}" != true ] || for_ci+=(-DBROKERSCOPE_DEBUG_FLAGS=-O1)
+extra='' without=() dev_options=()
+# Files compiled as one save half of a first build (docs/decisions/0007-unity-builds.md). Who has configured dev keeps that choice.
+[ "${CI:-}" != true ] && [ -f build/dev/CMakeCache.txt ] || dev_options=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=30)
+# In CI nobody starts a debugger; the sanitizers' build keeps its lines.
+[ "${CI:-}" != true ] || dev_options+=(-DBROKERSCOPE_DEBUG_FLAGS=-O1)
 # And nothing would be found in the compiler cache, which costs time to fill.
 [ "${CI:-}" != true ] || export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka test
 fetch_kafka
 build_extra
-build dev "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" ${for_ci[@]+"${for_ci[@]}"}
+build dev "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" ${dev_options[@]+"${dev_options[@]}"}
 
 # A build folder whose tests ctest does not see would pass unseen.
 [ -z "$extra" ] || ctest --test-dir build/dev -N | grep ': asan/' >/dev/null ||
