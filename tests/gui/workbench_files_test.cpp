@@ -153,19 +153,25 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     this->compose(api_key::kMetadata, 12);
     ASSERT_NE(sendAndWait(), nullptr);
     this->compose(api_key::kFindCoordinator, 4);
-    ASSERT_NE(sendAndWait(), nullptr);
+    const auto last = sendAndWait();
+    ASSERT_NE(last, nullptr);
     m_window.resize(1440, 900);
     m_window.showPage(Page::Traffic);
     TrafficPage& traffic = m_window.traffic();
     traffic.setFilterText(QStringLiteral("api:Metadata or api:FindCoordinator"));
-    ASSERT_TRUE(waitUntil([&] { return traffic.model().waitingCount() == 0 && traffic.model().rowCount() >= 2; }));
+    ASSERT_TRUE(
+        waitUntil([&] { return traffic.model().waitingCount() == 0 && traffic.model().indexOf(last->id).isValid(); }));
     const int shown = traffic.model().rowCount();
+    // The progress names the file too.
+    const auto isEndTold = [&](const QString& file) {
+        return traffic.messages().kind() != StatusKind::Info && traffic.messages().cause().contains(file);
+    };
     traffic.exportShown(ExchangeForm::Recording, path("run.bsrec"));
-    ASSERT_TRUE(waitUntil([&] { return traffic.messages().cause().contains(QStringLiteral("run.bsrec")); }));
+    ASSERT_TRUE(waitUntil([&] { return isEndTold(QStringLiteral("run.bsrec")); }));
     EXPECT_EQ(traffic.messages().kind(), StatusKind::Ok) << traffic.messages().cause().toStdString();
     EXPECT_TRUE(traffic.messages().cause().contains(QStringLiteral("masked")));
     traffic.exportShown(ExchangeForm::JsonLines, path("run.jsonl"));
-    ASSERT_TRUE(waitUntil([&] { return traffic.messages().cause().contains(QStringLiteral("run.jsonl")); }));
+    ASSERT_TRUE(waitUntil([&] { return isEndTold(QStringLiteral("run.jsonl")); }));
     std::ifstream lines(m_folder / "run.jsonl");
     std::string line;
     int count = 0;
@@ -182,7 +188,7 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     ReplayWindow& replay = m_window.replay();
     EXPECT_TRUE(replay.isVisible());
     replay.startOrStop();
-    ASSERT_TRUE(waitUntil([&] { return !replay.isRunning() && replay.model().rowCount() > 0; }));
+    ASSERT_TRUE(waitUntil([&] { return !replay.isRunning() && replay.model().rowCount() >= 2; }));
     EXPECT_EQ(replay.model().rowCount(), 2) << "what the program sent for itself is left out";
     EXPECT_EQ(replay.model().count(ReplayVerdict::Failed), 0u);
     EXPECT_EQ(replay.model().count(ReplayVerdict::NotSent), 0u);
