@@ -3,6 +3,7 @@
 #include "core/codec/encoder.h"
 #include "core/records/batch_composer.h"
 #include "core/records/batch_crc.h"
+#include "core/records/batch_header.h"
 #include "core/records/record_formats.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/json_reader.h"
