@@ -79,7 +79,7 @@ TEST(ExchangeTexts, aFailureIsSaidOnceWithItsLogLineBesideIt) {
     EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("CONNECTION_CLOSED"));
     const std::string reason = reasonText(exchange).toStdString();
     EXPECT_EQ(reason, "kafka-1:9092 closed the connection without an answer: the broker does not know it.");
-    EXPECT_EQ(summaryBesideError(registry(), exchange), summaryText(registry(), exchange));
+    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), summaryText(testing::registry(), exchange));
     EXPECT_EQ(logLine(exchange), QStringLiteral("UnsupportedVersionException"));
     EXPECT_EQ(failureText(exchange).toStdString(),
               reason + " Look in the broker's log for: UnsupportedVersionException");
@@ -97,11 +97,12 @@ TEST(ExchangeTexts, acksZeroIsNoFailure) {
 
 TEST(ExchangeTexts, aSummaryBesideTheErrorDoesNotRepeatIt) {
     Exchange exchange = withErrors(answeredMetadata(), {{"topics[0].errorCode", 3}});
-    EXPECT_EQ(summaryBesideError(registry(), exchange), QStringLiteral("topics[0].errorCode"));
+    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), QStringLiteral("topics[0].errorCode"));
     exchange.notes.push_back(Diagnostic{Severity::Note, MessageId::Other, {"an older version answered"}, {}, {}});
-    EXPECT_EQ(summaryBesideError(registry(), exchange),
+    EXPECT_EQ(summaryBesideError(testing::registry(), exchange),
               QStringLiteral("topics[0].errorCode · an older version answered"));
-    EXPECT_EQ(summaryBesideError(registry(), answeredMetadata()), summaryText(registry(), answeredMetadata()));
+    EXPECT_EQ(summaryBesideError(testing::registry(), answeredMetadata()),
+              summaryText(testing::registry(), answeredMetadata()));
 }
 
 }  // namespace
