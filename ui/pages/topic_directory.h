@@ -46,7 +46,8 @@ public:
     bool isReadingCapture() const { return m_captures > 0; }
     void cancelCapture();  // the topics of what was read are listed
 
-    // By the cluster as it is now, and by the copies of __cluster_metadata in what was opened. Any thread.
+    // By the cluster as it is now, and by the copies of __cluster_metadata in what was opened. What it gives
+    // may be called from any thread.
     TopicNameOf topicNames() const;
 
 Q_SIGNALS:

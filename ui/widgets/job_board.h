@@ -18,7 +18,7 @@ protected:
 };
 
 // Tells the board above `owner`, if there is one, how far its work is; an empty text: it is over. `cancel` is not
-// called once the owner is gone.
+// called once the owner is gone; the first one that an owner gives is kept. GUI thread.
 void tellJob(QObject& owner, const QString& text, std::function<void()> cancel = {});
 
 }  // namespace brokerscope
