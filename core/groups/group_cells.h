@@ -81,7 +81,7 @@ struct TriggerHint {
     std::int64_t timeMs = 0;
     Certainty certainty = Certainty::Observed;
     EventEvidence evidence;
-    std::string words;
+    std::string words;    // what is known beyond the reason and the member
     bool isWeak = false;  // it may as well follow from the others: it counts where there is no other
 };
 

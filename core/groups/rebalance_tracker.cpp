@@ -220,7 +220,7 @@ void RebalanceTracker::explain(MemberIndex member, GroupReason reason, Certainty
         if (hint.member == member && hint.reason == before) {
             hint.reason = reason;
             hint.certainty = certainty;
-            hint.words = words;
+            hint.words.clear();
         }
     }
     constexpr std::size_t kLookedAt = 3;

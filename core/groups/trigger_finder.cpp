@@ -38,7 +38,7 @@ constexpr std::int64_t kMuchLonger = 3;
 void TriggerFinder::hint(TriggerHint hint) {
     auto& hints = m_state.group.hints;
     if (hints.size() < kMostHints) {
-        hint.words = words(hint);
+
         hints.push_back(std::move(hint));
     }
 }
@@ -170,10 +170,9 @@ std::vector<RebalanceTrigger> TriggerFinder::take() {
     std::erase_if(hints, [this](const TriggerHint& hint) { return hint.timeMs < m_state.momentMs - kLookBackMs; });
     const bool hasStrong = hasStrongHints();
     std::vector<RebalanceTrigger> triggers;
-    for (TriggerHint& hint : hints) {
+    for (const TriggerHint& hint : hints) {
         if (!hint.isWeak || !hasStrong) {
-            triggers.push_back(
-                {hint.reason, hint.member, hint.timeMs, hint.certainty, hint.evidence, std::move(hint.words)});
+            triggers.push_back({hint.reason, hint.member, hint.timeMs, hint.certainty, hint.evidence, words(hint)});
         }
     }
     hints.clear();

@@ -341,5 +341,14 @@ TEST(MemberDepartures, AStaticMemberThatIsBackExplainsNothingElse) {
     EXPECT_EQ(timeline.rebalances()[0].moved.at(0).unownedMs, 150);
 }
 
+TEST(MemberDepartures, WhoJoinsIsNamedByItsClient) {
+    GroupStory records(GroupType::Consumer);
+    MemberStatus second = has("B", 3, {});
+    second.clientId = "billing";
+    records.at(1'000).group("Stable", 2, 2).member(has("A", 2, {0}));
+    records.at(5'000).group("Reconciling", 3, 3).member(second);
+    EXPECT_EQ(timelineOf(records.events()).rebalances().back().triggers.at(0).words, "billing (B) joined");
+}
+
 }  // namespace
 }  // namespace brokerscope::stories

@@ -90,7 +90,7 @@ Members: 2
 
 Rebalances: 4
 Rebalance 1: 03:01:43.000 to 03:01:43.010, generation 0 -> 1, eager, 10 ms
-  why: 03:01:43.010 joined: A joined [offsets record 18:2]
+  why: 03:01:43.010 joined: h-consumer-A (A) joined [offsets record 18:2]
   orders-0: nobody -> A, unowned ?
   orders-1: nobody -> A, unowned ?
   orders-2: nobody -> A, unowned ?
@@ -99,7 +99,7 @@ Rebalance 1: 03:01:43.000 to 03:01:43.010, generation 0 -> 1, eager, 10 ms
   orders-5: nobody -> A, unowned ?
   phase notLogged: 10 ms (blind)
 Rebalance 2: 03:01:52.034 to 03:01:52.050, generation 1 -> 2, eager, 16 ms
-  why: 03:01:52.050 joined: B joined [offsets record 18:3]
+  why: 03:01:52.050 joined: h-consumer-B (B) joined [offsets record 18:3]
   orders-3: A -> B, unowned at least 16 ms (inferred)
   orders-4: A -> B, unowned at least 16 ms (inferred)
   orders-5: A -> B, unowned at least 16 ms (inferred)
@@ -151,7 +151,7 @@ Rebalance 1: 03:01:40.000 to 03:01:40.000, epoch ? -> 2, 0 ms
   phase take of A: 0 ms
   waited longest for A
 Rebalance 2: 03:02:00.000 to 03:02:06.684, epoch 2 -> 3, 6 684 ms
-  why: 03:02:00.000 joined: B joined [offsets record 18:2]
+  why: 03:02:00.000 joined: h-consumer-B (B) joined [offsets record 18:2]
   orders-3: A -> B, unowned 184 ms
   orders-4: A -> B, unowned 184 ms
   orders-5: A -> B, unowned 184 ms
@@ -212,7 +212,7 @@ Rebalance 1: 03:01:40.000 to 03:01:40.000, epoch ? -> 2, 0 ms
   phase take of A: 0 ms
   waited longest for A
 Rebalance 2: 03:02:00.000 to 03:02:11.600, epoch 2 -> 3, 11 600 ms
-  why: 03:02:00.000 joined: B joined [offsets record 18:2]
+  why: 03:02:00.000 joined: h-consumer-B (B) joined [offsets record 18:2]
   orders-3: A -> B, unowned 5 100 ms
   orders-4: A -> B, unowned 5 100 ms
   orders-5: A -> B, unowned 5 100 ms
