@@ -59,6 +59,7 @@ struct RebalanceTrigger {
 //             generations and is one rebalance
 //   others    group epoch rises until all members that are not away are at an assignment epoch that equals it
 // Epochs that rise again and again while nothing moves (members that ask for different assignors) are folded into one.
+// Members that come together, or go together, are one with several triggers.
 struct Rebalance {
     std::uint32_t number = 0;  // from 1, as seen by this timeline
     LaneSpan span;

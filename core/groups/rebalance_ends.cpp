@@ -89,6 +89,22 @@ bool RebalanceTracker::takeAwaitedEpoch() {
     return true;
 }
 
+// Whether an epoch that rose meanwhile is that of another rebalance than the open one.
+bool RebalanceTracker::isOvertaken() const {
+    const GroupCell& group = m_state.group;
+    const Rebalance& open = m_state.rebalances.back();
+    if (m_state.isClassic() || group.open.targetMs < 0 || group.open.above >= group.roundEpoch) {
+        return false;
+    }
+    if (!m_triggers.hasStrongHints()) {
+        return m_triggers.hasHints() || !awaitsEpochsOfItsTriggers(open);
+    }
+    const RebalanceTrigger& last = open.triggers.back();
+    return std::ranges::any_of(group.hints, [&last](const TriggerHint& hint) {
+        return !hint.isWeak && (hint.reason != last.reason || hint.timeMs - last.timeMs > kFoldMs);
+    });
+}
+
 void RebalanceTracker::beginByState() {
     GroupCell& group = m_state.group;
     learnEpoch();
@@ -106,9 +122,7 @@ void RebalanceTracker::beginByState() {
     if (isUnseen && takeAwaitedEpoch()) {
         return;
     }
-    if (isOpen() && isRisen && group.open.targetMs >= 0 && !m_state.isClassic() &&
-        group.open.above < group.roundEpoch &&
-        (m_triggers.hasHints() || !awaitsEpochsOfItsTriggers(m_state.rebalances.back()))) {
+    if (isOpen() && isRisen && isOvertaken()) {
         finish(true);
     }
     if (isRisen || isOfState || (isOfSteps && !isOpen())) {

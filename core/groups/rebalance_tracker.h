@@ -10,7 +10,7 @@ namespace brokerscope {
 // Follows rebalances from their first sign to their end. Not thread safe.
 class RebalanceTracker {
 public:
-    // Epochs that rise again so soon while nothing moves are one rebalance.
+    // Epochs that rise again so soon, while nothing moves or for the same reason, are one rebalance.
     static constexpr std::int64_t kFoldMs = 3'000;
     // How much later than a look the record may be written that the look already showed: clocks differ.
     static constexpr std::int64_t kClocksDifferMs = 1'000;
@@ -58,6 +58,7 @@ private:
     void attachTriggers();
     void stateWordPhases();
     bool foldIntoLast();
+    bool isOvertaken() const;
     bool isClassicDone() const;
     bool isForming() const;
     bool isDone() const;

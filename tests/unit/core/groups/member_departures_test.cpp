@@ -350,5 +350,28 @@ TEST(MemberDepartures, WhoJoinsIsNamedByItsClient) {
     EXPECT_EQ(timelineOf(records.events()).rebalances().back().triggers.at(0).words, "billing (B) joined");
 }
 
+TEST(MemberDepartures, JoinsThatOverlapAreOneRebalanceInRecordsAndOnTheWire) {
+    GroupStory records(GroupType::Consumer);
+    records.at(1'000).group("Stable", 2, 2).member(has("A", 2, {0, 1, 2}));
+    records.at(5'010).group("Reconciling", 3, 3).member(has("B", 3, {}));
+    records.at(5'015).group("Reconciling", 4, 4).member(has("C", 4, {}));
+    GroupStory wire(GroupType::Consumer, EventSource::Exchange);
+    wire.at(1'000).member(has("A", 2, {0, 1, 2}));
+    wire.at(5'000).step("B", MemberStepKind::JoinSent);
+    wire.at(5'005).step("C", MemberStepKind::JoinSent);
+    wire.at(5'020).member(has("B", 3, {}));
+    wire.at(5'021).member(has("C", 4, {}));
+    for (GroupStory story : {records, wire}) {
+        story.at(5'900).member(has("A", 4, {0})).member(has("B", 4, {1})).member(has("C", 4, {2}));
+        const GroupTimeline timeline = timelineOf(story.events());
+        ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);
+        EXPECT_EQ(timeline.rebalances()[0].triggers.size(), 2u);
+        EXPECT_EQ(timeline.rebalances()[0].moved.size(), 2u);
+        EXPECT_EQ(timeline.rebalances()[0].span.toMs, 5'900);
+    }
+    records.at(5'100).gone("C").group("Reconciling", 5, 5);
+    EXPECT_EQ(timelineOf(records.events()).rebalances().size(), 2u) << "another reason is another rebalance";
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
