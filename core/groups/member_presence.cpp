@@ -145,6 +145,24 @@ void SourceViews::departSilent(const GroupEvent& event, MemberIndex index, const
     }
 }
 
+// The witness is told of a change that nothing explains. No request says that a session ended: it is that of whoever
+// fell silent while the witness was still heard, which rules out a coordinator or a capture that was away.
+void SourceViews::departMissed(const GroupEvent& event, MemberIndex witness) {
+    if (m_tracker.expectsChange()) {
+        return;
+    }
+    const std::int64_t silentBeforeMs = event.timeMs - 2 * m_state.member(witness).longestSilenceMs;
+    const std::set<MemberIndex> members = m_state.present;
+    for (const MemberIndex index : members) {
+        const MemberCell& cell = m_state.member(index);
+        if (cell.aliveMs < silentBeforeMs && !cell.now.isAway.value_or(false) &&
+            m_triggers.whyGone(cell, event.timeMs, event.timeMs).reason == GroupReason::SessionTimeout) {
+            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}});
+            m_state.touch(index).presence.certainty = Certainty::Inferred;
+        }
+    }
+}
+
 // When a member that the event misses was still there for certain. The record of a generation comes when those who stay
 // have joined, which may be long after a member went.
 std::int64_t SourceViews::lastThereMs(const GroupEvent& event) const {

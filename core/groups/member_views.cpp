@@ -240,6 +240,10 @@ void SourceViews::takeAssignment(const GroupEvent& event, const MemberStatus& st
     if (isOtherAssignment && cell.now.assigned) {
         noteLook(event);
     }
+    if (event.evidence.source == EventSource::Exchange && cell.now.epoch >= 0 &&
+        status.epoch > m_state.group.now.epoch) {
+        departMissed(event, index);
+    }
     if (isOther(status.assigned, cell.now.assigned) && event.evidence.source == EventSource::Exchange) {
         departSilent(event, index, assignmentMinus(*status.assigned, *orNothing(cell.now.assigned)));
     }
@@ -342,6 +346,7 @@ void SourceViews::takeClassicStep(const GroupEvent& event, const MemberStep& ste
             m_tracker.synced(index);
             break;
         case MemberStepKind::ToldToRejoin:
+            departMissed(event, index);
             m_tracker.toldToRejoin(index);
             break;
         default:

@@ -303,7 +303,7 @@ void MomentEnd::inferState() {
             m_state.joiners.empty() || group.open.lastJoinMs == m_state.momentMs ||
             std::ranges::any_of(m_state.joiners, [this](MemberIndex index) { return m_state.member(index).isJoining; });
         word = isWaiting ? "PreparingRebalance" : "CompletingRebalance";
-    } else if (group.open.isOpen) {
+    } else if (group.open.isOpen && group.type != GroupType::Share) {
         word = group.now.assignmentEpoch < group.now.epoch ? "Assigning" : "Reconciling";
     }
     if (word == group.now.state) {

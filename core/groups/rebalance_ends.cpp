@@ -89,6 +89,11 @@ bool RebalanceTracker::takeAwaitedEpoch() {
     return true;
 }
 
+bool RebalanceTracker::expectsChange() const {
+    return m_triggers.hasStrongHints() || (isOpen() && (m_state.isClassic() || m_state.group.open.isAhead ||
+                                                        awaitsEpochsOfItsTriggers(m_state.rebalances.back())));
+}
+
 // Whether an epoch that rose meanwhile is that of another rebalance than the open one.
 bool RebalanceTracker::isOvertaken() const {
     const GroupCell& group = m_state.group;

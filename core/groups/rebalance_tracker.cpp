@@ -184,6 +184,12 @@ void RebalanceTracker::taken(PartitionIndex partition, MemberIndex from, MemberI
         return;
     }
     m_state.erase(m_state.loose, partition);
+    // Who was missed had been gone for a while.
+    if (from != MemberIndex::None && !m_state.present.contains(from) &&
+        m_state.member(from).presence.certainty == Certainty::Inferred) {
+        addMoved({partition, from, to, -1, Certainty::Inferred, unownedMs});
+        return;
+    }
     const bool isBounded = unownedMs < 0 && from != MemberIndex::None;
     addMoved({partition, from, to, unownedMs, certainty, isBounded ? leastUnownedMs() : -1});
 }

@@ -26,6 +26,8 @@ public:
     void synced(MemberIndex member);
     void toldToRejoin(MemberIndex member);
     void memberGone(MemberIndex member);
+    // Something that was seen explains a higher epoch, or a call to rejoin.
+    bool expectsChange() const;
     // As the moment ends, in this order.
     void beginByState();
     void targetComputed();

@@ -60,6 +60,7 @@ private:
     void takeAssignment(const GroupEvent& event, const MemberStatus& status, MemberIndex index);
     std::int64_t lastThereMs(const GroupEvent& event) const;
     void departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained);
+    void departMissed(const GroupEvent& event, MemberIndex witness);
     void depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone);
     MemberIndex committerOf(const Assignment& partitions);
     void takeClassicStep(const GroupEvent& event, const MemberStep& step, MemberIndex index);

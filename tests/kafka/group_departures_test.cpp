@@ -31,7 +31,7 @@ protected:
         std::int64_t sessionMs = 0;
     };
 
-    Life& add(const Kind& kind, bool isKilled, const std::string& killedWhy);
+    void add(const Kind& kind);
     // Something to commit for the members of streams groups; those of the others commit where they are.
     void feed() {
         for (const auto& life : m_lives) {
@@ -67,7 +67,7 @@ protected:
         const std::size_t from = m_watch->events().size();
         const auto began = std::chrono::steady_clock::now();
         const auto isSeen = [&](const auto& life) {
-            return life->steps.size() <= kKilledAt || commitsOf(*life, "c", from) >= kEnough;
+            return !life->isExclusive || commitsOf(*life, "c", from) >= kEnough;
         };
         while (!std::ranges::all_of(m_lives, isSeen)) {
             feed();
@@ -109,14 +109,13 @@ protected:
         return reasons;
     }
 
-    static constexpr std::size_t kKilledAt = 3;  // the step
-
     MembersPeer m_victims{fixture()};
     std::set<std::string> m_fed;
     std::size_t m_killed = 0;
 };
 
-Life& GroupDepartures::add(const Kind& kind, bool isKilled, const std::string& killedWhy) {
+// Share groups commit no offsets: their members give no signs but their own requests.
+void GroupDepartures::add(const Kind& kind) {
     Life& own = life("departures-" + kind.name, 8);
     own.isExclusive = kind.protocol != "share";
     own.hasCallbacks = kind.protocol == "classic" || kind.protocol == "consumer";
@@ -149,21 +148,22 @@ Life& GroupDepartures::add(const Kind& kind, bool isKilled, const std::string& k
                          },
                          3,
                          kind.partitions,
-                         {"left"}});
-    if (isKilled) {
-        ++m_killed;
-        own.steps.push_back({[this, come] { come("c", &m_victims); }, 4, kind.partitions, {"joined"}});
-        own.steps.push_back({[this] {
-                                 if (--m_killed == 0) {
-                                     awaitCommits();
-                                     m_victims.kill();
-                                 }
-                             },
-                             3,
-                             kind.partitions,
-                             {killedWhy}});
-    }
-    return own;
+                         {own.isExclusive ? "left" : "left|unknown"},
+                         {"left"},
+                         {"left|unknown"}});
+    ++m_killed;
+    own.steps.push_back({[this, come] { come("c", &m_victims); }, 4, kind.partitions, {"joined"}});
+    own.steps.push_back({[this] {
+                             if (--m_killed == 0) {
+                                 awaitCommits();
+                                 m_victims.kill();
+                             }
+                         },
+                         3,
+                         kind.partitions,
+                         {own.isExclusive ? "sessionTimeout" : "unknown"},
+                         {"sessionTimeout"},
+                         {"sessionTimeout|unknown"}});
 }
 
 TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {
@@ -176,23 +176,20 @@ TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {
     // session must be long beside that.
     constexpr std::int64_t kClassicMs = 16'000;
     constexpr std::int64_t kShortMs = 6'000;
-    constexpr std::int64_t kLongMs = 45'000;
-    add({"range", "classic", range, Json::object(), 8, kClassicMs}, true, "sessionTimeout");
-    add({"cooperative", "classic", cooperative, Json::object(), 8, kClassicMs}, true, "sessionTimeout");
+    add({"range", "classic", range, Json::object(), 8, kClassicMs});
+    add({"cooperative", "classic", cooperative, Json::object(), 8, kClassicMs});
     if (isNew()) {
-        add({"consumer", "consumer", committing, Json::object(), 8, kShortMs}, true, "sessionTimeout");
-        add({"streams", "streams", Json::object(), {{"topology", "counting"}}, 16, kShortMs}, true, "sessionTimeout");
-        // Share groups commit no offsets: their members give no signs, and only a leave soon after a join is known.
-        add({"share", "share", Json::object(), Json::object(), 8, kLongMs}, false, "");
+        add({"consumer", "consumer", committing, Json::object(), 8, kShortMs});
+        add({"streams", "streams", Json::object(), {{"topology", "counting"}}, 16, kShortMs});
+        add({"share", "share", Json::object(), Json::object(), 8, kClassicMs});
     }
     const auto file = temporaryPath(unique("departures") + ".bsrec");
+    keepOfflineSources();
     begin({"--record", file.string()});
     playAll();
     end();
     for (const auto& life : m_lives) {
-        if (life->steps.size() > kKilledAt) {
-            expectLossShown(*life);
-        }
+        expectLossShown(*life);
     }
 
     // The recording tells the same tomorrow.

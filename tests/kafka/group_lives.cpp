@@ -120,7 +120,8 @@ void GroupLives::expectToldAfterwards() const {
             const PlayedStep& last = life->played.back();
             std::vector<Json> own = ownOf(all, *life, 0);
             std::erase_if(own, [&last](const Json& event) { return timeOf(event) < last.fromMs; });
-            return !own.empty() && named(*life, movesTold(own, 0)) == last.moves;
+            return life->isExclusive ? !own.empty() && named(*life, movesTold(own, 0)) == last.moves
+                                     : !namedFrom(own, 0, "rebalanceEnded").empty();
         });
     };
     EXPECT_TRUE(watch.waitUntil(hasAll, 30'000));
@@ -137,10 +138,12 @@ void GroupLives::expectAllTold(const std::vector<Json>& all, bool isOfWire) cons
                                                      [&](const Json& event) { return timeOf(event) < played->fromMs; });
             const std::vector<Json> told(first, own.end());
             own.erase(first, own.end());
-            EXPECT_EQ(named(*life, movesTold(told, 0)), played->moves) << life->group << linesOf(told);
+            if (life->isExclusive) {
+                EXPECT_EQ(named(*life, movesTold(told, 0)), played->moves) << life->group << linesOf(told);
+            }
             LifeStep step = played->step;
-            if (isOfWire && !step.wireReasons.empty()) {
-                step.reasons = step.wireReasons;
+            if (const auto& other = isOfWire ? played->step.wireReasons : played->step.recordReasons; !other.empty()) {
+                step.reasons = other;
             }
             expectReasons(*life, step, told);
         }

@@ -22,7 +22,8 @@ struct LifeStep {
     // Each is one of the reasons of the step's rebalances. Several in one text: either ("left|unknown"), since what
     // ends a membership is in no record.
     std::vector<std::string> reasons;
-    std::vector<std::string> wireReasons = {};  // in their place, where the members' own requests tell more, or less
+    std::vector<std::string> wireReasons = {};    // in their place, where the members' own requests tell more, or less
+    std::vector<std::string> recordReasons = {};  // where records that are read afterwards tell less
 };
 
 // A step as it went, for sources that are read afterwards.

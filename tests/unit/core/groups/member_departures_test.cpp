@@ -373,5 +373,39 @@ TEST(MemberDepartures, JoinsThatOverlapAreOneRebalanceInRecordsAndOnTheWire) {
     EXPECT_EQ(timelineOf(records.events()).rebalances().size(), 2u) << "another reason is another rebalance";
 }
 
+// B is heard until 3 000; at 12 000 A is told of the next epoch.
+GroupTimeline shareGroupWithAHeardUntil(std::int64_t untilMs) {
+    GroupStory wire(GroupType::Share, EventSource::Exchange);
+    wire.at(1'000).member(has("A", 3, {0})).member(has("B", 3, {1}));
+    for (std::int64_t timeMs = 1'500; timeMs <= untilMs; timeMs += 500) {
+        wire.at(timeMs).step("A", MemberStepKind::Heartbeat);
+        if (timeMs <= 3'000) {
+            wire.step("B", MemberStepKind::Heartbeat);
+        }
+    }
+    wire.at(12'000).member(has("A", 4, {0}));
+    wire.at(12'500).member(has("A", 4, {0, 1}));
+    return timelineOf(wire.events());
+}
+
+TEST(MemberDepartures, AShareMemberThatFellSilentIsMissedOnTheWire) {
+    const GroupTimeline timeline = shareGroupWithAHeardUntil(11'500);
+    ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);
+    const RebalanceTrigger& why = timeline.rebalances()[0].triggers.at(0);
+    EXPECT_EQ(why.reason, GroupReason::SessionTimeout);
+    EXPECT_EQ(why.certainty, Certainty::Inferred);
+    EXPECT_EQ(laneText(timeline, 1, 0), "B 1000-12000 | none 12000-12500 | A 12500-");
+    EXPECT_EQ(timeline.rebalances()[0].span.toMs, 12'500);
+    EXPECT_EQ(timeline.rebalances()[0].moved.at(0).unownedMs, -1);
+    EXPECT_EQ(timeline.rebalances()[0].moved.at(0).atLeastMs, 500);
+}
+
+TEST(MemberDepartures, NobodyIsMissedWhereAllWereSilent) {
+    const GroupTimeline timeline = shareGroupWithAHeardUntil(3'000);
+    ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);
+    EXPECT_EQ(timeline.rebalances()[0].triggers.at(0).reason, GroupReason::Unknown);
+    EXPECT_EQ(timeline.lanes().states.back().state, "Stable") << "share groups do not reconcile";
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
