@@ -33,6 +33,7 @@ struct MemberCell {
     Said presence;    // that it is there, or gone
     Said assignment;  // its epoch and what it has
     Said targetTold;
+    Said committed;            // the last commit that one source alone has told
     bool isNewTarget = false;  // since its last state code
     std::int64_t arrivedMs = -1;
     std::int64_t pendingSinceMs = -1;  // what it must give up

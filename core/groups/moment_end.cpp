@@ -302,7 +302,9 @@ void MomentEnd::inferState() {
         const bool isWaiting =
             m_state.joiners.empty() || group.open.lastJoinMs == m_state.momentMs ||
             std::ranges::any_of(m_state.joiners, [this](MemberIndex index) { return m_state.member(index).isJoining; });
-        word = isWaiting ? "PreparingRebalance" : "CompletingRebalance";
+        // A record or a description may tell the end before the last member has its answer.
+        const bool isOver = !m_state.lanes.states.empty() && m_state.lanes.states.back().state == "Stable";
+        word = isWaiting ? "PreparingRebalance" : isOver ? "Stable" : "CompletingRebalance";
     } else if (group.open.isOpen && group.type != GroupType::Share) {
         word = group.now.assignmentEpoch < group.now.epoch ? "Assigning" : "Reconciling";
     }

@@ -353,6 +353,14 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     }
     if (member != MemberIndex::None && commit.errorCode == 0) {
         m_triggers.sign(member, event.timeMs);
+        // A request and its record are one commit.
+        Said& last = m_state.touch(member).committed;
+        const bool isRetold = last.timeMs >= 0 && last.evidence.source != event.evidence.source &&
+                              event.timeMs - last.timeMs <= RebalanceTracker::kClocksDifferMs;
+        last = isRetold ? Said() : saidBy(event);
+        if (isRetold) {
+            return;
+        }
     }
     LaneMark mark;
     mark.kind = commit.errorCode > 0 ? LaneMark::Kind::StaleCommit : LaneMark::Kind::Committed;

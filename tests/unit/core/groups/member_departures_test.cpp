@@ -407,5 +407,27 @@ TEST(MemberDepartures, NobodyIsMissedWhereAllWereSilent) {
     EXPECT_EQ(timeline.lanes().states.back().state, "Stable") << "share groups do not reconcile";
 }
 
+TEST(TwoSources, TellAGenerationAndACommitOnce) {
+    GroupStory wire(GroupType::Classic, EventSource::Exchange);
+    wire.at(1'000).step("A", MemberStepKind::JoinSent).step("B", MemberStepKind::JoinSent);
+    wire.at(1'100).step("A", MemberStepKind::JoinAnswered, 1).step("B", MemberStepKind::JoinAnswered, 1);
+    wire.at(1'210).step("A", MemberStepKind::SyncAnswered, 1);
+    wire.at(1'220).step("B", MemberStepKind::SyncAnswered, 1);
+    GroupStory records(GroupType::Classic);
+    records.at(1'200).group("Stable", 1).member(has("A", 1, {0})).member(has("B", 1, {1}));
+    for (const std::int64_t timeMs : {2'000, 2'100}) {
+        records.at(timeMs).say(OffsetsCommitted{{}, orders({0})});
+        wire.at(timeMs + 5).say(OffsetsCommitted{"A", orders({0})});
+    }
+    std::vector<GroupEvent> events = wire.events();
+    events.insert(events.end(), records.events().begin(), records.events().end());
+    GroupTimeline timeline = timelineOf(events);
+    EXPECT_EQ(timeline.lanes().states.back().span.fromMs, 1'200) << dump(timeline);
+    EXPECT_EQ(std::ranges::count_if(
+                  timeline.takeEvents(),
+                  [](const TimelineEvent& event) { return std::holds_alternative<CommitsMade>(event.fact); }),
+              2);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
