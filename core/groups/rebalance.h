@@ -44,7 +44,7 @@ struct MovedPartition {
     std::int64_t atLeastMs = -1;
 };
 
-// What changed together in why a group rebalances: several in the order of their times.
+// What changed together in why a group rebalances: several, the likeliest first.
 struct RebalanceTrigger {
     GroupReason reason = GroupReason::Unknown;
     MemberIndex member = MemberIndex::None;

@@ -177,6 +177,9 @@ std::vector<RebalanceTrigger> TriggerFinder::take() {
     }
     hints.clear();
     std::ranges::stable_sort(triggers, {}, &RebalanceTrigger::timeMs);
+    // What polling found may be long past, and have had its rebalance.
+    std::ranges::stable_partition(
+        triggers, [](const RebalanceTrigger& trigger) { return trigger.evidence.source != EventSource::Metadata; });
     return triggers;
 }
 

@@ -42,7 +42,7 @@ public:
     void lived(MemberIndex member, std::int64_t timeMs);
     // It went between the two moments. Unknown where nothing tells it.
     Guess whyGone(const MemberCell& cell, std::int64_t fromMs, std::int64_t toMs) const;
-    // Reasons that lie in reach, oldest first, each given once.
+    // Reasons that lie in reach, each given once: oldest first, those of the cluster's metadata last.
     std::vector<RebalanceTrigger> take();
     bool hasHints() const { return !m_state.group.hints.empty(); }
     bool hasStrongHints() const;

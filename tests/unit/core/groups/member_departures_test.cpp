@@ -429,5 +429,18 @@ TEST(TwoSources, TellAGenerationAndACommitOnce) {
               2);
 }
 
+TEST(TwoSources, ATopicThatWasNoticedLateDoesNotHideWhoLeft) {
+    GroupStory records(GroupType::Consumer);
+    records.at(1'000).group("Stable", 3, 3).member(has("A", 3, {0})).member(has("B", 3, {1}));
+    records.at(5'000).gone("B", GroupReason::Left).group("Assigning", 4, 3);
+    std::vector<GroupEvent> events = records.events();
+    events.push_back(GroupStory(GroupType::Unknown, EventSource::Metadata)
+                         .at(4'500)
+                         .say(TopicsChanged{"orders", 0, 2})
+                         .events()
+                         .front());
+    EXPECT_EQ(timelineOf(events).rebalances().back().triggers.at(0).reason, GroupReason::Left);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
