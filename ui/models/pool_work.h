@@ -111,13 +111,13 @@ public:
     LatestPieces& operator=(const LatestPieces&) = delete;
     ~LatestPieces() { drop(); }
 
-    bool isRunning() const { return m_future.isRunning(); }
-    void cancel() { m_future.cancel(); }  // its end is told
-    // Cancels, and nothing more is told.
-    void drop() {
+    bool isRunning() const { return m_isRunning; }  // until its end is told
+    void cancel() { m_future.cancel(); }            // its end is told
+    void drop() {                                   // cancels, and nothing more is told
         m_dropped.cancel();
         m_future.cancel();
         m_future = {};
+        m_isRunning = false;
     }
 
     template <typename Take, typename End>
@@ -125,6 +125,7 @@ public:
         drop();
         m_dropped = CancelToken();
         m_future = std::move(future);
+        m_isRunning = true;
         whenPiecesCome(
             m_future, context,
             [take = std::move(take), dropped = m_dropped](const Piece& piece) {
@@ -132,8 +133,9 @@ public:
                     take(piece);
                 }
             },
-            [end = std::move(end), dropped = m_dropped] {
+            [this, end = std::move(end), dropped = m_dropped] {
                 if (!dropped.isCancelled()) {
+                    m_isRunning = false;
                     end();
                 }
             });
@@ -142,6 +144,7 @@ public:
 private:
     QFuture<Piece> m_future;
     CancelToken m_dropped;
+    bool m_isRunning = false;
 };
 
 }  // namespace brokerscope

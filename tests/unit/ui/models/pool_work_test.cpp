@@ -164,5 +164,13 @@ TEST_F(FutureTest, PiecesGoWithTheirOwner) {
     EXPECT_TRUE(taken.empty());
 }
 
+TEST_F(FutureTest, ItRunsUntilItsLastPieceIsTold) {
+    startPieces(promise);
+    promise.addResult(1);
+    promise.finish();
+    ASSERT_TRUE(waitFor([&] { return !latest->isRunning(); }));
+    EXPECT_THAT(taken, ElementsAre(1, kEnd));
+}
+
 }  // namespace
 }  // namespace brokerscope
