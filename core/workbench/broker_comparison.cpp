@@ -6,6 +6,7 @@
 #include "core/workbench/workbench.h"
 
 #include <algorithm>
+#include <map>
 #include <thread>
 
 namespace brokerscope {
@@ -177,8 +178,13 @@ Result<StateComparison> compareWithBrokers(const BrokerAsking& asking, const Int
 }
 
 void keepLasting(StateComparison& comparison, const StateComparison& earlier) {
-    std::erase_if(comparison.differences, [&earlier](const StateDifference& each) {
-        return std::ranges::find(earlier.differences, each) == earlier.differences.end();
+    std::multimap<std::pair<std::string_view, std::string_view>, const StateDifference*> byFact;
+    for (const StateDifference& each : earlier.differences) {
+        byFact.insert({{each.object.id, each.fact}, &each});
+    }
+    std::erase_if(comparison.differences, [&byFact](const StateDifference& each) {
+        const auto [first, last] = byFact.equal_range({each.object.id, each.fact});
+        return std::none_of(first, last, [&each](const auto& before) { return *before.second == each; });
     });
 }
 
