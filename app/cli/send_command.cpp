@@ -48,6 +48,7 @@ struct SendPlan {
     std::vector<ByteBuffer> rawFrames;  // the same, cut as a broker does
     std::optional<std::string> body;
     RequestTarget target;
+    WritePace pace;
     VersionWish versions;
     ShownParts shown;
     bool json = false;
@@ -93,9 +94,20 @@ Result<void> readWhat(const CommandContext& context, const SendOptions& options,
     return {};
 }
 
+Result<void> readPace(const SendOptions& options, SendPlan& plan) {
+    if (options.pieces.empty()) {
+        return {};
+    }
+    if (options.pipeline > 1 || plan.rawFrames.size() > 1) {
+        return failure(MessageId::Other,
+                       {"with --pieces a request has a connection of its own: give one frame, and no --pipeline"});
+    }
+    return WritePace::parse(options.pieces, "--pieces").map([&plan](const WritePace& pace) { plan.pace = pace; });
+}
+
 Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& options) {
     SendPlan plan;
-    if (const auto read = readWhat(context, options, plan); !read) {
+    if (const auto read = readWhat(context, options, plan).and_then([&] { return readPace(options, plan); }); !read) {
         return tl::unexpected<Error>(read.error());
     }
     const ApiInfo* api = context.registry().api(plan.apiKey);
@@ -159,6 +171,7 @@ SendRequest makeRequest(const SendPlan& plan, std::optional<std::int16_t> versio
     request.apiKey = plan.apiKey;
     request.version = version;
     request.target = plan.target;
+    request.delivery.pace = plan.pace;
     if (frame != nullptr) {
         request.rawFrame = *frame;
     } else if (plan.body) {
@@ -380,6 +393,8 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
             "--raw", [options](const std::string& text) { options->raw = text; },
             "Send these bytes as they are, size prefix included; may be several frames")
         ->type_name("HEX");
+    command->add_option("--pieces", options->pieces, "Write so many bytes at a time: 8, or '8 every 10ms'")
+        ->type_name("PACE");
     command
         ->add_option("--repeat", options->repeat,
                      "Send each request so many times in all (default: as --pipeline, or 1)")

@@ -14,6 +14,7 @@ struct SendOptions {
     std::optional<std::string> body;  // FILE, "-" or the JSON itself; absent: the minimal request
     std::string target = "auto";
     std::optional<std::string> raw;
+    std::string pieces;          // a WritePace; empty: all in one write
     std::uint32_t repeat = 0;    // sends of each request in all; 0: as many as --pipeline, or one
     std::uint32_t pipeline = 1;  // unanswered ones at once
     std::string show = "response";

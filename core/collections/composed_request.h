@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/base/delivery.h"
 #include "core/value/value_draft.h"
 
 #include <cstdint>
@@ -17,6 +18,7 @@ struct ComposedRequest {
     std::optional<ValueDraft> header;  // of RequestHeader: the fields that were written; nothing: none
     std::optional<ValueDraft> body;    // nothing: the minimal request
     std::optional<ByteBuffer> raw;     // these bytes instead, size prefix included
+    Delivery delivery = {};
 
     ComposedRequest clone() const {
         return {apiKey,
@@ -24,7 +26,8 @@ struct ComposedRequest {
                 target,
                 header ? std::optional(header->clone()) : std::nullopt,
                 body ? std::optional(body->clone()) : std::nullopt,
-                raw};
+                raw,
+                delivery};
     }
 };
 

@@ -39,6 +39,8 @@ struct RequestKeyTable {
                                       Row{"set", &RequestHeaders::readVariable, true, true},
                                       Row{"retry", &RequestHeaders::readRetry, false, true},
                                       Row{"on-failure", &RequestHeaders::readOnFailure, false, false},
+                                      Row{"pieces", &RequestHeaders::readPieces, false, false},
+                                      Row{"negotiation", &RequestHeaders::readNegotiation, false, false},
                                       Row{"header.version", &RequestHeaders::readHeaderVersion, false, false}};
 };
 
@@ -288,6 +290,18 @@ Result<void> RequestHeaders::readRaw(const std::string& value) {
         m_plan.apiName = apiNameOf(*m_plan.apiKey);
     }
     m_plan.raw = std::move(*bytes);
+    return {};
+}
+
+Result<void> RequestHeaders::readPieces(const std::string& value) {
+    return WritePace::parse(value, "pieces").map([this](const WritePace& pace) { m_plan.delivery.pace = pace; });
+}
+
+Result<void> RequestHeaders::readNegotiation(const std::string& value) {
+    if (value != "yes" && value != "no") {
+        return failure(MessageId::InvalidValue, {"negotiation", value, "yes or no"});
+    }
+    m_plan.delivery.skipsApiVersions = value == "no";
     return {};
 }
 

@@ -31,6 +31,8 @@ private:
     Result<void> readClientId(const std::string& value);
     Result<void> readHeaderVersion(const std::string& value);
     Result<void> readRaw(const std::string& value);
+    Result<void> readPieces(const std::string& value);
+    Result<void> readNegotiation(const std::string& value);
     Result<void> readExpectation(const std::string& value);
     Result<void> readVariable(const std::string& value);
     Result<void> readRetry(const std::string& value);

@@ -148,6 +148,7 @@ openRequestFile(const CollectedChain& chain, std::size_t index, VariableScope sc
     opened.request.header = std::move(*header);
     opened.request.body = std::move(*body);
     opened.request.raw = std::move(plan.raw);
+    opened.request.delivery = plan.delivery;
     opened.scope = std::move(scope);
     return opened;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/base/delivery.h"
 #include "core/base/diagnostic.h"
 #include "core/base/limits.h"
 #include "core/collections/commented_json.h"
@@ -58,6 +59,7 @@ struct RequestPlan {
     std::vector<Expectation> expectations;      // in their order
     std::vector<AnswerVariable> variables;      // in their order
     std::optional<RetryRule> retry;
+    Delivery delivery;
     bool stopsOnFailure = true;
 
     std::string pending;  // a variable that it needs and that no answer has set yet; empty: none

@@ -100,6 +100,17 @@ void writeTarget(RequestFile& file, const ComposedRequest& request, const Reques
     }
 }
 
+void writeDelivery(RequestFile& file, const Delivery& now, const RequestBefore& before) {
+    using Values = std::vector<std::string>;
+    const Delivery then = before.request != nullptr ? before.request->delivery : Delivery();
+    if (now.pace != then.pace) {
+        file.setHeaders("pieces", now.pace.pieceBytes > 0 ? Values{now.pace.toString()} : Values());
+    }
+    if (now.skipsApiVersions != then.skipsApiVersions) {
+        file.setHeaders("negotiation", now.skipsApiVersions ? Values{"no"} : Values());
+    }
+}
+
 }  // namespace
 
 std::vector<std::string> writeRequest(RequestFile& file, const ComposedRequest& request, const RequestBefore& before,
@@ -114,6 +125,7 @@ std::vector<std::string> writeRequest(RequestFile& file, const ComposedRequest& 
         file.setHeaders("version", {});
         removeHeaderFields(file);
         writeTarget(file, request, before);
+        writeDelivery(file, request.delivery, before);
         if (then == nullptr || !then->raw) {
             file.setBody({});
         }
@@ -128,6 +140,7 @@ std::vector<std::string> writeRequest(RequestFile& file, const ComposedRequest& 
     }
     writeTarget(file, request, before);
     writeHeaderFields(file, request, before, lost);
+    writeDelivery(file, request.delivery, before);
     if (request.body) {
         const VariableScope none;
         const auto unsaid = setBodyDraft(file, *request.body, before.scope != nullptr ? *before.scope : none);

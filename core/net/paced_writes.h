@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/base/delivery.h"
 
 #include <chrono>
 #include <cstdint>
@@ -8,14 +9,6 @@
 #include <optional>
 
 namespace brokerscope {
-
-// How the bytes of a request are handed to the socket.
-struct WritePace {
-    std::size_t pieceBytes = 0;          // of each write; 0: all in one
-    std::chrono::milliseconds pause{0};  // between two of them
-
-    bool operator==(const WritePace&) const = default;
-};
 
 // The bytes that wait for a socket, in their order: nothing overtakes what is written in pieces. No clock in it. Not
 // thread safe.

@@ -72,18 +72,24 @@ std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const C
     for (const std::string& option : place.options) {
         program += ' ' + shellWord(option);
     }
-    const std::string target = place.target == "auto" ? std::string() : " --target " + shellWord(place.target);
+    std::string route = place.target == "auto" ? std::string() : " --target " + shellWord(place.target);
+    if (place.delivery.pace.pieceBytes > 0) {
+        route += " --pieces " + shellWord(place.delivery.pace.toString());
+    }
+    if (place.delivery.skipsApiVersions) {
+        route += " --no-negotiation";
+    }
     const auto clientId = isWellFormedRequest(frame) ? textField(*root.find("header"), "clientId") : std::nullopt;
     if (!clientId || clientId->find('\0') != std::string::npos) {
         ByteBuffer bytes = *frame->bytes;
         for (const ByteSpan& secret : hiddenSpans(root)) {
             std::fill_n(bytes.begin() + static_cast<std::ptrdiff_t>(secret.offset), secret.length, '*');
         }
-        return fmt::format("{} send{} --raw {}", program, target, toHex(bytes));
+        return fmt::format("{} send{} --raw {}", program, route, toHex(bytes));
     }
     const MessageLayout& layout = *frame->layouts.back();
     return fmt::format("{} --client-id {} send {} --version {}{} --body {}", program, shellWord(*clientId),
-                       layout.spec->name, layout.version, target, shellWord(toJson(bodyOf(frame), {.mask = true})));
+                       layout.spec->name, layout.version, route, shellWord(toJson(bodyOf(frame), {.mask = true})));
 }
 
 std::vector<std::string> toolCommands(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {

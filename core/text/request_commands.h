@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/delivery.h"
 #include "core/value/value_tree.h"
 
 #include <memory>
@@ -14,6 +15,7 @@ struct CommandPlace {
     std::string bootstrap;                  // HOST:PORT[,HOST:PORT]
     std::string target = "auto";            // as `send --target` takes it
     std::vector<std::string> options = {};  // more words for bscope: "--read-only"
+    Delivery delivery = {};                 // of bscope alone
 };
 
 // `bscope send` with the body as JSON; with --raw where JSON would not give these bytes. `frame`: of a request.

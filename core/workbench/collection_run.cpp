@@ -156,6 +156,7 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
         return tl::unexpected(target.error());
     }
     request.target = std::move(*target);
+    request.delivery = plan.delivery;
     if (plan.raw) {
         if (const std::size_t frames = splitRequests(*plan.raw).size(); frames > 1) {
             return failure(MessageId::Other, {fmt::format("\"raw\" holds {} requests: a file is one of them", frames)});

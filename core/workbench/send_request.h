@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/base/delivery.h"
 #include "core/cluster/request_target.h"
 #include "core/exchange/exchange.h"
-#include "core/net/paced_writes.h"
 #include "core/value/value_draft.h"
 
 #include <chrono>
@@ -20,15 +20,6 @@ struct MinimalBody {};
 // A body in the JSON form; read with the definition that the chosen version has.
 struct JsonBody {
     std::string text;
-};
-
-// How a request gets onto the wire, where that is to be otherwise than clients do it. Any but the usual way has a
-// connection of its own, which ends with the request: half a frame keeps no other request waiting.
-struct Delivery {
-    WritePace pace = {};
-    bool skipsApiVersions = false;  // the request is the first thing on its connection
-
-    bool operator==(const Delivery&) const = default;
 };
 
 // One request to be sent. Movable only, since drafts are.

@@ -346,6 +346,17 @@ TEST(WindowWithoutCluster, ADividerThatWasMovedIsThereTomorrow) {
     EXPECT_TRUE(tomorrow.traffic().findChild<FieldsAndBytes*>()->handState().isEmpty());
 }
 
+TEST_F(ToolsOfARequest, ADeliveryGoesWithItsRequest) {
+    ComposedRequest request = *m_page.composed();
+    request.delivery = {{7, std::chrono::milliseconds(1)}, true};
+    m_page.openComposed(request, {});
+    choose("Copy as bscope command");
+    EXPECT_TRUE(QApplication::clipboard()->text().contains(u"--pieces '7 every 1ms' --no-negotiation"));
+    request.delivery = {};
+    m_page.openComposed(request, {});
+    EXPECT_TRUE(m_tools.delivery().isHidden());
+}
+
 }  // namespace
 
 }  // namespace brokerscope

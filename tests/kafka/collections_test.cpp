@@ -107,6 +107,20 @@ TEST_P(CollectionRuns, TheOneOfTheDocumentationPasses) {
     std::filesystem::remove(m_junit);
 }
 
+TEST_P(CollectionRuns, PiecesAreWrittenWithTheirPauses) {
+    write("slow.request", "api: ApiVersions\nversion: 0\npieces: 4 every 30ms\nnegotiation: no\n");
+    const CliRun passed = run({"--format", "json"});
+    ASSERT_EQ(passed.status, 0) << passed.out << passed.err;
+    EXPECT_GE(objectsOf(passed).at(0).at("exchange").at("timing").at("sendMs"), 60) << passed.out;
+    const CliRun sent =
+        runBscope({"--bootstrap", m_bootstrap, "--format", "json", "send", "ApiVersions", "--pieces", "4 every 30ms"});
+    EXPECT_GE(objectsOf(sent).at(0).at("timing").at("sendMs"), 60) << sent.out;
+    EXPECT_EQ(runBscope({"--bootstrap", m_bootstrap, "send", "ApiVersions", "--pieces", "4", "--pipeline", "2"}).status,
+              2);
+    write("slow.request", "api: ApiVersions\nnegotiation: perhaps\n");
+    EXPECT_EQ(run({}).status, 2);
+}
+
 TEST_P(CollectionRuns, AFailedExpectationIsStatus1AndEndsItsFolder) {
     write("a/1-brokers.request", "name: <no brokers> & \"quotes\"\napi: Metadata\nexpect: response.brokers count 0\n\n"
                                  "{\"topics\": []}\n");

@@ -37,7 +37,8 @@ void addAnswerLines(const StructLayout& structure, const QString& path, QStringL
 
 QStringList sampleLines(const SchemaRegistry& registry, const QByteArray& text) {
     QStringList lines{QStringLiteral("expect: failure == CONNECTION_CLOSED"), QStringLiteral("expect: latency < 1s"),
-                      QStringLiteral("on-failure: continue")};
+                      QStringLiteral("on-failure: continue"), QStringLiteral("pieces: 8 every 10ms"),
+                      QStringLiteral("negotiation: no")};
     const auto file = RequestFile::parse(text.toStdString());
     for (const HeaderLine& line : file ? file->headers() : std::vector<HeaderLine>()) {
         const ApiInfo* api = equalIgnoringCase(line.key, "api") ? registry.apiByName(line.value) : nullptr;

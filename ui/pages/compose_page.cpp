@@ -374,6 +374,7 @@ void ComposePage::takeRequest(const Exchange& exchange, const OpenedRequest& ope
         chooseApi(*exchange.apiKey);
     }
     m_opening = nullptr;
+    m_tools->delivery().showDelivery({});  // exchanges keep bytes alone
     if (opened.drafts) {
         replaceDrafts(std::move(*opened.drafts), opened.tree->layouts.back()->version);
     } else {
@@ -390,6 +391,7 @@ void ComposePage::openComposed(const ComposedRequest& request, const QString& or
     }
     m_opening = nullptr;
     m_header->target().setValue(QString::fromStdString(request.target));
+    m_tools->delivery().showDelivery(request.delivery);
     m_response->clear(origin, tr("Send"));
     if (request.raw) {
         const ByteBuffer aside = ownBytes();
@@ -416,6 +418,7 @@ std::optional<ComposedRequest> ComposePage::composed() const {
     request.apiKey = static_cast<std::int16_t>(m_apiKey);
     request.version = static_cast<std::int16_t>(m_draft.version());
     request.target = m_header->target().value().toStdString();
+    request.delivery = m_tools->delivery().delivery();
     if (isSentAsBytes()) {
         request.raw = m_request->frame();
         return request;

@@ -216,7 +216,6 @@ void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, boo
     openFrame(exchange, [this, exchange, toItsBroker](const OpenedRequest& /*opened*/) {
         m_header->target().setValue(toItsBroker && exchange->brokerId >= 0 ? QString::number(exchange->brokerId)
                                                                            : QStringLiteral("auto"));
-        m_tools->delivery().hide();
         if (exchange->isRequestMasked || exchange->saslMechanism) {
             report(tr("The request was not sent: its secrets are masked, or those of another login."));
         } else if (m_sending.isRunning()) {

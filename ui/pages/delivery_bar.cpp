@@ -11,8 +11,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kLargestWrittenPiece = 1 << 20;  // bytes
-constexpr int kLongestWritePauseMs = 600'000;
 constexpr int kUsualWritePauseMs = 10;
 
 }  // namespace
@@ -22,9 +20,9 @@ DeliveryBar::DeliveryBar(QWidget* parent)
     , m_piece(new QSpinBox(this))
     , m_pause(new QSpinBox(this))
     , m_first(new QCheckBox(tr("no ApiVersions first"), this)) {
-    m_piece->setRange(0, kLargestWrittenPiece);
+    m_piece->setRange(0, WritePace::kLargestPiece);
     m_piece->setSpecialValueText(tr("all"));
-    m_pause->setRange(0, kLongestWritePauseMs);
+    m_pause->setRange(0, static_cast<int>(WritePace::kLongestPause.count()));
     m_pause->setValue(kUsualWritePauseMs);
     m_pause->setSuffix(tr(" ms"));
     m_pause->setEnabled(false);
@@ -55,9 +53,10 @@ Delivery DeliveryBar::delivery() const {
 
 void DeliveryBar::showDelivery(const Delivery& delivery) {
     m_piece->setValue(static_cast<int>(delivery.pace.pieceBytes));
-    m_pause->setValue(static_cast<int>(delivery.pace.pause.count()));
+    m_pause->setValue(delivery.pace.pieceBytes > 0 ? static_cast<int>(delivery.pace.pause.count())
+                                                   : kUsualWritePauseMs);
     m_first->setChecked(delivery.skipsApiVersions);
-    show();
+    setVisible(delivery != Delivery());
 }
 
 }  // namespace brokerscope

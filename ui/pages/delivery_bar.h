@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/send_request.h"
+#include "core/base/delivery.h"
 
 #include <QWidget>
 
@@ -17,7 +17,7 @@ public:
     explicit DeliveryBar(QWidget* parent = nullptr);  // hidden
 
     Delivery delivery() const;
-    void showDelivery(const Delivery& delivery);
+    void showDelivery(const Delivery& delivery);  // the usual one hides it
 
 private:
     QSpinBox* m_piece;

@@ -34,9 +34,11 @@ namespace {
 // Of more bytes a command is longer than systems take one argument.
 constexpr std::size_t kLargestCommandFrame = 65'536;
 
-CommandPlace commandPlaceOf(const ClusterSettings& settings, std::string target) {
+CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedRequest& request) {
     CommandPlace place{settings.bootstrap.empty() ? "HOST:PORT" : settings.bootstrap.front().toString(),
-                       std::move(target)};
+                       request.target,
+                       {},
+                       request.delivery};
     for (const auto& [from, to] : settings.resolve) {
         place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
     }
@@ -118,7 +120,7 @@ void RequestTools::fillCopies(QMenu& menu) {
         frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
     }
     if (frame->bytes->size() <= kLargestCommandFrame) {
-        const CommandPlace place = commandPlaceOf(m_workbench.settings(), m_page.composed()->target);
+        const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_page.composed());
         std::vector<std::string> commands = toolCommands(frame, place);
         commands.insert(commands.begin(), bscopeCommand(frame, place));
         for (const std::string& command : commands) {
@@ -160,6 +162,7 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
     }
     ComposedRequest request = pasted->request.clone();
     request.target = m_page.composed().value_or(ComposedRequest()).target;
+    request.delivery = m_delivery->delivery();
     if (request.raw) {
         request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
     }
@@ -204,7 +207,6 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
     return SeriesRequest{std::move(*composed),
                          once->target,
                          once->timeout,
-                         once->delivery,
                          m_view.versions ? apiUsability(m_context.registry(), *m_view.versions, apiKey).usable
                                          : VersionRange(),
                          api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),

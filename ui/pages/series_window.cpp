@@ -79,7 +79,7 @@ SendRequest SeriesWindow::requestAt(int version) const {
     made.apiKey = composed.apiKey;
     made.target = m_wanted.target;
     made.timeout = m_wanted.timeout;
-    made.delivery = m_wanted.delivery;
+    made.delivery = composed.delivery;
     made.rawFrame = composed.raw;
     if (!composed.raw) {
         DraftDocument document(m_context.registry(), composed.header->clone(), composed.body->clone(), version);

@@ -19,7 +19,6 @@ struct SeriesRequest {
     ComposedRequest request;
     RequestTarget target;
     std::chrono::milliseconds timeout{0};
-    Delivery delivery;
     VersionRange versions;  // that both sides know
     QString name;           // of the API
     QString change;         // what it is about and where, in sentences, should it change the cluster

@@ -240,5 +240,18 @@ TEST_F(RequestFileChanges, NamesAreThoseThatCollectionsTake) {
     }
 }
 
+TEST(RequestOpening, ADeliveryIsReadAndWritten) {
+    const CollectedChain chain = chainOf({"api: Heartbeat\nversion: 4\npieces: 8 every 5ms\nnegotiation: no\n"});
+    const auto opened = openLast(chain);
+    ASSERT_TRUE(opened);
+    EXPECT_EQ(opened->request.delivery, (Delivery{{8, std::chrono::milliseconds(5)}, true}));
+    RequestFile file = newRequestFile(opened->request, definitions()).file;
+    EXPECT_EQ(file.text(), chain.requests[0].content.text());
+    ComposedRequest usual = opened->request.clone();
+    usual.delivery = {};
+    writeRequest(file, usual, {&opened->request, nullptr}, definitions());
+    EXPECT_EQ(file.text(), "api: Heartbeat\nversion: 4\n");
+}
+
 }  // namespace
 }  // namespace brokerscope
