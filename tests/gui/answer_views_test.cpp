@@ -6,6 +6,7 @@
 #include "ui/models/comparison_model.h"
 #include "ui/pages/answer_views.h"
 #include "ui/pages/compose_page.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/response_panel.h"
 #include "ui/widgets/text_table.h"
 
@@ -63,6 +64,21 @@ TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {
     const TextTable& times = *m_views.findChild<TextTable*>();
     EXPECT_EQ(times.rowCount(), 3);
     EXPECT_EQ(times.index(0, 1).data().toString(), QStringLiteral("ApiVersions v3"));
+}
+
+TEST_F(ViewsOfAnAnswer, ARequestWithoutAnAnswerIsTimedToo) {
+    compose(api_key::kMetadata, 12);
+    chooseEntry(m_window.compose().tools(), "Truncate the body");
+    ASSERT_NE(sendAndWait(), nullptr);
+    ASSERT_EQ(m_inspector.document(), nullptr);
+    m_inspector.setView(m_views.timingView());
+    EXPECT_TRUE(std::ranges::any_of(m_inspector.findChildren<QTableView*>(), [](const QTableView* table) {
+        const QAbstractItemModel* model = table->model();
+        return table->isVisible() &&
+               model->index(0, model->columnCount() - 1).data().toString() == u"CONNECTION_CLOSED";
+    }));
+    ASSERT_NE(sendAndWait(), nullptr);
+    EXPECT_EQ(m_inspector.view(), Inspector::View::TreeAndHex) << "the next failure is explained";
 }
 
 }  // namespace

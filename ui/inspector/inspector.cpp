@@ -275,8 +275,8 @@ void Inspector::updateShownPage() {
     const bool hasRecords = tree() != nullptr && mayHoldRecords(*tree());
     const bool lacksView = view() == View::Records && !hasRecords;
     const int shown = lacksView ? static_cast<int>(View::TreeAndHex) : m_switch->currentIndex();
-    m_stack->setCurrentIndex(tree() == nullptr ? m_stack->indexOf(m_empty) : shown);
-    m_switch->setEnabled(tree() != nullptr);
+    m_stack->setCurrentIndex(tree() == nullptr && view() != m_keptView ? m_stack->indexOf(m_empty) : shown);
+    m_switch->setEnabled(tree() != nullptr || m_keptView);
     m_switch->setItemEnabled(static_cast<int>(View::Records), hasRecords);
     Q_EMIT shownChanged();
 }
@@ -286,6 +286,11 @@ Inspector::View Inspector::addView(const QString& name, QWidget* view) {
     m_switch->setItems(m_switch->items() + QStringList{name});
     updateShownPage();
     return static_cast<View>(place);
+}
+
+void Inspector::keepWithoutMessage(View view) {
+    m_keptView = view;
+    updateShownPage();
 }
 
 void Inspector::goToPath(const QString& path) {

@@ -8,6 +8,7 @@
 
 #include <QWidget>
 #include <memory>
+#include <optional>
 
 class QAction;
 class QMenu;
@@ -54,6 +55,7 @@ public:
     void setView(View view);
     View view() const;
     View addView(const QString& name, QWidget* view);  // one of the page's own, behind the others; takes it over
+    void keepWithoutMessage(View view);                // that one has something to show even where there is none
 
     SelectionLink* link() const { return m_link; }
     BytesPane& bytesPane() { return *m_bytes; }
@@ -106,6 +108,7 @@ private:
     QAction* m_secrets = nullptr;
     QAction* m_firstError = nullptr;
     QMenu* m_bookmarkMenu = nullptr;
+    std::optional<View> m_keptView;
     Bookmarks m_bookmarks;
     std::string m_bookmarked;  // name of the message that they are of
 };

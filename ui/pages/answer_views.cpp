@@ -11,6 +11,7 @@
 #include <QStackedWidget>
 #include <QTableView>
 
+#include <algorithm>
 #include <utility>
 
 namespace brokerscope {
@@ -40,12 +41,10 @@ AnswerViews::AnswerViews(const SchemaRegistry& registry, Inspector& inspector)
     connect(&inspector, &Inspector::shownChanged, this, &AnswerViews::follow);
 }
 
-void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer) {
-    if (std::exchange(m_lastTimes, exchange.times) == exchange.times) {
+void AnswerViews::addTimes(const Exchange& exchange, const QString& request) {
+    if (std::ranges::find(m_timed, exchange.times) != m_timed.end()) {
         return;
     }
-    const QString request =
-        QStringLiteral("%1 v%2").arg(apiText(m_registry, exchange)).arg(exchange.apiVersion.value_or(-1));
     const ExchangeTiming timing = timingOf(exchange.times);
     m_times->addTexts({wallTimeText(exchange), request, brokerText(exchange), millisText(timing.connectMs),
                        millisText(timing.queuedMs), millisText(timing.sendMs), millisText(timing.waitMs),
@@ -53,6 +52,23 @@ void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> a
                        millisText(exchange.throttleMs.value_or(-1)), outcomeText(m_registry, exchange)});
     m_times->insertRow(0, m_times->takeRow(m_times->rowCount() - 1));
     m_times->setRowCount(std::min(m_times->rowCount(), kTimedAnswers));
+    m_timed.push_front(exchange.times);
+    m_timed.resize(static_cast<std::size_t>(m_times->rowCount()));
+    if (m_timed.size() == 1) {
+        m_inspector.keepWithoutMessage(m_timingView);
+    }
+}
+
+void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer) {
+    if (std::exchange(m_lastTimes, exchange.times) == exchange.times) {
+        return;
+    }
+    const QString request =
+        QStringLiteral("%1 v%2").arg(apiText(m_registry, exchange)).arg(exchange.apiVersion.value_or(-1));
+    addTimes(exchange, request);
+    if (answer == nullptr && m_inspector.view() == m_timingView) {
+        m_inspector.setView(Inspector::View::TreeAndHex);  // which says why there is none
+    }
     if (answer != nullptr) {
         m_before = std::exchange(m_apiKey, exchange.apiKey) == exchange.apiKey ? m_latest : ComparedMessage();
         m_latest = {tr("%1 at %2").arg(request, wallTimeText(exchange)), std::move(answer)};

@@ -6,6 +6,8 @@
 
 #include <QObject>
 
+#include <deque>
+
 class QStackedWidget;
 
 namespace brokerscope {
@@ -34,6 +36,7 @@ Q_SIGNALS:
 
 private:
     void follow();
+    void addTimes(const Exchange& exchange, const QString& request);
     void compare();
 
     const SchemaRegistry& m_registry;
@@ -45,7 +48,8 @@ private:
     Inspector::View m_tableView;
     Inspector::View m_diffView;
     Inspector::View m_timingView;
-    ExchangeTimes m_lastTimes;             // tell an exchange that is shown again
+    std::deque<ExchangeTimes> m_timed;     // of the rows: they tell an exchange that is shown again
+    ExchangeTimes m_lastTimes;             // of the one that is shown
     std::optional<std::int16_t> m_apiKey;  // of the two answers
     ComparedMessage m_before;
     ComparedMessage m_latest;
