@@ -19,6 +19,7 @@
 #include <QHeaderView>
 #include <QMenu>
 #include <QPushButton>
+#include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QStyledItemDelegate>
@@ -153,6 +154,8 @@ QWidget* CollectionPanel::makeBar() {
     add("delete", tr("Delete…"), [this] { askToDelete(); });
     more->setMenu(menu);
     m_tree->addActions(menu->actions());
+    connect(new QShortcut(QKeySequence::Delete, m_tree, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated,
+            this, &CollectionPanel::askToDelete);
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -427,7 +430,9 @@ void CollectionPanel::open(const std::string& file) {
 void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened) {
     const std::string file = edited.path();
     m_edited = std::move(edited);
-    m_messages->clear();
+    if (!m_messages->offersUndo()) {
+        m_messages->clear();
+    }
     Q_EMIT requestOpened(opened);
     m_formOfFile = formText();
     QStringList waiting;

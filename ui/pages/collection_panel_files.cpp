@@ -11,6 +11,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QPushButton>
+#include <QTreeView>
 
 namespace brokerscope {
 
@@ -184,16 +185,24 @@ void CollectionPanel::readSaved(const std::string& file) {
 void CollectionPanel::rename(const std::string& file, const QString& name) {
     const auto fileName = requestFileName(name.toStdString());
     const std::string to = QFileInfo(QString::fromStdString(file)).path().toStdString() + '/' + fileName.value_or("");
-    const auto renamed = fileName ? renameRequestFile(file, to) : tl::unexpected<Error>(fileName.error());
-    if (!renamed) {
-        tell(renamed.error());
-        return;
+    const auto move = [this](const std::string& before, const std::string& after) {
+        m_messages->clear();
+        if (const auto renamed = renameRequestFile(before, after); !renamed) {
+            tell(renamed.error());
+            return false;
+        }
+        if (m_edited && m_edited->path() == before) {
+            m_edited->setPath(after);
+        }
+        read(after);
+        return true;
+    };
+    if (!fileName) {
+        tell(fileName.error());
+    } else if (move(file, to)) {
+        m_messages->showMessage(StatusKind::Info, tr("%1 is now %2.").arg(requestTitle(file), requestTitle(to)));
+        connect(m_messages->addUndo(), &QPushButton::clicked, this, [move, file, to] { move(to, file); });
     }
-    if (m_edited && m_edited->path() == file) {
-        m_edited->setPath(to);
-    }
-    m_messages->clear();
-    read(to);
 }
 
 void CollectionPanel::askToDelete() {
@@ -209,19 +218,25 @@ void CollectionPanel::askToDelete() {
             tell(deleted.error());
             return;
         }
+        const auto edited = std::make_shared<std::optional<EditedRequest>>();
         if (m_edited && m_edited->path() == file) {
-            m_edited.reset();
+            edited->swap(m_edited);
         }
         read();
         if (!*deleted) {
             return;
         }
         m_messages->showMessage(StatusKind::Info, tr("%1 is deleted.").arg(requestTitle(file)));
-        connect(m_messages->addAction(tr("Undo")), &QPushButton::clicked, this, [this, copy = **deleted] {
-            m_messages->clear();
-            const auto restored = restoreRequestFile(copy);
-            restored ? read(copy.path) : tell(restored.error());
-        });
+        m_tree->setFocus();
+        connect(m_messages->addUndo(), &QPushButton::clicked, this,
+                [this, edited, form = formText(), copy = **deleted] {
+                    m_messages->clear();
+                    const auto restored = restoreRequestFile(copy);
+                    if (restored && !m_edited && form == formText()) {
+                        edited->swap(m_edited);
+                    }
+                    restored ? read(copy.path) : tell(restored.error());
+                });
     });
 }
 

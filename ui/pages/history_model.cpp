@@ -75,11 +75,28 @@ void HistoryModel::setFound(std::optional<std::set<HistoryId>> found) {
     showRows();
 }
 
+void HistoryModel::setHidden(const std::vector<HistoryId>& ids, bool isHidden) {
+    for (const HistoryId id : ids) {
+        if (isHidden) {
+            m_hidden.insert(id);
+        } else {
+            m_hidden.erase(id);
+        }
+    }
+    showRows();
+}
+
 std::vector<HistoryId> HistoryModel::wantedRows() const {
+    std::vector<HistoryId> rows = unhidden();
+    std::erase_if(rows, [this](HistoryId id) { return m_found && !m_found->contains(id); });
+    return rows;
+}
+
+std::vector<HistoryId> HistoryModel::unhidden() const {
     std::vector<HistoryId> rows;
     if (m_list) {
         for (auto summary = m_list->rbegin(); summary != m_list->rend(); ++summary) {
-            if (!m_found || m_found->contains(summary->id)) {
+            if (!m_hidden.contains(summary->id)) {
                 rows.push_back(summary->id);
             }
         }

@@ -28,8 +28,10 @@ public:
     void setList(const ExchangeHistory::List& list);
     // Shows these alone; nothing: all.
     void setFound(std::optional<std::set<HistoryId>> found);
-    HistoryId idAt(const QModelIndex& index) const;                   // None: no such row
-    const HistorySummary* summaryAt(const QModelIndex& index) const;  // until the list changes; null: no such row
+    void setHidden(const std::vector<HistoryId>& ids, bool isHidden);  // whatever is found
+    std::vector<HistoryId> unhidden() const;                           // found or not, the newest first
+    HistoryId idAt(const QModelIndex& index) const;                    // None: no such row
+    const HistorySummary* summaryAt(const QModelIndex& index) const;   // until the list changes; null: no such row
     std::size_t keptCount() const { return m_list ? m_list->size() : 0; }
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -43,6 +45,7 @@ private:
     const SchemaRegistry& m_registry;
     ExchangeHistory::List m_list;
     std::optional<std::set<HistoryId>> m_found;
+    std::set<HistoryId> m_hidden;
     std::vector<HistoryId> m_rows;  // the newest first
 };
 

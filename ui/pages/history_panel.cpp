@@ -19,6 +19,8 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <tuple>
+
 namespace brokerscope {
 namespace {
 
@@ -27,6 +29,11 @@ constexpr int kHistoryTickMs = 200;
 constexpr int kHistoryStatusLines = 2;
 
 using LoadedExchange = Result<RecordedExchange>;
+
+QString removalText(std::size_t count) {
+    return HistoryPanel::tr("%1 removed.")
+        .arg(countText(count, HistoryPanel::tr("request"), HistoryPanel::tr("requests")));
+}
 
 }  // namespace
 
@@ -48,6 +55,7 @@ HistoryPanel::HistoryPanel(const ReadingContext& context, RequestHistory& histor
     connect(&m_typing, &QTimer::timeout, this, &HistoryPanel::search);
     connect(&m_ticking, &QTimer::timeout, this, &HistoryPanel::updateStatus);
     connect(&m_history, &RequestHistory::changed, this, &HistoryPanel::takeHistory);
+    connect(m_messages, &MessageBar::cleared, this, &HistoryPanel::finishRemovals);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -62,7 +70,11 @@ HistoryPanel::HistoryPanel(const ReadingContext& context, RequestHistory& histor
     takeHistory();
 }
 
-HistoryPanel::~HistoryPanel() = default;
+HistoryPanel::~HistoryPanel() {
+    if (!m_removals.empty()) {
+        std::ignore = m_removedFrom->remove(removedIds());  // nobody is left to tell; they are listed again next time
+    }
+}
 
 void HistoryPanel::setUpList() {
     m_list->setModel(m_model);
@@ -99,7 +111,7 @@ QWidget* HistoryPanel::makeFooter() {
     menu->addAction(icon(QStringLiteral("compose")), tr("Open in Compose"), this, &HistoryPanel::openChosen);
     menu->addAction(icon(QStringLiteral("delete")), tr("Remove from the history"), this, &HistoryPanel::removeChosen);
     menu->addSeparator();
-    menu->addAction(tr("Clear the history…"), this, &HistoryPanel::askToClear);
+    menu->addAction(tr("Clear the history"), this, &HistoryPanel::removeAll);
     m_more->setMenu(menu);
     m_list->addActions(menu->actions());
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -242,45 +254,73 @@ void HistoryPanel::removeChosen() {
     for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes()) {
         ids.push_back(m_model->idAt(index));
     }
-    if (ids.empty()) {
-        return;
-    }
-    m_messages->showMessage(
-        StatusKind::Warning,
-        tr("This takes %1 out of the file for good.").arg(countText(ids.size(), tr("request"), tr("requests"))));
-    connect(m_messages->addAction(tr("Remove")), &QPushButton::clicked, this, [this, ids] {
-        remove(ids);
-        m_messages->clear();
-    });
+    remove(std::move(ids));
 }
 
-void HistoryPanel::askToClear() {
-    if (m_model->keptCount() == 0) {
-        return;
-    }
-    m_messages->showMessage(StatusKind::Warning,
-                            tr("This takes %1 out of the history and out of its file.")
-                                .arg(countText(m_model->keptCount(), tr("request"), tr("requests"))));
-    connect(m_messages->addAction(tr("Clear the history")), &QPushButton::clicked, this, [this] {
-        m_messages->clear();
-        std::vector<HistoryId> ids;
-        for (const HistorySummary& summary : *m_history.file()->list()) {
-            ids.push_back(summary.id);
-        }
-        remove(std::move(ids));
-    });
+void HistoryPanel::removeAll() {
+    remove(m_model->unhidden());
 }
 
 void HistoryPanel::remove(std::vector<HistoryId> ids) {
-    m_removing.start(
-        this,
-        [file = m_history.file(), ids = std::move(ids)](const CancelToken& /*cancel*/) { return file->remove(ids); },
-        [this](const Result<void>& removed) {
-            if (!removed) {
-                tell(QString::fromStdString(removed.error().text()));
-            }
-            takeHistory();
-        });
+    if (ids.empty()) {
+        return;
+    }
+    if (m_removals.empty()) {
+        m_messages->showMessage(StatusKind::Info, removalText(ids.size()),
+                                tr("That is for good once this message, or the history, is closed."));
+        connect(m_messages->addUndo(), &QPushButton::clicked, this, &HistoryPanel::undoRemoval);
+    }
+    m_removedFrom = m_history.file();
+    m_model->setHidden(ids, true);
+    m_removals.push_back(std::move(ids));
+    m_list->setFocus();
+    tellRemovals();
+}
+
+void HistoryPanel::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    if (!m_removals.empty()) {
+        m_messages->clear();
+    }
+}
+
+void HistoryPanel::undoRemoval() {
+    m_model->setHidden(m_removals.back(), false);
+    m_removals.pop_back();
+    tellRemovals();
+}
+
+void HistoryPanel::tellRemovals() {
+    if (m_removals.empty()) {
+        m_messages->clear();
+    } else {
+        m_messages->setCause(removalText(removedIds().size()));
+    }
+    updateStatus();
+}
+
+std::vector<HistoryId> HistoryPanel::removedIds() const {
+    std::vector<HistoryId> ids;
+    for (const auto& removal : m_removals) {
+        ids.insert(ids.end(), removal.begin(), removal.end());
+    }
+    return ids;
+}
+
+void HistoryPanel::finishRemovals() {
+    const std::vector<HistoryId> ids = removedIds();
+    if (ids.empty()) {
+        return;
+    }
+    m_removals.clear();
+    whenDone(onPool([file = m_removedFrom, ids] { return file->remove(ids); }), this,
+             [this, ids](const Result<void>& removed) {
+                 if (!removed) {
+                     m_model->setHidden(ids, false);
+                     tell(QString::fromStdString(removed.error().text()));
+                 }
+                 takeHistory();
+             });
 }
 
 }  // namespace brokerscope

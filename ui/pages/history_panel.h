@@ -9,6 +9,7 @@
 
 #include <atomic>
 #include <memory>
+#include <vector>
 
 class QListView;
 class QToolButton;
@@ -37,8 +38,9 @@ public:
     QString status() const;
     bool isSearching() const { return m_searching.isRunning(); }
     void openChosen();
+    // They leave the list at once, and the file when the offer to undo that goes, as it does when the panel is hidden.
     void removeChosen();
-    void askToClear();
+    void removeAll();
     HistoryModel& model() const { return *m_model; }
     QListView& list() const { return *m_list; }
     FilterField& filter() const { return *m_filter; }
@@ -47,6 +49,9 @@ public:
 Q_SIGNALS:
     // An exchange that is to be restored, with its answer. `isMasked`: secrets of its request are '*'.
     void exchangeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange, bool isMasked);
+
+protected:
+    void hideEvent(QHideEvent* event) override;
 
 private:
     struct Looked {
@@ -60,6 +65,10 @@ private:
     void takeFound(const HistorySearch& found);
     void updateStatus();
     void remove(std::vector<HistoryId> ids);
+    void undoRemoval();
+    void tellRemovals();
+    void finishRemovals();
+    std::vector<HistoryId> removedIds() const;
     void tell(const QString& problem);
     HistoryId newest() const;  // None: nothing is kept
 
@@ -75,7 +84,8 @@ private:
     QTimer m_ticking;  // while something is searched
     LatestWork m_loading;
     LatestWork m_searching;
-    LatestWork m_removing;
+    std::vector<std::vector<HistoryId>> m_removals;  // that can be undone, the latest last
+    std::shared_ptr<ExchangeHistory> m_removedFrom;
     std::shared_ptr<Looked> m_looked;      // by the search
     std::size_t m_searched = 0;            // exchanges that the last search was about
     HistoryId m_newest = HistoryId::None;  // of them

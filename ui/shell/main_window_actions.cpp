@@ -27,6 +27,7 @@
 #include "ui/shell/quick_go.h"
 #include "ui/shell/status_line.h"
 #include "ui/style/fonts.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QApplication>
@@ -192,6 +193,9 @@ void MainWindow::setUpEditing() {
     });
     // What is not seen is not undone.
     on(ActionId::UndoChange, [this] {
+        if (MessageBar::undoAround(focusWidget())) {
+            return;
+        }
         if (page() == Page::Compose) {
             m_compose->draft().undo();
         } else if (page() == Page::Traffic) {

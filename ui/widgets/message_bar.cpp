@@ -90,7 +90,24 @@ QPushButton* MessageBar::addAction(const QString& text) {
     return button;
 }
 
+QPushButton* MessageBar::addUndo() {
+    m_undo = addAction(tr("Undo"));
+    return m_undo;
+}
+
+bool MessageBar::undoAround(const QWidget* widget) {
+    for (; widget != nullptr; widget = widget->parentWidget()) {
+        const auto* bar = widget->findChild<MessageBar*>({}, Qt::FindDirectChildrenOnly);
+        if (bar != nullptr && bar->m_undo != nullptr) {
+            bar->m_undo->click();
+            return true;
+        }
+    }
+    return false;
+}
+
 void MessageBar::clear() {
+    m_undo = nullptr;
     while (QLayoutItem* item = m_actions->takeAt(0)) {
         // Later: the button may be the one whose click led here.
         item->widget()->hide();
@@ -100,6 +117,7 @@ void MessageBar::clear() {
     m_cause->clear();
     m_nextStep->clear();
     hide();
+    Q_EMIT cleared();
 }
 
 void MessageBar::setCause(const QString& cause) {

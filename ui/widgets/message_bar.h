@@ -26,12 +26,20 @@ public:
     void showMessage(StatusKind kind, const QString& cause, const QString& nextStep = {});
     // Adds a button that offers the next step; the caller connects to its clicked().
     QPushButton* addAction(const QString& text);
+    // As addAction(), for taking back what the message tells of.
+    QPushButton* addUndo();
+    bool offersUndo() const { return m_undo != nullptr; }
+    // Presses that button of the bar of the nearest panel around `widget` that offers it. False: none does, or null.
+    static bool undoAround(const QWidget* widget);
     void setCause(const QString& cause);  // other words for what is shown, said to nobody anew
     void clear();
 
     StatusKind kind() const { return m_kind; }
     QString cause() const;
     QString nextStep() const;
+
+Q_SIGNALS:
+    void cleared();  // dismissed, or about to say something else
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -47,6 +55,7 @@ private:
     QVBoxLayout* m_sentences;
     QHBoxLayout* m_actions;
     QToolButton* m_close;
+    QPushButton* m_undo = nullptr;
     StatusKind m_kind = StatusKind::Neutral;
 };
 

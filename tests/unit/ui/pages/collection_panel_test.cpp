@@ -287,6 +287,10 @@ TEST_F(CollectionPanelTest, FilesAreRenamedAndDeleted) {
     EXPECT_FALSE(textOf("0-first.request").empty());
     EXPECT_EQ(panel.tree().currentIndex().data().toString(), QStringLiteral("0-first"));
     const std::string text = textOf("0-first.request");
+    panel.model().setData(panel.tree().currentIndex(), QStringLiteral("mistake"));
+    ASSERT_TRUE(settled());
+    ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
+    ASSERT_TRUE(settled());
     panel.askToDelete();
     EXPECT_FALSE(textOf("0-first.request").empty()) << "it asks first";
     press(QStringLiteral("Delete 0-first"));

@@ -128,17 +128,18 @@ TEST_F(HistoryPanelTest, RemovingAndClearingTakeThemOutOfTheFile) {
     ASSERT_TRUE(waitForRows(3));
     panel->list().setCurrentIndex(panel->model().index(1));
     panel->removeChosen();
-    panel->messages().findChildren<QPushButton*>().constLast()->click();
-    ASSERT_TRUE(waitForRows(2));
-    panel->askToClear();
-    EXPECT_EQ(panel->messages().kind(), StatusKind::Warning);
-    EXPECT_EQ(panel->model().rowCount(), 2) << "it asks first";
-    for (QPushButton* button : panel->findChildren<QPushButton*>()) {
-        if (button->text() == QStringLiteral("Clear the history")) {
-            button->click();
-        }
-    }
-    ASSERT_TRUE(waitForRows(0));
+    panel->removeAll();
+    EXPECT_EQ(panel->model().rowCount(), 0);
+    EXPECT_EQ(panel->messages().cause(), QStringLiteral("3 requests removed."));
+    ASSERT_TRUE(MessageBar::undoAround(&panel->list()));
+    EXPECT_EQ(panel->model().rowCount(), 2);
+    EXPECT_EQ(history->file()->status().count, 3u);
+    panel->messages().clear();
+    EXPECT_FALSE(MessageBar::undoAround(&panel->list()));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return panel->model().keptCount() == 2; }));
+    EXPECT_EQ(panel->model().rowCount(), 2);
+    panel->removeAll();
+    panel.reset();
     EXPECT_EQ(history->file()->status().count, 0u);
 }
 
