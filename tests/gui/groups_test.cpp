@@ -7,6 +7,7 @@
 #include "ui/models/group_timelines.h"
 #include "ui/pages/file_groups_feed.h"
 #include "ui/pages/groups_page.h"
+#include "ui/pages/traffic_page.h"
 #include "ui/shell/groups_link.h"
 #include "ui/widgets/message_bar.h"
 
@@ -106,6 +107,13 @@ TEST_F(GroupsOfTheWindow, AWatchIsRecordedAndOpenedAgain) {
     link.showLive();
     EXPECT_EQ(link.file(), nullptr);
     EXPECT_TRUE(waitUntil([&] { return page.model().indexOf(kGroup).isValid(); }));
+
+    link.setCluster({});
+    m_window.showPage(Page::Traffic);
+    m_window.traffic().openCapture(QString::fromStdString(path));
+    m_window.showPage(Page::Groups);
+    ASSERT_NE(link.file(), nullptr) << "what Traffic shows, where there is no cluster";
+    EXPECT_TRUE(waitUntil([&] { return timeline() != nullptr; }));
     std::filesystem::remove(path);
 }
 

@@ -128,6 +128,10 @@ bool TrafficSources::isReading() const {
     return capture != nullptr && capture->reading.isRunning();
 }
 
+QString TrafficSources::path() const {
+    return isCapture() ? shownCapture()->path : QString();
+}
+
 QString TrafficSources::name() const {
     return m_chooser->currentText();
 }

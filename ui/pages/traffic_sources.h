@@ -32,6 +32,7 @@ public:
     void showLive();
     const std::shared_ptr<const ExchangeStore>& store() const { return m_shown; }
     bool isCapture() const;
+    QString path() const;    // of the file that is shown; empty: the run is
     bool isReading() const;  // the one that is shown
     QString facts() const;
     QString name() const;  // of what is shown: "This run", or the file's

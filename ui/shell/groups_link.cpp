@@ -71,8 +71,11 @@ void GroupsLink::setCluster(const QString& cluster) {
     start();
 }
 
-void GroupsLink::pageShown() {
+void GroupsLink::pageShown(const QString& capture) {
     m_wasSeen = true;
+    if (m_cluster.isEmpty() && m_file == nullptr && !capture.isEmpty()) {
+        open(capture);
+    }
     start();
 }
 

@@ -32,8 +32,9 @@ public:
 
     // `cluster` as it is called in the window; empty: none is connected.
     void setCluster(const QString& cluster);
-    // The page is shown now.
-    void pageShown();
+    // The page is shown now. `capture`, which may be empty, is open elsewhere: it is read where there is nothing else
+    // to show.
+    void pageShown(const QString& capture = {});
     // A recording, a packet capture, a segment of __consumer_offsets, a partition's folder or a log directory.
     void open(const QString& path) { open(QStringList{path}); }
     void open(const QStringList& paths);  // several, as one story

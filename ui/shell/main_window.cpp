@@ -507,7 +507,7 @@ void MainWindow::showPage(Page page) {
     showStatus();
     focusPage(*m_pages->currentWidget(), before);
     if (page == Page::Groups) {
-        m_groupsLink->pageShown();
+        m_groupsLink->pageShown(m_traffic->sources().path());
     }
 }
 
