@@ -1,22 +1,25 @@
 #pragma once
 
-#include <QStyledItemDelegate>
+#include "ui/widgets/fitting_delegate.h"
 
 namespace brokerscope {
 
 // Paints one column of a table in the colour of errors where a role of the row is true. GUI thread.
-class RemarkDelegate : public QStyledItemDelegate {
+class RemarkDelegate : public FittingDelegate {
     Q_OBJECT
 
 public:
     // `column`: the one that is painted; -1: the last.
     explicit RemarkDelegate(int problemRole, QObject* parent = nullptr, int column = -1)
-        : QStyledItemDelegate(parent), m_role(problemRole), m_column(column) {}
+        : FittingDelegate(parent), m_role(problemRole), m_column(column) {}
 
 protected:
+    bool isFitted(const QModelIndex& index) const override;
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:
+    bool isRemark(const QModelIndex& index) const;
+
     int m_role;
     int m_column;
 };

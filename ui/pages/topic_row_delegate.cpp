@@ -31,11 +31,16 @@ void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     const QColor colour = rowColour(Palette::of(option->palette), index);
     option->palette.setColor(QPalette::Text, colour);
     option->palette.setColor(QPalette::HighlightedText, colour);
-    // Names of types begin alike.
-    option->textElideMode = index.column() == TopicRowsModel::TypeColumn ? Qt::ElideLeft : Qt::ElideRight;
     if (index.data(TopicRowsModel::TombstoneRole).toBool() && index.column() == TopicRowsModel::AboutColumn) {
         option->font.setStrikeOut(true);
     }
+}
+
+bool TopicRowDelegate::isFitted(const QModelIndex& index) const {
+    const int column = index.column();
+    return (column == TopicRowsModel::TypeColumn || column == TopicRowsModel::AboutColumn ||
+            column == TopicRowsModel::SaysColumn) &&
+           !index.siblingAtColumn(TopicRowsModel::TypeColumn).data().toString().isEmpty();
 }
 
 }  // namespace brokerscope

@@ -27,7 +27,7 @@ constexpr int kTypingMs = 250;
 constexpr int kRulerMs = 60;
 // Texts as wide as those of the columns usually are; the empty ones share the rest.
 constexpr std::array kUsualTopicRow{
-    "Part. 0", "1 000 000", "2000-00-00 00:00:00.000 UTC", "OffsetCommit Value", "", "", "999 999", "committed ,"};
+    "Part. 0", "1 000 000", "2000-00-00 00:00:00.000 UTC", "ConsumerGroupCurrent", "", "", "999 999", "committed ,"};
 
 }  // namespace
 
@@ -77,7 +77,10 @@ void TopicRowsView::setUpTable() {
     for (const int column : {TopicRowsModel::AboutColumn, TopicRowsModel::SaysColumn}) {
         m_table->horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
     }
-    followFont(*this, [this] { fitColumns(); });
+    followFont(*this, [this] {
+        fitColumns();
+        fitRows();
+    });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& row) {
         Q_EMIT placeChosen(m_model->place(row));
         drawRulerSoon();
@@ -90,6 +93,12 @@ void TopicRowsView::drawRulerSoon() {
     if (!m_rulerDue.isActive()) {
         m_rulerDue.start();
     }
+}
+
+// Types and keys of internal records mostly take two lines.
+void TopicRowsView::fitRows() {
+    const bool isInternal = !m_table->isColumnHidden(TopicRowsModel::TypeColumn);
+    m_table->verticalHeader()->setDefaultSectionSize(rowHeight() + (isInternal ? Metrics::Spacing : 0));
 }
 
 void TopicRowsView::fitColumns() {
@@ -107,6 +116,7 @@ void TopicRowsView::begin(TopicRowContext context, bool isFollowing) {
     m_follower->setEnabled(isFollowing);
     context.zone = localZone();
     m_table->setColumnHidden(TopicRowsModel::TypeColumn, context.decodedAs.empty());
+    fitRows();
     m_model->begin(std::move(context));
     Q_EMIT placeChosen({});
     readFilter();

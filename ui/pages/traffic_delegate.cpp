@@ -12,7 +12,7 @@
 namespace brokerscope {
 
 TrafficDelegate::TrafficDelegate(const SchemaRegistry& registry, const TrafficModel& model, QTableView& table)
-    : QStyledItemDelegate(&table), m_registry(registry), m_model(model), m_table(table) {
+    : FittingDelegate(&table), m_registry(registry), m_model(model), m_table(table) {
     connect(table.selectionModel(), &QItemSelectionModel::currentRowChanged, table.viewport(),
             qOverload<>(&QWidget::update));
 }
@@ -39,7 +39,7 @@ void TrafficDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     if (const auto tint = tintOf(exchange)) {
         painter->fillRect(option.rect, palette.tintFill(*tint));
     }
-    QStyledItemDelegate::paint(painter, option, index);
+    FittingDelegate::paint(painter, option, index);
     const auto chosen = m_model.exchange(m_table.currentIndex());
     if (option.rect.left() <= 0 && chosen != nullptr && chosen->connection == exchange->connection) {
         painter->fillRect(0, option.rect.top(), 2, option.rect.height(), palette.accent);
@@ -66,6 +66,10 @@ void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModel
         option->features |= QStyleOptionViewItem::HasDecoration;
         option->icon = icon(QStringLiteral("pin"));
     }
+}
+
+bool TrafficDelegate::isFitted(const QModelIndex& index) const {
+    return index.column() == TrafficModel::SummaryColumn;
 }
 
 }  // namespace brokerscope

@@ -1,8 +1,7 @@
 #pragma once
 
 #include "ui/pages/colour_rule.h"
-
-#include <QStyledItemDelegate>
+#include "ui/widgets/fitting_delegate.h"
 
 #include <optional>
 #include <vector>
@@ -16,7 +15,7 @@ class TrafficModel;
 // Paints rows of the traffic list: what the program sent for itself is muted, errors have the colour of errors, rules
 // give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection.
 // Belongs to the table. GUI thread. Model and registry must outlive it.
-class TrafficDelegate : public QStyledItemDelegate {
+class TrafficDelegate : public FittingDelegate {
     Q_OBJECT
 
 public:
@@ -27,6 +26,7 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
+    bool isFitted(const QModelIndex& index) const override;
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:

@@ -2,17 +2,15 @@
 
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/fitted_text.h"
 
 #include <QFontMetrics>
 #include <QPainter>
-#include <QTextLayout>
-
-#include <algorithm>
 
 namespace brokerscope {
 
 ElidedLabel::ElidedLabel(const QString& text, Rank rank, QWidget* parent) : QWidget(parent), m_rank(rank) {
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     setText(text);
 }
 
@@ -32,46 +30,29 @@ void ElidedLabel::setMostLines(int lines) {
     m_mostLines = lines;
     QSizePolicy policy = sizePolicy();
     policy.setHeightForWidth(lines > 1);
-    policy.setVerticalPolicy(lines > 1 ? QSizePolicy::Preferred : QSizePolicy::Fixed);
     setSizePolicy(policy);
     updateGeometry();
     update();
 }
 
-// Broken between words; the last line takes all that is left and is cut.
-QStringList ElidedLabel::linesFor(int width) const {
-    const QFontMetrics metrics(rankFont());
-    QStringList lines;
-    QTextLayout layout(m_text, rankFont());
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid() && lines.size() + 1 < m_mostLines;
-         line = layout.createLine()) {
-        line.setLineWidth(std::max(1, width));
-        lines.append(m_text.mid(line.textStart(), line.textLength()).trimmed());
-        if (line.textStart() + line.textLength() >= m_text.size()) {
-            layout.endLayout();
-            return lines;
-        }
+FittedText ElidedLabel::fitted() const {
+    if (m_mostLines == 1 && m_rank != Rank::Heading) {
+        return FittedText::in(size(), m_text, font());
     }
-    layout.endLayout();
-    const qsizetype taken = lines.isEmpty() ? 0
-                                            : layout.lineAt(static_cast<int>(lines.size()) - 1).textStart() +
-                                                  layout.lineAt(static_cast<int>(lines.size()) - 1).textLength();
-    lines.append(metrics.elidedText(m_text.mid(taken), Qt::ElideRight, width));
-    return lines;
+    return {m_text, rankFont(), wrappedLines(m_text, rankFont(), width(), m_mostLines)};
 }
 
 QStringList ElidedLabel::shownLines() const {
-    return linesFor(width());
+    return fitted().lines;
 }
 
 int ElidedLabel::heightForWidth(int width) const {
     const int line = QFontMetrics(rankFont()).height();
-    return line * static_cast<int>(linesFor(width).size()) + 2;
+    return line * static_cast<int>(wrappedLines(m_text, rankFont(), width, m_mostLines).size()) + 2;
 }
 
 bool ElidedLabel::isElided() const {
-    return shownLines().constLast() != m_text && shownLines().constLast().endsWith(u'\x2026');
+    return fitted().isCut();
 }
 
 void ElidedLabel::updateToolTip() {
@@ -90,9 +71,8 @@ QSize ElidedLabel::minimumSizeHint() const {
 void ElidedLabel::paintEvent(QPaintEvent* /*event*/) {
     QPainter painter(this);
     const Palette& palette = Palette::of(this->palette());
-    painter.setFont(rankFont());
     painter.setPen(!isEnabled() ? palette.disabled : m_rank == Rank::Muted ? palette.muted : palette.text);
-    painter.drawText(rect(), Qt::AlignLeft | Qt::AlignVCenter, shownLines().join(u'\n'));
+    fitted().paint(painter, rect());
 }
 
 void ElidedLabel::resizeEvent(QResizeEvent* event) {

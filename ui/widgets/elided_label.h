@@ -6,8 +6,10 @@
 
 namespace brokerscope {
 
-// Plain text that gives way: what does not fit is replaced by an ellipsis, and the tool tip shows all of it. Takes
-// whatever width it is given, and one line unless more are allowed: then as many as its width needs.
+struct FittedText;
+
+// Plain text that gives way, as FittedText does, and the tool tip shows all of what is cut. Takes whatever width it is
+// given, and asks for one line unless more are allowed: then for as many as its width needs.
 class ElidedLabel : public QWidget {
     Q_OBJECT
 
@@ -35,7 +37,7 @@ protected:
 private:
     QFont rankFont() const;
     void updateToolTip();
-    QStringList linesFor(int width) const;
+    FittedText fitted() const;
 
     QString m_text;
     int m_mostLines = 1;

@@ -4,9 +4,12 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/badge.h"
+#include "ui/widgets/fitted_text.h"
 
 #include <QPainter>
 #include <QStyleOptionViewItem>
+
+#include <optional>
 
 namespace brokerscope {
 namespace {
@@ -16,7 +19,8 @@ constexpr int kBarHeight = 14;
 constexpr int kBarGap = 7;
 constexpr int kPadding = 6;
 constexpr int kPartGap = 8;
-constexpr int kFewestLetters = 4;  // of what is known about a value
+constexpr int kMostFittedWidths = 3;  // of its cell: a longer text is not tried
+constexpr int kFewestLetters = 4;     // of what is known about a value
 
 QColor groundColour(const Palette& palette, const QStyleOptionViewItem& option, FieldCell::Ground ground) {
     if ((option.state & QStyle::State_Selected) != 0) {
@@ -63,8 +67,25 @@ QString lastWordsOfType(const QString& type, const QFontMetrics& metrics, int ro
     return shown;
 }
 
+// What is too long for a line, where a smaller font shows all of it.
+std::optional<FittedText> fittedWhole(const QRect& area, QFont font, const FieldCell& cell) {
+    font.setBold(cell.bold || cell.isError);
+    const int width = QFontMetrics(font).horizontalAdvance(cell.text);
+    if (cell.monospace || cell.alignment != Qt::AlignLeft || width <= area.width() ||
+        width > kMostFittedWidths * area.width()) {
+        return std::nullopt;
+    }
+    FittedText text = FittedText::in(area.size(), cell.text, font);
+    return text.isCut() ? std::nullopt : std::optional(std::move(text));
+}
+
 // Draws the parts one after the other, as far as there is room; gives the first free x.
 int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFont& base, const FieldCell& cell) {
+    if (const auto whole = fittedWhole(area, base, cell)) {
+        painter.setPen(partColour(palette, cell, 0));
+        whole->paint(painter, area, cell.text.indexOf(FieldCell::kPartSeparator), partColour(palette, cell, 1));
+        return area.left() + whole->width() + kPartGap;
+    }
     const QStringList parts = cell.text.split(QChar(FieldCell::kPartSeparator));
     for (qsizetype i = 0; i < parts.size() && area.width() > 0; ++i) {
         QFont font = base;
@@ -77,7 +98,8 @@ int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFon
             break;  // an ellipsis alone says nothing
         }
         const QString shown =
-            metrics.elidedText(cell.isType ? lastWordsOfType(parts[i], metrics, room) : parts[i], Qt::ElideRight, room);
+            metrics.elidedText(cell.isType ? lastWordsOfType(parts[i], metrics, room) : parts[i],
+                               cell.isType && !parts[i].contains(u' ') ? Qt::ElideLeft : Qt::ElideRight, room);
         painter.setFont(font);
         painter.setPen(partColour(palette, cell, i));
         painter.drawText(area, static_cast<int>(Qt::AlignVCenter | cell.alignment) | Qt::TextSingleLine, shown);
