@@ -21,6 +21,7 @@ struct FactTable {
 
     QStringList columns;
     QSet<int> numberColumns;  // right-aligned, sorted as numbers
+    QSet<int> detailColumns;  // searched, and shown of the chosen row alone
     std::vector<Row> rows;
 };
 

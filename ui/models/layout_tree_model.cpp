@@ -19,15 +19,22 @@ QString wireTypeText(const FieldLayout& field) {
     return field.isArray ? LayoutTreeModel::tr("%1 of %2").arg(type, typeText(field.elementWireTypeName())) : type;
 }
 
-QString flagsText(const FieldSpec& spec) {
-    QStringList flags;
-    if (spec.ignorable) {
-        flags.append(LayoutTreeModel::tr("ignorable"));
+QString traitsText(const FieldLayout& field) {
+    const FieldSpec& spec = *field.spec;
+    QStringList traits;
+    for (const auto& [has, trait] :
+         {std::pair{field.tag >= 0, LayoutTreeModel::tr("tag %1").arg(field.tag)},
+          {!spec.nullableVersions.isEmpty(),
+           LayoutTreeModel::tr("nullable %1").arg(QString::fromStdString(spec.nullableVersions.toString()))},
+          {!spec.defaultText.empty(), LayoutTreeModel::tr("default %1").arg(QString::fromStdString(spec.defaultText))},
+          {spec.ignorable, LayoutTreeModel::tr("ignorable")},
+          {spec.mapKey, LayoutTreeModel::tr("map key")},
+          {!entityOf(spec).empty(), QString::fromStdString(entityOf(spec))}}) {
+        if (has) {
+            traits.append(trait);
+        }
     }
-    if (spec.mapKey) {
-        flags.append(LayoutTreeModel::tr("map key"));
-    }
-    return flags.join(QStringLiteral(" · "));
+    return traits.join(QStringLiteral(", "));
 }
 
 QString rangeText(const VersionRange& range) {
@@ -127,16 +134,8 @@ QString LayoutTreeModel::fieldText(const Row& row, int column) const {
             return wireTypeText(*row.field);
         case VersionsColumn:
             return rangeText(spec.versions);
-        case NullableColumn:
-            return rangeText(spec.nullableVersions);
-        case TagColumn:
-            return row.field->tag >= 0 ? QString::number(row.field->tag) : QString();
-        case DefaultColumn:
-            return QString::fromStdString(spec.defaultText);
-        case FlagsColumn:
-            return flagsText(spec);
-        case EntityColumn:
-            return QString::fromStdString(entityOf(spec));
+        case TraitsColumn:
+            return traitsText(*row.field);
         case HelpColumn:
             return FieldTexts::help(*m_sections[row.section].layout->spec, spec);
         default:
@@ -166,8 +165,6 @@ QVariant LayoutTreeModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
         case HelpRole:
             return found->field == nullptr ? QString() : fieldText(*found, HelpColumn);
-        case Qt::TextAlignmentRole:
-            return index.column() == TagColumn ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
         case PathRole:
             return path(*found);
         case RowKindRole:
@@ -181,8 +178,7 @@ QVariant LayoutTreeModel::headerData(int section, Qt::Orientation orientation, i
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole || section >= ColumnCount) {
         return {};
     }
-    const QStringList titles{tr("Field"),   tr("Type"),  tr("Versions"), tr("Nullable"), tr("Tag"),
-                             tr("Default"), tr("Flags"), tr("Entity"),   tr("Meaning")};
+    const QStringList titles{tr("Field"), tr("Type"), tr("Versions"), tr("Traits"), tr("Meaning")};
     return titles[section];
 }
 

@@ -28,11 +28,7 @@ public:
         FieldColumn,
         TypeColumn,      // as on the wire
         VersionsColumn,  // in which the definition has the field
-        NullableColumn,  // versions in which it may be null
-        TagColumn,
-        DefaultColumn,
-        FlagsColumn,   // ignorable, map key
-        EntityColumn,  // what the value names
+        TraitsColumn,    // tag, versions in which it may be null, default, ignorable, map key, what the value names
         HelpColumn,
         ColumnCount
     };

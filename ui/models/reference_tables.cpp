@@ -137,6 +137,7 @@ FactTable recordTypeFacts(const SchemaRegistry& registry, const InternalTopicFac
                      ReferenceTexts::tr("Value"),        ReferenceTexts::tr("Value versions"),
                      ReferenceTexts::tr("Releases"),     ReferenceTexts::tr("What it is about"),
                      ReferenceTexts::tr("Other layouts")};
+    table.detailColumns = {3, 4, 8};  // key, value, other layouts
     table.numberColumns = {0};
     for (const RecordTypeRow& row : recordTypeTable(registry, topic)) {
         const std::string& definition = row.valueDefinition.empty() ? row.keyDefinition : row.valueDefinition;

@@ -9,6 +9,7 @@
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/text_table.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 #include <QComboBox>
 #include <QSplitter>
@@ -32,7 +33,9 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
     , m_table(m_rows->makeView(tr("Versions"), this))
     , m_comparison(new ComparisonView(context.registry(), this)) {
     setWindowTitle(tr("All versions"));
-    m_table->setItemDelegate(new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
+    new WrappingDelegate(*m_table);
+    m_table->setItemDelegateForColumn(kVersionOutcomeColumn,
+                                      new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
     addControl(tr("compare"), m_side);
     addControl(tr("with"), m_against);
     auto* rows = new QSplitter(Qt::Vertical, this);

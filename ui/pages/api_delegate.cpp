@@ -33,17 +33,14 @@ QColor colourOf(const QModelIndex& index, const Palette& palette) {
 
 }  // namespace
 
-ApiDelegate::ApiDelegate(QObject* parent) : QStyledItemDelegate(parent) {}
-
 void ApiDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
-    QStyledItemDelegate::initStyleOption(option, index);
+    WrappingDelegate::initStyleOption(option, index);
     const QColor colour = colourOf(index, Palette::of(option->palette));
     option->palette.setColor(QPalette::Text, colour);
     option->palette.setColor(QPalette::HighlightedText, colour);
     if (isFamily(index)) {
         option->font = smallFont();
         option->font.setWeight(QFont::DemiBold);
-        option->displayAlignment = Qt::AlignLeft | Qt::AlignBottom;
     } else if (index.column() == 1) {
         option->font = smallFont();
         option->displayAlignment = Qt::AlignRight | Qt::AlignVCenter;
@@ -61,10 +58,6 @@ void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     text.backgroundBrush = Qt::NoBrush;
     text.rect.adjust(index.column() == 0 ? kInset : 0, 0, index.column() == 0 ? 0 : -kInset, 0);
     style->drawControl(QStyle::CE_ItemViewItem, &text, painter, option.widget);
-}
-
-QSize ApiDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    return {QStyledItemDelegate::sizeHint(option, index).width() + kInset, rowHeight()};
 }
 
 }  // namespace brokerscope

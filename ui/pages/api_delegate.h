@@ -1,19 +1,18 @@
 #pragma once
 
-#include <QStyledItemDelegate>
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace brokerscope {
 
 // Paints rows of the API list: family headings small and muted, what the broker does not support faint, keys and
 // versions in the second column small.
-class ApiDelegate : public QStyledItemDelegate {
+class ApiDelegate : public WrappingDelegate {
     Q_OBJECT
 
 public:
-    explicit ApiDelegate(QObject* parent = nullptr);
+    using WrappingDelegate::WrappingDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
-    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;

@@ -50,11 +50,10 @@ void ApiPanel::setUpView() {
     m_view->setModel(m_filtered);
     m_view->setAccessibleName(tr("API list"));
     m_view->setHeaderHidden(true);
-    m_view->setUniformRowHeights(true);
     m_view->setRootIsDecorated(false);
     m_view->setIndentation(0);
     m_view->setFrameShape(QFrame::NoFrame);
-    m_view->setItemDelegate(new ApiDelegate(m_view));
+    new ApiDelegate(*m_view);
     m_view->setExpandsOnDoubleClick(true);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(0, QHeaderView::Stretch);

@@ -1,15 +1,15 @@
 #pragma once
 
-#include <QStyledItemDelegate>
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace brokerscope {
 
-// Paints rows of a FactTable: those that are no longer, or not yet, faint. Long texts are cut, their tool tip has all.
-class FactDelegate : public QStyledItemDelegate {
+// Paints rows of a FactTable: those that are no longer, or not yet, faint.
+class FactDelegate : public WrappingDelegate {
     Q_OBJECT
 
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    using WrappingDelegate::WrappingDelegate;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;

@@ -21,7 +21,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFactFilterWidth = 240;
-constexpr int kWidestColumn = 330;
+constexpr int kWidestColumn = 260;
 constexpr int kCellPadding = 22;
 constexpr int kTableHeight = 620;
 constexpr int kDetailHeight = 150;
@@ -51,7 +51,7 @@ FactTableView::FactTableView(const QString& name, Parts parts, QWidget* parent)
 
 void FactTableView::setUpTable(const QString& name) {
     m_table = makePlainTable(*m_filtered, name, this);
-    m_table->setItemDelegate(new FactDelegate(m_table));
+    new FactDelegate(*m_table);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSortingEnabled(true);
     m_table->horizontalHeader()->setSortIndicatorClearable(true);
@@ -96,28 +96,21 @@ void FactTableView::setTable(FactTable table) {
     showDetail();
 }
 
-// As wide as their texts, the widest cut. What is left goes to the one with the longest texts, or to the last.
+// As wide as their texts. Those of long ones share what is left, or the last has it.
 void FactTableView::fitColumns() {
-    const QFontMetrics metrics(m_table->font());
-    const QFontMetrics heading(m_table->horizontalHeader()->font());
-    int longest = m_model->columnCount() - 1;
-    int longestWidth = kWidestColumn;
-    for (int column = 0; column < m_model->columnCount(); ++column) {
-        int widest = heading.horizontalAdvance(m_model->table().columns[column]) + kCellPadding;
-        for (const FactTable::Row& row : m_model->table().rows) {
-            widest = std::max(widest, metrics.horizontalAdvance(row.cells.value(column)) + kCellPadding);
-        }
-        if (widest > longestWidth) {
-            longest = column;
-            longestWidth = widest;
-        }
-        m_table->setColumnWidth(column, std::min(widest, kWidestColumn));
-    }
+    const FactTable& table = m_model->table();
     QHeaderView* header = m_table->horizontalHeader();
     header->setStretchLastSection(false);
     for (int column = 0; column < m_model->columnCount(); ++column) {
-        header->setSectionResizeMode(column, column == longest ? QHeaderView::Stretch : QHeaderView::Interactive);
+        int widest = header->fontMetrics().horizontalAdvance(table.columns[column]);
+        for (const FactTable::Row& row : table.rows) {
+            widest = std::max(widest, m_table->fontMetrics().horizontalAdvance(row.cells.value(column)));
+        }
+        header->setSectionHidden(column, table.detailColumns.contains(column));
+        header->setSectionResizeMode(column, widest > kWidestColumn ? QHeaderView::Stretch : QHeaderView::Interactive);
+        header->resizeSection(column, std::min(widest, kWidestColumn) + kCellPadding);
     }
+    header->setStretchLastSection(header->stretchSectionCount() == 0);
 }
 
 void FactTableView::showRemark() {

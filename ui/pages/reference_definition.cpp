@@ -19,6 +19,7 @@
 #include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -27,8 +28,8 @@ namespace brokerscope {
 
 namespace {
 
-// Of the layout table, the last column takes the rest.
-constexpr std::array kColumnWidths{250, 230, 66, 66, 42, 66, 110, 110};
+// Percent of the layout table's width, where a title needs no more; the last column takes the rest.
+constexpr std::array kColumnShares{24, 19, 0, 15};
 
 }  // namespace
 
@@ -65,14 +66,30 @@ void ReferenceDefinition::setUpLayoutView() {
     m_layoutView->setModel(m_layoutModel);
     m_layoutView->setAccessibleName(tr("Layout table"));
     m_layoutView->setFrameShape(QFrame::NoFrame);
-    m_layoutView->setUniformRowHeights(true);
-    m_layoutView->setItemDelegate(new LayoutDelegate(m_layoutView));
+    new LayoutDelegate(*m_layoutView);
     m_layoutView->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_layoutView->header()->setFixedHeight(headerHeight());
     m_layoutView->header()->setStretchLastSection(true);
-    for (std::size_t column = 0; column < kColumnWidths.size(); ++column) {
-        m_layoutView->setColumnWidth(static_cast<int>(column), kColumnWidths[column]);
+    followFont(*this, [this] { fitColumns(); });
+    connect(m_layoutView->header(), &QHeaderView::sectionResized, this,
+            [this](int column) { m_isSizedByHand = m_isSizedByHand || column != LayoutTreeModel::HelpColumn; });
+}
+
+void ReferenceDefinition::fitColumns() {
+    QHeaderView& header = *m_layoutView->header();
+    header.setFixedHeight(headerHeight());
+    if (m_isSizedByHand) {
+        return;
     }
+    const QScopedValueRollback notByHand(m_isSizedByHand);
+    for (int column = 0; const int share : kColumnShares) {
+        header.resizeSection(column, std::max(width() * share / 100, header.sectionSizeHint(column)));
+        ++column;
+    }
+}
+
+void ReferenceDefinition::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fitColumns();
 }
 
 QWidget* ReferenceDefinition::makeGrammar() {
@@ -245,12 +262,12 @@ void ReferenceDefinition::compose() {
 }
 
 QByteArray ReferenceDefinition::columnState() const {
-    return m_layoutView->header()->saveState();
+    return m_isSizedByHand ? m_layoutView->header()->saveState() : QByteArray();
 }
 
 void ReferenceDefinition::restoreColumnState(const QByteArray& state) {
     if (!state.isEmpty()) {
-        m_layoutView->header()->restoreState(state);
+        m_isSizedByHand = m_layoutView->header()->restoreState(state);
     }
 }
 

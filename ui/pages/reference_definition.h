@@ -57,7 +57,11 @@ Q_SIGNALS:
     void composeWanted(int apiKey, int version);
     void versionShown(int version);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void fitColumns();
     QWidget* makeGrammar();
     void setUpLayoutView();
     void setUpConnections();
@@ -83,6 +87,7 @@ private:
     QPlainTextEdit* m_grammar = nullptr;
     ReferenceChanges* m_changes = nullptr;
     FactTableView* m_releases = nullptr;
+    bool m_isSizedByHand = false;  // the columns of the layout table
 };
 
 }  // namespace brokerscope

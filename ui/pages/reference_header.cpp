@@ -23,6 +23,8 @@ namespace brokerscope {
 
 namespace {
 
+constexpr int kReferenceStoryLines = 6;
+
 constexpr int kReferenceSliderWidth = 260;
 const QString kPreview = QStringLiteral("preview");
 
@@ -67,6 +69,8 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     layout->setSpacing(Metrics::Spacing / 2);
     layout->addLayout(makeTitleRow());
     layout->addLayout(makeVersionRow());
+    m_story->setMostLines(kReferenceStoryLines);
+    layout->addWidget(m_story);
 }
 
 void ReferenceHeader::setUpReleases() {
@@ -98,7 +102,7 @@ QLayout* ReferenceHeader::makeVersionRow() {
     row->addWidget(m_slider);
     row->addWidget(m_version);
     row->addWidget(m_release);
-    row->addWidget(m_story, 1);
+    row->addStretch(1);
     return row;
 }
 

@@ -51,10 +51,9 @@ void ReferenceList::setUpView() {
     m_view->setModel(m_filtered);
     m_view->setAccessibleName(tr("Reference list"));
     m_view->setHeaderHidden(true);
-    m_view->setUniformRowHeights(true);
     m_view->setIndentation(kSectionIndent);
     m_view->setFrameShape(QFrame::NoFrame);
-    m_view->setItemDelegate(new ApiDelegate(m_view));
+    new ApiDelegate(*m_view);
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(0, QHeaderView::Stretch);

@@ -26,9 +26,10 @@ using PageKind = ReferenceTarget::Kind;
 
 constexpr int kWorkShare = 1000;
 const QString kFirstShown = QStringLiteral("ApiVersions");
-const QString kLayoutColumns = QStringLiteral("layout");
-const QString kErrorColumns = QStringLiteral("errors");
-const QString kRecordColumns = QStringLiteral("records");
+// The number rises when a table gets other columns: widths that were kept do not fit those.
+const QString kLayoutColumns = QStringLiteral("layout/2");
+const QString kErrorColumns = QStringLiteral("errors/2");
+const QString kRecordColumns = QStringLiteral("records/2");
 
 }  // namespace
 

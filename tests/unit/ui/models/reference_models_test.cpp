@@ -130,8 +130,11 @@ void expectRows(const LayoutTreeModel& model, const QModelIndex& parent, const S
         EXPECT_EQ(index.data().toString().toStdString(), field.spec->name);
         EXPECT_EQ(index.siblingAtColumn(LayoutTreeModel::VersionsColumn).data().toString().toStdString(),
                   field.spec->versions.toString());
-        EXPECT_EQ(index.siblingAtColumn(LayoutTreeModel::TagColumn).data().toString().toStdString(),
-                  field.tag < 0 ? "" : std::to_string(field.tag));
+        EXPECT_EQ(index.siblingAtColumn(LayoutTreeModel::TraitsColumn)
+                      .data()
+                      .toString()
+                      .startsWith(QStringLiteral("tag %1").arg(field.tag)),
+                  field.tag >= 0);
         if (field.structure != nullptr) {
             expectRows(model, index, *field.structure);
         } else {
@@ -154,14 +157,14 @@ TEST_F(LayoutTreeTest, SaysTypeRangesDefaultFlagsAndMeaning) {
     show("MetadataRequest", 9);
     EXPECT_EQ(cell(QStringLiteral("topics[]"), LayoutTreeModel::TypeColumn),
               "compact nullable array of MetadataRequestTopic");
-    EXPECT_EQ(cell(QStringLiteral("topics[]"), LayoutTreeModel::NullableColumn), "1+");
+    EXPECT_EQ(cell(QStringLiteral("topics[]"), LayoutTreeModel::TraitsColumn), "nullable 1+");
     EXPECT_EQ(cell(QStringLiteral("topics[].name"), LayoutTreeModel::TypeColumn), "compact string");
-    EXPECT_EQ(cell(QStringLiteral("topics[].name"), LayoutTreeModel::EntityColumn), "topicName");
-    EXPECT_EQ(cell(QStringLiteral("allowAutoTopicCreation"), LayoutTreeModel::DefaultColumn), "true");
+    EXPECT_EQ(cell(QStringLiteral("topics[].name"), LayoutTreeModel::TraitsColumn), "nullable 10+, topicName");
+    EXPECT_EQ(cell(QStringLiteral("allowAutoTopicCreation"), LayoutTreeModel::TraitsColumn), "default true");
     EXPECT_FALSE(cell(QStringLiteral("allowAutoTopicCreation"), LayoutTreeModel::HelpColumn).empty());
     EXPECT_FALSE(find(QStringLiteral("topics[].topicId")).isValid()) << "since v10";
     show("ApiVersionsRequest", 3);
-    EXPECT_EQ(cell(QStringLiteral("clientSoftwareName"), LayoutTreeModel::FlagsColumn), "ignorable");
+    EXPECT_EQ(cell(QStringLiteral("clientSoftwareName"), LayoutTreeModel::TraitsColumn), "ignorable");
 }
 
 TEST(FactTables, ErrorCodesAreAllThereAndSortAsNumbers) {

@@ -14,6 +14,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QHeaderView>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QSpinBox>
@@ -224,6 +225,20 @@ TEST_F(ReferencePageTest, IsThereAgainAsItWasLeft) {
     odd.restoreState(QByteArray("no state"));
     odd.show();
     EXPECT_EQ(odd.target().name, QStringLiteral("ApiVersions"));
+}
+
+TEST_F(ReferencePageTest, MeaningsTakeTheLinesThatTheyNeed) {
+    QTreeView& view = *page.definition().findChild<QTreeView*>();
+    page.definition().showTarget({ShownKind::Api, QStringLiteral("Metadata"), 10});
+    page.definition().showField(QStringLiteral("AllowAutoTopicCreation"), false);
+    const QModelIndex meaning = view.currentIndex().siblingAtColumn(LayoutTreeModel::HelpColumn);
+    ASSERT_TRUE(meaning.isValid());
+    page.resize(950, 700);
+    EXPECT_TRUE(QTest::qWaitFor([&] {
+        const QRect cell = view.visualRect(meaning);
+        return cell.contains(view.fontMetrics().boundingRect(cell, Qt::TextWrapAnywhere, meaning.data().toString())) &&
+               cell.right() < view.viewport()->width();
+    }));
 }
 
 }  // namespace
