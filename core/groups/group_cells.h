@@ -33,7 +33,6 @@ struct MemberCell {
     Said presence;    // that it is there, or gone
     Said assignment;  // its epoch and what it has
     Said targetTold;
-    Said committed;            // the last commit that one source alone has told
     bool isNewTarget = false;  // since its last state code
     std::int64_t arrivedMs = -1;
     std::int64_t pendingSinceMs = -1;  // what it must give up
@@ -47,10 +46,12 @@ struct MemberCell {
     bool isLoaded = false;             // it was there before anybody looked
     std::vector<std::string> changed;  // what its statuses changed in this moment
     std::int64_t aliveMs = -1;         // when it last lived for certain
+    std::int64_t heardMs = -1;         // when a request of its own was last seen
     // Signs of life that come again and again: silence is known by their distance.
     std::int64_t firstSignMs = -1;
     std::int64_t lastSignMs = -1;
     std::int64_t longestSilenceMs = 0;
+    std::int64_t longestSilenceEndMs = -1;
     std::uint32_t signs = 0;
     // The phase of a rebalance that goes on.
     std::optional<RebalancePhaseKind> phase;

@@ -141,7 +141,7 @@ void SourceViews::departSilent(const GroupEvent& event, MemberIndex index, const
         }
     }
     for (const MemberIndex member : silent) {
-        depart(event, member, {m_state.lane(member).memberId, GroupReason::Unknown, {}, {}});
+        depart(event, member, {m_state.lane(member).memberId, GroupReason::Unknown, {}, {}}, Certainty::Inferred);
     }
 }
 
@@ -151,14 +151,16 @@ void SourceViews::departMissed(const GroupEvent& event, MemberIndex witness) {
     if (m_tracker.expectsChange()) {
         return;
     }
-    const std::int64_t silentBeforeMs = event.timeMs - 2 * m_state.member(witness).longestSilenceMs;
+    const auto isWitnessed = [&event, &told = m_state.member(witness)](std::int64_t sinceMs) {
+        const std::int64_t pauseMs = told.longestSilenceEndMs > sinceMs ? told.longestSilenceMs : 0;
+        return 2 * std::max(pauseMs, told.firstSignMs - sinceMs) < event.timeMs - sinceMs;
+    };
     const std::set<MemberIndex> members = m_state.present;
     for (const MemberIndex index : members) {
         const MemberCell& cell = m_state.member(index);
-        if (cell.aliveMs < silentBeforeMs && !cell.now.isAway.value_or(false) &&
+        if (cell.heardMs >= 0 && isWitnessed(cell.aliveMs) && !cell.now.isAway.value_or(false) &&
             m_triggers.whyGone(cell, event.timeMs, event.timeMs).reason == GroupReason::SessionTimeout) {
-            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}});
-            m_state.touch(index).presence.certainty = Certainty::Inferred;
+            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}}, Certainty::Inferred);
         }
     }
 }
@@ -173,7 +175,7 @@ std::int64_t SourceViews::lastThereMs(const GroupEvent& event) const {
     return isGeneration ? m_state.group.lookedMs : event.timeMs;
 }
 
-void SourceViews::depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone) {
+void SourceViews::depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone, Certainty ofMoment) {
     MemberCell& cell = m_state.touch(index);
     TriggerFinder::Guess why{gone.reason, gone.words};
     Certainty certainty = Certainty::Observed;
@@ -186,7 +188,7 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
         certainty = why.reason == GroupReason::Unknown ? Certainty::Observed : Certainty::Inferred;
     }
     cell.isPresent = false;
-    cell.presence = saidBy(event);
+    cell.presence = saidBy(event, ofMoment);
     cell.goneWhy = why.reason;
     cell.goneCertainty = certainty;
     cell.goneWords = why.words;

@@ -309,6 +309,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
     }
     m_triggers.sign(index, event.timeMs);
     MemberCell& cell = m_state.touch(index);
+    cell.heardMs = event.timeMs;
     if (step.kind == MemberStepKind::LeaveSent) {
         depart(event, index, {step.memberId, GroupReason::Left, step.words, {}});
     } else if (step.kind == MemberStepKind::StaticLeaveSent) {

@@ -44,7 +44,8 @@ struct MovedPartition {
     std::int64_t atLeastMs = -1;
 };
 
-// What changed together in why a group rebalances: several, the likeliest first.
+// What changed together in why a group rebalances: several as they came, but what polling the metadata found after the
+// others.
 struct RebalanceTrigger {
     GroupReason reason = GroupReason::Unknown;
     MemberIndex member = MemberIndex::None;

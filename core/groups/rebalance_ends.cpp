@@ -104,9 +104,11 @@ bool RebalanceTracker::isOvertaken() const {
     if (!m_triggers.hasStrongHints()) {
         return m_triggers.hasHints() || !awaitsEpochsOfItsTriggers(open);
     }
-    const RebalanceTrigger& last = open.triggers.back();
-    return std::ranges::any_of(group.hints, [&last](const TriggerHint& hint) {
-        return !hint.isWeak && (hint.reason != last.reason || hint.timeMs - last.timeMs > kFoldMs);
+    return std::ranges::any_of(group.hints, [&](const TriggerHint& hint) {
+        return m_triggers.explainsNow(hint) &&
+               std::ranges::none_of(open.triggers, [&hint](const RebalanceTrigger& trigger) {
+                   return hint.reason == trigger.reason && hint.timeMs - trigger.timeMs <= kFoldMs;
+               });
     });
 }
 

@@ -13,6 +13,8 @@ namespace {
 
 // How long a record may take to be replicated.
 constexpr std::int64_t kReplicationMs = 3'000;
+// Heartbeats are usually 3 or 5 s apart.
+constexpr std::int64_t kStillHeardMs = 6'000;
 // The sources that see members.
 constexpr std::array kEyes{EventSource::Offsets, EventSource::Exchange, EventSource::Describe};
 
@@ -353,12 +355,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     }
     if (member != MemberIndex::None && commit.errorCode == 0) {
         m_triggers.sign(member, event.timeMs);
-        // A request and its record are one commit.
-        Said& last = m_state.touch(member).committed;
-        const bool isRetold = last.timeMs >= 0 && last.evidence.source != event.evidence.source &&
-                              event.timeMs - last.timeMs <= RebalanceTracker::kClocksDifferMs;
-        last = isRetold ? Said() : saidBy(event);
-        if (isRetold) {
+        // Who is heard tells its commits itself, and with its name. Those of transactions are a producer's.
+        const std::int64_t heardMs = m_state.member(member).heardMs;
+        if (commit.memberId.empty() && !commit.isTransactional && heardMs >= 0 &&
+            event.timeMs - heardMs <= kStillHeardMs) {
             return;
         }
     }

@@ -61,7 +61,8 @@ private:
     std::int64_t lastThereMs(const GroupEvent& event) const;
     void departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained);
     void departMissed(const GroupEvent& event, MemberIndex witness);
-    void depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone);
+    void depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone,
+                Certainty ofMoment = Certainty::Observed);
     MemberIndex committerOf(const Assignment& partitions);
     void takeClassicStep(const GroupEvent& event, const MemberStep& step, MemberIndex index);
     void noteLook(const GroupEvent& event);

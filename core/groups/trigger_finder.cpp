@@ -38,7 +38,6 @@ constexpr std::int64_t kMuchLonger = 3;
 void TriggerFinder::hint(TriggerHint hint) {
     auto& hints = m_state.group.hints;
     if (hints.size() < kMostHints) {
-
         hints.push_back(std::move(hint));
     }
 }
@@ -63,8 +62,9 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
 
 void TriggerFinder::sign(MemberIndex member, std::int64_t timeMs) {
     MemberCell& cell = m_state.touch(member);
-    if (cell.lastSignMs >= 0 && timeMs > cell.lastSignMs) {
-        cell.longestSilenceMs = std::max(cell.longestSilenceMs, timeMs - cell.lastSignMs);
+    if (cell.lastSignMs >= 0 && timeMs - cell.lastSignMs > cell.longestSilenceMs) {
+        cell.longestSilenceMs = timeMs - cell.lastSignMs;
+        cell.longestSilenceEndMs = timeMs;
     }
     if (timeMs > cell.lastSignMs) {
         cell.firstSignMs = cell.signs == 0 ? timeMs : cell.firstSignMs;
@@ -154,8 +154,12 @@ bool TriggerFinder::isPollingOver(std::int64_t silenceMs) const {
     return timeoutMs > 0 && silenceMs >= timeoutMs * 9 / 10;
 }
 
+bool TriggerFinder::explainsNow(const TriggerHint& hint) const {
+    return !hint.isWeak && hint.timeMs >= m_state.momentMs - kLookBackMs;
+}
+
 bool TriggerFinder::hasStrongHints() const {
-    return std::ranges::any_of(m_state.group.hints, [](const TriggerHint& hint) { return !hint.isWeak; });
+    return std::ranges::any_of(m_state.group.hints, [this](const TriggerHint& hint) { return explainsNow(hint); });
 }
 
 bool TriggerFinder::raisesEpoch() const {

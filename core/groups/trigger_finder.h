@@ -46,6 +46,7 @@ public:
     std::vector<RebalanceTrigger> take();
     bool hasHints() const { return !m_state.group.hints.empty(); }
     bool hasStrongHints() const;
+    bool explainsNow(const TriggerHint& hint) const;  // it is strong, and in reach
     // A member was seen in this moment to come or go by its own request, which raises the group epoch.
     bool raisesEpoch() const;
     // Members ask for different assignors, which makes epochs rise without end.

@@ -163,7 +163,7 @@ void GroupDepartures::add(const Kind& kind) {
                          kind.partitions,
                          {own.isExclusive ? "sessionTimeout" : "unknown"},
                          {"sessionTimeout"},
-                         {"sessionTimeout|unknown"}});
+                         {kind.protocol == "consumer" ? "sessionTimeout" : "sessionTimeout|unknown"}});
 }
 
 TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {

@@ -423,9 +423,13 @@ TEST(TwoSources, TellAGenerationAndACommitOnce) {
     events.insert(events.end(), records.events().begin(), records.events().end());
     GroupTimeline timeline = timelineOf(events);
     EXPECT_EQ(timeline.lanes().states.back().span.fromMs, 1'200) << dump(timeline);
-    EXPECT_EQ(std::ranges::count_if(
-                  timeline.takeEvents(),
-                  [](const TimelineEvent& event) { return std::holds_alternative<CommitsMade>(event.fact); }),
+    EXPECT_EQ(std::ranges::count_if(timeline.takeEvents(),
+                                    [](const TimelineEvent& event) {
+                                        const bool isCommit = std::holds_alternative<CommitsMade>(event.fact);
+                                        EXPECT_TRUE(!isCommit || event.evidence.source == EventSource::Exchange)
+                                            << "that one names its member";
+                                        return isCommit;
+                                    }),
               2);
 }
 
@@ -440,6 +444,30 @@ TEST(TwoSources, ATopicThatWasNoticedLateDoesNotHideWhoLeft) {
                          .events()
                          .front());
     EXPECT_EQ(timelineOf(events).rebalances().back().triggers.at(0).reason, GroupReason::Left);
+}
+
+// A is heard throughout; the coordinator moves at 1 000; at 20 000 A is told to rejoin.
+GroupReason whyAIsToldToRejoin(const GroupStory& ofB) {
+    GroupStory wire(GroupType::Classic, EventSource::Exchange);
+    wire.at(500).member(has("A", 1, {0})).member(inSession(has("B", 1, {1}), 10'000)).say(CoordinatorSeen{1});
+    wire.at(1'000).say(CoordinatorSeen{2});
+    for (std::int64_t timeMs = 2'000; timeMs < 20'000; timeMs += 1'000) {
+        wire.at(timeMs).step("A", MemberStepKind::Heartbeat);
+    }
+    std::vector<GroupEvent> events = wire.at(20'000).step("A", MemberStepKind::ToldToRejoin).events();
+    events.insert(events.end(), ofB.events().begin(), ofB.events().end());
+    return timelineOf(events).rebalances().back().triggers.at(0).reason;
+}
+
+TEST(MemberDepartures, OnlyWhoWasHeardIsMissed) {
+    GroupStory heard(GroupType::Classic, EventSource::Exchange, 1);
+    GroupStory written(GroupType::Classic);
+    for (const std::int64_t timeMs : {3'000, 6'000, 9'000}) {
+        heard.at(timeMs).step("B", MemberStepKind::Heartbeat);
+        written.at(timeMs).say(OffsetsCommitted{{}, orders({1})});
+    }
+    EXPECT_EQ(whyAIsToldToRejoin(heard), GroupReason::SessionTimeout);
+    EXPECT_EQ(whyAIsToldToRejoin(written), GroupReason::Unknown);
 }
 
 }  // namespace
