@@ -143,10 +143,6 @@ QRect FlatStyle::subElementRect(SubElement element, const QStyleOption* option, 
     if (element == SE_LineEditContents) {
         return option->rect.adjusted(4, 0, -4, 0);
     }
-    // The margin of headers is meant for their sides; above and below it would cut descenders.
-    if (element == SE_HeaderLabel) {
-        return option->rect.adjusted(kCellPadding, 0, -kCellPadding, 0);
-    }
     return QProxyStyle::subElementRect(element, option, widget);
 }
 
@@ -166,6 +162,8 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option)) {
             QStyleOptionHeaderV2 quiet;
             static_cast<QStyleOptionHeader&>(quiet) = *header;
+            // The margin of headers is meant for their sides; above and below it would cut descenders.
+            quiet.rect.adjust(0, -kCellPadding, 0, kCellPadding);
             quiet.palette.setColor(QPalette::ButtonText, Palette::of(option->palette).muted);
             quiet.state &= ~State_On;  // Fusion prints the header of a selected column in bold, which shifts the text
             QProxyStyle::drawControl(element, &quiet, painter, widget);
