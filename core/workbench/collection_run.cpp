@@ -5,7 +5,6 @@
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/planned_job.h"
-#include "core/workbench/raw_request.h"
 #include "core/workbench/workbench.h"
 
 #include <chrono>
@@ -158,9 +157,6 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
     request.target = std::move(*target);
     request.delivery = plan.delivery;
     if (plan.raw) {
-        if (const std::size_t frames = splitRequests(*plan.raw).size(); frames > 1) {
-            return failure(MessageId::Other, {fmt::format("\"raw\" holds {} requests: a file is one of them", frames)});
-        }
         request.rawFrame = *plan.raw;
         return request;
     }

@@ -113,12 +113,18 @@ TEST_F(CollectionRunTest, ItCanBeStoppedWhileItWaits) {
 
 TEST_F(CollectionRunTest, WhatCannotBeSentSaysWhy) {
     const StubBroker broker;
-    write("1.request", "raw: 00000008 00120000 00000001 00000008 00120000 00000002\n");
-    write("b/1.request", "api: Metadata\ntarget: 77\n");
+    write("1.request", "api: Metadata\ntarget: 77\n");
     const auto run = this->run(broker);
-    EXPECT_THAT(outcomesOf(run), ElementsAre(Outcome::NotSent, Outcome::NotSent));
-    EXPECT_THAT(run[0].verdict.problems, ElementsAre("\"raw\" holds 2 requests: a file is one of them"));
-    EXPECT_TRUE(run[1].error);
+    ASSERT_THAT(outcomesOf(run), ElementsAre(Outcome::NotSent));
+    EXPECT_TRUE(run[0].error);
+}
+
+TEST_F(CollectionRunTest, SeveralFramesGoOutTogether) {
+    const StubBroker broker;
+    write("1.request", "raw: 0000000a 00120000 00000001 0000 0000000a 00120000 00000002 0000\n");
+    const auto run = this->run(broker);
+    ASSERT_TRUE(run.at(0).sent);
+    EXPECT_EQ(run[0].sent->followers, 1U);
 }
 
 TEST_F(CollectionRunTest, ChangesAreKnownBeforehandAsFarAsTheyCanBe) {
