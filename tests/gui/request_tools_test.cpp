@@ -357,6 +357,14 @@ TEST_F(ToolsOfARequest, ADeliveryGoesWithItsRequest) {
     EXPECT_TRUE(m_tools.delivery().isHidden());
 }
 
+TEST_F(ToolsOfARequest, AnAnswerThatComesAfterAChangeSaysSo) {
+    QSignalSpy answered(&m_page, &ComposePage::answered);
+    m_page.send();
+    choose("Add trailing bytes");
+    ASSERT_TRUE(waitUntil([&] { return !answered.isEmpty(); }));
+    EXPECT_TRUE(m_page.messages().cause().contains(u"has changed since"));
+}
+
 }  // namespace
 
 }  // namespace brokerscope

@@ -178,7 +178,14 @@ void ComposePage::start(SendRequest request) {
     // What was given up may be told only after the next one was sent.
     const std::uint64_t number = ++m_sendings;
     whenDone(
-        m_sending, this, [this](const Result<SendResult>& result) { finish(result); },
+        m_sending, this,
+        [this, sent = m_request->frame()](const Result<SendResult>& result) {
+            if (sent != m_request->frame() && m_messages->isHidden()) {
+                m_messages->showMessage(StatusKind::Info,
+                                        tr("The response is that of what was sent; the request has changed since."));
+            }
+            finish(result);
+        },
         [this, number] {
             if (number == m_sendings) {
                 m_response->clear(tr("The request was given up. Its answer, if any, is in Traffic."), tr("Send again"));
