@@ -7,6 +7,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/font_follower.h"
 #include "ui/widgets/shortcut_tip.h"
 #include "ui/widgets/version_slider.h"
 
@@ -56,7 +57,7 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     , m_version(new QLabel(this))
     , m_target(new TargetBox(this))
     , m_timeout(new QSpinBox(this)) {
-    m_version->setFont(headingFont());
+    followFont(*this, [this] { m_version->setFont(headingFont()); });
     m_slider->setMaximumWidth(kSliderWidth);
     connect(m_slider, &VersionSlider::versionChanged, this, [this](int version) {
         updateVersion();

@@ -53,9 +53,11 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     , m_version(new QLabel(this))
     , m_release(new QComboBox(this))
     , m_story(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
-    m_title->setFont(headingFont());
     m_title->setTextFormat(Qt::PlainText);
-    m_version->setFont(headingFont());
+    followFont(*this, [this] {
+        m_title->setFont(headingFont());
+        m_version->setFont(headingFont());
+    });
     followFontWidth(*m_slider, kReferenceSliderWidth);
     m_slider->setAccessibleName(tr("Version"));
     setUpReleases();

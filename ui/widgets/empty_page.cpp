@@ -3,6 +3,7 @@
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/font_follower.h"
 
 #include <QClipboard>
 #include <QEvent>
@@ -58,7 +59,7 @@ EmptyPage::EmptyPage(const QString& iconName, const QString& title, const QStrin
     }
     if (!title.isEmpty()) {
         auto* heading = new QLabel(title, this);
-        heading->setFont(headingFont());
+        followFont(*heading, [heading] { heading->setFont(headingFont()); });
         layout->addWidget(heading, 0, Qt::AlignHCenter);
     }
     layout->addWidget(m_sign, 0, Qt::AlignHCenter);
@@ -89,7 +90,7 @@ QWidget* EmptyPage::makeQuote() {
     m_quoteBox->setMaximumWidth(kTextWidth);
     m_quote = makeCentredText(m_quoteBox);
     m_quote->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_quote->setFont(monospaceFont());
+    followMonospaceFont(*m_quote);
     auto* copy = new QToolButton(m_quoteBox);
     copy->setAutoRaise(true);
     copy->setIcon(icon(QStringLiteral("copy"), IconRole::Muted));

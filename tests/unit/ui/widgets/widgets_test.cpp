@@ -383,5 +383,14 @@ TEST(SegmentedAccessible, AScreenReaderHearsAListOfTabs) {
     EXPECT_EQ(heard->child(3), nullptr);
 }
 
+TEST(FontFollowers, AChildWithAFontOfItsOwnGrowsWithTheApplications) {
+    QWidget window;
+    QWidget child(&window);
+    followMonospaceFont(child);
+    applyStyle(*qApp, Theme::Light, 20);
+    EXPECT_EQ(child.font().pixelSize(), 19);
+    applyStyle(*qApp, Theme::Light);
+}
+
 }  // namespace
 }  // namespace brokerscope
