@@ -70,10 +70,7 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     all->addSeparator();
     m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
     addFaults(*m_faults);
-    all->addAction(tr("Write in pieces, or without ApiVersions…"), this, [this] {
-        m_delivery->show();
-        m_delivery->setFocus();
-    });
+    all->addAction(tr("Write in pieces, or without ApiVersions…"), this, &RequestTools::askForDelivery);
     all->addSeparator();
     all->addAction(brokerscope::icon(QStringLiteral("compare")), tr("Send at all versions"), this,
                    &RequestTools::sendAtAllVersions);
@@ -235,6 +232,11 @@ void RequestTools::askToRepeat() {
     if (auto series = seriesRequest()) {
         repeat().open(std::move(*series));
     }
+}
+
+void RequestTools::askForDelivery() {
+    m_delivery->show();
+    m_delivery->setFocus(Qt::TabFocusReason);  // which selects what is to be typed over
 }
 
 void RequestTools::leaveCluster() {

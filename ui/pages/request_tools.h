@@ -33,6 +33,7 @@ public:
     const QMenu& faults() const { return *m_faults; }  // an action for each
     void sendAtAllVersions();
     void askToRepeat();
+    void askForDelivery();
     // Whether texts of the form have variables, about which it asks: the bytes that are shown are those that are sent.
     bool askAboutVariables();
     DeliveryBar& delivery() const { return *m_delivery; }  // the page gives it its place

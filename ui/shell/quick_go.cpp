@@ -4,6 +4,7 @@
 
 #include <QAbstractItemView>
 #include <QCompleter>
+#include <QScrollBar>
 #include <QStandardItemModel>
 
 #include <algorithm>
@@ -77,7 +78,11 @@ void QuickGo::offer() {
     if (items.isEmpty() || !hasFocus()) {
         m_completer->popup()->hide();
     } else {
-        m_completer->complete();
+        const QAbstractItemView& list = *m_completer->popup();
+        QRect place = rect();
+        place.setLeft(
+            std::min(0, width() - list.sizeHintForColumn(0) - 2 * list.verticalScrollBar()->sizeHint().width()));
+        m_completer->complete(place);
         m_completer->popup()->setCurrentIndex(m_completer->completionModel()->index(0, 0));
     }
 }
