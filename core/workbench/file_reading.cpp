@@ -15,6 +15,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr std::uint64_t kToldCaptureRemarks = 3;
+
 FileProgress failed(Error error) {
     return {0, 0, false, std::move(error)};
 }
@@ -219,7 +221,9 @@ private:
             m_store.append(std::move(captured.exchange));
         }
         for (const CaptureDiagnostic& remark : output.diagnostics) {
-            m_piece.remarks += remark.diagnostic.severity == Severity::Note ? 0 : 1;
+            if (remark.diagnostic.severity != Severity::Note && ++m_piece.remarks <= kToldCaptureRemarks) {
+                m_piece.firstRemarks.push_back(remark.diagnostic.text());
+            }
         }
         const CaptureStatistics statistics = source.statistics();
         m_piece.exchanges += output.exchanges.size();

@@ -75,7 +75,8 @@ struct CapturePiece {
     std::uint64_t exchanges = 0;  // so far, as are the others
     std::uint64_t packets = 0;
     std::uint64_t connections = 0;
-    std::uint64_t remarks = 0;  // warnings and errors on packets and streams
+    std::uint64_t remarks = 0;                   // warnings and errors on packets and streams
+    std::vector<std::string> firstRemarks = {};  // a few of them, as sentences with their places
 };
 // The exchanges of a packet capture or recording, appended to the store. The registry must outlive the work.
 QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,

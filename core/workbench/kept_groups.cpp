@@ -168,6 +168,11 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
             groups.exchange(*m_exchanges->append(std::move(captured.exchange)), piece.events);
         }
         piece.exchanges += output.exchanges.size();
+        for (const CaptureDiagnostic& remark : output.diagnostics) {
+            if (piece.damage.empty() && remark.diagnostic.severity != Severity::Note) {
+                piece.damage = remark.diagnostic.text();
+            }
+        }
         piece.progress.read = (*source)->statistics().bytes;
         piece.progress.size = std::max(piece.progress.size, piece.progress.read);
     };

@@ -24,6 +24,7 @@ struct KeptGroupsPiece {
     std::uint64_t exchanges = 0;  // so far
     std::uint64_t records = 0;    // record batches and messages of __consumer_offsets in segments, so far
     RecordFaults faults = {};  // of those segments, so far: what is broken, and files that were not read to their end
+    std::string damage = {};   // the first part of a capture or recording that could not be read; empty: none
 };
 
 // What files say about groups: a packet capture, a recording (of a watch, or of anything else that was connected), a

@@ -82,6 +82,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
     const auto take = [&](KeptGroupsPiece piece) {
         std::ranges::move(std::exchange(piece.events, {}), std::back_inserter(together));
         piece.progress.failure = last.progress.failure ? last.progress.failure : piece.progress.failure;
+        piece.damage = last.damage.empty() ? piece.damage : last.damage;
         last = piece;
         if (m_paths.size() == 1) {
             piece.events = std::exchange(together, {});
@@ -136,7 +137,7 @@ void FileGroupsFeed::tellSource(const KeptGroupsPiece& piece) {
                             isCut ? tr("It was read up to %1 % of %2: what comes after that is not seen.")
                                         .arg(piece.progress.percent())
                                         .arg(bytesCountText(piece.progress.size))
-                                  : QString()}});
+                                  : QString::fromStdString(piece.damage)}});
 }
 
 }  // namespace brokerscope

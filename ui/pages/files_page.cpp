@@ -330,7 +330,8 @@ void FilesPage::showChosen() {
     }
     m_hasText = false;
     if (file->content == FileContent::Capture) {
-        m_view->clear(fileName(*file), tr("This packet capture is open in Traffic."));
+        m_view->clear(fileName(*file),
+                      tr("This %1 is open in Traffic, which also tells its problems.").arg(fileKind(*file)));
         Q_EMIT captureWanted(QString::fromStdString(file->path));
         return;
     }

@@ -21,6 +21,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr int kSourceFactLines = 3;
+
 // Of one capture: more than of a run, since a file does not go on for days.
 constexpr ExchangeStoreLimits kCaptureLimits{1'000'000, std::uint64_t{1} << 30};
 
@@ -39,6 +41,7 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     , m_again(new QPushButton(tr("Read again"), this))
     , m_close(new QPushButton(tr("Close"), this)) {
     m_chooser->addItem(tr("This run"));
+    m_facts->setMostLines(kSourceFactLines);
     m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_chooser->setAccessibleName(tr("Where the exchanges come from"));
     followFontWidth(*m_progress, PageMetrics::kProgressWidth);
@@ -173,6 +176,7 @@ QString TrafficSources::factsOf(const Capture& capture) const {
     if (last.remarks > 0) {
         texts.append(
             countText(last.remarks, tr("remark on what could not be read"), tr("remarks on what could not be read")));
+        std::ranges::transform(last.firstRemarks, std::back_inserter(texts), &QString::fromStdString);
     }
     if (const std::uint64_t evicted = capture.store->status().evicted; evicted > 0) {
         texts.append(tr("the oldest %1 are not kept").arg(grouped(static_cast<std::int64_t>(evicted))));

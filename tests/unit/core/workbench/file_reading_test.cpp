@@ -94,6 +94,9 @@ TEST(FileReading, RecordingsGiveTheirExchanges) {
     EXPECT_FALSE(pieces.back().progress.failure);
     ASSERT_EQ(store->since({}).size(), 2u);
     EXPECT_EQ(store->since({}).back()->apiKey, 36);
+    std::filesystem::resize_file(path, std::filesystem::file_size(path) - 3);
+    const CapturePiece cut = piecesOf(readCapture(path, SchemaRegistry::embedded(), store)).back();
+    EXPECT_NE(cut.firstRemarks.at(0).find("byte"), std::string::npos) << cut.firstRemarks[0];
     std::filesystem::remove(path);
 }
 
