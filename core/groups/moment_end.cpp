@@ -210,6 +210,11 @@ void MomentEnd::give(const MemberDelta& delta) {
     forEach(delta.targetGained, [&](PartitionIndex index) { m_state.touch(index).next = delta.member; });
     const bool hasRevoked = !delta.lostPending.empty() && contents(member.now.pendingRevocation).empty();
     m_tracker.memberChanged(delta.member, !delta.gainedPending.empty(), hasRevoked, isTaking ? freedMs : -1);
+    const bool isRisen =
+        member.isPresent && member.hasOpen && member.now.epoch > m_state.lane(delta.member).intervals.back().epoch;
+    if (isRisen && !isTaking && !hasRevoked && !contents(member.now.assigned).empty() && isMemberSettled(member)) {
+        m_tracker.caughtUp(delta.member);
+    }
 }
 
 void MomentEnd::tellMember(const MemberDelta& delta) {

@@ -11,8 +11,8 @@ namespace brokerscope {
 
 // Steps of a rebalance, in each protocol's own order (KIP-62, KIP-429, KIP-848).
 enum class RebalancePhaseKind : std::uint8_t {
-    // Classic.
-    Notice,    // the coordinator cannot call: until the member's next heartbeat is answered with error 27
+    Notice,    // the coordinator cannot call: until the next heartbeat is answered with error 27, or a new epoch alone
+               // Classic.
     Rejoin,    // from there to its JoinGroup
     JoinWait,  // JoinGroup sent to answered
     Sync,      // to the SyncGroup answer; then it owns
@@ -77,7 +77,7 @@ struct Rebalance {
     // them.
     std::vector<MovedPartition> moved;
     std::vector<MovedPartition> returned;  // unowned for a while, and then back with whom it was
-    std::vector<MemberIndex> waitingFor;   // while it lasts: who has not rejoined, revoked or been told
+    std::vector<MemberIndex> waitingFor;   // while it lasts: who is known not to have rejoined, revoked or been told
     std::int64_t waitsAtMostUntilMs = -1;  // the end of the largest rebalance timeout or of the delay; -1: not known
     std::uint32_t foldedEpochs = 0;
     bool isInterrupted = false;  // the next one began before it ended

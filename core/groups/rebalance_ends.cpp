@@ -184,6 +184,13 @@ void RebalanceTracker::memberChanged(MemberIndex member, bool hasNewPending, boo
     }
 }
 
+void RebalanceTracker::caughtUp(MemberIndex member) {
+    if (const std::int64_t targetMs = m_state.group.open.targetMs;
+        !m_state.isClassic() && targetMs >= 0 && targetMs < m_state.momentMs) {
+        addPhase(RebalancePhaseKind::Notice, member, targetMs);
+    }
+}
+
 // Eager ones need no second one, and what somebody left behind is given away in the first.
 bool RebalanceTracker::awaitsSecondGeneration() const {
     if (!m_state.isCooperative()) {
@@ -275,9 +282,11 @@ void RebalanceTracker::tellWaiting() {
         return;
     }
     std::vector<MemberIndex> waiting;
+    // Of classic members only the wire tells who has joined again.
+    const bool isSyncing = m_state.group.now.state == "CompletingRebalance";
     for (const MemberIndex index : m_state.present) {
         const MemberCell& cell = m_state.member(index);
-        const bool isLate = m_state.isClassic() ? m_state.joiners.contains(index) || !cell.isJoining
+        const bool isLate = m_state.isClassic() ? cell.heardMs >= 0 && m_state.joiners.contains(index) == isSyncing
                                                 : !cell.isSettled && !cell.now.isAway.value_or(false);
         if (isLate) {
             waiting.push_back(index);

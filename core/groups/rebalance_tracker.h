@@ -32,6 +32,7 @@ public:
     void beginByState();
     void targetComputed();
     void memberChanged(MemberIndex member, bool hasNewPending, bool hasRevoked, std::int64_t freedMs);
+    void caughtUp(MemberIndex member);  // with the epoch, and keeps what it has
     void released(PartitionIndex partition, MemberIndex from, Certainty certainty);
     void taken(PartitionIndex partition, MemberIndex from, MemberIndex to, std::int64_t unownedMs, Certainty certainty);
     void end();

@@ -52,7 +52,9 @@ std::string slowestText(const RebalanceFinished& fact) {
     }
     const PhaseDuration* longest = nullptr;
     for (const PhaseDuration& phase : fact.phases) {
-        if (phase.memberId == fact.slowestMember && (longest == nullptr || phase.ms > longest->ms)) {
+        const bool isOwn =
+            phase.memberId == fact.slowestMember && phase.phase != rebalancePhaseName(RebalancePhaseKind::JoinWait);
+        if (isOwn && (longest == nullptr || phase.ms > longest->ms)) {
             longest = &phase;
         }
     }

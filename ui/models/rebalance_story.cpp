@@ -100,6 +100,11 @@ private:
             add(QCoreApplication::translate("RebalanceStory", "Still missing"),
                 listText(m_rebalance.waitingFor, [this](MemberIndex member) { return memberText(m_lanes, member); }),
                 true);
+        } else if (m_rebalance.type == GroupType::Classic) {
+            add(QCoreApplication::translate("RebalanceStory", "Still missing"),
+                QCoreApplication::translate("RebalanceStory",
+                                            "not known: a coordinator does not tell who has joined again"),
+                true);
         } else if (isAssigning) {
             add(QCoreApplication::translate("RebalanceStory", "Waits for"),
                 QCoreApplication::translate("RebalanceStory",

@@ -219,5 +219,23 @@ TEST(MissedRebalances, WhatIsAcrossMissingRecordsHasNoLength) {
     EXPECT_EQ(timeline.rebalances()[0].moved[0].unownedMs, -1);
 }
 
+TEST(WhoIsWaitedFor, IsOfClassicMembersWhoHasNotJoinedAgain) {
+    GroupStory wire(GroupType::Classic, EventSource::Exchange);
+    wire.at(1'000).member(has("A", 1, {0})).member(has("B", 1, {1}));
+    wire.at(2'000).step("B", MemberStepKind::Heartbeat);
+    wire.at(3'000).step("A", MemberStepKind::JoinSent).step("C", MemberStepKind::JoinSent);
+    EXPECT_EQ(timelineOf(wire.events()).rebalances().back().waitingFor, std::vector{MemberIndex{1}});
+}
+
+TEST(WhoIsWaitedFor, MayBeAMemberThatKeepsWhatItHas) {
+    GroupStory records(GroupType::Consumer);
+    records.at(1'000).group("Stable", 4, 4).member(has("A", 4, {0})).member(has("B", 4, {1})).member(has("C", 4, {2}));
+    records.at(5'000).gone("C").group("Reconciling", 5, 5);
+    records.at(5'050).member(has("B", 5, {1, 2}));
+    records.at(5'460).member(has("A", 5, {0})).group("Stable", 5, 5);
+    const GroupTimeline timeline = timelineOf(records.events());
+    EXPECT_EQ(nameOf(timeline, timeline.rebalances().back().slowest), "A");
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
