@@ -117,6 +117,7 @@ struct GroupCell {
     bool isRecounted = false;      // an epoch changed: all members are to be looked at
     bool hasTargets = false;       // some source tells them
     bool isDeleted = false;
+    bool isRevokingUnseen = false;           // an eager rebalance that is only described: who still owns is not seen
     bool isMigrating = false;                // in this moment
     std::int64_t targetSinceMs = -1;         // when the assignment epoch last changed
     std::int32_t knownAssignmentEpoch = -1;  // as the last moment left it

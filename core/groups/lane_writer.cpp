@@ -26,7 +26,8 @@ bool isSameAs(const MemberInterval& left, const MemberInterval& right) {
 }
 
 bool isSameAs(const OwnershipInterval& left, const OwnershipInterval& right) {
-    return left.ownership == right.ownership && left.owner == right.owner && left.next == right.next;
+    return left.ownership == right.ownership && left.owner == right.owner && left.next == right.next &&
+           left.span.certainty == right.span.certainty;
 }
 
 // How many of the oldest intervals ended by `ms`, as far as they stand together.

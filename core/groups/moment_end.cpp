@@ -54,6 +54,7 @@ void MomentEnd::conclude() {
         m_writer.writeMember(delta.member);
         checkTarget(delta.member);
     }
+    doubtOwners();
     const std::set<PartitionIndex> partitions = m_state.touchedPartitions;
     for (const PartitionIndex index : partitions) {
         endPartition(index);

@@ -32,6 +32,7 @@ private:
     };
 
     void raiseEpochs();
+    void doubtOwners();
     void tellTargets(const std::vector<MemberDelta>& deltas);
     MemberDelta deltaOf(MemberIndex index);
     void takeAway(const MemberDelta& delta);

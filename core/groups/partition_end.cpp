@@ -11,6 +11,21 @@ void MomentEnd::endPartition(PartitionIndex index) {
     tellOwners(index);
 }
 
+void MomentEnd::doubtOwners() {
+    GroupCell& group = m_state.group;
+    const bool isUnseen = group.now.mode == "eager" && group.open.lastJoinMs < 0 &&
+                          group.stateTold.evidence.source == EventSource::Describe &&
+                          (group.now.state == "PreparingRebalance" || group.now.state == "CompletingRebalance");
+    if (std::exchange(group.isRevokingUnseen, isUnseen) == isUnseen) {
+        return;
+    }
+    for (std::uint32_t index = 0; index < m_state.partitions.size(); ++index) {
+        if (!m_state.partitions[index].owners.empty()) {
+            m_state.touch(PartitionIndex{index});
+        }
+    }
+}
+
 // Who gets a partition that another was last seen with: either the other's release was not seen, or a rule is broken.
 void MomentEnd::settleOwners(PartitionIndex index) {
     PartitionCell& cell = m_state.partition(index);
@@ -105,8 +120,9 @@ void MomentEnd::tellOwners(PartitionIndex index) {
     std::vector<OwnershipInterval> wanted;
     for (const PartitionOwner& owner : cell.owners) {
         const MemberIndex next = cell.next == owner.member ? MemberIndex::None : cell.next;
-        wanted.push_back({spanFrom(owner.said, nowMs),
-                          owner.isPending ? Ownership::PendingRevocation : Ownership::Owned, owner.member, next,
+        LaneSpan span = spanFrom(owner.said, nowMs);
+        span.certainty = m_state.group.isRevokingUnseen ? Certainty::Inferred : span.certainty;
+        wanted.push_back({span, owner.isPending ? Ownership::PendingRevocation : Ownership::Owned, owner.member, next,
                           owner.said.evidence});
     }
     if (!cell.owners.empty()) {

@@ -237,5 +237,17 @@ TEST(WhoIsWaitedFor, MayBeAMemberThatKeepsWhatItHas) {
     EXPECT_EQ(nameOf(timeline, timeline.rebalances().back().slowest), "A");
 }
 
+TEST(DescribedRebalances, DoNotShowWhoOwnsOrIsMissingInAnEagerOne) {
+    GroupStory looks(GroupType::Classic, EventSource::Describe);
+    GroupStatus eager;
+    eager.mode = "eager";
+    looks.at(1'000).say(eager).group("Stable", -1).member(has("A", -1, {0}));
+    looks.at(2'000).group("PreparingRebalance", -1);
+    EXPECT_TRUE(timelineOf(looks.events()).rebalances().back().waitingFor.empty());
+    const GroupTimeline timeline = timelineOf(looks.at(9'000).group("Stable", -1).events());
+    ASSERT_EQ(laneText(timeline, 0, 0), "A 1000-2000 | A 2000-9000 | A 9000-");
+    EXPECT_EQ(timeline.lanes().partitions[0].intervals[1].span.certainty, Certainty::Inferred);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
