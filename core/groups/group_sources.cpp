@@ -56,6 +56,7 @@ struct GroupSources::Builders {
     void takeMetadata(const Exchange& exchange);
     void takeFetch(const Exchange& exchange);
     void takeRefusals(const Exchange& exchange);
+    void takeLoss(const Exchange& exchange);
     void takeRecords(std::int32_t partition, ByteView set);
     // Leaves out events of groups that are not wanted, from `first` on, and learns from those that are.
     void settle(std::vector<GroupEvent>& events, std::size_t first);
@@ -81,9 +82,11 @@ struct GroupSources::Builders {
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
     std::map<std::string, std::set<std::string>, std::less<>> subscriptions;
     std::map<std::string, GroupType, std::less<>> groups;
-    std::set<std::int32_t> refused;          // partitions that Fetch answers refused last
-    std::set<std::string> blindGroups;       // told that no partition is read
-    std::vector<GroupEvent>* out = nullptr;  // during a call
+    std::map<std::string, std::int32_t, std::less<>> coordinators;  // of groups that were described
+    std::int64_t describedMs = 0;                                   // of the last such answer
+    std::set<std::int32_t> refused;                                 // partitions that Fetch answers refused last
+    std::set<std::string> blindGroups;                              // told that no partition is read
+    std::vector<GroupEvent>* out = nullptr;                         // during a call
 };
 
 void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
@@ -114,6 +117,17 @@ void GroupSources::Builders::takeFetch(const Exchange& exchange) {
         [this](std::int32_t partition, ByteView set) { takeRecords(partition, set); }, options.choice, options.limits);
     if (exchange.response != nullptr && exchange.response->size() <= kLongestRefusal) {
         takeRefusals(exchange);
+    }
+}
+
+// Attempts to connect are no exchanges: all that is kept of a broker that went away is the request that it left.
+void GroupSources::Builders::takeLoss(const Exchange& exchange) {
+    const MessageId why = exchange.failure->error.id;
+    for (const auto& [group, broker] : coordinators) {
+        if (broker == exchange.brokerId && (why == MessageId::ConnectionClosed || why == MessageId::TimedOut)) {
+            describe.blind(group, std::max(exchange.times.wallMs, describedMs + 1),
+                           "the connection to " + exchange.broker.toString() + " was lost", *out);
+        }
     }
 }
 
@@ -183,6 +197,7 @@ void GroupSources::Builders::learnTopics(const GroupEvent& event) {
         metadata.follow(event.group, known);
     } else if (std::holds_alternative<GroupGone>(event.said)) {
         subscriptions.erase(event.group);
+        coordinators.erase(event.group);
         metadata.forget(event.group);
     }
 }
@@ -200,6 +215,12 @@ void GroupSources::Builders::settle(std::vector<GroupEvent>& events, std::size_t
         }
         type = events[i].type != GroupType::Unknown ? events[i].type : type;
         learnTopics(events[i]);
+        if (events[i].evidence.source == EventSource::Describe) {
+            describedMs = std::max(describedMs, events[i].timeMs);
+            if (const auto* seen = std::get_if<CoordinatorSeen>(&events[i].said)) {
+                coordinators[events[i].group] = seen->brokerId;
+            }
+        }
     }
 }
 
@@ -245,7 +266,9 @@ void GroupSources::exchange(const Exchange& exchange, std::vector<GroupEvent>& e
     Builders& builders = *m_builders;
     builders.out = &events;
     const std::size_t first = events.size();
-    if (exchange.apiKey == api_key::kMetadata) {
+    if (exchange.failure && exchange.internal && builders.options.isReadingFetches) {
+        builders.takeLoss(exchange);
+    } else if (exchange.apiKey == api_key::kMetadata) {
         builders.takeMetadata(exchange);
     } else if (exchange.apiKey == api_key::kFetch) {
         if (builders.options.isReadingFetches) {

@@ -19,8 +19,8 @@ namespace brokerscope {
 struct GroupSourcesOptions {
     std::set<std::string> groups;  // whose events are wanted; empty: of all
     std::uint32_t feed = 0;        // see EventEvidence
-    // Records of __consumer_offsets in Fetch answers among the exchanges are replayed. False where records() brings
-    // them.
+    // Records of __consumer_offsets in Fetch answers among the exchanges are replayed, and a connection that a watch
+    // lost is a blind time. False where records() and describeBlind() tell both.
     bool isReadingFetches = true;
     SchemaChoice choice;  // by whose definitions everything is read
     Limits limits;        // within which everything is read

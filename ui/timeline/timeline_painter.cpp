@@ -101,11 +101,15 @@ private:
             if (band.isEmpty()) {
                 return;
             }
-            if (!blind[at].isTotal) {
-                band.setHeight(kPartialBlindHeight);
+            if (blind[at].isTotal) {
+                m_painter.fillRect(band, m_scene.palette.alternate);
             }
-            m_painter.fillRect(band, m_scene.palette.alternate);
-            paintHatch(m_painter, band, m_scene.palette.border, 8);
+            // Records that do not come look as those of a calm group: answers alone show that the broker is there.
+            if (blind[at].isTotal || blind[at].source == EventSource::Describe) {
+                paintHatch(m_painter, band, m_scene.palette.border, 8);
+            }
+            band.setHeight(kPartialBlindHeight);
+            m_painter.fillRect(band, m_scene.palette.warning);
         };
         // Those that began left of the view may reach into it.
         onePerPixel(blind, m_scene.scale, -static_cast<int>(TimeScale::kFarAway), m_area.width(), timeOf, paint);

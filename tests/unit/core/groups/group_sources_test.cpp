@@ -122,5 +122,20 @@ TEST(GroupSources, TheFirstMembersOfAClusterWithoutGroupsHaveJoinedSince) {
     EXPECT_EQ(events.back().earliestMs, without.times.wallMs);
 }
 
+TEST(GroupSources, ARecordedLossOfTheCoordinatorIsABlindTime) {
+    GroupSources sources(SchemaRegistry::embedded(), {});
+    std::vector<GroupEvent> events;
+    const Exchange described = toldExchanges()[1];
+    sources.exchange(described, events);
+    Exchange lost = exchangeOf("Fetch", 12, "{}", "{}", 900, 1'400);
+    lost.internal = true;
+    lost.failure = TransportError{failure(MessageId::ConnectionClosed).value(), {}};
+    for (const std::int32_t broker : {described.brokerId + 1, described.brokerId}) {
+        lost.brokerId = broker;
+        sources.exchange(lost, events);
+        EXPECT_EQ(std::holds_alternative<SourceBlind>(events.back().said), broker == described.brokerId);
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope
