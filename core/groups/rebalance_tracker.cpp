@@ -353,6 +353,7 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     if (!rebalance.triggers.empty()) {
         fact.why = rebalance.triggers.front().reason;
         fact.words = rebalance.triggers.front().words;
+        fact.words += rebalance.triggers.front().certainty == Certainty::Inferred ? " (inferred)" : "";
     }
     fact.durationMs = rebalance.durationMs();
     fact.slowestMember = m_state.memberName(rebalance.slowest);

@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include <algorithm>
 #include <array>
 
 namespace brokerscope {
@@ -146,6 +147,18 @@ QString namesShown(const SharedNames& names) {
         }
     }
     return list.join(QStringLiteral(", "));
+}
+
+QString tookText(const Rebalance& rebalance) {
+    const QString span = spanText(rebalance.durationMs());
+    if (rebalance.durationMs() < 0 ||
+        std::ranges::count(rebalance.phases, RebalancePhaseKind::NotLogged, &RebalancePhase::kind) == 0) {
+        return span;
+    }
+    // An inferred one lay somewhere between two looks.
+    return (rebalance.span.certainty == Certainty::Inferred ? QCoreApplication::translate(kContext, "at most %1")
+                                                            : QCoreApplication::translate(kContext, "at least %1"))
+        .arg(span);
 }
 
 }  // namespace brokerscope

@@ -128,7 +128,7 @@ QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
             return QDateTime::fromMSecsSinceEpoch(rebalance.span.fromMs, m_zone)
                 .toString(QStringLiteral("HH:mm:ss.zzz"));
         case TookColumn:
-            return rebalance.durationMs() < 0 ? tr("goes on") : spanText(rebalance.durationMs());
+            return rebalance.span.toMs == kStillGoing ? tr("goes on") : tookText(rebalance);
         case WhyColumn:
             return why(rebalance);
         case MovedColumn:
@@ -163,7 +163,7 @@ QVariant RebalanceModel::data(const QModelIndex& index, int role) const {
         case NumberRole:
             return one->number;
         case RunningRole:
-            return one->durationMs() < 0;
+            return one->span.toMs == kStillGoing;
         default:
             return {};
     }

@@ -68,7 +68,7 @@ public:
         remarks();
         return std::move(m_lines);
     }
-    bool isRunning() const { return m_rebalance.durationMs() < 0; }
+    bool isRunning() const { return m_rebalance.span.toMs == kStillGoing; }
 
 private:
     void add(const QString& label, const QString& text, bool isPressing = false) {
@@ -241,7 +241,8 @@ RebalanceStory storyOf(const TimelineSnapshot& timeline, const Rebalance& rebala
     RebalanceStory story;
     story.isRunning = teller.isRunning();
     story.title = QCoreApplication::translate("RebalanceStory", "Rebalance %1").arg(rebalance.number);
-    if (const QString epoch = epochText(rebalance.type, rebalance.epochAfter); !epoch.isEmpty()) {
+    if (const QString epoch = epochText(rebalance.type, rebalance.epochAfter);
+        !epoch.isEmpty() && rebalance.epochAfter != rebalance.epochBefore) {
         story.title += QStringLiteral(" → ") + epoch;
     }
     story.facts = story.isRunning ? QCoreApplication::translate("RebalanceStory", "since %1 · %2")
@@ -249,7 +250,7 @@ RebalanceStory storyOf(const TimelineSnapshot& timeline, const Rebalance& rebala
                                              spanText(std::max<std::int64_t>(0, nowMs - rebalance.span.fromMs)))
                                   : QStringLiteral("%1 – %2 · %3")
                                         .arg(storyClock(rebalance.span.fromMs, zone),
-                                             storyClock(rebalance.span.toMs, zone), spanText(rebalance.durationMs()));
+                                             storyClock(rebalance.span.toMs, zone), tookText(rebalance));
     story.lines = teller.tell();
     return story;
 }

@@ -45,10 +45,11 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
                    QStringLiteral("orders 0-5,7-11")});
     m_stack->addWidget(m_memberTable);
     m_stack->addWidget(makeAssignment());
-    m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"),
-                                 {QStringLiteral("999"), QStringLiteral("00:00:00.000"), QStringLiteral("99 min 59 s"),
-                                  QStringLiteral("consumer-app-12 session timed out"), QStringLiteral("9 999"),
-                                  QStringLiteral("Unowned up to")});
+    m_rebalanceTable =
+        makeTable(*m_rebalances, tr("Rebalances"),
+                  {QStringLiteral("999"), QStringLiteral("00:00:00.000"), QStringLiteral("at least 999 ms"),
+                   QStringLiteral("consumer-app-12 session timed out"), QStringLiteral("9 999"),
+                   QStringLiteral("Unowned up to")});
     m_stack->addWidget(m_rebalanceTable);
     m_stack->addWidget(
         makeTable(*m_lag, tr("Lag of each partition"),
@@ -137,6 +138,7 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
     m_isShowing = false;
     m_comparison->setCurrentIndex(static_cast<int>(Comparison::Target));
     m_inspector->clear();
+    m_inspector->titleBar().setHeading({});
     m_lag->clear();
     show(timeline, timeline != nullptr ? timeline->lastMs : 0, 0);
 }

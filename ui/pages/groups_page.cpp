@@ -330,8 +330,9 @@ void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
             m_feed->nowMs() - event.timeMs < kNewsMs) {
             const QString words = QString::fromStdString(began->words);
             const QString group = QString::fromStdString(event.group);
-            Q_EMIT rebalanceBegan(group,
-                                  tr("%1 rebalances: %2").arg(group, words.isEmpty() ? reasonText(began->why) : words));
+            const QString sentence =
+                event.certainty == Certainty::Inferred ? tr("%1 rebalances: %2 (inferred)") : tr("%1 rebalances: %2");
+            Q_EMIT rebalanceBegan(group, sentence.arg(group, words.isEmpty() ? reasonText(began->why) : words));
         }
     }
 }

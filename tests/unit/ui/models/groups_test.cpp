@@ -350,6 +350,14 @@ TEST_F(GroupTablesTest, storyOfARunningOneSaysWhoIsMissing) {
     EXPECT_THAT(told(storyOf(*going, running, kZero + 20'000, QTimeZone("UTC"))), HasSubstr("Waits at most: is over"));
 }
 
+TEST(GroupWords, aRebalanceThatWasNotLoggedHasABound) {
+    Rebalance rebalance;
+    rebalance.span = {1'000, 1'002, 0, Certainty::Observed};
+    EXPECT_EQ(tookText(rebalance).toStdString(), "2 ms");
+    rebalance.phases.push_back({RebalancePhaseKind::NotLogged, MemberIndex::None, rebalance.span});
+    EXPECT_EQ(tookText(rebalance).toStdString(), "at least 2 ms");
+}
+
 TEST(GroupWords, spansReadWell) {
     EXPECT_EQ(spanText(-1).toStdString(), "not known");
     EXPECT_EQ(spanText(184).toStdString(), "184 ms");
