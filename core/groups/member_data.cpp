@@ -1,5 +1,6 @@
 #include "core/groups/member_data.h"
 
+#include "core/base/hex.h"
 #include "core/groups/assignment_reading.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader_document.h"
@@ -191,14 +192,23 @@ auto readerOf(const Readers& readers, const NestedStructure& structure) -> const
     return found == readers.end() ? nullptr : &found->second;
 }
 
-std::string whyUnread(std::string_view what, std::uint64_t size, bool isRead, const std::vector<Diagnostic>& remarks) {
-    if (isRead) {
+ByteBuffer firstMemberBytes(ByteView bytes) {
+    constexpr std::size_t kShown = 32;
+    const ByteView first = bytes.first(std::min(bytes.size(), kShown));
+    return {first.begin(), first.end()};
+}
+
+template <class Data>
+std::string whyUnread(std::string_view what, const Data& data) {
+    if (data.isRead) {
         return {};
     }
+    const std::vector<Diagnostic>& remarks = data.remarks;
     const auto worst = std::ranges::max_element(remarks, {}, &Diagnostic::severity);
     const std::string why =
         worst == remarks.end() ? std::string() : fmt::format(": {} at byte {}", worst->text(), worst->span.offset);
-    return fmt::format("{}, {} {}{}", what, size, size == 1 ? "byte" : "bytes", why);
+    return fmt::format("{}, {} {}{} (raw {}{})", what, data.size, data.size == 1 ? "byte" : "bytes", why,
+                       toHex(data.first), data.first.size() < data.size ? "..." : "");
 }
 
 }  // namespace
@@ -207,6 +217,7 @@ MemberSubscription MemberData::subscription(std::string_view protocolType, std::
                                             ByteView bytes) const {
     MemberSubscription said;
     said.size = bytes.size();
+    said.first = firstMemberBytes(bytes);
     const auto structure = structureIn(m_opener, kSubscriptionPath, protocolType, protocol, bytes);
     if (!structure) {
         said.isRead = true;
@@ -228,6 +239,7 @@ MemberAssignment MemberData::assignment(std::string_view protocolType, std::stri
                                         ByteView bytes) const {
     MemberAssignment said;
     said.size = bytes.size();
+    said.first = firstMemberBytes(bytes);
     const auto structure = structureIn(m_opener, kAssignmentPath, protocolType, protocol, bytes);
     if (!structure) {
         said.assigned = shared({});
@@ -248,11 +260,11 @@ MemberAssignment MemberData::assignment(std::string_view protocolType, std::stri
 }
 
 std::string unreadText(const MemberSubscription& subscription) {
-    return whyUnread("subscription", subscription.size, subscription.isRead, subscription.remarks);
+    return whyUnread("subscription", subscription);
 }
 
 std::string unreadText(const MemberAssignment& assignment) {
-    return whyUnread("assignment", assignment.size, assignment.isRead, assignment.remarks);
+    return whyUnread("assignment", assignment);
 }
 
 void putData(MemberStatus& status, const MemberSubscription& subscription, const MemberAssignment& assignment) {

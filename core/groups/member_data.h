@@ -21,6 +21,7 @@ struct MemberSubscription {
     std::string says;                   // of other protocol types: "connect http://…:8083/, offset 454"; else empty
     std::vector<Diagnostic> remarks;    // bytes of a newer version, faults; spans count from the first given byte
     std::uint64_t size = 0;
+    ByteBuffer first;     // bytes, a few
     bool isRead = false;  // false: opaque bytes, shown raw with their size; what stands before a fault is here
 
     bool keepsAny() const { return isRead && owned != nullptr && !owned->empty(); }
@@ -30,6 +31,7 @@ struct MemberAssignment {
     std::string says;
     std::vector<Diagnostic> remarks;
     std::uint64_t size = 0;
+    ByteBuffer first;  // bytes, a few
     bool isRead = false;
 };
 

@@ -149,7 +149,7 @@ TEST(ExchangeEvents, AnEagerMemberHasNothingWhileItJoins) {
                     "1400 group state=CompletingRebalance epoch=5 protocolType=consumer assignor=range leader=c-1",
                     "1400 member c-1 epoch=5", "1400 member c-1 topics=[t] epoch=5",
                     "1400 member c-2 epoch=5 undecoded=subscription, 2 bytes: ConsumerProtocolSubscription has no "
-                    "version -1; known: 0-3 at byte 0",
+                    "version -1; known: 0-3 at byte 0 (raw ffff)",
                     "1400 roster [c-1,c-2]", "1400 coordinator 1"));
 }
 

@@ -69,7 +69,7 @@ TEST(MemberData, C086AnUnknownProtocolTypeStaysRaw) {
     EXPECT_EQ(said.size, 9u);
     EXPECT_EQ(unreadText(said),
               "assignment, 9 bytes: which structure these bytes hold is not known: protocolType is \"my-type\" at byte "
-              "0");
+              "0 (raw 000000000001000174)");
 }
 
 // C087: JSON by the protocol type.
@@ -138,7 +138,7 @@ TEST(MemberData, C090EmptyAssignments) {
     const auto piece = assignedBy("consumer", "range", "00");
     EXPECT_FALSE(piece.isRead);
     EXPECT_EQ(piece.assigned, nullptr);
-    EXPECT_EQ(unreadText(piece), "assignment, 1 byte: needs 2 bytes, 1 left at byte 0");
+    EXPECT_EQ(unreadText(piece), "assignment, 1 byte: needs 2 bytes, 1 left at byte 0 (raw 00)");
 }
 
 TEST(MemberData, C089EmptySubscription) {
