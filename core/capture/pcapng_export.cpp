@@ -17,6 +17,7 @@ namespace {
 constexpr std::uint32_t kPortsOfAddress = 16'384;
 constexpr std::uint16_t kFirstClientPort = 49'152;  // dynamic ports (RFC 6335)
 constexpr std::uint16_t kUnknownPort = 9092;
+constexpr std::int64_t kWallClockStepNs = 1'000'000;
 
 // A message on the wire.
 struct FrameEvent {
@@ -80,13 +81,17 @@ std::vector<FrameEvent> eventsOf(const std::vector<SelectedExchange>& exchanges)
     std::vector<FrameEvent> events;
     events.reserve(2 * exchanges.size());
     std::int64_t known = 0;
+    std::map<ConnectionKey, std::int64_t> answered;
     for (std::size_t i = 0; i < exchanges.size(); ++i) {
         const SelectedExchange& selected = exchanges[i];
         // What has no time came with its neighbours.
         known = selected.requestNs >= 0 ? selected.requestNs : known;
         events.push_back({known, i, false});
         known = std::max(known, selected.responseNs >= 0 ? selected.responseNs : known);
-        events.push_back({known, i, true});
+        // Each exchange counts from a wall clock of whole milliseconds, which must not let an answer overtake another.
+        std::int64_t& before = answered[keyOf(selected)];
+        before = known < before && before - known <= kWallClockStepNs ? before : known;
+        events.push_back({before, i, true});
     }
     std::stable_sort(events.begin(), events.end(),
                      [](const FrameEvent& a, const FrameEvent& b) { return a.timeNs < b.timeNs; });

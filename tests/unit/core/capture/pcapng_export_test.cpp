@@ -218,5 +218,16 @@ TEST(IpAddresses, AreReadInEverySpelling) {
     }
 }
 
+TEST(PcapngExport, RoundedTimesPutNoAnswerOutOfOrder) {
+    const CaptureOutput output = readBack(
+        exported({MadeExchange{4, {"10.1.2.3", 19092}, versionsRequest(1), versionsAnswer(1), 1'000'000, 6'300'000}
+                      .exchange(),
+                  MadeExchange{4, {"10.1.2.3", 19092}, versionsRequest(2), versionsAnswer(2), 1'000'000, 6'000'000}
+                      .exchange()})
+            .file);
+    ASSERT_THAT(output.exchanges, SizeIs(2));
+    EXPECT_TRUE(output.exchanges[0].exchange.notes.empty());
+}
+
 }  // namespace
 }  // namespace brokerscope
