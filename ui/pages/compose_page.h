@@ -126,9 +126,9 @@ private:
     int m_apiKey = -1;
     bool m_isStartingDraft = false;             // the draft is the minimal request, edits aside
     std::shared_ptr<const Exchange> m_opening;  // is being read; null: none
-    std::int32_t m_correlationId = 1;
-    bool m_isIdSpent = false;               // it is that of the last request, which is still shown above its answer
-    QPointer<QPushButton> m_connectButton;  // of the message that there is no cluster
+    std::int32_t m_correlationId = 1'000'001;   // apart from those that connections count from 1
+    bool m_isIdSpent = false;                   // it is that of the last request, which is still shown above its answer
+    QPointer<QPushButton> m_connectButton;      // of the message that there is no cluster
     QFuture<Result<SendResult>> m_sending;
     std::uint64_t m_sendings = 0;
 
