@@ -20,6 +20,7 @@ private:
     QTableView& m_table;
     bool m_isEnabled = true;
     bool m_wasAtEnd = true;
+    int m_end = 0;  // of the scroll bar
 };
 
 }  // namespace brokerscope

@@ -6,6 +6,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/elided_line_edit.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/end_follower.h"
 #include "ui/widgets/field_cell.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/font_follower.h"
@@ -24,8 +25,10 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QStandardItemModel>
+#include <QTableView>
 #include <QTest>
 #include <QToolButton>
 
@@ -390,6 +393,19 @@ TEST(FontFollowers, AChildWithAFontOfItsOwnGrowsWithTheApplications) {
     applyStyle(*qApp, Theme::Light, 20);
     EXPECT_EQ(child.font().pixelSize(), 19);
     applyStyle(*qApp, Theme::Light);
+}
+
+TEST(EndFollowers, GoOnWhenTheTableIsMadeLower) {
+    QStandardItemModel model(0, 1);
+    QTableView table;
+    table.setModel(&model);
+    const EndFollower follower(table);
+    table.resize(200, 400);
+    table.show();
+    model.insertRows(0, 100);
+    table.resize(200, 200);
+    model.insertRows(100, 10);
+    EXPECT_EQ(table.verticalScrollBar()->value(), table.verticalScrollBar()->maximum());
 }
 
 }  // namespace
