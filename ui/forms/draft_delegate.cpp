@@ -229,6 +229,9 @@ void DraftDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, con
     if (editor->property(kEdited).toBool() && value.isValid()) {
         model->setData(index, value, Qt::EditRole);
         editor->setProperty(kEdited, false);
+    } else if (auto* draft = qobject_cast<DraftModel*>(model); draft != nullptr && editor->property(kEdited).toBool()) {
+        Q_EMIT draft->editRefused(
+            index, tr("That is no value of %1 yet: it keeps the last one.").arg(editor->accessibleName()));
     }
 }
 

@@ -160,6 +160,11 @@ void fillFieldEditor(QWidget* editor, const QModelIndex& index) {
     } else if (auto* line = qobject_cast<QLineEdit*>(editor)) {
         line->setText(value.toString());
     }
+    // Typing replaces a value. Views see to that for the kinds of editor that Qt has, and not for these.
+    if (auto* inner = editor->findChild<QLineEdit*>();
+        inner != nullptr && qobject_cast<BytesEditor*>(editor) == nullptr) {
+        inner->selectAll();
+    }
 }
 
 QVariant fieldEditorValue(const QWidget* editor) {

@@ -213,6 +213,9 @@ bool DraftModel::isElement(const QModelIndex& index) const {
 }
 
 bool DraftModel::insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values) {
+    if (m_state->rows->isNull(array)) {
+        assign(array, std::make_unique<DraftArray>());
+    }
     const std::size_t before = m_state->rows->childCount(array);
     if (values.empty() || m_state->rows->materialized(array) == nullptr) {
         return false;
@@ -226,14 +229,11 @@ bool DraftModel::insert(DraftRow& array, std::size_t at, std::vector<DraftValue>
 }
 
 bool DraftModel::addElements(const QModelIndex& array, int count) {
-    if (!array.isValid() || !brokerscope::isArray(*rowOf(array)) || count <= 0) {
+    if (!takesElements(array) || count <= 0) {
         return false;
     }
     remember();
     DraftRow& row = *rowOf(array);
-    if (m_state->rows->isNull(row)) {
-        assign(row, std::make_unique<DraftArray>());
-    }
     std::vector<DraftValue> values;
     for (int i = 0; i < count; ++i) {
         values.push_back(DraftRows::newElement(*row.field));
@@ -241,8 +241,12 @@ bool DraftModel::addElements(const QModelIndex& array, int count) {
     return insert(row, m_state->rows->childCount(row), std::move(values));
 }
 
+bool DraftModel::takesElements(const QModelIndex& index) const {
+    return index.isValid() && brokerscope::isArray(*rowOf(index));
+}
+
 bool DraftModel::addLines(const QModelIndex& array, const QString& text) {
-    if (!isArray(array)) {
+    if (!takesElements(array)) {
         return false;
     }
     DraftRow& row = *rowOf(array);

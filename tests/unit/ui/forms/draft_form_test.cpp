@@ -326,5 +326,23 @@ TEST(BlobEditor, OfManyBytesTheBeginningIsShown) {
     EXPECT_EQ(editor.textEdit().toPlainText(), QStringLiteral("hi"));
 }
 
+TEST_F(DraftFormTest, typingReplacesANumberAndHalfOfOneIsRemarkedOn) {
+    show("JoinGroupRequest", 9);
+    QSignalSpy refused(&model, &DraftModel::editRefused);
+    auto* box = edit<QAbstractSpinBox>("rebalanceTimeoutMs");
+    ASSERT_NE(box, nullptr);
+    QTest::keyClicks(box, QStringLiteral("-7"));
+    EXPECT_EQ(box->text(), QStringLiteral("-7"));
+    EXPECT_EQ(refused.count(), 1);
+}
+
+TEST_F(DraftFormTest, linesArePastedIntoANullArray) {
+    show("MetadataRequest", 9);
+    const QModelIndex topics = model.indexOfPath(QStringLiteral("topics"));
+    model.setNull(topics, true);
+    ASSERT_TRUE(model.addLines(topics, QStringLiteral("a\nb")));
+    EXPECT_EQ(text("topics[1].name"), QStringLiteral("b"));
+}
+
 }  // namespace
 }  // namespace brokerscope
