@@ -1,6 +1,7 @@
 #include "ui/inspector/field_search.h"
 
 #include "core/schema/default_value.h"
+#include "core/value/overlay_values.h"
 
 #include <algorithm>
 
@@ -171,6 +172,9 @@ bool FieldSearch::isSought(const NodeRef& node) {
 
 bool FieldSearch::hasValue(const NodeRef& node) const {
     const NodeKind kind = node.kind();
+    if (kind == NodeKind::Bytes && !node.isUnread() && !node.isNull()) {
+        return asText(node.content()).find(m_query.text.toStdString()) != std::string_view::npos && !isHidden(node);
+    }
     const bool isNumber = kind == NodeKind::Scalar || kind == NodeKind::Size;
     if (node.isUnread() || (!isNumber && kind != NodeKind::String && kind != NodeKind::Uuid)) {
         return false;
