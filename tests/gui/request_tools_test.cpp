@@ -365,6 +365,23 @@ TEST_F(ToolsOfARequest, AnAnswerThatComesAfterAChangeSaysSo) {
     EXPECT_TRUE(m_page.messages().cause().contains(u"has changed since"));
 }
 
+TEST_F(ToolsOfARequest, ASecretThatTrafficHidesDoesNotComeOutInCompose) {
+    const std::int16_t apiKey = m_window.registry().apiByName("SaslAuthenticate")->key;
+    SendRequest request;
+    request.apiKey = apiKey;
+    request.body = JsonBody{R"({"authBytes":"aHVudGVyMjI="})"};
+    const auto sending = m_window.workbench().send(std::move(request));
+    ASSERT_TRUE(waitUntil([&] { return sending.isFinished(); }));
+    TrafficPage& traffic = m_window.traffic();
+    m_window.showPage(Page::Traffic);
+    traffic.setFilterText(QStringLiteral("api:SaslAuthenticate"));
+    ASSERT_TRUE(waitUntil([&] { return traffic.table().model()->rowCount() == 1; }));
+    traffic.table().selectRow(0);
+    traffic.openInCompose();
+    ASSERT_TRUE(waitUntil([&] { return m_page.apiKey() == apiKey; }));
+    EXPECT_THAT(std::string(asText(m_page.request().frame())), ::testing::HasSubstr("********"));
+}
+
 }  // namespace
 
 }  // namespace brokerscope

@@ -334,6 +334,10 @@ void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) 
     openFrame(exchange, [this, exchange](const OpenedRequest& /*opened*/) {
         m_response->clear(tr("The request is that of %1. Change it, or send it again.").arg(wallTimeText(*exchange)),
                           tr("Send again"));
+        if (exchange->isRequestMasked) {
+            m_messages->showMessage(StatusKind::Warning, tr("Secrets are * in this request."),
+                                    tr("Put them in, or open it again while Traffic shows them."));
+        }
     });
 }
 

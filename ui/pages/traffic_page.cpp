@@ -1,5 +1,6 @@
 #include "ui/pages/traffic_page.h"
 
+#include "core/exchange/recording_masking.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/value_format.h"
 #include "ui/pages/assumed_request_box.h"
@@ -303,9 +304,18 @@ void TrafficPage::choose(ExchangeId id) {
     }
 }
 
+std::shared_ptr<const Exchange> TrafficPage::chosenAsShown() const {
+    if (!m_chosen || m_inspector->showsSecrets()) {
+        return m_chosen;
+    }
+    RecordedExchange masked = withoutSecrets(m_context.registry(), *m_chosen, {}, m_context.limits());
+    masked.exchange.isRequestMasked = masked.isRequestMasked;
+    return masked.isRequestMasked ? std::make_shared<const Exchange>(std::move(masked.exchange)) : m_chosen;
+}
+
 void TrafficPage::openInCompose() {
     if (m_chosen) {
-        Q_EMIT composeWanted(m_chosen);
+        Q_EMIT composeWanted(chosenAsShown());
     }
 }
 

@@ -51,8 +51,10 @@ public:
     void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
     FilterField& filter() const { return *m_filter; }
     void choose(ExchangeId id);  // nothing where the list does not show it
-    void openInCompose();        // the chosen exchange
-    void askForFile();           // a recording or capture
+    // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
+    std::shared_ptr<const Exchange> chosenAsShown() const;
+    void openInCompose();  // the chosen exchange
+    void askForFile();     // a recording or capture
     // The exchanges that the list shows, to a file; what comes of it is said on the page. Secrets are masked unless
     // withSecrets() is checked.
     void exportShown(ExchangeForm form, const QString& path);

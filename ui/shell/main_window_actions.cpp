@@ -150,7 +150,7 @@ void MainWindow::setUpRequestActions() {
 void MainWindow::setUpTrafficActions() {
     m_actions->on(ActionId::OpenInCompose, this, [this] { m_traffic->openInCompose(); });
     m_actions->on(ActionId::SendAgain, this, [this] {
-        const auto exchange = m_traffic->model().exchange(m_traffic->table().currentIndex());
+        const auto exchange = m_traffic->chosenAsShown();
         if (exchange != nullptr && page() == Page::Traffic) {
             showPage(Page::Compose);
             m_compose->sendAgain(exchange, !m_traffic->sources().isCapture());
