@@ -14,6 +14,7 @@
 #include <QIODevice>
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QTreeView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -56,7 +57,7 @@ ReferenceDefinition& ReferencePage::definition() {
     if (m_definition == nullptr) {
         m_definition = new ReferenceDefinition(m_registry, this);
         m_definition->restoreColumnState(m_columnStates.value(kLayoutColumns));
-        m_stack->addWidget(m_definition);
+        addPart(*m_definition);
         connect(m_definition, &ReferenceDefinition::composeWanted, this, &ReferencePage::composeWanted);
         connect(m_definition, &ReferenceDefinition::versionShown, this, [this](int version) {
             if (m_target.kind == PageKind::Api || m_target.kind == PageKind::Definition) {
@@ -73,7 +74,7 @@ FactTableView& ReferencePage::errorCodes() {
         m_errorCodes->setTable(errorCodeTable(m_registry));
         m_errorCodes->setHeading(tr("Error codes"));
         m_errorCodes->restoreColumnState(m_columnStates.value(kErrorColumns));
-        m_stack->addWidget(m_errorCodes);
+        addPart(*m_errorCodes);
     }
     return *m_errorCodes;
 }
@@ -81,7 +82,7 @@ FactTableView& ReferencePage::errorCodes() {
 FactTableView& ReferencePage::recordTypes() {
     if (m_recordTypes == nullptr) {
         m_recordTypes = new FactTableView(tr("Record types"), FactTableView::Parts::TableAndDetail, this);
-        m_stack->addWidget(m_recordTypes);
+        addPart(*m_recordTypes);
         connect(m_recordTypes, &FactTableView::targetWanted, this, &ReferencePage::followText);
     }
     return *m_recordTypes;
@@ -90,7 +91,7 @@ FactTableView& ReferencePage::recordTypes() {
 ReferencePrimitives& ReferencePage::primitives() {
     if (m_primitives == nullptr) {
         m_primitives = new ReferencePrimitives(this);
-        m_stack->addWidget(m_primitives);
+        addPart(*m_primitives);
     }
     return *m_primitives;
 }
@@ -98,7 +99,7 @@ ReferencePrimitives& ReferencePage::primitives() {
 ReferencePartition& ReferencePage::partition() {
     if (m_partition == nullptr) {
         m_partition = new ReferencePartition(m_registry, this);
-        m_stack->addWidget(m_partition);
+        addPart(*m_partition);
     }
     return *m_partition;
 }
@@ -106,7 +107,7 @@ ReferencePartition& ReferencePage::partition() {
 LessonView& ReferencePage::lesson() {
     if (m_lesson == nullptr) {
         m_lesson = new LessonView(this);
-        m_stack->addWidget(m_lesson);
+        addPart(*m_lesson);
         connect(m_lesson, &LessonView::targetWanted, this, &ReferencePage::followText);
     }
     return *m_lesson;
@@ -239,6 +240,20 @@ void ReferencePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!m_hasShown) {
         showTarget(ReferenceTarget(m_target));
+    }
+}
+
+// What is made late would come last in the window's tab order.
+void ReferencePage::addPart(QWidget& part) {
+    m_stack->addWidget(&part);
+    QWidgetList stops{&m_list->view()};
+    for (QWidget* next = nextInFocusChain(); next != this; next = next->nextInFocusChain()) {
+        if (part.isAncestorOf(next) && (next->focusPolicy() & Qt::TabFocus) != 0 && next->focusProxy() == nullptr) {
+            stops.append(next);
+        }
+    }
+    for (qsizetype i = 1; i < stops.size(); ++i) {
+        setTabOrder(stops[i - 1], stops[i]);
     }
 }
 

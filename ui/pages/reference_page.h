@@ -59,6 +59,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
+    void addPart(QWidget& part);
     void showRecordTypes(const ReferenceTarget& target);
     void followText(const QString& target);
 

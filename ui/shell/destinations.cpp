@@ -120,7 +120,12 @@ void Destinations::addOfReference(std::vector<Destination>& all) const {
         for (int row = 0; row < list.rowCount(list.index(section, 0)); ++row) {
             const QModelIndex entry = list.index(row, 0, list.index(section, 0));
             const auto target = ReferenceTarget::fromText(entry.data(ReferenceListModel::TargetRole).toString());
-            all.push_back({entry.data().toString(), tr("reference"), pageIcon(Page::Reference),
+            const QString detail =
+                tr("reference %1")
+                    .arg(target->kind == ReferenceTarget::Kind::Primitives  ? tr("calculator: varint, string, uuid")
+                         : target->kind == ReferenceTarget::Kind::Partition ? tr("calculator")
+                                                                            : QString());
+            all.push_back({entry.data().toString(), detail.trimmed(), pageIcon(Page::Reference),
                            onPageOf(m_window, Page::Reference,
                                     [target](MainWindow& at) { at.reference().showTarget(*target); })});
         }
