@@ -51,6 +51,10 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
         return event.timeMs;
     }
     Clock& clock = m_clocks[{evidence.source, {evidence.feed, evidence.record.partition}}];
+    // That nobody could be asked has no place among the answers, and so says nothing of their clock.
+    if (evidence.source == EventSource::Describe && evidence.exchange == ExchangeId::None) {
+        return event.timeMs + clock.shiftMs;
+    }
     std::int64_t timeMs = event.timeMs;
     if (clock.isRunning && clock.last < evidence) {
         if (timeMs >= clock.lastMs) {

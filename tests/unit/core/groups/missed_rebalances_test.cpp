@@ -249,5 +249,15 @@ TEST(DescribedRebalances, DoNotShowWhoOwnsOrIsMissingInAnEagerOne) {
     EXPECT_EQ(timeline.lanes().partitions[0].intervals[1].span.certainty, Certainty::Inferred);
 }
 
+TEST(DescribedRebalances, ABlindTimeAmongManyAnswersIsNoClockThatWasSet) {
+    GroupStory looks(GroupType::Classic, EventSource::Describe);
+    looks.at(1'000).group("Stable", -1);
+    std::vector<GroupEvent> events = looks.at(60'000).say(SourceBlind{"lost", false}).events();
+    events.back().evidence.exchange = ExchangeId::None;
+    const GroupTimeline timeline = timelineOf(events);
+    EXPECT_EQ(timeline.lanes().states.back().span.fromMs, 1'000);
+    EXPECT_EQ(timeline.lanes().blind.size(), 1U);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
