@@ -202,16 +202,23 @@ void FieldTree::copy(int format) {
     }
 }
 
-void FieldTree::contextMenuEvent(QContextMenuEvent* event) {
+void FieldTree::addCopyActions(QMenu& menu) {
     if (!currentIndex().isValid()) {
         return;
     }
     const bool isMasked = holdsHidden(*m_model.document(), m_model.node(currentIndex()));
-    QMenu menu(this);
     for (const CopyFormat format :
          nodeCopyFormats(holdsHidden(*m_model.document(), NodeRef::root(m_model.document()->message())))) {
         menu.addAction(copyFormatName(format, isMasked), this, [this, format] { copy(static_cast<int>(format)); });
     }
+}
+
+void FieldTree::contextMenuEvent(QContextMenuEvent* event) {
+    if (!currentIndex().isValid()) {
+        return;
+    }
+    QMenu menu(this);
+    addCopyActions(menu);
     menu.addAction(tr("Save bytes…"), this, [this] {
         const NodeRef node = m_model.node(currentIndex());
         const DocumentPart* part = m_model.document()->partOf(node);

@@ -10,6 +10,8 @@
 
 #include <deque>
 
+class QMenu;
+
 namespace brokerscope {
 
 class FieldColumns;
@@ -27,6 +29,8 @@ public:
     // Opens what fits on one screen, or what was open in the message before, if that was of the same kind. Null: empty.
     void showDocument(std::shared_ptr<OpenDocument> document);
     void selectNode(const NodeRef& node);
+
+    void addCopyActions(QMenu& menu);  // of the chosen row; none without one
 
 Q_SIGNALS:
     void saveWanted(const brokerscope::ByteSpan& span);  // these bytes, to a file

@@ -86,6 +86,12 @@ void Inspector::setUpActions() {
     };
     add(tr("Find in message…"), SearchMode::Text);
     add(tr("Go to offset…"), SearchMode::Offset);
+    auto* copies = new QMenu(tr("Copy the field"), this);
+    connect(copies, &QMenu::aboutToShow, this, [this, copies] {
+        copies->clear();
+        m_tree->addCopyActions(*copies);
+    });
+    m_bytes->addAction(copies->menuAction());
     m_bookmarkMenu = new QMenu(tr("Bookmarks"), this);
     connect(m_bookmarkMenu, &QMenu::aboutToShow, this, &Inspector::listBookmarks);
     m_tree->addAction(m_bookmarkMenu->menuAction());
