@@ -382,6 +382,15 @@ TEST_F(ToolsOfARequest, ASecretThatTrafficHidesDoesNotComeOutInCompose) {
     EXPECT_THAT(std::string(asText(m_page.request().frame())), ::testing::HasSubstr("********"));
 }
 
+TEST_F(ToolsOfARequest, TheQuestionNamesATopicThatIsGivenByItsId) {
+    compose(m_window.registry().apiByName("DeleteTopics")->key, 6);
+    DraftModel& draft = m_page.draft();
+    ASSERT_TRUE(
+        draft.addLines(draft.indexOfPath(QStringLiteral("topics")), QStringLiteral("x\tAAAAAAAAAAAAAAAAAAAAAg")));
+    m_page.send();
+    EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
+}
+
 }  // namespace
 
 }  // namespace brokerscope

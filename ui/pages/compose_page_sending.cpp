@@ -4,6 +4,7 @@
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/models/pool_work.h"
+#include "ui/pages/cluster_names.h"
 #include "ui/pages/compose_header.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
@@ -159,7 +160,9 @@ void ComposePage::askBeforeChange(int apiKey) {
 QString ComposePage::whatIsChanged() const {
     QStringList parts;
     const auto tree = m_request->tree();
-    if (const QString objects = tree ? requestObjects(NodeRef::root(tree)) : QString(); !objects.isEmpty()) {
+    if (const QString objects =
+            tree ? requestObjects(NodeRef::root(tree), entityNames(m_view.snapshot.get())) : QString();
+        !objects.isEmpty()) {
         parts.append(objects + u'.');
     }
     parts.append(m_header->target().explanation());

@@ -1,5 +1,6 @@
 #include "ui/pages/request_objects.h"
 
+#include "core/base/uuid.h"
 #include "ui/models/draft_text.h"
 
 #include <QCoreApplication>
@@ -34,12 +35,17 @@ constexpr std::array kKinds{
 
 class ObjectNames {
 public:
+    explicit ObjectNames(const EntityNames& known) : m_known(known) {}
+
     void visit(const NodeRef& node) {
         if (--m_left < 0) {
             return;
         }
         if (node.kind() == NodeKind::String && !node.isNull() && node.field() != nullptr) {
-            add(node);
+            add(entityOf(*node.field()->spec), QString::fromStdString(node.text()));
+        } else if (node.kind() == NodeKind::Uuid && node.content().size() == sizeof(Uuid) && node.field() != nullptr &&
+                   entityOf(*node.field()->spec) == "topicId") {
+            addTopic(Uuid::fromBytes(node.content()));
         }
         for (std::size_t i = 0; i < node.childCount() && m_left > 0; ++i) {
             visit(node.child(i));
@@ -63,24 +69,30 @@ public:
     }
 
 private:
-    void add(const NodeRef& node) {
-        const std::string entity = entityOf(*node.field()->spec);
+    void addTopic(const Uuid& id) {
+        if (id != Uuid()) {
+            const QString text = QString::fromStdString(id.toString());
+            add("topicName", m_known.topicById.value(text, text));
+        }
+    }
+
+    void add(const std::string& entity, const QString& name) {
         for (std::size_t kind = 0; kind < kKinds.size(); ++kind) {
-            const QString name = QString::fromStdString(node.text());
             if (entity == kKinds.at(kind).entity && !name.isEmpty() && !m_names.at(kind).contains(name)) {
                 m_names.at(kind).append(name);
             }
         }
     }
 
+    const EntityNames& m_known;
     std::array<QStringList, kKinds.size()> m_names;
     int m_left = kMostNodes;
 };
 
 }  // namespace
 
-QString requestObjects(const NodeRef& frame) {
-    ObjectNames names;
+QString requestObjects(const NodeRef& frame, const EntityNames& known) {
+    ObjectNames names(known);
     if (frame.isValid()) {
         names.visit(frame);
     }
