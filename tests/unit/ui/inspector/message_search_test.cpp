@@ -236,5 +236,10 @@ TEST(CopyFormats, ATestVectorIsALineOfBatchWithItsAnswer) {
     EXPECT_FALSE(nodeCopyFormats(true).contains(CopyFormat::TestVector)) << "masked bytes are no vector";
 }
 
+TEST(MessageSearch, FindsAValueWithinBytes) {
+    const auto synced = testing::decodeResponse(14, 0, "0000000d00000001000000000003616263");
+    EXPECT_TRUE(searchMessage(alone(synced), query(SearchMode::Value, "bc")).value());
+}
+
 }  // namespace
 }  // namespace brokerscope
