@@ -60,4 +60,8 @@ void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     style->drawControl(QStyle::CE_ItemViewItem, &text, painter, option.widget);
 }
 
+int ApiDelegate::inset() const {
+    return kInset;
+}
+
 }  // namespace brokerscope

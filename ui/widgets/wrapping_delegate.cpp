@@ -5,6 +5,7 @@
 #include "ui/widgets/font_follower.h"
 
 #include <QHeaderView>
+#include <QStyle>
 #include <QTableView>
 #include <QTimer>
 #include <QTreeView>
@@ -46,7 +47,8 @@ WrappingDelegate::WrappingDelegate(QTableView& table)
 }
 
 int WrappingDelegate::textWidth(const QModelIndex& index) const {
-    int width = m_columns.sectionSize(index.column()) - Metrics::CellRoom;
+    const int margin = m_columns.style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
+    int width = m_columns.sectionSize(index.column()) - 2 * margin - inset();
     for (QModelIndex level = index; m_tree != nullptr && index.column() == 0 && level.isValid();
          level = level.parent()) {
         width -= m_tree->indentation();
@@ -65,7 +67,7 @@ QSize WrappingDelegate::sizeHint(const QStyleOptionViewItem& option, const QMode
     const QFontMetrics metrics(cell.font);
     const int whole = metrics.horizontalAdvance(cell.text);
     const qsizetype lines =
-        whole <= textWidth(index)
+        whole < textWidth(index)
             ? 1
             : wrappedLines(cell.text, cell.font, textWidth(index), std::numeric_limits<int>::max()).size();
     return {whole + Metrics::CellRoom, rowHeight() + static_cast<int>(lines - 1) * (metrics.height() + 1)};

@@ -18,6 +18,7 @@ public:
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
+    virtual int inset() const { return 0; }  // pixels that a subclass takes from a cell's text
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:
