@@ -119,7 +119,8 @@ open_window() {
     mkdir -p "$pictures"
     local files=(tests/unit/core/capture/kcat.pcap)
     [ -z "$kafka_data" ] || files+=("$kafka_data/orders-0")
-    QT_QPA_PLATFORM=offscreen "$programs/gui/brokerscope" "${arguments[@]}" --pictures "$pictures" "${files[@]}"
+    QT_QPA_PLATFORM=offscreen:configfile=scripts/picture_screen.json \
+      "$programs/gui/brokerscope" "${arguments[@]}" --pictures "$pictures" "${files[@]}"
     say "pictures are in $pictures"
   else
     say "there is no display: first steps offscreen, connected to $bootstrap"

@@ -332,7 +332,7 @@ void PictureTour::addFolderScenes() {
 void PictureTour::addCaptureScenes() {
     addScene(QStringLiteral("traffic-capture"), [this] { chooseExchange(3); });
     addScene(QStringLiteral("traffic-filter"),
-             [this] { m_window.traffic().setFilterText(QStringLiteral("api:Metadata version>=9")); });
+             [this] { m_window.traffic().setFilterText(QStringLiteral("api:Metadata version>=4")); });
     addScene(QStringLiteral("traffic-filter-wrong"),
              [this] { m_window.traffic().setFilterText(QStringLiteral("apy:Metadata")); });
     addStep([this] { m_window.traffic().setFilterText({}); });
