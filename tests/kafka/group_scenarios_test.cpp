@@ -18,6 +18,7 @@ protected:
     void addRollingRestart(const std::string& protocol, Json config);
     void addExpression(const std::string& protocol, Json config, const std::string& kind, const std::string& reason);
     void addMigration();
+    void addTopicChanges(const std::string& protocol, Json config);
     void addAssignor(const std::string& name, const std::string& protocol, Json config);
     void addLibrdkafka(const std::string& protocol, Json config);
 
@@ -121,6 +122,24 @@ void GroupScenarios::addAssignor(const std::string& name, const std::string& pro
     own.steps.push_back({[this, &own] { leave(own, "b"); }, 1, 4, {"left|unknown"}});
 }
 
+// Its topic gets more partitions, which only a consumer group's records tell for certain; then it subscribes to another
+// too.
+void GroupScenarios::addTopicChanges(const std::string& protocol, Json config) {
+    Life& own = life("topics-" + protocol, 3);
+    const std::string other = own.topic + "-too";
+    makeTopic(own, other, 2);
+    const Json more{{"do", "addPartitions"}, {"topic", own.topic}, {"partitions", 5}};
+    const Json both{{"do", "subscribe"}, {"client", client(own, "a")}, {"topics", Json::array({own.topic, other})}};
+    const std::string perhaps = "metadataChanged|unknown";
+    own.steps.push_back({[this, &own, protocol, config] { join(own, "a", protocol, config); }, 1, 3, {"joined"}});
+    own.steps.push_back({[this, more] { m_members.obey(more); },
+                         1,
+                         5,
+                         {protocol == "classic" ? perhaps : "metadataChanged"},
+                         {perhaps}});
+    own.steps.push_back({[this, both] { m_members.obey(both); }, 1, 7, {"subscriptionChanged"}});
+}
+
 // A classic group is upgraded by a member of the consumer protocol, and downgraded when that one leaves.
 void GroupScenarios::addMigration() {
     Life& own = life("migration", 3);
@@ -165,6 +184,7 @@ TEST_P(GroupScenarios, AreToldAsMembersAndBrokerTellThem) {
     addRollingRestart("classic", assignedBy("CooperativeStickyAssignor"));
     addExpression("classic", assignedBy("RangeAssignor"), "pattern", "subscriptionChanged");
     addLibrdkafka("classic", assignedBy("RangeAssignor"));
+    addTopicChanges("classic", assignedBy("RangeAssignor"));
     addAssignor("round-robin", "classic", assignedBy("RoundRobinAssignor"));
     addAssignor("sticky", "classic", assignedBy("StickyAssignor"));
     if (isNew()) {
@@ -173,6 +193,7 @@ TEST_P(GroupScenarios, AreToldAsMembersAndBrokerTellThem) {
         addRollingRestart("consumer", Json::object());
         addExpression("consumer", Json::object(), "brokerPattern", "metadataChanged");
         addLibrdkafka("consumer", Json::object());
+        addTopicChanges("consumer", Json::object());
         addMigration();
         addAssignor("consumer-range", "consumer", {{"group.remote.assignor", "range"}});
         addAssignor("streams-classic", "streams-classic", Json::object());
