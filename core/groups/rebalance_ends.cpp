@@ -119,8 +119,13 @@ void RebalanceTracker::beginByState() {
     const bool isRisen = epoch > group.roundEpoch;
     const bool isOfState = m_state.isClassic() && group.stateTold.timeMs == m_state.momentMs &&
                            (group.now.state == "PreparingRebalance" || group.now.state == "CompletingRebalance");
+    // News of the cluster may come after its rebalance, or bring none.
+    const bool isOfMembers = std::ranges::any_of(group.hints, [this](const TriggerHint& hint) {
+        return m_triggers.explainsNow(hint) && hint.reason != GroupReason::MetadataChanged &&
+               hint.reason != GroupReason::CoordinatorMoved;
+    });
     const bool isOfSteps =
-        !m_state.isClassic() && m_triggers.hasStrongHints() && (group.epochTold.timeMs < 0 || m_triggers.raisesEpoch());
+        !m_state.isClassic() && isOfMembers && (group.epochTold.timeMs < 0 || m_triggers.raisesEpoch());
     Said said = isRisen && group.epochTold.timeMs == m_state.momentMs ? group.epochTold : group.stateTold;
     if (isOfSteps && m_triggers.hasHints()) {
         said = {group.hints.front().evidence, m_state.momentMs, m_state.momentMs, Certainty::Observed};

@@ -470,5 +470,14 @@ TEST(MemberDepartures, OnlyWhoWasHeardIsMissed) {
     EXPECT_EQ(whyAIsToldToRejoin(written), GroupReason::Unknown);
 }
 
+TEST(TwoSources, PartitionsThatAreNoticedAfterTheirRebalanceBeginNoOther) {
+    GroupStory wire(GroupType::Consumer, EventSource::Exchange);
+    wire.at(1'000).member(has("A", 2, {0}));
+    wire.at(5'000).member(has("A", 3, {0, 1}));
+    const GroupTimeline timeline = timelineOf(wire.at(6'000).say(TopicsChanged{"orders", 1, 2}).events());
+    ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);
+    EXPECT_EQ(timeline.rebalances()[0].triggers.at(0).reason, GroupReason::MetadataChanged);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
