@@ -24,7 +24,8 @@ QString evidenceShown(const EventEvidence& evidence);
 QString spanText(std::int64_t ms);
 // How long a partition was nobody's: "at least 1.9 s" where only that is known, "~1.9 s" where it is inferred.
 QString unownedShown(const MovedPartition& moved);
-// Of one that has ended: "1.9 s", "at least 2 ms" where a record alone tells of it, "not known".
+// Of one that has ended: "1.9 s", "at least 2 ms" where a record alone tells of it, "at most 2.0 s" where two
+// descriptions do, "not known".
 QString tookText(const Rebalance& rebalance);
 
 // Client id, or member id where there is none; "nobody" for None.

@@ -100,7 +100,8 @@ private:
             add(QCoreApplication::translate("RebalanceStory", "Still missing"),
                 listText(m_rebalance.waitingFor, [this](MemberIndex member) { return memberText(m_lanes, member); }),
                 true);
-        } else if (m_rebalance.type == GroupType::Classic) {
+        } else if (m_rebalance.type == GroupType::Classic && !m_lanes.states.empty() &&
+                   m_lanes.states.back().evidence.source == EventSource::Describe) {
             add(QCoreApplication::translate("RebalanceStory", "Still missing"),
                 QCoreApplication::translate("RebalanceStory",
                                             "not known: a coordinator does not tell who has joined again"),

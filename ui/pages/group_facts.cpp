@@ -33,8 +33,9 @@ QString groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline
     }
     if (timeline != nullptr && !timeline->lanes.states.empty()) {
         const StateInterval& state = timeline->lanes.states.back();
-        facts.append(state.span.toMs == kStillGoing ? QString::fromStdString(state.state)
-                                                    : QCoreApplication::translate("GroupFacts", "deleted"));
+        // That of a file ends just behind its last event.
+        facts.append(state.span.toMs > timeline->lastMs ? QString::fromStdString(state.state)
+                                                        : QCoreApplication::translate("GroupFacts", "deleted"));
         facts.append(epochText(type, state.epoch));
         if (state.assignmentEpoch >= 0) {
             facts.append(QCoreApplication::translate("GroupFacts", "assignment epoch %1").arg(state.assignmentEpoch));
