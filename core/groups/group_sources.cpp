@@ -123,10 +123,14 @@ void GroupSources::Builders::takeFetch(const Exchange& exchange) {
 // Attempts to connect are no exchanges: all that is kept of a broker that went away is the request that it left.
 void GroupSources::Builders::takeLoss(const Exchange& exchange) {
     const MessageId why = exchange.failure->error.id;
+    if (exchange.brokerId < 0 || (why != MessageId::ConnectionClosed && why != MessageId::TimedOut)) {
+        return;
+    }
+    const std::string words =
+        exchange.broker.toString() + (why == MessageId::TimedOut ? " did not answer" : " closed the connection");
     for (const auto& [group, broker] : coordinators) {
-        if (broker == exchange.brokerId && (why == MessageId::ConnectionClosed || why == MessageId::TimedOut)) {
-            describe.blind(group, std::max(exchange.times.wallMs, describedMs + 1),
-                           "the connection to " + exchange.broker.toString() + " was lost", *out);
+        if (broker == exchange.brokerId) {
+            describe.blind(group, std::max(exchange.times.wallMs, describedMs + 1), words, *out);
         }
     }
 }

@@ -357,7 +357,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
         m_triggers.sign(member, event.timeMs);
         // Who is heard tells its commits itself, and with its name. Those of transactions are a producer's.
         const std::int64_t heardMs = m_state.member(member).heardMs;
-        if (commit.memberId.empty() && !commit.isTransactional && heardMs >= 0 &&
+        if (event.evidence.source == EventSource::Offsets && !commit.isTransactional && heardMs >= 0 &&
             event.timeMs - heardMs <= kStillHeardMs) {
             return;
         }
