@@ -57,7 +57,7 @@ public:
     const std::vector<Diagnostic>& problems() const;  // of header and body; paths as PathRole gives them
 
     bool takesElements(const QModelIndex& index) const;  // an array, also a null one
-    bool isArray(const QModelIndex& index) const;        // can take elements: an array that is not null
+    bool isArray(const QModelIndex& index) const;        // and not null
     bool canHoldTags(const QModelIndex& index) const;    // a tag section
     bool isElement(const QModelIndex& index) const;
     bool holdsRecords(const QModelIndex& index) const;  // a field whose bytes are batches of records

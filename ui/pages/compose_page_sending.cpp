@@ -185,7 +185,7 @@ void ComposePage::start(SendRequest request) {
         [this, sent = m_request->frame()](const Result<SendResult>& result) {
             if (sent != m_request->frame() && m_messages->isHidden()) {
                 m_messages->showMessage(StatusKind::Info,
-                                        tr("The response is that of what was sent; the request has changed since."));
+                                        tr("Below is what came of what was sent; the request has changed since."));
             }
             finish(result);
         },
@@ -227,7 +227,8 @@ void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, boo
         m_header->target().setValue(toItsBroker && exchange->brokerId >= 0 ? QString::number(exchange->brokerId)
                                                                            : QStringLiteral("auto"));
         if (exchange->isRequestMasked || exchange->saslMechanism) {
-            report(tr("The request was not sent: its secrets are masked, or those of another login."));
+            report(tr("The request was not sent: its secrets are masked, or those of another login. Those of this run "
+                      "are sent while Traffic shows them."));
         } else if (m_sending.isRunning()) {
             report(tr("The request was not sent: the one before it is still on its way."));
         } else {

@@ -151,7 +151,7 @@ void MainWindow::setUpTrafficActions() {
     m_actions->on(ActionId::OpenInCompose, this, [this] { m_traffic->openInCompose(); });
     m_actions->on(ActionId::SendAgain, this, [this] {
         const auto exchange = m_traffic->chosenAsShown();
-        if (exchange != nullptr && page() == Page::Traffic) {
+        if (exchange != nullptr && m_traffic->table().currentIndex().isValid() && page() == Page::Traffic) {
             showPage(Page::Compose);
             m_compose->sendAgain(exchange, !m_traffic->sources().isCapture());
         }
