@@ -74,9 +74,25 @@ protected:
         }
         return reasons;
     }
+    // A record may come after the answer that showed its effect: then a line is told again, as a correction.
+    static std::vector<Json> corrected(const std::vector<Json>& events) {
+        const auto subject = [](const Json& event) {
+            return std::pair(event.at("event"), event.value("number", event.value("member", Json())));
+        };
+        std::vector<Json> kept;
+        for (const Json& event : events) {
+            const auto before = std::ranges::find(kept, subject(event), subject);
+            if (event.value("correction", false) && before != kept.end()) {
+                *before = event;
+            } else {
+                kept.push_back(event);
+            }
+        }
+        return kept;
+    }
     // Within a second of the broker's own decision: who was lost, why, and how long its partitions were nobody's.
     void expectLossTold(const std::vector<Json>& events, std::size_t from, const std::string& victim) const {
-        const auto lost = namedFrom(events, from, "memberLeft");
+        const auto lost = corrected(namedFrom(events, from, "memberLeft"));
         ASSERT_EQ(lost.size(), 1U) << tail(events, from);
         EXPECT_EQ(lost.front().at("member"), victim);
         EXPECT_THAT(kWhyMissed, Contains(lost.front().at("reason").get<std::string>()));
@@ -94,7 +110,7 @@ protected:
         const CliRun run = runBscope({"groups", "watch", m_group, "--file", file, "--format", "json"});
         EXPECT_EQ(run.status, 0) << run.err;
         const auto told = objectsOf(run);
-        EXPECT_EQ(storyOf(told), storyOf(live));
+        EXPECT_EQ(storyOf(corrected(told)), storyOf(corrected(live)));
         EXPECT_EQ(movesTold(told, 0), movesTold(live, 0));
     }
     static std::vector<std::string> storyOf(const std::vector<Json>& events) {
