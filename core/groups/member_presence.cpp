@@ -61,8 +61,12 @@ MemberIndex SourceViews::arrive(const GroupEvent& event, const MemberStatus& sta
     cell.now.memberId = status.memberId;
     m_state.insert(m_state.present, index);
     if (!cell.isLoaded) {
-        noteLook(event);
         welcome(event, index, status.instanceId.value_or(std::string()));
+        // A static member takes its place again without a rebalance (KIP-345).
+        const MemberIndex before = m_state.lane(index).replaces;
+        if (before == MemberIndex::None || m_state.member(before).replacedBy != status.memberId) {
+            noteLook(event);
+        }
     }
     m_state.group.isRecounted = true;
     return index;

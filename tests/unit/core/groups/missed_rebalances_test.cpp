@@ -259,5 +259,17 @@ TEST(DescribedRebalances, ABlindTimeAmongManyAnswersIsNoClockThatWasSet) {
     EXPECT_EQ(timeline.lanes().blind.size(), 1U);
 }
 
+TEST(DescribedRebalances, AStaticMemberThatIsBackIsNone) {
+    GroupStory looks(GroupType::Classic, EventSource::Describe);
+    MemberStatus member = has("s-1", -1, {0});
+    member.instanceId = "i-1";
+    looks.at(1'000).group("Stable", -1).member(member).roster({"s-1"});
+    member.memberId = "s-2";
+    looks.at(2'000).member(member).roster({"s-2"});
+    const GroupTimeline timeline = timelineOf(looks.events());
+    EXPECT_TRUE(timeline.rebalances().empty()) << dump(timeline);
+    EXPECT_EQ(laneText(timeline, 0, 0), "s-1 1000-2000 | s-2 2000-");
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
