@@ -29,6 +29,7 @@ protected:
         Json more = Json::object();
         int partitions = 8;  // or tasks
         std::int64_t sessionMs = 0;
+        bool isKilled = true;  // one of its members, in the end
     };
 
     void add(const Kind& kind);
@@ -109,6 +110,8 @@ protected:
         return reasons;
     }
 
+    static constexpr std::size_t kKilledAt = 3;  // the step
+
     MembersPeer m_victims{fixture()};
     std::set<std::string> m_fed;
     std::size_t m_killed = 0;
@@ -148,9 +151,12 @@ void GroupDepartures::add(const Kind& kind) {
                          },
                          3,
                          kind.partitions,
-                         {own.isExclusive ? "left" : "left|unknown"},
+                         {own.isExclusive || !kind.isKilled ? "left" : "left|unknown"},
                          {"left"},
                          {"left|unknown"}});
+    if (!kind.isKilled) {
+        return;
+    }
     ++m_killed;
     own.steps.push_back({[this, come] { come("c", &m_victims); }, 4, kind.partitions, {"joined"}});
     own.steps.push_back({[this] {
@@ -182,6 +188,9 @@ TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {
         add({"consumer", "consumer", committing, Json::object(), 8, kShortMs});
         add({"streams", "streams", Json::object(), {{"topology", "counting"}}, 16, kShortMs});
         add({"share", "share", Json::object(), Json::object(), 8, kClassicMs});
+        // A share member's leave is known where its session is long beside the time since it joined.
+        constexpr std::int64_t kLongMs = 45'000;
+        add({"share-long", "share", Json::object(), Json::object(), 8, kLongMs, false});
     }
     const auto file = temporaryPath(unique("departures") + ".bsrec");
     keepOfflineSources();
@@ -189,7 +198,9 @@ TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {
     playAll();
     end();
     for (const auto& life : m_lives) {
-        expectLossShown(*life);
+        if (life->steps.size() > kKilledAt) {
+            expectLossShown(*life);
+        }
     }
 
     // The recording tells the same tomorrow.
