@@ -85,7 +85,7 @@ ExchangeReading readingOf(const CommandContext& context) {
 }
 
 std::string exchangeHeading(const CommandContext& context, const Exchange& exchange, std::string_view who) {
-    std::string what = "request";
+    std::string what = exchange.isOutage() ? "connect" : "request";
     if (exchange.apiKey) {
         const ApiInfo* api = context.registry().api(*exchange.apiKey);
         what = api != nullptr ? api->name : fmt::format("API {}", *exchange.apiKey);

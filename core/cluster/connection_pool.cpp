@@ -37,10 +37,9 @@ ConnectionPool::Entry& ConnectionPool::entryFor(const Endpoint& endpoint) {
     if (entry.connection != nullptr) {
         return entry;
     }
-    const auto named = m_brokerIds.find(endpoint);
     ConnectionSettings settings;
     settings.broker = endpoint;
-    settings.brokerId = named != m_brokerIds.end() ? named->second : kBootstrapNode;
+    settings.brokerId = brokerAt(endpoint);
     settings.clientId = m_settings.clientId;
     settings.negotiate = m_settings.negotiate;
     settings.timeoutNs = std::chrono::nanoseconds(m_settings.timeout).count();
@@ -116,6 +115,7 @@ void ConnectionPool::giveUp(quint64 token, const TransportError& error) {
 void ConnectionPool::connectionReady(const Endpoint& endpoint, const std::shared_ptr<const BrokerVersions>& versions) {
     Entry& entry = m_entries[endpoint];
     entry.ready = true;
+    m_reached.insert(endpoint);
     entry.versions = versions;
     for (const Prepared& callback : std::exchange(entry.waiting, {})) {
         callback(versions);
@@ -127,7 +127,11 @@ void ConnectionPool::connectionEnded(const Endpoint& endpoint, Connection* conne
     const auto entry = m_entries.find(endpoint);
     if (entry != m_entries.end() && entry->second.connection == connection) {
         waiting = std::move(entry->second.waiting);
+        const bool wasReady = entry->second.ready;
         m_entries.erase(entry);
+        if (!wasReady && m_reached.erase(endpoint) > 0) {
+            storeOutage(endpoint, error);
+        }
     }
     // What was handed over by queued calls and not yet taken is told by the ended machine as not sent, before this
     // deletion.
@@ -136,6 +140,24 @@ void ConnectionPool::connectionEnded(const Endpoint& endpoint, Connection* conne
     for (const Prepared& callback : waiting) {
         callback(tl::unexpected(error));
     }
+}
+
+void ConnectionPool::storeOutage(const Endpoint& endpoint, const TransportError& error) {
+    const auto now = currentTime();
+    Exchange outage;
+    outage.connection = nextConnectionId();
+    outage.broker = endpoint;
+    outage.brokerId = brokerAt(endpoint);
+    outage.times.wallMs = now.wallMs;
+    outage.times.sentNs = now.steadyNs;
+    outage.internal = true;
+    outage.failure = error;
+    exchangeFinished(outage);
+}
+
+std::int32_t ConnectionPool::brokerAt(const Endpoint& endpoint) const {
+    const auto named = m_brokerIds.find(endpoint);
+    return named != m_brokerIds.end() ? named->second : kBootstrapNode;
 }
 
 void ConnectionPool::nameBroker(const Endpoint& endpoint, std::int32_t brokerId) {

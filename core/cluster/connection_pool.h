@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <unordered_map>
 #include <vector>
 
@@ -20,6 +21,8 @@ namespace brokerscope {
 // old one stays for a late answer, for the timeout at most and with no more than kMostLeft others; one on which a
 // request is still waited for is not closed. Every finished exchange goes to the store, whoever asked. Lives in the
 // network thread; callbacks are called there, never from within the call that gives them.
+// Where an address that was reached cannot be reached again, the store gets an exchange without bytes that says why,
+// once an outage.
 class ConnectionPool : public QObject {
     Q_OBJECT
 
@@ -58,6 +61,8 @@ private:
     void connectionReady(const Endpoint& endpoint, const std::shared_ptr<const BrokerVersions>& versions);
     void connectionEnded(const Endpoint& endpoint, Connection* connection, const TransportError& error);
     void exchangeFinished(const Exchange& exchange);
+    void storeOutage(const Endpoint& endpoint, const TransportError& error);
+    std::int32_t brokerAt(const Endpoint& endpoint) const;
     void answer(quint64 token, const AnsweredResult& result);
     void leave(Connection* connection);
     void closeWhenIdle(Connection* connection);
@@ -75,6 +80,7 @@ private:
     std::shared_ptr<TopicNames> m_topicNames = std::make_shared<TopicNames>();
     std::map<Endpoint, Entry> m_entries;
     std::map<Endpoint, std::int32_t> m_brokerIds;
+    std::set<Endpoint> m_reached;  // by the last attempt to connect
     std::unordered_map<quint64, InFlight> m_inFlight;
     std::vector<Connection*> m_left;  // for late answers alone, the oldest first
     quint64 m_lastToken = 0;

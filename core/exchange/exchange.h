@@ -90,6 +90,8 @@ struct Exchange {
     bool noResponseByDesign = false;  // Produce with acks=0, a last SASL token that the server does not answer
     std::optional<TransportError> failure;
 
+    // No request at all: a broker that had been reached could not be reached again, and `failure` says why.
+    bool isOutage() const { return failure && request == nullptr && response == nullptr; }
     std::uint64_t requestBytes() const { return request ? request->size() : 0; }
     std::uint64_t responseBytes() const { return response ? response->size() : 0; }
 };

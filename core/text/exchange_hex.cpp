@@ -17,6 +17,9 @@ std::string frameHex(std::string_view what, const std::shared_ptr<const ByteBuff
 }
 
 std::string exchangeName(const SchemaRegistry& registry, const Exchange& exchange) {
+    if (exchange.isOutage()) {
+        return "connect";
+    }
     if (exchange.saslMechanism) {
         return "SASL token " + *exchange.saslMechanism;
     }

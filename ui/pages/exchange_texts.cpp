@@ -42,7 +42,7 @@ QString apiText(const SchemaRegistry& registry, const Exchange& exchange) {
         return Exchanges::tr("SASL token");
     }
     if (!exchange.apiKey) {
-        return QStringLiteral("?");
+        return exchange.isOutage() ? Exchanges::tr("(connect)") : QStringLiteral("?");
     }
     const ApiInfo* api = registry.api(*exchange.apiKey);
     return api ? QString::fromStdString(api->name) : Exchanges::tr("API %1").arg(*exchange.apiKey);

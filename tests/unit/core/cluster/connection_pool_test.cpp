@@ -102,6 +102,23 @@ TEST_F(ConnectionPoolTest, AConnectionThatLeftARequestUnansweredIsClosedInTheEnd
     EXPECT_TRUE(runUntil([this] { return connections() == 0; }));
 }
 
+TEST_F(ConnectionPoolTest, AnOutageIsStoredOnce) {
+    make([](QTcpSocket& socket, const ByteBuffer&) { socket.close(); }, 10s);
+    const Endpoint address = endpoint();
+    ask(10s);
+    m_server.reset();
+    for (int attempt = 0; attempt < 3; ++attempt) {
+        bool isRefused = false;
+        m_pool->prepare(address, [&isRefused](const PreparedResult& result) { isRefused = !result; });
+        ASSERT_TRUE(runUntil([&isRefused] { return isRefused; }));
+    }
+    const auto stored = m_store->since({});
+    ASSERT_EQ(stored.size(), 2U);
+    ASSERT_TRUE(stored[1]->isOutage());
+    EXPECT_EQ(stored[1]->broker, address);
+    EXPECT_EQ(stored[1]->failure->error.id, MessageId::ConnectRefused);
+}
+
 TEST_F(ConnectionPoolTest, NoMoreThanAFewAreLeftOpen) {
     make([](QTcpSocket&, const ByteBuffer&) {}, 60s);
     for (std::size_t i = 0; i < ConnectionPool::kMostLeft + 3; ++i) {
