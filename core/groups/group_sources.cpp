@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <span>
 
 namespace brokerscope {
 namespace {
@@ -57,6 +58,7 @@ struct GroupSources::Builders {
     void takeFetch(const Exchange& exchange);
     void takeRefusals(const Exchange& exchange);
     void takeLoss(const Exchange& exchange);
+    void noteCoordinator(const Endpoint& broker, std::span<const GroupEvent> events);
     void takeRecords(std::int32_t partition, ByteView set);
     // Leaves out events of groups that are not wanted, from `first` on, and learns from those that are.
     void settle(std::vector<GroupEvent>& events, std::size_t first);
@@ -82,11 +84,11 @@ struct GroupSources::Builders {
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
     std::map<std::string, std::set<std::string>, std::less<>> subscriptions;
     std::map<std::string, GroupType, std::less<>> groups;
-    std::map<std::string, std::int32_t, std::less<>> coordinators;  // of groups that were described
-    std::int64_t describedMs = 0;                                   // of the last such answer
-    std::set<std::int32_t> refused;                                 // partitions that Fetch answers refused last
-    std::set<std::string> blindGroups;                              // told that no partition is read
-    std::vector<GroupEvent>* out = nullptr;                         // during a call
+    std::map<std::string, Endpoint, std::less<>> coordinators;  // who listed or described each group last
+    std::int64_t describedMs = 0;                               // of the last such answer
+    std::set<std::int32_t> refused;                             // partitions that Fetch answers refused last
+    std::set<std::string> blindGroups;                          // told that no partition is read
+    std::vector<GroupEvent>* out = nullptr;                     // during a call
 };
 
 void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
@@ -115,23 +117,28 @@ void GroupSources::Builders::takeFetch(const Exchange& exchange) {
     visitFetchedRecords(
         registry, exchange, *names, kOffsetsTopic,
         [this](std::int32_t partition, ByteView set) { takeRecords(partition, set); }, options.choice, options.limits);
-    if (exchange.response != nullptr && exchange.response->size() <= kLongestRefusal) {
+    if (exchange.response != nullptr && (exchange.response->size() <= kLongestRefusal || !refused.empty())) {
         takeRefusals(exchange);
     }
 }
 
-// Attempts to connect are no exchanges: all that is kept of a broker that went away is the request that it left.
+// A Fetch that is lost hides nothing: the next one asks for the same records.
 void GroupSources::Builders::takeLoss(const Exchange& exchange) {
-    const MessageId why = exchange.failure->error.id;
-    if (exchange.brokerId < 0 || (why != MessageId::ConnectionClosed && why != MessageId::TimedOut)) {
+    if (exchange.failure->error.id == MessageId::Cancelled || exchange.apiKey == api_key::kFetch) {
         return;
     }
-    const std::string words =
-        exchange.broker.toString() + (why == MessageId::TimedOut ? " did not answer" : " closed the connection");
+    const std::string words = exchange.failure->text();
     for (const auto& [group, broker] : coordinators) {
-        if (broker == exchange.brokerId) {
+        if (broker == exchange.broker) {
             describe.blind(group, std::max(exchange.times.wallMs, describedMs + 1), words, *out);
         }
+    }
+}
+
+void GroupSources::Builders::noteCoordinator(const Endpoint& broker, std::span<const GroupEvent> events) {
+    for (const GroupEvent& event : events) {
+        describedMs = std::max(describedMs, event.timeMs);
+        coordinators.insert_or_assign(event.group, broker);
     }
 }
 
@@ -219,12 +226,6 @@ void GroupSources::Builders::settle(std::vector<GroupEvent>& events, std::size_t
         }
         type = events[i].type != GroupType::Unknown ? events[i].type : type;
         learnTopics(events[i]);
-        if (events[i].evidence.source == EventSource::Describe) {
-            describedMs = std::max(describedMs, events[i].timeMs);
-            if (const auto* seen = std::get_if<CoordinatorSeen>(&events[i].said)) {
-                coordinators[events[i].group] = seen->brokerId;
-            }
-        }
     }
 }
 
@@ -278,7 +279,9 @@ void GroupSources::exchange(const Exchange& exchange, std::vector<GroupEvent>& e
         if (builders.options.isReadingFetches) {
             builders.takeFetch(exchange);
         }
-    } else if (!builders.describe.take(exchange, events) && !builders.configs.take(exchange, events)) {
+    } else if (builders.describe.take(exchange, events)) {
+        builders.noteCoordinator(exchange.broker, std::span(events).subspan(first));
+    } else if (!builders.configs.take(exchange, events)) {
         builders.exchanges.take(exchange, events);
     }
     builders.settle(events, first);

@@ -127,14 +127,28 @@ TEST(GroupSources, ARecordedLossOfTheCoordinatorIsABlindTime) {
     std::vector<GroupEvent> events;
     const Exchange described = toldExchanges()[1];
     sources.exchange(described, events);
-    Exchange lost = exchangeOf("Fetch", 12, "{}", "{}", 900, 1'400);
+    Exchange outage = exchangeOf(nullptr, nullptr, 1'400, 0);
+    outage.brokerId = -1;  // a bootstrap address is known by no id
+    outage.internal = true;
+    outage.failure = TransportError{failure(MessageId::ConnectRefused).value(), {}};
+    for (const Endpoint& broker : {Endpoint{"other", 9092}, described.broker}) {
+        outage.broker = broker;
+        sources.exchange(outage, events);
+        EXPECT_EQ(std::holds_alternative<SourceBlind>(events.back().said), broker == described.broker);
+    }
+    EXPECT_EQ(events.back().earliestMs, 1'000) << "since the last answer";
+}
+
+TEST(GroupSources, ARecordedLossOfAFetchIsNoBlindTime) {
+    GroupSources sources(SchemaRegistry::embedded(), {});
+    std::vector<GroupEvent> events;
+    sources.exchange(toldExchanges()[1], events);
+    Exchange lost = exchangeOf("Fetch", 12, "{}", "", 1'200, 0);
     lost.internal = true;
     lost.failure = TransportError{failure(MessageId::ConnectionClosed).value(), {}};
-    for (const std::int32_t broker : {described.brokerId + 1, described.brokerId}) {
-        lost.brokerId = broker;
-        sources.exchange(lost, events);
-        EXPECT_EQ(std::holds_alternative<SourceBlind>(events.back().said), broker == described.brokerId);
-    }
+    events.clear();
+    sources.exchange(lost, events);
+    EXPECT_TRUE(events.empty());
 }
 
 }  // namespace
