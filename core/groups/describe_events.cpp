@@ -138,6 +138,9 @@ void DescribeEvents::Last::describeGroup(const Exchange& exchange, std::int64_t 
     if (known == nullptr) {
         return;
     }
+    if (const std::int64_t tookMs = nowMs - clock.sentMs(exchange); tookMs >= kStallMs) {
+        known->blind(events, nowMs, fmt::format("{} took {} ms to answer", exchange.broker.toString(), tookMs));
+    }
     const ByteSpan span = node.span();
     const ByteView entry = ByteView(*exchange.response).subspan(span.offset, span.length);
     if (known->type() == type && known->repeats(exchange.response, entry)) {

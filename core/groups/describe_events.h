@@ -26,6 +26,7 @@ namespace brokerscope {
 //                      since a list tells which; SourceBlind where the next answer is the same and no list has
 //   errors 14, 15, 16  CoordinatorSeen and SourceBlind until an answer comes; others (authorization, 35): SourceBlind
 //                      with the error's name
+//   a late answer      after kStallMs or more: SourceBlind since the answer before
 //   ListGroups         state and type of each group; Unchanged of those that are listed alone
 //
 // Answers are read by the definitions of `choice` and within `limits`; those whose trees have faults are used up to the
@@ -34,6 +35,7 @@ class DescribeEvents {
 public:
     // More groups than this are not kept: what a peer sends must not fill the memory.
     static constexpr std::size_t kMost = 100'000;
+    static constexpr std::int64_t kStallMs = 5'000;
 
     DescribeEvents(const SchemaRegistry& registry, const NestedOpener& opener, std::shared_ptr<const TopicNames> names,
                    SchemaChoice choice, const Limits& limits, std::uint32_t feed = 0);

@@ -151,5 +151,18 @@ TEST(GroupSources, ARecordedLossOfAFetchIsNoBlindTime) {
     EXPECT_TRUE(events.empty());
 }
 
+TEST(GroupSources, ACoordinatorThatStallsLeavesABlindTime) {
+    GroupSources sources(SchemaRegistry::embedded(), {});
+    std::vector<GroupEvent> events;
+    const Exchange first = toldExchanges()[1];
+    sources.exchange(first, events);
+    events.clear();
+    sources.exchange(exchangeOf(first.request, first.response, 2'000, 14'000), events);
+    ASSERT_GE(events.size(), 2U);
+    EXPECT_TRUE(std::get<SourceBlind>(events[1].said).isOver);
+    EXPECT_EQ(events[1].earliestMs, 1'000);
+    EXPECT_EQ(events[1].timeMs, 14'000);
+}
+
 }  // namespace
 }  // namespace brokerscope
