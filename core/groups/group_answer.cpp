@@ -193,6 +193,7 @@ OpenedMember GroupAnswerReader::openMember(const NodeRef& member, const GroupSta
         said.rackId = known->second.status.rackId;
         said.assigned = known->second.status.assigned;
         said.undecoded = known->second.status.undecoded;
+        said.isAssignmentRaw = known->second.status.isAssignmentRaw;
         opened.hasKept = known->second.hasKept;
     } else {
         const MemberSubscription subscription = m_data.subscription(status.protocolType, status.assignor, metadata);

@@ -277,6 +277,7 @@ void putData(MemberStatus& status, const MemberSubscription& subscription, const
     if (assignment.isRead) {
         status.assigned = assignment.assigned;
     }
+    status.isAssignmentRaw = !assignment.isRead;
     status.undecoded = unreadText(subscription);
     if (const std::string other = unreadText(assignment); !other.empty()) {
         status.undecoded += (status.undecoded.empty() ? "" : "; ") + other;

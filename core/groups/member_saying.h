@@ -34,8 +34,9 @@ struct MemberStatus {
     SharedAssignment assigned;             // what it may use now: without what it must give up
     SharedAssignment pendingRevocation;
     SharedAssignment target;
-    std::optional<bool> isAway;  // static, epoch -2: it left and keeps its place
-    std::string undecoded;       // why subscription or assignment stayed raw
+    std::optional<bool> isAway;    // static, epoch -2: it left and keeps its place
+    std::string undecoded;         // why subscription or assignment stayed raw
+    bool isAssignmentRaw = false;  // it has one, and nobody knows what is in it
 };
 
 // Why a member is not in the group any more, and why a group rebalances.

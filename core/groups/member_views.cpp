@@ -161,6 +161,7 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
     if (status.sessionTimeoutMs >= 0) {
         cell.now.sessionTimeoutMs = status.sessionTimeoutMs;
     }
+    cell.now.isAssignmentRaw = status.isAssignmentRaw || (cell.now.isAssignmentRaw && status.assigned == nullptr);
     if (!status.undecoded.empty()) {
         cell.now.undecoded = status.undecoded;
     }

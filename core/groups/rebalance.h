@@ -11,8 +11,9 @@ namespace brokerscope {
 
 // Steps of a rebalance, in each protocol's own order (KIP-62, KIP-429, KIP-848).
 enum class RebalancePhaseKind : std::uint8_t {
-    Notice,    // the coordinator cannot call: until the next heartbeat is answered with error 27, or a new epoch alone
-               // Classic.
+    Notice,  // the coordinator cannot call: until the next heartbeat is answered with error 27, or a new epoch alone
+
+    // Classic.
     Rejoin,    // from there to its JoinGroup
     JoinWait,  // JoinGroup sent to answered
     Sync,      // to the SyncGroup answer; then it owns
@@ -80,8 +81,9 @@ struct Rebalance {
     std::vector<MemberIndex> waitingFor;   // while it lasts: who is known not to have rejoined, revoked or been told
     std::int64_t waitsAtMostUntilMs = -1;  // the end of the largest rebalance timeout or of the delay; -1: not known
     std::uint32_t foldedEpochs = 0;
-    bool isInterrupted = false;  // the next one began before it ended
-    bool isUnseen = false;       // nobody saw the group for a part of it: it may have been over, or another, meanwhile
+    bool isInterrupted = false;      // the next one began before it ended
+    bool hasRawAssignments = false;  // before or after it: more may have moved than `moved` has
+    bool isUnseen = false;  // nobody saw the group for a part of it: it may have been over, or another, meanwhile
 
     // -1: it goes on, or nobody knows.
     std::int64_t durationMs() const { return span.toMs == kStillGoing || isUnseen ? -1 : span.toMs - span.fromMs; }

@@ -14,6 +14,12 @@ bool isUnknown(const RebalanceTrigger& trigger) {
     return trigger.reason == GroupReason::Unknown && trigger.member == MemberIndex::None;
 }
 
+// Of those who are there, or went in this moment.
+bool hasRawAssignments(TimelineState& state) {
+    const auto isRaw = [&state](MemberIndex index) { return state.member(index).now.isAssignmentRaw; };
+    return std::ranges::any_of(state.present, isRaw) || std::ranges::any_of(state.touched, isRaw);
+}
+
 bool isIdle(const Rebalance& rebalance) {
     return rebalance.moved.empty() && rebalance.returned.empty() &&
            std::ranges::all_of(rebalance.triggers, [](const RebalanceTrigger& trigger) {
@@ -65,6 +71,7 @@ void RebalanceTracker::begin(const Said& said) {
     rebalance.number = ++group.rebalanceNumber;
     rebalance.span = spanFrom(said, m_state.momentMs);
     rebalance.type = group.type;
+    rebalance.hasRawAssignments = hasRawAssignments(m_state);
     rebalance.epochBefore = group.roundEpoch;
     rebalance.epochAfter = group.now.epoch;
     rebalance.mode = m_state.isClassic() ? group.now.mode : std::string();
@@ -315,6 +322,7 @@ void RebalanceTracker::finish(bool isInterrupted) {
     rebalance.span.toMs = m_state.momentMs;
     rebalance.epochAfter = std::max(rebalance.epochAfter, isInterrupted ? rebalance.epochAfter : group.now.epoch);
     rebalance.isInterrupted = isInterrupted;
+    rebalance.hasRawAssignments = rebalance.hasRawAssignments || hasRawAssignments(m_state);
     if (m_state.isClassic() && rebalance.mode.empty()) {
         rebalance.mode = group.now.mode;  // it showed meanwhile
     }
@@ -358,6 +366,7 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     fact.durationMs = rebalance.durationMs();
     fact.slowestMember = m_state.memberName(rebalance.slowest);
     fact.mode = rebalance.mode;
+    fact.hasRawAssignments = rebalance.hasRawAssignments;
     for (const RebalancePhase& phase : rebalance.phases) {
         fact.phases.push_back({std::string(rebalancePhaseName(phase.kind)), m_state.memberName(phase.member),
                                phase.span.toMs - phase.span.fromMs});

@@ -58,6 +58,7 @@ struct RebalanceFinished {
     std::string slowestMember;
     std::vector<PartitionMove> moved;
     std::string mode;
+    bool hasRawAssignments = false;  // see Rebalance
 };
 struct TargetComputed {
     std::vector<std::pair<std::string, SharedAssignment>> targets;  // by member id: those that changed

@@ -153,6 +153,9 @@ void addRebalanceFields(JsonObject& object, std::string& out, const RebalanceFin
         }
     }
     addTextOrNull(object, "slowestMember", rebalance.slowestMember);
+    if (rebalance.hasRawAssignments) {
+        object.add("undecoded", std::string_view("assignments cannot be read: more may have moved"));
+    }
     object.addKey("moved");
     JsonArray moved(out);
     for (const PartitionMove& move : rebalance.moved) {

@@ -64,6 +64,9 @@ std::string slowestText(const RebalanceFinished& fact) {
 }
 
 std::string movedText(const RebalanceFinished& fact) {
+    if (fact.hasRawAssignments) {
+        return "; what moved is not known: assignments cannot be read";
+    }
     if (fact.moved.empty()) {
         return "; nothing moved";
     }

@@ -58,7 +58,11 @@ void appendTriggers(std::string& out, const TimelineSnapshot& facts, const Rebal
 void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance,
                  const EventTextOptions& options) {
     const std::size_t most = options.mostPartitions == 0 ? rebalance.moved.size() : options.mostPartitions;
-    out += rebalance.moved.empty() ? "  nothing moved\n" : "";
+    if (rebalance.hasRawAssignments) {
+        out += "  what moved is not known: assignments cannot be read\n";
+    } else if (rebalance.moved.empty()) {
+        out += "  nothing moved\n";
+    }
     for (std::size_t i = 0; i < std::min(most, rebalance.moved.size()); ++i) {
         const MovedPartition& move = rebalance.moved[i];
         out += fmt::format("  {}: {} -> {}, unowned {}{}\n", shownPartition(facts.lanes, move.partition),

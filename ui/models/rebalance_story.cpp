@@ -122,6 +122,11 @@ private:
     }
 
     void moves() {
+        if (m_rebalance.hasRawAssignments) {
+            add(QCoreApplication::translate("RebalanceStory", "Moved"),
+                QCoreApplication::translate("RebalanceStory", "not known: assignments cannot be read"));
+            return;
+        }
         if (m_rebalance.moved.empty()) {
             add(QCoreApplication::translate("RebalanceStory", "Moved"),
                 isRunning() ? QCoreApplication::translate("RebalanceStory", "nothing yet")

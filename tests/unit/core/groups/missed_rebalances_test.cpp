@@ -259,6 +259,22 @@ TEST(DescribedRebalances, ABlindTimeAmongManyAnswersIsNoClockThatWasSet) {
     EXPECT_EQ(timeline.lanes().blind.size(), 1U);
 }
 
+TEST(DescribedRebalances, WhatMovedIsNotKnownBesideAnAssignmentThatCannotBeRead) {
+    GroupStory looks(GroupType::Classic, EventSource::Describe);
+    MemberStatus custom;
+    custom.memberId = "b";
+    custom.isAssignmentRaw = true;
+    looks.at(1'000).group("Stable", -1).member(has("a", -1, {0})).roster({"a"});
+    looks.at(10'000).member(custom).roster({"a", "b"});
+    looks.at(20'000).roster({"a"});
+    looks.at(30'000).member(has("c", -1, {1})).roster({"a", "c"});
+    const GroupTimeline timeline = timelineOf(looks.events());
+    ASSERT_EQ(timeline.rebalances().size(), 3U) << dump(timeline);
+    EXPECT_TRUE(timeline.rebalances()[0].hasRawAssignments) << "it came";
+    EXPECT_TRUE(timeline.rebalances()[1].hasRawAssignments) << "it went";
+    EXPECT_FALSE(timeline.rebalances()[2].hasRawAssignments);
+}
+
 TEST(DescribedRebalances, AStaticMemberThatIsBackIsNone) {
     GroupStory looks(GroupType::Classic, EventSource::Describe);
     MemberStatus member = has("s-1", -1, {0});
