@@ -15,7 +15,7 @@ void MomentEnd::doubtOwners() {
     GroupCell& group = m_state.group;
     const bool isUnseen = group.now.mode == "eager" && group.open.lastJoinMs < 0 &&
                           group.stateTold.evidence.source == EventSource::Describe &&
-                          (group.now.state == "PreparingRebalance" || group.now.state == "CompletingRebalance");
+                          isClassicRebalancing(group.now.state);
     if (std::exchange(group.isRevokingUnseen, isUnseen) == isUnseen) {
         return;
     }

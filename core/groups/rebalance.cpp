@@ -10,4 +10,8 @@ std::string_view rebalancePhaseName(RebalancePhaseKind kind) {
     return kNames.at(static_cast<std::size_t>(kind));
 }
 
+bool isClassicRebalancing(std::string_view state) {
+    return state == "PreparingRebalance" || state == "CompletingRebalance";
+}
+
 }  // namespace brokerscope

@@ -26,6 +26,9 @@ enum class RebalancePhaseKind : std::uint8_t {
 };
 std::string_view rebalancePhaseName(RebalancePhaseKind kind);  // "joinWait"
 
+// Whether that is one of the two states of a classic group in a rebalance.
+bool isClassicRebalancing(std::string_view state);
+
 // Of one member, or of the group (member None).
 struct RebalancePhase {
     RebalancePhaseKind kind = RebalancePhaseKind::NotLogged;

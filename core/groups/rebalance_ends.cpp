@@ -117,8 +117,8 @@ void RebalanceTracker::beginByState() {
     learnEpoch();
     const std::int32_t epoch = group.now.epoch;
     const bool isRisen = epoch > group.roundEpoch;
-    const bool isOfState = m_state.isClassic() && group.stateTold.timeMs == m_state.momentMs &&
-                           (group.now.state == "PreparingRebalance" || group.now.state == "CompletingRebalance");
+    const bool isOfState =
+        m_state.isClassic() && group.stateTold.timeMs == m_state.momentMs && isClassicRebalancing(group.now.state);
     // News of the cluster may come after its rebalance, or bring none.
     const bool isOfMembers = std::ranges::any_of(group.hints, [this](const TriggerHint& hint) {
         return m_triggers.explainsNow(hint) && hint.reason != GroupReason::MetadataChanged &&

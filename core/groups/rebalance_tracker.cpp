@@ -6,10 +6,6 @@
 namespace brokerscope {
 namespace {
 
-bool isPreparing(const std::string& state) {
-    return state == "PreparingRebalance" || state == "CompletingRebalance";
-}
-
 bool isUnknown(const RebalanceTrigger& trigger) {
     return trigger.reason == GroupReason::Unknown && trigger.member == MemberIndex::None;
 }
@@ -303,7 +299,7 @@ void RebalanceTracker::stateWordPhases() {
     const bool isByMembers = std::ranges::any_of(m_state.rebalances.back().phases, [](const RebalancePhase& phase) {
         return phase.member != MemberIndex::None;
     });
-    if (!isByMembers && isPreparing(open.phaseState)) {
+    if (!isByMembers && isClassicRebalancing(open.phaseState)) {
         addPhase(open.phaseState == "PreparingRebalance" ? RebalancePhaseKind::JoinWait : RebalancePhaseKind::Sync,
                  MemberIndex::None, open.phaseFromMs);
     }
