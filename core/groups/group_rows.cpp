@@ -46,15 +46,38 @@ private:
 
 }  // namespace
 
+bool GroupRows::markDeleted(const std::string& group) {
+    const auto found = m_rows.find(group);
+    if (found == m_rows.end() || std::exchange(found->second.state, kDeletedGroup) == kDeletedGroup) {
+        return false;
+    }
+    found->second.members = 0;
+    found->second.problem.clear();
+    m_deleted.push_back(group);
+    if (m_deleted.size() > m_mostDeleted) {
+        m_rows.erase(m_deleted.front());
+        m_deleted.pop_front();
+    }
+    return true;
+}
+
 bool GroupRows::take(std::span<const GroupEvent> events) {
     bool hasChanged = false;
     for (const GroupEvent& event : events) {
         if (std::holds_alternative<GroupGone>(event.said)) {
-            hasChanged = m_rows.erase(event.group) > 0 || hasChanged;
+            hasChanged = markDeleted(event.group) || hasChanged;
             continue;
         }
         const auto [found, isNew] = m_rows.try_emplace(event.group);
         const GroupRow before = found->second;
+        if (before.state == kDeletedGroup) {
+            if (!std::holds_alternative<GroupStatus>(event.said)) {
+                continue;
+            }
+            std::erase(m_deleted, event.group);
+            found->second.state.clear();
+            found->second.members = -1;
+        }
         if (event.type != GroupType::Unknown) {
             found->second.type = event.type;
         }

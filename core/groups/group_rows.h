@@ -3,11 +3,16 @@
 #include "core/groups/group_event.h"
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <span>
 #include <string>
+#include <string_view>
 
 namespace brokerscope {
+
+// In the place of a state: no protocol has a word for it.
+inline constexpr std::string_view kDeletedGroup = "deleted";
 
 // What a list of groups shows of one. What is empty, Unknown or -1 was not told.
 struct GroupRow {
@@ -22,15 +27,22 @@ struct GroupRow {
 };
 
 // The present rows of all groups that events speak of, without a timeline each: what a source told last counts. Groups
-// that are gone have none. A value; not thread safe.
+// that were deleted keep theirs, so that their story can be looked at. A value; not thread safe.
 class GroupRows {
 public:
+    // Of more deleted groups than that, those that went first have no row.
+    explicit GroupRows(std::size_t mostDeleted = SIZE_MAX) : m_mostDeleted(mostDeleted) {}
+
     // Events in the order in which they came. True: a row changed, came or went.
     bool take(std::span<const GroupEvent> events);
     const std::map<std::string, GroupRow>& rows() const { return m_rows; }
 
 private:
+    bool markDeleted(const std::string& group);
+
+    std::size_t m_mostDeleted;
     std::map<std::string, GroupRow> m_rows;
+    std::deque<std::string> m_deleted;  // in the order in which they went
 };
 
 }  // namespace brokerscope

@@ -47,20 +47,13 @@ void FileGroupsFeed::start() {
     }
 }
 
-// Groups that are gone at the end of the file have a row all the same: their story is in it.
 void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
     GroupRows rows;
-    std::map<std::string, GroupRow> all;
     TimelineSet timelines;
     std::int64_t lastMs = 0;
     const auto hand = [&](KeptGroupsPiece piece, bool isLast) {
         News news;
-        if (rows.take(piece.events)) {
-            for (const auto& [group, row] : rows.rows()) {
-                all[group] = row;
-            }
-            news.rows = listingsOf(all);
-        }
+        news.rows = rows.take(piece.events) ? listingsOf(rows.rows()) : nullptr;
         for (const GroupEvent& event : piece.events) {
             lastMs = std::max(lastMs, event.timeMs);
         }

@@ -17,6 +17,7 @@ constexpr std::chrono::milliseconds kBatchMs{16};
 constexpr int kLagMs = 5000;
 constexpr std::size_t kLagTurn = 20;  // groups beside the watched one
 constexpr std::int64_t kRateMs = 2000;
+constexpr std::size_t kDeletedGroupsListed = 20;
 
 GroupLag lagOf(const GroupOffsets& offsets, const SchemaRegistry& registry, std::int64_t timeMs) {
     GroupLag lag;
@@ -98,7 +99,7 @@ void LiveGroupsFeed::setPace(std::chrono::milliseconds calm) {
 }
 
 void LiveGroupsFeed::listen() {
-    GroupRows rows;
+    GroupRows rows(kDeletedGroupsListed);
     TimelineSet timelines;
     while (!m_isEnding && !m_watch->problem()) {
         const std::vector<GroupEvent> events = m_watch->next(kListenMs);

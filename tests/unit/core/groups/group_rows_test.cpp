@@ -40,12 +40,16 @@ TEST(GroupRows, KeepWhatWasToldLast) {
     EXPECT_EQ(rows.rows().at("g").members, 0);
 }
 
-TEST(GroupRows, GroupsThatAreGoneHaveNone) {
-    GroupRows rows;
+TEST(GroupRows, TheGroupsThatWereDeletedLastStay) {
+    GroupRows rows(1);
     rows.take(std::vector{rowEvent("g", stateOf("Empty")), rowEvent("h", stateOf("Stable"))});
     EXPECT_TRUE(rows.take(std::vector{rowEvent("g", GroupGone{"no such group"})}));
-    EXPECT_EQ(rows.rows().size(), 1U);
-    EXPECT_FALSE(rows.take(std::vector{rowEvent("g", GroupGone{"no such group"})}));
+    EXPECT_EQ(rows.rows().at("g").state, "deleted");
+    EXPECT_FALSE(rows.take(std::vector{rowEvent("g", GroupGone{}), rowEvent("never there", GroupGone{})}));
+    rows.take(std::vector{rowEvent("g", stateOf("Stable")), rowEvent("h", GroupGone{})});
+    EXPECT_EQ(rows.rows().at("g").state, "Stable") << "made anew";
+    rows.take(std::vector{rowEvent("g", GroupGone{})});
+    EXPECT_FALSE(rows.rows().contains("h"));
 }
 
 TEST(GroupRows, SayWhyDescribeTellsNothingUntilItTellsAgain) {
