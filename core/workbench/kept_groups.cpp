@@ -162,9 +162,11 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
     ofGroups.limits = m_limits;
     ofGroups.feed = m_feeds++;
     GroupSources groups(m_registry, ofGroups);
+    RecordedOffsets offsets(m_registry, m_limits);
     const auto collect = [&] {
         CaptureOutput output = (*source)->take();
         for (CapturedExchange& captured : output.exchanges) {
+            offsets.take(captured.exchange, piece.offsets);
             groups.exchange(*m_exchanges->append(std::move(captured.exchange)), piece.events);
         }
         piece.exchanges += output.exchanges.size();
@@ -179,6 +181,7 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
     const auto give = [&] {
         take(piece);
         piece.events.clear();
+        piece.offsets.clear();
     };
     while (!cancel.isCancelled() && !(*source)->error() && (*source)->readMore()) {
         collect();
@@ -188,6 +191,7 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
         (*source)->finish();
     }
     collect();
+    offsets.finish(piece.offsets);
     if (const auto error = (*source)->error()) {
         piece.progress.failure = error->id == MessageId::FileUnreadable
                                      ? *error

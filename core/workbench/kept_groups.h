@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/cluster/recorded_offsets.h"
 #include "core/exchange/exchange_store.h"
 #include "core/groups/group_sources.h"
 #include "core/value/value_tree.h"
@@ -25,6 +26,7 @@ struct KeptGroupsPiece {
     std::uint64_t records = 0;    // record batches and messages of __consumer_offsets in segments, so far
     RecordFaults faults = {};  // of those segments, so far: what is broken, and files that were not read to their end
     std::string damage = {};   // the first part of a capture or recording that could not be read; empty: none
+    std::vector<TimedOffsets> offsets = {};  // that a recorded watch was told
 };
 
 // What files say about groups: a packet capture, a recording (of a watch, or of anything else that was connected), a

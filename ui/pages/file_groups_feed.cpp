@@ -2,6 +2,7 @@
 
 #include "ui/models/value_format.h"
 #include "ui/pages/exchange_texts.h"
+#include "ui/pages/group_lags.h"
 
 #include <QFileInfo>
 
@@ -12,6 +13,14 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMostCombinedEvents = 1'000'000;
+
+SharedLags lagsOf(const std::vector<TimedOffsets>& rounds, const SchemaRegistry& registry) {
+    auto lags = std::make_shared<std::vector<GroupLag>>();
+    for (const TimedOffsets& round : rounds) {
+        lags->push_back(lagOf(round.offsets, registry, round.timeMs));
+    }
+    return lags;
+}
 
 }  // namespace
 
@@ -63,6 +72,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         }
         news.timelines = std::make_shared<const TimelineNews>(timelines.takeNews());
         news.lastMs = lastMs;
+        news.lags = lagsOf(std::exchange(piece.offsets, {}), m_context.registry());
         news.piece = std::move(piece);
         news.isLast = isLast;
         // Queued calls of an object that is gone are dropped; the destructor waits for this thread.
@@ -91,6 +101,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
     kept->read(paths, take, m_cancel);
     std::ranges::sort(together, isBefore);
     last.events = std::move(together);
+    last.offsets.clear();
     hand(std::move(last), true);
 }
 
@@ -105,6 +116,9 @@ void FileGroupsFeed::take(const News& news) {
     }
     if (!news.timelines->empty()) {
         Q_EMIT timelinesCame(news.timelines);
+    }
+    if (!news.lags->empty()) {
+        Q_EMIT lagsCame(news.lags);
     }
     if (news.isLast) {
         m_isReading = false;

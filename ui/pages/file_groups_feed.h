@@ -45,6 +45,7 @@ private:
         SharedTimelineNews timelines;
         std::int64_t lastMs = 0;  // of the last event so far
         SharedListings rows;      // null: as before
+        SharedLags lags;
         bool isLast = false;
     };
 

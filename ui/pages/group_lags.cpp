@@ -1,6 +1,9 @@
 #include "ui/pages/group_lags.h"
 
+#include "core/workbench/workbench.h"
 #include "ui/charts/line_chart.h"
+
+#include <algorithm>
 
 namespace brokerscope {
 namespace {
@@ -8,6 +11,25 @@ namespace {
 constexpr std::size_t kMostLags = 20'000;  // of one group
 
 }  // namespace
+
+GroupLag lagOf(const GroupOffsets& offsets, const SchemaRegistry& registry, std::int64_t timeMs) {
+    GroupLag lag;
+    lag.group = offsets.group;
+    lag.timeMs = timeMs;
+    if (!offsets.problem.empty() || offsets.errorCode != 0) {
+        lag.problem = offsets.errorCode != 0 ? registry.errorName(offsets.errorCode) : offsets.problem;
+        return lag;
+    }
+    auto partitions = std::make_shared<std::vector<PartitionLag>>();
+    for (const PartitionOffsets& one : offsets.partitions) {
+        const std::string refused = one.errorCode != 0 ? registry.errorName(one.errorCode) : std::string();
+        partitions->push_back({one.topic, one.partition, one.shareStart >= 0 ? one.shareStart : one.committed,
+                               one.logEnd, one.lastStable, one.lag(), refused.empty() ? one.endProblem : refused});
+        lag.lag = one.lag() ? std::max<std::int64_t>(lag.lag, 0) + *one.lag() : lag.lag;
+    }
+    lag.partitions = std::move(partitions);
+    return lag;
+}
 
 void GroupLags::clear() {
     m_lags.clear();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/schema/schema_registry.h"
 #include "ui/models/groups_feed.h"
 
 #include <deque>
@@ -9,6 +10,10 @@
 namespace brokerscope {
 
 class LineChart;
+struct GroupOffsets;
+
+// What the offsets say, as of `timeMs` since 1970. Any thread.
+GroupLag lagOf(const GroupOffsets& offsets, const SchemaRegistry& registry, std::int64_t timeMs);
 
 // How far behind groups were over time, the last of what was told of each; the chart shows one of them, and is hidden
 // where nothing was told. GUI thread.

@@ -2,6 +2,7 @@
 
 #include "core/workbench/workbench.h"
 #include "ui/models/pool_work.h"
+#include "ui/pages/group_lags.h"
 
 #include <QDateTime>
 
@@ -18,25 +19,6 @@ constexpr int kLagMs = 5000;
 constexpr std::size_t kLagTurn = 20;  // groups beside the watched one
 constexpr std::int64_t kRateMs = 2000;
 constexpr std::size_t kDeletedGroupsListed = 20;
-
-GroupLag lagOf(const GroupOffsets& offsets, const SchemaRegistry& registry, std::int64_t timeMs) {
-    GroupLag lag;
-    lag.group = offsets.group;
-    lag.timeMs = timeMs;
-    if (!offsets.problem.empty() || offsets.errorCode != 0) {
-        lag.problem = offsets.errorCode != 0 ? registry.errorName(offsets.errorCode) : offsets.problem;
-        return lag;
-    }
-    auto partitions = std::make_shared<std::vector<PartitionLag>>();
-    for (const PartitionOffsets& one : offsets.partitions) {
-        const std::string refused = one.errorCode != 0 ? registry.errorName(one.errorCode) : std::string();
-        partitions->push_back({one.topic, one.partition, one.shareStart >= 0 ? one.shareStart : one.committed,
-                               one.logEnd, one.lastStable, one.lag(), refused.empty() ? one.endProblem : refused});
-        lag.lag = one.lag() ? std::max<std::int64_t>(lag.lag, 0) + *one.lag() : lag.lag;
-    }
-    lag.partitions = std::move(partitions);
-    return lag;
-}
 
 }  // namespace
 
