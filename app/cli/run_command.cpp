@@ -89,6 +89,10 @@ int prepareRun(const CommandContext& context, const RunOptions& options, Prepare
     if (!collection) {
         return context.fail(collection.error());
     }
+    if (collection->isEmpty()) {
+        return context.fail(
+            failure(MessageId::Other, {options.path + " holds no request file (NAME.request)"}).value());
+    }
     run.collection = std::move(*collection);
     const auto settings = clusterSettings(context);
     if (!settings) {

@@ -189,9 +189,6 @@ Result<Collection> Collection::open(const std::string& path, const CollectionLim
         reader.addChain(std::move(chain));
         reader.findEnvironments(made.m_root.empty() ? fs::path(".") : fs::path(made.m_root));
     }
-    if (made.m_chains.empty() && made.m_problems.empty()) {
-        return failure(MessageId::Other, {path + " holds no request file (NAME.request)"});
-    }
     return made;
 }
 

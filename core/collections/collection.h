@@ -43,13 +43,15 @@ struct CollectedChain {
 // folders and other files are left out. A value; the files were read when it was opened.
 class Collection {
 public:
-    // Errors: FileUnreadable (no such file or folder), Other where it holds no request at all. What cannot be read
-    // within it is told by problems(), and the rest is there.
+    // Errors: FileUnreadable (no such file or folder). What cannot be read within it is told by problems(), and the
+    // rest is there.
     static Result<Collection> open(const std::string& path, const CollectionLimits& limits = {});
 
     const std::string& root() const { return m_root; }
     const std::vector<CollectedChain>& chains() const { return m_chains; }
     const std::vector<FileRemark>& problems() const { return m_problems; }
+    // It holds no request file, readable or not. It may have environments.
+    bool isEmpty() const { return m_chains.empty() && m_problems.empty(); }
 
     // Names of the environments that it can be run in: those beside its requests, else of the nearest folder above
     // that has some. Sorted.

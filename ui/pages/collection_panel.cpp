@@ -31,6 +31,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kTreeShare = 3;  // of the height, results one
+enum CollectionPage : std::uint8_t { NoFolderPage, NoRequestsPage, RequestsPage };
 
 using ReadResult = Result<std::shared_ptr<const ReadCollection>>;
 struct OpenedText {
@@ -81,7 +82,8 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     , m_pages(new QStackedWidget(this))
     , m_messages(new MessageBar(this)) {
     m_messages->setNarrow();
-    m_pages->addWidget(makeEmpty());
+    m_pages->addWidget(makeEmpty(false));
+    m_pages->addWidget(makeEmpty(true));
     m_pages->addWidget(makeParts());
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -100,12 +102,12 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
 
 CollectionPanel::~CollectionPanel() = default;
 
-QWidget* CollectionPanel::makeEmpty() {
-    auto* empty = new EmptyPage(QStringLiteral("files"), tr("No collection is open"),
+QWidget* CollectionPanel::makeEmpty(bool isOpen) {
+    auto* empty = new EmptyPage(QStringLiteral("files"), isOpen ? tr("No requests yet") : tr("No collection is open"),
                                 tr("A collection is a folder of text files, one request a file. Keep requests in it, "
                                    "and run them with what you expect of the answers."),
-                                tr("Open folder…"), this);
-    connect(empty, &EmptyPage::actionWanted, this, &CollectionPanel::askForFolder);
+                                isOpen ? tr("Save the form…") : tr("Open folder…"), this);
+    connect(empty, &EmptyPage::actionWanted, this, [this, isOpen] { isOpen ? saveAs() : askForFolder(); });
     empty->setOtherAction(tr("Template…"));
     connect(empty, &EmptyPage::otherActionWanted, this,
             [empty, menu = makeTemplates()] { menu->popup(empty->mapToGlobal(empty->rect().center())); });
@@ -287,31 +289,21 @@ void CollectionPanel::read(const std::string& choose, bool opensIt) {
         });
 }
 
-// A folder without requests is none yet: the first one can be saved into it.
 void CollectionPanel::showNone(const Error& error) {
-    const bool hadRequests = m_read != nullptr;
     m_opening.cancel();
     m_read.reset();
     m_model->setCollection(nullptr);
     m_results->clear();
-    m_pages->setCurrentIndex(0);
+    m_pages->setCurrentIndex(NoFolderPage);
     updateRunState();
-    if (error.id == MessageId::Other && QFileInfo(m_path).isDir()) {
-        if (hadRequests && !m_messages->isHidden()) {
-            return;  // the last one was deleted, and the message has the way back
-        }
-        m_messages->showMessage(StatusKind::Info, tr("%1 has no requests yet.").arg(QFileInfo(m_path).fileName()),
-                                tr("Save the form into it, or begin with a template."));
-    } else {
-        tell(error);
-    }
+    tell(error);
 }
 
 void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose) {
     m_read = read;
     m_model->setCollection(read);
     m_tree->expandAll();
-    m_pages->setCurrentWidget(m_rows);
+    m_pages->setCurrentIndex(m_model->rowCount() == 0 ? NoRequestsPage : RequestsPage);
     showEnvironments();
     const QModelIndex chosen = m_model->indexOf(choose);
     m_tree->setCurrentIndex(chosen.isValid() ? chosen : m_model->index(0, 0, m_model->index(0, 0)));

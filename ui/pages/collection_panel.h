@@ -84,7 +84,7 @@ Q_SIGNALS:
 private:
     QWidget* makeBar();
     QWidget* makeParts();
-    QWidget* makeEmpty();
+    QWidget* makeEmpty(bool isOpen);
     QMenu* makeTemplates();
     QString folderToSaveIn();                                   // empty: none is open, and none was chosen
     CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on

@@ -42,7 +42,7 @@ void CollectionPanel::leaveCluster() {
 
 // One request is a collection of its own, which begins with what those before it left when they were last run.
 void CollectionPanel::run(const QString& file) {
-    if (!m_read || m_running.isRunning()) {
+    if (!m_read || m_read->collection->isEmpty() || m_running.isRunning()) {
         return;
     }
     if (m_state == ClusterState::Disconnected) {
@@ -178,7 +178,7 @@ void CollectionPanel::updateRunState() {
             [this] { m_running.cancel(); });
     m_run->setText(isRunning ? tr("Stop") : tr("Run all"));
     m_run->setIcon(icon(isRunning ? QStringLiteral("stop") : QStringLiteral("play")));
-    m_run->setEnabled(m_read != nullptr);
+    m_run->setEnabled(isRunning || (m_read != nullptr && !m_read->collection->isEmpty()));
     m_run->setToolTip(isRunning ? tr("What was not sent yet is not sent") : tr("Send the requests in their order"));
     m_environment->setVisible(m_read != nullptr);
 }

@@ -121,5 +121,12 @@ TEST_F(RunCommand, WrongUsage) {
     EXPECT_EQ(runBscope({"run"}).status, 2);
 }
 
+TEST_F(RunCommand, AFolderWithoutRequestsDoesNotPass) {
+    write("environments/here.json", "{}");
+    const CliRun none = run();
+    EXPECT_EQ(none.status, 2);
+    EXPECT_THAT(none.err, HasSubstr("holds no request file"));
+}
+
 }  // namespace
 }  // namespace brokerscope

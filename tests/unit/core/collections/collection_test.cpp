@@ -122,12 +122,12 @@ TEST_F(CollectionFolder, HasLimits) {
     EXPECT_EQ(shallow.chains().size(), 1u);
 }
 
-TEST_F(CollectionFolder, WhatIsNoCollectionIsAnError) {
+TEST_F(CollectionFolder, AMissingFolderIsAnErrorAndOneWithoutRequestsIsEmpty) {
     EXPECT_FALSE(Collection::open((m_root / "nothing").string()));
     write("readme.md", "x");
     const auto empty = Collection::open(m_root.string());
-    ASSERT_FALSE(empty);
-    EXPECT_EQ(empty.error().id, MessageId::Other);
+    ASSERT_TRUE(empty);
+    EXPECT_TRUE(empty->isEmpty());
 }
 
 TEST_F(CollectionFolder, LinksToFoldersAreNotFollowed) {

@@ -354,5 +354,14 @@ TEST_F(CollectionPanelTest, ChangesOfTheFormAreAskedAboutBeforeItsFileIsEdited) 
     EXPECT_TRUE(panel.findChild<QPlainTextEdit*>()->toPlainText().contains(u"target: controller"));
 }
 
+TEST_F(CollectionPanelTest, AFolderWithoutRequestsHasItsEnvironments) {
+    write("new/environments/staging.json", "{\"group\": \"audit\"}\n");
+    panel.preferEnvironment(QStringLiteral("staging"));
+    panel.open(QString::fromStdString(fileOf("new")));
+    ASSERT_TRUE(settled());
+    EXPECT_EQ(panel.environment().currentText(), QStringLiteral("staging"));
+    EXPECT_NE(panel.variables().find("group"), nullptr);
+}
+
 }  // namespace
 }  // namespace brokerscope
