@@ -1,6 +1,7 @@
 #include "ui/pages/traffic_model.h"
 
 #include "ui/models/value_format.h"
+#include "ui/pages/exchange_brief.h"
 #include "ui/pages/exchange_digests.h"
 #include "ui/pages/exchange_texts.h"
 
@@ -314,7 +315,7 @@ QString TrafficModel::allTexts(const Exchange& exchange) const {
         texts += text(exchange, column);
         texts += QLatin1Char('\n');
     }
-    return texts;
+    return briefText(exchange).isEmpty() ? texts : texts + summaryBesideError(m_context.registry(), exchange);
 }
 
 void TrafficModel::showDigests(const std::vector<Row>& rows) {
@@ -337,6 +338,9 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
 }
 
 QString TrafficModel::summary(const Exchange& exchange) const {
+    if (QString brief = briefText(exchange); !brief.isEmpty() && !isOddlyRead(exchange)) {
+        return brief;
+    }
     const QString text = summaryBesideError(m_context.registry(), exchange);
     const QString digest = m_digests->of(exchange.id);
     // The digest says where and why an answer could not be read, and whom an error is about.
@@ -423,7 +427,10 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
             if (index.column() == LatencyColumn) {
                 return timingText(*row);
             }
-            return index.column() == SummaryColumn && row->failure ? failureText(*row) : text(*row, index.column());
+            if (index.column() == SummaryColumn && (row->failure || !briefText(*row).isEmpty())) {
+                return row->failure ? failureText(*row) : summaryBesideError(m_context.registry(), *row);
+            }
+            return text(*row, index.column());
         case Qt::TextAlignmentRole:
             if (index.column() == ConnectionColumn ||
                 (index.column() >= VersionColumn && index.column() <= ThrottleColumn)) {

@@ -57,10 +57,13 @@ TEST_F(TrafficModelTest, aRowSaysWhatWasSentAndWhatCameBack) {
 }
 
 TEST_F(TrafficModelTest, aFailureIsAProblemWithTheReasonAtHand) {
-    store->append(closedMetadata());
+    Exchange closed = closedMetadata();
+    closed.failure->cause->reason = CloseReason::UnsupportedVersion;
+    store->append(closed);
     model.append();
     EXPECT_EQ(text(0, TrafficModel::ErrorColumn), QStringLiteral("CONNECTION_CLOSED"));
     EXPECT_TRUE(text(0, TrafficModel::ResponseColumn).isEmpty());
+    EXPECT_EQ(text(0, TrafficModel::SummaryColumn), QStringLiteral("version not supported"));
     EXPECT_TRUE(model.index(0, 0).data(TrafficModel::ProblemRole).toBool());
     EXPECT_TRUE(model.index(0, TrafficModel::SummaryColumn)
                     .data(Qt::ToolTipRole)
