@@ -17,6 +17,7 @@
 #include <QCloseEvent>
 #include <QHeaderView>
 #include <QPushButton>
+#include <QShortcut>
 #include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -50,6 +51,7 @@ ReplayWindow::ReplayWindow(Workbench& workbench, const ReadingContext& context, 
     , m_differences(new ReplayDifferenceModel(this))
     , m_messages(new MessageBar(this)) {
     setWindowTitle(tr("Replay"));
+    connect(new QShortcut(QKeySequence::Cancel, this), &QShortcut::activated, this, &QWidget::close);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, Metrics::Margin);
     layout->setSpacing(Metrics::Spacing);
