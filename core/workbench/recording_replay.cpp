@@ -39,7 +39,9 @@ std::vector<std::size_t> orderOfSending(const std::vector<SelectedExchange>& exc
 
 ReplayVerdict verdictOf(const ReplayOutcome& outcome) {
     if (!outcome.sent) {
-        return outcome.error ? ReplayVerdict::Failed : ReplayVerdict::NotSent;
+        const bool isRefused = outcome.error && (outcome.error->id == MessageId::ReadOnlyRefused ||
+                                                 outcome.error->id == MessageId::ChangeNotAllowed);
+        return outcome.error && !isRefused ? ReplayVerdict::Failed : ReplayVerdict::NotSent;
     }
     if (outcome.sent->exchange->failure && !outcome.recorded.exchange.failure) {
         return ReplayVerdict::Failed;
