@@ -127,6 +127,7 @@ void DescribedGroup::coordinatorSays(EventList& events, std::int64_t nowMs, std:
 }
 
 void DescribedGroup::blind(EventList& events, std::int64_t nowMs, std::string why) {
+    m_bytes = nullptr;  // a refusal that is repeated is no group that is unchanged
     if (m_blindSinceMs && m_blindWhy == why) {
         return;
     }
@@ -139,7 +140,6 @@ void DescribedGroup::blind(EventList& events, std::int64_t nowMs, std::string wh
         m_blindReasons += (m_blindReasons.empty() ? "" : ", then ") + why;
     }
     m_blindWhy = why;
-    m_bytes = nullptr;
     events.of(m_group, m_type);
     events.at(nowMs, *m_blindSinceMs);
     events.say(SourceBlind{std::move(why), false});
@@ -157,6 +157,7 @@ void DescribedGroup::gone(EventList& events, std::int64_t nowMs, std::string wor
 }
 
 void DescribedGroup::hasOtherType(EventList& events, std::int64_t nowMs, std::string why) {
+    m_bytes = nullptr;
     if (std::exchange(m_isOfOtherType, true)) {
         blind(events, nowMs, std::move(why));
     }

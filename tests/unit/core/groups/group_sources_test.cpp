@@ -164,5 +164,19 @@ TEST(GroupSources, ACoordinatorThatStallsLeavesABlindTime) {
     EXPECT_EQ(events[1].timeMs, 14'000);
 }
 
+TEST(GroupSources, ARefusalLastsHoweverOftenItIsRepeated) {
+    for (const int code : {14, 30, 69}) {
+        GroupSources sources(SchemaRegistry::embedded(), {});
+        std::vector<GroupEvent> events;
+        sources.exchange(toldExchanges()[1], events);
+        const std::string refusal = fmt::format(R"({{"groups":[{{"groupId":"g","errorCode":{}}}]}})", code);
+        for (std::int64_t ms = 2'000; ms < 7'000; ms += 1'000) {
+            sources.exchange(exchangeOf("DescribeGroups", 6, "{}", refusal, ms, ms + 1), events);
+        }
+        ASSERT_TRUE(std::holds_alternative<SourceBlind>(events.back().said)) << code;
+        EXPECT_FALSE(std::get<SourceBlind>(events.back().said).isOver) << code;
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope
