@@ -10,6 +10,8 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -94,25 +96,28 @@ private:
 
     // Where no source looked, all rows are unknown; where one could not, a strip says so.
     void paintBlind() {
-        const auto& blind = m_scene.lanes.timeline()->lanes.blind;
-        const auto timeOf = [](const BlindInterval& one) { return one.span.fromMs; };
-        const auto paint = [&](std::size_t at, int) {
-            QRect band = bandOf(blind[at].span);
-            if (band.isEmpty()) {
-                return;
+        // Those of different sources overlap, and one may reach back behind another.
+        for (const bool isTotal : {false, true}) {
+            std::map<EventSource, QRect> last;
+            for (const BlindInterval& blind : m_scene.lanes.timeline()->lanes.blind) {
+                const QRect band = blind.isTotal == isTotal ? bandOf(blind.span) : QRect();
+                if (!band.isEmpty() && std::exchange(last[blind.source], band) != band) {
+                    paintBlind(blind, band);
+                }
             }
-            if (blind[at].isTotal) {
-                m_painter.fillRect(band, m_scene.palette.alternate);
-            }
-            // Records that do not come look as those of a calm group: answers alone show that the broker is there.
-            if (blind[at].isTotal || blind[at].source == EventSource::Describe) {
-                paintHatch(m_painter, band, m_scene.palette.border, 8);
-            }
-            band.setHeight(kPartialBlindHeight);
-            m_painter.fillRect(band, m_scene.palette.warning);
-        };
-        // Those that began left of the view may reach into it.
-        onePerPixel(blind, m_scene.scale, -static_cast<int>(TimeScale::kFarAway), m_area.width(), timeOf, paint);
+        }
+    }
+
+    void paintBlind(const BlindInterval& blind, QRect band) {
+        if (blind.isTotal) {
+            m_painter.fillRect(band, m_scene.palette.alternate);
+        }
+        // Records that do not come look as those of a calm group: answers alone show that the broker is there.
+        if (blind.isTotal || blind.source == EventSource::Describe) {
+            paintHatch(m_painter, band, m_scene.palette.border, 8);
+        }
+        band.setHeight(kPartialBlindHeight);
+        m_painter.fillRect(band, m_scene.palette.warning);
     }
 
     void paintFlags() {

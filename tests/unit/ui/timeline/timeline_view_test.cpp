@@ -70,6 +70,20 @@ TEST_F(TimelineViewTest, barsWearTheOwnersColour) {
     EXPECT_EQ(pixel(at(kState, 20'500)), stateColour(palette, "Assigning"));
 }
 
+TEST_F(TimelineViewTest, aShortBlindTimeDoesNotHideALongOne) {
+    const auto shown = std::make_shared<TimelineSnapshot>(*timeline.snapshot());
+    const QPoint below(view.xOf(kZero + 12'345), view.viewport()->height() - 10);
+    const QColor seen = pixel(below);
+    for (const std::int64_t toMs : {5'100, 15'000}) {
+        BlindInterval blind;
+        blind.span = {kZero + 5'000, kZero + toMs, 0, Certainty::Blind};
+        blind.isTotal = true;
+        shown->lanes.blind.push_back(blind);
+    }
+    view.setTimeline(shown, false);
+    EXPECT_NE(pixel(below), seen);
+}
+
 TEST_F(TimelineViewTest, unownedTimeIsSeenAtEveryZoom) {
     // The partition that moves is without an owner for 184 ms.
     const Palette& palette = Palette::of(view.palette());
