@@ -297,6 +297,15 @@ void RebalanceTracker::tellWaiting() {
             waiting.push_back(index);
         }
     }
+    // Who has the new epoch and nothing to give up only waits for the others.
+    const auto isHeldUp = [this](MemberIndex index) {
+        const MemberStatus& member = m_state.member(index).now;
+        return member.epoch == m_state.group.now.assignmentEpoch &&
+               (!member.pendingRevocation || member.pendingRevocation->empty());
+    };
+    if (!m_state.isClassic() && !std::ranges::all_of(waiting, isHeldUp)) {
+        std::erase_if(waiting, isHeldUp);
+    }
     if (waiting != m_state.rebalances.back().waitingFor) {
         m_state.rebalances.changeBack().waitingFor = std::move(waiting);
     }

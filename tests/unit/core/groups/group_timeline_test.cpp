@@ -52,6 +52,9 @@ TEST(Trigger, JoinedNamesTheMember) {
     story.at(6'000).member(wants(coded(has("A", 2, {0, 1, 2}, {3, 4, 5}), 1), {0, 1, 2}));
     story.member(wants(coded(has("B", 2, {}), 0), {3, 4, 5})).group("Reconciling", 3, 3);
     EXPECT_EQ(timelineOf(story.events()).rebalances().back().waitingFor.size(), 2u);
+    story.at(7'000).member(wants(coded(has("B", 3, {}), 2), {3, 4, 5}));
+    EXPECT_EQ(timelineOf(story.events()).rebalances().back().waitingFor, std::vector{MemberIndex{0}})
+        << "B waits for A";
 }
 
 TEST(Trigger, LeftIsWhatTheClientSaid) {
