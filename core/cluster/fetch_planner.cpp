@@ -269,6 +269,7 @@ FetchSteps FetchPlanner::prepared(const Endpoint& broker, const PreparedResult& 
     if (result) {
         link.state = LinkState::Ready;
         link.versions = *result;
+        link.backoff.reached();
     } else {
         linkFailed(broker, result.error(), link.preparingSinceNs);
     }
@@ -332,7 +333,7 @@ void FetchPlanner::answerIsMalformed(const Asked& asked, const FetchProblem& pro
 void FetchPlanner::linkFailed(const Endpoint& broker, const TransportError& error, std::int64_t sinceNs) {
     Link& link = m_links[broker];
     link.state = LinkState::New;
-    link.notBeforeNs = m_nowNs + kPauseNs;
+    link.notBeforeNs = link.backoff.failed(m_nowNs);
     link.session.lost(false);
     const FetchProblem problem = problemFrom(error.error);
     for (const FetchPhase phase : {FetchPhase::EndWanted, FetchPhase::StartWanted, FetchPhase::Fetching}) {

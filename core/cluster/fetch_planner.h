@@ -3,6 +3,7 @@
 #include "core/cluster/fetch_partitions.h"
 #include "core/cluster/flow.h"
 #include "core/cluster/own_fetch_session.h"
+#include "core/cluster/reconnect_backoff.h"
 
 #include <map>
 #include <memory>
@@ -82,6 +83,7 @@ private:
         bool isBusy = false;
         std::int64_t preparingSinceNs = 0;
         std::int64_t notBeforeNs = 0;
+        ReconnectBackoff backoff;
         int sessionsLost = 0;  // in a row
     };
     enum class Question : std::uint8_t { Metadata, End, Start, Fetch, Close };

@@ -75,6 +75,7 @@ PollSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& re
     if (result) {
         link.state = LinkState::Ready;
         link.versions = *result;
+        link.backoff.reached();
         m_isLost = false;
     } else {
         linkFailed(broker, result.error());
@@ -541,7 +542,7 @@ void GroupPoller::answerIsMalformed(const Asked& asked, const std::string& why) 
 void GroupPoller::linkFailed(const Endpoint& broker, const TransportError& error) {
     Link& link = m_links[broker];
     link.state = LinkState::New;
-    link.notBeforeNs = m_nowNs + kTroublePauseMs * kMsInNs;
+    link.notBeforeNs = link.backoff.failed(m_nowNs);
     if (m_context.brokers[m_metadataAt % m_context.brokers.size()] == broker) {
         ++m_metadataAt;
     }

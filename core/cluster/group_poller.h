@@ -4,6 +4,7 @@
 #include "core/cluster/group_poll_options.h"
 #include "core/cluster/group_requests.h"
 #include "core/cluster/poll_step.h"
+#include "core/cluster/reconnect_backoff.h"
 
 #include <cstdint>
 #include <map>
@@ -60,6 +61,7 @@ private:
         std::shared_ptr<const BrokerVersions> versions;
         std::set<std::int16_t> asking;  // API keys under way
         std::int64_t notBeforeNs = 0;
+        ReconnectBackoff backoff;
         std::int64_t listAtNs = 0;
         bool isInCluster = false;
         bool isListBlind = false;              // told that it does not list its groups

@@ -211,9 +211,10 @@ TEST(GroupPoller, ABrokerThatIsAwayForLongIsTriedAgainAndAgain) {
     poll.fail("a", 3);
     for (int i = 0; i < 50; ++i) {
         ASSERT_GT(poll.wakeMs(), 0) << "after " << i << " times";
-        ASSERT_LE(poll.wakeMs(), 100);
+        ASSERT_LE(poll.wakeMs(), i < 10 ? 100 : 1000);
         poll.pass(poll.wakeMs());
     }
+    EXPECT_EQ(poll.wakeMs(), 1000) << "no storm";
     poll.setUnreachable({});
     ASSERT_GT(poll.wakeMs(), 0);
     poll.pass(poll.wakeMs());
