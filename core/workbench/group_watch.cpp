@@ -139,6 +139,7 @@ void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& ev
     }
     const Exchange& exchange = *std::get<std::shared_ptr<const Exchange>>(news);
     m_sources.exchange(exchange, events);
+    m_status.isListed = m_status.isListed || (exchange.apiKey == api_key::kListGroups && exchange.errors.isEmpty());
     if (exchange.apiKey == api_key::kMetadata && m_tail == nullptr && m_options.isReadingRecords) {
         followRecords();
     }

@@ -75,7 +75,7 @@ class GroupsFeed : public QObject {
 public:
     using QObject::QObject;
 
-    // "staging, polled and followed", "orders.pcapng"
+    // "staging", "orders.pcapng"
     virtual QString name() const = 0;
     // False: everything that comes has happened; finished() follows.
     virtual bool isLive() const = 0;

@@ -7,6 +7,7 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -44,7 +45,7 @@ LiveGroupsFeed::~LiveGroupsFeed() {
 }
 
 QString LiveGroupsFeed::name() const {
-    return tr("%1, polled and followed").arg(m_cluster);
+    return m_cluster;
 }
 
 std::int64_t LiveGroupsFeed::nowMs() const {
@@ -83,13 +84,15 @@ void LiveGroupsFeed::setPace(std::chrono::milliseconds calm) {
 void LiveGroupsFeed::listen() {
     GroupRows rows(kDeletedGroupsListed);
     TimelineSet timelines;
+    bool isListed = false;
     while (!m_isEnding && !m_watch->problem()) {
         const std::vector<GroupEvent> events = m_watch->next(kListenMs);
         News news;
-        news.rows = rows.take(events) ? listingsOf(rows.rows()) : nullptr;
+        news.status = m_watch->status();
+        const bool isFirstList = news.status.isListed && !std::exchange(isListed, true);
+        news.rows = rows.take(events) || isFirstList ? listingsOf(rows.rows()) : nullptr;
         timelines.append(events);
         news.timelines = std::make_shared<const TimelineNews>(timelines.takeNews());
-        news.status = m_watch->status();
         if (const auto problem = m_watch->problem()) {
             news.problem = QString::fromStdString(problem->text());
         }
