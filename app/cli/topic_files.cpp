@@ -1,5 +1,6 @@
 #include "app/cli/topic_files.h"
 
+#include "app/cli/captured_output.h"
 #include "core/base/file_byte_source.h"
 #include "core/log_files/log_file.h"
 #include "core/text/diagnostic_json.h"
@@ -134,15 +135,26 @@ void TopicFiles::readExchanges(const std::string& path) {
         return;
     }
     bool isFirst = true;
+    const auto give = [&] {
+        CaptureOutput output = (*source)->take();
+        for (const CaptureDiagnostic& remark : output.diagnostics) {
+            if (remark.diagnostic.severity == Severity::Error) {
+                worsen(m_context.fail(kDataError, path + ": " + captureRemarkLine(remark)));
+            } else if (remark.diagnostic.severity == Severity::Warning) {
+                m_context.remark("bscope: " + path + ": " + captureRemarkLine(remark));
+            }
+        }
+        m_isEnough = !m_sinks.exchanges(std::move(output), std::exchange(isFirst, false));
+    };
     while (!m_isEnough && !(*source)->error() && (*source)->readMore()) {
-        m_isEnough = !m_sinks.exchanges((*source)->take(), std::exchange(isFirst, false));
+        give();
     }
     if (m_isEnough) {
         m_sinks.end();
         return;
     }
     (*source)->finish();
-    m_isEnough = !m_sinks.exchanges((*source)->take(), isFirst);
+    give();
     if (const auto error = (*source)->error()) {
         const bool isForeign = error->id == MessageId::CaptureNotKnown;
         worsen(m_context.fail(isForeign ? kUsageError : kDataError, path + ": " + errorLine(*error)));

@@ -151,5 +151,13 @@ TEST_F(RecordedCommands, RecordKeepsWhatWasSentAndAnswered) {
     }
 }
 
+TEST_F(RecordedCommands, AWatchOfOneThatIsCutOffSaysSo) {
+    keep();
+    std::filesystem::resize_file(m_file, std::filesystem::file_size(m_file) - 60);
+    const CliRun run = runBscope({"groups", "watch", "--file", path()});
+    EXPECT_EQ(run.status, 1);
+    EXPECT_THAT(run.err, HasSubstr("the recording ends there"));
+}
+
 }  // namespace
 }  // namespace brokerscope
