@@ -109,6 +109,7 @@ QWidget* GroupsPage::makeGroupSide() {
     m_lag = new LineChart(tr("Lag"), side);
     m_lags = std::make_unique<GroupLags>(*m_lag);
     m_sources = new ElidedLabel({}, ElidedLabel::Rank::Muted, side);
+    m_sources->setMostLines(3);
     m_why = new WhyPanel(side);
     auto* below = new QSplitter(Qt::Horizontal, side);
     below->addWidget(m_why);

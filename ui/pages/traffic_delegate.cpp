@@ -69,7 +69,9 @@ void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModel
 }
 
 bool TrafficDelegate::isFitted(const QModelIndex& index) const {
-    return index.column() == TrafficModel::SummaryColumn;
+    const int column = index.column();
+    return column == TrafficModel::ApiColumn || column == TrafficModel::ErrorColumn ||
+           column == TrafficModel::SummaryColumn;
 }
 
 }  // namespace brokerscope

@@ -21,6 +21,10 @@ void FittingDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
     const QRect area =
         style.subElementRect(QStyle::SE_ItemViewItemText, &cell, cell.widget).adjusted(margin, 0, -margin, 0);
+    if (cell.fontMetrics.horizontalAdvance(cell.text) < area.width()) {
+        style.drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);  // on the line of its neighbours
+        return;
+    }
     const FittedText text = FittedText::in(area.size(), std::exchange(cell.text, {}), cell.font);
     style.drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
     painter->save();
