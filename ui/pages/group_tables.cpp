@@ -10,13 +10,13 @@
 #include "ui/style/metrics.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QCheckBox>
 #include <QHeaderView>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStackedWidget>
@@ -38,24 +38,14 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     setFrameShape(QFrame::StyledPanel);
     m_choice->setAccessibleName(tr("Table"));
     m_title->addBefore(m_choice);
-    m_memberTable =
-        makeTable(*m_members, tr("Members"),
-                  {QStringLiteral("consumer-app-12"), QStringLiteral("100.100.100.100"), QStringLiteral("Generation"),
-                   QStringLiteral("UNREVOKED_PARTITIONS"), QStringLiteral("9 999"), QStringLiteral("orders 0-5,7-11"),
-                   QStringLiteral("orders 0-5,7-11")});
+    m_memberTable = makeTable(*m_members, tr("Members"));
+    // States are long words, and mostly the same.
+    m_memberTable->horizontalHeader()->moveSection(MembersModel::StateColumn, MembersModel::CurrentColumn);
     m_stack->addWidget(m_memberTable);
     m_stack->addWidget(makeAssignment());
-    m_rebalanceTable =
-        makeTable(*m_rebalances, tr("Rebalances"),
-                  {QStringLiteral("999"), QStringLiteral("00:00:00.000"), QStringLiteral("at least 999 ms"),
-                   QStringLiteral("consumer-app-12 session timed out"), QStringLiteral("9 999"),
-                   QStringLiteral("Unowned up to")});
+    m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
     m_stack->addWidget(m_rebalanceTable);
-    m_stack->addWidget(
-        makeTable(*m_lag, tr("Lag of each partition"),
-                  {QStringLiteral("long-topic-name-100"), QStringLiteral("999 999 999"), QStringLiteral("999 999 999"),
-                   QStringLiteral("999 999 999"), QStringLiteral("999 999"), QStringLiteral("Up to stable"),
-                   QStringLiteral("+99 999.9/s"), QStringLiteral("+99 999.9/s")}));
+    m_stack->addWidget(makeTable(*m_lag, tr("Lag of each partition")));
     m_inspector = new Inspector(registry, this);
     m_inspector->setEmptyText(tr("Choose an interval of the timeline and press Enter, or follow a link of the story, "
                                  "to see the raw exchange or record here."));
@@ -64,20 +54,20 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
     layout->addWidget(m_title);
+    m_lagProblem = new QLabel(this);
+    m_lagProblem->setTextFormat(Qt::PlainText);
+    m_lagProblem->setWordWrap(true);
+    m_lagProblem->setMargin(Metrics::Spacing);
+    layout->addWidget(m_lagProblem);
     layout->addWidget(m_stack, 1);
     setUpChoices();
     showTable();
 }
 
-QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name, const QStringList& usualTexts) {
+QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name) {
     QTableView* table = makePlainTable(model, name, this);
     table->setFrameShape(QFrame::NoFrame);
-    followFont(*table, [table, usualTexts] {
-        const QFontMetrics metrics = table->fontMetrics();
-        for (int column = 0; column < usualTexts.size(); ++column) {
-            table->setColumnWidth(column, metrics.horizontalAdvance(usualTexts[column]) + Metrics::CellRoom);
-        }
-    });
+    growColumns(*table);
     return table;
 }
 
@@ -98,9 +88,7 @@ QWidget* GroupTables::makeAssignment() {
     row->addWidget(m_pin);
     row->addWidget(m_onlyDifferences);
     row->addStretch(1);
-    m_assignmentTable = makeTable(
-        *m_assignment, tr("Assignment"),
-        {QStringLiteral("long-topic-name-100"), QStringLiteral("consumer-app-12"), QStringLiteral("consumer-app-12")});
+    m_assignmentTable = makeTable(*m_assignment, tr("Assignment"));
     auto* layout = new QVBoxLayout(page);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -256,14 +244,14 @@ void GroupTables::updateRemark() {
                                tr("rebalances seen"));
             break;
         case Table::Lag:
-            remark = m_lag->problem().empty()
-                         ? m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not read")
-                         : QString::fromStdString(m_lag->problem());
+            remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not read");
+            m_lagProblem->setText(QString::fromStdString(m_lag->problem()));
             break;
         case Table::Evidence:
             break;
     }
     m_title->setFacts(remark);
+    m_lagProblem->setVisible(table() == Table::Lag && !m_lag->problem().empty());
 }
 
 void GroupTables::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {

@@ -11,6 +11,7 @@
 
 class QAbstractItemModel;
 class QCheckBox;
+class QLabel;
 class QPushButton;
 class QStackedWidget;
 class QTableView;
@@ -67,7 +68,7 @@ Q_SIGNALS:
     void pathHovered(const QString& text);
 
 private:
-    QTableView* makeTable(QAbstractItemModel& model, const QString& name, const QStringList& usualTexts);
+    QTableView* makeTable(QAbstractItemModel& model, const QString& name);
     QWidget* makeAssignment();
     void setUpChoices();
     void showTable();
@@ -90,6 +91,7 @@ private:
     SegmentedControl* m_choice = nullptr;
     SegmentedControl* m_comparison = nullptr;
     QPushButton* m_pin = nullptr;
+    QLabel* m_lagProblem = nullptr;
     QCheckBox* m_onlyDifferences = nullptr;
     QStackedWidget* m_stack = nullptr;
     QTableView* m_memberTable = nullptr;

@@ -5,6 +5,10 @@
 
 #include <QHeaderView>
 #include <QScrollBar>
+#include <QTimer>
+
+#include <algorithm>
+#include <vector>
 
 namespace brokerscope {
 
@@ -58,6 +62,33 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
         table->horizontalHeader()->setFixedHeight(headerHeight());
     });
     return table;
+}
+
+void growColumns(QTableView& table) {
+    constexpr int kMostLetters = 40;
+    QHeaderView* const header = table.horizontalHeader();
+    header->setResizeContentsPrecision(0);
+    auto* const soon = new QTimer(&table);
+    soon->setSingleShot(true);
+    QObject::connect(soon, &QTimer::timeout, &table, [&table, header, given = std::vector<int>()]() mutable {
+        given.resize(static_cast<std::size_t>(header->count()));
+        const int most = kMostLetters * table.fontMetrics().averageCharWidth();
+        for (int column = 0; column < header->count(); ++column) {
+            int& width = given[static_cast<std::size_t>(column)];
+            if (width == 0 || width == table.columnWidth(column)) {
+                const int cells = static_cast<QAbstractItemView&>(table).sizeHintForColumn(column) + Metrics::Spacing;
+                width = std::max({width, header->sectionSizeHint(column), std::min(cells, most)});
+                table.setColumnWidth(column, width);
+            }
+        }
+    });
+    const auto later = [soon] { soon->start(); };
+    QObject::connect(table.model(), &QAbstractItemModel::modelReset, soon, later);
+    QObject::connect(table.model(), &QAbstractItemModel::rowsInserted, soon, later);
+    QObject::connect(table.model(), &QAbstractItemModel::dataChanged, soon, later);
+    QObject::connect(table.model(), &QAbstractItemModel::headerDataChanged, soon, later);
+    QObject::connect(table.verticalScrollBar(), &QScrollBar::valueChanged, soon, later);
+    followFont(table, later);
 }
 
 }  // namespace brokerscope
