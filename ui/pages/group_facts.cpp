@@ -52,7 +52,6 @@ QString groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline
         if (listing->lag >= 0) {
             facts.append(QCoreApplication::translate("GroupFacts", "lag %1").arg(grouped(listing->lag)));
         }
-        facts.append(QString::fromStdString(listing->row.problem));
     }
     if (timeline != nullptr && nowMs > timeline->firstMs) {
         facts.append(rebalanceCount(*timeline, nowMs));

@@ -27,6 +27,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -121,6 +122,8 @@ QWidget* GroupsPage::makeGroupSide() {
     auto* timeline = new QVBoxLayout(above);
     timeline->setContentsMargins(0, 0, 0, 0);
     timeline->setSpacing(Metrics::Spacing / 2);
+    m_problemBar = new MessageBar(above);
+    timeline->addWidget(m_problemBar);
     timeline->addWidget(m_view, 1);
     timeline->addWidget(m_noNews, 1);
     timeline->addWidget(m_lag);
@@ -388,8 +391,15 @@ void GroupsPage::refreshStory() {
 }
 
 void GroupsPage::refreshFacts() {
-    m_bar->setGroup(QString::fromStdString(m_group),
-                    groupFacts(model().listing(model().indexOf(m_group)), current().get(), nowMs()));
+    const GroupListing* listing = model().listing(model().indexOf(m_group));
+    m_bar->setGroup(QString::fromStdString(m_group), groupFacts(listing, current().get(), nowMs()));
+    const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
+    if (m_problem.empty()) {
+        m_problemBar->clear();
+    } else if (m_problem != before) {
+        m_problemBar->showMessage(StatusKind::Warning,
+                                  tr("The group cannot be described: %1").arg(QString::fromStdString(m_problem)));
+    }
 }
 
 void GroupsPage::updateShown() {

@@ -122,6 +122,8 @@ private:
     std::unique_ptr<GroupLags> m_lags;
     EmptyPage* m_noNews = nullptr;  // in place of the timeline
     ElidedLabel* m_sources = nullptr;
+    MessageBar* m_problemBar = nullptr;
+    std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
     WhyPanel* m_why = nullptr;
     GroupTables* m_tables = nullptr;
     QSplitter* m_columns = nullptr;

@@ -365,5 +365,21 @@ TEST_F(GroupsOfFiles, aFileWithoutThemIsSaid) {
     page.setFeed(nullptr);
 }
 
+TEST_F(GroupsPageTest, whyAGroupIsNotDescribedStandsAboveItsTimeline) {
+    StoryFeed feed;
+    showPayments(feed, {});
+    const auto isSaid = [this] {
+        return std::ranges::any_of(page.findChildren<MessageBar*>(), [](const MessageBar* bar) {
+            return bar->isVisible() && bar->cause().endsWith(u"not allowed");
+        });
+    };
+    GroupListing refused = listingOf("payments-app", GroupType::Consumer, "Stable", 3);
+    refused.row.problem = "not allowed";
+    feed.list({refused});
+    EXPECT_TRUE(isSaid());
+    listAll(feed);
+    EXPECT_FALSE(isSaid());
+}
+
 }  // namespace
 }  // namespace brokerscope
