@@ -159,7 +159,10 @@ void GroupSources::Builders::takeRefusals(const Exchange& exchange) {
         for (const NodeRef& one : name == kOffsetsTopic ? elementsField(topic, "partitions") : std::vector<NodeRef>()) {
             const auto partition = static_cast<std::int32_t>(integerField(one, "partitionIndex", -1));
             const auto code = static_cast<std::int16_t>(integerField(one, "errorCode", 0));
-            if (code != 0 && refused.insert(partition).second) {
+            // After a leader's move the same records are asked for again at once.
+            const ErrorCodeInfo* info = registry.errorCode(code);
+            const bool passes = info != nullptr && info->retriable;
+            if (code != 0 && !passes && refused.insert(partition).second) {
                 tellRecords(partition, partitions, exchange.times.wallMs, {refusalOf(code), false}, *out);
             } else if (code == 0 && refused.erase(partition) > 0) {
                 tellRecords(partition, partitions, exchange.times.wallMs, {std::string(), true}, *out);

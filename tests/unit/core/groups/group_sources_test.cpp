@@ -75,6 +75,8 @@ TEST(GroupSources, FetchAnswersThatRefuseAreBlindTimes) {
                               std::to_string(code) + R"(,"highWatermark":0,"records":null}]}]})",
                           ms, ms + 5);
     };
+    sources.exchange(fetched(6, 500), events);
+    EXPECT_TRUE(events.empty()) << "a leader that moves";
     sources.exchange(fetched(29, 1000), events);
     sources.exchange(fetched(29, 2000), events);
     ASSERT_EQ(events.size(), 1U);
