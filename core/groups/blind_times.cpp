@@ -1,0 +1,94 @@
+#include "core/groups/source_views.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+
+void SourceViews::takeSaid(const GroupEvent& event, const SourceBlind& blind) {
+    GroupCell& group = m_state.group;
+    const auto source = static_cast<std::size_t>(event.evidence.source);
+    const std::int64_t fromMs = std::min(event.earliestMs > 0 ? event.earliestMs : event.timeMs, event.timeMs);
+    if (blind.isOver && group.blindSince[source] < 0 && fromMs == event.timeMs) {
+        return;  // something was told meanwhile, which ended it
+    }
+    if (blind.isOver) {
+        endBlind(event, group.blindSince[source] >= 0 ? group.blindSince[source] : fromMs, blind.why);
+        return;
+    }
+    if (group.blindSince[source] >= 0) {
+        addBlindReason(event, blind.why);
+        return;
+    }
+    group.blindSince[source] = fromMs;
+    BlindInterval interval;
+    interval.span = {fromMs, kStillGoing, 0, Certainty::Blind};
+    interval.source = event.evidence.source;
+    interval.isTotal = isOnlyEye(source);
+    interval.why = blind.why;
+    m_state.journal.push(m_state.lanes.blind, std::move(interval));
+    m_state.conclude(BlindPeriod{fromMs, event.timeMs, blind.why, false}, event.evidence, Certainty::Blind);
+}
+
+// Another source that has ever said something, and is not blind itself, goes on looking.
+bool SourceViews::isOnlyEye(std::size_t source) const {
+    const GroupCell& group = m_state.group;
+    for (std::size_t other = 0; other < group.lastSaid.size(); ++other) {
+        const bool isLooking = group.lastSaid[other] >= 0 && group.blindSince[other] < 0;
+        if (other != source && isLooking && other != static_cast<std::size_t>(EventSource::Metadata)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// The position behind that source's interval that is open; 0: none is.
+std::size_t SourceViews::behindOpenBlind(EventSource source) const {
+    const auto& blind = m_state.lanes.blind;
+    std::size_t behind = blind.size();
+    while (behind > 0 && (blind[behind - 1].source != source || blind[behind - 1].span.toMs != kStillGoing)) {
+        --behind;
+    }
+    return behind;
+}
+
+// A broker that is back may refuse for good.
+void SourceViews::addBlindReason(const GroupEvent& event, const std::string& why) {
+    constexpr std::size_t kLongestReasons = 1'000;
+    auto& blind = m_state.lanes.blind;
+    const std::size_t behind = behindOpenBlind(event.evidence.source);
+    if (behind == 0 || blind[behind - 1].why.size() > kLongestReasons ||
+        blind[behind - 1].why.find(why) != std::string::npos) {
+        return;
+    }
+    BlindInterval& open = blind.change(behind - 1);
+    m_state.journal.add([&blind, position = behind - 1, before = open] { blind.change(position) = before; });
+    open.why += ", then " + why;
+    m_state.conclude(BlindPeriod{open.span.fromMs, event.timeMs, why, false}, event.evidence, Certainty::Blind);
+}
+
+void SourceViews::endBlind(const GroupEvent& event, std::int64_t fromMs, const std::string& why) {
+    GroupCell& group = m_state.group;
+    const auto source = static_cast<std::size_t>(event.evidence.source);
+    const bool isTotal = isOnlyEye(source);
+    auto& blind = m_state.lanes.blind;
+    const std::size_t behind = behindOpenBlind(event.evidence.source);
+    std::string words = why;
+    if (group.blindSince[source] >= 0 && behind > 0) {
+        BlindInterval& open = blind.change(behind - 1);
+        m_state.journal.add([&blind, position = behind - 1, before = open] { blind.change(position) = before; });
+        open.span.toMs = event.timeMs;
+        open.isTotal = isTotal;
+        words = words.empty() ? open.why : words;
+    } else {
+        BlindInterval interval;
+        interval.span = {fromMs, event.timeMs, 0, Certainty::Blind};
+        interval.source = event.evidence.source;
+        interval.isTotal = isTotal;
+        interval.why = why;
+        m_state.journal.push(blind, std::move(interval));
+    }
+    group.blindSince[source] = -1;
+    m_state.conclude(BlindPeriod{fromMs, event.timeMs, words, true}, event.evidence, Certainty::Blind);
+}
+
+}  // namespace brokerscope
