@@ -322,7 +322,7 @@ void RebalanceTracker::finish(bool isInterrupted) {
     if (m_state.isClassic() && rebalance.mode.empty()) {
         rebalance.mode = group.now.mode;  // it showed meanwhile
     }
-    rebalance.isUnseen = m_state.isBlindWithin(rebalance.span.fromMs, m_state.momentMs);
+    rebalance.isUnseen = m_state.isBlindWithin(rebalance.span.fromMs - rebalance.span.doubtMs, m_state.momentMs);
     rebalance.waitingFor.clear();
     rebalance.waitsAtMostUntilMs = -1;
     TimelineState& state = m_state;

@@ -284,6 +284,16 @@ TEST(DescribedRebalances, ABlindTimeHasEachOfItsReasonsOnce) {
     EXPECT_EQ(timeline.lanes().blind[0].why, "lost, then switched off");
 }
 
+TEST(DescribedRebalances, OneThatIsFoundAfterABlindTimeHasNoLength) {
+    GroupStory looks(GroupType::Consumer, EventSource::Describe);
+    looks.at(1'000).group("Stable", 2, 2).member(has("A", 2, {0})).roster({"A"});
+    looks.at(2'000).say(SourceBlind{"lost", false});
+    looks.at(9'000).since(1'000).group("Empty", 3, 3).roster({});
+    const GroupTimeline timeline = timelineOf(looks.events());
+    ASSERT_EQ(timeline.rebalances().size(), 1U) << dump(timeline);
+    EXPECT_EQ(timeline.rebalances()[0].durationMs(), -1);
+}
+
 TEST(DescribedRebalances, AStaticMemberThatIsBackIsNone) {
     GroupStory looks(GroupType::Classic, EventSource::Describe);
     MemberStatus member = has("s-1", -1, {0});
