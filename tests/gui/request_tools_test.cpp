@@ -319,10 +319,13 @@ TEST_F(ToolsOfARequest, AVariableThatIsTypedGetsTheValueOfTheEnvironment) {
     compose(api_key::kApiVersions, 3);
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("clientSoftwareName")),
                            QStringLiteral("{{name}}"));
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.clientId")),
+                           QStringLiteral("id-{{name}}"));
     m_page.send();
     ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Put their values in and send")));
     ASSERT_TRUE(QSignalSpy(&m_page, &ComposePage::answered).wait());
-    EXPECT_THAT(std::string(asText(m_page.request().frame())), ::testing::HasSubstr("of-the-file"));
+    EXPECT_THAT(std::string(asText(m_page.request().frame())),
+                ::testing::AllOf(::testing::HasSubstr("id-of-the-file"), ::testing::HasSubstr("\x0cof-the-file")));
 }
 
 TEST_F(ToolsOfARequest, ARepeatIsCancelledFromTheStatusLine) {

@@ -48,6 +48,25 @@ CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedReque
     return place;
 }
 
+bool hasVariables(const std::string& json) {
+    return json.find("{{") != std::string::npos;
+}
+
+std::string typedJson(const DraftModel& draft) {
+    return draftToJson(draft.writtenHeader(), -1).text + draftToJson(draft.body(), -1).text;
+}
+
+Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scope) {
+    const std::string json = draftToJson(typed, -1).text;
+    if (!hasVariables(json)) {
+        return typed.clone();
+    }
+    return CommentedJson::parse(json)
+        .and_then([&scope](const CommentedJson& text) { return expandJson(text, lookUpIn(scope)); })
+        .and_then([&typed](const JsonExpansion& expanded) { return draftFromJson(typed.spec, expanded.text); })
+        .map([](DraftWithRemarks read) { return std::move(read.draft); });
+}
+
 bool isOfOtherBroker(const ErrorFinding& error) {
     using namespace error_code;
     return error.code == kNotLeaderOrFollower || error.code == kLeaderNotAvailable || error.code == kNotCoordinator ||
@@ -261,26 +280,23 @@ RepeatWindow& RequestTools::repeat() {
 
 bool RequestTools::askAboutVariables() {
     DraftModel& draft = m_page.draft();
-    const std::string json =
-        draft.isEmpty() || m_page.isEditingBytes() ? std::string() : draftToJson(draft.body(), -1).text;
-    if (json.find("{{") == std::string::npos || json == m_asTyped) {
+    const std::string json = draft.isEmpty() || m_page.isEditingBytes() ? std::string() : typedJson(draft);
+    if (!hasVariables(json) || json == m_asTyped) {
         return false;
     }
     const VariableScope scope = m_page.collection().variables();
-    const auto body = std::make_shared<const Result<DraftWithRemarks>>(
-        CommentedJson::parse(json)
-            .and_then([&scope](const CommentedJson& typed) { return expandJson(typed, lookUpIn(scope)); })
-            .and_then(
-                [&draft](const JsonExpansion& expanded) { return draftFromJson(draft.body().spec, expanded.text); }));
+    const auto header = std::make_shared<const Result<ValueDraft>>(withValues(draft.writtenHeader(), scope));
+    const auto body = std::make_shared<const Result<ValueDraft>>(*header ? withValues(draft.body(), scope)
+                                                                         : tl::unexpected(header->error()));
     MessageBar& messages = m_page.messages();
     messages.showMessage(StatusKind::Info, tr("The request has variables."),
                          *body ? tr("Undo brings them back afterwards.")
                                : QString::fromStdString(body->error().text()));
     if (*body) {
         connect(messages.addAction(tr("Put their values in and send")), &QPushButton::clicked, this,
-                [this, &draft, body, json] {
-                    if (draftToJson(draft.body(), -1).text == json) {
-                        draft.adopt(draft.writtenHeader().clone(), (*body)->draft.clone(), draft.version());
+                [this, &draft, header, body, json] {
+                    if (typedJson(draft) == json) {
+                        draft.adopt((*header)->clone(), (*body)->clone(), draft.version());
                     }
                     m_page.send();
                 });
