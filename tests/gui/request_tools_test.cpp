@@ -394,6 +394,18 @@ TEST_F(ToolsOfARequest, TheQuestionNamesATopicThatIsGivenByItsId) {
     EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
 }
 
+TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {
+    compose(api_key::kApiVersions, 3);
+    auto* hex = m_page.request().findChild<HexView*>();
+    hex->goTo(10);
+    QTest::keyClicks(hex, QStringLiteral("z"));
+    EXPECT_FALSE(m_page.isEditingBytes());
+    QTest::keyClicks(hex, QStringLiteral("abcd"));
+    EXPECT_TRUE(m_page.isEditingBytes());
+    EXPECT_EQ(m_page.request().frame().at(10), 0xab);
+    EXPECT_EQ(m_page.request().frame().at(11), 0xcd);
+}
+
 }  // namespace
 
 }  // namespace brokerscope

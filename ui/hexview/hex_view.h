@@ -74,6 +74,7 @@ public:
     int heightOfRow() const { return m_geometry.sizes().rowHeight; }
 
 Q_SIGNALS:
+    void editingWanted();             // a byte is being typed: the key counts if setEditing(true) follows at once
     void byteHovered(qint64 offset);  // -1: none
     void byteSelected(quint64 offset);
     void rangeSelected(quint64 offset, quint64 length);  // more than one byte, or one after more

@@ -136,23 +136,25 @@ bool HexView::typeKey(const QKeyEvent& event) {
     const QString text = event.text();
     const bool isCommand =
         event.modifiers().testFlag(Qt::ControlModifier) || event.modifiers().testFlag(Qt::AltModifier);
-    if (!m_editing || m_selection.isEmpty() || isCommand || text.size() != 1) {
+    if (m_selection.isEmpty() || isCommand || text.size() != 1) {
         return false;
     }
     const std::uint64_t cursor = m_selection.cursor();
     const char16_t character = text.front().unicode();
+    const auto digit = hexDigit(character);
+    const bool fits = m_column == HexColumn::Text ? character >= 0x20 && character <= 0x7e : digit.has_value();
+    if (fits && !m_editing) {
+        Q_EMIT editingWanted();
+    }
+    if (!fits || !m_editing) {
+        return false;
+    }
     if (m_column == HexColumn::Text) {
-        if (character < 0x20 || character > 0x7e) {
-            return false;
-        }
         Q_EMIT byteEdited(cursor, static_cast<quint8>(character));
         goTo(cursor + 1);
         return true;
     }
-    const auto digit = hexDigit(character);
-    if (!digit) {
-        return false;
-    }
+
     const std::uint8_t old = (*m_bytes)[cursor];
     const bool low = m_lowDigitNext;
     const int value = low ? (old & 0xf0) | *digit : (*digit << 4) | (old & 0x0f);

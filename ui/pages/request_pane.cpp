@@ -101,6 +101,7 @@ void RequestPane::setUpBytes() {
     m_bytes->setTitle(tr("Request bytes"));
     connect(m_bytes, &BytesPane::pathHovered, this, &RequestPane::pathHovered);
     connect(&m_bytes->hexView(), &HexView::byteEdited, this, &RequestPane::replaceByte);
+    connect(&m_bytes->hexView(), &HexView::editingWanted, this, [this] { setEditingBytes(true); });
     connect(&m_link, &SelectionLink::selectionChanged, this, &RequestPane::followLink);
 }
 
