@@ -16,7 +16,6 @@ void SourceViews::takeSaid(const GroupEvent& event, const SourceBlind& blind) {
         return;
     }
     if (group.blindSince[source] >= 0) {
-        addBlindReason(event, blind.why);
         return;
     }
     group.blindSince[source] = fromMs;
@@ -49,21 +48,6 @@ std::size_t SourceViews::behindOpenBlind(EventSource source) const {
         --behind;
     }
     return behind;
-}
-
-// A broker that is back may refuse for good.
-void SourceViews::addBlindReason(const GroupEvent& event, const std::string& why) {
-    constexpr std::size_t kLongestReasons = 1'000;
-    auto& blind = m_state.lanes.blind;
-    const std::size_t behind = behindOpenBlind(event.evidence.source);
-    if (behind == 0 || blind[behind - 1].why.size() > kLongestReasons ||
-        blind[behind - 1].why.find(why) != std::string::npos) {
-        return;
-    }
-    BlindInterval& open = blind.change(behind - 1);
-    m_state.journal.add([&blind, position = behind - 1, before = open] { blind.change(position) = before; });
-    open.why += ", then " + why;
-    m_state.conclude(BlindPeriod{open.span.fromMs, event.timeMs, why, false}, event.evidence, Certainty::Blind);
 }
 
 void SourceViews::endBlind(const GroupEvent& event, std::int64_t fromMs, const std::string& why) {

@@ -153,7 +153,7 @@ void DescribeEvents::Last::describeGroup(const Exchange& exchange, std::int64_t 
     } else if (isCoordinatorTrouble(answer.errorCode)) {
         known->coordinatorSays(events, nowMs, answer.errorCode, whyOf(answer, type));
     } else if (answer.errorCode != 0) {
-        known->blind(events, nowMs, whyOf(answer, type));
+        known->refused(events, nowMs, whyOf(answer, type));
     } else if (type == GroupType::Classic && answer.status.state == kDead) {
         dead(exchange, nowMs, *known, answer, events);
     } else {

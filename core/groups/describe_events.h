@@ -25,7 +25,7 @@ namespace brokerscope {
 //   error 69           "other type" and "gone" differ by the message's text alone. Of another type: nothing is said,
 //                      since a list tells which; SourceBlind where the next answer is the same and no list has
 //   errors 14, 15, 16  CoordinatorSeen and SourceBlind until an answer comes; others (authorization, 35): SourceBlind
-//                      with the error's name
+//                      with the error's name, which ends one of an outage
 //   a late answer      after kStallMs or more: SourceBlind since the answer before
 //   ListGroups         state and type of each group; Unchanged of those that are listed alone
 //

@@ -36,15 +36,20 @@ bool DescribedGroup::repeats(const std::shared_ptr<const ByteBuffer>& bytes, Byt
     return isSameEntry;
 }
 
-// What every answer that shows the group begins with: the end of a blind time, and who gave it.
-void DescribedGroup::begin(EventList& events, std::int64_t nowMs, std::int32_t brokerId) {
+void DescribedGroup::endBlind(EventList& events, std::int64_t nowMs) {
     events.of(m_group, m_type);
     if (m_blindSinceMs) {
         events.at(nowMs, *m_blindSinceMs);
         events.say(SourceBlind{std::exchange(m_blindReasons, {}), true});
         m_blindWhy.clear();
         m_blindSinceMs.reset();
+        m_wasRefused = false;
     }
+}
+
+// What every answer that shows the group begins with: the end of a blind time, and who gave it.
+void DescribedGroup::begin(EventList& events, std::int64_t nowMs, std::int32_t brokerId) {
+    endBlind(events, nowMs);
     events.at(nowMs, m_lastMs.value_or(nowMs));
     if (brokerId >= 0 && brokerId != m_coordinator) {
         m_coordinator = brokerId;
@@ -126,6 +131,15 @@ void DescribedGroup::coordinatorSays(EventList& events, std::int64_t nowMs, std:
     blind(events, nowMs, std::move(why));
 }
 
+void DescribedGroup::refused(EventList& events, std::int64_t nowMs, std::string why) {
+    if (m_blindSinceMs && !m_wasRefused) {
+        endBlind(events, nowMs);
+        m_blindSinceMs = nowMs;
+    }
+    m_wasRefused = true;
+    blind(events, nowMs, std::move(why));
+}
+
 void DescribedGroup::blind(EventList& events, std::int64_t nowMs, std::string why) {
     m_bytes = nullptr;  // a refusal that is repeated is no group that is unchanged
     if (m_blindSinceMs && m_blindWhy == why) {
@@ -133,7 +147,6 @@ void DescribedGroup::blind(EventList& events, std::int64_t nowMs, std::string wh
     }
     if (!m_blindSinceMs) {
         m_blindSinceMs = m_lastMs.value_or(nowMs);
-        m_blindReasons.clear();
     }
     // One that was told before comes again and again while a broker starts.
     if (m_blindReasons.find(why) == std::string::npos) {

@@ -26,6 +26,9 @@ public:
     void unchanged(EventList& events, std::int64_t nowMs, std::int32_t brokerId);
     void observed(EventList& events, std::int64_t nowMs, std::int32_t brokerId, GroupType type, GroupAnswer answer);
     void coordinatorSays(EventList& events, std::int64_t nowMs, std::int16_t errorCode, std::string why);
+    // An error that does not pass by itself. The first one ends a blind time of another kind and begins its own, so
+    // that a broker which is back and refuses is not said to be away.
+    void refused(EventList& events, std::int64_t nowMs, std::string why);
     void blind(EventList& events, std::int64_t nowMs, std::string why);
     void gone(EventList& events, std::int64_t nowMs, std::string words);
     // There was no group at all then: who is shown first has joined since.
@@ -37,6 +40,7 @@ public:
     void listed(EventList& events, std::int64_t nowMs, GroupType type, std::string state, std::string protocolType);
 
 private:
+    void endBlind(EventList& events, std::int64_t nowMs);
     void begin(EventList& events, std::int64_t nowMs, std::int32_t brokerId);
     bool tellMembers(EventList& events, std::vector<MemberStatus> members, bool isWhole);
     void becomes(GroupType type);
@@ -53,6 +57,7 @@ private:
     std::optional<std::int64_t> m_blindSinceMs;
     std::string m_blindReasons;  // all of the present blind time, in their order
     std::string m_blindWhy;
+    bool m_wasRefused = false;  // in the present blind time
     GroupStatus m_status;
     std::map<std::string, MemberStatus, std::less<>> m_members;
     OpenedMembers m_opened;

@@ -68,7 +68,6 @@ private:
     void noteLook(const GroupEvent& event);
     bool isOnlyEye(std::size_t source) const;
     std::size_t behindOpenBlind(EventSource source) const;
-    void addBlindReason(const GroupEvent& event, const std::string& why);
     void endBlind(const GroupEvent& event, std::int64_t fromMs, const std::string& why);
     void hint(const GroupEvent& event, GroupReason reason, MemberIndex member, const std::string& words = {},
               bool isWeak = false);

@@ -1,5 +1,6 @@
 #include "core/groups/group_sources.h"
 
+#include "group_story.h"
 #include "tests/support/group_exchanges.h"
 
 #include <gtest/gtest.h>
@@ -178,6 +179,29 @@ TEST(GroupSources, ARefusalLastsHoweverOftenItIsRepeated) {
         ASSERT_TRUE(std::holds_alternative<SourceBlind>(events.back().said)) << code;
         EXPECT_FALSE(std::get<SourceBlind>(events.back().said).isOver) << code;
     }
+}
+
+TEST(GroupSources, ARefusalAfterAnOutageIsABlindTimeOfItsOwn) {
+    GroupSources sources(SchemaRegistry::embedded(), {});
+    std::vector<GroupEvent> events;
+    sources.exchange(toldExchanges()[1], events);
+    sources.describeBlind({"g"}, 2'000, "lost", events);
+    std::int64_t ms = 2'000;
+    for (const int code : {14, 30, 35, 30}) {
+        ms += 1'000;
+        const std::string refusal = fmt::format(R"({{"groups":[{{"groupId":"g","errorCode":{}}}]}})", code);
+        Exchange refused = exchangeOf("DescribeGroups", 6, "{}", refusal, ms - 1, ms);
+        refused.id = static_cast<ExchangeId>(ms);
+        sources.exchange(refused, events);
+    }
+    const GroupTimeline timeline = stories::timelineOf(events);
+    const auto& blind = timeline.lanes().blind;
+    ASSERT_EQ(blind.size(), 2U);
+    EXPECT_EQ(blind[0].why, "lost");
+    EXPECT_EQ(blind[0].span.toMs, 4'000);
+    EXPECT_EQ(blind[1].why, "GROUP_AUTHORIZATION_FAILED (30): the operation DESCRIBE on the group is not allowed");
+    EXPECT_EQ(blind[1].span.fromMs, 4'000);
+    EXPECT_EQ(blind[1].span.toMs, kStillGoing);
 }
 
 }  // namespace

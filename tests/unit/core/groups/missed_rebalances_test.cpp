@@ -275,15 +275,6 @@ TEST(DescribedRebalances, WhatMovedIsNotKnownBesideAnAssignmentThatCannotBeRead)
     EXPECT_FALSE(timeline.rebalances()[2].hasRawAssignments);
 }
 
-TEST(DescribedRebalances, ABlindTimeHasEachOfItsReasonsOnce) {
-    GroupStory looks(GroupType::Consumer, EventSource::Describe);
-    looks.at(1'000).group("Stable", 2, 2).at(2'000).say(SourceBlind{"lost", false});
-    looks.at(3'000).say(SourceBlind{"switched off", false}).at(4'000).say(SourceBlind{"lost", false});
-    const GroupTimeline timeline = timelineOf(looks.events());
-    ASSERT_EQ(timeline.lanes().blind.size(), 1U);
-    EXPECT_EQ(timeline.lanes().blind[0].why, "lost, then switched off");
-}
-
 TEST(DescribedRebalances, OneThatIsFoundAfterABlindTimeHasNoLength) {
     GroupStory looks(GroupType::Consumer, EventSource::Describe);
     looks.at(1'000).group("Stable", 2, 2).member(has("A", 2, {0})).roster({"A"});
