@@ -231,6 +231,12 @@ void DescribeEvents::blind(std::string_view group, std::int64_t nowMs, std::stri
     }
 }
 
+void DescribeEvents::forget(std::string_view group) {
+    if (const auto known = m_last->groups.find(group); known != m_last->groups.end()) {
+        known->second.forget();
+    }
+}
+
 void DescribeEvents::noGroups(std::int64_t thenMs) {
     m_last->noGroupsMs = thenMs;
 }

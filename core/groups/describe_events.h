@@ -45,6 +45,8 @@ public:
     bool take(const Exchange& exchange, std::vector<GroupEvent>& events);
     // The group could not be asked between the last answer and now (ms since 1970).
     void blind(std::string_view group, std::int64_t nowMs, std::string_view why, std::vector<GroupEvent>& events);
+    // Another source says that the group was deleted: an answer that is as those before is of a new one.
+    void forget(std::string_view group);
     // The cluster had no __consumer_offsets then (ms since 1970), and so no group.
     void noGroups(std::int64_t thenMs);
     // Unknown: no list named the group yet.

@@ -38,13 +38,14 @@ public:
     void hasOtherType(EventList& events, std::int64_t nowMs, std::string why);
     // A list names the group, with what is new in it. Type Unknown: the list has no types (before version 5).
     void listed(EventList& events, std::int64_t nowMs, GroupType type, std::string state, std::string protocolType);
+    // What the answers said counts no more: the next one is told whole.
+    void forget();
 
 private:
     void endBlind(EventList& events, std::int64_t nowMs);
     void begin(EventList& events, std::int64_t nowMs, std::int32_t brokerId);
     bool tellMembers(EventList& events, std::vector<MemberStatus> members, bool isWhole);
     void becomes(GroupType type);
-    void forget();
 
     std::string m_group;
     GroupType m_type = GroupType::Unknown;

@@ -44,6 +44,12 @@ private:
     GroupRow& m_row;
 };
 
+// A group of offsets alone is made anew by a commit.
+bool showsGroup(const GroupEvent& event) {
+    const auto* commit = std::get_if<OffsetsCommitted>(&event.said);
+    return std::holds_alternative<GroupStatus>(event.said) || (commit != nullptr && commit->errorCode == 0);
+}
+
 }  // namespace
 
 bool GroupRows::markDeleted(const std::string& group) {
@@ -71,7 +77,7 @@ bool GroupRows::take(std::span<const GroupEvent> events) {
         const auto [found, isNew] = m_rows.try_emplace(event.group);
         const GroupRow before = found->second;
         if (before.state == kDeletedGroup) {
-            if (!std::holds_alternative<GroupStatus>(event.said)) {
+            if (!showsGroup(event)) {
                 continue;
             }
             std::erase(m_deleted, event.group);

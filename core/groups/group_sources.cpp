@@ -213,6 +213,7 @@ void GroupSources::Builders::learnTopics(const GroupEvent& event) {
         subscriptions.erase(event.group);
         coordinators.erase(event.group);
         metadata.forget(event.group);
+        describe.forget(event.group);
     }
 }
 

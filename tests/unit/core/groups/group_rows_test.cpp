@@ -63,5 +63,13 @@ TEST(GroupRows, SayWhyDescribeTellsNothingUntilItTellsAgain) {
     EXPECT_EQ(rows.rows().at("g").problem, "");
 }
 
+TEST(GroupRows, ACommitMakesAGroupAnew) {
+    GroupRows rows;
+    rows.take(std::vector{rowEvent("g", stateOf("Empty")), rowEvent("g", GroupGone{}), rowEvent("g", Unchanged{})});
+    EXPECT_EQ(rows.rows().at("g").state, "deleted");
+    EXPECT_TRUE(rows.take(std::vector{rowEvent("g", OffsetsCommitted{})}));
+    EXPECT_EQ(rows.rows().at("g").state, "");
+}
+
 }  // namespace
 }  // namespace brokerscope

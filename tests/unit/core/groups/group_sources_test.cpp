@@ -2,6 +2,7 @@
 
 #include "group_story.h"
 #include "tests/support/group_exchanges.h"
+#include "tests/unit/core/internal_topics/group_values.h"
 
 #include <gtest/gtest.h>
 
@@ -202,6 +203,20 @@ TEST(GroupSources, ARefusalAfterAnOutageIsABlindTimeOfItsOwn) {
     EXPECT_EQ(blind[1].why, "GROUP_AUTHORIZATION_FAILED (30): the operation DESCRIBE on the group is not allowed");
     EXPECT_EQ(blind[1].span.fromMs, 4'000);
     EXPECT_EQ(blind[1].span.toMs, kStillGoing);
+}
+
+TEST(GroupSources, AGroupThatIsMadeAnewBetweenTwoLooksIsToldAnew) {
+    GroupSources sources(SchemaRegistry::embedded(), {});
+    std::vector<GroupEvent> events;
+    sources.exchange(toldExchanges()[1], events);
+    testing::WrittenBatch batch;
+    batch.records = {testing::classic(1, {}), testing::gone(2)};
+    sources.records(0, batch.at(0), events);
+    ASSERT_TRUE(std::holds_alternative<GroupGone>(events.back().said));
+    events.clear();
+    sources.exchange(toldExchanges()[1], events);
+    ASSERT_FALSE(events.empty());
+    EXPECT_TRUE(std::holds_alternative<GroupStatus>(events.front().said));
 }
 
 }  // namespace
