@@ -64,15 +64,13 @@ std::string slowestText(const RebalanceFinished& fact) {
 }
 
 std::string movedText(const RebalanceFinished& fact) {
-    if (fact.hasRawAssignments) {
-        return "; what moved is not known: assignments cannot be read";
-    }
     if (fact.moved.empty()) {
-        return "; nothing moved";
+        return fact.hasRawAssignments ? "; what moved is not known: assignments cannot be read" : "; nothing moved";
     }
     const auto length = [](const PartitionMove& move) { return std::pair(move.unownedMs, move.atLeastMs); };
     const auto longest = std::ranges::max_element(fact.moved, {}, length);
-    return fmt::format("; {} moved, longest unowned {} {}", fact.moved.size(), partitionLabel(longest->partition),
+    return fmt::format("; {}{} moved, longest unowned {} {}", fact.hasRawAssignments ? "at least " : "",
+                       fact.moved.size(), partitionLabel(longest->partition),
                        unownedText(longest->unownedMs, longest->atLeastMs));
 }
 

@@ -59,7 +59,8 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
                  const EventTextOptions& options) {
     const std::size_t most = options.mostPartitions == 0 ? rebalance.moved.size() : options.mostPartitions;
     if (rebalance.hasRawAssignments) {
-        out += "  what moved is not known: assignments cannot be read\n";
+        out += rebalance.moved.empty() ? "  what moved is not known: assignments cannot be read\n"
+                                       : "  more may have moved: some assignments cannot be read\n";
     } else if (rebalance.moved.empty()) {
         out += "  nothing moved\n";
     }
@@ -243,6 +244,7 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
                                   memberName(facts.lanes, move.to), move.unownedMs, move.certainty, move.atLeastMs});
     }
     finished.mode = rebalance.mode;
+    finished.hasRawAssignments = rebalance.hasRawAssignments;
     return finished;
 }
 

@@ -132,8 +132,11 @@ QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
         case WhyColumn:
             return why(rebalance);
         case MovedColumn:
-            return rebalance.hasRawAssignments ? QStringLiteral("?")
-                                               : grouped(static_cast<std::int64_t>(rebalance.moved.size()));
+            if (rebalance.hasRawAssignments && rebalance.moved.empty()) {
+                return QStringLiteral("?");
+            }
+            return (rebalance.hasRawAssignments ? QStringLiteral("≥ ") : QString()) +
+                   grouped(static_cast<std::int64_t>(rebalance.moved.size()));
         case UnownedColumn: {
             const MovedPartition* longest = longestUnowned(rebalance);
             const bool isKnown = longest != nullptr && std::max(longest->unownedMs, longest->atLeastMs) >= 0;

@@ -122,7 +122,7 @@ private:
     }
 
     void moves() {
-        if (m_rebalance.hasRawAssignments) {
+        if (m_rebalance.hasRawAssignments && m_rebalance.moved.empty()) {
             add(QCoreApplication::translate("RebalanceStory", "Moved"),
                 QCoreApplication::translate("RebalanceStory", "not known: assignments cannot be read"));
             return;
@@ -140,8 +140,10 @@ private:
             ways[{moved.from, moved.to}].push_back(moved.partition);
         }
         const auto active = std::ranges::count(m_lanes.partitions, TaskRole::Active, &PartitionLane::role);
-        add(QCoreApplication::translate("RebalanceStory", "Moved %1 of %2")
-                .arg(grouped(static_cast<std::int64_t>(distinct.size())), grouped(active)),
+        const QString title = m_rebalance.hasRawAssignments
+                                  ? QCoreApplication::translate("RebalanceStory", "Moved at least %1 of %2")
+                                  : QCoreApplication::translate("RebalanceStory", "Moved %1 of %2");
+        add(title.arg(grouped(static_cast<std::int64_t>(distinct.size())), grouped(active)),
             partsText(ways, [this](const auto& way, const auto& partitions) {
                 return QStringLiteral("%1  %2 → %3")
                     .arg(partitionsText(partitions), memberText(m_lanes, way.first), memberText(m_lanes, way.second));

@@ -83,6 +83,10 @@ TEST(GroupEventText, Rebalances) {
     EXPECT_EQ(wordsOf(finished),
               "rebalance 3 ended after 1 916 ms: c-3 joined; 2 moved, longest unowned orders-0 1 916 "
               "ms; waited longest for c-1 (revoke 1 604 ms)");
+    finished.hasRawAssignments = true;
+    EXPECT_NE(wordsOf(finished).find("; at least 2 moved, "), std::string::npos);
+    finished.moved.clear();
+    EXPECT_NE(wordsOf(finished).find("; what moved is not known"), std::string::npos);
 }
 
 TEST(GroupEventText, TenThousandMovedPartitionsAreOneLine) {

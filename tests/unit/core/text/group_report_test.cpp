@@ -250,5 +250,13 @@ TEST(GroupReport, ARealTimeline) {
     EXPECT_NE(report.find("\nViolations: 0\n"), std::string::npos) << report;
 }
 
+TEST(GroupReport, BesideAssignmentsThatCannotBeReadMoreMayHaveMoved) {
+    Sample sample;
+    sample.rebalances.change(0).hasRawAssignments = true;
+    const std::string text = rebalanceText(sample.facts(), sample.rebalances[0]);
+    EXPECT_NE(text.find("more may have moved: some assignments cannot be read\n  orders-3: a -> b"), std::string::npos);
+    EXPECT_NE(timelineJson(sample.facts()).find(R"("undecoded":)"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace brokerscope
