@@ -67,7 +67,9 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
 void growColumns(QTableView& table) {
     constexpr int kMostLetters = 40;
     QHeaderView* const header = table.horizontalHeader();
-    header->setResizeContentsPrecision(0);
+    // Not 0, for the rows in view: of a table that is hidden Qt would measure them all.
+    constexpr int kMostRows = 50;
+    header->setResizeContentsPrecision(kMostRows);
     auto* const soon = new QTimer(&table);
     soon->setSingleShot(true);
     QObject::connect(soon, &QTimer::timeout, &table, [&table, header, given = std::vector<int>()]() mutable {

@@ -7,8 +7,8 @@ namespace brokerscope {
 // A table in the manner of the window: rows of the common height, no grid, whole rows selected, the last column takes
 // what is left. The model is not owned. GUI thread.
 QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent);
-// Its columns begin as wide as their headings and grow, up to some 40 letters, with the rows in view. They never
-// shrink, so that they stand still while rows change; one that the user has sized is left alone.
+// Its columns begin as wide as their headings and grow, up to some 40 letters, with the rows in and near view. They
+// never shrink, so that they stand still while rows change; one that the user has sized is left alone.
 void growColumns(QTableView& table);
 
 }  // namespace brokerscope

@@ -23,6 +23,18 @@ TEST(PlainTable, columnsGrowWithTheirTextsButForThoseOfTheUser) {
     EXPECT_EQ(table->columnWidth(1), 77);
 }
 
+TEST(PlainTable, aHiddenOneDoesNotMeasureAllItsRows) {
+    QStandardItemModel model(5'000, 2);
+    const std::unique_ptr<QTableView> table(makePlainTable(model, {}, nullptr));
+    growColumns(*table);
+    const QString name = QStringLiteral("a member with a long name");
+    model.setData(model.index(0, 0), name);
+    model.setData(model.index(4'000, 0), name + name);
+    const int width = table->fontMetrics().horizontalAdvance(name);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return table->columnWidth(0) > width; }));
+    EXPECT_LT(table->columnWidth(0), width * 5 / 4);
+}
+
 }  // namespace
 
 }  // namespace brokerscope
