@@ -138,7 +138,7 @@ void TopicFiles::readExchanges(const std::string& path) {
     const auto give = [&] {
         CaptureOutput output = (*source)->take();
         for (const CaptureDiagnostic& remark : output.diagnostics) {
-            if (remark.diagnostic.severity == Severity::Error) {
+            if (isLoss(remark)) {
                 worsen(m_context.fail(kDataError, path + ": " + captureRemarkLine(remark)));
             } else if (remark.diagnostic.severity == Severity::Warning) {
                 m_context.remark("bscope: " + path + ": " + captureRemarkLine(remark));

@@ -484,6 +484,11 @@ TEST(Capture, MoreThanAWindowThatIsMissingIsAGapAndReadingGoesOn) {
     EXPECT_EQ(linesWith(run.out, "Metadata v1, "), 3u) << run.out;
     EXPECT_EQ(linesWith(run.out, "!"), 0u) << run.out;
     EXPECT_THAT(run.err, HasSubstr("1500000000 bytes not captured"));
+
+    const std::filesystem::path file = temporaryPath("gap.pcap");
+    std::ofstream(file, std::ios::binary) << asInput(talk);
+    EXPECT_EQ(runBscope({"groups", "watch", "--file", file.string()}).status, 1) << "whoever reads it";
+    std::filesystem::remove(file);
 }
 
 TEST(Capture, WithoutKafkaOneRemarkClosesIt) {
