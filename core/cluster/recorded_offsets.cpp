@@ -4,6 +4,7 @@
 #include "core/cluster/offset_fetch.h"
 #include "core/cluster/share_offsets.h"
 #include "core/schema/api_keys.h"
+#include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -44,6 +45,9 @@ void RecordedOffsets::finish(std::vector<TimedOffsets>& told) {
 void RecordedOffsets::begin(const Exchange& exchange, std::vector<GroupOffsets> groups,
                             std::vector<TimedOffsets>& told) {
     for (GroupOffsets& offsets : groups) {
+        if (isCoordinatorTrouble(offsets.errorCode)) {
+            continue;  // it was asked again
+        }
         if (offsets.group.empty()) {
             offsets.group = textField(bodyOf(requestTree(m_registry, exchange, {}, m_limits)), "groupId").value_or("");
         }
@@ -70,8 +74,14 @@ void RecordedOffsets::takeEnds(const Exchange& exchange) {
             const auto& ends = listed[partition.topic];
             const auto end = ends.find(partition.partition);
             std::int64_t& known = isStable ? partition.lastStable : partition.logEnd;
-            if (known < 0 && end != ends.end() && end->second.errorCode == 0) {
+            if (known >= 0 || end == ends.end()) {
+                continue;
+            }
+            if (end->second.errorCode == 0) {
                 known = end->second.offset;
+                partition.endProblem.clear();
+            } else {
+                partition.endProblem = m_registry.errorName(end->second.errorCode);
             }
         }
     }

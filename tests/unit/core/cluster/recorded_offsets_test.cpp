@@ -53,6 +53,16 @@ TEST_F(RecordedOffsetsTest, WhatAMemberAsksIsNotTheLagOfItsGroup) {
     EXPECT_TRUE(told.empty());
 }
 
+TEST_F(RecordedOffsetsTest, ErrorsAreToldAsTheWatchWasToldThem) {
+    give("OffsetFetch", R"({"groupId":"g","topics":null})", R"({"errorCode":14})", 900);
+    committed(1'000, 10);
+    give("ListOffsets", R"({"topics":[{"name":"t","partitions":[{"timestamp":-1}]}]})",
+         R"({"topics":[{"name":"t","partitions":[{"errorCode":29}]}]})", 1'010);
+    offsets.finish(told);
+    ASSERT_EQ(told.size(), 1U) << "a coordinator that loads is asked again";
+    EXPECT_EQ(told[0].offsets.partitions.at(0).endProblem, "TOPIC_AUTHORIZATION_FAILED (29)");
+}
+
 }  // namespace
 
 }  // namespace brokerscope
