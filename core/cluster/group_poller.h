@@ -24,11 +24,12 @@ namespace brokerscope {
 // A broker lists the groups that it coordinates, so that a list tells coordinators too; groups that were named and that
 // no list has are looked for with FindCoordinator, once __consumer_offsets is there: a broker that is asked before
 // makes that topic. One request a broker, API and tick: all groups of a type that are due go into one. Trouble (a
-// broker away, NOT_COORDINATOR, a coordinator that loads) is tried again every 100 ms with new metadata and lists; what
-// does not decode, is refused or not served at the next regular time. It never ends the poll, and whatever cannot be
-// asked is told as Blind: at once, but a coordinator that is not ready, or does not list for that reason, once that has
-// lasted for a second. Lists are not missed where groups were named, nor are the configurations of groups, which only
-// say how long sessions are. Times are steady-clock ns. Not thread safe.
+// broker away, NOT_COORDINATOR, a coordinator that loads) is tried again every 100 ms with new metadata and lists, a
+// broker that stays away less often (ReconnectBackoff); what does not decode, is refused or not served at the next
+// regular time. It never ends the poll, and whatever cannot be asked is told as Blind: at once, but a coordinator that
+// is not ready, or does not list for that reason, once that has lasted for a second. Lists are not missed where groups
+// were named, nor are the configurations of groups, which only say how long sessions are. Times are steady-clock ns.
+// Not thread safe.
 class GroupPoller {
 public:
     struct Context {
