@@ -160,10 +160,10 @@ std::vector<std::string> LiveGroupsFeed::groupsToAsk() {
     if (!m_watched.empty()) {
         groups.push_back(m_watched);
     }
-    for (std::size_t count = 0; count < std::min(kLagTurn, m_listed.size()); ++count) {
-        const std::string& group = m_listed[m_lagTurn++ % m_listed.size()].group;
-        if (std::ranges::find(groups, group) == groups.end()) {
-            groups.push_back(group);
+    for (std::size_t count = 0; count < m_listed.size() && groups.size() <= kLagTurn; ++count) {
+        const GroupListing& listing = m_listed[m_lagTurn++ % m_listed.size()];
+        if (listing.row.state != kDeletedGroup && listing.group != m_watched) {
+            groups.push_back(listing.group);
         }
     }
     return groups;
