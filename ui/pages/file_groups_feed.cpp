@@ -79,16 +79,19 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         QMetaObject::invokeMethod(
             this, [this, news] { take(news); }, Qt::QueuedConnection);
     };
-    // Each file begins at its own beginning: events of several are put in order together.
+    // Each file begins at its own beginning: what several say is put in order together.
     std::vector<GroupEvent> together;
+    std::vector<TimedOffsets> offsets;
     KeptGroupsPiece last;
     const auto take = [&](KeptGroupsPiece piece) {
         std::ranges::move(std::exchange(piece.events, {}), std::back_inserter(together));
+        std::ranges::move(std::exchange(piece.offsets, {}), std::back_inserter(offsets));
         piece.progress.failure = last.progress.failure ? last.progress.failure : piece.progress.failure;
         piece.damage = last.damage.empty() ? piece.damage : last.damage;
         last = piece;
         if (m_paths.size() == 1) {
             piece.events = std::exchange(together, {});
+            piece.offsets = std::exchange(offsets, {});
         } else if (together.size() > kMostCombinedEvents) {
             last.progress.failure =
                 failure(MessageId::Other, {"too many events to combine: open one file at a time"}).value();
@@ -101,7 +104,8 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
     kept->read(paths, take, m_cancel);
     std::ranges::sort(together, isBefore);
     last.events = std::move(together);
-    last.offsets.clear();
+    std::ranges::stable_sort(offsets, {}, &TimedOffsets::timeMs);
+    last.offsets = std::move(offsets);
     hand(std::move(last), true);
 }
 

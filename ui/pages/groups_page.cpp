@@ -278,6 +278,7 @@ void GroupsPage::showGroup() {
         m_tables->takeLag(*lag);
     }
     m_bar->setLive(isLive);
+    m_problem.clear();
     refreshAll();
     updateShown();
 }
@@ -409,9 +410,9 @@ void GroupsPage::updateShown() {
     m_empty->setNextStep(
         !m_feed      ? m_idleText
         : !m_hasList ? (m_feed->isLive() ? tr("Asking which groups there are…") : tr("Reading %1…").arg(m_feed->name()))
-        : m_feed->isLive()
-            ? tr("%1 has no groups. They appear here as soon as a consumer joins one.").arg(m_feed->name())
-            : tr("%1 says nothing about groups.").arg(m_feed->name()));
+        : m_feed->isLive() ? tr("No broker of %1 has listed a group. They appear here as soon as a consumer joins one.")
+                                 .arg(m_feed->name())
+                           : tr("%1 says nothing about groups.").arg(m_feed->name()));
     m_empty->setAction(m_feed && m_feed->isLive() ? QString() : m_idleAction);
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);

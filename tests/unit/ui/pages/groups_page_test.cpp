@@ -2,6 +2,8 @@
 
 #include "story_feed.h"
 
+#include "core/exchange/recording_writer.h"
+#include "tests/support/group_exchanges.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/internal_topics/group_values.h"
 #include "tests/unit/core/workbench/written_topic.h"
@@ -96,7 +98,7 @@ TEST_F(GroupsPageTest, saysWhatItWaitsFor) {
     EXPECT_EQ(feed.starts, 1);
     EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Asking which groups"));
     feed.list({});
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("the test has no groups"));
+    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("No broker of the test has listed a group"));
     listAll(feed);
     EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Choose a group"));
     page.chooseGroup(QStringLiteral("billing"));
@@ -340,6 +342,29 @@ TEST_F(GroupsOfFiles, theirLivesAreTold) {
     page.setFeed(nullptr);
 }
 
+TEST_F(GroupsOfFiles, aRecordingBesideThemTellsTheLag) {
+    const std::string path = temporaryPath("lag.bsrec").string();
+    const auto writer = RecordingWriter::open(path, SchemaRegistry::embedded(), {}).value();
+    const auto record = [&](const char* api, const char* request, const char* response) {
+        Exchange exchange = testing::exchangeOf(api, 7, request, response, kZero, kZero + 1);
+        exchange.internal = true;
+        writer->record(std::make_shared<const Exchange>(std::move(exchange)));
+    };
+    record("OffsetFetch", R"({"groupId":"g","topics":null})",
+           R"({"topics":[{"name":"t","partitions":[{"committedOffset":10}]}]})");
+    record("ListOffsets", R"({"topics":[{"name":"t","partitions":[{"timestamp":-1}]}]})",
+           R"({"topics":[{"name":"t","partitions":[{"offset":25}]}]})");
+    writer->close();
+    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(path), QString::fromStdString(logs.path())});
+    page.setFeed(&feed);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
+    const GroupListing* listing = page.model().listing(page.model().indexOf("g"));
+    ASSERT_NE(listing, nullptr);
+    EXPECT_EQ(listing->lag, 15);
+    page.setFeed(nullptr);
+    QFile::remove(QString::fromStdString(path));
+}
+
 TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
     StoryFeed live;
     page.setFeed(&live);
@@ -375,8 +400,15 @@ TEST_F(GroupsPageTest, whyAGroupIsNotDescribedStandsAboveItsTimeline) {
     };
     GroupListing refused = listingOf("payments-app", GroupType::Consumer, "Stable", 3);
     refused.row.problem = "not allowed";
-    feed.list({refused});
+    GroupListing other = refused;
+    other.group = "reports";
+    feed.list({refused, other});
     EXPECT_TRUE(isSaid());
+    for (MessageBar* bar : page.findChildren<MessageBar*>()) {
+        bar->clear();
+    }
+    page.chooseGroup(QStringLiteral("reports"));
+    EXPECT_TRUE(isSaid()) << "it was dismissed for another group";
     listAll(feed);
     EXPECT_FALSE(isSaid());
 }
