@@ -10,6 +10,7 @@
 #include "ui/models/value_format.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
@@ -69,12 +70,15 @@ RecordComposer::RecordComposer(DraftRecordSet& set, QWidget* parent)
     , m_detail(new RecordDetail(set, this))
     , m_pages(new QStackedWidget(this)) {
     auto* batches = new QSplitter(Qt::Vertical);
+    keepSizes(*batches, "recordComposer/batches");
     setUpBatches(*batches);
     auto* records = new QSplitter(Qt::Vertical);
+    keepSizes(*records, "recordComposer/records");
     setUpRecords(*records);
     auto* columns = new QSplitter(Qt::Horizontal);
     columns->addWidget(batches);
     columns->addWidget(records);
+    keepSizes(*columns, "recordComposer/columns");
     makeSplit(*columns, {kBatchesWidth, kRecordsWidth});
     auto* empty = new EmptyPage(QStringLiteral("table"), tr("No batch yet"),
                                 tr("The field holds no records. A batch of magic 2 is what brokers take today."),
@@ -129,7 +133,7 @@ void RecordComposer::setUpBatches(QSplitter& column) {
 }
 
 void RecordComposer::setUpRecords(QSplitter& column) {
-    m_recordTable = makeRecordTable(*m_recordModel, tr("Records"), this);
+    m_recordTable = makeRecordTable(*m_recordModel, tr("Records of the batch"), this);
     m_recordTable->setSelectionMode(QAbstractItemView::ContiguousSelection);
     m_recordTable->horizontalHeader()->setStretchLastSection(false);
     m_recordTable->horizontalHeader()->setSectionResizeMode(DraftRecordTableModel::ValueColumn, QHeaderView::Stretch);

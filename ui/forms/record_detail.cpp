@@ -7,6 +7,7 @@
 #include "ui/models/draft_blob.h"
 #include "ui/models/draft_header_table_model.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
@@ -41,12 +42,14 @@ RecordDetail::RecordDetail(DraftRecordSet& set, QWidget* parent)
     blobs->addWidget(m_value);
     blobs->setStretchFactor(0, kKeyShare);
     blobs->setStretchFactor(1, kValueShare);
+    keepSizes(*blobs, "recordDetail/blobs");
     auto* columns = new QSplitter(Qt::Horizontal, this);
     columns->setChildrenCollapsible(false);
     columns->addWidget(blobs);
     columns->addWidget(makeSide());
     columns->setStretchFactor(0, kBlobsShare);
     columns->setStretchFactor(1, kSideShare);
+    keepSizes(*columns, "recordDetail/columns");
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(columns);

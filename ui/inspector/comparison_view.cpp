@@ -7,6 +7,7 @@
 #include "ui/models/open_document.h"
 #include "ui/models/value_format.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
@@ -48,6 +49,7 @@ ComparisonView::ComparisonView(const SchemaRegistry& registry, QWidget* parent)
     m_bytes = new QSplitter(Qt::Horizontal);
     m_bytes->setChildrenCollapsible(false);
     m_bytes->setHandleWidth(Metrics::Spacing);
+    keepSizes(*m_bytes, "comparisonView/bytes");
     m_sides.resize(2);
     for (Side& side : m_sides) {
         m_bytes->addWidget(makeSide(side, registry));
@@ -59,6 +61,7 @@ ComparisonView::ComparisonView(const SchemaRegistry& registry, QWidget* parent)
     rows->addWidget(m_bytes);
     rows->setStretchFactor(0, kDifferencesShare);
     rows->setStretchFactor(1, kSidesShare);
+    keepSizes(*rows, "comparisonView/rows");
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(rows);

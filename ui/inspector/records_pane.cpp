@@ -8,6 +8,7 @@
 #include "ui/models/value_format.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
@@ -111,6 +112,7 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     splitter->setStretchFactor(0, kTableShare);
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
+    keepSizes(*splitter, "recordsPane/splitter");
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

@@ -7,6 +7,7 @@
 #include "ui/pages/version_story.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/first_size.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/text_table.h"
 #include "ui/widgets/wrapping_delegate.h"
@@ -43,6 +44,7 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
     rows->addWidget(m_comparison);
     rows->setChildrenCollapsible(false);
     rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "allVersionsWindow/rows");
     rows->setSizes({kAllVersionsSize.height() / 3, 2 * kAllVersionsSize.height() / 3});
     setContent(rows);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &AllVersionsWindow::compare);

@@ -9,6 +9,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
@@ -83,6 +84,7 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     m_columns->setHandleWidth(Metrics::Spacing);
     m_columns->setStretchFactor(0, kFactsWidth);
     m_columns->setStretchFactor(1, kMatrixWidth);
+    keepSizes(*m_columns, "cluster/columns");
     m_columns->setSizes({kFactsWidth, kMatrixWidth});
     m_stack->addWidget(makeEmpty());
     m_stack->addWidget(m_columns);
@@ -170,6 +172,7 @@ QWidget* ClusterPage::makeFacts() {
     }
     m_facts->setChildrenCollapsible(false);
     m_facts->setHandleWidth(Metrics::Spacing);
+    keepSizes(*m_facts, "cluster/facts");
     connect(m_facts, &QSplitter::splitterMoved, this, [this] { m_isFitting = false; });
     return m_facts;
 }

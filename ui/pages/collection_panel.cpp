@@ -10,6 +10,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/remark_row.h"
 
@@ -211,14 +212,15 @@ QWidget* CollectionPanel::makeParts() {
     title->addWidget(edit);
     layout->addLayout(title);
     layout->addWidget(m_resultList, 1);
-    m_rows = new QSplitter(Qt::Vertical, this);
-    m_rows->addWidget(m_tree);
-    m_rows->addWidget(below);
-    m_rows->setStretchFactor(0, kTreeShare);
-    m_rows->setStretchFactor(1, 1);
-    m_rows->setChildrenCollapsible(false);
-    m_rows->setHandleWidth(1);
-    return m_rows;
+    auto* rows = new QSplitter(Qt::Vertical, this);
+    rows->addWidget(m_tree);
+    rows->addWidget(below);
+    rows->setStretchFactor(0, kTreeShare);
+    rows->setStretchFactor(1, 1);
+    rows->setChildrenCollapsible(false);
+    rows->setHandleWidth(1);
+    keepSizes(*rows, "collection/rows");
+    return rows;
 }
 
 void CollectionPanel::setCluster(const ClusterView& view) {

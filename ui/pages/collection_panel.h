@@ -19,7 +19,6 @@
 class QComboBox;
 class QMenu;
 class QPushButton;
-class QSplitter;
 class QStackedWidget;
 class QStandardItemModel;
 class QTreeView;
@@ -74,7 +73,6 @@ public:
     QStandardItemModel& results() const { return *m_results; }
     MessageBar& messages() const { return *m_messages; }
     QComboBox& environment() const { return *m_environment; }
-    QSplitter& rows() const { return *m_rows; }
 
 Q_SIGNALS:
     void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened);
@@ -144,7 +142,6 @@ private:
     QTreeView* m_tree = nullptr;
     QTreeView* m_resultList = nullptr;
     ElidedLabel* m_resultTitle = nullptr;
-    QSplitter* m_rows = nullptr;
 };
 
 }  // namespace brokerscope

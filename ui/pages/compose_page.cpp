@@ -21,6 +21,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QPushButton>
@@ -73,14 +74,15 @@ ComposePage::~ComposePage() {
 }
 
 void ComposePage::setUpLayout() {
-    m_rows = new QSplitter(Qt::Vertical, this);
-    m_rows->addWidget(m_request);
-    m_rows->addWidget(m_response);
-    m_rows->setStretchFactor(0, 1);
-    m_rows->setStretchFactor(1, 1);
-    m_rows->setChildrenCollapsible(false);
-    m_rows->setSizes({kRequestShare, kResponseShare});
-    m_rows->setHandleWidth(Metrics::Spacing);
+    auto* rows = new QSplitter(Qt::Vertical, this);
+    rows->addWidget(m_request);
+    rows->addWidget(m_response);
+    rows->setStretchFactor(0, 1);
+    rows->setStretchFactor(1, 1);
+    rows->setChildrenCollapsible(false);
+    rows->setSizes({kRequestShare, kResponseShare});
+    rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "compose/rows");
 
     auto* work = new QWidget(this);
     auto* workLayout = new QVBoxLayout(work);
@@ -93,19 +95,20 @@ void ComposePage::setUpLayout() {
     workLayout->addLayout(story);
     workLayout->addWidget(&m_tools->delivery());
     workLayout->addWidget(m_messages);
-    workLayout->addWidget(m_rows, 1);
+    workLayout->addWidget(rows, 1);
 
-    m_columns = new QSplitter(Qt::Horizontal, this);
-    m_columns->addWidget(m_side);
-    m_columns->addWidget(work);
-    m_columns->setStretchFactor(0, 1);
-    m_columns->setStretchFactor(1, kComposeShare);
-    m_columns->setChildrenCollapsible(false);
-    m_columns->setHandleWidth(1);
-    m_columns->setSizes({m_side->sizeHint().width(), kComposeShare * m_side->sizeHint().width()});
+    auto* columns = new QSplitter(Qt::Horizontal, this);
+    columns->addWidget(m_side);
+    columns->addWidget(work);
+    columns->setStretchFactor(0, 1);
+    columns->setStretchFactor(1, kComposeShare);
+    columns->setChildrenCollapsible(false);
+    columns->setHandleWidth(1);
+    keepSizes(*columns, "compose/columns");
+    columns->setSizes({m_side->sizeHint().width(), kComposeShare * m_side->sizeHint().width()});
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_columns);
+    layout->addWidget(columns);
 }
 
 void ComposePage::setUpConnections() {

@@ -14,7 +14,6 @@
 #include <optional>
 
 class QPushButton;
-class QSplitter;
 
 namespace brokerscope {
 
@@ -76,8 +75,6 @@ public:
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
     MessageBar& messages() const { return *m_messages; }
-    QSplitter& columns() const { return *m_columns; }
-    QSplitter& rows() const { return *m_rows; }
 
 Q_SIGNALS:
     void answered(const brokerscope::SendResult& result);
@@ -143,8 +140,6 @@ private:
     MessageBar* m_messages = nullptr;
     RequestPane* m_request = nullptr;
     ResponsePanel* m_response = nullptr;
-    QSplitter* m_columns = nullptr;
-    QSplitter* m_rows = nullptr;
 };
 
 }  // namespace brokerscope

@@ -5,6 +5,7 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/title_bar.h"
@@ -80,6 +81,7 @@ void FactTableView::setUpDetail(Parts parts) {
     rows->addWidget(m_detail);
     rows->setChildrenCollapsible(false);
     rows->setStretchFactor(0, 1);
+    keepSizes(*rows, "factTableView/rows");
     rows->setSizes({kTableHeight, kDetailHeight});
     layout->addWidget(rows, 1);
 }
@@ -192,16 +194,6 @@ void FactTableView::follow(const QModelIndex& index) {
     const QString target = index.siblingAtColumn(0).data(FactTableModel::TargetRole).toString();
     if (!target.isEmpty()) {
         Q_EMIT targetWanted(target);
-    }
-}
-
-QByteArray FactTableView::columnState() const {
-    return m_table->horizontalHeader()->saveState();
-}
-
-void FactTableView::restoreColumnState(const QByteArray& state) {
-    if (!state.isEmpty()) {
-        m_table->horizontalHeader()->restoreState(state);
     }
 }
 

@@ -33,8 +33,6 @@ public:
     QTableView& table() const { return *m_table; }
     // Text of the chosen row, a line a cell; empty: none is chosen.
     QString detail() const;
-    QByteArray columnState() const;
-    void restoreColumnState(const QByteArray& state);
 
 Q_SIGNALS:
     void targetWanted(const QString& target);

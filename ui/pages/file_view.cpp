@@ -18,6 +18,7 @@
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_marker.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
@@ -89,6 +90,7 @@ FileView::FileView(const ReadingContext& context, QWidget* parent)
     m_rows->addWidget(m_inspector);
     m_rows->setChildrenCollapsible(false);
     m_rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*m_rows, "files/rows");
     m_rows->setSizes({kBatchesShare, kBatchDetailsShare});
     m_watch.setInterval(kLookEvery);
     connect(&m_watch, &QTimer::timeout, this, &FileView::look);

@@ -49,7 +49,6 @@ public:
     EntryTableModel& entries() const { return *m_entries; }
     QTableView& table() const { return *m_batchTable; }
     Inspector& inspector() const { return *m_inspector; }
-    QSplitter& rows() const { return *m_rows; }
     QString status() const;
 
 Q_SIGNALS:

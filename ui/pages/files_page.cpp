@@ -15,6 +15,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
@@ -58,6 +59,7 @@ FilesPage::FilesPage(const ReadingContext& context, QWidget* parent)
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(Metrics::Spacing);
     m_columns->setStretchFactor(1, 1);
+    keepSizes(*m_columns, "files/columns");
     m_columns->setSizes({kListWidth, kViewWidth});
     m_empty = makeEmpty();
     auto* layout = new QVBoxLayout(this);

@@ -55,7 +55,6 @@ public:
     QTableView& table() const { return *m_table; }
     FileView& view() const { return *m_view; }
     MessageBar& messages() const { return *m_messages; }
-    QSplitter& columns() const { return *m_columns; }
     SearchField& filter() const { return *m_filter; }
     void focusFilter();
     // "bad.log: 4 problems · in all files: 6"; of what was read so far.

@@ -18,6 +18,7 @@
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QFileDialog>
@@ -61,6 +62,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(Metrics::Spacing);
     m_columns->setStretchFactor(1, 1);
+    keepSizes(*m_columns, "groups/columns");
     m_columns->setSizes({kGroupListWidth, kGroupWidth});
     connect(m_empty, &EmptyPage::actionWanted, this, &GroupsPage::actionWanted);
     m_empty->setOtherAction(tr("Open…"));
@@ -117,6 +119,7 @@ QWidget* GroupsPage::makeGroupSide() {
     below->addWidget(m_tables);
     below->setChildrenCollapsible(false);
     below->setHandleWidth(Metrics::Spacing);
+    keepSizes(*below, "groups/below");
     below->setSizes({kWhyShare, kGroupWidth - kWhyShare});
     auto* above = new QWidget(side);
     auto* timeline = new QVBoxLayout(above);
@@ -133,6 +136,7 @@ QWidget* GroupsPage::makeGroupSide() {
     m_rows->addWidget(below);
     m_rows->setChildrenCollapsible(false);
     m_rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*m_rows, "groups/rows");
     m_rows->setSizes({kTimelineShare, kTablesShare});
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);

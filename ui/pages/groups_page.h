@@ -65,8 +65,6 @@ public:
     WhyPanel& why() const { return *m_why; }
     GroupTables& tables() const { return *m_tables; }
     TimelineBar& bar() const { return *m_bar; }
-    QSplitter& columns() const { return *m_columns; }
-    QSplitter& rows() const { return *m_rows; }
 
 Q_SIGNALS:
     // The raw thing behind an event is to be shown: the owner finds it by its id and calls showEvidence().

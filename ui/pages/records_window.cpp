@@ -11,6 +11,7 @@
 #include "ui/pages/titled_panel.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/first_size.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/problem_list.h"
 
 #include <QAction>
@@ -71,6 +72,7 @@ void RecordsWindow::setUpLayout() {
     below->setSizes({kProblemsWidth, kBytesWidth});
     below->setStretchFactor(0, kProblemsWidth);
     below->setStretchFactor(1, kBytesWidth);
+    keepSizes(*below, "recordsWindow/below");
     auto* rows = new QSplitter(Qt::Vertical);
     rows->setChildrenCollapsible(false);
     rows->setHandleWidth(Metrics::Spacing);
@@ -79,6 +81,7 @@ void RecordsWindow::setUpLayout() {
     rows->setSizes({kComposerShare, kBytesShare});
     rows->setStretchFactor(0, kComposerShare);
     rows->setStretchFactor(1, kBytesShare);
+    keepSizes(*rows, "recordsWindow/rows");
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, Metrics::Margin);
     layout->addWidget(rows);

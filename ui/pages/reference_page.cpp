@@ -9,6 +9,7 @@
 #include "ui/pages/reference_list.h"
 #include "ui/pages/reference_partition.h"
 #include "ui/pages/reference_primitives.h"
+#include "ui/widgets/kept_sizes.h"
 
 #include <QDataStream>
 #include <QIODevice>
@@ -29,8 +30,6 @@ constexpr int kWorkShare = 1000;
 const QString kFirstShown = QStringLiteral("ApiVersions");
 // The number rises when a table gets other columns: widths that were kept do not fit those.
 const QString kLayoutColumns = QStringLiteral("layout/2");
-const QString kErrorColumns = QStringLiteral("errors/2");
-const QString kRecordColumns = QStringLiteral("records/2");
 
 }  // namespace
 
@@ -46,6 +45,7 @@ ReferencePage::ReferencePage(const SchemaRegistry& registry, QWidget* parent)
     m_columns->setStretchFactor(1, 1);
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(1);
+    keepSizes(*m_columns, "reference/columns");
     m_columns->setSizes({m_list->sizeHint().width(), kWorkShare});
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -73,7 +73,6 @@ FactTableView& ReferencePage::errorCodes() {
         m_errorCodes = new FactTableView(tr("Error codes"), FactTableView::Parts::TableAndDetail, this);
         m_errorCodes->setTable(errorCodeTable(m_registry));
         m_errorCodes->setHeading(tr("Error codes"));
-        m_errorCodes->restoreColumnState(m_columnStates.value(kErrorColumns));
         addPart(*m_errorCodes);
     }
     return *m_errorCodes;
@@ -152,11 +151,7 @@ void ReferencePage::showRecordTypes(const ReferenceTarget& target) {
     if (topic == topics.end()) {
         return;
     }
-    const bool isFirst = m_recordTypes == nullptr;
     recordTypes().setTable(recordTypeFacts(m_registry, *topic));
-    if (isFirst) {
-        m_recordTypes->restoreColumnState(m_columnStates.value(kRecordColumns));
-    }
     m_recordTypes->setHeading(tr("Records of %1").arg(target.name));
     m_stack->setCurrentWidget(m_recordTypes);
     if (target.number >= 0) {
@@ -213,12 +208,6 @@ QByteArray ReferencePage::state() const {
     QHash<QString, QByteArray> columns = m_columnStates;
     if (m_definition != nullptr) {
         columns.insert(kLayoutColumns, m_definition->columnState());
-    }
-    if (m_errorCodes != nullptr) {
-        columns.insert(kErrorColumns, m_errorCodes->columnState());
-    }
-    if (m_recordTypes != nullptr) {
-        columns.insert(kRecordColumns, m_recordTypes->columnState());
     }
     QByteArray state;
     QDataStream stream(&state, QIODevice::WriteOnly);

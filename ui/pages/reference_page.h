@@ -46,7 +46,6 @@ public:
     ReferencePrimitives& primitives();
     ReferencePartition& partition();
     LessonView& lesson();
-    QSplitter& columns() const { return *m_columns; }
 
     // What is shown, and how wide columns are; and back again.
     QByteArray state() const;

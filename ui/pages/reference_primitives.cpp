@@ -8,6 +8,7 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QComboBox>
@@ -83,6 +84,7 @@ ReferencePrimitives::ReferencePrimitives(QWidget* parent)
     columns->setChildrenCollapsible(false);
     columns->setHandleWidth(1);
     columns->setStretchFactor(1, 1);
+    keepSizes(*columns, "referencePrimitives/columns");
     columns->setSizes({kTypesWidth, kCalculatorWidth});
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -10,6 +10,7 @@
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_board.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
 
@@ -97,6 +98,7 @@ QWidget* ReplayWindow::makeTables() {
     rows->addWidget(m_differenceTable);
     rows->setChildrenCollapsible(false);
     rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "replayWindow/rows");
     return rows;
 }
 

@@ -7,6 +7,7 @@
 #include "ui/pages/state_models.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
@@ -50,6 +51,7 @@ StatePanel::StatePanel(QWidget* parent)
     tables->addWidget(m_objectTable);
     tables->addWidget(m_factTable);
     tables->setChildrenCollapsible(false);
+    keepSizes(*tables, "statePanel/tables");
     tables->setSizes({kStateObjectsWidth, kStateFactsWidth});
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -6,6 +6,7 @@
 #include "ui/pages/topic_answer_models.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
@@ -59,6 +60,7 @@ TopicAnswersPanel::TopicAnswersPanel(QWidget* parent)
     tables->addWidget(m_questionTable);
     tables->addWidget(m_answerTable);
     tables->setChildrenCollapsible(false);
+    keepSizes(*tables, "topicAnswersPanel/tables");
     tables->setSizes({kQuestionsWidth, kAnswersWidth});
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -38,7 +38,7 @@ TopicRowsView::TopicRowsView(QWidget* parent)
     , m_count(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_stability(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_ruler(new BatchRuler(this))
-    , m_table(makePlainTable(*m_model, tr("Records"), this)) {
+    , m_table(makePlainTable(*m_model, tr("Records of the topic"), this)) {
     setUpTable();
     followFontWidth(*m_filter, kRowFilterWidth);
     auto* bar = new QHBoxLayout;

@@ -19,6 +19,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
@@ -52,6 +53,7 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(Metrics::Spacing);
     m_columns->setStretchFactor(1, 1);
+    keepSizes(*m_columns, "topics/columns");
     m_columns->setSizes({kPickerWidth, kRecordsWidth});
     setUpEmpty();
     auto* layout = new QVBoxLayout(this);
@@ -81,6 +83,7 @@ QWidget* TopicsPage::makeRecordSide() {
     m_parts->addWidget(m_detail);
     m_parts->setChildrenCollapsible(false);
     m_parts->setHandleWidth(Metrics::Spacing);
+    keepSizes(*m_parts, "topics/parts");
     m_parts->setSizes({PageMetrics::kDetailsShare, PageMetrics::kListShare});
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -62,8 +62,6 @@ public:
     TopicRowsView& rows() const { return *m_rows; }
     TopicRecordPanel& detail() const { return *m_detail; }
     MessageBar& messages() const { return *m_messages; }
-    QSplitter& columns() const { return *m_columns; }
-    QSplitter& parts() const { return *m_parts; }
 
 Q_SIGNALS:
     void groupWanted(const QString& group);

@@ -20,6 +20,7 @@
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_board.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
@@ -50,7 +51,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     , m_context(context)
     , m_model(new TrafficModel(context, store, this))
     , m_sources(new TrafficSources(context, store, this))
-    , m_table(makePlainTable(*m_model, tr("Exchanges"), this)) {
+    , m_table(makePlainTable(*m_model, tr("Exchanges"), this, DraggedWidths::OfOwner)) {
     m_messages = new MessageBar(this);
     m_exporter = new TrafficExporter(this);
     setUpTable();
@@ -67,6 +68,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     m_rows->setHandleWidth(Metrics::Spacing);
     m_rows->setStretchFactor(0, 1);
     m_rows->setStretchFactor(1, 1);
+    keepSizes(*m_rows, "traffic/rows");
     m_rows->setSizes({PageMetrics::kListShare, PageMetrics::kDetailsShare});
 
     auto* layout = new QVBoxLayout(this);

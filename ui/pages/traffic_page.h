@@ -67,7 +67,6 @@ public:
     TrafficTools& tools() const { return *m_tools; }
     Inspector& inspector() const { return *m_inspector; }
     QPushButton& compose() const { return *m_compose; }
-    QSplitter& rows() const { return *m_rows; }
     MessageBar& messages() const { return *m_messages; }
     QAction& withSecrets() const { return *m_withSecrets; }
 

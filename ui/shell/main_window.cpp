@@ -31,6 +31,7 @@
 #include "ui/shell/status_line.h"
 #include "ui/style/application_style.h"
 #include "ui/widgets/first_size.h"
+#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/page_focus.h"
 #include "ui/widgets/page_rail.h"
 
@@ -40,7 +41,6 @@
 #include <QFileInfo>
 #include <QGridLayout>
 #include <QMimeData>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QTableView>
 #include <QThreadPool>
@@ -86,6 +86,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     , m_workbench(std::make_shared<ExchangeStore>(kKeptOfARun)) {
     setWindowTitle(tr("Brokerscope"));
     setObjectName(QStringLiteral("window"));
+    m_sizes = new KeptSizes(m_settings.layouts, *this);
     m_actions = new Actions(*this);
     m_actions->setShortcuts(m_settings.shortcuts);
     m_quickGo = new QuickGo(this);
@@ -225,11 +226,6 @@ void MainWindow::restore() {
     if (m_settings.geometry.isEmpty() || !restoreGeometry(m_settings.geometry)) {
         resize(firstSize(kFirstSize, *this));
     }
-    for (const auto& [name, splitter] : splitters()) {
-        if (m_settings.layouts.contains(name)) {
-            splitter->restoreState(m_settings.layouts.value(name));
-        }
-    }
     for (const Page page : kPages) {
         int number = 0;
         for (QObject* part : m_pages->widget(static_cast<int>(page))->findChildren<QObject*>()) {
@@ -264,29 +260,12 @@ void MainWindow::restore() {
     showPage(shown == kPages.end() ? Page::Cluster : *shown);
 }
 
-std::map<QString, QSplitter*> MainWindow::splitters() const {
-    return {{QStringLiteral("cluster/columns"), &m_cluster->columns()},
-            {QStringLiteral("compose/columns"), &m_compose->columns()},
-            {QStringLiteral("compose/rows"), &m_compose->rows()},
-            {QStringLiteral("compose/collection"), &m_compose->collection().rows()},
-            {QStringLiteral("traffic/rows"), &m_traffic->rows()},
-            {QStringLiteral("groups/columns"), &m_groups->columns()},
-            {QStringLiteral("groups/rows"), &m_groups->rows()},
-            {QStringLiteral("topics/columns"), &m_topics->columns()},
-            {QStringLiteral("topics/rows"), &m_topics->parts()},
-            {QStringLiteral("files/columns"), &m_files->columns()},
-            {QStringLiteral("files/rows"), &m_files->view().rows()},
-            {QStringLiteral("reference/columns"), &m_reference->columns()}};
-}
-
 WindowSettings MainWindow::settings() const {
     WindowSettings settings = m_settings;
     settings.geometry = saveGeometry();
     settings.page = pageName(page());
+    settings.layouts = m_sizes->all();
     settings.collection = m_compose->collection().path();
-    for (const auto& [name, splitter] : splitters()) {
-        settings.layouts.insert(name, splitter->saveState());
-    }
     for (const auto& [name, sized] : m_handSized) {
         settings.layouts.insert(name, sized->handState());
     }

@@ -13,7 +13,6 @@
 #include <functional>
 #include <memory>
 
-class QSplitter;
 class QStackedWidget;
 
 namespace brokerscope {
@@ -101,7 +100,6 @@ private:
     int fontSize() const;
     void find(SearchMode mode);
     void stepVersion(int by);
-    std::map<QString, QSplitter*> splitters() const;
 
     std::shared_ptr<const SchemaRegistry> m_registry;
     WindowSettings m_settings;
@@ -115,6 +113,7 @@ private:
     bool m_announcing = false;    // connected() is due
     std::uint64_t m_warnings = 0;
     ExchangeId m_counted = ExchangeId::None;
+    KeptSizes* m_sizes = nullptr;
     Actions* m_actions = nullptr;
     QuickGo* m_quickGo = nullptr;
     ConnectionBar* m_bar = nullptr;

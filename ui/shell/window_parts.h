@@ -13,6 +13,7 @@ class FilesPage;
 class GroupsLink;
 class GroupsPage;
 class Inspector;
+class KeptSizes;
 class PageRail;
 class QuickGo;
 class ReferencePage;

@@ -2,6 +2,7 @@
 
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
 
 #include <QHeaderView>
 #include <QScrollBar>
@@ -41,7 +42,8 @@ private:
 
 }  // namespace
 
-QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent) {
+QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent,
+                           DraggedWidths widths) {
     auto* table = new WholeRowTable(parent);
     table->setModel(&model);
     table->setAccessibleName(accessibleName);
@@ -61,6 +63,9 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
         table->verticalHeader()->setDefaultSectionSize(rowHeight());
         table->horizontalHeader()->setFixedHeight(headerHeight());
     });
+    if (widths == DraggedWidths::Kept) {
+        keepColumnWidths(*table);
+    }
     return table;
 }
 
