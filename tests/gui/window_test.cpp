@@ -363,7 +363,7 @@ TEST_F(ConnectedWindow, NothingConnectsAgainOnceDisconnected) {
     EXPECT_FALSE(connected);
 }
 
-TEST_F(ConnectedWindow, FindsInTheMessageByKeyOnEveryPage) {
+TEST_F(ConnectedWindow, FindsInTheAnswerByKey) {
     compose(kMetadata, 1);
     ASSERT_TRUE(sendAndWait());
     const auto* bar = m_window.compose().response().findChild<FindBar*>();

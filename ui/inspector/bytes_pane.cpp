@@ -178,7 +178,6 @@ void BytesPane::addLayoutMenu(QMenu& menu) {
     add(*offsets, tr("Decimal"), {now.columns, HexOffsets::Decimal});
 }
 
-// To the field whose bytes were decompressed.
 void BytesPane::goToOrigin() {
     const DocumentPart* whole = m_document != nullptr ? m_document->wholeOf(m_buffer) : nullptr;
     if (whole != nullptr && whole->owner.isValid()) {
@@ -269,19 +268,28 @@ void BytesPane::updateCaption(const NodeRef& node) {
     m_bar->setFacts(node.isValid() ? placeText(*m_document, node) : QString());
 }
 
-void BytesPane::showMenu(const QPoint& position) {
-    const std::shared_ptr<const ValueTree> whole = tree();
-    if (whole == nullptr || m_hex->selection().isEmpty()) {
-        return;
-    }
-    // One byte stands for the field that is framed around it.
+// One byte stands for the field that is framed around it.
+ByteSpan BytesPane::chosen() const {
     const HexSelection& selected = m_hex->selection();
     const ByteSpan framed = m_hex->framed();
-    const ByteSpan span = selected.length() > 1 || framed.length == 0
-                              ? ByteSpan{BufferId::Main, selected.first(), selected.length()}
-                              : framed;
-    const ByteSpan copied{m_buffer, span.offset, span.length};
-    const bool isMasked = !hiddenBytes(*m_document, m_buffer, span.offset, span.end()).empty();
+    if (tree() == nullptr || selected.isEmpty()) {
+        return {};
+    }
+    return selected.length() > 1 || framed.length == 0 ? ByteSpan{m_buffer, selected.first(), selected.length()}
+                                                       : ByteSpan{m_buffer, framed.offset, framed.length};
+}
+
+void BytesPane::showMenuOfChosen() {
+    m_hex->ensureVisible(chosen().offset);
+    showMenu(m_hex->byteRect(chosen().offset).bottomLeft());
+}
+
+void BytesPane::showMenu(const QPoint& position) {
+    const ByteSpan copied = chosen();
+    if (copied.length == 0) {
+        return;
+    }
+    const bool isMasked = !hiddenBytes(*m_document, m_buffer, copied.offset, copied.end()).empty();
     QMenu menu(this);
     for (const CopyFormat format : byteCopyFormats()) {
         menu.addAction(copyFormatName(format, isMasked), this, [this, document = m_document, copied, format] {

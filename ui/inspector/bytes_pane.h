@@ -35,6 +35,7 @@ public:
 
     // Scroll position and selection survive where the new message has such bytes. Null: nothing.
     void setDocument(std::shared_ptr<OpenDocument> document);
+    const std::shared_ptr<OpenDocument>& document() const { return m_document; }
     // The whole of the buffer that is shown; null: nothing is shown.
     std::shared_ptr<const ValueTree> tree() const;
     BufferId buffer() const { return m_buffer; }
@@ -46,6 +47,10 @@ public:
     // Asks where to, and writes these bytes there: as they are shown, so that secrets are masked. saved() follows.
     void saveBytes(const ByteSpan& span);
     void saveBytesTo(const ByteSpan& span, const QString& path);
+    // Of the chosen range, else of the chosen field; nothing happens without either.
+    void saveChosen() { saveBytes(chosen()); }
+    void showMenuOfChosen();
+    void goToOrigin();  // of decompressed bytes: selects the field that they came from
     // The byte that bookmarks and commands are about: where the cursor is, or where the chosen field begins; nothing
     // where nothing is shown.
     std::optional<std::uint64_t> place() const;
@@ -64,7 +69,6 @@ private:
     void showBuffer(BufferId buffer);
     QString heading() const;
     void showLooks();
-    void goToOrigin();
     NodeRef nodeAt(std::uint64_t offset) const;
     void frame(const NodeRef& node, ByteSpan span);
     void showCovered(const NodeRef& hovered);
@@ -72,6 +76,7 @@ private:
     void showHover(const LinkedSelection& selection, const QObject* origin);
     void selectByte(std::uint64_t offset);
     void hoverByte(qint64 offset);
+    ByteSpan chosen() const;  // empty: nothing is
     void showMenu(const QPoint& position);
     void updateCaption(const NodeRef& node);
     void showRange(quint64 offset, quint64 length);

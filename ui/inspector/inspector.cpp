@@ -1,11 +1,11 @@
 #include "ui/inspector/inspector.h"
 
-#include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/fields_and_bytes.h"
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/json_pane.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/inspector/records_pane.h"
 #include "ui/models/open_document.h"
 #include "ui/models/record_sets.h"
@@ -30,12 +30,11 @@ Inspector::Inspector(const SchemaRegistry& registry, QWidget* parent)
     , m_bytes(new BytesPane(registry, *m_link))
     , m_json(new JsonPane)
     , m_records(new RecordsPane(*m_link))
-    , m_find(new FindBar)
+    , m_navigator(new MessageNavigator(registry, *m_bytes, *m_link))
     , m_stack(new QStackedWidget)
     , m_switch(new SegmentedControl({tr("Tree + hex"), tr("JSON"), tr("Records")}))
     , m_bar(new TitleBar)
     , m_empty(new EmptyPage({}, {}, tr("No message."), {})) {
-    m_find->setTexts(FieldTexts(registry));
     setUpViews();
     setUpActions();
     clear();
@@ -56,7 +55,7 @@ void Inspector::setUpViews() {
     layout->setSpacing(0);
     layout->addWidget(m_bar);
     layout->addWidget(m_stack, 1);
-    layout->addWidget(m_find);
+    layout->addWidget(&m_navigator->findBar());
     m_switch->setAccessibleName(tr("View of the message"));
     connect(m_switch, &SegmentedControl::currentIndexChanged, this, [this] {
         updateShownPage();
@@ -66,36 +65,18 @@ void Inspector::setUpViews() {
     connect(m_bytes, &BytesPane::saved, this, &Inspector::pathHovered);
     connect(m_tree, &FieldTree::saveWanted, m_bytes, &BytesPane::saveBytes);
     connect(m_records, &RecordsPane::recordOpened, this, [this] { setView(View::TreeAndHex); });
-    connect(m_bytes, &BytesPane::bufferShown, m_find, [this] {
-        m_find->setDocument(document(), m_bytes->buffer());
-        showBookmarks();
-    });
-    connect(m_find, &FindBar::found, this, &Inspector::showHit);
-    connect(m_find, &FindBar::closed, m_tree, [this] { m_tree->setFocus(); });
-    connect(m_link, &SelectionLink::selectionChanged, m_find,
-            [this](const LinkedSelection& selection) { m_find->setPosition(selection); });
+    connect(m_navigator, &MessageNavigator::bytesWanted, this, [this] { setView(View::TreeAndHex); });
+    connect(&m_navigator->findBar(), &FindBar::closed, m_tree, [this] { m_tree->setFocus(); });
 }
 
 void Inspector::setUpActions() {
-    // For the menus of tree and bytes; the keys are the window's, which calls find().
-    const auto add = [this](const QString& text, SearchMode mode) {
-        auto* action = new QAction(text, this);
-        connect(action, &QAction::triggered, this, [this, mode] { find(mode); });
-        m_tree->addAction(action);
-        m_bytes->addAction(action);
-    };
-    add(tr("Find in message…"), SearchMode::Text);
-    add(tr("Go to offset…"), SearchMode::Offset);
+    m_tree->addActions(m_navigator->actions());
     auto* copies = new QMenu(tr("Copy the field"), this);
     connect(copies, &QMenu::aboutToShow, this, [this, copies] {
         copies->clear();
         m_tree->addCopyActions(*copies);
     });
     m_bytes->addAction(copies->menuAction());
-    m_bookmarkMenu = new QMenu(tr("Bookmarks"), this);
-    connect(m_bookmarkMenu, &QMenu::aboutToShow, this, &Inspector::listBookmarks);
-    m_tree->addAction(m_bookmarkMenu->menuAction());
-    m_bytes->addAction(m_bookmarkMenu->menuAction());
     m_firstError = new QAction(tr("Go to the first error"), this);
     m_firstError->setEnabled(false);
     connect(m_firstError, &QAction::triggered, this, &Inspector::goToFirstError);
@@ -108,52 +89,6 @@ void Inspector::setUpActions() {
     connect(m_secrets, &QAction::toggled, this, &Inspector::showSecrets);
     m_tree->addAction(m_secrets);
     m_bytes->addAction(m_secrets);
-}
-
-void Inspector::toggleBookmark() {
-    const auto offset = m_bytes->place();
-    const NodeRef node = document() != nullptr && offset ? document()->nodeAt(m_bytes->buffer(), *offset) : NodeRef();
-    if (node.isValid()) {
-        m_bookmarks.toggle(
-            {document()->fullPath(node), *offset - node.span().offset, Bookmark::Place{m_bytes->buffer(), *offset}});
-        showBookmarks();
-    }
-}
-
-void Inspector::stepBookmark(bool backwards) {
-    if (const Bookmark* next = m_bookmarks.next({m_bytes->buffer(), m_bytes->place().value_or(0)}, backwards)) {
-        goTo(*next);
-    }
-}
-
-void Inspector::goTo(const Bookmark& bookmark) {
-    if (bookmark.place && document() != nullptr) {
-        setView(View::TreeAndHex);
-        m_link->select({{bookmark.place->buffer, bookmark.place->offset, 1}, std::nullopt}, this);
-        m_bytes->hexView().goTo(bookmark.place->offset);
-    }
-}
-
-void Inspector::placeBookmarks() {
-    m_bookmarks.place([this](const std::string& path) -> std::optional<Bookmark::Place> {
-        const NodeRef node = document() != nullptr ? document()->nodeOfPath(path) : NodeRef();
-        return node.isValid() ? std::optional(Bookmark::Place{document()->partOf(node)->buffer, node.span().offset})
-                              : std::nullopt;
-    });
-    showBookmarks();
-}
-
-// A bookmark belongs to a kind of message, not to whatever has a field of the same path.
-void Inspector::dropBookmarksOfOthers() {
-    const auto shown = tree();
-    if (shown == nullptr || shown->layouts.empty()) {
-        return;
-    }
-    const std::string& name = shown->layouts.back()->spec->name;
-    if (name != m_bookmarked) {
-        m_bookmarks.clear();
-        m_bookmarked = name;
-    }
 }
 
 NodeRef Inspector::firstError() const {
@@ -177,23 +112,6 @@ void Inspector::goToFirstError() {
     }
 }
 
-void Inspector::showBookmarks() {
-    m_bytes->hexView().setBookmarks(m_bookmarks.offsetsIn(m_bytes->buffer()));
-}
-
-void Inspector::listBookmarks() {
-    m_bookmarkMenu->clear();
-    m_bookmarkMenu->addAction(tr("Set here, or take away"), this, &Inspector::toggleBookmark);
-    m_bookmarkMenu->addSeparator();
-    for (const Bookmark& bookmark : m_bookmarks.all()) {
-        const QString path = QString::fromStdString(bookmark.path);
-        QAction* action = m_bookmarkMenu->addAction(
-            bookmark.place ? tr("%1 · offset %2").arg(path).arg(bookmark.place->offset) : path, this,
-            [this, bookmark] { goTo(bookmark); });
-        action->setEnabled(bookmark.place.has_value());
-    }
-}
-
 void Inspector::showSecrets(bool shown) {
     m_secrets->setChecked(shown);
     if (document() != nullptr) {
@@ -206,28 +124,13 @@ bool Inspector::showsSecrets() const {
     return m_secrets->isChecked();
 }
 
-void Inspector::find(SearchMode mode) {
-    if (tree() != nullptr) {
-        setView(View::TreeAndHex);
-        m_find->open(mode);
-    }
-}
-
 void Inspector::setDocument(std::shared_ptr<OpenDocument> document) {
     const LinkedSelection before = m_link->selection();
     if (document != nullptr) {
         document->showSecrets(showsSecrets());
     }
-    if (this->document() != nullptr) {
-        disconnect(this->document().get(), nullptr, this, nullptr);
-    }
     m_tree->showDocument(document);
     m_bytes->setDocument(document);
-    if (document != nullptr) {
-        connect(document.get(), &OpenDocument::opened, this, &Inspector::placeBookmarks);
-    }
-    dropBookmarksOfOthers();
-    placeBookmarks();
     const bool hasError = firstError().isValid();
     m_firstError->setEnabled(hasError);
     m_bar->setStatusAction(hasError ? tr("Go to the first error") : QString());
@@ -258,7 +161,7 @@ void Inspector::clear() {
 
 void Inspector::setNames(const EntityNames& names) {
     m_model->setTexts(FieldTexts(m_registry, names));
-    m_find->setTexts(FieldTexts(m_registry, names));
+    m_navigator->findBar().setTexts(FieldTexts(m_registry, names));
 }
 
 void Inspector::setEmptyText(const QString& text) {
@@ -303,16 +206,6 @@ void Inspector::goToPath(const QString& path) {
     const QModelIndex index = m_model->indexOfPath(path);
     if (index.isValid()) {
         m_link->select(m_model->selectionOf(index), this);
-    }
-}
-
-void Inspector::showHit(const SearchHit& hit) {
-    if (hit.node.isValid()) {
-        m_link->select(document()->linkedTo(hit.node), this);
-    } else if (hit.length > 1) {
-        m_bytes->hexView().selectRange(hit.place.offset, hit.length);
-    } else {
-        m_bytes->hexView().goTo(hit.place.offset);
     }
 }
 

@@ -2,7 +2,6 @@
 
 #include "core/value/node_ref.h"
 #include "core/value/value_tree.h"
-#include "ui/inspector/bookmarks.h"
 #include "ui/models/entity_names.h"
 #include "ui/selection/selection_link.h"
 
@@ -11,7 +10,6 @@
 #include <optional>
 
 class QAction;
-class QMenu;
 class QStackedWidget;
 
 namespace brokerscope {
@@ -19,16 +17,14 @@ namespace brokerscope {
 class BytesPane;
 class EmptyPage;
 class FieldTree;
-class FindBar;
 class JsonPane;
+class MessageNavigator;
 class OpenDocument;
 class RecordsPane;
 class SchemaRegistry;
 class SegmentedControl;
 class TitleBar;
 class ValueTreeModel;
-struct SearchHit;
-enum class SearchMode : int;
 
 // Tree, bytes and explanation of one message, joined both ways: a row frames its bytes, a byte opens and selects its
 // deepest row; its records as a table. Finds text, hex and names of fields, and goes to offsets. The same widget on
@@ -59,18 +55,13 @@ public:
 
     SelectionLink* link() const { return m_link; }
     BytesPane& bytesPane() { return *m_bytes; }
+    MessageNavigator& navigator() const { return *m_navigator; }
     FieldTree& fieldTree() { return *m_tree; }
     RecordsPane& recordsPane() { return *m_records; }
     // Selects the field of that path; nothing happens where there is none.
     void goToPath(const QString& path);
     // Selects the first error: an error code in an answer, else what could not be read. Nothing happens without one.
     void goToFirstError();
-    // Asks what to find, or for an offset to go to; nothing while there is no message.
-    void find(SearchMode mode);
-    // Sets a bookmark where the cursor is, or takes it away. The next message of the same kind keeps it.
-    void toggleBookmark();
-    void stepBookmark(bool backwards);  // to the next one, around the end
-    const Bookmarks& bookmarks() const { return m_bookmarks; }
     // Secrets of this and of later messages are shown, or hidden again; at first they are hidden.
     void showSecrets(bool shown);
     bool showsSecrets() const;
@@ -85,13 +76,7 @@ private:
     void setUpViews();
     void setUpActions();
     void updateShownPage();
-    void showHit(const SearchHit& hit);
-    void goTo(const Bookmark& bookmark);
-    void placeBookmarks();
-    void dropBookmarksOfOthers();
     NodeRef firstError() const;
-    void showBookmarks();
-    void listBookmarks();
 
     const SchemaRegistry& m_registry;
     SelectionLink* m_link = nullptr;
@@ -100,17 +85,14 @@ private:
     BytesPane* m_bytes = nullptr;
     JsonPane* m_json = nullptr;
     RecordsPane* m_records = nullptr;
-    FindBar* m_find = nullptr;
+    MessageNavigator* m_navigator = nullptr;
     QStackedWidget* m_stack = nullptr;
     SegmentedControl* m_switch = nullptr;
     TitleBar* m_bar = nullptr;
     EmptyPage* m_empty = nullptr;
     QAction* m_secrets = nullptr;
     QAction* m_firstError = nullptr;
-    QMenu* m_bookmarkMenu = nullptr;
     std::optional<View> m_keptView;
-    Bookmarks m_bookmarks;
-    std::string m_bookmarked;  // name of the message that they are of
 };
 
 }  // namespace brokerscope

@@ -8,6 +8,8 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/fields_and_bytes.h"
+#include "ui/inspector/find_bar.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/inspector/node_link.h"
 #include "ui/models/open_document.h"
 #include "ui/models/value_tree_model.h"
@@ -50,6 +52,7 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     , m_left(new QStackedWidget(this))
     , m_mode(new SegmentedControl({tr("Form"), tr("JSON"), tr("Bytes")}, this))
     , m_bytes(new BytesPane(context.registry(), m_link, this))
+    , m_navigator(new MessageNavigator(context.registry(), *m_bytes, m_link))
     , m_messages(new MessageBar(this)) {
     setUpLeft();
     setUpBytes();
@@ -60,6 +63,7 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     boxLayout->setContentsMargins(1, 1, 1, 1);
     boxLayout->setSpacing(0);
     boxLayout->addWidget(m_bytes, 1);
+    boxLayout->addWidget(&m_navigator->findBar());
     boxLayout->addWidget(m_byteTools);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -103,6 +107,13 @@ void RequestPane::setUpBytes() {
     connect(&m_bytes->hexView(), &HexView::byteEdited, this, &RequestPane::replaceByte);
     connect(&m_bytes->hexView(), &HexView::editingWanted, this, [this] { setEditingBytes(true); });
     connect(&m_link, &SelectionLink::selectionChanged, this, &RequestPane::followLink);
+    connect(&m_navigator->findBar(), &FindBar::closed, m_bytes, [this] { m_bytes->hexView().setFocus(); });
+    m_read->addActions(m_navigator->actions());
+}
+
+bool RequestPane::isKeyboardInBytes() const {
+    const QWidget* focused = window()->focusWidget();
+    return focused == m_read || m_bytes->isAncestorOf(focused) || m_navigator->findBar().isAncestorOf(focused);
 }
 
 void RequestPane::setUpByteEditing() {

@@ -20,6 +20,7 @@ class DraftJsonView;
 class DraftModel;
 class FieldTree;
 class MessageBar;
+class MessageNavigator;
 class RecordsWindow;
 class SegmentedControl;
 class TitledPanel;
@@ -58,6 +59,8 @@ public:
     bool areBytesMalformed() const;
 
     BytesPane& bytes() const { return *m_bytes; }
+    MessageNavigator& navigator() const { return *m_navigator; }
+    bool isKeyboardInBytes() const;  // or in what they say, or in the line that finds in them
     DraftForm& form() const { return *m_form; }
     DraftJsonView& json() const { return *m_json; }
     RecordsWindow& records();  // made when it is first asked for
@@ -108,6 +111,7 @@ private:
     SegmentedControl* m_mode = nullptr;
     QWidget* m_byteTools = nullptr;
     BytesPane* m_bytes = nullptr;
+    MessageNavigator* m_navigator = nullptr;
     MessageBar* m_messages = nullptr;
     RecordsWindow* m_records = nullptr;  // null: not needed yet
 };

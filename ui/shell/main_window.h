@@ -95,8 +95,11 @@ private:
     void askForLimits();
     void disconnectFromCluster();
     Inspector* inspector() const;
-    void chooseForComparison(Inspector& shown);
-    void compareWithChosen(Inspector& shown);
+    bool isRequestMeant() const;
+    MessageNavigator* navigator() const;
+    ComparedMessage shownMessage() const;
+    void chooseForComparison();
+    void compareWithChosen();
     int fontSize() const;
     void find(SearchMode mode);
     void stepVersion(int by);

@@ -4,6 +4,7 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/comparison_window.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/inspector/message_search.h"
 #include "ui/pages/answer_views.h"
 #include "ui/pages/cluster_page.h"
@@ -11,6 +12,8 @@
 #include "ui/pages/compose_page.h"
 #include "ui/pages/file_view.h"
 #include "ui/pages/files_page.h"
+#include "ui/pages/group_tables.h"
+#include "ui/pages/groups_page.h"
 #include "ui/pages/reference_page.h"
 #include "ui/pages/replay_window.h"
 #include "ui/pages/request_pane.h"
@@ -84,19 +87,23 @@ void MainWindow::setUpMessageActions() {
     const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
     on(ActionId::FindInMessage, [this] { find(SearchMode::Text); });
     on(ActionId::GoToOffset, [this] { find(SearchMode::Offset); });
-    const auto onMessage = [this, on](ActionId id, std::function<void(Inspector&)> handler) {
+    const auto onMessage = [this, on](ActionId id, std::function<void(MessageNavigator&)> handler) {
         on(id, [this, handler = std::move(handler)] {
-            if (Inspector* shown = inspector()) {
+            if (MessageNavigator* shown = navigator()) {
                 handler(*shown);
             }
         });
     };
-    onMessage(ActionId::FirstError, &Inspector::goToFirstError);
-    onMessage(ActionId::ToggleBookmark, &Inspector::toggleBookmark);
-    onMessage(ActionId::NextBookmark, [](Inspector& shown) { shown.stepBookmark(false); });
-    onMessage(ActionId::PreviousBookmark, [](Inspector& shown) { shown.stepBookmark(true); });
-    onMessage(ActionId::ChooseForComparison, [this](Inspector& shown) { chooseForComparison(shown); });
-    onMessage(ActionId::CompareWithChosen, [this](Inspector& shown) { compareWithChosen(shown); });
+    onMessage(ActionId::ToggleBookmark, &MessageNavigator::toggleBookmark);
+    onMessage(ActionId::NextBookmark, [](MessageNavigator& shown) { shown.stepBookmark(false); });
+    onMessage(ActionId::PreviousBookmark, [](MessageNavigator& shown) { shown.stepBookmark(true); });
+    on(ActionId::FirstError, [this] {
+        if (Inspector* shown = inspector()) {
+            shown->goToFirstError();
+        }
+    });
+    on(ActionId::ChooseForComparison, [this] { chooseForComparison(); });
+    on(ActionId::CompareWithChosen, [this] { compareWithChosen(); });
     connect(
         &m_compose->response().views(), &AnswerViews::bytesWanted, this,
         [this](const ComparedMessage& before, const ComparedMessage& after) { comparison().compare(before, after); });
@@ -248,25 +255,23 @@ void MainWindow::showInReference() {
     }
 }
 
-void MainWindow::chooseForComparison(Inspector& shown) {
-    if (shown.document() == nullptr) {
-        return;
+void MainWindow::chooseForComparison() {
+    if (ComparedMessage shown = shownMessage(); shown.document != nullptr) {
+        m_compared = std::move(shown);
+        m_status->setPath(tr("%1 is chosen. Show another message and press %2.")
+                              .arg(m_compared.title, m_actions->keys(ActionId::CompareWithChosen)));
     }
-    m_compared = {shown.titleBar().heading(), shown.document()};
-    m_status->setPath(tr("%1 is chosen. Show another message and press %2.")
-                          .arg(m_compared.title, m_actions->keys(ActionId::CompareWithChosen)));
 }
 
-void MainWindow::compareWithChosen(Inspector& shown) {
-    if (m_compared.document == nullptr && shown.document() != nullptr) {
-        chooseForComparison(shown);  // who asks to compare begins with this one
-        return;
-    }
-    if (shown.document() == nullptr) {
+void MainWindow::compareWithChosen() {
+    const ComparedMessage shown = shownMessage();
+    if (shown.document == nullptr) {
         m_status->setPath(tr("No message is shown that could be compared."));
-        return;
+    } else if (m_compared.document == nullptr) {
+        chooseForComparison();  // who asks to compare begins with this one
+    } else {
+        comparison().compare(m_compared, shown);
     }
-    comparison().compare(m_compared, {shown.titleBar().heading(), shown.document()});
 }
 
 ComparisonWindow& MainWindow::comparison() {
@@ -314,6 +319,8 @@ Inspector* MainWindow::inspector() const {
             return &m_compose->response().inspector();
         case Page::Traffic:
             return &m_traffic->inspector();
+        case Page::Groups:
+            return &m_groups->tables().inspector();
         case Page::Topics:
             return &m_topics->detail().inspector();
         case Page::Files:
@@ -321,6 +328,26 @@ Inspector* MainWindow::inspector() const {
         default:
             return nullptr;
     }
+}
+
+// Compose has two messages. From the form the answer is meant, once there is one.
+bool MainWindow::isRequestMeant() const {
+    return page() == Page::Compose && (m_compose->request().isKeyboardInBytes() || inspector()->document() == nullptr);
+}
+
+MessageNavigator* MainWindow::navigator() const {
+    if (isRequestMeant()) {
+        return &m_compose->request().navigator();
+    }
+    return inspector() != nullptr ? &inspector()->navigator() : nullptr;
+}
+
+ComparedMessage MainWindow::shownMessage() const {
+    if (isRequestMeant()) {
+        return {tr("Request v%1").arg(m_compose->version()), m_compose->request().bytes().document()};
+    }
+    const Inspector* shown = inspector();
+    return shown != nullptr ? ComparedMessage{shown->titleBar().heading(), shown->document()} : ComparedMessage();
 }
 
 void MainWindow::find(SearchMode mode) {
@@ -331,7 +358,12 @@ void MainWindow::find(SearchMode mode) {
     if (page() == Page::Topics) {
         m_topics->detail().setView(TopicRecordPanel::View::Bytes);
     }
-    if (Inspector* shown = inspector()) {
+    if (page() == Page::Groups && inspector()->document() != nullptr) {
+        m_groups->tables().setTable(GroupTables::Table::Evidence);
+    } else if (page() == Page::Groups) {
+        m_groups->focusFilter();
+    }
+    if (MessageNavigator* shown = navigator()) {
         shown->find(mode);
     }
 }

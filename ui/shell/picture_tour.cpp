@@ -7,6 +7,7 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/comparison_window.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/inspector/records_pane.h"
 #include "ui/models/draft_record_table_model.h"
 #include "ui/models/record_table_model.h"
@@ -221,7 +222,7 @@ void PictureTour::makeInspectorSteps() {
         for (const char* path :
              {"results[0].resourceName", "results[0].configs[0].name", "results[0].configs[1].value"}) {
             inspector.goToPath(QLatin1String(path));
-            inspector.toggleBookmark();
+            inspector.navigator().toggleBookmark();
         }
         inspector.bytesPane().hexView().selectRange(4, 7);
     });

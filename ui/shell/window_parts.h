@@ -14,6 +14,7 @@ class GroupsLink;
 class GroupsPage;
 class Inspector;
 class KeptSizes;
+class MessageNavigator;
 class PageRail;
 class QuickGo;
 class ReferencePage;

@@ -6,6 +6,7 @@
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/models/open_document.h"
 
 #include <QLineEdit>
@@ -34,7 +35,7 @@ protected:
     ~FindBarTest() override { QThreadPool::globalInstance()->waitForDone(); }
 
     void find(SearchMode mode, const char* text) {
-        inspector.find(mode);
+        inspector.navigator().find(mode);
         line().setText(QString::fromLatin1(text));
         QTest::keyClick(&line(), Qt::Key_Return);
     }

@@ -12,6 +12,7 @@
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/json_pane.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/inspector/message_search.h"
 #include "ui/inspector/node_link.h"
 #include "ui/models/open_document.h"
@@ -85,14 +86,14 @@ TEST_F(InspectorTest, saysThePathOfTheByteUnderTheMouse) {
 }
 
 TEST_F(InspectorTest, goesToOffsetsAndFindsBytesByKeyboard) {
-    inspector.find(SearchMode::Offset);
+    inspector.navigator().find(SearchMode::Offset);
     auto* bar = inspector.findChild<FindBar*>();
     ASSERT_TRUE(bar->isVisible());
     auto* line = bar->findChild<QLineEdit*>();
     QTest::keyClicks(line, QStringLiteral("0x4"));
     QTest::keyClick(line, Qt::Key_Return);
     EXPECT_TRUE(QTest::qWaitFor([&] { return selectedPath() == QStringLiteral("header.correlationId"); }));
-    inspector.find(SearchMode::Text);
+    inspector.navigator().find(SearchMode::Text);
     line->clear();
     QTest::keyClicks(line, QStringLiteral("4tx"));
     QTest::keyClick(line, Qt::Key_Return);
@@ -174,7 +175,7 @@ TEST_F(InspectorTest, keepsThePlaceWhileTheNextMessageIsWaitedFor) {
 
 TEST_F(InspectorTest, findsNothingWithoutAMessage) {
     inspector.clear();
-    inspector.find(SearchMode::Text);
+    inspector.navigator().find(SearchMode::Text);
     EXPECT_FALSE(inspector.findChild<FindBar*>()->isVisible());
 }
 
@@ -282,22 +283,22 @@ TEST_F(InspectorTest, largeCopiesComeALittleLater) {
 
 TEST_F(InspectorTest, BookmarksGoRoundAndStayInTheNextMessage) {
     inspector.goToPath(QStringLiteral("memberEpoch"));
-    inspector.toggleBookmark();
+    inspector.navigator().toggleBookmark();
     inspector.goToPath(QStringLiteral("throttleTimeMs"));
-    inspector.toggleBookmark();
-    ASSERT_EQ(inspector.bookmarks().all().size(), 2U);
+    inspector.navigator().toggleBookmark();
+    ASSERT_EQ(inspector.navigator().bookmarks().all().size(), 2U);
     inspector.goToPath(QStringLiteral("heartbeatIntervalMs"));
-    inspector.stepBookmark(false);
+    inspector.navigator().stepBookmark(false);
     EXPECT_EQ(selectedPath(), QStringLiteral("throttleTimeMs"));
-    inspector.stepBookmark(false);
+    inspector.navigator().stepBookmark(false);
     EXPECT_EQ(selectedPath(), QStringLiteral("memberEpoch"));
-    inspector.stepBookmark(true);
+    inspector.navigator().stepBookmark(true);
     EXPECT_EQ(selectedPath(), QStringLiteral("throttleTimeMs"));
     inspector.setDocument(testing::documentOf(assignment()));
-    inspector.stepBookmark(false);
+    inspector.navigator().stepBookmark(false);
     EXPECT_EQ(selectedPath(), QStringLiteral("memberEpoch"));
-    inspector.toggleBookmark();
-    EXPECT_EQ(inspector.bookmarks().all().size(), 1U);
+    inspector.navigator().toggleBookmark();
+    EXPECT_EQ(inspector.navigator().bookmarks().all().size(), 1U);
 }
 
 TEST_F(InspectorTest, ARangeOfBytesSaysWhereItIsAndHowLong) {

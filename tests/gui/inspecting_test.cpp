@@ -1,0 +1,100 @@
+#include "tests/gui/connected_window.h"
+
+#include "core/schema/api_keys.h"
+#include "ui/hexview/hex_view.h"
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/comparison_window.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/find_bar.h"
+#include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
+#include "ui/models/comparison_model.h"
+#include "ui/pages/compose_page.h"
+#include "ui/pages/group_tables.h"
+#include "ui/pages/groups_page.h"
+#include "ui/pages/request_pane.h"
+#include "ui/pages/response_panel.h"
+
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+// The inspector's work on what a real broker answers, by keys alone.
+class Inspecting : public ConnectedWindow {
+protected:
+    void SetUp() override {
+        ConnectedWindow::SetUp();
+        compose(api_key::kMetadata, 12);
+        ASSERT_NE(sendAndWait(), nullptr);
+    }
+    void press(Qt::Key key, Qt::KeyboardModifiers more = {}) {
+        QTest::keyClick(&m_window, key, Qt::ControlModifier | more);
+    }
+    // Ctrl+F or Ctrl+G, the text, Return; what the line says then.
+    std::string ask(Qt::Key key, const QString& text, const FindBar& bar) {
+        press(key);
+        QTest::keyClicks(m_window.focusWidget(), text);
+        QTest::keyClick(m_window.focusWidget(), Qt::Key_Return);
+        waitUntil([&] { return !bar.isSearching(); });
+        return bar.answer().toStdString();
+    }
+    QStringList comparedFields() {
+        const QAbstractItemModel& rows = m_window.comparison().view().model();
+        waitUntil([&] { return rows.rowCount() > 0; });
+        QStringList fields;
+        for (int row = 0; row < rows.rowCount(); ++row) {
+            fields.append(rows.index(row, ComparisonModel::FieldColumn).data().toString());
+        }
+        return fields;
+    }
+
+    Inspector& m_answer = m_window.compose().response().inspector();
+    RequestPane& m_request = m_window.compose().request();
+};
+
+TEST_F(Inspecting, APlaceIsFoundMarkedAndComeBackTo) {
+    const FindBar& bar = m_answer.navigator().findBar();
+    EXPECT_THAT(ask(Qt::Key_F, QStringLiteral("127.0.0.1"), bar), ::testing::StartsWith("at offset"));
+    EXPECT_EQ(selectedPath(m_answer), QStringLiteral("brokers[0].host"));
+    press(Qt::Key_D);
+    EXPECT_EQ(ask(Qt::Key_G, QStringLiteral("0x5"), bar), "at offset 5");
+    EXPECT_EQ(selectedPath(m_answer), QStringLiteral("header.correlationId"));
+    press(Qt::Key_Down, Qt::AltModifier);
+    EXPECT_EQ(selectedPath(m_answer), QStringLiteral("brokers[0].host"));
+}
+
+TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {
+    hexOf(m_request).setFocus();
+    EXPECT_EQ(ask(Qt::Key_F, QStringLiteral("brokerscope"), m_request.navigator().findBar()), "at offset 14");
+    EXPECT_FALSE(m_answer.navigator().findBar().isVisible());
+    press(Qt::Key_D);
+    EXPECT_EQ(m_request.navigator().bookmarks().all().size(), 1U);
+    press(Qt::Key_M);
+    m_window.compose().setVersion(9);
+    press(Qt::Key_M, Qt::ShiftModifier);
+    EXPECT_TRUE(comparedFields().contains(QStringLiteral("header.requestApiVersion")));
+}
+
+TEST_F(Inspecting, TheAnswersOfTwoVersionsAreCompared) {
+    press(Qt::Key_M);
+    press(Qt::Key_Right);
+    ASSERT_EQ(sendAndWait()->apiVersion, 13);
+    press(Qt::Key_M, Qt::ShiftModifier);
+    EXPECT_TRUE(comparedFields().contains(QStringLiteral("errorCode"))) << "which version 13 has added";
+}
+
+TEST_F(Inspecting, TheEvidenceOfAGroupIsSearchedAsWell) {
+    m_window.showPage(Page::Groups);
+    GroupTables& tables = m_window.groups().tables();
+    tables.showEvidence(QStringLiteral("an answer"), m_answer.document());
+    tables.setTable(GroupTables::Table::Members);
+    press(Qt::Key_G);
+    EXPECT_EQ(tables.table(), GroupTables::Table::Evidence);
+    EXPECT_FALSE(tables.inspector().navigator().findBar().isHidden());
+}
+
+}  // namespace
+}  // namespace brokerscope

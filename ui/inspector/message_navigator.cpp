@@ -1,0 +1,135 @@
+#include "ui/inspector/message_navigator.h"
+
+#include "ui/hexview/hex_view.h"
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/find_bar.h"
+#include "ui/models/open_document.h"
+
+#include <QAction>
+#include <QMenu>
+
+namespace brokerscope {
+
+MessageNavigator::MessageNavigator(const SchemaRegistry& registry, BytesPane& bytes, SelectionLink& link)
+    : QObject(&bytes)
+    , m_bytes(bytes)
+    , m_link(link)
+    , m_find(new FindBar(&bytes))
+    , m_bookmarkMenu(new QMenu(tr("Bookmarks"), &bytes)) {
+    m_find->setTexts(FieldTexts(registry));
+    setUpActions();
+    connect(&bytes, &BytesPane::bufferShown, this, &MessageNavigator::followBytes);
+    connect(m_find, &FindBar::found, this, &MessageNavigator::showHit);
+    connect(&link, &SelectionLink::selectionChanged, m_find, &FindBar::setPosition);
+}
+
+void MessageNavigator::setUpActions() {
+    const auto add = [this](const QString& text, SearchMode mode) {
+        m_actions.append(new QAction(text, this));
+        connect(m_actions.last(), &QAction::triggered, this, [this, mode] { find(mode); });
+    };
+    add(tr("Find in message…"), SearchMode::Text);
+    add(tr("Go to offset…"), SearchMode::Offset);
+    connect(m_bookmarkMenu, &QMenu::aboutToShow, this, &MessageNavigator::listBookmarks);
+    m_actions.append(m_bookmarkMenu->menuAction());
+    m_bytes.addActions(m_actions);
+}
+
+void MessageNavigator::followBytes() {
+    m_find->setDocument(m_bytes.document(), m_bytes.buffer());
+    if (m_followed != m_bytes.document().get()) {
+        if (m_followed != nullptr) {
+            disconnect(m_followed, nullptr, this, nullptr);
+        }
+        m_followed = m_bytes.document().get();
+        if (m_followed != nullptr) {
+            connect(m_followed, &OpenDocument::opened, this, &MessageNavigator::placeBookmarks);
+        }
+        dropBookmarksOfOthers();
+    }
+    placeBookmarks();
+}
+
+void MessageNavigator::find(SearchMode mode) {
+    if (m_bytes.document() != nullptr) {
+        Q_EMIT bytesWanted();
+        m_find->open(mode);
+    }
+}
+
+void MessageNavigator::showHit(const SearchHit& hit) {
+    if (hit.node.isValid()) {
+        m_link.select(m_bytes.document()->linkedTo(hit.node), this);
+    } else if (hit.length > 1) {
+        m_bytes.hexView().selectRange(hit.place.offset, hit.length);
+    } else {
+        m_bytes.hexView().goTo(hit.place.offset);
+    }
+}
+
+void MessageNavigator::toggleBookmark() {
+    const auto offset = m_bytes.place();
+    const NodeRef node =
+        m_bytes.document() != nullptr && offset ? m_bytes.document()->nodeAt(m_bytes.buffer(), *offset) : NodeRef();
+    if (node.isValid()) {
+        m_bookmarks.toggle({m_bytes.document()->fullPath(node), *offset - node.span().offset,
+                            Bookmark::Place{m_bytes.buffer(), *offset}});
+        showBookmarks();
+    }
+}
+
+void MessageNavigator::stepBookmark(bool backwards) {
+    if (const Bookmark* next = m_bookmarks.next({m_bytes.buffer(), m_bytes.place().value_or(0)}, backwards)) {
+        goTo(*next);
+    }
+}
+
+void MessageNavigator::goTo(const Bookmark& bookmark) {
+    if (bookmark.place && m_bytes.document() != nullptr) {
+        Q_EMIT bytesWanted();
+        m_link.select({{bookmark.place->buffer, bookmark.place->offset, 1}, std::nullopt}, this);
+        m_bytes.hexView().goTo(bookmark.place->offset);
+    }
+}
+
+void MessageNavigator::placeBookmarks() {
+    m_bookmarks.place([this](const std::string& path) -> std::optional<Bookmark::Place> {
+        const NodeRef node = m_bytes.document() != nullptr ? m_bytes.document()->nodeOfPath(path) : NodeRef();
+        return node.isValid()
+                   ? std::optional(Bookmark::Place{m_bytes.document()->partOf(node)->buffer, node.span().offset})
+                   : std::nullopt;
+    });
+    showBookmarks();
+}
+
+// A bookmark belongs to a kind of message, not to whatever has a field of the same path.
+void MessageNavigator::dropBookmarksOfOthers() {
+    const auto shown = m_followed != nullptr ? m_followed->message() : nullptr;
+    if (shown == nullptr || shown->layouts.empty()) {
+        return;
+    }
+    const std::string& name = shown->layouts.back()->spec->name;
+    if (name != m_bookmarked) {
+        m_bookmarks.clear();
+        m_bookmarked = name;
+    }
+}
+
+void MessageNavigator::showBookmarks() {
+    m_bytes.hexView().setBookmarks(m_bookmarks.offsetsIn(m_bytes.buffer()));
+}
+
+void MessageNavigator::listBookmarks() {
+    m_bookmarkMenu->clear();
+    m_bookmarkMenu->addAction(tr("Set here, or take away"), this, &MessageNavigator::toggleBookmark);
+    m_bookmarkMenu->addSeparator();
+    for (const Bookmark& bookmark : m_bookmarks.all()) {
+        const QString path = QString::fromStdString(bookmark.path);
+        QAction* action = m_bookmarkMenu->addAction(
+            bookmark.place ? tr("%1 · offset %2").arg(path).arg(bookmark.place->offset) : path, this,
+            [this, bookmark] { goTo(bookmark); });
+        action->setEnabled(bookmark.place.has_value());
+    }
+}
+
+}  // namespace brokerscope
