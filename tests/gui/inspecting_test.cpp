@@ -15,7 +15,10 @@
 #include "ui/pages/request_pane.h"
 #include "ui/pages/response_panel.h"
 
+#include <QApplication>
+#include <QClipboard>
 #include <QTest>
+#include <QTimer>
 
 #include <gmock/gmock.h>
 
@@ -84,6 +87,23 @@ TEST_F(Inspecting, TheAnswersOfTwoVersionsAreCompared) {
     ASSERT_EQ(sendAndWait()->apiVersion, 13);
     press(Qt::Key_M, Qt::ShiftModifier);
     EXPECT_TRUE(comparedFields().contains(QStringLiteral("errorCode"))) << "which version 13 has added";
+}
+
+TEST_F(Inspecting, RowsAndOffsetsAreChosenAndBytesCopied) {
+    m_window.setHexOptions({});
+    QTest::keyClick(&m_window, Qt::Key_F9);
+    const int first = hexOf(m_answer).options().columns;
+    QTest::keyClick(&m_window, Qt::Key_F9);
+    QTest::keyClick(&m_window, Qt::Key_F9, Qt::ShiftModifier);
+    EXPECT_EQ(hexOf(m_answer).options(), (HexOptions{(first + 8) % 40, HexOffsets::Decimal}));
+    EXPECT_EQ(hexOf(m_request).options(), hexOf(m_answer).options());
+    m_answer.goToPath(QStringLiteral("header.correlationId"));
+    QTimer::singleShot(0, &m_window, [this] {
+        chooseEntry(m_answer.bytesPane(), "Copy as base64");
+        QApplication::activePopupWidget()->close();
+    });
+    press(Qt::Key_C, Qt::ShiftModifier);
+    EXPECT_EQ(QGuiApplication::clipboard()->text(), QStringLiteral("AA9CQQ==")) << "1 000 001";
 }
 
 TEST_F(Inspecting, TheEvidenceOfAGroupIsSearchedAsWell) {

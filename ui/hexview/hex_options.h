@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 
 namespace brokerscope {
@@ -13,5 +14,8 @@ struct HexOptions {
 
     bool operator==(const HexOptions&) const = default;
 };
+
+// What is offered for HexOptions::columns beside 0, ascending.
+inline constexpr std::array kHexRowLengths{8, 16, 24, 32};
 
 }  // namespace brokerscope

@@ -169,7 +169,7 @@ void BytesPane::addLayoutMenu(QMenu& menu) {
     };
     const HexOptions now = m_hex->options();
     QMenu* columns = menu.addMenu(tr("Bytes in a row"));
-    for (const int count : {8, 16, 24, 32}) {
+    for (const int count : kHexRowLengths) {
         add(*columns, QString::number(count), {count, now.offsets});
     }
     add(*columns, tr("As many as fit"), {0, now.offsets});

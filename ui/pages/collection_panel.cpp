@@ -147,9 +147,9 @@ QWidget* CollectionPanel::makeBar() {
     add("refresh", tr("Read again"), [this] { read(chosenFile()); });
     menu->addSeparator();
     add("compose", tr("Open in the form"), [this] { openChosen(); });
-    add("note", tr("Edit expectations and text…"), [this] { editText(chosenFile()); });
+    add("note", tr("Edit expectations and text…"), [this] { editChosen(); });
     add("", tr("Edit the environment's variables…"), [this] { editEnvironment(); });
-    add("play", tr("Run this request"), [this] { run(QString::fromStdString(chosenFile())); });
+    add("play", tr("Run this request"), [this] { runChosen(); });
     add("save", tr("Save the form"), [this] { save(); });
     add("", tr("Save the form as…"), [this] { saveAs(); });
     menu->addSeparator();

@@ -65,6 +65,9 @@ public:
     void askToDelete();
     void run(const QString& file = {});  // empty: all of them
     void runOrStop();
+    void runChosen();  // nothing happens where no request is chosen
+    void editChosen() { editText(chosenFile()); }
+    void editEnvironment();
     bool isRunning() const { return m_running.isRunning(); }
     bool isReading() const { return m_reading.isRunning() || m_opening.isRunning() || m_preparing.isRunning(); }
 
@@ -88,7 +91,6 @@ private:
     CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on
     void read(const std::string& choose = {}, bool opensIt = false);
     void editText(const std::string& file, const QString& firstText = {});
-    void editEnvironment();
     std::string formText() const;  // as a new file would have it
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
     void showNone(const Error& error);

@@ -23,6 +23,12 @@ std::size_t requestCount(const Collection& collection) {
 
 }  // namespace
 
+void CollectionPanel::runChosen() {
+    if (const std::string file = chosenFile(); !file.empty()) {
+        run(QString::fromStdString(file));
+    }
+}
+
 void CollectionPanel::runOrStop() {
     if (m_running.isRunning()) {
         m_running.cancel();

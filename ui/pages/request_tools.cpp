@@ -112,6 +112,10 @@ void RequestTools::addFaults(QMenu& menu) {
     }
 }
 
+void RequestTools::showFaults() {
+    m_faults->popup(mapToGlobal(rect().bottomLeft()));
+}
+
 void RequestTools::malform(FrameFault fault) {
     const auto frame = m_page.request().tree();
     if (auto bytes = frame ? withFault(m_context.registry(), frame, fault) : std::nullopt) {

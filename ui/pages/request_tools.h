@@ -31,6 +31,7 @@ public:
     void paste();         // the clipboard, as readPastedRequest() takes it
     void malform(FrameFault fault);
     const QMenu& faults() const { return *m_faults; }  // an action for each
+    void showFaults();
     void sendAtAllVersions();
     void askToRepeat();
     void askForDelivery();

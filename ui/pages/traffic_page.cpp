@@ -137,12 +137,12 @@ QWidget* TrafficPage::makeBar() {
     open->setToolTip(tr("Open a recording or a packet capture"));
     addShortcutToTip(*open, "Ctrl+Shift+E");
     connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
-    auto* replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
-    replay->setToolTip(tr("Send the shown requests again and compare the answers"));
-    addShortcutToTip(*replay, "Ctrl+Alt+Y");
-    connect(replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
-    m_ofShown = {replay, makeExport(bar)};
-    for (QWidget* button : {static_cast<QWidget*>(open), m_ofShown[0], m_ofShown[1]}) {
+    m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
+    m_replay->setToolTip(tr("Send the shown requests again and compare the answers"));
+    addShortcutToTip(*m_replay, "Ctrl+Alt+Y");
+    connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
+    m_export = makeExport(bar);
+    for (QPushButton* button : {open, m_replay, m_export}) {
         layout->addWidget(button);
     }
     return bar;
@@ -177,6 +177,12 @@ void TrafficPage::askForExport(ExchangeForm form) {
     const QString path = askForExchangePath(this, form);
     if (!path.isEmpty()) {
         exportShown(form, path);
+    }
+}
+
+void TrafficPage::askForExportForm() {
+    if (m_export->isEnabled()) {
+        m_export->menu()->popup(m_export->mapToGlobal(m_export->rect().bottomLeft()));
     }
 }
 
@@ -276,7 +282,7 @@ void TrafficPage::updateCount() {
             [this] { setFilterText({}); });
     m_empty->setVisible(nothing);
     m_rows->setVisible(!nothing);
-    for (QWidget* button : m_ofShown) {
+    for (QPushButton* button : {m_replay, m_export}) {
         button->setEnabled(shown > 0);
     }
     QString text = countText(shown, tr("exchange"), tr("exchanges"));

@@ -59,6 +59,7 @@ public:
     // withSecrets() is checked.
     void exportShown(ExchangeForm form, const QString& path);
     void askForExport(ExchangeForm form);
+    void askForExportForm();
     void askForReplay();  // replayWanted() follows
     TrafficModel& model() const { return *m_model; }
     AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
@@ -115,7 +116,8 @@ private:
     MessageBar* m_messages = nullptr;
     TrafficExporter* m_exporter = nullptr;
     QAction* m_withSecrets = nullptr;
-    QList<QWidget*> m_ofShown;  // can be used while something is shown
+    QPushButton* m_replay = nullptr;
+    QPushButton* m_export = nullptr;
     AssumedRequestBox* m_assumedBox = nullptr;
     std::shared_ptr<const Exchange> m_chosen;
     std::shared_ptr<const Exchange> m_shown;  // the same, or as somebody says that it is

@@ -92,17 +92,21 @@ void TrafficTools::setUpMenu() {
 }
 
 void TrafficTools::setUpHeader() {
-    QMenu* columns = menu()->addMenu(brokerscope::icon(QStringLiteral("table")), tr("Columns"));
-    connect(columns, &QMenu::aboutToShow, this, [this, columns] { fillColumns(*columns); });
+    m_columns = menu()->addMenu(brokerscope::icon(QStringLiteral("table")), tr("Columns"));
+    connect(m_columns, &QMenu::aboutToShow, this, [this] { fillColumns(*m_columns); });
     QHeaderView* header = m_table.horizontalHeader();
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header, &QWidget::customContextMenuRequested, this,
-            [header, columns](QPoint at) { columns->popup(header->mapToGlobal(at)); });
+            [this, header](QPoint at) { m_columns->popup(header->mapToGlobal(at)); });
     connect(header, &QHeaderView::sectionResized, this, [this](int column, int before, int width) {
         if (!m_isFitting && column < TrafficModel::SummaryColumn && before > 0 && width > 0) {
             m_widths[column] = width;
         }
     });
+}
+
+void TrafficTools::askForColumns() {
+    m_columns->popup(mapToGlobal(rect().bottomLeft()));
 }
 
 void TrafficTools::fillColumns(QMenu& menu) {

@@ -32,6 +32,9 @@ public:
     void askForNote();
     QUndoStack& markChanges() const { return *m_markChanges; }  // of pins and notes, until other rows are listed
     void askForRules();
+    void askForColumns();
+    QAction& following() const { return *m_following; }
+    QAction& grouping() const { return *m_grouping; }
     void stepToProblem(bool backwards);
     void showStatistics();
     StatisticsWindow& statistics();  // made when it is first asked for
@@ -56,6 +59,7 @@ private:
     QUndoStack* m_markChanges;
     QAction* m_following = nullptr;
     QAction* m_grouping = nullptr;
+    QMenu* m_columns = nullptr;
     StatisticsWindow* m_statistics = nullptr;
     std::map<int, bool> m_chosen;  // columns that were switched on or off by hand
     std::map<int, int> m_widths;   // that were dragged

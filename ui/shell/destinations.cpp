@@ -98,8 +98,6 @@ void Destinations::addOfCompose(std::vector<Destination>& all) const {
         all.push_back({tr("Malform: %1").arg(fault->text()), tr("action"), QStringLiteral("warning"),
                        onPageOf(m_window, Page::Compose, [fault](MainWindow&) { fault->trigger(); })});
     }
-    all.push_back({tr("Write in pieces, or without ApiVersions"), tr("action"), QStringLiteral("warning"),
-                   onPageOf(m_window, Page::Compose, [](MainWindow& at) { at.compose().tools().askForDelivery(); })});
     for (const CollectionTemplate& chain : collectionTemplates()) {
         all.push_back({tr("Template: %1").arg(QString::fromStdString(chain.title)), tr("chain"),
                        pageIcon(Page::Compose), onPageOf(m_window, Page::Compose, [&chain](MainWindow& at) {

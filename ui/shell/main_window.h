@@ -75,7 +75,9 @@ private:
     void setUpActions();
     void onPage(Page page, ActionId id, std::function<void()> handler);  // the action shows the page first
     void setUpMessageActions();
+    void setUpViewActions();
     void setUpRequestActions();
+    void setUpKeepingActions();
     void setUpTrafficActions();
     void setUpEditing();
     void setUpPages();

@@ -14,6 +14,7 @@
 #include "ui/pages/files_page.h"
 #include "ui/pages/group_tables.h"
 #include "ui/pages/groups_page.h"
+#include "ui/pages/history_panel.h"
 #include "ui/pages/reference_page.h"
 #include "ui/pages/replay_window.h"
 #include "ui/pages/request_pane.h"
@@ -78,11 +79,13 @@ void MainWindow::setUpActions() {
         m_quickGo->selectAll();
     });
     setUpMessageActions();
+    setUpViewActions();
     setUpRequestActions();
+    setUpKeepingActions();
     setUpTrafficActions();
 }
 
-// Of the message that the shown page has in its inspector, and of the look of all of them.
+// Of the message that the shown page has.
 void MainWindow::setUpMessageActions() {
     const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
     on(ActionId::FindInMessage, [this] { find(SearchMode::Text); });
@@ -97,6 +100,9 @@ void MainWindow::setUpMessageActions() {
     onMessage(ActionId::ToggleBookmark, &MessageNavigator::toggleBookmark);
     onMessage(ActionId::NextBookmark, [](MessageNavigator& shown) { shown.stepBookmark(false); });
     onMessage(ActionId::PreviousBookmark, [](MessageNavigator& shown) { shown.stepBookmark(true); });
+    onMessage(ActionId::GoToOrigin, [](MessageNavigator& shown) { shown.bytes().goToOrigin(); });
+    onMessage(ActionId::CopyField, [](MessageNavigator& shown) { shown.bytes().showMenuOfChosen(); });
+    onMessage(ActionId::SaveBytes, [](MessageNavigator& shown) { shown.bytes().saveChosen(); });
     on(ActionId::FirstError, [this] {
         if (Inspector* shown = inspector()) {
             shown->goToFirstError();
@@ -107,15 +113,27 @@ void MainWindow::setUpMessageActions() {
     connect(
         &m_compose->response().views(), &AnswerViews::bytesWanted, this,
         [this](const ComparedMessage& before, const ComparedMessage& after) { comparison().compare(before, after); });
-    on(ActionId::LargerText, [this] { setFontSize(fontSize() + 1); });
-    on(ActionId::SmallerText, [this] { setFontSize(fontSize() - 1); });
-    on(ActionId::DesktopText, [this] { setFontSize(0); });
     on(ActionId::ShowSecrets, [this] {
         if (Inspector* shown = inspector()) {
             shown->showSecrets(!shown->showsSecrets());
         }
     });
     on(ActionId::ChangeLimits, [this] { askForLimits(); });
+}
+
+void MainWindow::setUpViewActions() {
+    const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
+    on(ActionId::LargerText, [this] { setFontSize(fontSize() + 1); });
+    on(ActionId::SmallerText, [this] { setFontSize(fontSize() - 1); });
+    on(ActionId::DesktopText, [this] { setFontSize(0); });
+    on(ActionId::NextRowLength, [this] {
+        const auto next = std::ranges::upper_bound(kHexRowLengths, m_settings.hex.columns);
+        setHexOptions({next != kHexRowLengths.end() ? *next : 0, m_settings.hex.offsets});
+    });
+    on(ActionId::SwitchOffsets, [this] {
+        const bool isHex = m_settings.hex.offsets == HexOffsets::Hex;
+        setHexOptions({m_settings.hex.columns, isHex ? HexOffsets::Decimal : HexOffsets::Hex});
+    });
     for (const auto& [theme, id] : kThemeActions) {
         on(id, [this, theme = theme] { setTheme(theme); });
     }
@@ -131,18 +149,9 @@ void MainWindow::setUpRequestActions() {
     onCompose(ActionId::PasteRequest, [this] { m_compose->tools().paste(); });
     onCompose(ActionId::ShowRequestTools, [this] { m_compose->tools().showMenu(); });
     onCompose(ActionId::FilterApis, [this] { m_compose->focusFilter(); });
-    onCompose(ActionId::ShowHistory, [this] { m_compose->showHistory(); });
-    onCompose(ActionId::ShowCollection, [this] { m_compose->showCollection(); });
-    onCompose(ActionId::OpenCollection, [this] {
-        m_compose->showCollection();
-        m_compose->collection().askForFolder();
-    });
-    onCompose(ActionId::SaveRequest, [this] { m_compose->collection().save(); });
-    onCompose(ActionId::SaveRequestAs, [this] { m_compose->collection().saveAs(); });
-    onCompose(ActionId::RunCollection, [this] {
-        m_compose->showCollection();
-        m_compose->collection().runOrStop();
-    });
+    onCompose(ActionId::MalformRequest, [this] { m_compose->tools().showFaults(); });
+    onCompose(ActionId::SetSizePrefix, [this] { m_compose->request().setSizePrefix(); });
+    onCompose(ActionId::WriteInPieces, [this] { m_compose->tools().askForDelivery(); });
     on(ActionId::NextVersion, [this] { stepVersion(1); });
     on(ActionId::PreviousVersion, [this] { stepVersion(-1); });
     on(ActionId::NewestVersion, [this] {
@@ -152,6 +161,29 @@ void MainWindow::setUpRequestActions() {
             m_compose->chooseNewestVersion();
         }
     });
+}
+
+void MainWindow::setUpKeepingActions() {
+    const auto onCompose = std::bind_front(&MainWindow::onPage, this, Page::Compose);
+    onCompose(ActionId::ShowHistory, [this] { m_compose->showHistory(); });
+    onCompose(ActionId::ClearHistory, [this] {
+        m_compose->showHistory();
+        m_compose->historyPanel().removeAll();
+    });
+    onCompose(ActionId::SaveRequest, [this] { m_compose->collection().save(); });
+    onCompose(ActionId::SaveRequestAs, [this] { m_compose->collection().saveAs(); });
+    onCompose(ActionId::ShowCollection, [this] { m_compose->showCollection(); });
+    const auto onCollection = [this, onCompose](ActionId id, void (CollectionPanel::*handler)()) {
+        onCompose(id, [this, handler] {
+            m_compose->showCollection();
+            (m_compose->collection().*handler)();
+        });
+    };
+    onCollection(ActionId::OpenCollection, &CollectionPanel::askForFolder);
+    onCollection(ActionId::RunCollection, &CollectionPanel::runOrStop);
+    onCollection(ActionId::RunRequest, &CollectionPanel::runChosen);
+    onCollection(ActionId::EditExpectations, &CollectionPanel::editChosen);
+    onCollection(ActionId::EditEnvironment, &CollectionPanel::editEnvironment);
 }
 
 void MainWindow::setUpTrafficActions() {
@@ -174,6 +206,11 @@ void MainWindow::setUpTrafficActions() {
     onTraffic(ActionId::NoteExchange, [this] { m_traffic->tools().askForNote(); });
     onTraffic(ActionId::NextError, [this] { m_traffic->tools().stepToProblem(false); });
     onTraffic(ActionId::PreviousError, [this] { m_traffic->tools().stepToProblem(true); });
+    onTraffic(ActionId::FollowTraffic, [this] { m_traffic->tools().following().trigger(); });
+    onTraffic(ActionId::GroupTraffic, [this] { m_traffic->tools().grouping().trigger(); });
+    onTraffic(ActionId::EditColourRules, [this] { m_traffic->tools().askForRules(); });
+    onTraffic(ActionId::ChooseColumns, [this] { m_traffic->tools().askForColumns(); });
+    onTraffic(ActionId::ExportTraffic, [this] { m_traffic->askForExportForm(); });
     onTraffic(ActionId::ShowStatistics, [this] { m_traffic->tools().showStatistics(); });
     onTraffic(ActionId::OpenTraffic, [this] { m_traffic->askForFile(); });
     onTraffic(ActionId::SaveRecording, [this] { m_traffic->askForExport(ExchangeForm::Recording); });
