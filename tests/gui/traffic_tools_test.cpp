@@ -15,6 +15,7 @@
 #include <QLineEdit>
 #include <QTableView>
 #include <QTest>
+#include <QUndoStack>
 
 namespace brokerscope {
 namespace {
@@ -68,6 +69,12 @@ TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     EXPECT_NE(groundOf(0), groundOf(1));
     chooseEntry(page.tools(), "Broker");
     page.table().setColumnWidth(TrafficModel::ApiColumn, 77);
+    page.table().setFocus();
+    QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::BrokerColumn));
+    QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_TRUE(page.tools().delegate().rules().empty());
+    page.tools().changes().setIndex(2);
 
     const MainWindow tomorrow(nullptr, m_window.settings());
     EXPECT_TRUE(tomorrow.traffic().table().isColumnHidden(TrafficModel::BrokerColumn));

@@ -155,6 +155,14 @@ QString timingText(const Exchange& exchange) {
                       {Exchanges::tr("read"), timing.receiveMs}});
 }
 
+QString allTimingText(const Exchange& exchange) {
+    const ExchangeTiming timing = timingOf(exchange.times);
+    const QString before =
+        partsText({{Exchanges::tr("connected"), timing.connectMs}, {Exchanges::tr("queued"), timing.queuedMs}});
+    const QString own = timingText(exchange);
+    return before.isEmpty() || own.isEmpty() ? before + own : before + QLatin1String(", ") + own;
+}
+
 QString timeBeforeText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
     const bool isQueued = timing.queuedMs >= kLeastMs;

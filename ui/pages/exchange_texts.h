@@ -31,8 +31,10 @@ StatusKind outcomeKind(const Exchange& exchange);
 QString factsText(const Exchange& exchange);
 // Both in one line: "142 B · broker 1 · 3.1 ms (queued 0.1, sent 0.0, waited 2.9, read 0.1) · no error".
 QString resultText(const SchemaRegistry& registry, const Exchange& exchange);
-// The part of it in brackets: "queued 0.1, sent 0.0, waited 2.9, read 0.1"; empty where nothing is known.
+// The part of it in brackets: "sent 0.0, waited 2.9, read 0.1"; empty where nothing is known.
 QString timingText(const Exchange& exchange);
+// With the times of connecting and of the queue before it, however short.
+QString allTimingText(const Exchange& exchange);
 // Why there is no answer, as a sentence: "… closed the connection without an answer: …"; and the line of the broker's
 // log that says more. Empty where nothing failed, or nothing is known. failureText() is both in one text.
 QString reasonText(const Exchange& exchange);

@@ -10,6 +10,18 @@
 #include <algorithm>
 
 namespace brokerscope {
+namespace {
+
+constexpr int kConnectionLine = 1;  // pixels
+constexpr int kPairLine = 4;
+
+// What has no answer was in flight for the moment of its sending: nothing tells how long it was waited for.
+bool wereInFlightTogether(const ExchangeTimes& one, const ExchangeTimes& other) {
+    return one.sentNs >= 0 && other.sentNs >= 0 && one.sentNs < std::max(other.lastByteNs, other.sentNs + 1) &&
+           other.sentNs < std::max(one.lastByteNs, one.sentNs + 1);
+}
+
+}  // namespace
 
 TrafficDelegate::TrafficDelegate(const SchemaRegistry& registry, const TrafficModel& model, QTableView& table)
     : FittingDelegate(&table), m_registry(registry), m_model(model), m_table(table) {
@@ -42,7 +54,9 @@ void TrafficDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     FittingDelegate::paint(painter, option, index);
     const auto chosen = m_model.exchange(m_table.currentIndex());
     if (option.rect.left() <= 0 && chosen != nullptr && chosen->connection == exchange->connection) {
-        painter->fillRect(0, option.rect.top(), 2, option.rect.height(), palette.accent);
+        const bool isPair = chosen == exchange || wereInFlightTogether(chosen->times, exchange->times);
+        painter->fillRect(0, option.rect.top(), isPair ? kPairLine : kConnectionLine, option.rect.height(),
+                          palette.accent);
     }
     const auto above = m_model.isGrouped() ? m_model.exchange(index.siblingAtRow(index.row() - 1)) : nullptr;
     if (above != nullptr && above->connection != exchange->connection) {

@@ -13,8 +13,9 @@ namespace brokerscope {
 class TrafficModel;
 
 // Paints rows of the traffic list: what the program sent for itself is muted, errors have the colour of errors, rules
-// give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection.
-// Belongs to the table. GUI thread. Model and registry must outlive it.
+// give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection;
+// it is wide from its request to its answer, beside what was in flight with it. Belongs to the table. GUI thread. Model
+// and registry must outlive it.
 class TrafficDelegate : public FittingDelegate {
     Q_OBJECT
 

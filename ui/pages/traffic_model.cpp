@@ -425,7 +425,7 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
             return text(*row, index.column());
         case Qt::ToolTipRole:
             if (index.column() == LatencyColumn) {
-                return timingText(*row);
+                return allTimingText(*row);
             }
             if (index.column() == SummaryColumn && (row->failure || !briefText(*row).isEmpty())) {
                 return row->failure ? failureText(*row) : summaryBesideError(m_context.registry(), *row);

@@ -292,11 +292,16 @@ void TrafficPage::updateCount() {
     if (waiting > 0) {
         text += tr(" · %1 not looked at yet").arg(grouped(static_cast<std::int64_t>(waiting)));
     }
+    if (const std::uint64_t evicted = m_sources->store()->status().evicted; evicted > 0) {
+        text += tr(" · the oldest %1 were dropped").arg(grouped(static_cast<std::int64_t>(evicted)));
+    }
     if (!m_filter->problem().isEmpty()) {
         text = m_filter->problem();
     }
     m_count->setText(nothing ? QString() : text);
-    m_nothing->setText(m_model->hiddenCount() > 0 ? tr("No exchange passes the filter.") : tr("There is no exchange."));
+    m_nothing->setText(waiting > 0                  ? tr("Looking through the exchanges…")
+                       : m_model->hiddenCount() > 0 ? tr("No exchange passes the filter.")
+                                                    : tr("There is no exchange."));
 }
 
 void TrafficPage::focusFilter() {

@@ -51,6 +51,34 @@ private:
     QString m_note;
 };
 
+// From one state() of the list to another.
+class ViewChange : public QUndoCommand {
+public:
+    ViewChange(TrafficTools& tools, const QByteArray& before)
+        : m_tools(tools)
+        , m_before(QJsonDocument::fromJson(before).object())
+        , m_after(QJsonDocument::fromJson(tools.state()).object()) {}
+
+    void undo() override { go(m_after, m_before); }
+    void redo() override { go(m_before, m_after); }
+
+private:
+    // What else has changed since, such as a column that was dragged, stays.
+    void go(const QJsonObject& from, const QJsonObject& to) const {
+        QJsonObject now = QJsonDocument::fromJson(m_tools.state()).object();
+        for (const QString& key : from.keys() + to.keys()) {
+            if (from[key] != to[key]) {
+                now.insert(key, to[key]);  // what is undefined is removed
+            }
+        }
+        m_tools.restoreState(QJsonDocument(now).toJson());
+    }
+
+    TrafficTools& m_tools;
+    QJsonObject m_before;
+    QJsonObject m_after;
+};
+
 }  // namespace
 
 TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, QWidget* parent)
@@ -60,8 +88,8 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
     , m_table(table)
     , m_delegate(new TrafficDelegate(registry, model, table))
     , m_follower(new EndFollower(table))
-    , m_markChanges(new QUndoStack(this)) {
-    connect(&model, &TrafficModel::modelReset, m_markChanges, &QUndoStack::clear);
+    , m_changes(new QUndoStack(this)) {
+    connect(&model, &TrafficModel::modelReset, m_changes, &QUndoStack::clear);
     setToolTip(tr("Pins, notes, colours, columns and statistics"));
     table.setItemDelegate(m_delegate);
     setUpMenu();
@@ -113,10 +141,8 @@ void TrafficTools::fillColumns(QMenu& menu) {
     menu.clear();
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         QAction* action =
-            menu.addAction(m_model.headerData(column, Qt::Horizontal).toString(), this, [this, column](bool isShown) {
-                m_chosen[column] = isShown;
-                fitColumns();
-            });
+            menu.addAction(m_model.headerData(column, Qt::Horizontal).toString(), this,
+                           [this, column](bool isShown) { changeView([&] { m_chosen[column] = isShown; }); });
         action->setCheckable(true);
         action->setChecked(!m_table.isColumnHidden(column));
     }
@@ -125,9 +151,16 @@ void TrafficTools::fillColumns(QMenu& menu) {
 }
 
 void TrafficTools::resetColumns() {
-    m_chosen.clear();
-    m_widths.clear();
-    fitColumns();
+    changeView([this] {
+        m_chosen.clear();
+        m_widths.clear();
+    });
+}
+
+void TrafficTools::changeView(const std::function<void()>& change) {
+    const QByteArray before = state();
+    change();
+    m_changes->push(new ViewChange(*this, before));
 }
 
 void TrafficTools::setRoom(int width) {
@@ -165,7 +198,7 @@ void TrafficTools::setFollowing(bool following) {
 
 void TrafficTools::togglePin() {
     if (const auto exchange = m_model.exchange(m_table.currentIndex())) {
-        m_markChanges->push(new MarkChange(m_model, exchange->id, true, m_model.note(exchange->id)));
+        m_changes->push(new MarkChange(m_model, exchange->id, true, m_model.note(exchange->id)));
     }
 }
 
@@ -180,7 +213,7 @@ void TrafficTools::askForNote() {
     dialog->setLabelText(tr("Stands before the summary, where the filter finds it, as long as this list is open:"));
     dialog->setTextValue(m_model.note(exchange->id));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, id = exchange->id](const QString& note) {
-        m_markChanges->push(new MarkChange(m_model, id, false, note.trimmed()));
+        m_changes->push(new MarkChange(m_model, id, false, note.trimmed()));
     });
     dialog->open();
 }
@@ -188,7 +221,8 @@ void TrafficTools::askForNote() {
 void TrafficTools::askForRules() {
     auto* dialog = new ColourRulesDialog(m_registry, m_delegate->rules(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &ColourRulesDialog::rulesChosen, m_delegate, &TrafficDelegate::setRules);
+    connect(dialog, &ColourRulesDialog::rulesChosen, this,
+            [this](const std::vector<ColourRule>& rules) { changeView([&] { m_delegate->setRules(rules); }); });
     dialog->open();
 }
 
@@ -230,6 +264,8 @@ QByteArray TrafficTools::state() const {
 
 void TrafficTools::restoreState(const QByteArray& state) {
     const QJsonObject all = QJsonDocument::fromJson(state).object();
+    m_chosen.clear();
+    m_widths.clear();
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         if (const QJsonValue shown = all[QStringLiteral("shown%1").arg(column)]; shown.isBool()) {
             m_chosen[column] = shown.toBool();

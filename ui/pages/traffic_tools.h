@@ -5,6 +5,7 @@
 #include <QPushButton>
 
 #include <array>
+#include <functional>
 #include <map>
 
 class QTableView;
@@ -30,7 +31,7 @@ public:
     void setFollowing(bool following);  // the end of the list
     void togglePin();                   // of the chosen exchange
     void askForNote();
-    QUndoStack& markChanges() const { return *m_markChanges; }  // of pins and notes, until other rows are listed
+    QUndoStack& changes() const { return *m_changes; }  // of marks, rules and columns, until other rows are listed
     void askForRules();
     void askForColumns();
     QAction& following() const { return *m_following; }
@@ -49,6 +50,7 @@ private:
     void setUpHeader();
     void fillColumns(QMenu& menu);
     void resetColumns();
+    void changeView(const std::function<void()>& change);  // as a step that can be undone
     void fitColumns();
 
     const SchemaRegistry& m_registry;
@@ -56,7 +58,7 @@ private:
     QTableView& m_table;
     TrafficDelegate* m_delegate;
     EndFollower* m_follower;
-    QUndoStack* m_markChanges;
+    QUndoStack* m_changes;
     QAction* m_following = nullptr;
     QAction* m_grouping = nullptr;
     QMenu* m_columns = nullptr;

@@ -243,14 +243,14 @@ void MainWindow::setUpEditing() {
         if (page() == Page::Compose) {
             m_compose->draft().undo();
         } else if (page() == Page::Traffic) {
-            m_traffic->tools().markChanges().undo();
+            m_traffic->tools().changes().undo();
         }
     });
     on(ActionId::RedoChange, [this] {
         if (page() == Page::Compose) {
             m_compose->draft().redo();
         } else if (page() == Page::Traffic) {
-            m_traffic->tools().markChanges().redo();
+            m_traffic->tools().changes().redo();
         }
     });
 }
