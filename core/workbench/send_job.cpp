@@ -102,6 +102,12 @@ void SendJob::run() {
     }
 }
 
+void SendJob::runToTarget() {
+    m_endsAtTarget = true;
+    m_request.mayMakeTopics = false;
+    run();
+}
+
 // Once sent, the connection keeps the deadline and the exchange tells of it. One that is being opened says what its
 // peer did, or did not: nobody would know that from here.
 void SendJob::timeIsOver() {
@@ -362,6 +368,10 @@ void SendJob::lookUp() {
 
 void SendJob::targetFound(const ResolvedTarget& target) {
     m_target = target;
+    if (m_endsAtTarget) {
+        finish(routed());
+        return;
+    }
     if (target.brokerId >= 0) {
         m_session.pool()->nameBroker(target.endpoint, target.brokerId);
     }
@@ -426,17 +436,8 @@ void SendJob::sendFrame() {
     }
 }
 
-void SendJob::answered(const AnsweredResult& result) {
-    if (!result) {
-        fail(result.error().error);
-        return;
-    }
+SendResult SendJob::routed() const {
     SendResult sent;
-    sent.exchange = *result;
-    const ClusterSettings& settings = m_session.settings();
-    sent.request = requestTree(m_session.registry(), **result, settings.schemas, settings.limits);
-    sent.response = responseTree(m_session.registry(), **result, settings.schemas, settings.limits);
-    sent.remarks = m_remarks;
     const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
     const BrokerInfo* known = snapshot != nullptr ? snapshot->broker(m_target.brokerId) : nullptr;
     if (known != nullptr) {
@@ -445,6 +446,20 @@ void SendJob::answered(const AnsweredResult& result) {
     sent.broker.id = m_target.brokerId;
     sent.broker.endpoint = m_target.endpoint;
     sent.routing = m_target.sentence;
+    return sent;
+}
+
+void SendJob::answered(const AnsweredResult& result) {
+    if (!result) {
+        fail(result.error().error);
+        return;
+    }
+    SendResult sent = routed();
+    sent.exchange = *result;
+    const ClusterSettings& settings = m_session.settings();
+    sent.request = requestTree(m_session.registry(), **result, settings.schemas, settings.limits);
+    sent.response = responseTree(m_session.registry(), **result, settings.schemas, settings.limits);
+    sent.remarks = m_remarks;
     sent.followers = m_tokens.size() - 1;
     finish(std::move(sent));
 }

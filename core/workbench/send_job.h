@@ -24,6 +24,8 @@ public:
 
     // `done` is called once, later.
     void run();
+    // In its place: looks the broker up and sends nothing. `done` gets a result with `broker` and `routing` alone.
+    void runToTarget();
     void cancel() override;
 
 private:
@@ -46,6 +48,7 @@ private:
     std::vector<std::shared_ptr<const ByteBuffer>> frames() const;
     ConnectionPool* sendingPool() const;  // null: no cluster is in use
     void answered(const AnsweredResult& result);
+    SendResult routed() const;
     void fail(const Error& error);
     void finish(Result<SendResult> result);
     bool needsCluster() const;
@@ -63,6 +66,7 @@ private:
     std::vector<Diagnostic> m_remarks;
     std::shared_ptr<const ValueTree> m_tree;  // over m_frame
     ResolvedTarget m_target;
+    bool m_endsAtTarget = false;
     bool m_isConnecting = false;            // a connection is opened, which has a deadline of its own
     bool m_isLate = false;                  // the time was over meanwhile
     std::vector<quint64> m_tokens;          // of the frames that were handed to the pool

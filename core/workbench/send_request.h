@@ -58,4 +58,10 @@ struct SendResult {
     std::size_t followers = 0;  // frames behind this one in the same write; their exchanges are in the store
 };
 
+// Where a request would go.
+struct FoundTarget {
+    BrokerInfo broker;    // as in SendResult
+    std::string routing;  // the same
+};
+
 }  // namespace brokerscope

@@ -132,6 +132,14 @@ QFuture<Result<SendResult>> Workbench::sendPipelined(std::vector<SendRequest> re
     return promise->future();
 }
 
+QFuture<Result<FoundTarget>> Workbench::findTarget(SendRequest request) {
+    auto promise = startedPromise<Result<FoundTarget>>();
+    auto shared = std::make_shared<SendRequest>(std::move(request));
+    QMetaObject::invokeMethod(
+        m_session, [session = m_session, shared, promise] { session->findTarget(std::move(*shared), promise); });
+    return promise->future();
+}
+
 QFuture<Result<CheckOutcome>> Workbench::check(CheckOptions options) {
     auto promise = startedPromise<Result<CheckOutcome>>();
     QMetaObject::invokeMethod(

@@ -81,6 +81,10 @@ public:
     // an Auto target is another broker for each.
     QFuture<Result<SendResult>> sendPipelined(std::vector<SendRequest> requests);
 
+    // The broker that send() would choose now. The request is not sent, and the look-up makes no internal topic.
+    // Errors: those of send().
+    QFuture<Result<FoundTarget>> findTarget(SendRequest request);
+
     // One result a version, in order of API key and version, each as soon as it is there (resultAt waits for it). An
     // error is the only result and says why nothing could be checked: no broker, no connection, nothing listed. Skips
     // what the options and read-only mode leave out.

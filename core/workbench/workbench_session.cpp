@@ -290,6 +290,17 @@ void WorkbenchSession::send(const std::shared_ptr<std::vector<SendRequest>>& req
     }
 }
 
+void WorkbenchSession::findTarget(SendRequest request, const Promise<Result<FoundTarget>>& promise) {
+    const auto job = std::make_shared<SendJob>(*this, std::move(request), [promise](Result<SendResult> result) {
+        promise->addResult(result.map([](const SendResult& found) {
+            return FoundTarget{found.broker, found.routing};
+        }));
+        promise->finish();
+    });
+    cancelWith(*this, promise, job);
+    job->runToTarget();
+}
+
 void WorkbenchSession::check(const CheckOptions& options, const Promise<Result<CheckOutcome>>& promise) {
     const auto job = std::make_shared<CheckJob>(
         *this, options, [promise](Result<CheckOutcome> outcome) { promise->addResult(std::move(outcome)); },

@@ -38,6 +38,7 @@ public:
     void refresh(const Promise<Result<ClusterView>>& promise);
     void askBrokerVersions(const Promise<Result<std::vector<std::shared_ptr<const BrokerVersions>>>>& promise);
     void send(const std::shared_ptr<std::vector<SendRequest>>& requests, const Promise<Result<SendResult>>& promise);
+    void findTarget(SendRequest request, const Promise<Result<FoundTarget>>& promise);
     void check(const CheckOptions& options, const Promise<Result<CheckOutcome>>& promise);
     void askGroupOffsets(GroupOffsetsOptions options, const Promise<Result<std::vector<GroupOffsets>>>& promise);
 

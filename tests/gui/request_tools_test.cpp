@@ -19,6 +19,7 @@
 #include "ui/pages/repeat_window.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
+#include "ui/pages/target_box.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/shell/status_line.h"
 #include "ui/widgets/message_bar.h"
@@ -404,6 +405,39 @@ TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {
     EXPECT_TRUE(m_page.isEditingBytes());
     EXPECT_EQ(m_page.request().frame().at(10), 0xab);
     EXPECT_EQ(m_page.request().frame().at(11), 0xcd);
+}
+
+TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
+    constexpr int kCreateTopics = 19;
+    compose(kCreateTopics, 7);
+    m_page.send();
+    EXPECT_TRUE(waitUntil([&] { return m_page.messages().nextStep().contains(u"It goes to " + fixtureBootstrap()); }))
+        << m_page.messages().nextStep().toStdString();
+    EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("broker 1"));
+    for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
+        EXPECT_NE(exchange->apiKey, kCreateTopics) << "nobody has said yes";
+    }
+}
+
+TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {
+    const auto typeJson = [this](const char* json) {
+        m_page.request().setShowingJson(true);
+        m_page.request().json().editor().setPlainText(QLatin1String(json));
+    };
+    typeJson(R"({"topics":[{"name":"led-by-another"}],"allowAutoTopicCreation":true})");
+    ASSERT_TRUE(waitUntil([&] { return sendAndWait()->errors.isEmpty(); }));
+    compose(api_key::kListOffsets, 7);
+    typeJson(R"({"topics":[{"name":"led-by-another","partitions":[{"currentLeaderEpoch":99,"timestamp":-1}]}]})");
+    m_page.target().setValue(QStringLiteral("any"));
+    constexpr std::int16_t kUnknownLeaderEpoch = 75;
+    ASSERT_TRUE(waitUntil([&] { return sendAndWait()->errors.findings.at(0).code == kUnknownLeaderEpoch; }));
+    QSignalSpy answers(&m_page, &ComposePage::answered);
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Refresh and send again")));
+    ASSERT_TRUE(answers.wait());
+    EXPECT_EQ(m_page.target().value(), QStringLiteral("any"));
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send to the one that it is for")));
+    ASSERT_TRUE(answers.wait());
+    EXPECT_THAT(answers.last().first().value<SendResult>().routing, ::testing::HasSubstr("led-by-another"));
 }
 
 }  // namespace

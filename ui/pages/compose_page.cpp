@@ -439,6 +439,10 @@ void ComposePage::setEditingBytes(bool editing) {
     m_request->setEditingBytes(editing);
 }
 
+TargetBox& ComposePage::target() const {
+    return m_header->target();
+}
+
 bool ComposePage::isEditingBytes() const {
     return m_request->isEditingBytes();
 }

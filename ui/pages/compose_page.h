@@ -28,6 +28,7 @@ class RequestHistory;
 class RequestPane;
 class RequestTools;
 class ResponsePanel;
+class TargetBox;
 
 // Makes a request of any API at any version, shows its bytes while it is made, sends it, and shows the answer. Drafts
 // of other APIs are kept. GUI thread. Workbench and registry must outlive it.
@@ -58,8 +59,9 @@ public:
     std::optional<ComposedRequest> composed() const;  // what is being made, for a request file
 
     void send();
-    std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
-    QString whatIsChanged() const;
+    std::optional<SendRequest> makeRequest();                // nothing: it cannot be sent, and the page says why
+    QString whatIsChanged(const QString& where = {}) const;  // empty: as the target is chosen
+    TargetBox& target() const;
     void setEditingBytes(bool editing);
     bool isEditingBytes() const;
     void focusFilter();
@@ -101,6 +103,8 @@ private:
     void followVersion(int version);
     void updateSendState();
     void askBeforeChange(int apiKey);
+    void nameBrokerInQuestion(QPushButton& sure);
+    SendRequest requestTo(RequestTarget target) const;
     void followBytes();
     void openFrame(const std::shared_ptr<const Exchange>& exchange,
                    std::function<void(const OpenedRequest& opened)> then);

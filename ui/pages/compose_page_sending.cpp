@@ -20,6 +20,18 @@
 #include <algorithm>
 
 namespace brokerscope {
+namespace {
+
+QString foundText(const FoundTarget& found) {
+    const QString address = QString::fromStdString(found.broker.endpoint.toString());
+    if (!found.routing.empty()) {
+        return ComposePage::tr("It goes to %1: %2.").arg(address, QString::fromStdString(found.routing));
+    }
+    return found.broker.id < 0 ? ComposePage::tr("It goes to %1.").arg(address)
+                               : ComposePage::tr("It goes to %1, broker %2.").arg(address).arg(found.broker.id);
+}
+
+}  // namespace
 
 void ComposePage::updateSendState() {
     if (m_sending.isRunning()) {
@@ -68,9 +80,13 @@ std::optional<SendRequest> ComposePage::makeRequest() {
         report(QString::fromStdString(target.error().text()));
         return std::nullopt;
     }
+    return requestTo(std::move(*target));
+}
+
+SendRequest ComposePage::requestTo(RequestTarget target) const {
     SendRequest request;
     request.apiKey = static_cast<std::int16_t>(m_apiKey);
-    request.target = std::move(*target);
+    request.target = std::move(target);
     request.timeout = m_header->timeout();
     request.delivery = m_tools->delivery().delivery();
     if (isSentAsBytes()) {
@@ -154,10 +170,26 @@ void ComposePage::askBeforeChange(int apiKey) {
             send();
         }
     });
+    nameBrokerInQuestion(*sure);
+}
+
+// Nobody has to wait for it, and what cannot be looked up now is said when the request is sent.
+void ComposePage::nameBrokerInQuestion(QPushButton& sure) {
+    auto target = m_header->target().target();
+    // Without ApiVersions the request is meant to be the first thing that the cluster hears.
+    if (!target || target->kind == TargetKind::Address || m_tools->delivery().delivery().skipsApiVersions) {
+        return;
+    }
+    whenDone(m_workbench.findTarget(requestTo(std::move(*target))), &sure,
+             [this, asked = m_messages->nextStep()](const Result<FoundTarget>& found) {
+                 if (found && m_messages->nextStep() == asked && whatIsChanged() == asked) {
+                     m_messages->setNextStep(whatIsChanged(foundText(*found)));
+                 }
+             });
 }
 
 // Which topics and groups, where, and of which cluster.
-QString ComposePage::whatIsChanged() const {
+QString ComposePage::whatIsChanged(const QString& where) const {
     QStringList parts;
     const auto tree = m_request->tree();
     if (const QString objects =
@@ -165,7 +197,7 @@ QString ComposePage::whatIsChanged() const {
         !objects.isEmpty()) {
         parts.append(objects + u'.');
     }
-    parts.append(m_header->target().explanation());
+    parts.append(where.isEmpty() ? m_header->target().explanation() : where);
     QStringList addresses;
     for (const Endpoint& address : m_workbench.settings().bootstrap) {
         addresses.append(QString::fromStdString(address.toString()));

@@ -6,6 +6,7 @@
 #include "core/collections/variable_text.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/error_codes.h"
+#include "core/schema/overlays.h"
 #include "core/text/request_commands.h"
 #include "core/topology/node_values.h"
 #include "core/value/draft_json.h"
@@ -19,6 +20,7 @@
 #include "ui/pages/delivery_bar.h"
 #include "ui/pages/repeat_window.h"
 #include "ui/pages/request_pane.h"
+#include "ui/pages/target_box.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/message_bar.h"
 
@@ -67,10 +69,14 @@ Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scop
         .map([](DraftWithRemarks read) { return std::move(read.draft); });
 }
 
-bool isOfOtherBroker(const ErrorFinding& error) {
-    using namespace error_code;
-    return error.code == kNotLeaderOrFollower || error.code == kLeaderNotAvailable || error.code == kNotCoordinator ||
-           error.code == kCoordinatorNotAvailable || error.code == kNotController;
+bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
+    std::vector<std::int16_t> codes{error_code::kLeaderNotAvailable};
+    const ApiFacts* facts = registry.overlays().api(exchange.apiKey.value_or(-1));
+    for (const RouteRule& route : facts != nullptr ? std::span(facts->routes) : std::span<const RouteRule>()) {
+        std::ranges::copy(registry.overlays().staleTargetErrors(route.target), std::back_inserter(codes));
+    }
+    const auto& found = exchange.errors.findings;
+    return std::ranges::find_first_of(found, codes, {}, &ErrorFinding::code) != found.end();
 }
 
 }  // namespace
@@ -202,18 +208,27 @@ void RequestTools::remarkOn(const SendResult& result) {
     if (result.followers > 0) {
         messages.showMessage(StatusKind::Info, tr("%1 frames went out in one write.").arg(result.followers + 1),
                              tr("Below is what came of the first; all are in Traffic."));
-    } else if (std::ranges::any_of(result.exchange->errors.findings, isOfOtherBroker)) {
+    } else if (isOfOtherBroker(m_context.registry(), *result.exchange)) {
         messages.showMessage(StatusKind::Info, tr("This broker is not the one for the request, or not yet."));
-        connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this, [this] {
-            whenDone(m_workbench.refresh(), this, [this](const Result<ClusterView>& view) {
-                if (view) {
-                    m_page.send();
-                } else {
-                    m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(view.error().text()));
-                }
+        connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this,
+                &RequestTools::refreshAndSend);
+        if (const auto chosen = m_page.target().target(); chosen && chosen->kind != TargetKind::Auto) {
+            connect(messages.addAction(tr("Send to the one that it is for")), &QPushButton::clicked, this, [this] {
+                m_page.target().setValue(QStringLiteral("auto"));
+                refreshAndSend();
             });
-        });
+        }
     }
+}
+
+void RequestTools::refreshAndSend() {
+    whenDone(m_workbench.refresh(), this, [this](const Result<ClusterView>& view) {
+        if (view) {
+            m_page.send();
+        } else {
+            m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(view.error().text()));
+        }
+    });
 }
 
 std::optional<SeriesRequest> RequestTools::seriesRequest() {

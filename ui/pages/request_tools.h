@@ -46,6 +46,7 @@ private:
     void addFaults(QMenu& menu);
     void takePasted(const Result<PastedRequest>& pasted);
     void remarkOn(const SendResult& result);
+    void refreshAndSend();
     std::optional<SeriesRequest> seriesRequest();
 
     ComposePage& m_page;

@@ -73,9 +73,7 @@ void MessageBar::showMessage(StatusKind kind, const QString& cause, const QStrin
     clear();
     m_kind = kind;
     m_cause->setText(cause);
-    m_nextStep->setText(nextStep);
-    m_nextStep->setVisible(!nextStep.isEmpty());
-    setAccessibleDescription(statusName(kind) + QStringLiteral(": ") + cause + u' ' + nextStep);
+    setNextStep(nextStep);
     updateLook();
     show();
     QAccessibleEvent alert(this, QAccessible::Alert);
@@ -122,6 +120,12 @@ void MessageBar::clear() {
 
 void MessageBar::setCause(const QString& cause) {
     m_cause->setText(cause);
+}
+
+void MessageBar::setNextStep(const QString& nextStep) {
+    m_nextStep->setText(nextStep);
+    m_nextStep->setVisible(!nextStep.isEmpty());
+    setAccessibleDescription(statusName(m_kind) + QStringLiteral(": ") + cause() + u' ' + nextStep);
 }
 
 QString MessageBar::cause() const {
