@@ -18,6 +18,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QTest>
+#include <QThreadPool>
 #include <QTimer>
 
 #include <gmock/gmock.h>
@@ -79,6 +80,32 @@ TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {
     m_window.compose().setVersion(9);
     press(Qt::Key_M, Qt::ShiftModifier);
     EXPECT_TRUE(comparedFields().contains(QStringLiteral("header.requestApiVersion")));
+}
+
+TEST_F(Inspecting, WhatAVersionChangesInTheBytesIsMarkedUntilTheNextEdit) {
+    const std::vector<ByteSpan>& marked = m_request.bytes().changed();
+    press(Qt::Key_Left);
+    press(Qt::Key_Left);
+    ASSERT_TRUE(waitUntil([&] { return !marked.empty(); }));
+    const auto isMarked = [&](std::uint64_t offset) {
+        return std::ranges::any_of(marked,
+                                   [&](const ByteSpan& span) { return span.offset <= offset && offset < span.end(); });
+    };
+    EXPECT_TRUE(isMarked(7)) << "the version";
+    EXPECT_FALSE(isMarked(14)) << "the client id";
+    EXPECT_TRUE(isMarked(m_request.frame().size() - 3)) << "includeClusterAuthorizedOperations, up to version 10";
+    m_window.compose().setVersion(8);
+    ASSERT_TRUE(waitUntil([&] { return !marked.empty(); }));
+    EXPECT_TRUE(isMarked(25)) << "the count of topics, which is no longer compact";
+    m_window.compose().setVersion(12);
+    QThreadPool::globalInstance()->waitForDone();
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(marked.empty()) << "where it began";
+    m_window.compose().setVersion(8);
+    ASSERT_TRUE(waitUntil([&] { return !marked.empty(); }));
+    DraftModel& draft = m_window.compose().draft();
+    draft.setData(draft.indexOfPath(QStringLiteral("header.clientId")), QStringLiteral("other"));
+    EXPECT_TRUE(marked.empty());
 }
 
 TEST_F(Inspecting, TheAnswersOfTwoVersionsAreCompared) {

@@ -44,6 +44,7 @@ public:
     // Bytes of the message's own buffer that are other than in what it is compared with, ascending; empty: it is not
     // compared, or they are the same.
     void setChanged(std::vector<ByteSpan> changed);
+    const std::vector<ByteSpan>& changed() const { return m_changed; }
     // Asks where to, and writes these bytes there: as they are shown, so that secrets are masked. saved() follows.
     void saveBytes(const ByteSpan& span);
     void saveBytesTo(const ByteSpan& span, const QString& path);

@@ -6,9 +6,11 @@ namespace brokerscope {
 
 std::vector<ByteSpan> changedBytes(const TreeDifferences& found, ByteSpan TreeDifference::*side) {
     std::vector<ByteSpan> spans;
-    for (const TreeDifference& one : found.differences) {
-        if ((one.*side).length > 0) {
-            spans.push_back(one.*side);
+    for (const auto* kind : {&found.differences, &found.encodings}) {
+        for (const TreeDifference& one : *kind) {
+            if ((one.*side).length > 0) {
+                spans.push_back(one.*side);
+            }
         }
     }
     std::ranges::sort(spans, {}, &ByteSpan::offset);

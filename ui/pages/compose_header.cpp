@@ -35,16 +35,17 @@ void markVersions(VersionSlider& slider, const SchemaRegistry& registry, const A
     };
     QList<int> changed;
     QList<int> unstable;
+    QList<int> previews;
     for (int version = api.request.min; version <= composableVersions(registry, api).max; ++version) {
         if (differs(registry.request(api.key, version - 1), registry.request(api.key, version)) ||
             differs(registry.response(api.key, version - 1), registry.response(api.key, version))) {
             changed.append(version);
         }
         if (version > api.latestStable) {
-            unstable.append(version);
+            (version > api.request.max ? previews : unstable).append(version);
         }
     }
-    slider.setMarks(changed, unstable);
+    slider.setMarks(changed, unstable, previews);
 }
 
 }  // namespace

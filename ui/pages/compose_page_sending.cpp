@@ -207,6 +207,7 @@ QString ComposePage::whatIsChanged(const QString& where) const {
 }
 
 void ComposePage::start(SendRequest request) {
+    m_request->clearVersionMarks();
     m_messages->clear();
     m_response->showWaiting(tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
     m_sending = m_workbench.send(std::move(request));

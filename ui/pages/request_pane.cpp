@@ -2,16 +2,19 @@
 
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/frame_facts.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/change_marks.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/fields_and_bytes.h"
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/node_link.h"
 #include "ui/models/open_document.h"
+#include "ui/models/value_format.h"
 #include "ui/models/value_tree_model.h"
 #include "ui/pages/frame_reading.h"
 #include "ui/pages/records_window.h"
@@ -256,6 +259,7 @@ void RequestPane::editFrame(const std::shared_ptr<const ValueTree>& frame) {
 void RequestPane::showBytes(const std::shared_ptr<const ValueTree>& frame) {
     m_typedAt.reset();
     const bool wasEditing = isEditingBytes();
+    clearVersionMarks();
     showFrame(frame);
     m_mode->setCurrentIndex(BytesMode);
     m_left->setCurrentWidget(m_read);
@@ -326,8 +330,47 @@ void RequestPane::setSizePrefix() {
 void RequestPane::showPreview() {
     if (!isEditingBytes()) {
         const auto preview = m_draft.preview();
+        markVersionChange(m_bytes->document() != nullptr ? m_bytes->document()->message() : nullptr, preview);
         m_bytes->setDocument(preview != nullptr ? ownDocument(m_context, preview) : nullptr);
     }
+}
+
+void RequestPane::clearVersionMarks() {
+    if (!isEditingBytes()) {
+        markVersionChange(nullptr, nullptr);
+    }
+}
+
+void RequestPane::markVersionChange(const std::shared_ptr<const ValueTree>& before,
+                                    const std::shared_ptr<const ValueTree>& now) {
+    if (before != nullptr && now != nullptr && *before->bytes == *now->bytes) {
+        return;  // the draft tells of one change in several ways
+    }
+    m_comparing.cancel();
+    m_bytes->setChanged({});
+    m_leftPanel->setRemark({});
+    const auto facts = [](const auto& frame) { return frame != nullptr ? frameFacts(*frame->bytes) : FrameFacts(); };
+    const FrameFacts earlier = facts(before);
+    const FrameFacts present = facts(now);
+    const bool isOtherVersion =
+        earlier.apiVersion && earlier.apiKey == present.apiKey && earlier.apiVersion != present.apiVersion;
+    // A slider passes the versions that lie between.
+    m_firstVersion = !isOtherVersion ? nullptr : m_firstVersion != nullptr ? m_firstVersion : before;
+    if (m_firstVersion == nullptr || facts(m_firstVersion).apiVersion == present.apiVersion) {
+        return;
+    }
+    m_comparing.start(
+        this,
+        [first = m_firstVersion, now](const CancelToken& cancel) {
+            return changedBytes(treeDifferences(NodeRef::root(first), NodeRef::root(now), cancel),
+                                &TreeDifference::afterBytes);
+        },
+        [this, version = facts(m_firstVersion).apiVersion.value_or(-1),
+         size = m_firstVersion->bytes->size()](const std::vector<ByteSpan>& changed) {
+            m_bytes->setChanged(changed);
+            m_leftPanel->setRemark(
+                tr("marked: not as in v%1 (%2)").arg(version).arg(countText(size, tr("byte"), tr("bytes"))));
+        });
 }
 
 void RequestPane::changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typedAt) {

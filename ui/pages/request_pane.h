@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/value/node_ref.h"
+#include "ui/models/pool_work.h"
 #include "ui/models/reading_context.h"
 #include "ui/selection/selection_link.h"
 
@@ -31,7 +32,8 @@ struct FrameReading;
 // The request that is being made: its form and its bytes side by side. The bytes follow the form; or they are edited
 // themselves, and then the left side shows what they say. Back in the form, edited bytes are taken over: their values,
 // and overrides where they are written otherwise. What no form can keep is said, and nothing is dropped unasked. Edits
-// of form, JSON and bytes are steps of the draft's one history. GUI thread. Registry and draft must outlive it.
+// of form, JSON and bytes are steps of the draft's one history. After a change of version, and until the next edit, the
+// bytes that it changed are marked. GUI thread. Registry and draft must outlive it.
 class RequestPane : public QWidget {
     Q_OBJECT
 
@@ -43,6 +45,7 @@ public:
     void setEditingBytes(bool editing);
     void setShowingJson(bool showing);  // in the place of the form; edited bytes are left as above
     bool isShowingJson() const;
+    void clearVersionMarks();  // the next change of version is compared with this one
     // Returns to the form as it was.
     void dropBytes();
     // The edited bytes are other ones than the form's.
@@ -88,6 +91,7 @@ private:
     void ask(const FrameReading& reading);
     void showForm();
     void showPreview();
+    void markVersionChange(const std::shared_ptr<const ValueTree>& before, const std::shared_ptr<const ValueTree>& now);
     std::shared_ptr<const ValueTree> decoded(ByteBuffer frame) const;
     void changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typedAt = std::nullopt);
     void showBytes(const std::shared_ptr<const ValueTree>& frame);
@@ -102,6 +106,9 @@ private:
     std::shared_ptr<const ValueTree> m_frameTree;  // what they say
     std::optional<std::uint64_t> m_typedAt;        // both digits of a byte are one step
     bool m_wantsJson = false;                      // where no bytes are edited
+    std::shared_ptr<const ValueTree>
+        m_firstVersion;      // the frame before its version began to change; null: edited since
+    LatestWork m_comparing;  // the bytes of two versions
     DraftForm* m_form = nullptr;
     DraftJsonView* m_json = nullptr;
     ValueTreeModel* m_readModel = nullptr;

@@ -71,9 +71,10 @@ void VersionSlider::setFirstFlexible(std::optional<int> version) {
     update();
 }
 
-void VersionSlider::setMarks(const QList<int>& changed, const QList<int>& unstable) {
+void VersionSlider::setMarks(const QList<int>& changed, const QList<int>& unstable, const QList<int>& previews) {
     m_changed = changed;
     m_unstable = unstable;
+    m_previews = previews;
     updateTexts();
     update();
 }
@@ -100,6 +101,9 @@ void VersionSlider::updateTexts() {
     }
     for (const int version : std::as_const(m_unstable)) {
         parts << tr("%1 is unstable").arg(version);
+    }
+    for (const int version : std::as_const(m_previews)) {
+        parts << tr("%1 is a preview").arg(version);
     }
     const QString text = parts.join(QStringLiteral(", "));
     setAccessibleDescription(text);
@@ -193,6 +197,10 @@ void VersionSlider::paintMarks(QPainter& painter) const {
     painter.setBrush(palette.surface);
     for (const int version : m_unstable) {
         painter.drawEllipse(QPointF(xOf(version), trackMiddle()), TrackHeight * 0.75, TrackHeight * 0.75);
+    }
+    for (const int version : m_previews) {
+        const double half = TrackHeight * 0.75;
+        painter.drawRect(QRectF(xOf(version) - half, trackMiddle() - half, 2 * half, 2 * half));
     }
     painter.setPen(Qt::NoPen);
     painter.setBrush(palette.text);

@@ -26,8 +26,9 @@ public:
     // Versions that the broker lists below this one it refuses (Produce 0-2 of Kafka 4).
     void setServedFrom(std::optional<int> version);
     void setFirstFlexible(std::optional<int> version);
-    // Versions whose layout is another than the one before have a dot on the track; unstable ones a ring.
-    void setMarks(const QList<int>& changed, const QList<int>& unstable);
+    // Versions whose layout is another than the one before have a dot on the track; unstable ones a ring, and
+    // previews, which no release has yet, a square.
+    void setMarks(const QList<int>& changed, const QList<int>& unstable, const QList<int>& previews = {});
 
     int version() const { return value(); }
     void setVersion(int version) { setValue(version); }
@@ -66,6 +67,7 @@ private:
     std::optional<int> m_firstFlexible;
     QList<int> m_changed;
     QList<int> m_unstable;
+    QList<int> m_previews;
 };
 
 }  // namespace brokerscope
