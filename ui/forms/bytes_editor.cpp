@@ -13,6 +13,7 @@
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QLineEdit>
+#include <QShortcut>
 #include <QToolButton>
 
 namespace brokerscope {
@@ -56,13 +57,11 @@ BytesEditor::BytesEditor(QWidget* parent)
     m_file->setAutoRaise(true);
     m_file->setFocusPolicy(Qt::ClickFocus);
     m_file->setAccessibleName(tr("Take the bytes of a file"));
-    m_file->setToolTip(m_file->accessibleName());
     connect(m_file, &QToolButton::clicked, this, &BytesEditor::takeFile);
     m_drop->setIcon(icon(QStringLiteral("close")));
     m_drop->setAutoRaise(true);
     m_drop->setFocusPolicy(Qt::ClickFocus);
     m_drop->setAccessibleName(tr("Drop these bytes"));
-    m_drop->setToolTip(m_drop->accessibleName());
     m_drop->hide();
     connect(m_drop, &QToolButton::clicked, this, [this] {
         setBytes({});
@@ -72,6 +71,19 @@ BytesEditor::BytesEditor(QWidget* parent)
     setAutoFillBackground(true);
     connect(m_text, &QLineEdit::textEdited, this, &BytesEditor::textChanged);
     connect(m_form, &QComboBox::currentIndexChanged, this, &BytesEditor::formChanged);
+    setUpKeys();
+}
+
+// Tab leaves an editor within a form, so that its other parts cannot be reached by it.
+void BytesEditor::setUpKeys() {
+    const auto add = [this](QWidget* part, const QKeySequence& keys, auto handler) {
+        connect(new QShortcut(keys, m_text, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated, this,
+                handler);
+        part->setToolTip(tr("%1 (%2)").arg(part->accessibleName(), keys.toString(QKeySequence::NativeText)));
+    };
+    add(m_form, Qt::Key_F2, [this] { m_form->setCurrentIndex((m_form->currentIndex() + 1) % m_form->count()); });
+    add(m_file, Qt::Key_F3, [this] { takeFile(); });
+    add(m_drop, Qt::SHIFT | Qt::Key_F3, [this] { m_drop->click(); });
 }
 
 QString BytesEditor::written(const QByteArray& bytes, Form form) {
@@ -91,10 +103,10 @@ void BytesEditor::setBytes(const QByteArray& bytes) {
         return;  // keeps the cursor and how the text is spaced
     }
     m_bytes = bytes;
-    show();
+    showBytes();
 }
 
-void BytesEditor::show() {
+void BytesEditor::showBytes() {
     const bool isLong = m_bytes.size() > kLongest;
     m_text->setReadOnly(isLong);
     m_form->setVisible(!isLong);
@@ -131,7 +143,7 @@ void BytesEditor::formChanged() {
         setForm(Form::Hex);
         return;
     }
-    show();
+    showBytes();
 }
 
 std::optional<QByteArray> BytesEditor::askForFile(QWidget* parent, QString& failure) {

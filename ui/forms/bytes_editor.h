@@ -12,7 +12,8 @@ namespace brokerscope {
 
 // One line for bytes, written as hex, base64 or text (UTF-8), or taken from a file. Changing the form keeps the bytes
 // where the text says some; bytes that are not UTF-8 are never written as text. More than kLongest bytes are not
-// written out: the line says how many there are, until another file is taken or they are dropped.
+// written out: the line says how many there are, until another file is taken or they are dropped. Keys: F2 the
+// next form, F3 a file, Shift+F3 drops the bytes.
 class BytesEditor : public QWidget {
     Q_OBJECT
 
@@ -37,10 +38,11 @@ Q_SIGNALS:
     void edited();
 
 private:
+    void setUpKeys();
     void textChanged();
     void formChanged();
     void takeFile();
-    void show();
+    void showBytes();
 
     QComboBox* m_form;
     QLineEdit* m_text;
