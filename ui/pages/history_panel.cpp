@@ -10,6 +10,8 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/job_board.h"
+#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QListView>
@@ -92,6 +94,7 @@ void HistoryPanel::setUpList() {
             openChosen();
         }
     });
+    m_nothing = new ListPlaceholder(*m_list, {});
     connect(m_list, &QListView::activated, this, &HistoryPanel::openChosen);
     auto* remove = new QShortcut(QKeySequence::Delete, m_list, nullptr, nullptr, Qt::WidgetShortcut);
     connect(remove, &QShortcut::activated, this, &HistoryPanel::removeChosen);
@@ -207,6 +210,11 @@ QString HistoryPanel::status() const {
 
 void HistoryPanel::updateStatus() {
     const auto& file = m_history.file();
+    tellJob(*this, m_searching.isRunning() ? tr("searching the history") : QString(), [this] { setFilterText({}); });
+    m_nothing->setText(m_searching.isRunning() || !file ? QString()
+                       : m_filter->text().trimmed().isEmpty()
+                           ? tr("What you send appears here with its answer, and is kept from one run to the next.")
+                           : tr("No request passes the filter."));
     if (!file) {
         m_status->setText(m_history.isOpening() ? tr("Reading the history…") : tr("Nothing is kept."));
         return;

@@ -19,6 +19,7 @@ namespace brokerscope {
 class ElidedLabel;
 class FilterField;
 class HistoryModel;
+class ListPlaceholder;
 class MessageBar;
 class RequestHistory;
 
@@ -78,6 +79,7 @@ private:
     QListView* m_list = nullptr;
     FilterField* m_filter = nullptr;
     MessageBar* m_messages = nullptr;
+    ListPlaceholder* m_nothing = nullptr;
     ElidedLabel* m_status = nullptr;
     QToolButton* m_more = nullptr;
     QTimer m_typing;   // in the filter

@@ -7,6 +7,7 @@
 #include "ui/pages/filter_field.h"
 #include "ui/pages/history_model.h"
 #include "ui/pages/request_history.h"
+#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
@@ -75,6 +76,17 @@ TEST_F(HistoryPanelTest, WhatIsSentComesAtTheTopAndOutlivesTheProgram) {
     makeHistory();
     ASSERT_TRUE(waitForRows(2));
     EXPECT_EQ(textAt(1), QStringLiteral("Heartbeat v0"));
+}
+
+TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
+    const auto* placeholder = panel->findChild<ListPlaceholder*>();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text().startsWith(u"What you send appears here"); }));
+    send(testing::heartbeat());
+    ASSERT_TRUE(waitForRows(1));
+    panel->setFilterText(QStringLiteral("api:Fetch"));
+    EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
+    ASSERT_TRUE(waitForRows(0));
+    EXPECT_EQ(placeholder->text(), QStringLiteral("No request passes the filter."));
 }
 
 TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
