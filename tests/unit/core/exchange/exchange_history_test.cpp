@@ -2,6 +2,7 @@
 
 #include "core/base/file_byte_source.h"
 #include "core/exchange/history_feed.h"
+#include "tests/support/full_disk.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/exchange/recorded_run.h"
 
@@ -9,10 +10,6 @@
 
 #include <atomic>
 #include <fstream>
-#ifndef _WIN32
-#include <csignal>
-#include <sys/resource.h>
-#endif
 
 namespace brokerscope {
 namespace {
@@ -319,15 +316,11 @@ TEST_F(History, AFeedKeepsWhatWasNotSentByTheProgramForItself) {
 TEST_F(History, AFullDiskLeavesItAsItWas) {
     const auto history = open();
     add(*history, {1, 2});
-    rlimit before{};
-    ASSERT_EQ(getrlimit(RLIMIT_FSIZE, &before), 0);
-    std::signal(SIGXFSZ, SIG_IGN);
-    const rlimit full{fileSize() + 10, before.rlim_max};
-    ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &full), 0);
+    std::optional<testing::FullDisk> full(fileSize() + 10);
     RecordedRun run;
     run.apiVersions(3);
     const auto added = history->add(*run.exchanges.since({}).front());
-    setrlimit(RLIMIT_FSIZE, &before);
+    full.reset();
     ASSERT_FALSE(added);
     EXPECT_EQ(history->status().error, added.error());
     EXPECT_THAT(correlationIds(*history), ElementsAre(1, 2));
@@ -339,13 +332,9 @@ TEST_F(History, AFullDiskLeavesItAsItWas) {
 TEST_F(History, AFullDiskWhileWritingAnewKeepsTheOldFile) {
     const auto history = open();
     add(*history, {1, 2, 3});
-    rlimit before{};
-    ASSERT_EQ(getrlimit(RLIMIT_FSIZE, &before), 0);
-    std::signal(SIGXFSZ, SIG_IGN);
-    const rlimit full{100, before.rlim_max};
-    ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &full), 0);
+    std::optional<testing::FullDisk> full(100);
     const auto removed = history->remove({HistoryId{1}});
-    setrlimit(RLIMIT_FSIZE, &before);
+    full.reset();
     ASSERT_FALSE(removed);
     EXPECT_THAT(correlationIds(*history), ElementsAre(1, 2, 3));
     EXPECT_FALSE(std::filesystem::exists(path() + ".new"));

@@ -1,16 +1,13 @@
 #include "core/exchange/recording_writer.h"
 
 #include "core/base/file_byte_source.h"
+#include "tests/support/full_disk.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/exchange/recorded_run.h"
 
 #include <gtest/gtest.h>
 
-#include <csignal>
 #include <fstream>
-#ifndef _WIN32
-#include <sys/resource.h>
-#endif
 
 namespace brokerscope {
 namespace {
@@ -223,15 +220,10 @@ TEST_F(RecordingWriting, AFullDiskEndsTheRecordingAndKeepsItWhole) {
     }
     const auto writing = writer();
     ASSERT_NE(writing, nullptr);
-    const auto before = std::signal(SIGXFSZ, SIG_IGN);
-    rlimit limit{};
-    ASSERT_EQ(getrlimit(RLIMIT_FSIZE, &limit), 0);
-    const rlimit small{4000, limit.rlim_max};
-    ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &small), 0);
+    std::optional<testing::FullDisk> full(4000);
     record(*writing, run.exchanges);
     const RecordingStatus status = writing->close();
-    ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &limit), 0);
-    std::signal(SIGXFSZ, before);
+    full.reset();
     ASSERT_TRUE(status.error);
     EXPECT_EQ(status.error->text(), "cannot write " + path() + ": File too large");
     EXPECT_GT(status.written, 0u);
