@@ -153,7 +153,8 @@ Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles) {
     QDir().mkpath(QFileInfo(path).path());
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) ||
-        file.write(QJsonDocument(QJsonObject{{QStringLiteral("profiles"), all}}).toJson()) < 0 || !file.commit()) {
+        file.write(QJsonDocument(QJsonObject{{QStringLiteral("profiles"), all}}).toJson()) < 0 || !file.flush() ||
+        !file.commit()) {
         return failure(MessageId::FileUnwritable, {path.toStdString(), file.errorString().toStdString()});
     }
     return {};

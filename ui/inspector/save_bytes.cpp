@@ -11,7 +11,8 @@ QString saveToFile(ByteView bytes, const QString& path) {
     QSaveFile file(path);
     const auto size = static_cast<qint64>(bytes.size());
     const bool isWritten = file.open(QIODevice::WriteOnly) &&
-                           file.write(reinterpret_cast<const char*>(bytes.data()), size) == size && file.commit();
+                           file.write(reinterpret_cast<const char*>(bytes.data()), size) == size && file.flush() &&
+                           file.commit();
     return isWritten
                ? QCoreApplication::translate("SaveBytes", "Saved %1 to %2.")
                      .arg(countText(bytes.size(), QCoreApplication::translate("SaveBytes", "byte"),

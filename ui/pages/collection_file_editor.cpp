@@ -131,8 +131,9 @@ QString CollectionFileEditor::write() const {
                                  .toUtf8();
     QDir().mkpath(QFileInfo(m_path).path());
     QSaveFile file(m_path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit() ? QString()
-                                                                                                 : file.errorString();
+    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush() && file.commit()
+               ? QString()
+               : file.errorString();
 }
 
 void CollectionFileEditor::accept() {

@@ -76,7 +76,7 @@ QString saveTimeline(TimelineBar::Export kind, TimelineView& view, const Timelin
                      const QString& path) {
     QSaveFile file(path);
     const QByteArray content = contentOf(kind, view, timeline);
-    if (file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.commit()) {
+    if (file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.flush() && file.commit()) {
         return {};
     }
     return QCoreApplication::translate("TimelineExport", "%1 cannot be written: %2").arg(path, file.errorString());
