@@ -6,10 +6,14 @@
 #include "ui/models/roles.h"
 #include "ui/pages/compose_page.h"
 
+#include <QApplication>
+#include <QDialog>
+#include <QLineEdit>
 #include <QMenu>
 #include <QProcess>
 #include <QPushButton>
 #include <QTest>
+#include <QTimer>
 
 namespace brokerscope {
 
@@ -89,6 +93,19 @@ void ConnectedWindow::typeAt(HexView& view, std::uint64_t offset, const char* di
 
 HexView& ConnectedWindow::hexOf(QWidget& widget) {
     return *widget.findChild<HexView*>();
+}
+
+void ConnectedWindow::pressAndNameFile(QWidget& window, const char* keys, const QString& path) {
+    window.activateWindow();
+    ASSERT_TRUE(waitUntil([&] { return window.isActiveWindow(); }));
+    QTimer::singleShot(0, &window, [path] {
+        QWidget* dialog = QApplication::activeModalWidget();
+        ASSERT_NE(dialog, nullptr);
+        auto* name = dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"));
+        name->setText(path);
+        static_cast<QDialog*>(dialog)->accept();
+    });
+    QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
 }
 
 QString ConnectedWindow::selectedPath(Inspector& inspector) {

@@ -29,6 +29,8 @@ protected:
     // Clicks the newest button with that text, which need not be shown yet; false: there is none.
     static bool clickLast(const QWidget& within, const QString& text);
     static void chooseEntry(const QWidget& within, const char* entry);  // of any of its menus
+    // Presses the keys, which must ask for a file, and names it.
+    static void pressAndNameFile(QWidget& window, const char* keys, const QString& path);
     static QString selectedPath(Inspector& inspector);
 
     MainWindow m_window{nullptr, WindowSettings{}};

@@ -68,6 +68,21 @@ TEST_F(FrameOfTheWindow, ThePaletteLeadsToApisFieldsAndErrorCodes) {
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("OffsetCommit"));
 }
 
+TEST_F(FrameOfTheWindow, ColoursAndTheSizeOfTextAreChosenByKeyOrInThePalette) {
+    const int usual = m_window.fontInfo().pixelSize();
+    QTest::keyClick(&m_window, Qt::Key_Plus, Qt::ControlModifier);
+    EXPECT_TRUE(waitUntil([&] { return m_window.fontInfo().pixelSize() == usual + 1; }));
+    goTo("high contrast, dark", "Ctrl+Alt+Shift+D");
+    EXPECT_TRUE(waitUntil([&] { return m_window.palette().color(QPalette::Base).lightness() < 20; }));
+    EXPECT_EQ(m_window.settings().theme, Theme::HighContrastDark);
+    QTest::keyClick(&m_window, Qt::Key_0, Qt::ControlModifier);
+    QTest::keyClick(&m_window, Qt::Key_L, Qt::ControlModifier | Qt::AltModifier);
+    EXPECT_TRUE(waitUntil([&] { return m_window.palette().color(QPalette::Base).lightness() > 235; }));
+    EXPECT_EQ(m_window.fontInfo().pixelSize(), usual);
+    goTo("traffic", "page");
+    EXPECT_EQ(m_window.page(), Page::Traffic);
+}
+
 TEST_F(FrameOfTheWindow, AClassicGroupIsJoinedStepByStep) {
     CollectionPanel& panel = m_window.compose().collection();
     panel.open(m_folder.path());

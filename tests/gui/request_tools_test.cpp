@@ -9,6 +9,7 @@
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/fields_and_bytes.h"
+#include "ui/inspector/inspector.h"
 #include "ui/models/comparison_model.h"
 #include "ui/pages/all_versions_window.h"
 #include "ui/pages/collection_model.h"
@@ -19,9 +20,11 @@
 #include "ui/pages/repeat_window.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
+#include "ui/pages/response_panel.h"
 #include "ui/pages/target_box.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/shell/status_line.h"
+#include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -29,10 +32,13 @@
 #include <QComboBox>
 #include <QDir>
 #include <QHelpEvent>
+#include <QLabel>
 #include <QMenu>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTableView>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -411,8 +417,9 @@ TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
     constexpr int kCreateTopics = 19;
     compose(kCreateTopics, 7);
     m_page.send();
-    EXPECT_TRUE(waitUntil([&] { return m_page.messages().nextStep().contains(u"It goes to " + fixtureBootstrap()); }))
-        << m_page.messages().nextStep().toStdString();
+    EXPECT_TRUE(waitUntil([&] {
+        return m_page.messages().nextStep().contains(QStringLiteral("It goes to ") + fixtureBootstrap());
+    })) << m_page.messages().nextStep().toStdString();
     EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("broker 1"));
     for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
         EXPECT_NE(exchange->apiKey, kCreateTopics) << "nobody has said yes";
@@ -438,6 +445,35 @@ TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {
     ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send to the one that it is for")));
     ASSERT_TRUE(answers.wait());
     EXPECT_THAT(answers.last().first().value<SendResult>().routing, ::testing::HasSubstr("led-by-another"));
+}
+
+TEST_F(ToolsOfARequest, AConnectionThatIsLostWhileSendingLeavesTheDraft) {
+    // Passes ApiVersions on to the broker, and goes away at the request that follows.
+    QTcpServer relay;
+    QTcpSocket broker;
+    ASSERT_TRUE(relay.listen(QHostAddress::LocalHost));
+    broker.connectToHost(QHostAddress::LocalHost, fixtureBootstrap().section(u':', -1).toUShort());
+    QObject::connect(&relay, &QTcpServer::newConnection, &relay, [&] {
+        QTcpSocket* client = relay.nextPendingConnection();
+        QObject::connect(&broker, &QIODevice::readyRead, client,
+                         [&broker, client] { client->write(broker.readAll()); });
+        QObject::connect(client, &QIODevice::readyRead, client, [&broker, client] {
+            const QByteArray bytes = client->readAll();
+            bytes.contains("worth-keeping") ? client->abort() : static_cast<void>(broker.write(bytes));
+        });
+    });
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.clientId")),
+                           QStringLiteral("worth-keeping"));
+    m_page.target().setValue(QStringLiteral("127.0.0.1:%1").arg(relay.serverPort()));
+    const auto sent = sendAndWait();
+    ASSERT_TRUE(sent != nullptr && sent->failure);
+    EXPECT_EQ(m_page.request().frame(), *sent->request);
+    EXPECT_TRUE(m_page.draft().canUndo());
+    const EmptyPage& said = m_page.response().inspector().emptyPage();
+    EXPECT_TRUE(said.isVisible());
+    EXPECT_TRUE(std::ranges::any_of(said.findChildren<QLabel*>(), [](const QLabel* label) {
+        return label->text().contains(u"closed the connection");
+    }));
 }
 
 }  // namespace

@@ -1,7 +1,9 @@
 #include "tests/gui/connected_window.h"
 
+#include "core/collections/draft_file.h"
 #include "core/schema/api_keys.h"
 #include "core/workbench/exchange_export.h"
+#include "tests/support/full_disk.h"
 #include "tests/support/temporary_path.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/draft_model.h"
@@ -21,6 +23,7 @@
 #include "ui/widgets/title_bar.h"
 
 #include <QListView>
+#include <QSignalSpy>
 #include <QStandardItemModel>
 #include <QTableView>
 #include <QTest>
@@ -194,6 +197,100 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     EXPECT_EQ(replay.model().count(ReplayVerdict::NotSent), 0u);
     picture(QStringLiteral("replay"), replay);
 }
+
+// What is done with one request over two days, by keys alone.
+TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
+    const auto press = [](QWidget& window, const char* keys) {
+        QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
+    };
+    const auto start = [this](MainWindow& window) {
+        window.show();
+        window.activateWindow();
+        ASSERT_TRUE(waitUntil([&] { return window.isActiveWindow() && window.compose().history().file(); }));
+        QSignalSpy connected(&window, &MainWindow::connected);
+        QTest::keyClicks(window.focusWidget(), fixtureBootstrap());
+        QTest::keyClick(window.focusWidget(), Qt::Key_Return);
+        ASSERT_TRUE(connected.wait());
+    };
+    WindowSettings settings;
+    settings.dataFolder = path("data");
+    {
+        MainWindow yesterday(nullptr, settings);
+        start(yesterday);
+        for (const int rows : {1, 2}) {
+            press(yesterday, "Ctrl+Left");
+            press(yesterday, "Ctrl+Return");
+            ASSERT_TRUE(waitUntil([&] { return yesterday.compose().historyPanel().model().rowCount() == rows; }));
+        }
+    }
+    std::filesystem::create_directories(m_folder / "checks");
+    settings.collection = path("checks");
+    MainWindow today(nullptr, settings);
+    start(today);
+    HistoryPanel& history = today.compose().historyPanel();
+    press(today, "Ctrl+H");
+    QTest::keyClicks(today.focusWidget(), QStringLiteral("version:12"));
+    ASSERT_TRUE(waitUntil([&] { return history.status() == u"1 of 2 requests"; })) << history.status().toStdString();
+    today.activateWindow();  // offscreen, the popup of completions has taken that away
+    QTest::keyClick(today.focusWidget(), Qt::Key_Down);
+    ASSERT_TRUE(waitUntil([&] { return history.list().hasFocus() && history.list().currentIndex().isValid(); }));
+    QTest::keyClick(today.focusWidget(), Qt::Key_Return);
+    ASSERT_TRUE(waitUntil([&] { return today.compose().response().inspector().tree() != nullptr; }));
+    EXPECT_EQ(today.compose().version(), 12);
+
+    CollectionPanel& collection = today.compose().collection();
+    pressAndNameFile(today, "Ctrl+Shift+S", path("checks/brokers.request"));
+    ASSERT_TRUE(waitUntil([&] { return !collection.isReading() && collection.tree().currentIndex().isValid(); }));
+    today.activateWindow();
+    ASSERT_TRUE(waitUntil([&] { return today.isActiveWindow(); }));
+    press(today, "F6");
+    EXPECT_TRUE(waitUntil([&] { return collection.messages().cause() == u"1 of 1 request passed."; }))
+        << collection.messages().cause().toStdString();
+
+    TrafficPage& traffic = today.traffic();
+    press(today, "Ctrl+Shift+T");
+    QTest::keyClicks(today.focusWidget(), QStringLiteral("api:Metadata version:12"));
+    ASSERT_TRUE(waitUntil([&] { return traffic.model().rowCount() == 1 && traffic.model().hiddenCount() > 0; }));
+    pressAndNameFile(today, "Ctrl+Alt+W", path("one.bsrec"));
+    ASSERT_TRUE(waitUntil([&] { return traffic.messages().kind() == StatusKind::Ok; }));
+    pressAndNameFile(m_window, "Ctrl+Shift+E", path("one.bsrec"));
+    TrafficPage& colleagues = m_window.traffic();
+    ASSERT_TRUE(waitUntil([&] { return colleagues.sources().isCapture() && colleagues.model().rowCount() == 1; }));
+    EXPECT_EQ(colleagues.model().index(0, TrafficModel::VersionColumn).data().toString(), QStringLiteral("v12"));
+}
+
+#ifndef _WIN32
+TEST_F(KeptRequests, AFullDiskIsSaidAndLeavesEachFileAsItWas) {
+    const std::string before = "api: Metadata\nversion: 12\n\n{}\n";
+    for (const char* name : {"kept.request", "kept.bsrec", "kept.jsonl", "kept.json"}) {
+        write(name, before);
+    }
+    ComposePage& page = m_window.compose();
+    page.collection().open(path("kept.request"));
+    ASSERT_TRUE(waitUntil([&] { return !page.collection().isReading() && m_window.traffic().model().rowCount() > 0; }));
+    this->compose(api_key::kMetadata, 9);
+    {
+        const testing::FullDisk full(8);
+        page.collection().saveAs(path("kept.request"));
+        EXPECT_EQ(page.collection().messages().kind(), StatusKind::Error);
+        m_window.traffic().exportShown(ExchangeForm::Recording, path("kept.bsrec"));
+        EXPECT_TRUE(waitUntil([&] { return m_window.traffic().messages().kind() == StatusKind::Error; }));
+        std::vector<ComposedRequest> drafts;
+        drafts.push_back(*page.composed());
+        EXPECT_FALSE(saveDrafts(fileOf("kept.jsonl"), drafts, m_window.registry()));
+        Profile profile;
+        profile.name = QStringLiteral("staging");
+        EXPECT_FALSE(saveProfiles(path("kept.json"), {profile}));
+    }
+    int files = 0;
+    for (const auto& entry : std::filesystem::directory_iterator(m_folder)) {
+        std::ifstream file(entry.path());
+        EXPECT_EQ(std::string(std::istreambuf_iterator<char>(file), {}), before) << entry.path();
+        ++files;
+    }
+    EXPECT_EQ(files, 4) << "nothing half written is left";
+}
+#endif
 
 }  // namespace
 }  // namespace brokerscope
