@@ -24,10 +24,12 @@
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QFile>
+#include <QKeyEvent>
 #include <QScrollBar>
 #include <QTableView>
 #include <QThreadPool>
 #include <QTimer>
+#include <QTreeView>
 
 #include <fmt/format.h>
 
@@ -147,8 +149,15 @@ void typeInLargeRequest() {
     draft.addElements(draft.indexOfPath(QStringLiteral("topics")), 10'000);
     const QString path = QStringLiteral("topics[5000].name");
     page.request().form().goTo(path);
-    printFrames("keystroke in a request of 10 000 elements",
-                [&](int frame) { draft.setData(draft.indexOfPath(path), QString(frame + 1, u'x')); });
+    const auto type = [&page](int /*frame*/) {
+        QKeyEvent key(QEvent::KeyPress, Qt::Key_X, {}, QStringLiteral("x"));
+        QApplication::sendEvent(page.focusWidget(), &key);
+    };
+    page.request().form().findChild<QTreeView*>()->setFocus();
+    type(0);  // which opens the editor
+    const std::size_t before = page.request().frame().size();
+    printFrames("keystroke in a request of 10 000 elements", type);
+    fmt::print("  the keys added {} bytes to it\n", page.request().frame().size() - before);
 }
 
 // ListGroups v0: a million groups with ids of 100 bytes.
@@ -218,6 +227,13 @@ void filterExchanges(std::size_t count) {
         fmt::print("filter {:22}   first rows {:7.1f} ms   all rows {:8.1f} ms   longest block {:6.1f} ms   {} of {}\n",
                    fmt::format("\"{}\"", text), first, millis(clock), block.millisOf(), model.rowCount(), count);
     }
+    model.setFilter(*TrafficFilter::parse(SchemaRegistry::embedded(), QStringLiteral("response.errorCode:7")));
+    runUntil([&] { return model.waitingCount() <= count / 2; });
+    QElapsedTimer clock;
+    clock.start();
+    model.setFilter(*TrafficFilter::parse(SchemaRegistry::embedded(), {}));
+    runUntil([&] { return model.rowCount() > 0; });
+    fmt::print("a filter by a path, cancelled halfway: rows again after {:.1f} ms\n", millis(clock));
 }
 
 }  // namespace
