@@ -10,6 +10,7 @@
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
 #include "ui/pages/repeat_window.h"
+#include "ui/pages/replay_window.h"
 #include "ui/pages/request_history.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
@@ -113,6 +114,12 @@ void PictureTour::makeTrafficSteps() {
     });
     addWindowScene(QStringLiteral("traffic-statistics"), page.tools().statistics(),
                    [&page] { page.tools().showStatistics(); });
+    addStep([&page] { page.setFilterText(QStringLiteral("error:NONE -(api:Metadata or api:Produce or api:Fetch)")); });
+    addWindowScene(QStringLiteral("traffic-replay"), m_window.replay(), [this, &page] {
+        page.askForReplay();
+        m_window.replay().startOrStop();
+        page.setFilterText({});
+    });
 }
 
 void PictureTour::makeFrameSteps() {
