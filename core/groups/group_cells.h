@@ -44,6 +44,7 @@ struct MemberCell {
     std::string replacedBy;
     bool hadPending = false;           // when it went
     bool isLoaded = false;             // it was there before anybody looked
+    bool isRecorded = false;           // a record has told of it
     std::vector<std::string> changed;  // what its statuses changed in this moment
     std::int64_t aliveMs = -1;         // when it last lived for certain
     std::int64_t heardMs = -1;         // when a request of its own was last seen

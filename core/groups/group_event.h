@@ -33,6 +33,9 @@ struct GroupStatus {
     std::optional<std::int64_t> metadataHash;  // 0: none, as in an empty group
     std::optional<std::string> configuration;  // streams: the configs of the last assignment, as text
     SharedTopology topology;
+    // `state` follows from the members that had a record since reading began, who may not be all. It is empty where
+    // none had, and nothing says that there are none.
+    bool isOfRecordedMembers = false;
 };
 
 struct CoordinatorSeen {

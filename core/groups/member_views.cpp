@@ -78,6 +78,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) 
         }
     }
     MemberCell& cell = m_state.touch(index);
+    cell.isRecorded = cell.isRecorded || event.evidence.source == EventSource::Offsets;
     takeIdentity(event, status, index);
     takeSign(event, status, index);
     // Records have ids alone: an answer brings the name, also one that brings nothing else.

@@ -144,7 +144,7 @@ void MomentEnd::tellTargets(const std::vector<MemberDelta>& deltas) {
     EventEvidence evidence;
     for (const MemberDelta& delta : deltas) {
         const MemberCell& cell = m_state.member(delta.member);
-        if (delta.hasNewTarget && !cell.isLoaded) {
+        if (delta.hasNewTarget && (!cell.isLoaded || cell.hasOpen)) {
             computed.targets.emplace_back(m_state.memberName(delta.member), cell.now.target);
             evidence = cell.targetTold.evidence;
         }

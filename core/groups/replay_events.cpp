@@ -125,13 +125,30 @@ void sayTargetEpoch(const TargetEpochFact& fact, EventList& events) {
     events.say(std::move(status));
 }
 
+// Who has an assignment and never said who it is was there before the records begin.
+void dateMember(const GroupOperation& operation, const std::string& member, EventList& events) {
+    const auto known = operation.group->members.find(member);
+    if (known != operation.group->members.end() && known->second.metadata == nullptr) {
+        events.at(operation.timestampMs, 0);
+    }
+}
+
 bool isStateKnown(const GroupState& group) {
     return std::ranges::all_of(group.doubtful, [](const auto& doubt) { return isOffsetCommit(doubt.first.type); });
 }
 
+// That a replay knows of no member means little. An empty group has no topics to hash, or (that of Streams, whose
+// topology stays) needs no new assignment.
+bool isKnownToBeEmpty(const GroupState& group) {
+    return group.epoch != nullptr &&
+           (group.epoch->metadataHash == 0 ||
+            (group.targetEpoch != nullptr && group.targetEpoch->assignmentEpoch == group.epoch->epoch));
+}
+
 void sayState(const GroupState& group, EventList& events) {
     GroupStatus status;
-    status.state = stateWord(group);
+    status.state = !group.members.empty() || isKnownToBeEmpty(group) ? stateWord(group) : std::string_view();
+    status.isOfRecordedMembers = true;
     events.say(std::move(status));
 }
 
@@ -190,13 +207,10 @@ void ReplayEvents::sayChange(const GroupOperation& operation, const GroupStateCh
     } else if (const auto* metadata = factIn<MemberMetadataFact>(change.after)) {
         sayMetadata(member, *metadata, events);
     } else if (const auto* target = factIn<MemberTargetFact>(change.after)) {
+        dateMember(operation, member, events);
         sayTarget(member, *target, events);
     } else if (const auto* current = factIn<MemberCurrentFact>(change.after)) {
-        // Who has an assignment and never said who it is was there before the records begin.
-        const auto known = operation.group->members.find(member);
-        if (known != operation.group->members.end() && known->second.metadata == nullptr) {
-            events.at(operation.timestampMs, 0);
-        }
+        dateMember(operation, member, events);
         sayCurrent(member, *current, events);
     } else if (const auto* epoch = factIn<GroupEpochFact>(change.after)) {
         sayEpoch(operation.group->type, *epoch, events);
@@ -371,7 +385,9 @@ void ReplayEvents::begin(const GroupState& group, std::int32_t partition, std::i
     // Who is in a group of offsets alone, no record says.
     if (group.classic == nullptr && group.type != GroupType::Unknown) {
         if (isStateKnown(group)) {
-            sayState(group, list);
+            GroupStatus status;
+            status.state = stateWord(group);
+            list.say(std::move(status));
         }
         list.say(MemberRoster{sharedNames(std::move(ids))});
     }

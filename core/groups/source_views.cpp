@@ -212,6 +212,29 @@ void SourceViews::takeEpochs(const GroupEvent& event, const GroupStatus& status)
     }
 }
 
+// Records that are read from the middle know nothing of members that have not changed since. Those that other sources
+// have shown count for the state as they do for the coordinator.
+std::string SourceViews::stateOfAll(const GroupStatus& status) const {
+    if (!status.isOfRecordedMembers || status.state == "Assigning" || status.state == "NotReady") {
+        return status.state;
+    }
+    const GroupStatus& now = m_state.group.now;
+    bool hasOthers = status.state.empty();
+    bool isReconciling = status.state == "Reconciling";
+    for (const MemberIndex index : m_state.present) {
+        const MemberCell& cell = m_state.member(index);
+        hasOthers = hasOthers || !cell.isRecorded;
+        isReconciling = isReconciling || (!cell.isRecorded && cell.now.epoch != now.assignmentEpoch);
+    }
+    if (!hasOthers || now.epoch < 0) {
+        return status.state;
+    }
+    if (m_state.group.type == GroupType::Share) {
+        return "Stable";
+    }
+    return now.epoch > now.assignmentEpoch ? "Assigning" : isReconciling ? "Reconciling" : "Stable";
+}
+
 // Polls miss states, and records of classic groups know two of them: a jump there is none. Neither is one that an
 // answer tells to a request of before, or that a JoinGroup in between explains.
 void SourceViews::checkState(const GroupEvent& event, const std::string& word) {
@@ -292,12 +315,12 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
     noteCauses(event, status);
     if (!isOlder || group.now.epoch < status.epoch) {
         takeEpochs(event, status);
-        if (!status.state.empty()) {
-            checkState(event, status.state);
-            noteJump(event, status.state);
-            group.now.state = status.state;
+        if (const std::string word = stateOfAll(status); !word.empty()) {
+            checkState(event, word);
+            noteJump(event, word);
+            group.now.state = word;
             group.stateTold = saidBy(event);
-            emptied(event, status.state);
+            emptied(event, word);
         }
     }
     const auto take = [](std::string& into, const std::string& told) {

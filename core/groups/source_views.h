@@ -41,6 +41,7 @@ private:
     bool takeType(const GroupEvent& event);
     void forgetEpochs();
     bool isEpochUsed(const GroupEvent& event, const GroupStatus& status);
+    std::string stateOfAll(const GroupStatus& status) const;
     void checkState(const GroupEvent& event, const std::string& word);
     bool isLateLook(const GroupEvent& event, const std::string& word) const;
     void noteJump(const GroupEvent& event, const std::string& word);

@@ -102,6 +102,24 @@ protected:
             EXPECT_LE(event.at("printed").get<std::int64_t>() - timeOf(event), 1'000) << event;
         }
     }
+    void expectLossAloneToldLate(const Life& life) const {
+        const auto isOver = [&](const std::vector<Json>& all) {
+            return !namedFrom(ownOf(all, life, 0), 0, "rebalanceEnded").empty();
+        };
+        EXPECT_TRUE(m_lateWatch->waitUntil(isOver, 10'000)) << life.group;
+        const std::vector<Json> own = ownOf(m_lateWatch->events(), life, 0);
+        const std::vector<Json> left = namedFrom(own, 0, "memberLeft");
+        ASSERT_EQ(left.size(), 1U) << GroupLives::linesOf(own);
+        EXPECT_THAT(left[0].at("clientId").get<std::string>(), ::testing::StartsWith(client(life, "c")));
+        EXPECT_THAT(namedFrom(own, 0, "memberJoined"), ::testing::IsEmpty());
+        EXPECT_THAT(namedFrom(own, 0, "violation"), ::testing::IsEmpty());
+        for (const Json& state : namedFrom(own, 0, "state")) {
+            EXPECT_NE(state.at("to"), "Empty") << GroupLives::linesOf(own);
+        }
+        if (life.isExclusive) {
+            EXPECT_EQ(named(life, movesTold(own, 0)), life.played.back().moves) << GroupLives::linesOf(own);
+        }
+    }
     static std::map<std::string, std::string> reasonsOf(const std::vector<Json>& events) {
         std::map<std::string, std::string> reasons;
         for (const Json& event : namedFrom(events, 0, "memberLeft")) {
@@ -113,6 +131,7 @@ protected:
     static constexpr std::size_t kKilledAt = 3;  // the step
 
     MembersPeer m_victims{fixture()};
+    std::unique_ptr<WatchRun> m_lateWatch;  // begins when all are there, so that the loss is its first record
     std::set<std::string> m_fed;
     std::size_t m_killed = 0;
 };
@@ -161,6 +180,7 @@ void GroupDepartures::add(const Kind& kind) {
     own.steps.push_back({[this, come] { come("c", &m_victims); }, 4, kind.partitions, {"joined"}});
     own.steps.push_back({[this] {
                              if (--m_killed == 0) {
+                                 m_lateWatch = newWatch();
                                  awaitCommits();
                                  m_victims.kill();
                              }
@@ -197,11 +217,14 @@ TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {
     begin({"--record", file.string()});
     playAll();
     end();
+    ASSERT_NE(m_lateWatch, nullptr);
     for (const auto& life : m_lives) {
         if (life->steps.size() > kKilledAt) {
             expectLossShown(*life);
+            expectLossAloneToldLate(*life);
         }
     }
+    EXPECT_EQ(m_lateWatch->stop(), 0);
 
     // The recording tells the same tomorrow.
     const CliRun run = runBscope({"groups", "watch", "--file", file.string(), "--format", "json"});

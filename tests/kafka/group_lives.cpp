@@ -79,14 +79,19 @@ void GroupLives::setPolling(const Life& life, const std::string& name, bool isOn
 }
 
 void GroupLives::begin(const std::vector<std::string>& options) {
+    m_watch = newWatch(options);
+}
+
+std::unique_ptr<WatchRun> GroupLives::newWatch(const std::vector<std::string>& options) const {
     std::vector<std::string> arguments{"--bootstrap", brokerAddresses(fixture()).bootstrap, "--format", "json"};
     arguments.insert(arguments.end(), options.begin(), options.end());
     arguments.insert(arguments.end(), {"groups", "watch", "--report"});
     for (const auto& life : m_lives) {
         arguments.push_back(life->group);
     }
-    m_watch = std::make_unique<WatchRun>(arguments);
-    m_watch->waitUntil([](const std::vector<Json>&) { return false; }, 1'500);
+    auto watch = std::make_unique<WatchRun>(arguments);
+    watch->waitUntil([](const std::vector<Json>&) { return false; }, 1'500);
+    return watch;
 }
 
 void GroupLives::keepOfflineSources() {

@@ -77,6 +77,7 @@ protected:
 
     // The watch begins. `options`: for all commands, such as --record.
     void begin(const std::vector<std::string>& options = {});
+    std::unique_ptr<WatchRun> newWatch(const std::vector<std::string>& options = {}) const;  // one more, beside it
     // Before begin(): end() then wants the same of a capture of the members' own requests, and of the broker's
     // segments.
     void keepOfflineSources();
@@ -86,6 +87,7 @@ protected:
     void end();
     static std::vector<nlohmann::json> ownOf(const std::vector<nlohmann::json>& all, const Life& life,
                                              std::size_t from);
+    static Moves named(const Life& life, const Moves& told);
     static std::string linesOf(const std::vector<nlohmann::json>& events);
     void expectCallbacksAgree(const Life& life);
 
@@ -94,7 +96,6 @@ protected:
     std::vector<std::unique_ptr<Life>> m_lives;
 
 private:
-    static Moves named(const Life& life, const Moves& told);
     static Moves movesOf(const nlohmann::json& before, const nlohmann::json& after);
     void expectTold(Life& life, const LifeStep& step, std::size_t from);
     static void expectReasons(const Life& life, const LifeStep& step, const std::vector<nlohmann::json>& own);

@@ -1,9 +1,11 @@
 #include "core/groups/replay_events.h"
 
+#include "core/base/hex.h"
 #include "core/exchange/topic_names.h"
 #include "core/internal_topics/group_state_replay.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/record_reader.h"
+#include "group_story.h"
 #include "tests/support/group_event_words.h"
 #include "tests/unit/core/internal_topics/group_values.h"
 
@@ -322,6 +324,52 @@ TEST_F(ReplayEventsTest, WhoNeverSaidWhoItIsWasThereBeforeTheRecordsBegin) {
 TEST_F(ReplayEventsTest, OffsetsThatGoWithTheirTopicDeleteNoGroup) {
     write({commit(0, 1)});
     EXPECT_THAT(write({testing::commitGone(0)}), ::testing::IsEmpty());
+}
+
+// The usual watch: all members were there before it, and the first thing that is written is that one of them went.
+class LateReplay : public ReplayEventsTest {
+protected:
+    // What is told of consumer group g, whose member c goes and whose member b gets its partition.
+    std::vector<std::string> told(std::vector<GroupEvent> all) {
+        const WrittenRecord epochWithHash = testing::raw(3, *fromHex("0000 00000005 01 00 08 9bbf4c12f3d82513"));
+        for (const std::vector<WrittenRecord>& operation :
+             {std::vector{gone(8, "c"), gone(7, "c"), gone(5, "c"), epochWithHash},
+              std::vector{target(7, "b", {1, 2}), targetEpoch(6, 5), current(8, "b", {5, 4, 0, {1, 2}, {}, {}})},
+              std::vector{current(8, "a", {5, 4, 0, {0}, {}, {}})}}) {
+            write(operation);
+            all.insert(all.end(), m_events.begin(), m_events.end());
+        }
+        GroupTimeline timeline = stories::timelineOf(all);
+        std::vector<std::string> lines;
+        for (const TimelineEvent& event : timeline.takeEvents()) {
+            if (const auto* state = std::get_if<StateChanged>(&event.fact)) {
+                lines.push_back(fmt::format("{} {}", event.timeMs, state->to));
+            } else if (const auto* departed = std::get_if<MemberDeparted>(&event.fact)) {
+                lines.push_back(departed->member.memberId + " went");
+            } else if (const auto* computed = std::get_if<TargetComputed>(&event.fact)) {
+                lines.push_back("target of " + computed->targets.front().first);
+            } else if (const auto* arrived = std::get_if<MemberArrived>(&event.fact)) {
+                lines.push_back(arrived->member.memberId + " came");
+            }
+        }
+        firstState = timeline.lanes().states.front().state;
+        return lines;
+    }
+
+    std::string firstState;
+};
+
+TEST_F(LateReplay, DoesNotTakeTheMembersThatItNeverSawForGone) {
+    stories::GroupStory looks(GroupType::Consumer, EventSource::Describe);
+    looks.at(500).group("Stable", 4, 4).member(stories::has("a", 4, {})).member(stories::has("b", 4, {}));
+    looks.member(stories::has("c", 4, {})).roster({"a", "b", "c"});
+    EXPECT_THAT(told(looks.events()),
+                ElementsAre("c went", "1000 Assigning", "target of b", "2000 Reconciling", "3000 Stable"));
+}
+
+TEST_F(LateReplay, AloneTellsOfNoEmptyGroupAndNoJoins) {
+    EXPECT_THAT(told({}), ElementsAre("2000 Stable"));
+    EXPECT_EQ(firstState, "Assigning");
 }
 
 }  // namespace
