@@ -51,8 +51,10 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
         return event.timeMs;
     }
     Clock& clock = m_clocks[{evidence.source, {evidence.feed, evidence.record.partition}}];
-    // That nobody could be asked has no place among the answers, and so says nothing of their clock.
-    if (evidence.source == EventSource::Describe && evidence.exchange == ExchangeId::None) {
+    // That nobody could be asked, or nothing read, has no place among answers and records, and so says nothing of their
+    // clock: what was written meanwhile comes later, with its own times.
+    const bool isOfReading = evidence.source == EventSource::Offsets && std::holds_alternative<SourceBlind>(event.said);
+    if (isOfReading || (evidence.source == EventSource::Describe && evidence.exchange == ExchangeId::None)) {
         return event.timeMs + clock.shiftMs;
     }
     std::int64_t timeMs = event.timeMs;

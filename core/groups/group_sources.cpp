@@ -87,7 +87,7 @@ struct GroupSources::Builders {
     std::map<std::string, Endpoint, std::less<>> coordinators;  // who listed or described each group last
     std::int64_t describedMs = 0;                               // of the last such answer
     std::set<std::int32_t> refused;                             // partitions that Fetch answers refused last
-    std::set<std::string> blindGroups;                          // told that no partition is read
+    std::set<std::string> blindGroups;                          // told that their records are not read
     std::vector<GroupEvent>* out = nullptr;                     // during a call
 };
 
@@ -230,15 +230,22 @@ void GroupSources::Builders::settle(std::vector<GroupEvent>& events, std::size_t
         }
         type = events[i].type != GroupType::Unknown ? events[i].type : type;
         learnTopics(events[i]);
+        if (events[i].evidence.source == EventSource::Offsets && !std::holds_alternative<SourceBlind>(events[i].said)) {
+            blindGroups.erase(events[i].group);
+        }
     }
 }
 
-// Of all groups that the partition has, or would have; below 0: of all that were not told so yet.
+// Of all groups that the partition has, or would have; below 0: of all. Each is told once that it is
+// blind: a second time would stand among the records that are read afterwards, as if reading had failed again.
 void GroupSources::Builders::tellRecords(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                          const SourceBlind& said, std::vector<GroupEvent>& events) {
     const auto tell = [&](const std::string& group, GroupType type) {
-        const bool isNews = partition >= 0 || blindGroups.insert(group).second;
-        if (isNews && (partition < 0 || partitions <= 0 || groupPartition(group, partitions) == partition)) {
+        const bool isConcerned = partition < 0 || partitions <= 0 || groupPartition(group, partitions) == partition;
+        if (isConcerned && said.isOver) {
+            blindGroups.erase(group);
+        }
+        if (isConcerned && (said.isOver || blindGroups.insert(group).second)) {
             // As if a record stood behind the last one: evidence must differ from event to event.
             const auto replay = replays.find(partition);
             const std::int64_t last = replay != replays.end() ? replay->second.counts().lastOffset : -1;

@@ -219,5 +219,16 @@ TEST(GroupSources, AGroupThatIsMadeAnewBetweenTwoLooksIsToldAnew) {
     EXPECT_TRUE(std::holds_alternative<GroupStatus>(events.front().said));
 }
 
+TEST(GroupSources, RecordsThatCannotBeReadAreToldOfOnceWhileThatLasts) {
+    GroupSources sources(SchemaRegistry::embedded(), {{"g"}, 0, false, {}, {}});
+    std::vector<GroupEvent> events;
+    sources.recordsBlind(0, 1, 1'000, "not allowed", events);
+    sources.recordsBlind(0, 1, 9'000, "not allowed", events);
+    EXPECT_EQ(events.size(), 1U);
+    sources.recordsSeen(0, 1, 10'000, events);
+    sources.recordsBlind(0, 1, 11'000, "not allowed", events);
+    EXPECT_EQ(events.size(), 3U);
+}
+
 }  // namespace
 }  // namespace brokerscope

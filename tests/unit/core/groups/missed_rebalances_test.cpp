@@ -297,5 +297,16 @@ TEST(DescribedRebalances, AStaticMemberThatIsBackIsNone) {
     EXPECT_EQ(laneText(timeline, 0, 0), "s-1 1000-2000 | s-2 2000-");
 }
 
+TEST(DescribedRebalances, RecordsThatAreReadAfterABlindTimeAreNoClockThatWasSet) {
+    GroupStory log(GroupType::Consumer);
+    log.at(1'000).group("Stable", 2, 2).member(has("a", 2, {0}));
+    log.at(2'000).say(SourceBlind{"not allowed", false}).at(30'000).say(SourceBlind{"not allowed", false});
+    log.at(5'000).member(has("b", 3, {1})).member(has("a", 3, {0})).group("Stable", 3, 3);
+    const GroupTimeline timeline = timelineOf(log.events());
+    EXPECT_EQ(std::ranges::count(timeline.lanes().marks, LaneMark::Kind::ClockJump, &LaneMark::kind), 0);
+    ASSERT_EQ(timeline.rebalances().size(), 1U) << dump(timeline);
+    EXPECT_EQ(timeline.rebalances()[0].span.fromMs, 5'000);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
