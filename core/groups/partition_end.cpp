@@ -6,6 +6,27 @@
 #include <utility>
 
 namespace brokerscope {
+namespace {
+
+// A look tells that something happened since the look before. Between two looks that evens out, and the length is an
+// estimate. Beside a moment that is known it does not: it lasted at least from the latest that the first may have been
+// to the earliest of the second.
+void boundByLooks(MovedPartition& moved, const PartitionCell& cell, const Said& taken) {
+    const bool isReleaseLooked = cell.released.evidence.source == EventSource::Describe;
+    const bool isTakingLooked = taken.evidence.source == EventSource::Describe;
+    if (moved.from == MemberIndex::None || (!isReleaseLooked && !isTakingLooked)) {
+        return;
+    }
+    moved.certainty = Certainty::Inferred;
+    if (isReleaseLooked != isTakingLooked) {
+        moved.atLeastMs =
+            isTakingLooked ? std::max<std::int64_t>(taken.earliestMs - cell.unownedSinceMs, 0) : moved.unownedMs;
+        moved.unownedMs = -1;
+    }
+}
+
+}  // namespace
+
 void MomentEnd::endPartition(PartitionIndex index) {
     settleOwners(index);
     tellOwners(index);
@@ -135,8 +156,12 @@ void MomentEnd::tellOwners(PartitionIndex index) {
         if (isActive && (!isStill || cell.unownedSinceMs >= 0) && !isReplaced) {
             const bool isMeasured = cell.unownedSinceMs >= 0 && !m_state.isBlindWithin(cell.unownedSinceMs, nowMs);
             const bool isDirect = !isMeasured && cell.lastOwner != MemberIndex::None;
-            m_tracker.taken(index, cell.lastOwner, owner, isMeasured ? nowMs - cell.unownedSinceMs : -1,
-                            isDirect ? Certainty::Inferred : cell.released.certainty);
+            MovedPartition moved{index, cell.lastOwner, owner, isMeasured ? nowMs - cell.unownedSinceMs : -1,
+                                 isDirect ? Certainty::Inferred : cell.released.certainty};
+            if (isMeasured) {
+                boundByLooks(moved, cell, m_state.member(owner).assignment);
+            }
+            m_tracker.taken(moved);
         }
         cell.lastOwner = isStill ? cell.lastOwner : owner;
         cell.unownedSinceMs = -1;

@@ -26,6 +26,9 @@ enum class RebalancePhaseKind : std::uint8_t {
 };
 std::string_view rebalancePhaseName(RebalancePhaseKind kind);  // "joinWait"
 
+// A smaller doubt about when a rebalance began is the time that an answer takes, and is not put into words.
+inline constexpr std::int64_t kLeastToldDoubtMs = 100;
+
 // Whether that is one of the two states of a classic group in a rebalance.
 bool isClassicRebalancing(std::string_view state);
 
@@ -44,7 +47,8 @@ struct MovedPartition {
     Certainty certainty = Certainty::Observed;
     // Where unownedMs is not known: for so long at least, inferred. -1: nothing is known. Records of classic groups
     // hide when a partition was given up. They tell when all members had joined the new generation, and who joins anew,
-    // or is gone, has given up what it does not keep: from then to the record nobody owned it.
+    // or is gone, has given up what it does not keep: from then to the record nobody owned it. Looks tell only that it
+    // was given up, or taken, since the look before.
     std::int64_t atLeastMs = -1;
 };
 

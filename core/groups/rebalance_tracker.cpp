@@ -181,20 +181,21 @@ void RebalanceTracker::released(PartitionIndex partition, MemberIndex from, Cert
     }
 }
 
-void RebalanceTracker::taken(PartitionIndex partition, MemberIndex from, MemberIndex to, std::int64_t unownedMs,
-                             Certainty certainty) {
+void RebalanceTracker::taken(MovedPartition moved) {
     if (!isOpen()) {
         return;
     }
-    m_state.erase(m_state.loose, partition);
+    m_state.erase(m_state.loose, moved.partition);
+    const bool hadOwner = moved.from != MemberIndex::None;
     // Who was missed had been gone for a while.
-    if (from != MemberIndex::None && !m_state.present.contains(from) &&
-        m_state.member(from).presence.certainty == Certainty::Inferred) {
-        addMoved({partition, from, to, -1, Certainty::Inferred, unownedMs});
-        return;
+    if (hadOwner && !m_state.present.contains(moved.from) &&
+        m_state.member(moved.from).presence.certainty == Certainty::Inferred) {
+        moved.atLeastMs = std::max(moved.atLeastMs, std::exchange(moved.unownedMs, -1));
+        moved.certainty = Certainty::Inferred;
+    } else if (hadOwner && moved.unownedMs < 0) {
+        moved.atLeastMs = std::max(moved.atLeastMs, leastUnownedMs());
     }
-    const bool isBounded = unownedMs < 0 && from != MemberIndex::None;
-    addMoved({partition, from, to, unownedMs, certainty, isBounded ? leastUnownedMs() : -1});
+    addMoved(moved);
 }
 
 // Of what changes hands in a generation that is only written.
@@ -360,6 +361,7 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
         fact.words += rebalance.triggers.front().certainty == Certainty::Inferred ? " (inferred)" : "";
     }
     fact.durationMs = rebalance.durationMs();
+    fact.doubtMs = rebalance.span.doubtMs;
     fact.slowestMember = m_state.memberName(rebalance.slowest);
     fact.mode = rebalance.mode;
     fact.hasRawAssignments = rebalance.hasRawAssignments;

@@ -34,7 +34,7 @@ public:
     void memberChanged(MemberIndex member, bool hasNewPending, bool hasRevoked, std::int64_t freedMs);
     void caughtUp(MemberIndex member);  // with the epoch, and keeps what it has
     void released(PartitionIndex partition, MemberIndex from, Certainty certainty);
-    void taken(PartitionIndex partition, MemberIndex from, MemberIndex to, std::int64_t unownedMs, Certainty certainty);
+    void taken(MovedPartition moved);
     void end();
     // It ends where it is: the group is gone, or has another type.
     void interrupt();

@@ -59,6 +59,7 @@ struct RebalanceFinished {
     std::vector<PartitionMove> moved;
     std::string mode;
     bool hasRawAssignments = false;  // see Rebalance
+    std::int64_t doubtMs = 0;        // it may have begun so much earlier: see LaneSpan
 };
 struct TargetComputed {
     std::vector<std::pair<std::string, SharedAssignment>> targets;  // by member id: those that changed

@@ -140,6 +140,9 @@ void addRebalanceFields(JsonObject& object, std::string& out, const RebalanceFin
     object.add("why", groupReasonName(rebalance.why));
     addTextOrNull(object, "words", rebalance.words);
     object.add("durationMs", knownNumber(rebalance.durationMs));
+    if (rebalance.doubtMs > 0) {
+        object.add("earlierByAtMostMs", rebalance.doubtMs);
+    }
     addTextOrNull(object, "mode", rebalance.mode);
     object.addKey("phases");
     {

@@ -21,6 +21,7 @@ namespace brokerscope {
 //   rebalanceEnded    number, why, words, durationMs, mode, phases:[{phase,member,ms}], slowestMember,
 //                     moved:[{topic,partition,from,to,unownedMs,unownedAtLeastMs,certainty}]   null: nobody, not known
 //                     undecoded (words; only where assignments cannot be read, so that more may have moved)
+//                     earlierByAtMostMs (only where it may have begun before the answer that showed it)
 //   targetAssignment  targets:{"member":{"topic":[…]}}   coordinatorChanged  from, to
 //   committed  member, partitions:{"topic":[…]}, transactional, error            groupDeleted
 //   blind      from, to (null while it lasts), why       violation     rule, found, evidence:[{source,…}]

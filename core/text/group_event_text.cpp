@@ -128,8 +128,11 @@ public:
         const bool isNotLogged = std::ranges::any_of(fact.phases, [](const auto& phase) {
             return phase.phase == rebalancePhaseName(RebalancePhaseKind::NotLogged);
         });
-        return fmt::format("rebalance {} ended after {}: {}{}{}{}", fact.number, millisecondsText(fact.durationMs),
-                           reasonWords(fact.why, fact.words), movedText(fact), slowestText(fact),
+        const std::string doubt = fact.durationMs >= 0 && fact.doubtMs >= kLeastToldDoubtMs
+                                      ? fmt::format(" (or up to {} more)", millisecondsText(fact.doubtMs))
+                                      : std::string();
+        return fmt::format("rebalance {} ended after {}{}: {}{}{}{}", fact.number, millisecondsText(fact.durationMs),
+                           doubt, reasonWords(fact.why, fact.words), movedText(fact), slowestText(fact),
                            isNotLogged ? "; when it really began was not seen" : "");
     }
     std::string operator()(const TargetComputed& fact) const {

@@ -244,6 +244,7 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
                                   memberName(facts.lanes, move.to), move.unownedMs, move.certainty, move.atLeastMs});
     }
     finished.mode = rebalance.mode;
+    finished.doubtMs = rebalance.span.doubtMs;
     finished.hasRawAssignments = rebalance.hasRawAssignments;
     return finished;
 }

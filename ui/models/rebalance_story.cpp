@@ -207,6 +207,11 @@ private:
     }
 
     void remarks() {
+        if (m_rebalance.span.doubtMs >= kLeastToldDoubtMs) {
+            add(QCoreApplication::translate("RebalanceStory", "Began"),
+                QCoreApplication::translate("RebalanceStory", "up to %1 before the answer that showed it")
+                    .arg(spanText(m_rebalance.span.doubtMs)));
+        }
         if (m_rebalance.mode == "eager") {
             add(QCoreApplication::translate("RebalanceStory", "Mode"),
                 QCoreApplication::translate("RebalanceStory",

@@ -308,5 +308,26 @@ TEST(DescribedRebalances, RecordsThatAreReadAfterABlindTimeAreNoClockThatWasSet)
     EXPECT_EQ(timeline.rebalances()[0].span.fromMs, 5'000);
 }
 
+TEST(DescribedRebalances, WhatALookFindsUnownedWasSoForAtLeastThatLong) {
+    GroupStory looks(GroupType::Classic, EventSource::Describe);
+    looks.at(1'000).group("Stable", -1).member(has("a", -1, {0})).member(has("b", -1, {1})).roster({"a", "b"});
+    looks.at(3'000).group("PreparingRebalance", -1).roster({"a"});
+    GroupStory log(GroupType::Classic);
+    log.at(3'019).since(3'015).group("Stable", 7).member(has("a", 7, {0, 1})).roster({"a"});
+    const auto movedBeside = [](std::vector<GroupEvent> all, const std::vector<GroupEvent>& more) {
+        all.insert(all.end(), more.begin(), more.end());
+        const GroupTimeline timeline = timelineOf(all);
+        EXPECT_EQ(timeline.rebalances().back().span.doubtMs, 2'000) << dump(timeline);
+        return timeline.rebalances().back().moved.at(0);
+    };
+    const MovedPartition recorded = movedBeside(looks.events(), log.events());
+    EXPECT_EQ(recorded.unownedMs, -1);
+    EXPECT_EQ(recorded.atLeastMs, 19);
+    looks.at(3'250).group("Stable", -1).member(has("a", -1, {0, 1}));
+    const MovedPartition looked = movedBeside(looks.events(), {});
+    EXPECT_EQ(looked.unownedMs, 250);
+    EXPECT_EQ(looked.certainty, Certainty::Inferred);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories

@@ -83,6 +83,8 @@ TEST(GroupEventText, Rebalances) {
     EXPECT_EQ(wordsOf(finished),
               "rebalance 3 ended after 1 916 ms: c-3 joined; 2 moved, longest unowned orders-0 1 916 "
               "ms; waited longest for c-1 (revoke 1 604 ms)");
+    finished.doubtMs = 480;
+    EXPECT_NE(wordsOf(finished).find("after 1 916 ms (or up to 480 ms more): "), std::string::npos);
     finished.hasRawAssignments = true;
     EXPECT_NE(wordsOf(finished).find("; at least 2 moved, "), std::string::npos);
     finished.moved.clear();
