@@ -66,6 +66,25 @@ bool SourceViews::isMemberUsed(const GroupEvent& event, const MemberStatus& stat
     return event.earliestMs >= known.timeMs && known.certainty == Certainty::Inferred;
 }
 
+// To a description, what a member has beyond its target is pending, whether the member knows it or not. Where records
+// are read they say when it is told: until then it keeps it. Nothing: the status holds as it is.
+std::optional<MemberStatus> SourceViews::notToldYet(const GroupEvent& event, const MemberStatus& status,
+                                                    MemberIndex index) const {
+    const GroupCell& group = m_state.group;
+    const MemberStatus& known = m_state.member(index).now;
+    const auto records = static_cast<std::size_t>(EventSource::Offsets);
+    const bool isReadingRecords = group.lastSaid[records] >= 0 && group.blindSince[records] < 0;
+    if (event.evidence.source != EventSource::Describe || group.type != GroupType::Consumer || !isReadingRecords ||
+        orNothing(status.pendingRevocation)->empty() || !orNothing(known.pendingRevocation)->empty() ||
+        known.assigned == nullptr || status.epoch != known.epoch) {
+        return std::nullopt;
+    }
+    MemberStatus untold = status;
+    untold.assigned = nullptr;
+    untold.pendingRevocation = nullptr;
+    return untold;
+}
+
 void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) {
     if (status.memberId.empty()) {
         return;
@@ -85,11 +104,13 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) 
     for (const AssignedTopic& topic : *orNothing(status.assigned)) {
         m_state.directory.learnName(topic);
     }
-    if (!isMemberUsed(event, status, index)) {
+    const std::optional<MemberStatus> untold = notToldYet(event, status, index);
+    const MemberStatus& held = untold ? *untold : status;
+    if (!isMemberUsed(event, held, index)) {
         return;
     }
-    checkMember(event, status, index);
-    takeAssignment(event, status, index);
+    checkMember(event, held, index);
+    takeAssignment(event, held, index);
     if (status.isAway.has_value() && status.isAway != cell.now.isAway) {
         if (cell.now.isAway.has_value() || *status.isAway) {
             cell.changed.emplace_back("away");

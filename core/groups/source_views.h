@@ -4,6 +4,7 @@
 #include "core/groups/timeline_state.h"
 #include "core/groups/trigger_finder.h"
 
+#include <optional>
 #include <string>
 
 namespace brokerscope {
@@ -55,6 +56,8 @@ private:
     MemberIndex lane(const std::string& memberId);
     void takeInstance(const GroupEvent& event, MemberIndex index, const std::string& instance, bool isNew);
     bool isMemberUsed(const GroupEvent& event, const MemberStatus& status, MemberIndex index);
+    std::optional<MemberStatus> notToldYet(const GroupEvent& event, const MemberStatus& status,
+                                           MemberIndex index) const;
     void checkMember(const GroupEvent& event, const MemberStatus& status, MemberIndex index);
     void takeSign(const GroupEvent& event, const MemberStatus& status, MemberIndex index);
     void takeIdentity(const GroupEvent& event, const MemberStatus& status, MemberIndex index);

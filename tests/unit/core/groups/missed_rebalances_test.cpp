@@ -329,5 +329,23 @@ TEST(DescribedRebalances, WhatALookFindsUnownedWasSoForAtLeastThatLong) {
     EXPECT_EQ(looked.certainty, Certainty::Inferred);
 }
 
+TEST(DescribedRebalances, AMemberRevokesFromWhenItIsToldAndNotFromTheLookBefore) {
+    GroupStory log(GroupType::Consumer);
+    log.at(1'000).group("Stable", 2, 2).member(has("a", 2, {0, 1}));
+    log.at(2'000).member(has("b", 3, {})).group("Reconciling", 3, 3);
+    log.at(2'400).member(has("a", 2, {0}, {1}));
+    log.at(2'500).member(has("a", 3, {0}));
+    log.at(2'600).member(has("b", 3, {1})).group("Stable", 3, 3);
+    GroupStory looks(GroupType::Consumer, EventSource::Describe);
+    looks.at(2'100).since(2'050).member(has("a", 2, {0}, {1}));
+    std::vector<GroupEvent> both = log.events();
+    both.push_back(looks.events().front());
+    const GroupTimeline timeline = timelineOf(both);
+    const auto& phases = timeline.rebalances().back().phases;
+    const auto revoke = std::ranges::find(phases, RebalancePhaseKind::Revoke, &RebalancePhase::kind);
+    ASSERT_NE(revoke, phases.end()) << dump(timeline);
+    EXPECT_EQ(revoke->span.fromMs, 2'400);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
