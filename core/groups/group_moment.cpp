@@ -7,12 +7,6 @@
 namespace brokerscope {
 namespace {
 
-bool isBlindAt(const TimelineSnapshot& timeline, std::int64_t timeMs) {
-    return timeMs < timeline.firstMs || std::ranges::any_of(timeline.lanes.blind, [timeMs](const BlindInterval& blind) {
-               return blind.isTotal && blind.span.contains(timeMs);
-           });
-}
-
 // Intervals of a partition may overlap, so that the last one that began is looked for, and those before it.
 std::vector<MemberIndex> ownersAt(const PartitionLane& lane, std::int64_t timeMs, bool& isUnowned) {
     std::vector<MemberIndex> owners;
@@ -52,6 +46,12 @@ std::vector<MemberIndex> people(const GroupLanes& lanes, std::vector<MemberIndex
 }
 
 }  // namespace
+
+bool isBlindAt(const TimelineSnapshot& timeline, std::int64_t timeMs) {
+    return timeMs < timeline.firstMs || std::ranges::any_of(timeline.lanes.blind, [timeMs](const BlindInterval& blind) {
+               return blind.isTotal && blind.span.contains(timeMs);
+           });
+}
 
 std::vector<MemberAt> membersAt(const TimelineSnapshot& timeline, std::int64_t timeMs) {
     std::vector<MemberAt> members;

@@ -19,6 +19,9 @@ struct MemberAt {
 // in a total blind period.
 std::vector<MemberAt> membersAt(const TimelineSnapshot& timeline, std::int64_t timeMs);
 
+// Before the first event, or while no source could see.
+bool isBlindAt(const TimelineSnapshot& timeline, std::int64_t timeMs);
+
 struct MemberMoment {
     MemberIndex member = MemberIndex::None;
     MemberInterval as;  // its span tells how sure it is

@@ -1,5 +1,6 @@
 #include "ui/pages/group_tables.h"
 
+#include "core/groups/group_moment.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/assignment_model.h"
 #include "ui/models/lag_model.h"
@@ -10,6 +11,7 @@
 #include "ui/style/metrics.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
+#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
@@ -45,7 +47,10 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_stack->addWidget(makeAssignment());
     m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
     m_stack->addWidget(m_rebalanceTable);
-    m_stack->addWidget(makeTable(*m_lag, tr("Lag of each partition")));
+    QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
+    new ListPlaceholder(*lagTable, tr("No offsets are known. They are asked for while a cluster is watched here, and "
+                                      "are in the recordings that this page makes."));
+    m_stack->addWidget(lagTable);
     m_inspector = new Inspector(registry, this);
     m_inspector->setEmptyText(tr("Choose an interval of the timeline and press Enter, or follow a link of the story, "
                                  "to see the raw exchange or record here."));
@@ -249,6 +254,10 @@ void GroupTables::updateRemark() {
             break;
         case Table::Evidence:
             break;
+    }
+    const bool isOfMoment = table() == Table::Members || table() == Table::Owners;
+    if (isOfMoment && m_timeline != nullptr && isBlindAt(*m_timeline, m_timeMs)) {
+        remark = tr("not seen at %1").arg(moment);
     }
     m_title->setFacts(remark);
     m_lagProblem->setVisible(table() == Table::Lag && !m_lag->problem().empty());

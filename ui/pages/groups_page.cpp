@@ -302,7 +302,11 @@ std::int64_t GroupsPage::shownMoment() const {
         return m_view->selection().timeMs;
     }
     const Rebalance* told = m_view->selection().rebalance > 0 ? toldRebalance() : nullptr;
-    return told != nullptr && told->span.toMs != kStillGoing ? told->span.toMs : nowMs();
+    if (told != nullptr && told->span.toMs != kStillGoing) {
+        return told->span.toMs;
+    }
+    // A file goes on with other groups after its last word about this one.
+    return m_feed && !m_feed->isLive() && current() != nullptr ? current()->lastMs : nowMs();
 }
 
 // The chosen one, else the latest: it may be going on. Good until the next news.

@@ -342,6 +342,22 @@ TEST_F(GroupsOfFiles, theirLivesAreTold) {
     page.setFeed(nullptr);
 }
 
+TEST_F(GroupsOfFiles, aGroupIsShownAsItWasLastThoughTheFileGoesOn) {
+    testing::WrittenBatch batch;
+    batch.timestamp = kZero + 70'000;
+    batch.records = {testing::member(5, "b"), testing::epoch(3, 4), testing::current(8, "b", {4, 0, 0, {0}, {}, {}})};
+    logs.write("__consumer_offsets-18", testing::sealed(batch, 6));
+    batch.timestamp = kZero + 90'000;
+    batch.records = {testing::member(5, "x", {}, "other")};
+    logs.write("__consumer_offsets-18", testing::sealed(batch, 9));
+    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
+    page.setFeed(&feed);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
+    page.chooseGroup(QStringLiteral("g"));
+    EXPECT_EQ(page.tables().members().rowCount(), 1);
+    page.setFeed(nullptr);
+}
+
 TEST_F(GroupsOfFiles, aRecordingBesideThemTellsTheLag) {
     const std::string path = temporaryPath("lag.bsrec").string();
     const auto writer = RecordingWriter::open(path, SchemaRegistry::embedded(), {}).value();
