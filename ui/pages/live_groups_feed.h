@@ -32,6 +32,9 @@ public:
     void start() override;
     void watch(const std::string& group) override;
     void setPace(std::chrono::milliseconds calm);
+    void askAnew() {
+        setPace(std::chrono::milliseconds(m_options.poll.calmMs));
+    }  // all that is asked only now and then
 
 private:
     // What the thread hands over, a batch at a time.

@@ -173,8 +173,11 @@ void GroupsLink::record(const QString& path) {
     m_recording = std::move(*recording);
     m_recordingPath = path;
     m_page.sourceBar().setRecording(true, tr("Everything that is exchanged goes into %1").arg(path));
-    // Names of topic ids, which were told before.
+    // Names of topic ids and the lengths of sessions, which were told before.
     m_workbench.refresh();
+    if (m_feed != nullptr) {
+        m_feed->askAnew();
+    }
 }
 
 void GroupsLink::stopRecording() {
