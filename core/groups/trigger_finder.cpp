@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 13> kTriggerWords = {
     "topics or partitions changed",
     "the group's configuration changed",
     "the assignor changed",
-    "the coordinator moved",
+    "the coordinator was away, or moved",
     "the group changed its protocol",
 };
 
@@ -100,8 +100,9 @@ TriggerFinder::Guess TriggerFinder::whyGone(const MemberCell& cell, std::int64_t
         return whyGoneWithin(cell, session, silence);
     }
     return cell.signs >= kFewSigns && isLongSilence(cell, silence.leastMs)
-               ? Guess{GroupReason::SessionTimeout, fmt::format("{} ms without a sign of it, before at most {} ms",
-                                                                silence.leastMs, cell.longestSilenceMs)}
+               ? Guess{GroupReason::SessionTimeout,
+                       fmt::format("{} ms without a sign of it, where its longest pause had been {} ms",
+                                   silence.leastMs, cell.longestSilenceMs)}
                : Guess();
 }
 
@@ -137,7 +138,7 @@ TriggerFinder::Guess TriggerFinder::whyGoneWithin(const MemberCell& cell, const 
         return {};
     }
     return {GroupReason::Left,
-            fmt::format("it lived {} ms before, its session lasts {} ms", silence.mostMs, sessionMs)};
+            fmt::format("it was still there {} ms before, its session lasts {} ms", silence.mostMs, sessionMs)};
 }
 
 // It gave signs until about a session before. Of members of which records alone tell: who died would have been missed
