@@ -89,6 +89,7 @@ struct PartitionLane {
     // Ascending by fromMs. They overlap only in share groups, for standby and warmup tasks, and where an invariant is
     // violated.
     std::vector<OwnershipInterval> intervals;
+    bool isTask = false;  // of a streams group
 };
 
 struct BlindInterval {

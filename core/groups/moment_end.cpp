@@ -164,6 +164,9 @@ void MomentEnd::forEach(const Assignment& assignment, const std::function<void(P
                 m_state.group.isLimited = true;
                 continue;
             }
+            if (m_state.group.type == GroupType::Streams && !m_state.lane(index).isTask) {
+                m_state.change(index).isTask = true;
+            }
             visit(index);
         }
     }

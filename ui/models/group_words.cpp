@@ -132,7 +132,8 @@ QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& mem
 
 QString partitionText(const PartitionLane& lane) {
     const std::string topic = lane.topic.empty() ? lane.topicId.toString() : lane.topic;
-    return withRole(QStringLiteral("%1-%2").arg(QString::fromStdString(topic)).arg(lane.partition), lane.role);
+    const QString shape = lane.isTask ? QStringLiteral("%1_%2") : QStringLiteral("%1-%2");  // as Streams logs them
+    return withRole(shape.arg(QString::fromStdString(topic)).arg(lane.partition), lane.role);
 }
 
 QString assignmentShown(const SharedAssignment& assignment, std::size_t mostPartitions) {

@@ -4,6 +4,7 @@
 #include "ui/timeline/timeline_scene.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace brokerscope {
 namespace {
@@ -15,6 +16,11 @@ QString hostOf(const MemberLane& lane) {
 
 LaneName memberName(const MemberLane& lane, const TimelineWords& words) {
     LaneName name{words.member ? words.member(lane) : QString::fromStdString(lane.memberId), hostOf(lane), true};
+    // What all members of Kafka Streams end with would be left of a name that is cut in the middle.
+    static const QRegularExpression kStreamThread(QStringLiteral("-StreamThread-(\\d+)-consumer$"));
+    if (const auto thread = kStreamThread.match(name.main); thread.hasMatch()) {
+        name.main = name.main.first(thread.capturedStart()) + QStringLiteral(" #") + thread.captured(1);
+    }
     if (!lane.instanceId.empty()) {
         const QString instance =
             QCoreApplication::translate("Timeline", "static %1").arg(QString::fromStdString(lane.instanceId));
@@ -49,7 +55,9 @@ QString laneName(LaneRow row, const TimelineScene& scene) {
         case LaneKind::MembersHeading:
             return QCoreApplication::translate("Timeline", "Members");
         case LaneKind::PartitionsHeading:
-            return QCoreApplication::translate("Timeline", "Partitions");
+            return scene.lanes.timeline()->type == GroupType::Streams
+                       ? QCoreApplication::translate("Timeline", "Tasks")
+                       : QCoreApplication::translate("Timeline", "Partitions");
         default:
             return laneNameParts(row, scene).main;
     }

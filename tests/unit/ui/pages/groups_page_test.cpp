@@ -12,6 +12,7 @@
 #include "ui/models/assignment_model.h"
 #include "ui/models/group_list_model.h"
 #include "ui/models/group_timelines.h"
+#include "ui/models/group_words.h"
 #include "ui/models/lag_model.h"
 #include "ui/models/members_model.h"
 #include "ui/models/rebalance_model.h"
@@ -302,6 +303,7 @@ TEST_F(GroupsPageTest, tipsOfTasksNameTheTopicsTheyRead) {
     hit.row = LaneRow{LaneKind::Partition, 0};
     hit.interval = 0;
     const SharedTimeline timeline = timelineOf(story.events()).snapshot();
+    EXPECT_EQ(partitionText(timeline->lanes.partitions[0]), QStringLiteral("0_3"));
     EXPECT_THAT(timelineTip(timeline, hit, kZero + 1000, QTimeZone("UTC")).toStdString(),
                 HasSubstr("\nreads lines-3, more-3\nm\n"));
 }
