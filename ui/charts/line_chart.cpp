@@ -20,7 +20,8 @@ constexpr int kRoomAbove = 6;
 constexpr int kRoomBelow = 4;
 constexpr int kTitleLeft = 12;
 constexpr double kHeadroom = 1.1;
-constexpr double kSecond = 1000;  // QCustomPlot counts time in seconds
+constexpr double kFootroom = 0.04;  // a line at zero is seen, and is no gap
+constexpr double kSecond = 1000;    // QCustomPlot counts time in seconds
 constexpr qreal kFillStrength = 0.16;
 
 QString shownNumber(double value) {
@@ -88,7 +89,9 @@ void LineChart::showTime(std::int64_t fromMs, std::int64_t toMs, int left, int r
 
 void LineChart::updateRange() {
     m_isStale = false;
-    m_plot->yAxis->setRange(0, top() * kHeadroom);
+    const double highest = top();
+    m_plot->yAxis->setRange(-highest * kFootroom, highest * kHeadroom);
+    m_scale = tr("%1, 0 to %2").arg(m_title, shownNumber(highest));
     replotShown();
     update();
 }
@@ -142,10 +145,11 @@ void LineChart::paintEvent(QPaintEvent* /*event*/) {
     const QRect title(kTitleLeft, 0, std::max(0, m_left - kTitleLeft), height() / 2);
     painter.setFont(smallFont());
     painter.setPen(colours.muted);
-    painter.drawText(title, Qt::AlignLeft | Qt::AlignBottom, m_title);
+    painter.drawText(title, Qt::AlignLeft | Qt::AlignBottom, m_latest.isEmpty() ? m_title : m_scale);
     painter.setFont(font());
     painter.setPen(colours.text);
-    painter.drawText(title.translated(0, title.height()), Qt::AlignLeft | Qt::AlignTop, m_latest);
+    painter.drawText(title.translated(0, title.height()), Qt::AlignLeft | Qt::AlignTop,
+                     m_latest.isEmpty() ? QString() : tr("latest %1").arg(m_latest));
 }
 
 QSize LineChart::sizeHint() const {

@@ -46,6 +46,7 @@ private:
     void replotShown();
 
     QString m_title;
+    QString m_scale;  // the title with what the axis reaches to
     QString m_latest;
     QCustomPlot* m_plot = nullptr;
     QCPGraph* m_graph = nullptr;

@@ -102,5 +102,12 @@ TEST_F(LineChartTest, withoutRoomItPaintsNothingAndComplainsOfNothing) {
     EXPECT_TRUE(complaints.isEmpty()) << complaints.join(QLatin1Char('\n')).toStdString();
 }
 
+TEST_F(LineChartTest, ZeroIsALineAndNoGap) {
+    chart.append(kFrom, 0);
+    chart.append(kFrom + 400'000, 0);
+    chart.append(kFrom + 450'000, 900);
+    EXPECT_GE(linePixels(kLeft + 100, kLeft + 200), 100);
+}
+
 }  // namespace
 }  // namespace brokerscope
