@@ -450,6 +450,10 @@ create() {
 }
 
 resume() {
+  local setting
+  for setting in ${settings[@]+"${settings[@]}"}; do
+    echo "$setting" >>"$1/server.properties"
+  done
   version=$(fact "$1" version)
   ensure_jars kafka "$version"
   launch "$1"
