@@ -100,6 +100,12 @@ void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const
             m_state.instances.emplace(instance, index);
         }
     }
+    if (before == MemberIndex::None && isNew && !instance.empty()) {
+        const auto unseen = std::ranges::find_if(m_state.touched, [&](MemberIndex other) {
+            return m_state.member(other).replacedBy == m_state.lane(index).memberId;
+        });
+        before = unseen != m_state.touched.end() ? *unseen : before;
+    }
     const bool isReplacing = before != MemberIndex::None && m_state.present.contains(before);
     const bool wasReplaced = before != MemberIndex::None && m_state.member(before).presence.timeMs == event.timeMs &&
                              !m_state.member(before).isPresent;
@@ -208,6 +214,25 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     m_tracker.memberGone(index);
 }
 
+// Records that are read from the middle may tell of a member for the first time when it goes. It has a lane without
+// intervals, so that it can be named.
+void SourceViews::departUnseen(const GroupEvent& event, const MemberGone& gone) {
+    const bool isRecord = event.evidence.source == EventSource::Offsets && !m_state.isClassic();
+    const MemberIndex index = isRecord ? lane(gone.memberId) : MemberIndex::None;
+    if (index == MemberIndex::None) {
+        return;
+    }
+    MemberCell& cell = m_state.touch(index);
+    cell = MemberCell();
+    cell.presence = saidBy(event);
+    cell.goneWhy = gone.reason;
+    cell.replacedBy = gone.replacedBy;
+    m_state.conclude(MemberDeparted{gone, {}, {}}, event.evidence);
+    if (gone.reason != GroupReason::StaticReplaced) {
+        hint(event, gone.reason, index);
+    }
+}
+
 void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
     const MemberIndex index = find(gone.memberId);
     if (index != MemberIndex::None) {
@@ -218,6 +243,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
     }
     const auto known = m_state.memberIds.find(gone.memberId);
     if (known == m_state.memberIds.end()) {
+        departUnseen(event, gone);
         return;
     }
     // Told once more, and perhaps better.

@@ -57,18 +57,36 @@ bool isStillThere(const GroupState& group, std::string_view id) {
     return group.classic != nullptr && std::ranges::any_of(group.classic->members, hasId);
 }
 
-// Who came with the instance id of a member that went; empty: nobody, or it has none.
+// Whether the operation writes such a current assignment of that member.
+template <class Test>
+bool writesCurrent(const GroupOperation& operation, std::string_view member, Test test) {
+    return std::ranges::any_of(operation.changes, [&](const GroupStateChange& change) {
+        const auto* current = factIn<MemberCurrentFact>(change.after);
+        return current != nullptr && change.key.member == member && test(*current);
+    });
+}
+
+// Who came with the instance id of a member that went; empty: nobody, or it has none. Of one whose metadata was never
+// read: the static member that is written with epoch 0, as only a successor is.
 std::string replacementOf(const GroupOperation& operation, const MemberMetadataFact* gone) {
-    if (gone == nullptr || !gone->instanceId) {
-        return {};
-    }
+    const auto isTakenOver = [](const MemberCurrentFact& current) { return current.memberEpoch == 0; };
     for (const GroupStateChange& change : operation.changes) {
         const auto* came = factIn<MemberMetadataFact>(change.after);
-        if (came != nullptr && came->instanceId == gone->instanceId) {
+        if (came != nullptr && came->instanceId &&
+            (gone != nullptr ? came->instanceId == gone->instanceId
+                             : writesCurrent(operation, change.key.member, isTakenOver))) {
             return std::string(change.key.member);
         }
     }
     return {};
+}
+
+// Metadata that raises the epoch is that of a join, which brings a first assignment, or of another subscription.
+bool isOfOldMember(const GroupOperation& operation, const GroupStateChange& change) {
+    const auto isEpoch = [](const GroupStateChange& one) { return factIn<GroupEpochFact>(one.after) != nullptr; };
+    const auto isFirst = [](const MemberCurrentFact& current) { return current.previousMemberEpoch == 0; };
+    return factIn<MemberMetadataFact>(change.before) == nullptr && std::ranges::any_of(operation.changes, isEpoch) &&
+           !writesCurrent(operation, change.key.member, isFirst);
 }
 
 // What a record that broke did not say is not to be told.
@@ -205,6 +223,9 @@ void ReplayEvents::sayChange(const GroupOperation& operation, const GroupStateCh
                   classic->stateTimestampMs >= 0 ? classic->stateTimestampMs : operation.timestampMs);
         sayClassic(*classic, factIn<ClassicGroupFact>(change.before), events);
     } else if (const auto* metadata = factIn<MemberMetadataFact>(change.after)) {
+        if (isOfOldMember(operation, change)) {
+            events.at(operation.timestampMs, 0);
+        }
         sayMetadata(member, *metadata, events);
     } else if (const auto* target = factIn<MemberTargetFact>(change.after)) {
         dateMember(operation, member, events);

@@ -40,7 +40,10 @@ void SourceViews::take(const GroupEvent& event) {
         ++group.stale;
         return;
     }
-    if (group.firstSaid[source] < 0 && !std::holds_alternative<SourceBlind>(event.said)) {
+    // The record of a commit does not say who is in the group.
+    const bool isOfOffsets =
+        event.evidence.source == EventSource::Offsets && std::holds_alternative<OffsetsCommitted>(event.said);
+    if (group.firstSaid[source] < 0 && !isOfOffsets && !std::holds_alternative<SourceBlind>(event.said)) {
         group.firstSaid[source] = event.timeMs;
     }
     std::visit([&](const auto& said) { takeSaid(event, said); }, event.said);

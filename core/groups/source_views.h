@@ -63,6 +63,7 @@ private:
     void takeIdentity(const GroupEvent& event, const MemberStatus& status, MemberIndex index);
     void takeAssignment(const GroupEvent& event, const MemberStatus& status, MemberIndex index);
     std::int64_t lastThereMs(const GroupEvent& event) const;
+    void departUnseen(const GroupEvent& event, const MemberGone& gone);
     void departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained);
     void departMissed(const GroupEvent& event, MemberIndex witness);
     void depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone,

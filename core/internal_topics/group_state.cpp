@@ -7,7 +7,8 @@ namespace {
 
 bool isThere(GroupType type, const MemberFacts& member, std::int32_t epoch) {
     // Without a current assignment of its own a member is told of by its metadata alone: it has got nothing yet.
-    return member.current != nullptr && (epoch < 0 || member.current->memberEpoch == epoch) &&
+    return member.current != nullptr &&
+           (epoch < 0 ? member.current->memberEpoch >= 0 : member.current->memberEpoch == epoch) &&
            reconciliationOf(type, member.current->stateCode) == Reconciliation::Stable;
 }
 

@@ -326,50 +326,84 @@ TEST_F(ReplayEventsTest, OffsetsThatGoWithTheirTopicDeleteNoGroup) {
     EXPECT_THAT(write({testing::commitGone(0)}), ::testing::IsEmpty());
 }
 
-// The usual watch: all members were there before it, and the first thing that is written is that one of them went.
+// The usual watch: the group has been there for long, and its members have been committing.
 class LateReplay : public ReplayEventsTest {
 protected:
-    // What is told of consumer group g, whose member c goes and whose member b gets its partition.
-    std::vector<std::string> told(std::vector<GroupEvent> all) {
-        const WrittenRecord epochWithHash = testing::raw(3, *fromHex("0000 00000005 01 00 08 9bbf4c12f3d82513"));
-        for (const std::vector<WrittenRecord>& operation :
-             {std::vector{gone(8, "c"), gone(7, "c"), gone(5, "c"), epochWithHash},
-              std::vector{target(7, "b", {1, 2}), targetEpoch(6, 5), current(8, "b", {5, 4, 0, {1, 2}, {}, {}})},
-              std::vector{current(8, "a", {5, 4, 0, {0}, {}, {}})}}) {
+    using Operations = std::vector<std::vector<WrittenRecord>>;
+
+    // What is told of those operations, a second apart from 2 000 on, beside the events of a look.
+    std::vector<std::string> told(Operations operations, std::vector<GroupEvent> all = {}) {
+        operations.insert(operations.begin(), {commit(0, 5)});
+        for (const std::vector<WrittenRecord>& operation : operations) {
             write(operation);
             all.insert(all.end(), m_events.begin(), m_events.end());
         }
         GroupTimeline timeline = stories::timelineOf(all);
         std::vector<std::string> lines;
         for (const TimelineEvent& event : timeline.takeEvents()) {
-            if (const auto* state = std::get_if<StateChanged>(&event.fact)) {
-                lines.push_back(fmt::format("{} {}", event.timeMs, state->to));
-            } else if (const auto* departed = std::get_if<MemberDeparted>(&event.fact)) {
-                lines.push_back(departed->member.memberId + " went");
-            } else if (const auto* computed = std::get_if<TargetComputed>(&event.fact)) {
-                lines.push_back("target of " + computed->targets.front().first);
+            if (const auto* departed = std::get_if<MemberDeparted>(&event.fact)) {
+                lines.push_back(fmt::format("{} went: {}{}", departed->member.memberId,
+                                            groupReasonName(departed->member.reason), departed->member.words));
             } else if (const auto* arrived = std::get_if<MemberArrived>(&event.fact)) {
                 lines.push_back(arrived->member.memberId + " came");
+            } else if (const auto* computed = std::get_if<TargetComputed>(&event.fact)) {
+                lines.push_back("target of " + computed->targets.front().first);
+            } else if (const auto* began = std::get_if<RebalanceBegan>(&event.fact)) {
+                lines.push_back("rebalance for " + began->memberId);
             }
         }
-        firstState = timeline.lanes().states.front().state;
+        for (const StateInterval& state : timeline.lanes().states) {
+            m_states.push_back(fmt::format("{} {}", state.span.fromMs, state.state));
+        }
         return lines;
     }
+    static std::vector<GroupEvent> lookAtThree() {
+        stories::GroupStory looks(GroupType::Consumer, EventSource::Describe);
+        looks.at(500).group("Stable", 4, 4).member(stories::has("a", 4, {})).member(stories::has("b", 4, {}));
+        return looks.member(stories::has("c", 4, {})).roster({"a", "b", "c"}).events();
+    }
+    static WrittenRecord epochFive() { return testing::raw(3, *fromHex("0000 00000005 01 00 08 9bbf4c12f3d82513")); }
+    static Operations leaveOfC() {
+        return {{gone(8, "c"), gone(7, "c"), gone(5, "c"), epochFive()},
+                {target(7, "b", {1, 2}), targetEpoch(6, 5), current(8, "b", {5, 4, 0, {1, 2}, {}, {}})},
+                {current(8, "a", {5, 4, 0, {0}, {}, {}})}};
+    }
 
-    std::string firstState;
+    std::vector<std::string> m_states;
 };
 
 TEST_F(LateReplay, DoesNotTakeTheMembersThatItNeverSawForGone) {
-    stories::GroupStory looks(GroupType::Consumer, EventSource::Describe);
-    looks.at(500).group("Stable", 4, 4).member(stories::has("a", 4, {})).member(stories::has("b", 4, {}));
-    looks.member(stories::has("c", 4, {})).roster({"a", "b", "c"});
-    EXPECT_THAT(told(looks.events()),
-                ElementsAre("c went", "1000 Assigning", "target of b", "2000 Reconciling", "3000 Stable"));
+    EXPECT_THAT(told(leaveOfC(), lookAtThree()), ElementsAre("rebalance for c", "c went: unknown", "target of b"));
+    EXPECT_THAT(m_states, ElementsAre("500 Stable", "2000 Assigning", "3000 Reconciling", "4000 Stable"));
 }
 
-TEST_F(LateReplay, AloneTellsOfNoEmptyGroupAndNoJoins) {
-    EXPECT_THAT(told({}), ElementsAre("2000 Stable"));
-    EXPECT_EQ(firstState, "Assigning");
+TEST_F(LateReplay, AloneTellsTheLeaveAndNoJoins) {
+    EXPECT_THAT(told(leaveOfC()), ElementsAre("c went: unknown", "rebalance for c"));
+    EXPECT_THAT(m_states, ElementsAre("2000 Assigning", "3000 Stable"));
+}
+
+TEST_F(LateReplay, ARecordThatIsAboutNoMemberEmptiesNothing) {
+    EXPECT_THAT(write({expression("t.*", {"t"})}), Not(Contains(::testing::HasSubstr("Empty"))));
+    EXPECT_THAT(write({epochFive()}), Not(Contains(::testing::HasSubstr("Empty"))));
+}
+
+TEST_F(LateReplay, AnotherSubscriptionIsNoJoin) {
+    EXPECT_THAT(told({{member(5, "a"), epochFive()}}), Not(Contains("a came")));
+}
+
+TEST_F(LateReplay, TheMembersOfAClassicGenerationHaveNotAllJoined) {
+    EXPECT_THAT(told({{testing::classic(57, {{"a", std::nullopt, "", "c"}, {"b", std::nullopt, "", "c"}})}}),
+                IsEmpty());
+}
+
+TEST_F(LateReplay, AStaticMemberThatGoesAndComesBackIsNoRebalance) {
+    const testing::MemberWords fixed{"c", "i-1", {"t"}, {}};
+    EXPECT_THAT(told({{current(8, "c", {-2, 3, 0, {2}, {}, {}})}}), IsEmpty());
+    EXPECT_THAT(m_states, ElementsAre("2000 Reconciling"));
+    const auto back = told({{gone(8, "d"), gone(7, "d"), gone(5, "d"), member(5, "e", fixed), target(7, "e", {1}),
+                             current(8, "e", {0, 0, 0, {1}, {}, {}}), current(8, "e", {4, 0, 0, {1}, {}, {}})}});
+    EXPECT_THAT(back, Contains("d went: staticReplaced"));
+    EXPECT_THAT(back, Not(Contains(::testing::StartsWith("rebalance"))));
 }
 
 }  // namespace
