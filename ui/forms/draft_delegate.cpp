@@ -1,6 +1,7 @@
 #include "ui/forms/draft_delegate.h"
 
 #include "core/base/diagnostic.h"
+#include "ui/forms/bytes_editor.h"
 #include "ui/forms/field_editors.h"
 #include "ui/models/draft_model.h"
 #include "ui/models/roles.h"
@@ -237,6 +238,12 @@ void DraftDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, con
 
 void DraftDelegate::updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
                                          const QModelIndex& index) const {
+    // Beside its own buttons the line for bytes would have no room in a cell: it takes the rest of the row.
+    if (qobject_cast<BytesEditor*>(editor) != nullptr) {
+        editor->setGeometry(
+            QRect(option.rect.topLeft(), QPoint(editor->parentWidget()->width() - 2, option.rect.bottom())));
+        return;
+    }
     const int taken = static_cast<int>(buttonsOf(index).size()) * kButtonSize;
     editor->setGeometry(option.rect.adjusted(0, 0, -taken - 2, 0));
 }

@@ -272,12 +272,15 @@ bool DraftTree::event(QEvent* event) {
 }
 
 void DraftTree::keyPressEvent(QKeyEvent* event) {
+    const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (isReturn && state() == EditingState) {
+        return;  // it ends the editor, which passes it on
+    }
     const QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field);
     if (const Command* command = commandFor(*event)) {
         command->run(*this, row);
         return;
     }
-    const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (isReturn && event->modifiers() == Qt::NoModifier && row.isValid() &&
         edit(row.siblingAtColumn(TreeColumn::Value), EditKeyPressed, event)) {
         return;

@@ -8,6 +8,7 @@
 
 #include <QAction>
 #include <QComboBox>
+#include <QDialog>
 #include <QLineEdit>
 #include <QListView>
 #include <QPlainTextEdit>
@@ -55,6 +56,22 @@ TEST_F(DraftFormTest, bytesFollowEveryKeystroke) {
     EXPECT_EQ(text("protocolType"), QStringLiteral("con"));
     QTest::keyClick(line, Qt::Key_Backspace);
     EXPECT_EQ(text("protocolType"), QStringLiteral("co"));
+}
+
+TEST_F(DraftFormTest, bytesAreTypedInALineWithRoomAndReturnOnlyEndsIt) {
+    show("SyncGroupRequest", 5);
+    form.resize(540, 600);
+    model.addElements(at("assignments"), 1);
+    auto* editor = edit<BytesEditor>("assignments[0].assignment");
+    ASSERT_NE(editor, nullptr);
+    auto* line = editor->findChild<QLineEdit*>();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return line->width() > 16 * line->fontMetrics().averageCharWidth(); }))
+        << line->width();
+    QTest::keyClicks(line, QStringLiteral("cafe"));
+    QTest::keyClick(line, Qt::Key_Return);
+    EXPECT_EQ(form.findChild<QDialog*>(), nullptr);
+    EXPECT_TRUE(text("assignments[0].assignment").contains(u"ca fe"))
+        << text("assignments[0].assignment").toStdString();
 }
 
 TEST_F(DraftFormTest, openingAnEditorTouchesNothing) {
