@@ -48,7 +48,8 @@ protected:
         chooseEntry(panel, "Run this request");
         EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         if (!panel.messages().cause().isEmpty() && panel.messages().kind() == StatusKind::Warning) {
-            panel.messages().findChildren<QPushButton*>().constLast()->click();
+            EXPECT_TRUE(waitUntil([&] { return panel.messages().isAncestorOf(m_window.focusWidget()); }));
+            QTest::keyClick(m_window.focusWidget(), Qt::Key_Return);
         }
         EXPECT_TRUE(
             QTest::qWaitFor([&] { return panel.messages().cause().endsWith(QLatin1String("passed.")); }, 60'000));
@@ -93,7 +94,13 @@ TEST_F(FrameOfTheWindow, AClassicGroupIsJoinedStepByStep) {
         chooseEntry(panel, "Open in the form");
         ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         EXPECT_EQ(asText(m_window.compose().request().frame()).find("{{"), std::string_view::npos) << step;
-        EXPECT_EQ(runChosen(panel), "1 of 1 request passed.") << step;
+        ASSERT_EQ(runChosen(panel), "1 of 1 request passed.") << step;
+        const auto groupOf = [](const ByteBuffer& frame) {
+            return std::string(asText(frame).substr(asText(frame).find("by-hand-"), 16));
+        };
+        const auto* outcome =
+            panel.model().outcome(panel.tree().currentIndex().data(CollectionModel::FileRole).toString().toStdString());
+        EXPECT_EQ(groupOf(*outcome->sent->exchange->request), groupOf(m_window.compose().request().frame())) << step;
     }
 }
 

@@ -242,6 +242,11 @@ CollectionTerms CollectionPanel::terms(const std::string& file) const {
     terms.context.limits = m_context.limits();
     std::size_t index = 0;
     const CollectedChain* chain = m_read && !file.empty() ? m_read->chainOf(file, index) : nullptr;
+    // One request is run with the id that the form shows of it. Who begins the chain again begins another run.
+    const bool isFirstRun = chain != nullptr && m_model->outcome(chain->requests.front().file) == nullptr;
+    if (const VariableValue* runId = isFirstRun ? m_read->prepared.variables.find("runId") : nullptr) {
+        terms.handedOn.emplace_back("runId", *runId);
+    }
     for (std::size_t before = 0; chain != nullptr && before < index; ++before) {
         if (const CollectedOutcome* outcome = m_model->outcome(chain->requests[before].file)) {
             const NamedVariables& handedOn = outcome->verdict.handedOn;
@@ -393,11 +398,11 @@ void CollectionPanel::open(const std::string& file) {
             if (chain == nullptr) {
                 return OpenedShared(tl::unexpected<std::vector<FileRemark>>(read->problemsOf(file)));
             }
-            VariableScope variables = read->prepared.variables;
-            if (!terms.handedOn.empty()) {
-                variables = collectionVariables(*read->collection, terms).value_or(variables);
+            auto variables = collectionVariables(*read->collection, terms);
+            if (!variables) {
+                return OpenedShared(tl::unexpected<std::vector<FileRemark>>({variables.error()}));
             }
-            auto opened = openRequestFile(*chain, index, std::move(variables), terms.context, [&](int apiKey) {
+            auto opened = openRequestFile(*chain, index, std::move(*variables), terms.context, [&](int apiKey) {
                 return startingVersion(*terms.context.registry, versions.get(), apiKey);
             });
             return opened ? OpenedShared(OpenedText{chain->requests[index].content.text(),
@@ -413,7 +418,9 @@ void CollectionPanel::open(const std::string& file) {
                                     opened.error().empty() ? tr("%1 cannot be opened.").arg(requestTitle(file))
                                                            : sentenceOf(opened.error().front()),
                                     tr("The form is as it was. Mend the file and read the collection again."));
-            connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this, [this, file] { editText(file); });
+            const std::string faulty = opened.error().empty() ? file : opened.error().front().file;
+            connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this,
+                    [this, faulty] { editText(faulty); });
             connect(m_messages->addAction(tr("Read again")), &QPushButton::clicked, this, [this, file] {
                 m_messages->clear();
                 read(file);

@@ -116,7 +116,11 @@ void CollectionPanel::askForChanges(const std::shared_ptr<const Collection>& col
                                                         : tr("It would change %1.").arg(cluster));
     m_question = m_messages->cause();
     const QString yes = requestCount(*collection) > 1 ? tr("Run them") : tr("Run it");
-    connect(m_messages->addAction(yes), &QPushButton::clicked, this, [this, collection, prepared] {
+    QPushButton* sure = m_messages->addAction(yes);
+    sure->setDefault(true);
+    sure->setFocus(Qt::OtherFocusReason);
+    connect(sure, &QPushButton::clicked, this, [this, collection, prepared] {
+        m_tree->setFocus(Qt::OtherFocusReason);  // where the next step is chosen
         m_messages->clear();
         start(collection, prepared, true);
     });

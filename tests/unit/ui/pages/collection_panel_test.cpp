@@ -363,5 +363,15 @@ TEST_F(CollectionPanelTest, AFolderWithoutRequestsHasItsEnvironments) {
     EXPECT_NE(panel.variables().find("group"), nullptr);
 }
 
+TEST_F(CollectionPanelTest, AnEnvironmentThatCannotBeReadIsNotTheFaultOfARequest) {
+    write("environments/local.json", "{\"group\": \"billing\"} x\n");
+    panel.preferEnvironment(QStringLiteral("local"));
+    openFolder();
+    choose("groups/1-leave.request");
+    panel.openChosen();
+    ASSERT_TRUE(settled());
+    EXPECT_TRUE(panel.messages().cause().contains(u"local.json")) << panel.messages().cause().toStdString();
+}
+
 }  // namespace
 }  // namespace brokerscope
