@@ -3,6 +3,7 @@
 #include "core/codec/encoder.h"
 #include "core/exchange/topic_names.h"
 #include "core/schema/api_keys.h"
+#include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_text.h"
 #include "core/workbench/raw_request.h"
@@ -17,6 +18,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kReplayPause{1};  // between two looks at what is waited for
+constexpr std::chrono::milliseconds kCoordinatorPause{100};
+constexpr int kMostCoordinatorRetries = 100;  // of a whole replay
 constexpr std::string_view kCorrelationId = "correlationId";
 
 // Requests in the order in which they were sent; those whose time is not known stay behind the one before them.
@@ -111,7 +114,7 @@ ReplayOutcome RecordingReplay::replay(std::size_t position) {
     m_run = selected.place.entry.run;
     outcome.notSent = whyNotSent(outcome.recorded.exchange, selected.place);
     if (outcome.notSent.empty()) {
-        send(requestOf(outcome.recorded.exchange, outcome.replaced), outcome);
+        send(outcome);
     }
     return outcome;
 }
@@ -153,8 +156,24 @@ std::optional<Result<SendResult>> RecordingReplay::wait(SendRequest request) {
     return sending.resultCount() == 0 ? std::nullopt : std::optional(sending.result());
 }
 
-void RecordingReplay::send(SendRequest request, ReplayOutcome& outcome) {
-    auto result = wait(std::move(request));
+// A new cluster has only just made the topic of its coordinators. What they refuse as a whole has had no effect; of a
+// request about several groups a part may have.
+bool RecordingReplay::isTooEarly(const Exchange& recorded, const Exchange& now) const {
+    const auto isRefusal = [](const ErrorFinding& error) {
+        return error.path == "errorCode" && isCoordinatorTrouble(error.code);
+    };
+    return m_options.target.kind == TargetKind::Auto && std::ranges::any_of(now.errors.findings, isRefusal) &&
+           std::ranges::none_of(recorded.errors.findings, isRefusal);
+}
+
+void RecordingReplay::send(ReplayOutcome& outcome) {
+    const Exchange& recorded = outcome.recorded.exchange;
+    auto result = wait(requestOf(recorded, outcome.replaced));
+    while (result && *result && m_retries < kMostCoordinatorRetries && isTooEarly(recorded, *(*result)->exchange)) {
+        ++m_retries;
+        std::this_thread::sleep_for(kCoordinatorPause);
+        result = wait(requestOf(recorded, outcome.replaced));
+    }
     if (!result) {
         outcome.notSent = "the replay was stopped";
         return;

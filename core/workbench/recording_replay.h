@@ -76,7 +76,8 @@ private:
     ReplayOutcome replay(std::size_t position);
     std::string whyNotSent(const Exchange& exchange, const RecordedPlace& place) const;
     SendRequest requestOf(const Exchange& exchange, std::vector<ReplacedValue>& replaced);
-    void send(SendRequest request, ReplayOutcome& outcome);
+    bool isTooEarly(const Exchange& recorded, const Exchange& now) const;
+    void send(ReplayOutcome& outcome);
     void compare(ReplayOutcome& outcome);
     std::optional<Uuid> topicNow(const Uuid& recorded);
     std::optional<Uuid> askedTopic(const std::string& name);
@@ -90,6 +91,7 @@ private:
     ReplayIdentities m_identities;
     std::vector<std::size_t> m_order;  // positions in the selection, by the time of the request
     std::size_t m_next = 0;
+    int m_retries = 0;        // for coordinators that were not ready
     std::uint32_t m_run = 0;  // of the request that is being replayed
 };
 

@@ -301,6 +301,9 @@ protected:
             ByteBuffer answer =
                 *fromHex(isOther ? "0000000a 00000000 0023 00000000" : "0000000a 00000000 0000 00000000");
             std::copy_n(request.begin() + 8, 4, answer.begin() + 4);
+            if (m_requests.size() <= m_refusals) {
+                answer[9] = 16;
+            }
             socket.write(reinterpret_cast<const char*>(answer.data()), static_cast<qint64>(answer.size()));
         });
         more.insert(more.begin(), {"--bootstrap", "127.0.0.1:" + std::to_string(peer.port()), "--no-negotiation",
@@ -313,6 +316,7 @@ protected:
     }
 
     std::vector<std::string> m_requests;
+    std::size_t m_refusals = 0;  // so many first ones are answered NOT_COORDINATOR
 };
 
 TEST_F(ReplayedCommand, SendsTheRequestsAgain) {
@@ -383,6 +387,14 @@ TEST_F(ReplayedCommand, ChangesAskFirst) {
     EXPECT_THAT(m_requests, IsEmpty());
     replay({"--yes"});
     EXPECT_THAT(m_requests, SizeIs(2));
+}
+
+TEST_F(ReplayedCommand, ACoordinatorThatIsNotReadyIsAskedAgain) {
+    keepTwo();
+    m_refusals = 2;
+    const CliRun run = replay({});
+    EXPECT_EQ(run.status, 0) << run.out << run.err;
+    EXPECT_THAT(m_requests, SizeIs(4));
 }
 
 TEST_F(ReplayedCommand, WithoutABrokerItIsStatus3) {
