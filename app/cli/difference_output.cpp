@@ -57,8 +57,8 @@ void printDifferences(const CommandContext& context, const ExchangeDifferences& 
                       bool withVolatile) {
     for (const ExchangeDifference& difference : differences.all) {
         if (withVolatile || !difference.isVolatile()) {
-            context.line(fmt::format("{}{}: {} -> {}{}", indent, difference.path, shortened(difference.from),
-                                     shortened(difference.to),
+            context.line(fmt::format("{}{}: {} -> {}{}", indent, difference.path, shortened(difference.fromText()),
+                                     shortened(difference.toText()),
                                      difference.isVolatile() ? " (" + difference.volatileWhy + ')' : std::string()));
         }
     }

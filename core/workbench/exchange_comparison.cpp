@@ -1,5 +1,6 @@
 #include "core/workbench/exchange_comparison.h"
 
+#include "core/schema/field_meaning.h"
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_text.h"
@@ -109,6 +110,13 @@ private:
                    : toJson(node, options);
     }
 
+    std::string errorNameOf(const NodeRef& node) const {
+        const FieldLayout* field = node.isValid() ? node.field() : nullptr;
+        const bool isCode = field != nullptr && field->spec->meaning != nullptr && field->spec->meaning->isErrorCode &&
+                            node.kind() == NodeKind::Scalar;
+        return isCode ? m_registry.errorName(static_cast<std::int16_t>(node.node().integer)) : std::string();
+    }
+
     static std::string pathOf(std::string_view scope, const NodePair& pair) {
         const std::string path = pair.path();
         const bool isRequestHeader = scope == kRequestPath && path.starts_with(kHeaderOf);
@@ -131,7 +139,8 @@ private:
             why = "each cluster has its own addresses";
         }
         const std::string_view change = isBoth ? "changed" : pair.before.isValid() ? "removed" : "added";
-        return add({pathOf(scope, pair), change, json(pair.before), json(pair.after), std::move(why)});
+        return add({pathOf(scope, pair), change, json(pair.before), json(pair.after), std::move(why),
+                    errorNameOf(pair.before), errorNameOf(pair.after)});
     }
 
     const SchemaRegistry& m_registry;

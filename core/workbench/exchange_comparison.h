@@ -18,8 +18,12 @@ struct ExchangeDifference {
     std::string_view change;  // "changed", "added" (the second alone has it), "removed"
     std::string from;         // JSON; empty: not there
     std::string to;
-    std::string volatileWhy;  // why it differs each time; empty: it need not
+    std::string volatileWhy;    // why it differs each time; empty: it need not
+    std::string fromName = {};  // of an error code: "NOT_COORDINATOR (16)"; empty: it is none
+    std::string toName = {};
 
+    const std::string& fromText() const { return fromName.empty() ? from : fromName; }
+    const std::string& toText() const { return toName.empty() ? to : toName; }
     bool isVolatile() const { return !volatileWhy.empty(); }
 };
 

@@ -42,9 +42,14 @@ QString detailOf(const ReplayOutcome& outcome) {
         texts.append(
             countText(static_cast<std::uint64_t>(real), ReplayModel::tr("difference"), ReplayModel::tr("differences")));
     }
-    if (!outcome.replaced.empty()) {
-        texts.append(ReplayModel::tr("%1 mapped")
-                         .arg(countText(outcome.replaced.size(), ReplayModel::tr("id"), ReplayModel::tr("ids"))));
+    const auto ids = [](std::size_t count) { return countText(count, ReplayModel::tr("id"), ReplayModel::tr("ids")); };
+    const auto unknown =
+        static_cast<std::size_t>(std::ranges::count(outcome.replaced, std::string(), &ReplacedValue::to));
+    if (outcome.replaced.size() > unknown) {
+        texts.append(ReplayModel::tr("%1 mapped").arg(ids(outcome.replaced.size() - unknown)));
+    }
+    if (unknown > 0) {
+        texts.append(ReplayModel::tr("%1 not known here, sent as recorded").arg(ids(unknown)));
     }
     return texts.join(QStringLiteral(" · "));
 }
@@ -150,7 +155,7 @@ QVariant ReplayDifferenceModel::data(const QModelIndex& index, int role) const {
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
         return {};
     }
-    const std::array texts{row.path, row.from, row.to, row.volatileWhy};
+    const std::array texts{row.path, row.fromText(), row.toText(), row.volatileWhy};
     return visibleText(QString::fromStdString(texts.at(static_cast<std::size_t>(index.column()))));
 }
 

@@ -271,7 +271,8 @@ TEST_F(RecordingCommand, DifferencesAreToldByPath) {
     const CliRun run = recording({"--diff", m_other.string()});
     EXPECT_EQ(run.status, 1);
     EXPECT_THAT(linesOf(run.out), ElementsAre("1 2 Metadata v1: different", "  response.controllerId: 1 -> 2",
-                                              "2 1 ApiVersions v0: different", "  response.errorCode: 0 -> 35",
+                                              "2 1 ApiVersions v0: different",
+                                              "  response.errorCode: NONE (0) -> UNSUPPORTED_VERSION (35)",
                                               "- 3 ApiVersions v0: only in the second"));
     EXPECT_THAT(run.err, StartsWith("0 exchanges are the same, 2 different, 0 only in the first, 1 only in the"));
     const auto objects = objectsOf(recording({"--diff", m_other.string(), "--format", "json"}));
@@ -349,6 +350,7 @@ TEST_F(ReplayedCommand, OtherAnswersAreToldByPath) {
     const auto& differences = objects[0].at("differences");
     EXPECT_EQ(differences.back().at("path"), "response.errorCode");
     EXPECT_EQ(differences.back().at("to"), 35);
+    EXPECT_THAT(replay({}, true).out, HasSubstr("response.errorCode: NONE (0) -> UNSUPPORTED_VERSION (35)"));
 }
 
 TEST_F(ReplayedCommand, WhatTheProgramSentForItselfIsLeftOut) {

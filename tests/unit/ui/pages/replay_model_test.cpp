@@ -43,6 +43,15 @@ TEST(ReplayModel, SaysHowEachRequestWent) {
     EXPECT_EQ(model.count(ReplayVerdict::NotSent), 1u);
 }
 
+TEST(ReplayModel, AnIdThatWentOutAsRecordedIsNotSaidToBeMapped) {
+    ReplayModel model(SchemaRegistry::embedded());
+    ReplayOutcome outcome = outcomeOf({});
+    outcome.replaced = {{"memberId", "member", "m-1", "m-2"}, {"generationId", "generation", "3", ""}};
+    model.add(outcome);
+    EXPECT_EQ(model.index(0, ReplayModel::DetailColumn).data().toString().toStdString(),
+              "1 id mapped · 1 id not known here, sent as recorded");
+}
+
 TEST(ReplayDifferenceModel, RealDifferencesComeFirst) {
     ReplayDifferenceModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
