@@ -424,6 +424,13 @@ TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
     for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
         EXPECT_NE(exchange->apiKey, kCreateTopics) << "nobody has said yes";
     }
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("topics[0].name")),
+                           QStringLiteral("made-in-the-window"));
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("validateOnly")), false);
+    QSignalSpy refreshed(&m_window.workbench(), &Workbench::clusterChanged);
+    m_page.send();
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send CreateTopics")));
+    EXPECT_TRUE(waitUntil([&] { return !refreshed.isEmpty(); })) << "the window asks what the topics are now";
 }
 
 TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {

@@ -27,6 +27,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QMenu>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -35,6 +36,8 @@ namespace {
 
 // Of more bytes a command is longer than systems take one argument.
 constexpr std::size_t kLargestCommandFrame = 65'536;
+// The controller answers before the brokers have heard of a change.
+constexpr std::chrono::milliseconds kMetadataSpreadsIn{300};
 
 CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedRequest& request) {
     CommandPlace place{settings.bootstrap.empty() ? "HOST:PORT" : settings.bootstrap.front().toString(),
@@ -67,6 +70,13 @@ Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scop
         .and_then([&scope](const CommentedJson& text) { return expandJson(text, lookUpIn(scope)); })
         .and_then([&typed](const JsonExpansion& expanded) { return draftFromJson(typed.spec, expanded.text); })
         .map([](DraftWithRemarks read) { return std::move(read.draft); });
+}
+
+bool changesTopics(const SchemaRegistry& registry, const Exchange& exchange) {
+    const int apiKey = exchange.apiKey.value_or(-1);
+    const ApiFacts* facts = registry.overlays().api(apiKey);
+    return exchange.response != nullptr && facts != nullptr && Workbench::isMutating(apiKey) &&
+           std::ranges::count(facts->mutations, "topics", &MutatingRule::changes) > 0;
 }
 
 bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -205,6 +215,13 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
 
 void RequestTools::remarkOn(const SendResult& result) {
     MessageBar& messages = m_page.messages();
+    if (changesTopics(m_context.registry(), *result.exchange)) {
+        QTimer::singleShot(kMetadataSpreadsIn, this, [this] {
+            if (m_view.snapshot != nullptr) {
+                m_workbench.refresh();
+            }
+        });
+    }
     if (result.followers > 0) {
         messages.showMessage(StatusKind::Info, tr("%1 frames went out in one write.").arg(result.followers + 1),
                              tr("Below is what came of the first; all are in Traffic."));
