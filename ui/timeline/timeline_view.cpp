@@ -19,7 +19,9 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kFewPartitions = 40;  // no more are opened unasked
-constexpr std::int64_t kFirstSpanMs = 5 * 60'000;
+// A live view shows all that there is, within these, until somebody chooses another span.
+constexpr std::int64_t kFirstSpanMs = 60'000;
+constexpr std::int64_t kGrownSpanMs = 5 * 60'000;
 constexpr double kRoomAround = 0.04;  // of the time that is shown whole, on both sides
 constexpr int kNarrowGutter = 130;
 constexpr int kWideGutter = 210;
@@ -45,7 +47,7 @@ void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive) {
     select({});
     if (isLive) {
         m_scale.setFollowing(true, m_nowMs);
-        m_scale.setSpan(kFirstSpanMs);
+        growSpan();
         scaleChanged();
     } else {
         showAll();
@@ -63,6 +65,9 @@ void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs) {
     m_nowMs = now;
     m_scale.advance(m_nowMs);
     if (m_scale.isFollowing()) {
+        if (m_scale.msPerPixel() == m_grownMsPerPixel) {
+            growSpan();
+        }
         Q_EMIT rangeChanged();
     }
     if (changed) {
@@ -129,7 +134,16 @@ void TimelineView::setFollowing(bool following) {
     scaleChanged();
 }
 
+void TimelineView::growSpan() {
+    const std::int64_t seenMs = m_lanes.timeline() != nullptr ? m_nowMs - m_lanes.timeline()->firstMs : 0;
+    // By whole minutes, so that what is shown stands still between.
+    m_scale.setSpan(
+        std::clamp((seenMs + seenMs / 10) / kFirstSpanMs * kFirstSpanMs + kFirstSpanMs, kFirstSpanMs, kGrownSpanMs));
+    m_grownMsPerPixel = m_scale.msPerPixel();
+}
+
 void TimelineView::showSpan(std::int64_t ms) {
+    m_grownMsPerPixel = 0;
     m_scale.setSpan(ms);
     scaleChanged();
 }
@@ -296,9 +310,9 @@ void TimelineView::resizeEvent(QResizeEvent* event) {
     const bool isFirst = m_scale.width() <= 1;
     m_scale.setWidth(frame().timeWidth());
     if (isFirst) {
-        m_scale.isFollowing() ? m_scale.setSpan(kFirstSpanMs) : showAll();
+        m_scale.isFollowing() ? growSpan() : showAll();
     } else if (m_scale.isFollowing()) {
-        m_scale.setSpan(span);
+        m_scale.msPerPixel() == m_grownMsPerPixel ? growSpan() : m_scale.setSpan(span);
     } else {
         m_scale.show(from, from + span);
     }

@@ -84,6 +84,7 @@ private:
     TimelineFrame frame() const;
     std::optional<TimelineHit> hitAt(QPoint point);
     void updateLayout();
+    void growSpan();
     void updateSizes();
     void updateScrollBar();
     void scaleChanged();
@@ -104,6 +105,7 @@ private:
     QTimeZone m_zone;
     TimelineSelection m_selection;
     std::int64_t m_nowMs = 0;
+    double m_grownMsPerPixel = 0;  // as growSpan() left the scale; another one was chosen
     std::int64_t m_hoveredMs = -1;
     std::optional<QPoint> m_pressed;
     int m_draggedX = 0;

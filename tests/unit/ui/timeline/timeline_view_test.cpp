@@ -324,5 +324,21 @@ TEST_F(TimelineViewTest, tellsHowLongABigGroupTakesToPaint) {
     view.setTimeline(nullptr, false);
 }
 
+TEST_F(TimelineViewTest, aLiveViewGrowsWithWhatWasSeenUntilASpanIsChosen) {
+    GroupStory story(GroupType::Consumer);
+    story.at(kZero).group("Stable", 2, 2);
+    const SharedTimeline young = timelineOf(story.events()).snapshot();
+    const auto minutesAfter = [&](std::int64_t ms) {
+        view.refresh(young, kZero + ms);
+        return (view.scale().toMs() - view.scale().fromMs() + 30'000) / 60'000;
+    };
+    view.setTimeline(young, true);
+    EXPECT_EQ(minutesAfter(20'000), 1);
+    EXPECT_EQ(minutesAfter(130'000), 3);
+    EXPECT_EQ(minutesAfter(3'000'000), 5);
+    view.showSpan(60'000);
+    EXPECT_EQ(minutesAfter(4'000'000), 1);
+}
+
 }  // namespace
 }  // namespace brokerscope
