@@ -157,7 +157,8 @@ private:
                                          m_bytes.size(), m_node.integer));
                 break;
             default:
-                add(m_bytes, fmt::format("{} bytes of {}", m_bytes.size(), noun()));
+                add(m_bytes, fmt::format("{} {}{}", m_bytes.size(), m_bytes.size() == 1 ? "byte" : "bytes",
+                                         m_node.kind == NodeKind::Bytes ? std::string() : " of " + noun()));
                 break;
         }
     }
@@ -207,7 +208,8 @@ private:
         if (const auto bad = firstInvalidUtf8(m_bytes)) {
             add(m_bytes, fmt::format("{} bytes, not valid UTF-8 from byte {}", m_bytes.size(), *bad));
         } else if (characters == m_bytes.size()) {
-            add(m_bytes, fmt::format("UTF-8, {} characters of one byte each", characters));
+            add(m_bytes, characters == 1 ? "UTF-8, one character"
+                                         : fmt::format("UTF-8, {} characters of one byte each", characters));
         } else {
             add(m_bytes, fmt::format("UTF-8, {} characters in {} bytes", characters, m_bytes.size()));
         }

@@ -3,6 +3,7 @@
 #include "ui/models/open_document.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/font_follower.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -17,6 +18,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kProgressMs = 100;  // a quick search is over before it says anything
+constexpr int kLeastLetters = 16;
 constexpr int kPerMilleToPercent = 10;
 
 std::size_t numberOfPart(const OpenDocument& document, const DocumentPart* part) {
@@ -37,6 +39,7 @@ FindBar::FindBar(QWidget* parent)
     m_mode->setAccessibleName(tr("What to find"));
     m_text->setAccessibleName(tr("Find"));
     m_text->setClearButtonEnabled(true);
+    followFont(*m_text, [this] { m_text->setMinimumWidth(kLeastLetters * m_text->fontMetrics().averageCharWidth()); });
     setUpButtons();
     connect(m_mode, &QComboBox::currentIndexChanged, this, [this] { updatePlaceholder(); });
     connect(m_text, &QLineEdit::textChanged, this, &FindBar::forget);
