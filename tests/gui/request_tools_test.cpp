@@ -454,6 +454,14 @@ TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {
     EXPECT_THAT(answers.last().first().value<SendResult>().routing, ::testing::HasSubstr("led-by-another"));
 }
 
+TEST_F(ToolsOfARequest, ABrokerThatCannotBeReachedMakesTheWindowLookAtTheCluster) {
+    QSignalSpy states(&m_window.workbench(), &Workbench::stateChanged);
+    m_page.target().setValue(QStringLiteral("127.0.0.1:1"));
+    EXPECT_EQ(sendAndWait(), nullptr);
+    EXPECT_TRUE(m_page.messages().nextStep().startsWith(u"The request is kept."));
+    EXPECT_TRUE(waitUntil([&] { return !states.isEmpty(); }));
+}
+
 TEST_F(ToolsOfARequest, AConnectionThatIsLostWhileSendingLeavesTheDraft) {
     // Passes ApiVersions on to the broker, and goes away at the request that follows.
     QTcpServer relay;

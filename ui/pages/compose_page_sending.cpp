@@ -22,6 +22,10 @@
 namespace brokerscope {
 namespace {
 
+bool isOfReaching(const Error& error) {
+    return error.id == MessageId::ConnectRefused || error.id == MessageId::NoBroker || error.id == MessageId::TimedOut;
+}
+
 QString foundText(const FoundTarget& found) {
     const QString address = QString::fromStdString(found.broker.endpoint.toString());
     if (!found.routing.empty()) {
@@ -233,9 +237,17 @@ void ComposePage::start(SendRequest request) {
 
 void ComposePage::finish(const Result<SendResult>& result) {
     updateSendState();
+    const bool isAway = !result && isOfReaching(result.error());
+    // The window's word about the cluster is as old as its metadata.
+    if (isAway ? m_state == ClusterState::Connected : result && m_state == ClusterState::Failed) {
+        m_workbench.refresh();
+    }
     if (!result) {
         m_response->clear(tr("The request was not sent."));
         report(QString::fromStdString(result.error().text()));
+        if (isAway) {
+            m_messages->setNextStep(tr("The request is kept. Send it again when the broker is back, or to another."));
+        }
         return;
     }
     m_response->showResult(*result);
