@@ -137,5 +137,20 @@ TEST_F(GroupsOfTheWindow, AWatchFromEarlierHasWhatWasOverBefore) {
     EXPECT_EQ(timeline()->lanes.members[0].memberId, "came-and-went");
 }
 
+TEST_F(GroupsOfTheWindow, ARecordingGoesOnWhenAnotherAddressOfTheClusterAnswers) {
+    m_window.showPage(Page::Groups);
+    const std::string path = temporaryPath("goes-on.bsrec").string();
+    m_window.groupsLink().record(QString::fromStdString(path));
+    auto snapshot = std::make_shared<ClusterSnapshot>(*m_view.snapshot);
+    snapshot->answeredBy = {"localhost", snapshot->answeredBy.port};
+    Q_EMIT m_window.workbench().clusterChanged({snapshot, m_view.versions, {}});
+    EXPECT_TRUE(m_window.groupsLink().isRecording());
+    const QWidget* const focused = m_window.focusWidget();
+    Q_EMIT m_window.workbench().stateChanged(ClusterState::Failed, QStringLiteral("none answers"));
+    EXPECT_EQ(m_window.focusWidget(), focused) << "the address is on another page";
+    m_window.groupsLink().toggleRecording();
+    std::filesystem::remove(path);
+}
+
 }  // namespace
 }  // namespace brokerscope

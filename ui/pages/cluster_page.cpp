@@ -220,7 +220,9 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
     m_disconnect->setText(state == ClusterState::Connecting ? tr("Cancel") : tr("Disconnect"));
     state == ClusterState::Connecting ? m_seconds->start() : m_seconds->stop();
     if (state == ClusterState::Failed) {
-        m_address->setFocus(Qt::OtherFocusReason);
+        if (isVisible()) {
+            m_address->setFocus(Qt::OtherFocusReason);
+        }
         m_messages->showMessage(StatusKind::Error, sentence,
                                 tr("Check the address and what listens there, then connect again."));
     } else if (state == ClusterState::Connecting) {

@@ -417,13 +417,17 @@ void MainWindow::showCluster(const ClusterView& view) {
     m_compose->setCluster(view);
     m_traffic->setCluster(view);
     m_topics->setCluster(view);
-    m_clusterName = view.snapshot ? QString::fromStdString(view.snapshot->answeredBy.toString()) : QString();
+    const QString answering = view.snapshot ? QString::fromStdString(view.snapshot->answeredBy.toString()) : QString();
+    // It is the same cluster when another of its addresses answers a refresh: a watch and its recording go on.
+    if (m_announcing || answering.isEmpty() || m_clusterName.isEmpty()) {
+        m_clusterName = answering;
+    }
     m_groupsLink->setCluster(m_clusterName);
     if (m_replay != nullptr) {
         m_replay->setCluster(m_clusterName);
     }
     if (view.snapshot) {
-        m_bar->setCluster(m_clusterName, factsText(*m_registry, view));
+        m_bar->setCluster(answering, factsText(*m_registry, view));
         // Only now does every page know the cluster.
         if (std::exchange(m_announcing, false)) {
             Q_EMIT connected(view);
