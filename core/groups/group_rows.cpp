@@ -1,5 +1,6 @@
 #include "core/groups/group_rows.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace brokerscope {
@@ -11,6 +12,9 @@ public:
     RowUpdate(const GroupEvent& event, GroupRow& row) : m_event(event), m_row(row) {}
 
     void operator()(const GroupStatus& status) const {
+        if (status.isOfRecordedMembers && status.state == "Empty" && m_row.members > 1) {
+            return;  // others are known to be in it
+        }
         m_row.state = status.state.empty() ? m_row.state : status.state;
         m_row.protocolType = status.protocolType.empty() ? m_row.protocolType : status.protocolType;
         m_row.members = status.state == "Empty" ? 0 : m_row.members;
@@ -44,24 +48,25 @@ private:
     GroupRow& m_row;
 };
 
-// A group of offsets alone is made anew by a commit.
-bool showsGroup(const GroupEvent& event) {
+// A group of offsets alone is made anew by a commit, unless that is of before and was read late.
+bool showsGroup(const GroupEvent& event, std::int64_t deletedMs) {
     const auto* commit = std::get_if<OffsetsCommitted>(&event.said);
-    return std::holds_alternative<GroupStatus>(event.said) || (commit != nullptr && commit->errorCode == 0);
+    return std::holds_alternative<GroupStatus>(event.said) ||
+           (commit != nullptr && commit->errorCode == 0 && event.timeMs > deletedMs);
 }
 
 }  // namespace
 
-bool GroupRows::markDeleted(const std::string& group) {
-    const auto found = m_rows.find(group);
+bool GroupRows::markDeleted(const GroupEvent& event) {
+    const auto found = m_rows.find(event.group);
     if (found == m_rows.end() || std::exchange(found->second.state, kDeletedGroup) == kDeletedGroup) {
         return false;
     }
     found->second.members = 0;
     found->second.problem.clear();
-    m_deleted.push_back(group);
+    m_deleted.push_back({event.group, event.timeMs});
     if (m_deleted.size() > m_mostDeleted) {
-        m_rows.erase(m_deleted.front());
+        m_rows.erase(m_deleted.front().group);
         m_deleted.pop_front();
     }
     return true;
@@ -71,16 +76,17 @@ bool GroupRows::take(std::span<const GroupEvent> events) {
     bool hasChanged = false;
     for (const GroupEvent& event : events) {
         if (std::holds_alternative<GroupGone>(event.said)) {
-            hasChanged = markDeleted(event.group) || hasChanged;
+            hasChanged = markDeleted(event) || hasChanged;
             continue;
         }
         const auto [found, isNew] = m_rows.try_emplace(event.group);
         const GroupRow before = found->second;
         if (before.state == kDeletedGroup) {
-            if (!showsGroup(event)) {
+            const auto deleted = std::ranges::find(m_deleted, event.group, &Deleted::group);
+            if (!showsGroup(event, deleted != m_deleted.end() ? deleted->timeMs : 0)) {
                 continue;
             }
-            std::erase(m_deleted, event.group);
+            std::erase_if(m_deleted, [&event](const Deleted& one) { return one.group == event.group; });
             found->second.state.clear();
             found->second.members = -1;
         }

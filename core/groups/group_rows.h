@@ -38,11 +38,16 @@ public:
     const std::map<std::string, GroupRow>& rows() const { return m_rows; }
 
 private:
-    bool markDeleted(const std::string& group);
+    struct Deleted {
+        std::string group;
+        std::int64_t timeMs = 0;
+    };
+
+    bool markDeleted(const GroupEvent& event);
 
     std::size_t m_mostDeleted;
     std::map<std::string, GroupRow> m_rows;
-    std::deque<std::string> m_deleted;  // in the order in which they went
+    std::deque<Deleted> m_deleted;  // in the order in which they went
 };
 
 }  // namespace brokerscope

@@ -346,7 +346,6 @@ void GroupSources::recordsBlind(std::int32_t partition, std::int32_t partitions,
 
 void GroupSources::recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                std::vector<GroupEvent>& events) {
-    m_builders->blindGroups.clear();
     m_builders->tellRecords(partition, partitions, nowMs, SourceBlind{std::string(), true}, events);
 }
 

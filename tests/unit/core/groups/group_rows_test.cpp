@@ -67,8 +67,20 @@ TEST(GroupRows, ACommitMakesAGroupAnew) {
     GroupRows rows;
     rows.take(std::vector{rowEvent("g", stateOf("Empty")), rowEvent("g", GroupGone{}), rowEvent("g", Unchanged{})});
     EXPECT_EQ(rows.rows().at("g").state, "deleted");
-    EXPECT_TRUE(rows.take(std::vector{rowEvent("g", OffsetsCommitted{})}));
+    std::vector commit{rowEvent("g", OffsetsCommitted{})};
+    EXPECT_FALSE(rows.take(commit)) << "of before, and read late";
+    commit[0].timeMs = 1;
+    EXPECT_TRUE(rows.take(commit));
     EXPECT_EQ(rows.rows().at("g").state, "");
+}
+
+TEST(GroupRows, RecordsThatKnowOfNoMemberDoNotEmptyAGroupOfSeveral) {
+    GroupRows rows;
+    GroupStatus empty = stateOf("Empty");
+    empty.isOfRecordedMembers = true;
+    rows.take(std::vector{rowEvent("g", stateOf("Stable")), rowEvent("g", rosterOf({"a", "b"})), rowEvent("g", empty)});
+    EXPECT_EQ(rows.rows().at("g").state, "Stable");
+    EXPECT_EQ(rows.rows().at("g").members, 2);
 }
 
 }  // namespace
