@@ -105,7 +105,7 @@ Conclusions::TakenBack::const_iterator Conclusions::findTakenBack(std::int64_t t
 }
 
 void Conclusions::tell(TimelineEvent event, std::int64_t momentMs) {
-    Entry entry{std::move(event), {}, false};
+    Entry entry{std::move(event), momentMs, {}, false};
     // Only what may be taken back, or was, needs to be known again.
     entry.key = conclusionKey(entry.event);
     const auto known = findTakenBack(entry.event.timeMs, entry.key);
@@ -140,7 +140,7 @@ std::vector<TimelineEvent> Conclusions::take() {
 }
 
 void Conclusions::settle(std::int64_t timeMs) {
-    while (!m_entries.empty() && m_entries.front().event.timeMs < timeMs &&
+    while (!m_entries.empty() && m_entries.front().momentMs < timeMs &&
            (m_entries.front().isTaken || m_entries.size() > kMostUntaken)) {
         m_entries.pop_front();
     }

@@ -26,12 +26,13 @@ public:
     // `momentMs`: of which moment it is concluded; the event itself may have begun before.
     void tell(TimelineEvent event, std::int64_t momentMs);
     std::vector<TimelineEvent> take();
-    // What is before `timeMs` is not taken back any more.
+    // What was concluded of moments before `timeMs` is not taken back any more.
     void settle(std::int64_t timeMs);
 
 private:
     struct Entry {
         TimelineEvent event;
+        std::int64_t momentMs = 0;
         std::string key;
         bool isTaken = false;
     };
