@@ -102,8 +102,16 @@ void PictureTour::makeKeepingSteps() {
 
 void PictureTour::makeTrafficSteps() {
     TrafficPage& page = m_window.traffic();
-    addScene(QStringLiteral("traffic-marks"), [this, &page] {
+    addStep([this, &page] {
         m_window.showPage(Page::Traffic);
+        page.setFilterText(QStringLiteral("error:NONE -(api:Metadata or api:Produce or api:Fetch)"));
+    });
+    addStep([this, &page] {
+        page.askForReplay();
+        m_window.replay().startOrStop();
+    });
+    addWindowScene(QStringLiteral("traffic-replay"), m_window.replay(), [&page] { page.setFilterText({}); });
+    addScene(QStringLiteral("traffic-marks"), [this, &page] {
         page.tools().delegate().setRules(
             {*ColourRule::parse(m_window.registry(), QStringLiteral("api:ListGroups or api:ListTransactions"), 2)});
         chooseLastExchange();
@@ -114,12 +122,6 @@ void PictureTour::makeTrafficSteps() {
     });
     addWindowScene(QStringLiteral("traffic-statistics"), page.tools().statistics(),
                    [&page] { page.tools().showStatistics(); });
-    addStep([&page] { page.setFilterText(QStringLiteral("error:NONE -(api:Metadata or api:Produce or api:Fetch)")); });
-    addWindowScene(QStringLiteral("traffic-replay"), m_window.replay(), [this, &page] {
-        page.askForReplay();
-        m_window.replay().startOrStop();
-        page.setFilterText({});
-    });
 }
 
 void PictureTour::makeFrameSteps() {
