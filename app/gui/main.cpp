@@ -44,7 +44,8 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     }
     WindowSet windows(std::move(settings), line.schemas, profilesPath());
     if (!line.isUnattended()) {
-        QObject::connect(&windows, &WindowSet::settingsTold, &windows, storeSettings);
+        QObject::connect(&windows, &WindowSet::settingsTold, &windows,
+                         [&windows](const WindowSettings& told) { windows.setUnsavedSettings(storeSettings(told)); });
     }
     const auto profile = line.profile.isEmpty() ? Profile() : loadProfile(profilesPath(), line.profile);
     const auto opened = profile.and_then([&windows](const Profile& chosen) { return windows.open(chosen); });

@@ -63,7 +63,7 @@ WindowSettings readStoredSettings() {
 }
 
 // QSettings replaces its file whole, and only where something was set.
-void storeSettings(const WindowSettings& settings) {
+QString storeSettings(const WindowSettings& settings) {
     QSettings stored;
     const auto store = [&stored](const QString& key, const QVariant& value) {
         if (stored.value(key).toByteArray() != value.toByteArray()) {
@@ -81,6 +81,8 @@ void storeSettings(const WindowSettings& settings) {
     storeGroup(stored, kLimits, changedLimits(settings.limits));
     storeGroup(stored, kLayouts, settings.layouts);
     storeGroup(stored, kShortcuts, settings.shortcuts);
+    stored.sync();
+    return stored.status() == QSettings::AccessError ? stored.fileName() : QString();
 }
 
 }  // namespace brokerscope

@@ -6,6 +6,7 @@ namespace brokerscope {
 
 // What the window remembers, in the place where the system keeps settings of programs.
 WindowSettings readStoredSettings();
-void storeSettings(const WindowSettings& settings);
+// Gives the file that could not be written, and is as it was; empty: they are stored.
+QString storeSettings(const WindowSettings& settings);
 
 }  // namespace brokerscope

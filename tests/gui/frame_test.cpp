@@ -20,6 +20,7 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QKeySequenceEdit>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -137,6 +138,16 @@ TEST_F(FrameOfTheWindow, AGroupThatATemplateJoinedIsOffered) {
     goTo("by-hand-", " · group");
     EXPECT_EQ(m_window.page(), Page::Groups);
     EXPECT_FALSE(m_window.compose().draft().offers().of(QStringLiteral("groupId")).isEmpty());
+}
+
+TEST_F(FrameOfTheWindow, SettingsThatCannotBeSavedAreToldUntilTheyAre) {
+    WindowSet windows({}, {}, m_folder.filePath(QStringLiteral("profiles.json")));
+    const QLabel& left = *(*windows.open({}))->statusLine().findChild<QLabel*>();
+    const QString usual = left.text();
+    windows.setUnsavedSettings(QStringLiteral("brokerscope.conf"));
+    EXPECT_EQ(left.text(), QStringLiteral("Settings are not saved: brokerscope.conf cannot be written."));
+    windows.setUnsavedSettings({});
+    EXPECT_EQ(left.text(), usual);
 }
 
 TEST_F(FrameOfTheWindow, WorkOfAnotherPageIsInTheStatusLineWhileItRuns) {

@@ -57,6 +57,7 @@ public:
     TopicsPage& topics() const { return *m_topics; }
     FilesPage& files() const { return *m_files; }
     ReferencePage& reference() const { return *m_reference; }
+    StatusLine& statusLine() const { return *m_status; }
     ComparisonWindow& comparison();  // made when it is first asked for
     ReplayWindow& replay();          // the same
 

@@ -47,8 +47,14 @@ void StatusLine::setActivity(const QString& sentence) {
     showLeft();
 }
 
+void StatusLine::setProblem(const QString& sentence) {
+    m_problem = sentence;
+    showLeft();
+}
+
 void StatusLine::showLeft() {
-    m_left->setText(m_path.isEmpty() ? m_activity : m_path);
+    const QString& sentence = m_problem.isEmpty() ? m_activity : m_problem;
+    m_left->setText(m_path.isEmpty() ? sentence : m_path);
 }
 
 void StatusLine::setStatus(const ExchangeStoreStatus& status, std::uint64_t warnings) {

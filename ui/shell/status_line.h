@@ -23,6 +23,7 @@ public:
 
     void setPath(const QString& path);          // empty: nothing is under the mouse
     void setActivity(const QString& sentence);  // shown while nothing is under the mouse
+    void setProblem(const QString& sentence);   // one that lasts, in place of the activity; empty: none
     void setStatus(const ExchangeStoreStatus& status, std::uint64_t warnings);
     void setOpened(const QString& sentence);  // stands in place of the run's; empty: no files are shown
 
@@ -40,6 +41,7 @@ private:
     QLabel* m_right = nullptr;
     QString m_path;
     QString m_activity;
+    QString m_problem;
     QString m_run;
     QString m_opened;
     std::map<const QObject*, QToolButton*> m_jobs;  // by their owners

@@ -2,6 +2,7 @@
 
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
+#include "ui/shell/status_line.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QEvent>
@@ -124,6 +125,13 @@ void WindowSet::remember(const MainWindow& window) {
         other->takeLook(m_settings);
     }
     Q_EMIT settingsTold(m_settings);
+}
+
+void WindowSet::setUnsavedSettings(const QString& file) {
+    const QString sentence = file.isEmpty() ? QString() : tr("Settings are not saved: %1 cannot be written.").arg(file);
+    for (const MainWindow* window : m_open) {
+        window->statusLine().setProblem(sentence);
+    }
 }
 
 void WindowSet::retire(MainWindow& window) {

@@ -28,6 +28,8 @@ public:
     // One that had other definitions is replaced. Errors: as SchemaRegistry::load().
     Result<MainWindow*> open(const Profile& profile);
     const std::vector<MainWindow*>& windows() const { return m_open; }
+    // Every window says that settings could not be written to `file`; empty: they were.
+    void setUnsavedSettings(const QString& file);
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 Q_SIGNALS:
