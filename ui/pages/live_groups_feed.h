@@ -32,9 +32,8 @@ public:
     void start() override;
     void watch(const std::string& group) override;
     void setPace(std::chrono::milliseconds calm);
-    void askAnew() {
-        setPace(std::chrono::milliseconds(m_options.poll.calmMs));
-    }  // all that is asked only now and then
+    // Asks at once for what is asked only now and then, such as the lengths of sessions.
+    void askAnew() { setPace(std::chrono::milliseconds(m_options.poll.calmMs)); }
 
 private:
     // What the thread hands over, a batch at a time.

@@ -106,8 +106,8 @@ private:
     std::shared_ptr<const ValueTree> m_frameTree;  // what they say
     std::optional<std::uint64_t> m_typedAt;        // both digits of a byte are one step
     bool m_wantsJson = false;                      // where no bytes are edited
-    std::shared_ptr<const ValueTree>
-        m_firstVersion;      // the frame before its version began to change; null: edited since
+    // The frame before its version began to change; null: edited since.
+    std::shared_ptr<const ValueTree> m_firstVersion;
     LatestWork m_comparing;  // the bytes of two versions
     DraftForm* m_form = nullptr;
     DraftJsonView* m_json = nullptr;
