@@ -81,11 +81,16 @@ std::string replacementOf(const GroupOperation& operation, const MemberMetadataF
     return {};
 }
 
+const GroupStateChange* epochChangeOf(const GroupOperation& operation) {
+    const auto change = std::ranges::find_if(
+        operation.changes, [](const GroupStateChange& one) { return factIn<GroupEpochFact>(one.after) != nullptr; });
+    return change != operation.changes.end() ? &*change : nullptr;
+}
+
 // Metadata that raises the epoch is that of a join, which brings a first assignment, or of another subscription.
 bool isOfOldMember(const GroupOperation& operation, const GroupStateChange& change) {
-    const auto isEpoch = [](const GroupStateChange& one) { return factIn<GroupEpochFact>(one.after) != nullptr; };
     const auto isFirst = [](const MemberCurrentFact& current) { return current.previousMemberEpoch == 0; };
-    return factIn<MemberMetadataFact>(change.before) == nullptr && std::ranges::any_of(operation.changes, isEpoch) &&
+    return factIn<MemberMetadataFact>(change.before) == nullptr && epochChangeOf(operation) != nullptr &&
            !writesCurrent(operation, change.key.member, isFirst);
 }
 
@@ -155,17 +160,32 @@ bool isStateKnown(const GroupState& group) {
     return std::ranges::all_of(group.doubtful, [](const auto& doubt) { return isOffsetCommit(doubt.first.type); });
 }
 
-// That a replay knows of no member means little. An empty group has no topics to hash, or (that of Streams, whose
-// topology stays) needs no new assignment.
-bool isKnownToBeEmpty(const GroupState& group) {
-    return group.epoch != nullptr &&
-           (group.epoch->metadataHash == 0 ||
-            (group.targetEpoch != nullptr && group.targetEpoch->assignmentEpoch == group.epoch->epoch));
+// Releases that write no hash of a group's topics write the topics, as the first field of a record.
+bool listsNoTopics(const GroupState& group) {
+    constexpr std::uint8_t kEmptyCompactArray = 1;
+    const auto topics = group.others.find(static_cast<std::int16_t>(GroupRecordType::ConsumerTopics));
+    return topics != group.others.end() && !topics->second->value.empty() &&
+           topics->second->value.front() == kEmptyCompactArray;
 }
 
-void sayState(const GroupState& group, EventList& events) {
+// That a replay knows of no member means little. An empty group has no topics any more, or (that of Streams, whose
+// topology stays) needs no new assignment. A consumer group that lacks a hash may never have had one.
+bool isKnownToBeEmpty(const GroupState& group, const GroupStateChange& epochChange) {
+    const auto* before = factIn<GroupEpochFact>(epochChange.before);
+    const bool isHashed = group.type != GroupType::Consumer || (before != nullptr && before->metadataHash != 0);
+    return (isHashed && group.epoch->metadataHash == 0) || listsNoTopics(group) ||
+           (group.targetEpoch != nullptr && group.targetEpoch->assignmentEpoch == group.epoch->epoch);
+}
+
+void sayState(const GroupOperation& operation, EventList& events) {
+    const GroupState& group = *operation.group;
+    const GroupStateChange* epochChange = group.epoch != nullptr ? epochChangeOf(operation) : nullptr;
+    if (group.members.empty() && epochChange == nullptr) {
+        return;  // neither members nor epochs have changed
+    }
     GroupStatus status;
-    status.state = !group.members.empty() || isKnownToBeEmpty(group) ? stateWord(group) : std::string_view();
+    const bool isKnown = !group.members.empty() || isKnownToBeEmpty(group, *epochChange);
+    status.state = isKnown ? stateWord(group) : std::string_view();
     status.isOfRecordedMembers = true;
     events.say(std::move(status));
 }
@@ -204,7 +224,7 @@ void ReplayEvents::take(const GroupOperation& operation, std::vector<GroupEvent>
     if (group.isGone) {
         list.say(GroupGone{std::string(operationName(operation.kind))});
     } else if (group.classic == nullptr && group.type != GroupType::Unknown && isStateKnown(group)) {
-        sayState(group, list);
+        sayState(operation, list);
     }
 }
 

@@ -387,6 +387,26 @@ TEST_F(LateReplay, ARecordThatIsAboutNoMemberEmptiesNothing) {
     EXPECT_THAT(write({epochFive()}), Not(Contains(::testing::HasSubstr("Empty"))));
 }
 
+TEST_F(LateReplay, ALeaveWithoutAHashEmptiesNothingWhereThereNeverWasOne) {
+    Operations old = leaveOfC();
+    old.front().back() = testing::raw(3, *fromHex("0000 00000005 00"));
+    EXPECT_THAT(told(old), ElementsAre("c went: unknown", "rebalance for c"));
+    EXPECT_THAT(m_states, ElementsAre("2000 Assigning", "3000 Stable"));
+}
+
+TEST_F(LateReplay, TheLastLeaveOfAReleaseWithoutHashesListsNoTopics) {
+    told({{gone(8, "c"), gone(7, "c"), gone(5, "c"), testing::raw(4, *fromHex("0000 01 00")),
+           testing::raw(3, *fromHex("0000 00000005 00"))}});
+    EXPECT_THAT(m_states, ElementsAre("2000 Empty"));
+}
+
+TEST_F(LateReplay, AGroupThatLosesItsHashIsEmptyAndStaysSo) {
+    told({{gone(8, "c"), gone(7, "c"), gone(5, "c"), epochFive()},
+          {gone(8, "b"), gone(7, "b"), gone(5, "b"), testing::raw(3, *fromHex("0000 00000006 00"))},
+          {expression("t.*", {"t"})}});
+    EXPECT_THAT(m_states, ElementsAre("2000 Assigning", "3000 Empty"));
+}
+
 TEST_F(LateReplay, AnotherSubscriptionIsNoJoin) {
     EXPECT_THAT(told({{member(5, "a"), epochFive()}}), Not(Contains("a came")));
 }
