@@ -256,6 +256,35 @@ TEST_P(WatchedSubscription, ChangesOfTopicsAreTold) {
     EXPECT_EQ(watch.stop(), 0) << watch.errors();
 }
 
+// Of a group whose rebalances are known from records alone.
+class WatchedRecords : public WatchedGroup {};
+
+// An open transaction holds back the last stable offset for all groups of its partition, and must not hold the watch.
+TEST_P(WatchedRecords, AreToldBehindAnOpenTransaction) {
+    join(m_members, "a");
+    const Json before = awaitStable(1);
+    const auto commit = [this](const char* end) {
+        m_members.obey({{"do", "commitInTransaction"},
+                        {"client", "a"},
+                        {"offsets", Json{{m_topic, {{"1", 3}}}}},
+                        {"transactionalId", m_group},
+                        {"end", end}});
+    };
+    commit("open");
+    WatchRun watch({"--bootstrap", bootstrap(), "--format", "json", "groups", "watch", m_group, "--source", "offsets",
+                    "--since", "1m"});
+    EXPECT_TRUE(watch.waitUntil(
+        [](const std::vector<Json>& events) { return !namedFrom(events, 0, "rebalanceEnded").empty(); }, 20'000));
+    const std::size_t from = watch.events().size();
+    join(m_members, "b");
+    expectMoved(watch, from, before, awaitStable(2));
+    EXPECT_THAT(namedFrom(watch.events(), 0, "committed"), ::testing::IsEmpty()) << "it is not decided";
+    commit("commit");
+    EXPECT_TRUE(watch.waitUntil(
+        [](const std::vector<Json>& events) { return !namedFrom(events, 0, "committed").empty(); }, 10'000));
+    EXPECT_EQ(watch.stop(), 0) << watch.errors();
+}
+
 // What `groups list` and `groups describe` say is what Kafka's own client says.
 TEST_P(WatchedGroup, ListedAndDescribed) {
     join(m_members, "a");
@@ -350,6 +379,7 @@ INSTANTIATE_TEST_SUITE_P(Kafka, WatchedGroup,
                          ::testing::Values(kRange, kCooperative, kConsumer, kShare, kStreams, kOldRange), watchedName);
 INSTANTIATE_TEST_SUITE_P(Kafka, WatchedSubscription,
                          ::testing::Values(kRange, kCooperative, kConsumer, kShare, kOldRange), watchedName);
+INSTANTIATE_TEST_SUITE_P(Kafka, WatchedRecords, ::testing::Values(kConsumer), watchedName);
 
 }  // namespace
 }  // namespace brokerscope
