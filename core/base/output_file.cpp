@@ -77,4 +77,23 @@ Result<void> OutputFile::finish() {
     return code ? failure(MessageId::FileUnwritable, {m_path, code.message()}) : Result<void>();
 }
 
+Result<void> saveFile(const std::string& path, ByteView bytes) {
+    std::error_code code;
+    if (const auto before = std::filesystem::status(path, code); std::filesystem::exists(before)) {
+        if (!std::filesystem::is_regular_file(before)) {
+            return failure(MessageId::FileUnwritable, {path, "it is no plain file"});
+        }
+        if ((before.permissions() & std::filesystem::perms::owner_write) == std::filesystem::perms::none) {
+            return failure(MessageId::FileUnwritable, {path, "it is read-only"});
+        }
+    }
+    const auto target = std::filesystem::weakly_canonical(path, code);
+    auto output = OutputFile::toFile(code ? path : target.string());
+    if (!output) {
+        return tl::unexpected<Error>(output.error());
+    }
+    output->keepPermissions();
+    return output->write(bytes).and_then([&output] { return output->finish(); });
+}
+
 }  // namespace brokerscope

@@ -45,4 +45,8 @@ private:
     std::ofstream m_file;
 };
 
+// The file has these bytes, or stays as it was. One that is there keeps its permissions, and a link still leads to it.
+// Errors: FileUnwritable, also for what is no plain file, or is marked as read-only.
+Result<void> saveFile(const std::string& path, ByteView bytes);
+
 }  // namespace brokerscope

@@ -37,16 +37,7 @@ Result<std::string> requestFileName(const std::string& name) {
 }
 
 Result<void> saveRequestFile(const std::string& path, const RequestFile& file) {
-    // A link stays one: what it leads to is replaced.
-    std::error_code code;
-    const auto target = std::filesystem::weakly_canonical(path, code);
-    auto output = OutputFile::toFile(code ? path : target.string());
-    if (!output) {
-        return tl::unexpected<Error>(output.error());
-    }
-    output->keepPermissions();
-    const auto written = output->write(file.text());
-    return written ? output->finish() : written;
+    return saveFile(path, asBytes(file.text()));
 }
 
 Result<void> renameRequestFile(const std::string& from, const std::string& to) {

@@ -1,8 +1,10 @@
 #include "ui/pages/collection_file_editor.h"
 
 #include "core/base/ascii.h"
+#include "core/base/output_file.h"
 #include "core/collections/collection.h"
 #include "core/schema/schema_registry.h"
+#include "ui/models/byte_arrays.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/message_bar.h"
@@ -12,7 +14,6 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -130,10 +131,8 @@ QString CollectionFileEditor::write() const {
                                  .replace(QChar::LineSeparator, lineEnd)
                                  .toUtf8();
     QDir().mkpath(QFileInfo(m_path).path());
-    QSaveFile file(m_path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush() && file.commit()
-               ? QString()
-               : file.errorString();
+    const auto saved = saveFile(m_path.toStdString(), viewOf(bytes));
+    return saved ? QString() : QString::fromStdString(saved.error().text());
 }
 
 void CollectionFileEditor::accept() {

@@ -1,7 +1,9 @@
 #include "ui/pages/timeline_export.h"
 
+#include "core/base/output_file.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
+#include "ui/models/byte_arrays.h"
 #include "ui/timeline/timeline_view.h"
 
 #include <QBuffer>
@@ -9,7 +11,6 @@
 #include <QDateTime>
 #include <QImage>
 #include <QPainter>
-#include <QSaveFile>
 #include <QSvgGenerator>
 #include <QTimeZone>
 
@@ -74,12 +75,8 @@ QByteArray contentOf(TimelineBar::Export kind, TimelineView& view, const Timelin
 
 QString saveTimeline(TimelineBar::Export kind, TimelineView& view, const TimelineSnapshot& timeline,
                      const QString& path) {
-    QSaveFile file(path);
-    const QByteArray content = contentOf(kind, view, timeline);
-    if (file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.flush() && file.commit()) {
-        return {};
-    }
-    return QCoreApplication::translate("TimelineExport", "%1 cannot be written: %2").arg(path, file.errorString());
+    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, view, timeline)));
+    return saved ? QString() : QString::fromStdString(saved.error().text());
 }
 
 QString exportName(TimelineBar::Export kind, const QString& group) {

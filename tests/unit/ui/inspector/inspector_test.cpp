@@ -323,7 +323,7 @@ TEST_F(InspectorTest, BytesAreSavedAsTheyAreShown) {
     said.clear();
     inspector.bytesPane().saveBytesTo(salt, folder.filePath(QStringLiteral("none/salt.bin")));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !said.isEmpty(); }));
-    EXPECT_TRUE(said.contains(QStringLiteral("could not be written"))) << said.toStdString();
+    EXPECT_TRUE(said.contains(QStringLiteral("cannot write"))) << said.toStdString();
 }
 
 }  // namespace
