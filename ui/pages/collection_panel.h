@@ -105,6 +105,7 @@ private:
     void askToReplace(const QString& what);
     void addSaveAs();
     void saveOver();
+    void offerToRevert(const std::shared_ptr<const EditedRequest>& before, const std::string& formBefore);
     using Saved = Result<std::vector<std::string>>;  // what the file cannot say
     void takeSaved(const Saved& saved);
     void readSaved(const std::string& file);

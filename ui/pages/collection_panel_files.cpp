@@ -76,7 +76,33 @@ void CollectionPanel::saveOver() {
         addSaveAs();
         return;
     }
-    takeSaved(m_edited->save(m_edited->path(), *request, m_context.registry()));
+    const auto before = std::make_shared<const EditedRequest>(m_edited->clone());
+    const std::string formBefore = m_formOfFile;
+    const Saved saved = m_edited->save(m_edited->path(), *request, m_context.registry());
+    takeSaved(saved);
+    if (saved && m_edited->text() != before->text()) {
+        offerToRevert(before, formBefore);
+    }
+}
+
+// The form stays as it is: it has an undo of its own.
+void CollectionPanel::offerToRevert(const std::shared_ptr<const EditedRequest>& before, const std::string& formBefore) {
+    if (m_messages->isHidden()) {
+        m_messages->showMessage(StatusKind::Info, tr("%1 is saved.").arg(requestTitle(before->path())));
+    }
+    connect(m_messages->addUndo(), &QPushButton::clicked, this,
+            [this, before, formBefore, saved = std::make_shared<EditedRequest>(m_edited->clone())] {
+                m_messages->clear();
+                if (const auto reverted = saved->revertTo(*before); !reverted) {
+                    tell(reverted.error());
+                    return;
+                }
+                if (m_edited && m_edited->path() == before->path()) {
+                    m_edited = before->clone();
+                    m_formOfFile = formBefore;
+                }
+                readSaved(before->path());
+            });
 }
 
 QString CollectionPanel::folderToSaveIn() {
