@@ -29,6 +29,20 @@ Result<RequestTarget> RequestTarget::parse(std::string_view text) {
     return target;
 }
 
+std::string RequestTarget::toString() const {
+    switch (kind) {
+        case TargetKind::Any:
+            return "any";
+        case TargetKind::Broker:
+            return std::to_string(brokerId);
+        case TargetKind::Controller:
+        case TargetKind::Address:
+            return describe();
+        default:
+            return {};
+    }
+}
+
 std::string RequestTarget::describe() const {
     switch (kind) {
         case TargetKind::Auto:

@@ -33,6 +33,8 @@ struct RequestTarget {
 
     // "auto", "any", "controller", a broker id, HOST:PORT. Errors: InvalidValue.
     static Result<RequestTarget> parse(std::string_view text);
+    // What parse() reads; empty of Auto, and of the kinds that follow from a request.
+    std::string toString() const;
     // "coordinator of group g1", "leader of orders-0", "broker 2", "any broker" …
     std::string describe() const;
 };

@@ -67,6 +67,7 @@ void ConnectionDecoder::requestFrame(std::shared_ptr<const ByteBuffer> frame, co
     exchange.broker = m_facts.broker;
     exchange.token = context.token;
     exchange.internal = context.internal;
+    exchange.annotation = context.annotation;
     exchange.times.queuedNs = context.queuedNs;
     exchange.times.connectNs = context.connectNs;
     exchange.times.sentNs = now.steadyNs;

@@ -32,6 +32,7 @@ struct RequestContext {
     std::int64_t queuedNs = -1;
     std::int64_t connectNs = -1;
     bool watched = false;  // somebody else's request: nobody tells when it is written
+    std::shared_ptr<const ExchangeAnnotation> annotation = {};
 };
 
 // Turns the two byte streams of one connection into exchanges. No sockets, no clock: bytes and times in, exchanges out.

@@ -18,6 +18,7 @@
 namespace brokerscope {
 
 class TopicNames;
+struct ExchangeAnnotation;
 
 enum class ExchangeId : std::uint64_t { None = 0 };  // ascending from 1 in the order of ExchangeStore::append
 enum class ConnectionId : std::uint32_t { None = 0 };
@@ -82,6 +83,7 @@ struct Exchange {
     std::shared_ptr<const FetchSessionState> fetchSession;  // of a Fetch; null: none
     std::shared_ptr<const TopicNames> topicNames;  // of the cluster, those told later included; null: no names known
     std::vector<Diagnostic> notes;                 // about the pairing: out of order, unexpected, fallback …
+    std::shared_ptr<const ExchangeAnnotation> annotation;  // null: nobody said anything
 
     bool internal = false;  // sent by the program for itself (ApiVersions, Metadata, FindCoordinator)
     // The bytes of its secrets were masked before they came here: what they were is not known.

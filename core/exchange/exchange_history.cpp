@@ -60,7 +60,7 @@ Result<void> ExchangeHistory::append(RecordingKind kind, ByteView payload) {
     if (!m_file) {
         return failure(MessageId::FileUnwritable, {m_path, "it is not open any more"});
     }
-    return m_file->append(makeBlock(m_file->marker(), kind, kPayloadVersion, payload));
+    return m_file->append(makeBlock(m_file->marker(), kind, presentVersion(kind), payload));
 }
 
 Result<void> ExchangeHistory::beginRun() {

@@ -1,5 +1,7 @@
 #include "core/exchange/history_feed.h"
 
+#include "core/exchange/exchange_annotation.h"
+
 namespace brokerscope {
 
 HistoryFeed::HistoryFeed(std::shared_ptr<ExchangeHistory> history, const ExchangeQueueLimits& limits,
@@ -14,7 +16,8 @@ HistoryFeed::HistoryFeed(std::shared_ptr<ExchangeHistory> history, const Exchang
     }) {}
 
 void HistoryFeed::record(std::shared_ptr<const Exchange> exchange) {
-    if (!exchange->internal && !m_queue.put(std::move(exchange))) {
+    const bool isRepeat = exchange->annotation != nullptr && exchange->annotation->isRepeat;
+    if (!exchange->internal && !isRepeat && !m_queue.put(std::move(exchange))) {
         m_lost.fetch_add(1, std::memory_order_relaxed);
     }
 }

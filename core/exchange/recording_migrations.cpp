@@ -5,13 +5,24 @@
 #include <algorithm>
 
 namespace brokerscope {
+namespace {
+
+std::pair<const RecordingKind, std::uint16_t> withVersion(RecordingKind kind) {
+    return {kind, presentVersion(kind)};
+}
+
+// The next version adds what a flag announces that was never set before.
+std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
+    return ByteBuffer(payload.begin(), payload.end());
+}
+
+}  // namespace
 
 const RecordingMigrations& RecordingMigrations::own() {
-    static const RecordingMigrations migrations({{RecordingKind::RunHead, kPayloadVersion},
-                                                 {RecordingKind::Exchange, kPayloadVersion},
-                                                 {RecordingKind::Lost, kPayloadVersion},
-                                                 {RecordingKind::RunEnd, kPayloadVersion}},
-                                                {});
+    static const RecordingMigrations migrations({withVersion(RecordingKind::RunHead),
+                                                 withVersion(RecordingKind::Exchange), withVersion(RecordingKind::Lost),
+                                                 withVersion(RecordingKind::RunEnd)},
+                                                {{RecordingKind::Exchange, 1, keptAsItIs}});
     return migrations;
 }
 

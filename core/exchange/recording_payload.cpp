@@ -1,5 +1,6 @@
 #include "core/exchange/recording_payload.h"
 
+#include "core/exchange/exchange_annotation.h"
 #include "core/exchange/recording_fields.h"
 
 #include <algorithm>
@@ -22,8 +23,11 @@ enum ExchangeFlag : std::uint16_t {
     IsInternal = 512,
     HasNoResponseByDesign = 1024,
     MasksRequest = 2048,
-    MasksResponse = 4096
+    MasksResponse = 4096,
+    HasAnnotation = 8192
 };
+
+enum AnnotationMark : std::uint8_t { SkipsApiVersions = 1, IsRepeat = 2, IsPinned = 4 };
 
 // Names in the file of CloseReason, by its numbers.
 constexpr std::array<std::string_view, 10> kReasons{
@@ -96,7 +100,8 @@ std::uint16_t flagsOf(const RecordedExchange& recorded) {
         flag(exchange.failure && exchange.failure->error.where, HasFailurePlace) |
         flag(exchange.request != nullptr, HasRequest) | flag(exchange.response != nullptr, HasResponse) |
         flag(exchange.internal, IsInternal) | flag(exchange.noResponseByDesign, HasNoResponseByDesign) |
-        flag(recorded.isRequestMasked, MasksRequest) | flag(recorded.isResponseMasked, MasksResponse));
+        flag(recorded.isRequestMasked, MasksRequest) | flag(recorded.isResponseMasked, MasksResponse) |
+        flag(exchange.annotation != nullptr, HasAnnotation));
 }
 
 void putFacts(ByteWriter& out, const Exchange& exchange, std::uint16_t flags) {
@@ -150,6 +155,28 @@ void putFrame(ByteWriter& out, const std::shared_ptr<const ByteBuffer>& frame) {
         out.putFixed(frame->size(), 4);
         out.putBytes(*frame);
     }
+}
+
+void putAnnotation(ByteWriter& out, const ExchangeAnnotation& said) {
+    putText(out, said.target);
+    out.putFixed(said.delivery.pace.pieceBytes, 4);
+    out.putFixed(static_cast<std::uint64_t>(said.delivery.pace.pause.count()), 4);
+    out.putByte(static_cast<std::uint8_t>((said.delivery.skipsApiVersions ? SkipsApiVersions : 0) |
+                                          (said.isRepeat ? IsRepeat : 0) | (said.isPinned ? IsPinned : 0)));
+    putText(out, said.note);
+}
+
+ExchangeAnnotation readAnnotation(RecordingFields& fields) {
+    ExchangeAnnotation said;
+    said.target = fields.text();
+    said.delivery.pace.pieceBytes = std::min<std::size_t>(fields.number(4), WritePace::kLargestPiece);
+    said.delivery.pace.pause = std::min(std::chrono::milliseconds(fields.number(4)), WritePace::kLongestPause);
+    const auto marks = fields.number(1);
+    said.delivery.skipsApiVersions = (marks & SkipsApiVersions) != 0;
+    said.isRepeat = (marks & IsRepeat) != 0;
+    said.isPinned = (marks & IsPinned) != 0;
+    said.note = fields.text();
+    return said;
 }
 
 TransportError readFailure(RecordingFields& fields, std::uint16_t flags) {
@@ -273,6 +300,9 @@ ByteBuffer exchangePayload(const RecordedExchange& recorded) {
     putNotes(out, exchange);
     putFrame(out, exchange.request);
     putFrame(out, exchange.response);
+    if (exchange.annotation != nullptr) {
+        putAnnotation(out, *exchange.annotation);
+    }
     return out.finish();
 }
 
@@ -295,6 +325,9 @@ std::optional<RecordedExchange> readExchange(ByteView payload) {
     }
     exchange.request = readFrame(fields, (flags & HasRequest) != 0);
     exchange.response = readFrame(fields, (flags & HasResponse) != 0);
+    if ((flags & HasAnnotation) != 0) {
+        exchange.annotation = std::make_shared<const ExchangeAnnotation>(readAnnotation(fields));
+    }
     exchange.internal = (flags & IsInternal) != 0;
     exchange.noResponseByDesign = (flags & HasNoResponseByDesign) != 0;
     recorded.isRequestMasked = (flags & MasksRequest) != 0;

@@ -8,7 +8,9 @@ namespace brokerscope {
 // and give nothing where the fields do not fit the payload.
 
 // The version of a kind that is written.
-inline constexpr std::uint16_t kPayloadVersion = 1;
+constexpr std::uint16_t presentVersion(RecordingKind kind) {
+    return kind == RecordingKind::Exchange ? 2 : 1;
+}
 
 ByteBuffer runHeadPayload(const RecordingRun& run);
 std::optional<RecordingRun> readRunHead(ByteView payload);
@@ -32,7 +34,7 @@ struct RecordedFacts {
     bool operator==(const RecordedFacts&) const = default;
 };
 inline constexpr std::size_t kRecordedFactsBytes = 18;
-// Of the first kRecordedFactsBytes or more of an exchange.
+// Of the first kRecordedFactsBytes or more of an exchange, which are the same in all versions so far.
 std::optional<RecordedFacts> readFacts(ByteView payload);
 
 // Whether ExchangeSummarizer makes the columns of the exchange again: those of a whole answer to a known request.

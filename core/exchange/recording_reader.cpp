@@ -196,9 +196,7 @@ Result<std::vector<RecordingEntry>> listRecording(std::shared_ptr<const ByteSour
         if (!isExchange) {
             continue;
         }
-        // The beginning of an earlier version is that of another layout.
-        const bool isPresent = block->version == kPayloadVersion;
-        const auto facts = isPresent ? readFacts(block->payload) : RecordedFacts();
+        const auto facts = readFacts(block->payload);
         entries.push_back({block->offset, block->size, runs == 0 ? 0 : runs - 1, facts.value_or(RecordedFacts())});
     }
     return entries;

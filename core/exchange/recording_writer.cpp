@@ -115,7 +115,7 @@ void RecordingWriter::writeLoss() {
 }
 
 Result<void> RecordingWriter::append(RecordingKind kind, ByteView payload) {
-    const auto appended = m_file.append(makeBlock(m_file.marker(), kind, kPayloadVersion, payload));
+    const auto appended = m_file.append(makeBlock(m_file.marker(), kind, presentVersion(kind), payload));
     const std::lock_guard lock(m_mutex);
     m_status.bytes = m_file.size();
     return appended;

@@ -11,6 +11,8 @@
 
 namespace brokerscope {
 
+struct ExchangeAnnotation;
+
 // A request for a connection. `token` is the caller's number for it, above 0 and used once.
 struct OutgoingRequest {
     std::uint64_t token = 0;
@@ -22,6 +24,7 @@ struct OutgoingRequest {
     std::int64_t patienceMs = 0;
     WritePace pace = {};
     bool isFollowed = false;  // goes out in one write with the next request, which must follow at once
+    std::shared_ptr<const ExchangeAnnotation> annotation = {};  // for its exchange
 };
 
 enum class TimerId : std::uint64_t { Connect = 0, Pause = UINT64_MAX };  // others are the tokens of requests

@@ -179,8 +179,13 @@ void ConnectionMachine::write(Queued queued) {
     const bool waited = queued.queuedNs < m_openedNs + m_connectNs;
     const bool isFirstWanted = !request.internal && !std::exchange(m_hasWanted, m_hasWanted || !request.internal);
     const bool tellsConnecting = m_connectNs >= 0 && (waited || isFirstWanted);
-    m_decoder->requestFrame(
-        request.frame, {request.token, request.internal, queued.queuedNs, tellsConnecting ? m_connectNs : -1}, m_now);
+    m_decoder->requestFrame(request.frame,
+                            {.token = request.token,
+                             .internal = request.internal,
+                             .queuedNs = queued.queuedNs,
+                             .connectNs = tellsConnecting ? m_connectNs : -1,
+                             .annotation = request.annotation},
+                            m_now);
     apply(std::move(output), request.pace, request.isFollowed);
     deliverFinished();
 }

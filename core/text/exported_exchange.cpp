@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
+#include "core/exchange/exchange_annotation.h"
 #include "core/text/captured_json.h"
 #include "core/text/exchange_hex.h"
 #include "core/text/json_object.h"
@@ -47,6 +48,10 @@ std::string exchangeJsonLine(const ExchangeReading& reading, const ExportedExcha
         addCapturedJson(object, reading, exported.captured, shownExchange(reading, exported.captured));
         object.add("run", std::uint64_t{exported.run} + 1);
         object.add("internal", exchange.internal);
+        if (const auto& said = exchange.annotation; said != nullptr && (said->isPinned || !said->note.empty())) {
+            object.add("pinned", said->isPinned);
+            object.add("note", said->note);
+        }
         object.addJson("masked", maskedJson(exported));
         addFrameHex(object, "requestHex", exchange.request);
         addFrameHex(object, "responseHex", exchange.response);

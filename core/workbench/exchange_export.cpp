@@ -44,7 +44,7 @@ template <typename Append, typename Told>
 Result<void> eachBlock(const ExchangeExport& what, const Append& append, const Told& told) {
     const RecordingMarker marker = newMarker();
     const auto block = [&](RecordingKind kind, const ByteBuffer& payload) {
-        return append(makeBlock(marker, kind, kPayloadVersion, payload));
+        return append(makeBlock(marker, kind, presentVersion(kind), payload));
     };
     Result<void> written = append(makeRecordingHead(marker));
     if (written) {

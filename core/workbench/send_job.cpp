@@ -6,6 +6,7 @@
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/exchange_annotation.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
@@ -32,6 +33,13 @@ Overloaded(Alternatives...) -> Overloaded<Alternatives...>;
 std::string listedText(const ApiUsability& api) {
     return api.advertised.isEmpty() ? std::string("the broker does not list the API")
                                     : "the broker lists " + api.advertised.toString();
+}
+
+std::shared_ptr<const ExchangeAnnotation> annotationOf(const SendRequest& request) {
+    ExchangeAnnotation said{request.target.toString(), request.delivery, request.isRepeat};
+    return request.isInternal || said == ExchangeAnnotation()
+               ? nullptr
+               : std::make_shared<const ExchangeAnnotation>(std::move(said));
 }
 
 }  // namespace
@@ -420,6 +428,7 @@ void SendJob::sendFrame() {
         request.frame = frame;
         request.ownCorrelationId = !m_frame.correlationIdGiven && frame->size() >= kFrameHeadBytes;
         request.internal = m_request.isInternal;
+        request.annotation = annotationOf(m_request);
         request.deadlineNs = m_deadlineNs;
         request.patienceMs = m_timeoutMs;
         request.pace = m_request.delivery.pace;

@@ -42,6 +42,7 @@ struct SendRequest {
     std::optional<std::chrono::milliseconds> coordinatorPatience;
     Delivery delivery = {};
     bool isInternal = false;  // as Exchange::internal: greyed in lists, and in no history
+    bool isRepeat = false;    // as ExchangeAnnotation::isRepeat
 };
 
 // What came of a request that was sent. `exchange->failure` says why there is no answer; `exchange->noResponseByDesign`

@@ -10,12 +10,16 @@
 #include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
+#include "ui/pages/delivery_bar.h"
 #include "ui/pages/history_model.h"
 #include "ui/pages/history_panel.h"
+#include "ui/pages/repeat_window.h"
 #include "ui/pages/replay_model.h"
 #include "ui/pages/replay_window.h"
 #include "ui/pages/request_history.h"
+#include "ui/pages/request_tools.h"
 #include "ui/pages/response_panel.h"
+#include "ui/pages/target_box.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/pages/traffic_sources.h"
@@ -29,6 +33,7 @@
 #include <QTest>
 #include <QTreeView>
 
+#include <QSpinBox>
 #include <filesystem>
 #include <fstream>
 #include <gtest/gtest.h>
@@ -101,6 +106,96 @@ TEST_F(KeptRequests, WhatWasSentIsFoundAgainInAnotherRun) {
     EXPECT_TRUE(later.response().inspector().titleBar().facts().startsWith(QStringLiteral("sent ")))
         << later.response().inspector().titleBar().facts().toStdString();
     picture(QStringLiteral("history"), tomorrow);
+}
+
+TEST_F(KeptRequests, TheHistoryBringsBackWhereAndHowARequestWentAndNoneOfItsRepeats) {
+    ComposePage& page = m_window.compose();
+    page.history().open(path("history.bsrec"));
+    ASSERT_TRUE(waitUntil([&] { return page.history().file() != nullptr; }));
+    compose(api_key::kMetadata, 12);
+    page.tools().askToRepeat();
+    RepeatWindow& repeats = page.tools().repeat();
+    repeats.times().setValue(5);
+    repeats.startOrStop();
+    ASSERT_TRUE(waitUntil([&] { return !repeats.isRunning(); }));
+    const Delivery inPieces{{9, std::chrono::milliseconds(1)}, true};
+    page.tools().delivery().showDelivery(inPieces);
+    page.target().setValue(QStringLiteral("controller"));
+    const auto last = sendAndWait();
+    ASSERT_NE(last, nullptr);
+    page.tools().delivery().showDelivery({});
+    page.target().setValue(QStringLiteral("any"));
+
+    TrafficPage& traffic = m_window.traffic();
+    traffic.model().setShowInternal(false);
+    EXPECT_TRUE(waitUntil([&] { return traffic.model().rowCount() == 6; })) << "repeats are the user's own";
+    HistoryPanel& panel = page.historyPanel();
+    ASSERT_TRUE(waitUntil([&] { return panel.model().rowCount() == 2; }));
+    QSignalSpy opened(&page, &ComposePage::exchangeOpened);
+    panel.list().setCurrentIndex(panel.model().index(0));
+    panel.openChosen();
+    ASSERT_TRUE(opened.wait());
+    EXPECT_EQ(page.target().value(), QStringLiteral("controller"));
+    EXPECT_EQ(page.tools().delivery().delivery(), inPieces);
+}
+
+TEST_F(KeptRequests, SavingOverAFileIsTakenBackUnlessThatHasChangedSince) {
+    const std::string before = "api: Metadata\nversion: 12\n\n{\"topics\": []}  // none\n";
+    write("one.request", before);
+    const auto text = [this] {
+        std::ifstream file(m_folder / "one.request");
+        return std::string(std::istreambuf_iterator<char>(file), {});
+    };
+    ComposePage& page = m_window.compose();
+    CollectionPanel& panel = page.collection();
+    page.showCollection();
+    panel.open(path(""));
+    ASSERT_TRUE(waitUntil([&] { return !panel.isReading() && panel.model().rowCount() == 1; }));
+    panel.tree().setCurrentIndex(panel.model().indexOf(fileOf("one.request")));
+    panel.openChosen();
+    ASSERT_TRUE(waitUntil([&] { return page.version() == 12 && !panel.isReading(); }));
+    const auto save = [&] {
+        panel.save();
+        return waitUntil([&] { return !panel.isReading(); }) && text() != before;
+    };
+    page.setVersion(9);
+    ASSERT_TRUE(save());
+    ASSERT_TRUE(MessageBar::undoAround(&panel));
+    EXPECT_EQ(text(), before);
+    EXPECT_EQ(page.version(), 9) << "the form is as it was left";
+    ASSERT_TRUE(save());
+    write("one.request", "api: ApiVersions\n");
+    ASSERT_TRUE(MessageBar::undoAround(&panel));
+    EXPECT_EQ(panel.messages().kind(), StatusKind::Error);
+    EXPECT_EQ(text(), "api: ApiVersions\n");
+}
+
+TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
+    compose(api_key::kMetadata, 12);
+    const auto sent = sendAndWait();
+    ASSERT_NE(sent, nullptr);
+    TrafficPage& traffic = m_window.traffic();
+    TrafficModel& rows = traffic.model();
+    ASSERT_TRUE(waitUntil([&] { return rows.indexOf(sent->id).isValid(); }));
+    rows.setPinned(rows.indexOf(sent->id), true);
+    rows.setNote(rows.indexOf(sent->id), QStringLiteral("here it begins"));
+    const auto saveAndOpen = [&](const char* name) {
+        traffic.exportShown(ExchangeForm::Recording, path(name));
+        EXPECT_TRUE(waitUntil([&] {
+            return traffic.messages().kind() == StatusKind::Ok && traffic.messages().cause().contains(path(name));
+        }));
+        traffic.openCapture(path(name));
+        EXPECT_TRUE(waitUntil([&] { return !traffic.sources().isReading() && rows.waitingCount() == 0; }));
+    };
+    saveAndOpen("marked.bsrec");
+    traffic.setFilterText(QStringLiteral("api:Produce"));
+    ASSERT_TRUE(waitUntil([&] { return rows.waitingCount() == 0 && rows.rowCount() == 1; })) << "a pinned one stays";
+    const QModelIndex marked = rows.index(0, TrafficModel::SummaryColumn);
+    EXPECT_TRUE(marked.data().toString().contains(u"here it begins"));
+    rows.setNote(marked, {});
+    saveAndOpen("pinned.bsrec");
+    ASSERT_EQ(rows.rowCount(), 1);
+    EXPECT_FALSE(rows.index(0, TrafficModel::SummaryColumn).data().toString().contains(u"here it begins"));
 }
 
 TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {

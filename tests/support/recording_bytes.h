@@ -55,7 +55,7 @@ inline ByteBuffer recordingOf(const std::vector<Exchange>& exchanges, const Reco
     constexpr RecordingMarker kMarker{'t', 'e', 's', 't', 'm', 'a', 'r', 'k'};
     ByteBuffer file = makeRecordingHead(kMarker);
     const auto add = [&](RecordingKind kind, ByteView payload) {
-        const ByteBuffer block = makeBlock(kMarker, kind, kPayloadVersion, payload);
+        const ByteBuffer block = makeBlock(kMarker, kind, presentVersion(kind), payload);
         file.insert(file.end(), block.begin(), block.end());
     };
     add(RecordingKind::RunHead, runHeadPayload(run));

@@ -1,5 +1,6 @@
 #include "ui/pages/compose_page.h"
 
+#include "core/exchange/exchange_annotation.h"
 #include "core/schema/api_keys.h"
 #include "ui/models/pool_work.h"
 #include "ui/models/value_format.h"
@@ -346,6 +347,9 @@ void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) 
 
 void ComposePage::restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked) {
     openFrame(exchange, [this, exchange, isMasked](const OpenedRequest& opened) {
+        // Only here: the target of somebody's recording is of another cluster.
+        const std::string target = exchange->annotation != nullptr ? exchange->annotation->target : std::string();
+        m_header->target().setValue(QString::fromStdString(target.empty() ? "auto" : target));
         const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
         m_response->showResult({exchange, opened.tree, opened.response, broker, {}, {}},
                                tr("sent %1").arg(historyTimeText(exchange->times.wallMs)));
@@ -381,7 +385,7 @@ void ComposePage::takeRequest(const Exchange& exchange, const OpenedRequest& ope
         chooseApi(*exchange.apiKey);
     }
     m_opening = nullptr;
-    m_tools->delivery().showDelivery({});  // exchanges keep bytes alone
+    m_tools->delivery().showDelivery(exchange.annotation != nullptr ? exchange.annotation->delivery : Delivery());
     if (opened.drafts) {
         replaceDrafts(std::move(*opened.drafts), opened.tree->layouts.back()->version);
     } else {

@@ -51,7 +51,7 @@ public:
     // exchangeOpened follows when the frame has been read.
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
     void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
-    // The same with the answer that it got. `isMasked`: secrets of the request are '*', which is said.
+    // The same with its target and the answer that it got. `isMasked`: secrets of the request are '*', which is said.
     void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
 
     // In the place of what is being made of its API; `origin` stands where the answer will.

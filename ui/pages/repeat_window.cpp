@@ -48,7 +48,7 @@ std::size_t RepeatWindow::inFlight() const {
 
 SendRequest RepeatWindow::request(std::size_t number) const {
     SendRequest made = requestAt(wanted().request.version);
-    made.isInternal = number > 0;
+    made.isRepeat = number > 0;
     return made;
 }
 

@@ -132,6 +132,7 @@ void TrafficModel::lookAtSome() {
         if (!rows.empty()) {
             m_last = rows.back()->id;
         }
+        m_marks.adopt(rows);
         m_digests->read(rows);
         std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found),
                      [this](const Row& row) { return matches(*row); });
@@ -153,6 +154,7 @@ void TrafficModel::askFilter() {
     if (rows.empty()) {
         return;
     }
+    m_marks.adopt(rows);
     m_digests->read(rows);
     std::vector<std::string> texts(rows.size());
     if (m_filter.looksAtRow) {
@@ -365,6 +367,12 @@ std::vector<std::shared_ptr<const Exchange>> TrafficModel::shown() const {
     if (m_isGrouped) {
         std::ranges::sort(rows, {}, &Exchange::id);
     }
+    return rows;
+}
+
+std::vector<std::shared_ptr<const Exchange>> TrafficModel::shownWithMarks() const {
+    std::vector<Row> rows = shown();
+    std::ranges::transform(rows, rows.begin(), std::bind_front(&TrafficMarks::putOn, &m_marks));
     return rows;
 }
 

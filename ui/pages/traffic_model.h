@@ -67,7 +67,8 @@ public:
     void setShowInternal(bool show);
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
     bool isGrouped() const { return m_isGrouped; }
-    // Marks stay with their store as long as it is open. A note stands before the summary; empty: none.
+    // Marks stay with their store as long as it is open; a recording brings its own. A note stands before the summary;
+    // empty: none.
     void setPinned(const QModelIndex& index, bool pinned);
     void setNote(const QModelIndex& index, const QString& note);
     QString note(ExchangeId id) const;
@@ -76,6 +77,7 @@ public:
 
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
     std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, oldest first
+    std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
     QModelIndex indexOf(ExchangeId id) const;                                  // invalid where it is not shown
     std::uint64_t hiddenCount() const;                                         // kept and looked at, but not shown
     std::uint64_t waitingCount() const;                                        // kept, but not looked at yet

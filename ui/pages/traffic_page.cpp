@@ -112,8 +112,8 @@ void TrafficPage::showSource() {
 
 QWidget* TrafficPage::makeBar() {
     auto* bar = new QWidget(this);
-    m_filter = new FilterField(tr("Filter: api:Fetch version>=12 error!=NONE, any text…"),
-                               trafficVocabulary(m_context.registry()), bar);
+    m_filter =
+        new FilterField(tr("Filter: api:Fetch error!=NONE, any text…"), trafficVocabulary(m_context.registry()), bar);
     followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
     m_internal = new QCheckBox(tr("internal ones"), bar);
     m_internal->setChecked(true);
@@ -188,7 +188,7 @@ void TrafficPage::askForExportForm() {
 
 void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
     const bool isStarted = m_exporter->start(
-        {m_model->shown(), form, &m_context.registry(), m_context.limits(), m_withSecrets->isChecked()}, path);
+        {m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), m_withSecrets->isChecked()}, path);
     if (!isStarted) {
         m_messages->showMessage(StatusKind::Info, tr("Another file is being written."), tr("Wait for its end."));
     }

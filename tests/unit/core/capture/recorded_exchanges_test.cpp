@@ -15,7 +15,7 @@ using namespace testing;
 constexpr RecordingMarker kKeptMarker{7, 7, 7, 7, 7, 7, 7, 1};
 
 void addTo(ByteBuffer& file, RecordingKind kind, ByteView payload) {
-    const ByteBuffer block = makeBlock(kKeptMarker, kind, kPayloadVersion, payload);
+    const ByteBuffer block = makeBlock(kKeptMarker, kind, presentVersion(kind), payload);
     file.insert(file.end(), block.begin(), block.end());
 }
 

@@ -1,6 +1,7 @@
 #include "core/exchange/recording_payload.h"
 
 #include "core/base/hex.h"
+#include "core/exchange/exchange_annotation.h"
 #include "tests/support/exchange_text.h"
 
 #include <gtest/gtest.h>
@@ -38,6 +39,8 @@ RecordedExchange fullExchange() {
     exchange.failure =
         TransportError{{MessageId::ConnectionClosed, {"a:1", "why"}, ByteSpan{BufferId::Main, 0, 2}, "p"},
                        CloseCause{CloseReason::RefusedVersion, "the sentence", "the line of the log"}};
+    exchange.annotation = std::make_shared<const ExchangeAnnotation>(
+        ExchangeAnnotation{"b:2", {{7, std::chrono::milliseconds(20)}, true}, true, true, "ähm"});
     recorded.isRequestMasked = true;
     return recorded;
 }
@@ -47,6 +50,8 @@ TEST(RecordingPayload, AnExchangeComesBackWithEveryField) {
     const auto read = readExchange(exchangePayload(recorded));
     ASSERT_TRUE(read);
     EXPECT_EQ(exchangeText(read->exchange), exchangeText(recorded.exchange));
+    ASSERT_NE(read->exchange.annotation, nullptr);
+    EXPECT_EQ(*read->exchange.annotation, *recorded.exchange.annotation);
     EXPECT_TRUE(read->isRequestMasked);
     EXPECT_FALSE(read->isResponseMasked);
     const auto facts = readFacts(ByteView(exchangePayload(recorded)).first(kRecordedFactsBytes));
@@ -62,6 +67,7 @@ TEST(RecordingPayload, WhatAnExchangeLacksIsLackedAgain) {
     EXPECT_EQ(read->exchange.request, nullptr);
     EXPECT_TRUE(read->exchange.saslMechanism);
     EXPECT_FALSE(read->exchange.apiKey);
+    EXPECT_EQ(read->exchange.annotation, nullptr);
 }
 
 TEST(RecordingPayload, EveryReasonOfACloseHasAName) {

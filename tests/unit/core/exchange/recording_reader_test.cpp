@@ -13,8 +13,8 @@ constexpr RecordingMarker kRunMarker{'r', 'u', 'n', 0, 1, 2, 3, 4};
 
 class RecordedFile {
 public:
-    RecordedFile& add(RecordingKind kind, ByteView payload, std::uint16_t version = kPayloadVersion) {
-        const ByteBuffer block = makeBlock(kRunMarker, kind, version, payload);
+    RecordedFile& add(RecordingKind kind, ByteView payload, std::optional<std::uint16_t> version = {}) {
+        const ByteBuffer block = makeBlock(kRunMarker, kind, version.value_or(presentVersion(kind)), payload);
         bytes.insert(bytes.end(), block.begin(), block.end());
         return *this;
     }
@@ -160,7 +160,8 @@ TEST(RecordingReader, AListFindsWhatWasAddedBehindATornBlock) {
     run.apiVersions(2);
     RecordedFile file;
     file.add(runOf("1"));
-    const ByteBuffer torn = makeBlock(kRunMarker, RecordingKind::Exchange, kPayloadVersion, ByteBuffer(700, 1));
+    const ByteBuffer torn =
+        makeBlock(kRunMarker, RecordingKind::Exchange, presentVersion(RecordingKind::Exchange), ByteBuffer(700, 1));
     file.bytes.insert(file.bytes.end(), torn.begin(), torn.begin() + 100);
     for (int i = 0; i < 5; ++i) {
         file.add(runOf("2")).add(run.exchanges);
@@ -190,7 +191,8 @@ std::optional<ByteBuffer> addFlags(ByteView payload) {
 
 TEST(RecordingMigrations, EarlierVersionsAreReadStepByStep) {
     const RecordingMigrations migrations(
-        {{RecordingKind::RunHead, std::uint16_t{12}}, {RecordingKind::Exchange, kPayloadVersion}},
+        {{RecordingKind::RunHead, std::uint16_t{12}},
+         {RecordingKind::Exchange, presentVersion(RecordingKind::Exchange)}},
         {{RecordingKind::RunHead, 10, addFlags}, {RecordingKind::RunHead, 11, addAddresses}});
     RecordingOptions options;
     options.migrations = &migrations;
@@ -236,8 +238,29 @@ TEST(RecordingMigrations, WhatNoStepLeadsFromIsNotKnown) {
     EXPECT_FALSE(migrations.toPresent({0, 0, RecordingKind::RunHead, 11, {1, 2}}));
     for (const auto kind :
          {RecordingKind::RunHead, RecordingKind::Exchange, RecordingKind::Lost, RecordingKind::RunEnd}) {
-        EXPECT_TRUE(RecordingMigrations::own().knows(kind, kPayloadVersion));
+        EXPECT_TRUE(RecordingMigrations::own().knows(kind, presentVersion(kind)));
     }
+}
+
+// As bscope wrote it of a SaslHandshake that a broker refused.
+TEST(RecordingMigrations, AFileWithExchangesOfVersion1IsRead) {
+    const ByteBuffer file = *fromHex(
+        "b54253520d0a1a0a00010000553ebdf24412647fb03f9f47553ebdf24412647f000100010000002e7f4f886f00000005302e312e3000"
+        "0001a2af2f5ac300000000010000000f3132372e302e302e313a3237333630000000000046fb1116553ebdf24412647f000200010000"
+        "00a6cf659e80000001a2af2f5ad1000000010011000101870000000000000001000000010000000000000001ffffffff6ae000000009"
+        "3132372e302e302e3100000bdfe5ff62d600000bdfe5ff62d600000bdfe603c88000000bdfe631919700000bdfe63191970000000000"
+        "105385000000000000000000000000000000000000001700000013001100010000000100066273636f70650001580000000e0000000a"
+        "00000001002200000000b0e93893553ebdf24412647f00040001000000102e3797e000000000000000010000000000000000b64e4ca2");
+    const ReadRecording read = readRecording(file);
+    EXPECT_TRUE(read.remarks.empty());
+    ASSERT_EQ(read.exchanges.size(), 1u);
+    const Exchange& exchange = read.exchanges.front().exchange;
+    EXPECT_EQ(exchange.responseBytes(), 14u);
+    EXPECT_FALSE(exchange.errors.isEmpty());
+    EXPECT_EQ(exchange.annotation, nullptr);
+    const auto entries = listRecording(std::make_shared<MemoryByteSource>(file));
+    ASSERT_TRUE(entries && entries->size() == 1);
+    EXPECT_EQ(entries->front().facts.apiKey, 17);
 }
 
 }  // namespace
