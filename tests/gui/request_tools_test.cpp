@@ -401,6 +401,14 @@ TEST_F(ToolsOfARequest, TheQuestionNamesATopicThatIsGivenByItsId) {
     EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
 }
 
+TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
+    compose(m_window.registry().apiByName("DeleteGroups")->key, 2);
+    m_page.send();
+    DraftModel& draft = m_page.draft();
+    ASSERT_TRUE(draft.addLines(draft.indexOfPath(QStringLiteral("groupsNames")), QStringLiteral("payments")));
+    EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("payments"));
+}
+
 TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {
     compose(api_key::kApiVersions, 3);
     auto* hex = m_page.request().findChild<HexView*>();

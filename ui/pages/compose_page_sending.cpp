@@ -174,6 +174,13 @@ void ComposePage::askBeforeChange(int apiKey) {
             send();
         }
     });
+    const auto follow = [this, question = m_messages->cause()] {
+        if (m_messages->cause() == question) {
+            m_messages->setNextStep(whatIsChanged());
+        }
+    };
+    connect(&m_draft, &DraftModel::draftChanged, sure, follow);
+    connect(m_request, &RequestPane::bytesEdited, sure, follow);
     nameBrokerInQuestion(*sure);
 }
 

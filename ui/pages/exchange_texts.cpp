@@ -125,7 +125,8 @@ QString summaryBesideError(const SchemaRegistry& registry, const Exchange& excha
     if (exchange.failure || exchange.errors.findings.empty()) {
         return summaryText(registry, exchange);
     }
-    const QString path = QString::fromStdString(exchange.errors.findings.front().path);
+    const std::string& field = exchange.errors.findings.front().path;
+    const QString path = field == "errorCode" ? Exchanges::tr("refused as a whole") : QString::fromStdString(field);
     return exchange.notes.empty()
                ? path
                : QStringLiteral("%1 · %2").arg(path, QString::fromStdString(exchange.notes.front().text()));
