@@ -14,6 +14,10 @@
 #include "ui/pages/groups_page.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/response_panel.h"
+#include "ui/pages/statistics_window.h"
+#include "ui/pages/traffic_page.h"
+#include "ui/pages/traffic_tools.h"
+#include "ui/shell/status_line.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -21,6 +25,8 @@
 #include <QThreadPool>
 #include <QTimer>
 
+#include <QTableView>
+#include <QToolButton>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -114,6 +120,30 @@ TEST_F(Inspecting, TheAnswersOfTwoVersionsAreCompared) {
     ASSERT_EQ(sendAndWait()->apiVersion, 13);
     press(Qt::Key_M, Qt::ShiftModifier);
     EXPECT_TRUE(comparedFields().contains(QStringLiteral("errorCode"))) << "which version 13 has added";
+}
+
+// Results come by the event loop, which does not run between asking and cancelling.
+TEST_F(Inspecting, ComparingAndCountingAreCancelledFromTheStatusLine) {
+    const auto cancel = [this](const char16_t* activity) {
+        for (QToolButton* job : m_window.statusLine().findChildren<QToolButton*>()) {
+            if (job->text().startsWith(QStringView(activity)) && !job->isHidden()) {
+                job->click();
+                QThreadPool::globalInstance()->waitForDone();
+                QCoreApplication::processEvents();
+                return job->isHidden();
+            }
+        }
+        return false;
+    };
+    ComparisonView& comparison = m_window.comparison().view();
+    comparison.compare({{}, m_request.bytes().document()}, {{}, m_answer.document()});
+    EXPECT_TRUE(cancel(u"comparing"));
+    EXPECT_TRUE(comparison.facts().startsWith(u"cancelled"));
+    EXPECT_EQ(comparison.model().rowCount(), 0);
+
+    m_window.traffic().tools().showStatistics();
+    EXPECT_TRUE(cancel(u"counting"));
+    EXPECT_EQ(m_window.traffic().tools().statistics().table().model()->rowCount(), 0);
 }
 
 TEST_F(Inspecting, RowsAndOffsetsAreChosenAndBytesCopied) {

@@ -7,6 +7,7 @@
 #include "ui/models/open_document.h"
 #include "ui/models/value_format.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/job_board.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
@@ -104,6 +105,11 @@ void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
         side.bytes->setTitle(side.message.title);
     }
     m_bar->setFacts(tr("comparing…"));
+    tellJob(*this, tr("comparing messages"), [this] {
+        m_work.cancel();
+        tellJob(*this, {});
+        m_bar->setFacts(tr("cancelled: nothing is known of differences"));
+    });
     m_work.start(
         this,
         [before = m_sides[0].message.document->message(), after = m_sides[1].message.document->message()](
@@ -112,6 +118,7 @@ void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
 }
 
 void ComparisonView::take(TreeDifferences found) {
+    tellJob(*this, {});
     const QString count = countText(found.differences.size(), tr("difference"), tr("differences"));
     const QString said = found.differences.empty() ? tr("both say the same")
                          : found.isCut             ? tr("the first %1").arg(count)

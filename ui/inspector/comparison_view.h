@@ -30,7 +30,7 @@ struct ComparedMessage {
 
 // Two messages side by side: a table of what they say differently, and the bytes of both with what differs marked. A
 // row selects its field on both sides; a byte selects its row, and the field of the same path on the other side.
-// Comparing runs on a thread of the pool. GUI thread.
+// Comparing runs on a thread of the pool, as a job of the window. GUI thread.
 class ComparisonView : public QWidget {
     Q_OBJECT
 

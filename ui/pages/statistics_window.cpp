@@ -6,6 +6,7 @@
 #include "ui/pages/traffic_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/first_size.h"
+#include "ui/widgets/job_board.h"
 #include "ui/widgets/text_table.h"
 
 #include <QHeaderView>
@@ -23,10 +24,14 @@ namespace {
 constexpr QSize kStatisticsSize(940, 660);
 
 StatisticsWindow::Lines linesByApi(const SchemaRegistry& registry,
-                                   const std::vector<std::shared_ptr<const Exchange>>& exchanges) {
+                                   const std::vector<std::shared_ptr<const Exchange>>& exchanges,
+                                   const CancelToken& cancel) {
     StatisticsWindow::Lines lines{{StatisticsWindow::tr("All"), {}}};
     std::map<std::optional<std::int16_t>, std::size_t> places;
     for (const auto& exchange : exchanges) {
+        if (cancel.isCancelled()) {
+            return {};
+        }
         const auto [place, isNew] = places.try_emplace(exchange->apiKey, lines.size());
         if (isNew) {
             lines.emplace_back(exchange->apiKey ? apiText(registry, *exchange) : StatisticsWindow::tr("no API"),
@@ -79,15 +84,21 @@ void StatisticsWindow::count() {
     const auto left = static_cast<std::int64_t>(m_model.hiddenCount() + m_model.waitingCount());
     m_panel->setRemark(left == 0 ? tr("of what the list shows")
                                  : tr("of what the list shows; %1 others are not counted").arg(grouped(left)));
+    tellJob(*this, tr("counting exchanges"), [this] {
+        m_counting.cancel();
+        tellJob(*this, {});
+        m_panel->setRemark(m_lines != nullptr ? tr("cancelled: as it was counted before") : tr("cancelled"));
+    });
     m_counting.start(
         this,
-        [&registry = m_registry, shown = m_model.shown()](const CancelToken&) {
-            return std::make_shared<const Lines>(linesByApi(registry, shown));
+        [&registry = m_registry, shown = m_model.shown()](const CancelToken& cancel) {
+            return std::make_shared<const Lines>(linesByApi(registry, shown, cancel));
         },
         [this](const std::shared_ptr<const Lines>& lines) { showLines(lines); });
 }
 
 void StatisticsWindow::showLines(std::shared_ptr<const Lines> lines) {
+    tellJob(*this, {});
     m_rows->setRowCount(0);
     m_lines = std::move(lines);
     for (const auto& [name, sum] : *m_lines) {

@@ -18,8 +18,8 @@ class TitledPanel;
 class TrafficModel;
 
 // What the rows of Traffic amount to, together and by API, the most frequent first; below, the latencies of the chosen
-// line. Counted on a thread of the pool when it is asked for. A window of its own. GUI thread. The model must outlive
-// it, the registry also the work of the pool.
+// line. Counted on a thread of the pool when it is asked for, as a job of the main window. A window of its own. GUI
+// thread. The model must outlive it, the registry also the work of the pool.
 class StatisticsWindow : public QWidget {
     Q_OBJECT
 
