@@ -39,7 +39,8 @@ ApiPanel::ApiPanel(const SchemaRegistry& registry, QWidget* parent)
 }
 
 void ApiPanel::setUpFilter() {
-    m_filter = new SearchField(tr("Filter by name, key or field…"), this);
+    m_filter = new SearchField(tr("Name, key or field…"), this);
+    m_filter->setAccessibleName(tr("Filter the APIs by name, key or field"));
     connect(m_filter, &QLineEdit::textChanged, this,
             [this](const QString& text) { keepChoice([this, &text] { m_filtered->setFilterText(text); }); });
     connect(m_filter, &SearchField::resultsWanted, this, &ApiPanel::goToList);

@@ -30,6 +30,7 @@
 #include "ui/pages/traffic_model.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/pages/traffic_sources.h"
+#include "ui/shell/cut_texts.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
@@ -456,7 +457,11 @@ void PictureTour::chooseTopicRow(int row) {
 
 void PictureTour::next() {
     if (m_step == m_steps.size()) {
-        Q_EMIT finished(0);
+        if (m_cut.isEmpty()) {
+            Q_EMIT finished(0);
+        } else {
+            fail(tr("Texts are cut:\n%1").arg(m_cut.join(u'\n')));
+        }
         return;
     }
     m_steps[m_step].prepare();
@@ -466,6 +471,9 @@ void PictureTour::next() {
         if (!file.isEmpty() && !shown->grab().save(file)) {
             fail(tr("The picture %1 could not be saved.").arg(file));
             return;
+        }
+        for (const QString& text : file.isEmpty() ? QStringList() : cutTexts(*shown->window())) {
+            m_cut.append(tr("%1: “%2”").arg(file, text));
         }
         ++m_step;
         next();

@@ -21,7 +21,7 @@ class MainWindow;
 // Saves pictures of every page in light and dark, made on the broker that the window connects to:
 // DIR/<scene>-<theme>.png. The scenes show what users meet: each page, an answer, an error, a request that is refused,
 // a request that changes the cluster, edited bytes, records, files (those that are given, else what the run itself has
-// fetched), and the first start. GUI thread; the window must outlive it.
+// fetched), and the first start. It fails in the end where a text was cut. GUI thread; the window must outlive it.
 class PictureTour : public QObject {
     Q_OBJECT
 
@@ -84,6 +84,7 @@ private:
     QStringList m_files;
     std::vector<Step> m_steps;
     std::size_t m_step = 0;
+    QStringList m_cut;  // texts, each with its picture
     ComparedMessage m_compared;
     PictureSamples m_samples;
     QTemporaryDir m_folder;  // of history, collection and profiles

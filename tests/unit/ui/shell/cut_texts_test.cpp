@@ -1,0 +1,40 @@
+#include "ui/shell/cut_texts.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTableWidget>
+
+#include <gtest/gtest.h>
+
+namespace brokerscope {
+namespace {
+
+TEST(CutTexts, AreThoseWithoutRoomOrBeyondTheirParent) {
+    QWidget window;
+    window.resize(600, 400);
+    auto* field = new QLineEdit(&window);
+    field->setPlaceholderText(QStringLiteral("a hint in a field"));
+    auto* table = new QTableWidget(0, 1, &window);
+    table->setHorizontalHeaderLabels({QStringLiteral("a title of a column")});
+    table->setColumnWidth(0, 300);
+    auto* label = new QLabel(QStringLiteral("a label"), &window);
+    const QList<QWidget*> parts{label, new QPushButton(QStringLiteral("a button"), &window), field};
+    for (QWidget* part : parts) {
+        part->resize(300, 30);
+    }
+    window.show();
+    EXPECT_TRUE(cutTexts(window).isEmpty());
+    label->move(500, 0);
+    EXPECT_EQ(cutTexts(window), QStringList{label->text()});
+    label->move(0, 0);
+    for (QWidget* part : parts) {
+        part->resize(20, 30);
+    }
+    table->setColumnWidth(0, 40);
+    EXPECT_EQ(cutTexts(window).join(u'|').toStdString(), "a label|a button|a hint in a field|a title of a column");
+}
+
+}  // namespace
+}  // namespace brokerscope

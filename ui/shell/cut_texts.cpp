@@ -1,0 +1,94 @@
+#include "ui/shell/cut_texts.h"
+
+#include <QAbstractButton>
+#include <QAbstractScrollArea>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QToolButton>
+
+namespace brokerscope {
+namespace {
+
+// By a parent that is too small.
+bool isClipped(const QWidget& widget) {
+    for (const QWidget* above = &widget; !above->isWindow();) {
+        above = above->parentWidget();
+        if (qobject_cast<const QAbstractScrollArea*>(above->parentWidget()) != nullptr) {
+            return false;
+        }
+        if (!above->rect().contains(QRect(widget.mapTo(above, QPoint()), widget.size()))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int widthOf(const QString& text, const QWidget& widget) {
+    return widget.fontMetrics().size(Qt::TextShowMnemonic, text).width();
+}
+
+void addCut(const QLabel& label, QStringList& cut) {
+    const bool isShort = label.wordWrap() ? label.height() < label.heightForWidth(label.width())
+                                          : label.width() < label.minimumSizeHint().width();
+    if (isShort || isClipped(label)) {
+        cut.append(label.text());
+    }
+}
+
+void addCut(const QAbstractButton& button, QStringList& cut) {
+    const auto* tool = qobject_cast<const QToolButton*>(&button);
+    const bool hasIcon = !button.icon().isNull();
+    const Qt::ToolButtonStyle style = tool != nullptr ? tool->toolButtonStyle() : Qt::ToolButtonTextBesideIcon;
+    if (hasIcon && style == Qt::ToolButtonIconOnly) {
+        return;
+    }
+    const int beside = hasIcon && style == Qt::ToolButtonTextBesideIcon ? button.iconSize().width() : 0;
+    if (button.width() < std::min(widthOf(button.text(), button) + beside, button.sizeHint().width()) ||
+        isClipped(button)) {
+        cut.append(button.text());
+    }
+}
+
+void addCut(const QLineEdit& field, QStringList& cut) {
+    int room = field.contentsRect().marginsRemoved(field.textMargins()).width();
+    for (const QToolButton* within : field.findChildren<QToolButton*>()) {
+        room -= within->isVisible() ? within->width() : 0;
+    }
+    if (field.text().isEmpty() && room < widthOf(field.placeholderText(), field)) {
+        cut.append(field.placeholderText());
+    }
+}
+
+void addCut(const QHeaderView& header, QStringList& cut) {
+    for (int section = 0; header.orientation() == Qt::Horizontal && section < header.count(); ++section) {
+        const QString title = header.model()->headerData(section, Qt::Horizontal).toString();
+        if (!header.isSectionHidden(section) && header.sectionSize(section) < widthOf(title, header)) {
+            cut.append(title);
+        }
+    }
+}
+
+template <class... Kinds>
+QStringList cutOfKinds(const QWidget& window) {
+    QStringList cut;
+    const auto addAll = [&](const auto& widgets) {
+        for (const auto* widget : widgets) {
+            if (widget->isVisible() && widget->window() == &window) {
+                addCut(*widget, cut);
+            }
+        }
+    };
+    (addAll(window.findChildren<Kinds*>()), ...);
+    return cut;
+}
+
+}  // namespace
+
+QStringList cutTexts(const QWidget& window) {
+    QStringList cut = cutOfKinds<QLabel, QAbstractButton, QLineEdit, QHeaderView>(window);
+    cut.removeAll(QString());
+    return cut;
+}
+
+}  // namespace brokerscope

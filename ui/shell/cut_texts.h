@@ -1,0 +1,14 @@
+#pragma once
+
+#include <QStringList>
+
+class QWidget;
+
+namespace brokerscope {
+
+// The texts that are shown in `window` with less room than they need: of labels, buttons, titles of columns and hints
+// in empty fields. What is made to give way (ElidedLabel, cells) or can be scrolled to is not among them. For tests and
+// the tour of pictures, once the window is laid out. GUI thread.
+QStringList cutTexts(const QWidget& window);
+
+}  // namespace brokerscope
