@@ -2,14 +2,17 @@
 
 #include "core/collections/collection_template.h"
 #include "core/schema/api_keys.h"
+#include "ui/forms/draft_tree.h"
 #include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
 #include "ui/pages/compose_page.h"
+#include "ui/pages/history_panel.h"
 #include "ui/pages/reference_page.h"
 #include "ui/pages/request_history.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
 #include "ui/pages/traffic_page.h"
+#include "ui/shell/cut_texts.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/quick_go.h"
 #include "ui/shell/shortcuts_dialog.h"
@@ -17,10 +20,12 @@
 #include "ui/shell/window_set.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QAction>
 #include <QApplication>
 #include <QCheckBox>
 #include <QKeySequenceEdit>
 #include <QLabel>
+#include <QListView>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -176,6 +181,47 @@ TEST_F(FrameOfTheWindow, AShortcutIsTakenFromAnotherAction) {
     ASSERT_TRUE(QTest::qWaitForWindowActive(&tomorrow));
     QTest::keyClick(&tomorrow, Qt::Key_3, Qt::ControlModifier);
     EXPECT_EQ(tomorrow.page(), Page::Reference);
+}
+
+TEST_F(FrameOfTheWindow, ACommandOfRowsGetsOtherKeysInFormsAndListsAlike) {
+    ComposePage& page = m_window.compose();
+    compose(m_window.registry().apiByName("DescribeGroups")->key, 5);
+    page.showHistory();
+    QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+    auto* dialog = m_window.findChild<ShortcutsDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    QTest::keyClicks(dialog->findChild<SearchField*>(), QStringLiteral("Remove the row"));
+    QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_D, Qt::ControlModifier);
+    EXPECT_EQ(dialog->messages().cause(),
+              QStringLiteral("“Set or take away bookmark” and “Duplicate the row” had these keys, and have none now."));
+    dialog->accept();
+
+    DraftModel& draft = page.draft();
+    const QPersistentModelIndex groups = draft.indexOfPath(QStringLiteral("groups")).siblingAtColumn(0);
+    ASSERT_TRUE(draft.addLines(groups, QStringLiteral("a\nb")));
+    const int before = draft.rowCount(groups);
+    auto* form = page.request().findChild<DraftTree*>();
+    form->goTo(draft.index(0, 0, groups));
+    QTest::keyClick(form, Qt::Key_Delete);
+    EXPECT_EQ(draft.rowCount(groups), before);
+    QTest::keyClick(form, Qt::Key_D, Qt::ControlModifier);
+    EXPECT_EQ(draft.rowCount(groups), before - 1);
+    EXPECT_EQ(page.historyPanel().list().actions().at(1)->shortcut().toString(), QStringLiteral("Ctrl+D"));
+}
+
+TEST_F(FrameOfTheWindow, NoTextOfAPageIsCut) {
+    ASSERT_NE(sendAndWait(), nullptr);
+    for (const auto& [size, font] : {std::pair{QSize(1440, 900), 13}, {QSize(1100, 700), 13}, {QSize(1440, 900), 17}}) {
+        m_window.setFontSize(font);
+        m_window.resize(size);
+        for (const Page page : kPages) {
+            m_window.showPage(page);
+            EXPECT_TRUE(waitUntil([this] { return cutTexts(m_window).isEmpty(); }))
+                << pageName(page).toStdString() << ", " << size.width() << " wide, font " << font << ": "
+                << cutTexts(m_window).join(u'|').toStdString();
+        }
+    }
+    m_window.setFontSize(0);
 }
 
 TEST_F(FrameOfTheWindow, AProfileHasAWindowAConnectionAndAHistoryOfItsOwn) {

@@ -9,10 +9,12 @@
 #include "ui/pages/groups_page.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/shell/groups_link.h"
+#include "ui/timeline/timeline_view.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDeadlineTimer>
 
+#include <QTest>
 #include <algorithm>
 #include <filesystem>
 #include <gtest/gtest.h>
@@ -135,6 +137,14 @@ TEST_F(GroupsOfTheWindow, AWatchFromEarlierHasWhatWasOverBefore) {
     chooseEntry(m_window.groups(), "From an hour ago");
     ASSERT_TRUE(waitUntil([&] { return timeline() != nullptr && !timeline()->lanes.members.empty(); }));
     EXPECT_EQ(timeline()->lanes.members[0].memberId, "came-and-went");
+
+    m_window.groups().chooseGroup(QStringLiteral("over"));
+    m_window.showPage(Page::Traffic);
+    const auto isChosen = [this] {
+        QTest::keyClick(&m_window, Qt::Key_Comma, Qt::ControlModifier);
+        return m_window.groups().timeline().selection().rebalance > 0;
+    };
+    EXPECT_TRUE(waitUntil(isChosen)) << "from any page, and without the focus in the timeline";
 }
 
 TEST_F(GroupsOfTheWindow, ARecordingGoesOnWhenAnotherAddressOfTheClusterAnswers) {

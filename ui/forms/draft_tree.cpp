@@ -6,6 +6,7 @@
 #include "ui/models/roles.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
+#include "ui/widgets/row_keys.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>
@@ -15,6 +16,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 namespace brokerscope {
 namespace {
@@ -27,40 +29,43 @@ constexpr int kMostMeasuredRows = 100;
 
 // What can be done to a row: by key and by menu, from one table.
 struct DraftTree::Command {
-    QKeySequence key;
+    std::variant<RowCommand, QKeySequence> key;  // the latter are the same in every program
     QString name;
     bool (*applies)(const DraftModel& model, const QModelIndex& row);
     void (*run)(DraftTree& tree, const QModelIndex& row);
     bool isOfRow = true;  // false: of the whole form, whichever row is current
+
+    QKeySequence keysIn(const DraftTree& tree) const {
+        const auto* command = std::get_if<RowCommand>(&key);
+        return command != nullptr ? RowKeys::of(*command, tree) : std::get<QKeySequence>(key);
+    }
 };
 
 const QList<DraftTree::Command>& DraftTree::commands() {
     using Model = const DraftModel&;
     using Row = const QModelIndex&;
     static const QList<Command> kCommands{
-        {QKeySequence(Qt::Key_Insert), tr("Add"),
-         [](Model m, Row r) { return m.isArray(r) || m.canHoldTags(r) || m.isElement(r); },
+        {RowCommand::Add, tr("Add"), [](Model m, Row r) { return m.isArray(r) || m.canHoldTags(r) || m.isElement(r); },
          [](DraftTree& t, Row r) { t.add(t.m_model.isElement(r) ? r.parent() : r); }},
-        {QKeySequence(Qt::SHIFT | Qt::Key_Insert), tr("Add many…"), [](Model m, Row r) { return m.isArray(r); },
+        {RowCommand::AddMany, tr("Add many…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftTree& t, Row r) { t.addMany(r); }},
-        {QKeySequence(Qt::CTRL | Qt::Key_V), tr("Paste lines as elements"),
-         [](Model m, Row r) { return m.takesElements(r); },
+        {RowCommand::PasteLines, tr("Paste lines as elements"), [](Model m, Row r) { return m.takesElements(r); },
          [](DraftTree& t, Row r) { t.m_model.addLines(r, QGuiApplication::clipboard()->text()); }},
-        {QKeySequence(Qt::CTRL | Qt::Key_D), tr("Duplicate"), [](Model m, Row r) { return m.isElement(r); },
+        {RowCommand::Duplicate, tr("Duplicate"), [](Model m, Row r) { return m.isElement(r); },
          [](DraftTree& t, Row r) { t.openNew(t.m_model.duplicate(r)); }},
-        {QKeySequence(Qt::ALT | Qt::Key_Up), tr("Move up"), [](Model m, Row r) { return m.isElement(r); },
+        {RowCommand::MoveUp, tr("Move up"), [](Model m, Row r) { return m.isElement(r); },
          [](DraftTree& t, Row r) { t.m_model.move(r, -1); }},
-        {QKeySequence(Qt::ALT | Qt::Key_Down), tr("Move down"), [](Model m, Row r) { return m.isElement(r); },
+        {RowCommand::MoveDown, tr("Move down"), [](Model m, Row r) { return m.isElement(r); },
          [](DraftTree& t, Row r) { t.m_model.move(r, 1); }},
-        {QKeySequence(Qt::Key_Delete), tr("Remove"),
+        {RowCommand::Remove, tr("Remove"),
          [](Model m, Row r) {
              return m.isElement(r) || r.data(RowKindRole).toInt() == static_cast<int>(RowKind::UnknownTag);
          },
          [](DraftTree& t, Row r) { t.m_model.removeElement(r); }},
-        {QKeySequence(Qt::CTRL | Qt::Key_0), tr("Null or a value"),
+        {RowCommand::SwitchNull, tr("Null or a value"),
          [](Model /*m*/, Row r) { return r.data(NullableRole).toBool() || r.data(IsNullRole).toBool(); },
          [](DraftTree& t, Row r) { t.setNullOf(r); }},
-        {QKeySequence(Qt::CTRL | Qt::Key_Backspace), tr("Back to the default"),
+        {RowCommand::ResetToDefault, tr("Back to the default"),
          [](Model /*m*/, Row r) {
              return r.data(TouchedRole).toBool() && r.data(RowKindRole).toInt() == static_cast<int>(RowKind::Field);
          },
@@ -70,8 +75,8 @@ const QList<DraftTree::Command>& DraftTree::commands() {
         {QKeySequence(Qt::Key_Return), tr("Write the structure within…"),
          [](Model m, Row r) { return !StructureDialog::structuresOf(m, r).isEmpty(); },
          [](DraftTree& t, Row r) { t.askForStructure(r); }},
-        {QKeySequence(Qt::ALT | Qt::Key_L), tr("Write another length or count…"),
-         [](Model m, Row r) { return m.hasLength(r); }, [](DraftTree& t, Row r) { t.askForLength(r); }},
+        {RowCommand::WriteLength, tr("Write another length or count…"), [](Model m, Row r) { return m.hasLength(r); },
+         [](DraftTree& t, Row r) { t.askForLength(r); }},
         {QKeySequence(QKeySequence::Undo), tr("Undo"), [](Model m, Row /*r*/) { return m.canUndo(); },
          [](DraftTree& t, Row /*r*/) { t.m_model.undo(); }, false},
         {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z), tr("Redo"), [](Model m, Row /*r*/) { return m.canRedo(); },
@@ -250,16 +255,16 @@ const DraftTree::Command* DraftTree::commandFor(const QKeyEvent& event) const {
     const QKeySequence pressed(event.keyCombination());
     const QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field);
     const auto found = std::find_if(commands().begin(), commands().end(), [&](const Command& command) {
-        return pressed == command.key && (row.isValid() || !command.isOfRow) && command.applies(m_model, row);
+        return pressed == command.keysIn(*this) && (row.isValid() || !command.isOfRow) && command.applies(m_model, row);
     });
     return found == commands().end() ? nullptr : &*found;
 }
 
 // Also where the row has no use for it now: the same key must not do something else there.
-bool DraftTree::isOwnKey(const QKeyEvent& event) {
+bool DraftTree::isOwnKey(const QKeyEvent& event) const {
     const QKeySequence pressed(event.keyCombination());
     return std::any_of(commands().begin(), commands().end(),
-                       [&pressed](const Command& command) { return pressed == command.key; });
+                       [&](const Command& command) { return pressed == command.keysIn(*this); });
 }
 
 // What the form can do with a key comes before what the window would.
@@ -362,7 +367,7 @@ void DraftTree::contextMenuEvent(QContextMenuEvent* event) {
                     run(*this, kept);
                 }
             });
-            action->setShortcut(command.key);
+            action->setShortcut(command.keysIn(*this));
         }
     }
     menu.exec(event->globalPos());

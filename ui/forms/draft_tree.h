@@ -42,7 +42,7 @@ private:
     struct Command;
     static const QList<Command>& commands();
     const Command* commandFor(const QKeyEvent& event) const;
-    static bool isOwnKey(const QKeyEvent& event);
+    bool isOwnKey(const QKeyEvent& event) const;
 
     void setUpReset();
     void openFirstRows();

@@ -15,9 +15,8 @@ ListTools::ListTools(QAbstractItemView& view, const QList<Tool>& tools, QWidget*
     layout->setSpacing(0);
     for (const Tool& tool : tools) {
         auto* action = new QAction(icon(tool.iconName), tool.name, &view);
-        action->setShortcut(tool.key);
+        RowKeys::follow(*action, tool.command, view);
         action->setShortcutContext(Qt::WidgetShortcut);
-        action->setToolTip(tr("%1 (%2)").arg(tool.name, tool.key.toString(QKeySequence::NativeText)));
         connect(action, &QAction::triggered, this, tool.run);
         view.addAction(action);
         auto* button = new QToolButton(this);

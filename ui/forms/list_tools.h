@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/row_keys.h"
+
 #include <QList>
 #include <QWidget>
 
@@ -17,7 +19,7 @@ public:
     struct Tool {
         QString iconName;
         QString name;
-        QKeySequence key;
+        RowCommand command;
         std::function<void()> run;
     };
 

@@ -102,17 +102,17 @@ void RecordComposer::setUpBatches(QSplitter& column) {
     fitColumn(*m_batchTable, DraftBatchListModel::CodecColumn, QStringLiteral("snappy"));
     fitColumn(*m_batchTable, DraftBatchListModel::CountColumn, QStringLiteral("10 000"));
     auto* tools = new ListTools(*m_batchTable,
-                                {{QStringLiteral("add"), tr("Add a batch"), Qt::Key_Insert, [this] { addBatch(); }},
-                                 {QStringLiteral("duplicate"), tr("Duplicate"), Qt::CTRL | Qt::Key_D,
+                                {{QStringLiteral("add"), tr("Add a batch"), RowCommand::Add, [this] { addBatch(); }},
+                                 {QStringLiteral("duplicate"), tr("Duplicate"), RowCommand::Duplicate,
                                   [this] { chooseBatch(m_batchModel->duplicate(currentBatch())); }},
-                                 {QStringLiteral("move-up"), tr("Move up"), Qt::ALT | Qt::Key_Up,
+                                 {QStringLiteral("move-up"), tr("Move up"), RowCommand::MoveUp,
                                   [this] { chooseBatch(std::max(0, m_batchModel->move(currentBatch(), -1))); }},
-                                 {QStringLiteral("move-down"), tr("Move down"), Qt::ALT | Qt::Key_Down,
+                                 {QStringLiteral("move-down"), tr("Move down"), RowCommand::MoveDown,
                                   [this] {
                                       const int moved = m_batchModel->move(currentBatch(), 1);
                                       chooseBatch(moved >= 0 ? moved : currentBatch());
                                   }},
-                                 {QStringLiteral("delete"), tr("Remove"), Qt::Key_Delete,
+                                 {QStringLiteral("delete"), tr("Remove"), RowCommand::Remove,
                                   [this] { chooseBatch(m_batchModel->remove(currentBatch())); }}});
     auto* bar = new TitleBar(tr("Batches"));
     bar->addAfter(tools);
@@ -144,20 +144,20 @@ void RecordComposer::setUpRecords(QSplitter& column) {
     fitColumn(*m_recordTable, DraftRecordTableModel::HeadersColumn, QStringLiteral("10 headers"));
     auto* tools = new ListTools(
         *m_recordTable,
-        {{QStringLiteral("add"), tr("Add a record"), Qt::Key_Insert, [this] { addRecord(); }},
-         {QStringLiteral("table"), tr("Add many…"), Qt::SHIFT | Qt::Key_Insert, [this] { addManyRecords(); }},
-         {QStringLiteral("duplicate"), tr("Duplicate"), Qt::CTRL | Qt::Key_D,
+        {{QStringLiteral("add"), tr("Add a record"), RowCommand::Add, [this] { addRecord(); }},
+         {QStringLiteral("table"), tr("Add many…"), RowCommand::AddMany, [this] { addManyRecords(); }},
+         {QStringLiteral("duplicate"), tr("Duplicate"), RowCommand::Duplicate,
           [this] {
               if (m_recordModel->duplicate(currentRecord())) {
                   chooseRecord(currentRecord() + 1);
               }
           }},
-         {QStringLiteral("move-up"), tr("Move up"), Qt::ALT | Qt::Key_Up,
+         {QStringLiteral("move-up"), tr("Move up"), RowCommand::MoveUp,
           [this] { m_recordModel->move(currentRecord(), -1); }},
-         {QStringLiteral("move-down"), tr("Move down"), Qt::ALT | Qt::Key_Down,
+         {QStringLiteral("move-down"), tr("Move down"), RowCommand::MoveDown,
           [this] { m_recordModel->move(currentRecord(), 1); }},
-         {QStringLiteral("null"), tr("Null or a value"), Qt::CTRL | Qt::Key_0, [this] { switchNull(); }},
-         {QStringLiteral("delete"), tr("Remove"), Qt::Key_Delete, [this] { removeRecords(); }}});
+         {QStringLiteral("null"), tr("Null or a value"), RowCommand::SwitchNull, [this] { switchNull(); }},
+         {QStringLiteral("delete"), tr("Remove"), RowCommand::Remove, [this] { removeRecords(); }}});
     m_recordBar = new TitleBar;
     m_recordBar->addAfter(tools);
     column.addWidget(makePanel(m_recordBar, m_recordTable));

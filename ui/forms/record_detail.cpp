@@ -85,22 +85,23 @@ void RecordDetail::setUpFields() {
 QWidget* RecordDetail::makeSide() {
     auto* chooser = new SegmentedControl({tr("Headers"), tr("Numbers")}, this);
     chooser->setAccessibleName(tr("What is shown of the record"));
-    auto* tools = new ListTools(
-        *m_headerTable,
-        {{QStringLiteral("add"), tr("Add"), Qt::Key_Insert,
-          [this] {
-              const int row = currentHeader() + 1;
-              if (m_headerModel->add(row)) {
-                  m_headerTable->setCurrentIndex(m_headerModel->index(row, DraftHeaderTableModel::KeyColumn));
-                  m_headerTable->setFocus();
-              }
-          }},
-         {QStringLiteral("move-up"), tr("Move up"), Qt::ALT | Qt::Key_Up,
-          [this] { m_headerModel->move(currentHeader(), -1); }},
-         {QStringLiteral("move-down"), tr("Move down"), Qt::ALT | Qt::Key_Down,
-          [this] { m_headerModel->move(currentHeader(), 1); }},
-         {QStringLiteral("delete"), tr("Remove"), Qt::Key_Delete, [this] { m_headerModel->remove(currentHeader()); }}},
-        this);
+    auto* tools = new ListTools(*m_headerTable,
+                                {{QStringLiteral("add"), tr("Add"), RowCommand::Add,
+                                  [this] {
+                                      const int row = currentHeader() + 1;
+                                      if (m_headerModel->add(row)) {
+                                          m_headerTable->setCurrentIndex(
+                                              m_headerModel->index(row, DraftHeaderTableModel::KeyColumn));
+                                          m_headerTable->setFocus();
+                                      }
+                                  }},
+                                 {QStringLiteral("move-up"), tr("Move up"), RowCommand::MoveUp,
+                                  [this] { m_headerModel->move(currentHeader(), -1); }},
+                                 {QStringLiteral("move-down"), tr("Move down"), RowCommand::MoveDown,
+                                  [this] { m_headerModel->move(currentHeader(), 1); }},
+                                 {QStringLiteral("delete"), tr("Remove"), RowCommand::Remove,
+                                  [this] { m_headerModel->remove(currentHeader()); }}},
+                                this);
     auto* bar = new TitleBar({}, TitleBar::Height::Panel, this);
     bar->addBefore(chooser);
     bar->addAfter(tools);

@@ -13,6 +13,7 @@
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/remark_row.h"
+#include "ui/widgets/row_keys.h"
 
 #include <QComboBox>
 #include <QDir>
@@ -20,7 +21,6 @@
 #include <QHeaderView>
 #include <QMenu>
 #include <QPushButton>
-#include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QStyledItemDelegate>
@@ -157,8 +157,9 @@ QWidget* CollectionPanel::makeBar() {
     add("delete", tr("Delete…"), [this] { askToDelete(); });
     more->setMenu(menu);
     m_tree->addActions(menu->actions());
-    connect(new QShortcut(QKeySequence::Delete, m_tree, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated,
-            this, &CollectionPanel::askToDelete);
+    QAction& remove = *menu->actions().constLast();
+    remove.setShortcutContext(Qt::WidgetShortcut);
+    RowKeys::follow(remove, RowCommand::Remove, *m_tree);
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);

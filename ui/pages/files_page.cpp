@@ -18,6 +18,7 @@
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
+#include "ui/widgets/row_keys.h"
 #include "ui/widgets/search_field.h"
 
 #include <QCheckBox>
@@ -186,7 +187,7 @@ void FilesPage::setUpTable() {
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FilesPage::showChosen);
     connect(m_table, &QTableView::activated, this, &FilesPage::showChosen);
     auto* close = new QAction(tr("Close the file"), m_table);
-    close->setShortcut(Qt::Key_Delete);
+    RowKeys::follow(*close, RowCommand::Remove, *m_table);
     close->setShortcutContext(Qt::WidgetShortcut);
     connect(close, &QAction::triggered, this, &FilesPage::closeChosen);
     m_table->addAction(close);

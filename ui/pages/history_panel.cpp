@@ -13,11 +13,12 @@
 #include "ui/widgets/job_board.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/row_keys.h"
 
+#include <QAction>
 #include <QListView>
 #include <QMenu>
 #include <QPushButton>
-#include <QShortcut>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -96,8 +97,6 @@ void HistoryPanel::setUpList() {
     });
     m_nothing = new ListPlaceholder(*m_list, {});
     connect(m_list, &QListView::activated, this, &HistoryPanel::openChosen);
-    auto* remove = new QShortcut(QKeySequence::Delete, m_list, nullptr, nullptr, Qt::WidgetShortcut);
-    connect(remove, &QShortcut::activated, this, &HistoryPanel::removeChosen);
 }
 
 QWidget* HistoryPanel::makeFooter() {
@@ -112,7 +111,10 @@ QWidget* HistoryPanel::makeFooter() {
     m_more->setAccessibleName(m_more->toolTip());
     auto* menu = new QMenu(m_more);
     menu->addAction(icon(QStringLiteral("compose")), tr("Open in Compose"), this, &HistoryPanel::openChosen);
-    menu->addAction(icon(QStringLiteral("delete")), tr("Remove from the history"), this, &HistoryPanel::removeChosen);
+    QAction* remove = menu->addAction(icon(QStringLiteral("delete")), tr("Remove from the history"), this,
+                                      &HistoryPanel::removeChosen);
+    remove->setShortcutContext(Qt::WidgetShortcut);
+    RowKeys::follow(*remove, RowCommand::Remove, *m_list);
     menu->addSeparator();
     menu->addAction(tr("Clear the history"), this, &HistoryPanel::removeAll);
     m_more->setMenu(menu);

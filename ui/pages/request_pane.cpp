@@ -22,6 +22,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/row_keys.h"
 #include "ui/widgets/segmented_control.h"
 
 #include <QAction>
@@ -123,15 +124,16 @@ void RequestPane::setUpByteEditing() {
     m_byteTools = new QWidget(this);
     auto* layout = new QHBoxLayout(m_byteTools);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing / 2, Metrics::Margin, Metrics::Spacing / 2);
-    const auto add = [this, layout](const QString& text, const QString& iconName, const QKeySequence& shortcut,
+    const auto add = [this, layout](const QString& text, const QString& iconName, std::optional<RowCommand> command,
                                     void (RequestPane::*handler)()) {
         auto* button = new QPushButton(icon(iconName), text, m_byteTools);
-        button->setToolTip(shortcut.isEmpty() ? text : tr("%1 (%2)").arg(text, shortcut.toString()));
+        button->setToolTip(text);
         connect(button, &QPushButton::clicked, this, handler);
         layout->addWidget(button);
-        if (!shortcut.isEmpty()) {
+        if (command) {
             auto* action = new QAction(text, m_bytes);
-            action->setShortcut(shortcut);
+            connect(action, &QAction::changed, button, [button, action] { button->setToolTip(action->toolTip()); });
+            RowKeys::follow(*action, *command, *m_bytes);
             action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
             connect(action, &QAction::triggered, this, handler);
             action->setEnabled(false);
@@ -139,8 +141,8 @@ void RequestPane::setUpByteEditing() {
             m_bytes->addAction(action);
         }
     };
-    add(tr("Insert byte"), QStringLiteral("add"), Qt::Key_Insert, &RequestPane::insertByte);
-    add(tr("Delete bytes"), QStringLiteral("delete"), Qt::Key_Delete, &RequestPane::deleteBytes);
+    add(tr("Insert byte"), QStringLiteral("add"), RowCommand::Add, &RequestPane::insertByte);
+    add(tr("Delete bytes"), QStringLiteral("delete"), RowCommand::Remove, &RequestPane::deleteBytes);
     add(tr("Set size prefix"), QStringLiteral("bytes"), {}, &RequestPane::setSizePrefix);
     layout->addStretch(1);
     m_byteTools->hide();

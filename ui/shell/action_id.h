@@ -85,6 +85,8 @@ enum class ActionId : int {
     ExportTraffic,
     ReplayRecording,
     FilterGroups,
+    NextRebalance,
+    PreviousRebalance,
     RecordsOfGroup,
     OpenGroupsFile,
     RecordGroups,

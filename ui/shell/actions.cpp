@@ -1,6 +1,7 @@
 #include "ui/shell/actions.h"
 
 #include "ui/style/icons.h"
+#include "ui/widgets/row_keys.h"
 
 #include <QActionGroup>
 #include <QMenu>
@@ -112,6 +113,8 @@ constexpr std::array kActions{
                "Ctrl+Alt+Shift+W"},
     ActionSpec{ActionId::ReplayRecording, "Traffic", QT_TR_NOOP("Replay what is shown…"), "play", "Ctrl+Alt+Y"},
     ActionSpec{ActionId::FilterGroups, QT_TR_NOOP("Groups"), QT_TR_NOOP("Filter the groups"), "filter", "Ctrl+Shift+J"},
+    ActionSpec{ActionId::NextRebalance, "Groups", QT_TR_NOOP("Next rebalance"), "", "Ctrl+."},
+    ActionSpec{ActionId::PreviousRebalance, "Groups", QT_TR_NOOP("Previous rebalance"), "", "Ctrl+,"},
     ActionSpec{ActionId::RecordsOfGroup, "Groups", QT_TR_NOOP("Records of the group"), "topics", "Ctrl+Shift+G"},
     ActionSpec{ActionId::OpenGroupsFile, "Groups", QT_TR_NOOP("Open recording, capture or segment…"), "open",
                "Ctrl+Alt+K"},
@@ -138,7 +141,7 @@ constexpr std::array kActions{
 
 }  // namespace
 
-Actions::Actions(QWidget& window) : QObject(&window) {
+Actions::Actions(QWidget& window) : QObject(&window), m_rowKeys(new RowKeys(window)) {
     auto* themes = new QActionGroup(this);
     for (const ActionSpec& spec : kActions) {
         auto* action = new QAction(tr(spec.name), this);
@@ -188,13 +191,22 @@ std::vector<Shortcut> Actions::shortcuts() const {
         all.push_back({QString::fromUtf8(spec.name), tr(spec.menu), tr(spec.name),
                        QKeySequence::fromString(QLatin1String(spec.shortcut)), action(spec.id)->shortcut()});
     }
+    for (const RowKeys::Spec& spec : RowKeys::specs()) {
+        all.push_back({QString::fromUtf8(spec.name), tr("Rows"), RowKeys::tr(spec.name),
+                       QKeySequence::fromString(QLatin1String(spec.usual)), RowKeys::of(spec.command, *this)});
+    }
     return all;
 }
 
 void Actions::setShortcuts(const ChangedShortcuts& changed) {
+    const auto keysOf = [&changed](const char* name, const char* usual) {
+        return QKeySequence::fromString(changed.value(QString::fromUtf8(name), QLatin1String(usual)));
+    };
     for (const ActionSpec& spec : kActions) {
-        action(spec.id)->setShortcut(
-            QKeySequence::fromString(changed.value(QString::fromUtf8(spec.name), QLatin1String(spec.shortcut))));
+        action(spec.id)->setShortcut(keysOf(spec.name, spec.shortcut));
+    }
+    for (const RowKeys::Spec& spec : RowKeys::specs()) {
+        m_rowKeys->set(spec.command, keysOf(spec.name, spec.usual));
     }
 }
 

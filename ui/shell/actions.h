@@ -18,6 +18,8 @@ class QWidget;
 
 namespace brokerscope {
 
+class RowKeys;
+
 // What chooses each theme.
 inline constexpr std::array kThemeActions{
     std::pair{Theme::System, ActionId::ThemeSystem}, std::pair{Theme::Light, ActionId::ThemeLight},
@@ -48,11 +50,12 @@ public:
     void on(ActionId id, const QObject* context, std::function<void()> handler);
     // All of them as one menu with a submenu for each group.
     QMenu* makeMenu(QWidget* parent) const;
-    std::vector<Shortcut> shortcuts() const;             // in the order of the menu
+    std::vector<Shortcut> shortcuts() const;             // in the order of the menu, then those of rows
     void setShortcuts(const ChangedShortcuts& changed);  // all others have their usual ones
 
 private:
     std::map<ActionId, QAction*> m_actions;
+    RowKeys* m_rowKeys;
 };
 
 }  // namespace brokerscope

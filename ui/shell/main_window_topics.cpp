@@ -7,6 +7,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/rebalance_notifier.h"
 #include "ui/shell/status_line.h"
+#include "ui/timeline/timeline_view.h"
 
 #include <QApplication>
 
@@ -40,6 +41,8 @@ void MainWindow::setUpTopics() {
         showPage(Page::Groups);
         m_groupsLink->toggleRecording();
     });
+    onPage(Page::Groups, ActionId::NextRebalance, [this] { m_groups->timeline().goToRebalance(1); });
+    onPage(Page::Groups, ActionId::PreviousRebalance, [this] { m_groups->timeline().goToRebalance(-1); });
     m_actions->on(ActionId::RecordsOfGroup, this, [this] { showRecordsOf(m_groups->group()); });
     connect(m_groups, &GroupsPage::rebalanceBegan, this,
             [this, notifier = new RebalanceNotifier(*this)](const QString& group, const QString& sentence) {

@@ -117,12 +117,18 @@ void ShortcutsDialog::setKeys(int row, const QKeySequence& keys) {
 
 void ShortcutsDialog::assign(const QKeySequence& keys) {
     const int chosen = m_table->currentIndex().row();
-    const auto other = std::ranges::find(m_shortcuts, keys, &Shortcut::keys);
-    const auto otherRow = static_cast<int>(other - m_shortcuts.begin());
+    QStringList others;  // a command of rows may share its usual keys with an action
+    for (int row = 0; row < m_rows->rowCount() && !keys.isEmpty(); ++row) {
+        if (const Shortcut& other = m_shortcuts[static_cast<std::size_t>(row)]; other.keys == keys && row != chosen) {
+            others.append(other.name);
+            setKeys(row, {});
+        }
+    }
     m_messages->clear();
-    if (!keys.isEmpty() && other != m_shortcuts.end() && otherRow != chosen) {
-        setKeys(otherRow, {});
-        m_messages->showMessage(StatusKind::Warning, tr("“%1” had these keys, and has none now.").arg(other->name));
+    if (!others.isEmpty()) {
+        const QString said = others.size() == 1 ? tr("“%1” had these keys, and has none now.")
+                                                : tr("“%1” had these keys, and have none now.");
+        m_messages->showMessage(StatusKind::Warning, said.arg(others.join(tr("” and “"))));
     }
     setKeys(chosen, keys);
 }

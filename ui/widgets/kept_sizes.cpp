@@ -1,5 +1,7 @@
 #include "ui/widgets/kept_sizes.h"
 
+#include "ui/widgets/topmost.h"
+
 #include <QEvent>
 #include <QHeaderView>
 #include <QJsonDocument>
@@ -107,11 +109,7 @@ private:
 }  // namespace
 
 KeptSizes* KeptSizes::above(const QObject& part) {
-    const QObject* top = &part;
-    while (top->parent() != nullptr) {
-        top = top->parent();
-    }
-    return top->findChild<KeptSizes*>({}, Qt::FindDirectChildrenOnly);
+    return topmostOf(part).findChild<KeptSizes*>({}, Qt::FindDirectChildrenOnly);
 }
 
 void keepSizes(QSplitter& splitter, const char* name) {
