@@ -136,8 +136,21 @@ QString partitionText(const PartitionLane& lane) {
     return withRole(shape.arg(QString::fromStdString(topic)).arg(lane.partition), lane.role);
 }
 
-QString assignmentShown(const SharedAssignment& assignment, std::size_t mostPartitions) {
-    return assignment ? QString::fromStdString(assignmentText(assignment, mostPartitions)) : QString();
+QString assignmentShown(const SharedAssignment& assignment, GroupType type, std::size_t mostPartitions) {
+    if (!assignment || type != GroupType::Streams || partitionCount(*assignment) == 0) {
+        return assignment ? QString::fromStdString(assignmentText(assignment, mostPartitions)) : QString();
+    }
+    QStringList tasks;
+    for (const AssignedTopic& subtopology : *assignment) {
+        const QString name = QString::fromStdString(escapedName(subtopology.name));
+        for (std::size_t i = 0; i < subtopology.partitions.size() && std::cmp_less(tasks.size(), mostPartitions); ++i) {
+            tasks.append(withRole(QStringLiteral("%1_%2").arg(name, QString::number(subtopology.partitions[i])),
+                                  subtopology.role));
+        }
+    }
+    const std::size_t more = partitionCount(*assignment) - static_cast<std::size_t>(tasks.size());
+    const QString shown = tasks.join(QLatin1String(", "));
+    return more == 0 ? shown : QCoreApplication::translate(kContext, "%1 and %2 more").arg(shown).arg(more);
 }
 
 QString namesShown(const SharedNames& names) {

@@ -35,8 +35,8 @@ QString memberText(const MemberLane& lane);
 QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& members);
 // "orders-0", "1-0 standby".
 QString partitionText(const PartitionLane& lane);
-// As assignmentText(), and empty where it is not known.
-QString assignmentShown(const SharedAssignment& assignment, std::size_t mostPartitions = 24);
+// As assignmentText(), tasks one by one as partitionText() has them; empty where it is not known.
+QString assignmentShown(const SharedAssignment& assignment, GroupType type, std::size_t mostPartitions = 24);
 QString namesShown(const SharedNames& names);
 
 }  // namespace brokerscope

@@ -113,10 +113,10 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
         case CountColumn:
             return as.assigned ? grouped(static_cast<std::int64_t>(partitionCount(*as.assigned))) : QStringLiteral("–");
         case CurrentColumn:
-            return sizeOf(as.assigned) > 0 || lane.undecoded.empty() ? assignmentShown(as.assigned)
+            return sizeOf(as.assigned) > 0 || lane.undecoded.empty() ? assignmentShown(as.assigned, m_timeline->type)
                                                                      : QString::fromStdString(lane.undecoded);
         case TargetColumn:
-            return as.target ? assignmentShown(as.target) : QStringLiteral("–");
+            return as.target ? assignmentShown(as.target, m_timeline->type) : QStringLiteral("–");
         case TopicsColumn:
             return namesShown(as.topics);
         default:
@@ -128,7 +128,7 @@ QString MembersModel::toolTip(const MemberAt& row) const {
     const MemberInterval& as = intervalOf(row);
     QStringList lines{tr("member id: %1").arg(QString::fromStdString(laneOf(row).memberId))};
     if (as.pendingRevocation && !as.pendingRevocation->empty()) {
-        lines.append(tr("to be given up: %1").arg(assignmentShown(as.pendingRevocation)));
+        lines.append(tr("to be given up: %1").arg(assignmentShown(as.pendingRevocation, m_timeline->type)));
     }
     lines.append(
         as.span.certainty == Certainty::Observed

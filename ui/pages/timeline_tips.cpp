@@ -158,7 +158,7 @@ private:
     }
 
     void writeAssignment(const QString& sentence, const SharedAssignment& assignment) {
-        m_lines.append(sentence.arg(assignment ? assignmentShown(assignment)
+        m_lines.append(sentence.arg(assignment ? assignmentShown(assignment, m_timeline.type)
                                                : QCoreApplication::translate("TimelineTips", "what is not known")));
     }
 

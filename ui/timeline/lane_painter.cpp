@@ -30,7 +30,7 @@ QString countOf(const MemberInterval& interval) {
 }
 
 // How much a member has; what it had where that differs. `before` null: nothing was before, or it is out of view.
-QString memberLabel(const MemberInterval& interval, const MemberInterval* before, bool isShort) {
+QString memberLabel(const MemberInterval& interval, const MemberInterval* before, bool isShort, GroupType type) {
     if (interval.isAway) {
         return QCoreApplication::translate("Timeline", "away, its place is kept");
     }
@@ -44,6 +44,10 @@ QString memberLabel(const MemberInterval& interval, const MemberInterval* before
     }
     if (isShort) {
         return earlier.isEmpty() ? count : QString();
+    }
+    if (type == GroupType::Streams) {
+        return count == QLatin1String("1") ? QCoreApplication::translate("Timeline", "1 task")
+                                           : QCoreApplication::translate("Timeline", "%1 tasks").arg(count);
     }
     return count == QLatin1String("1") ? QCoreApplication::translate("Timeline", "1 partition")
                                        : QCoreApplication::translate("Timeline", "%1 partitions").arg(count);
@@ -202,8 +206,8 @@ void LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& 
         return;
     }
     const bool isPale = interval.isAway || (interval.assigned && interval.assigned->empty());
-    const QString text =
-        memberLabel(interval, follows && run.left > 0 ? &intervals[run.first - 1] : nullptr, bar.width() < kShortBar);
+    const QString text = memberLabel(interval, follows && run.left > 0 ? &intervals[run.first - 1] : nullptr,
+                                     bar.width() < kShortBar, m_scene.lanes.timeline()->type);
     paintLabel(bar, text, isPale ? m_scene.palette.surface : colour);
 }
 
