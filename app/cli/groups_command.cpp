@@ -276,7 +276,7 @@ public:
                 m_watched.print();
                 continue;
             }
-            m_watched.advance(wallMs());
+            m_watched.advance(wallMs() + m_watch.status().wallBehindMs);
             m_watched.print();
             tellFirstSight(passed > kSilence);
             tellBusy();

@@ -12,14 +12,14 @@ constexpr std::uint64_t kRecordedPiece = 1'048'576;
 constexpr std::int64_t kNsOfMs = 1'000'000;
 
 // Moves the steady times so that the one that the wall clock is of stands at it.
-void countFrom1970(ExchangeTimes& times) {
+void countFrom1970(ExchangeTimes& times, std::int64_t wallBehindMs) {
     const std::int64_t known = times.sentNs >= 0 ? times.sentNs : times.firstByteNs;
     constexpr std::int64_t kLatestMs = std::numeric_limits<std::int64_t>::max() / kNsOfMs / 2;
     // Foreign numbers must not overflow.
-    if (times.wallMs < 0 || times.wallMs > kLatestMs || known < 0) {
+    if (times.wallMs < 0 || times.wallMs > kLatestMs - wallBehindMs || known < 0) {
         return;
     }
-    const std::int64_t atWall = times.wallMs * kNsOfMs;
+    const std::int64_t atWall = (times.wallMs + wallBehindMs) * kNsOfMs;
     // Those of a capture stand there already, to the ns.
     if (known >= atWall && known - atWall < kNsOfMs) {
         return;
@@ -44,13 +44,14 @@ Endpoint namedConnection(ConnectionId connection) {
 
 }  // namespace
 
-CapturedExchange capturedExchange(RecordedExchange recorded, ConnectionId connection, std::uint64_t number) {
+CapturedExchange capturedExchange(RecordedExchange recorded, ConnectionId connection, std::uint64_t number,
+                                  std::int64_t wallBehindMs) {
     CapturedExchange captured;
     captured.exchange = std::move(recorded.exchange);
     captured.exchange.isRequestMasked = recorded.isRequestMasked;
     captured.exchange.isResponseMasked = recorded.isResponseMasked;
     captured.exchange.connection = connection;
-    countFrom1970(captured.exchange.times);
+    countFrom1970(captured.exchange.times, wallBehindMs);
     captured.client = namedConnection(captured.exchange.connection);
     (captured.exchange.request ? captured.requestPackets : captured.responsePackets) = {number};
     return captured;
@@ -76,9 +77,11 @@ bool RecordedExchanges::readMore() {
         }
         hasMore = true;
         ++m_number;
-        const RecordedPlace place{m_reader.entry(), m_number, numbered(recorded->exchange.connection),
-                                  recorded->isRequestMasked, recorded->isResponseMasked};
-        CapturedExchange exchange = capturedExchange(std::move(*recorded), place.connection, m_number);
+        RecordedPlace place{m_reader.entry(), m_number, numbered(recorded->exchange.connection),
+                            recorded->isRequestMasked, recorded->isResponseMasked};
+        place.wallBehindMs = m_wall.behindMs(recorded->exchange.times);
+        CapturedExchange exchange =
+            capturedExchange(std::move(*recorded), place.connection, m_number, place.wallBehindMs);
         if (!m_port || exchange.exchange.broker.port == *m_port) {
             count(exchange);
             m_output.exchanges.push_back(std::move(exchange));
@@ -95,6 +98,7 @@ ConnectionId RecordedExchanges::numbered(ConnectionId recorded) {
     if (m_reader.run() != m_run) {
         m_run = m_reader.run();
         m_earlier = m_highest;
+        m_wall = {};
     }
     const std::uint32_t number = m_earlier + static_cast<std::uint32_t>(recorded);
     m_highest = std::max(m_highest, number);
@@ -103,7 +107,7 @@ ConnectionId RecordedExchanges::numbered(ConnectionId recorded) {
 
 Result<CapturedExchange> RecordedExchanges::at(const RecordedPlace& place) const {
     return m_reader.at(place.entry).map([&place](RecordedExchange&& recorded) {
-        return capturedExchange(std::move(recorded), place.connection, place.number);
+        return capturedExchange(std::move(recorded), place.connection, place.number, place.wallBehindMs);
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/capture/exchange_source.h"
 #include "core/exchange/recording_reader.h"
+#include "core/exchange/wall_offset.h"
 
 #include <cstdint>
 #include <map>
@@ -16,11 +17,13 @@ struct RecordedPlace {
     ConnectionId connection = ConnectionId::None;
     bool isRequestMasked = false;
     bool isResponseMasked = false;
+    std::int64_t wallBehindMs = 0;  // by so much its wall clock had been set back during its run
 };
 
 // A recorded exchange as captures have them: its times are ns since 1970, its client "connection:3", its packet
-// `number`.
-CapturedExchange capturedExchange(RecordedExchange recorded, ConnectionId connection, std::uint64_t number);
+// `number`. Times go on as if the wall clock were not behind.
+CapturedExchange capturedExchange(RecordedExchange recorded, ConnectionId connection, std::uint64_t number,
+                                  std::int64_t wallBehindMs = 0);
 
 // A recording as captures are read, so that whatever lists, filters and shows exchanges of a capture does the same with
 // it. The packet that an exchange is called by is its number in the file, from 1 on. A recording does not know the
@@ -66,6 +69,7 @@ private:
     PacketStamp m_last;
     std::uint64_t m_number = 0;   // of the exchange read last
     std::uint32_t m_run = 0;      // that it is from
+    WallOffset m_wall;            // of the run
     std::uint32_t m_earlier = 0;  // added to the connections of the run
     std::uint32_t m_highest = 0;  // connection so far
     std::uint64_t m_connectionCount = 0;

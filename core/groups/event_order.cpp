@@ -1,9 +1,16 @@
 #include "core/groups/event_order.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 
 namespace brokerscope {
+namespace {
+
+// How far a clock is behind is measured anew now and then.
+constexpr std::int64_t kSameDistanceMs = 1'000;
+
+}  // namespace
 
 void EventOrder::beginBatch() {
     m_earliestMs = m_events.empty() ? m_settledMs : std::max(m_settledMs, newestMs() - m_limits.reorderMs);
@@ -56,6 +63,10 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
     const bool isOfReading = evidence.source == EventSource::Offsets && std::holds_alternative<SourceBlind>(event.said);
     if (isOfReading || (evidence.source == EventSource::Describe && evidence.exchange == ExchangeId::None)) {
         return event.timeMs + clock.shiftMs;
+    }
+    if ((event.clockBehindMs == 0) != (clock.behindMs == 0) ||
+        std::abs(event.clockBehindMs - clock.behindMs) > kSameDistanceMs) {
+        put.clockBehindMs = clock.behindMs = event.clockBehindMs;
     }
     std::int64_t timeMs = event.timeMs;
     if (clock.isRunning && clock.last < evidence) {

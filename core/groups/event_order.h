@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -25,6 +26,8 @@ public:
         Place place = Place::Taken;
         std::int64_t timeMs = 0;        // at which it counts
         std::int64_t clockSetByMs = 0;  // other than 0: the source's clock was set by so much just before it
+        // Set: it is the first one whose clock is so far behind (GroupEvent::clockBehindMs).
+        std::optional<std::int64_t> clockBehindMs;
     };
     // Events come in batches, each source's in the order in which it said them: begin, put…, end.
     void beginBatch();
@@ -41,6 +44,7 @@ private:
         EventEvidence last;
         std::int64_t lastMs = 0;
         std::int64_t shiftMs = 0;
+        std::int64_t behindMs = 0;  // as it was told last
         bool isRunning = false;
     };
 

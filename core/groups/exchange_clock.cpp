@@ -11,30 +11,27 @@ std::int64_t floorMs(std::int64_t ns) {
 
 }  // namespace
 
-bool ExchangeClock::begin(const Exchange& exchange) {
-    if (!m_wallMs && exchange.times.sentNs >= 0) {
-        m_wallMs = exchange.times.wallMs;
-        m_steadyNs = exchange.times.sentNs;
+std::optional<std::int64_t> ExchangeClock::at(const Exchange& exchange, std::int64_t steadyNs) {
+    m_behindMs = m_offset.behindMs(exchange.times);
+    const auto offsetNs = m_offset.ns();
+    if (steadyNs < 0 || !offsetNs) {
+        return std::nullopt;
     }
-    return m_wallMs.has_value();
-}
-
-std::int64_t ExchangeClock::at(std::int64_t steadyNs) const {
-    return *m_wallMs + floorMs(steadyNs - m_steadyNs);
+    // Each by itself: their sum may be more than a number holds.
+    return steadyNs / kNsPerMs + floorMs(steadyNs % kNsPerMs + *offsetNs);
 }
 
 std::int64_t ExchangeClock::sentMs(const Exchange& exchange) {
-    return exchange.times.sentNs >= 0 && begin(exchange) ? at(exchange.times.sentNs) : exchange.times.wallMs;
+    const auto steady = at(exchange, exchange.times.sentNs);
+    return steady ? *steady : ofWall(exchange.times.wallMs);
 }
 
 std::optional<std::int64_t> ExchangeClock::answeredMs(const Exchange& exchange) {
     if (!exchange.response) {
         return std::nullopt;
     }
-    if (exchange.times.lastByteNs < 0 || !begin(exchange)) {
-        return sentMs(exchange);
-    }
-    return at(exchange.times.lastByteNs);
+    const auto steady = at(exchange, exchange.times.lastByteNs);
+    return steady ? *steady : sentMs(exchange);
 }
 
 }  // namespace brokerscope

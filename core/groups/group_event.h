@@ -101,6 +101,7 @@ struct GroupEvent {
                                   // when it was received
     std::int64_t earliestMs = 0;  // the earliest: of polling, when the answer before was received; else timeMs
     GroupSaying said;
+    std::int64_t clockBehindMs = 0;  // of a record: what was added to its own times (RecordClocks)
 };
 
 // The order in which a timeline takes events: by time, then by source, then by evidence. Total; equal means the same

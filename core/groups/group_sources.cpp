@@ -3,9 +3,11 @@
 #include "core/exchange/fetched_records.h"
 #include "core/groups/describe_events.h"
 #include "core/groups/event_list.h"
+#include "core/groups/exchange_clock.h"
 #include "core/groups/exchange_events.h"
 #include "core/groups/group_config_events.h"
 #include "core/groups/metadata_events.h"
+#include "core/groups/record_clocks.h"
 #include "core/groups/replay_events.h"
 #include "core/internal_topics/group_type.h"
 #include "core/records/record_reader.h"
@@ -56,6 +58,7 @@ struct GroupSources::Builders {
 
     void takeMetadata(const Exchange& exchange);
     void takeFetch(const Exchange& exchange);
+    void timeFetch(const Exchange& exchange);
     void takeRefusals(const Exchange& exchange);
     void takeLoss(const Exchange& exchange);
     void noteCoordinator(const Endpoint& broker, std::span<const GroupEvent> events);
@@ -79,6 +82,8 @@ struct GroupSources::Builders {
     MetadataEvents metadata;
     GroupConfigEvents configs;
     RecordReader records;
+    ExchangeClock clock;
+    RecordClocks recordClocks;
     std::optional<TopicInfo> offsets;
     std::map<std::int32_t, GroupStateReplay> replays;
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
@@ -99,21 +104,44 @@ void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
     const NodeRef body = bodyOf(answer);
     names->learn(body);
     ClusterSnapshot snapshot = snapshotFromMetadata(body);
-    snapshot.wallMs = exchange.times.wallMs;
+    snapshot.wallMs = clock.ofWall(exchange.times.wallMs);
     const NodeRef request = bodyOf(requestTree(registry, exchange, options.choice, options.limits));
     if (const TopicInfo* topic = snapshot.topic(kOffsetsTopic)) {
         offsets = *topic;
         if (topic->errorCode == error_code::kUnknownTopicOrPartition) {
-            describe.noGroups(exchange.times.wallMs);
+            describe.noGroups(clock.ofWall(exchange.times.wallMs));
         }
         if (options.isReadingFetches && topic->errorCode == error_code::kTopicAuthorizationFailed) {
-            tellRecords(-1, 0, exchange.times.wallMs, {refusalOf(topic->errorCode), false}, *out);
+            tellRecords(-1, 0, clock.ofWall(exchange.times.wallMs), {refusalOf(topic->errorCode), false}, *out);
         }
     }
     metadata.take(snapshot, exchange.id, askedTopics(request, exchange), *out);
 }
 
+void GroupSources::Builders::timeFetch(const Exchange& exchange) {
+    const auto answeredMs = clock.answeredMs(exchange);
+    if (!answeredMs || exchange.failure) {
+        return;
+    }
+    visitFetchedRecords(
+        registry, exchange, *names, kOffsetsTopic,
+        [&](std::int32_t partition, ByteView set) { recordClocks.arrived(partition, set, *answeredMs); },
+        options.choice, options.limits);
+    // An answer within a session leaves out the partitions of which there is no news.
+    const FetchSessionState* session = exchange.fetchSession.get();
+    if (session == nullptr || session->kind == FetchKind::Lost || !exchange.errors.isEmpty()) {
+        return;
+    }
+    for (const auto& [of, position] : session->positions()) {
+        const bool isWhole = position.isNew || position.fetchOffset >= position.highWatermark;
+        if (isWhole && (of.topic == kOffsetsTopic || names->name(of.topicId) == kOffsetsTopic)) {
+            recordClocks.endsAt(of.partition, position.highWatermark, clock.sentMs(exchange), *answeredMs);
+        }
+    }
+}
+
 void GroupSources::Builders::takeFetch(const Exchange& exchange) {
+    timeFetch(exchange);
     visitFetchedRecords(
         registry, exchange, *names, kOffsetsTopic,
         [this](std::int32_t partition, ByteView set) { takeRecords(partition, set); }, options.choice, options.limits);
@@ -130,7 +158,7 @@ void GroupSources::Builders::takeLoss(const Exchange& exchange) {
     const std::string words = exchange.failure->text();
     for (const auto& [group, broker] : coordinators) {
         if (broker == exchange.broker) {
-            describe.blind(group, std::max(exchange.times.wallMs, describedMs + 1), words, *out);
+            describe.blind(group, std::max(clock.ofWall(exchange.times.wallMs), describedMs + 1), words, *out);
         }
     }
 }
@@ -163,9 +191,9 @@ void GroupSources::Builders::takeRefusals(const Exchange& exchange) {
             const ErrorCodeInfo* info = registry.errorCode(code);
             const bool passes = info != nullptr && info->retriable;
             if (code != 0 && !passes && refused.insert(partition).second) {
-                tellRecords(partition, partitions, exchange.times.wallMs, {refusalOf(code), false}, *out);
+                tellRecords(partition, partitions, clock.ofWall(exchange.times.wallMs), {refusalOf(code), false}, *out);
             } else if (code == 0 && refused.erase(partition) > 0) {
-                tellRecords(partition, partitions, exchange.times.wallMs, {std::string(), true}, *out);
+                tellRecords(partition, partitions, clock.ofWall(exchange.times.wallMs), {std::string(), true}, *out);
             }
         }
     }
@@ -178,6 +206,7 @@ void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
                 partition, topicReader, partition,
                 [this](const GroupOperation& operation) { operations.take(operation, *out); }, options.limits)
             .first;
+    const std::size_t first = out->size();
     BatchIterator batches(set);
     for (BatchEntry entry; batches.next(entry);) {
         if (records.open(entry)) {
@@ -186,6 +215,7 @@ void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
             lastMs[partition] = std::max(lastMs[partition], header.maxTimestamp);
         }
     }
+    recordClocks.place(partition, std::span(*out).subspan(first));
 }
 
 // Those of a list, those that an expression stands for, and those that tasks read: records name what is assigned by ids
@@ -281,6 +311,7 @@ void GroupSources::learnTopic(const Uuid& id, std::string_view name) {
 void GroupSources::exchange(const Exchange& exchange, std::vector<GroupEvent>& events) {
     Builders& builders = *m_builders;
     builders.out = &events;
+    builders.clock.sentMs(exchange);  // which looks at the wall clock
     const std::size_t first = events.size();
     if (exchange.failure && exchange.internal && builders.options.isReadingFetches) {
         builders.takeLoss(exchange);
@@ -296,6 +327,16 @@ void GroupSources::exchange(const Exchange& exchange, std::vector<GroupEvent>& e
         builders.exchanges.take(exchange, events);
     }
     builders.settle(events, first);
+}
+
+void GroupSources::timeFetch(const Exchange& exchange) {
+    if (exchange.apiKey == api_key::kFetch && !m_builders->options.isReadingFetches) {
+        m_builders->timeFetch(exchange);
+    }
+}
+
+std::int64_t GroupSources::wallBehindMs() const {
+    return m_builders->clock.ofWall(0);
 }
 
 void GroupSources::records(std::int32_t partition, ByteView set, std::vector<GroupEvent>& events) {
@@ -329,11 +370,11 @@ void GroupSources::describeBlind(const std::vector<std::string>& groups, std::in
                                  std::vector<GroupEvent>& events) {
     const std::size_t first = events.size();
     for (const std::string& group : groups) {
-        m_builders->describe.blind(group, nowMs, why, events);
+        m_builders->describe.blind(group, nowMs + wallBehindMs(), why, events);
     }
     for (const auto& [group, type] : m_builders->groups) {
         if (groups.empty()) {
-            m_builders->describe.blind(group, nowMs, why, events);
+            m_builders->describe.blind(group, nowMs + wallBehindMs(), why, events);
         }
     }
     m_builders->settle(events, first);
@@ -341,12 +382,13 @@ void GroupSources::describeBlind(const std::vector<std::string>& groups, std::in
 
 void GroupSources::recordsBlind(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                 std::string_view why, std::vector<GroupEvent>& events) {
-    m_builders->tellRecords(partition, partitions, nowMs, SourceBlind{std::string(why), false}, events);
+    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(why), false},
+                            events);
 }
 
 void GroupSources::recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                std::vector<GroupEvent>& events) {
-    m_builders->tellRecords(partition, partitions, nowMs, SourceBlind{std::string(), true}, events);
+    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(), true}, events);
 }
 
 std::vector<std::string> GroupSources::topics() const {

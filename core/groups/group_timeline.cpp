@@ -16,6 +16,20 @@
 #include <utility>
 
 namespace brokerscope {
+namespace {
+
+std::string clockWords(const EventOrder::Put& put) {
+    if (put.clockSetByMs != 0) {
+        return fmt::format("the clock was set by {} ms: later times go on from here", put.clockSetByMs);
+    }
+    if (*put.clockBehindMs == 0) {
+        return "records come at their own times again";
+    }
+    return fmt::format("the coordinator's clock seems to be {} ms {} that of the watch: records are told by the latter",
+                       std::abs(*put.clockBehindMs), *put.clockBehindMs > 0 ? "behind" : "ahead of");
+}
+
+}  // namespace
 
 // A moment is all that was said for one millisecond. Before some of them stands a mark up to which the fold can be
 // taken back.
@@ -58,8 +72,8 @@ struct GroupTimeline::Fold {
     std::int64_t firstMs = 0;
     std::int64_t lastMs = 0;
     std::uint64_t revision = 0;
-    SharedTimeline published;                                                   // what snapshot() gave last
-    std::map<std::int64_t, std::pair<EventEvidence, std::int64_t>> clockJumps;  // by moment
+    SharedTimeline published;                                                  // what snapshot() gave last
+    std::map<std::int64_t, std::pair<EventEvidence, std::string>> clockJumps;  // by moment, in words
     bool hasMoment = false;
     bool isFinished = false;
 };
@@ -111,10 +125,9 @@ void GroupTimeline::Fold::foldMoment(std::span<const GroupEvent> said) {
     if (jump != clockJumps.end()) {
         LaneMark mark;
         mark.kind = LaneMark::Kind::ClockJump;
-        mark.words = fmt::format("the clock was set by {} ms", jump->second.second);
+        mark.words = jump->second.second;
         mark.evidence = jump->second.first;
-        state.conclude(BlindPeriod{state.momentMs, state.momentMs, mark.words + ": later times go on from here", true},
-                       mark.evidence, Certainty::Blind);
+        state.conclude(BlindPeriod{state.momentMs, state.momentMs, mark.words, true}, mark.evidence, Certainty::Blind);
         state.mark(std::move(mark));
     }
     for (const GroupEvent& event : said) {
@@ -207,8 +220,8 @@ void GroupTimeline::append(std::span<const GroupEvent> events) {
         } else {
             fromMs = std::min(fromMs, put.timeMs);
         }
-        if (put.clockSetByMs != 0) {
-            fold.clockJumps[put.timeMs] = {event->evidence, put.clockSetByMs};
+        if (put.clockSetByMs != 0 || put.clockBehindMs) {
+            fold.clockJumps[put.timeMs] = {event->evidence, clockWords(put)};
         }
     }
     fold.order.endBatch();

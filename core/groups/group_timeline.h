@@ -40,7 +40,7 @@ struct TimelineLimits {
 //                 a leave is SessionTimeout only where its silence was seen, else Unknown
 //   static        a member with an instance id that comes back is a new lane that replaces the old one
 //   clocks        an event of one source that is said later and is earlier by more than reorderMs: the clock was set;
-//                 a mark says so, and the source's order counts
+//                 a mark says so, and the source's order counts. Another says when records were moved (RecordClocks)
 //
 // All times in ms since 1970. Not thread safe: it belongs to one thread, which is given events in batches. References
 // are valid until the next append().

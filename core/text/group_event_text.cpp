@@ -165,6 +165,9 @@ public:
     }
     std::string operator()(const GroupDeleted&) const { return "group deleted"; }
     std::string operator()(const BlindPeriod& fact) const {
+        if (fact.isOver && fact.fromMs == fact.toMs) {
+            return escapedName(fact.why);
+        }
         return fmt::format("not seen from {}{}: {}", clockText(fact.fromMs, m_options),
                            fact.isOver ? " to " + clockText(fact.toMs, m_options) : " on", escapedName(fact.why));
     }

@@ -92,6 +92,16 @@ void GroupWatch::learnNames() {
     }
 }
 
+// Pieces have records alone; that a log had not grown yet is in the answers without any.
+void GroupWatch::timeFetches() {
+    for (const auto& exchange : m_workbench.exchanges()->since(m_timed)) {
+        m_timed = exchange->id;
+        if (exchange->internal) {
+            m_sources.timeFetch(*exchange);
+        }
+    }
+}
+
 std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
     {
         std::unique_lock lock(m_mutex);
@@ -128,6 +138,7 @@ GroupWatchStatus GroupWatch::status() const {
     GroupWatchStatus status = m_status;
     status.requests = m_poll->requests();
     status.lost = m_poll->lost();
+    status.wallBehindMs = m_sources.wallBehindMs();
     status.recordsProblem = m_status.recordsProblem.empty() ? m_problems.text() : m_status.recordsProblem;
     return status;
 }
@@ -237,6 +248,7 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
         return false;
     }
     const auto piece = m_tail->next();
+    timeFetches();
     if (piece) {
         takePiece(*piece, events);
         return true;

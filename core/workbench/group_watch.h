@@ -33,6 +33,7 @@ struct GroupWatchStatus {
     std::uint64_t requests = 0;  // of the poll, since the start
     std::uint64_t lost = 0;      // its answers that were not read in time and dropped
     std::uint64_t records = 0;
+    std::int64_t wallBehindMs = 0;  // to be added to this machine's clock for that of the events, since it was set back
     std::int32_t offsetsPartitions = 0;  // of __consumer_offsets; 0: not known yet
     bool isListed = false;               // a broker has told which groups it has, be it none
     bool isTopicRefused = false;         // the user may not read it
@@ -65,6 +66,7 @@ private:
     void noticed();
     void takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events);
     void learnNames();
+    void timeFetches();
     void beginPast(const GroupPollNews& news);
     void endPast();
     void endPass();
@@ -92,6 +94,7 @@ private:
     std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
+    ExchangeId m_timed = ExchangeId::None;  // the last one that was looked at for its times
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 

@@ -1,3 +1,7 @@
+#include "core/base/file_byte_source.h"
+#include "core/base/output_file.h"
+#include "core/exchange/recording_payload.h"
+#include "core/exchange/recording_reader.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/members_peer.h"
 #include "tests/kafka/told_moves.h"
@@ -283,6 +287,47 @@ TEST_P(WatchedRecords, AreToldBehindAnOpenTransaction) {
     EXPECT_TRUE(watch.waitUntil(
         [](const std::vector<Json>& events) { return !namedFrom(events, 0, "committed").empty(); }, 10'000));
     EXPECT_EQ(watch.stop(), 0) << watch.errors();
+}
+
+// As a machine would have made it whose clock is so far ahead.
+void skewRecording(const std::string& from, const std::string& to, std::int64_t aheadMs) {
+    auto reader = RecordingReader::open(SchemaRegistry::embedded(), std::move(*FileByteSource::open(from)));
+    ASSERT_TRUE(reader);
+    const RecordingMarker marker = newMarker();
+    ByteBuffer file = makeRecordingHead(marker);
+    const auto add = [&](RecordingKind kind, const ByteBuffer& payload) {
+        std::ranges::copy(makeBlock(marker, kind, presentVersion(kind), payload), std::back_inserter(file));
+    };
+    add(RecordingKind::RunHead, runHeadPayload({}));
+    while (auto recorded = reader->next()) {
+        recorded->exchange.times.wallMs += aheadMs;
+        add(RecordingKind::Exchange, exchangePayload(*recorded));
+    }
+    add(RecordingKind::RunEnd, runEndPayload({}));
+    ASSERT_TRUE(saveFile(to, file));
+}
+
+TEST_P(WatchedRecords, AndAnswersTellOneStoryThoughTheirClocksDiffer) {
+    join(m_members, "a");
+    const Json before = awaitStable(1);
+    const std::string file = temporaryPath("right.bsrec").string();
+    const std::string skewed = temporaryPath("skewed.bsrec").string();
+    WatchRun watch({"--bootstrap", bootstrap(), "--format", "json", "--record", file, "groups", "watch", m_group});
+    watch.waitUntil([](const std::vector<Json>&) { return false; }, 3'000);
+    join(m_members, "b");
+    const Json after = awaitStable(2);
+    expectMoved(watch, 0, before, after);
+    watch.waitUntil([](const std::vector<Json>&) { return false; }, 2'500);  // for the next description
+    EXPECT_EQ(watch.stop(), 0) << watch.errors();
+    for (const std::int64_t aheadMs : {30'000, -30'000, 3'600'000}) {
+        skewRecording(file, skewed, aheadMs);
+        const auto told = objectsOf(runBscope({"groups", "watch", m_group, "--file", skewed, "--format", "json"}));
+        EXPECT_THAT(reasonsFrom(told, 0), ::testing::ElementsAre("joined")) << aheadMs << tail(told, 0);
+        EXPECT_EQ(movesTold(told, 0), movesBetween(ownersOf(before), ownersOf(after))) << aheadMs;
+        EXPECT_THAT(tail(told, 0), HasSubstr(aheadMs > 0 ? "ms behind" : "ms ahead"));
+    }
+    std::filesystem::remove(file);
+    std::filesystem::remove(skewed);
 }
 
 // What `groups list` and `groups describe` say is what Kafka's own client says.

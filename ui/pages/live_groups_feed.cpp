@@ -49,7 +49,7 @@ QString LiveGroupsFeed::name() const {
 }
 
 std::int64_t LiveGroupsFeed::nowMs() const {
-    return QDateTime::currentMSecsSinceEpoch();
+    return QDateTime::currentMSecsSinceEpoch() + m_wallBehindMs;
 }
 
 void LiveGroupsFeed::start() {
@@ -104,6 +104,7 @@ void LiveGroupsFeed::listen() {
 }
 
 void LiveGroupsFeed::take(const News& news) {
+    m_wallBehindMs = news.status.wallBehindMs;
     if (news.rows != nullptr) {
         m_listed = *news.rows;
         for (GroupListing& row : m_listed) {

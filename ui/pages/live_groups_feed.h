@@ -66,7 +66,8 @@ private:
     std::map<std::string, std::int64_t> m_lags;
     std::uint64_t m_requests = 0;
     std::int64_t m_countedMs = 0;
-    double m_rate = 0;  // requests a second
+    std::int64_t m_wallBehindMs = 0;  // as the watch told it last
+    double m_rate = 0;                // requests a second
     QString m_problem;
 };
 

@@ -53,6 +53,27 @@ KeptOutput readKept(ByteBuffer bytes, const CaptureOptions& options = {}) {
     return {(*source)->take(), (*source)->statistics()};
 }
 
+TEST(RecordedExchanges, GoOnBehindAClockThatWasSetBackWithinTheirRun) {
+    ByteBuffer file = makeRecordingHead(kKeptMarker);
+    const auto add = [&file](std::int64_t steadyMs, std::int64_t wallMs) {
+        RecordedExchange recorded;
+        recorded.exchange.times.sentNs = steadyMs * 1'000'000;
+        recorded.exchange.times.wallMs = wallMs;
+        addTo(file, RecordingKind::Exchange, exchangePayload(recorded));
+    };
+    addTo(file, RecordingKind::RunHead, runHeadPayload({}));
+    add(1'000, 900'000);
+    add(2'000, 301'000);
+    addTo(file, RecordingKind::RunHead, runHeadPayload({}));
+    add(3'000, 302'000);
+    std::vector<std::int64_t> sentMs;
+    const KeptOutput kept = readKept(file);
+    for (const CapturedExchange& one : kept.output.exchanges) {
+        sentMs.push_back(one.exchange.times.sentNs / 1'000'000);
+    }
+    EXPECT_EQ(sentMs, (std::vector<std::int64_t>{900'000, 901'000, 302'000}));
+}
+
 TEST(RecordedExchanges, ComeAsThoseOfACapture) {
     const ByteBuffer file = keptRuns();
     const KeptOutput kept = readKept(file);
