@@ -17,6 +17,7 @@
 namespace brokerscope {
 namespace {
 
+constexpr std::int16_t kInvalidRequest = 42;
 constexpr std::int64_t kMsInNs = 1'000'000;
 constexpr std::int64_t kTroublePauseMs = 100;
 constexpr std::int64_t kNoTopicMs = 1000;      // __consumer_offsets is made with the first group
@@ -115,9 +116,19 @@ void GroupPoller::takeAnswer(const Asked& asked, const Exchange& exchange) {
         metadataAnswered(exchange);
     } else if (asked.apiKey == api_key::kListGroups) {
         listAnswered(asked, exchange);
-    } else if (asked.apiKey != api_key::kDescribeConfigs) {
+    } else if (asked.apiKey == api_key::kDescribeConfigs) {
+        configsAnswered(asked, exchange);
+    } else {
         describeAnswered(asked, exchange);
     }
+}
+
+// Before 4.0 groups have none, and each question is an error in the broker's log.
+void GroupPoller::configsAnswered(const Asked& asked, const Exchange& exchange) {
+    const NodeRef body = bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits));
+    m_links[asked.broker].lacksConfigs = std::ranges::any_of(elementsField(body, "results"), [](const NodeRef& result) {
+        return integerField(result, "errorCode", 0) == kInvalidRequest;
+    });
 }
 
 PollSteps GroupPoller::advance() {
@@ -310,7 +321,7 @@ void GroupPoller::askConfigs(const Endpoint& broker, Link& link) {
             due.push_back(name);
         }
     }
-    if (!due.empty()) {
+    if (!due.empty() && !link.lacksConfigs) {
         ask(broker, link, api_key::kDescribeConfigs, version,
             describeSessionsBody(m_context.registry, version, m_context.choice, due), {});
     }

@@ -65,6 +65,7 @@ private:
         ReconnectBackoff backoff;
         std::int64_t listAtNs = 0;
         bool isInCluster = false;
+        bool lacksConfigs = false;             // of groups
         bool isListBlind = false;              // told that it does not list its groups
         std::int64_t listTroubleSinceNs = -1;  // it is not ready to list them since then; -1: no such trouble
     };
@@ -103,6 +104,7 @@ private:
 
     void takeAnswer(const Asked& asked, const Exchange& exchange);
     void metadataAnswered(const Exchange& exchange);
+    void configsAnswered(const Asked& asked, const Exchange& exchange);
     void listAnswered(const Asked& asked, const Exchange& exchange);
     void coordinatorsAnswered(const Asked& asked, const Exchange& exchange);
     void describeAnswered(const Asked& asked, const Exchange& exchange);

@@ -138,6 +138,10 @@ const PartitionInfo* LookupFlow::partition(const ClusterSnapshot& snapshot) cons
 
 FlowStep LookupFlow::leader() {
     const PartitionInfo* known = m_context.snapshot != nullptr ? partition(*m_context.snapshot) : nullptr;
+    // Brokers fail with an exception when they are asked for it.
+    if (Uuid::fromString(m_target.topic) == Uuid()) {
+        return unknown("no topic has the id zero");
+    }
     if (known == nullptr) {
         return flow_step::Prepare{m_context.home};
     }

@@ -166,6 +166,15 @@ TEST(LookupFlow, KnownLeadersAndBrokersNeedNoQuestion) {
     EXPECT_FALSE(missing.outcome());
 }
 
+TEST(LookupFlow, AsksNobodyForTheTopicWhoseIdIsZero) {
+    RequestTarget target;
+    target.kind = TargetKind::PartitionLeader;
+    target.topic = Uuid().toString();
+    LookupFlow flow = lookup(target, nullptr, false, false);
+    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.start()));
+    EXPECT_FALSE(flow.outcome());
+}
+
 TEST(LookupFlow, SaysWhyALeaderCannotBeAskedFor) {
     RequestTarget target;
     target.kind = TargetKind::PartitionLeader;

@@ -284,6 +284,20 @@ TEST(GroupPoller, LooksAgainForTheTopicOfGroupsAndForNewTopics) {
 }
 
 // How long members may be silent is in the configuration of groups of all types but classic.
+TEST(GroupPoller, AsksNoMoreForSessionsWhereGroupsHaveNoConfiguration) {
+    GroupPollOptions options;
+    options.configsMs = 60'000;
+    options.calmMs = 1'000'000;
+    options.metadataMs = 1'000'000;
+    ScriptedPoll poll = begunPoll(options);
+    poll.answer("a", 16, list({listed("g1", "consumer")}));
+    poll.answer("b", 16, list());
+    poll.answer("a", 32, R"({"results":[{"errorCode":42,"resourceType":32,"resourceName":"g1"}]})");
+    poll.answer("a", 69, consumerAnswer("g1", "Stable"));
+    poll.pass(60'000);
+    EXPECT_THAT(poll.asked(), ElementsAre("a:16", "b:16"));
+}
+
 TEST(GroupPoller, AsksForSessionsOnceATypeIsKnownAndNowAndThen) {
     GroupPollOptions options;
     options.configsMs = 60'000;
