@@ -1,6 +1,7 @@
 #include "core/collections/pasted_request.h"
 
 #include "core/base/ascii.h"
+#include "core/base/uuid.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/collections/commented_json.h"
@@ -12,6 +13,7 @@
 #include <charconv>
 #include <fmt/format.h>
 #include <set>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -68,10 +70,10 @@ class ForeignJson {
 public:
     explicit ForeignJson(const CommentedJson& json) : m_json(json) {}
 
-    // `taken`: a member that is no field, and was understood all the same.
+    // `taken`: members that are no fields, and were understood all the same.
     Result<ValueDraft> draft(const std::shared_ptr<const MessageSpec>& spec, const JsonPart& part,
-                             const JsonPart* taken, const Limits& limits) {
-        m_taken = taken;
+                             std::set<const JsonPart*> taken, const Limits& limits) {
+        m_taken = std::move(taken);
         auto read = draftFromJson(spec, rewritten(&spec->root, part, {}), limits);
         if (!read) {
             return tl::unexpected(read.error());
@@ -123,6 +125,19 @@ private:
         return fmt::format("{}{}{}", isArray ? '[' : '{', fmt::join(items, ","), isArray ? ']' : '}');
     }
 
+    // Go writes an array of sixteen bytes so.
+    std::optional<Uuid> uuidOfNumbers(const JsonPart& part) const {
+        ByteBuffer bytes;
+        for (const JsonPart& child : part.children) {
+            if (const std::int16_t byte = number(&child, -1); std::in_range<std::uint8_t>(byte)) {
+                bytes.push_back(static_cast<std::uint8_t>(byte));
+            }
+        }
+        const bool isUuid =
+            part.kind == JsonPart::Kind::Array && part.children.size() == sizeof(Uuid) && bytes.size() == sizeof(Uuid);
+        return isUuid ? std::optional(Uuid::fromBytes(bytes)) : std::nullopt;
+    }
+
     // Empty: it is left out.
     std::string member(const StructSpec& spec, const JsonPart& part, const std::string& above) {
         const std::string path = above.empty() ? part.name : above + '.' + part.name;
@@ -130,20 +145,22 @@ private:
                                              [](const FieldSpec& one) { return withoutSpelling(one.name); });
         if (field != spec.fields.end()) {
             ++m_known;
-            return fmt::format("\"{}\":{}", field->jsonName, rewritten(field->structure, part, path));
+            const auto uuid = field->type == FieldType::Uuid && !field->isArray ? uuidOfNumbers(part) : std::nullopt;
+            return fmt::format("\"{}\":{}", field->jsonName,
+                               uuid ? '"' + uuid->toString() + '"' : rewritten(field->structure, part, path));
         }
         if (part.name == "_unknownTags" || part.name == "_overrides" || part.name == "_trailing" ||
             part.name == "recordsSizeInBytes") {
             return fmt::format("\"{}\":{}", part.name, rewritten(nullptr, part, path));
         }
-        if (&part != m_taken) {
+        if (!m_taken.contains(&part)) {
             m_remarks.insert(path + ": no field is called so, it was left out");
         }
         return {};
     }
 
     const CommentedJson& m_json;
-    const JsonPart* m_taken = nullptr;
+    std::set<const JsonPart*> m_taken;
     std::size_t m_known = 0;  // members that are fields
     std::set<std::string> m_remarks;
 };
@@ -165,6 +182,9 @@ PastedParts pastedPartsOf(const JsonPart& root) {
     }
     if (const JsonPart* api = memberCalled(&root, "api")) {
         return {"an exchange as JSON", request, memberCalled(api, "key"), memberCalled(api, "version"), nullptr};
+    }
+    if (const JsonPart* apiKey = memberCalled(&root, "apiKey")) {
+        return {"a request as JSON", &root, apiKey, memberCalled(&root, "apiVersion"), nullptr};
     }
     return {"a body as JSON", &root, nullptr, memberCalled(&root, "version"), nullptr};
 }
@@ -191,7 +211,7 @@ Result<PastedRequest> requestOfJson(const SchemaRegistry& registry, const Commen
     pasted.request.apiKey = foreign.number(parts.apiKey, place.apiKey);
     pasted.request.version = foreign.number(parts.version, place.version);
     auto body = registry.request(pasted.request.apiKey, pasted.request.version).and_then([&](const auto& layout) {
-        return foreign.draft(layout->spec, *parts.body, parts.version, limits);
+        return foreign.draft(layout->spec, *parts.body, {parts.apiKey, parts.version}, limits);
     });
     if (!body) {
         return tl::unexpected(body.error());
@@ -233,6 +253,10 @@ Result<PastedRequest> readPastedRequest(const SchemaRegistry& registry, std::str
     auto object = jsonObjectWithin(text);
     // Bytes first: the text column of a dump shows the JSON that records hold.
     auto dumped = requestOfDump(registry, text, limits);
+    if (!dumped && text.find("RequestData(") != std::string_view::npos && !object) {
+        return failure(MessageId::Other, {"this is how Java prints a request, which leaves open where values end; the "
+                                          "broker's request log (kafka.request.logger) has it as JSON"});
+    }
     if (dumped || !object) {
         return dumped;
     }

@@ -36,6 +36,18 @@ TEST(PastedRequest, NamesAreTakenInAnySpellingAndOthersAreNamed) {
     EXPECT_THAT(pasted->remarks, ElementsAre(HasSubstr("Generation: no field"), HasSubstr("HeartbeatRequest v1")));
 }
 
+TEST(PastedRequest, MayNameItsApiBesideItsFieldsAndHaveAnIdAsNumbers) {
+    const auto pasted = pastedIntoHeartbeat(
+        R"({"apiKey":3,"apiVersion":12,"Topics":[{"TopicID":[0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,255]}]})");
+    ASSERT_TRUE(pasted) << pasted.error().text();
+    EXPECT_EQ(pasted->request.apiKey, 3);
+    EXPECT_EQ(pasted->request.version, 12);
+    EXPECT_EQ(draftToJson(*pasted->request.body, -1).text, R"({"topics":[{"topicId":"AAAAAAAAAAAAAAAAAAAA_w"}]})");
+    EXPECT_TRUE(pasted->remarks.empty());
+    EXPECT_THAT(pastedIntoHeartbeat("MetadataRequestData(topics=[MetadataRequestTopic(name='t')])").error().text(),
+                HasSubstr("how Java prints"));
+}
+
 TEST(PastedRequest, JsonThatIsNoRequestIsRefused) {
     EXPECT_THAT(pastedIntoHeartbeat(R"({"topics":[]})").error().text(), HasSubstr("choose its API first"));
     EXPECT_THAT(pastedIntoHeartbeat("log:\n {\"groupId\":}").error().text(), HasSubstr("line 2, column 13"));
