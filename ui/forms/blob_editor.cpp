@@ -5,6 +5,7 @@
 #include "ui/models/value_format.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/segmented_control.h"
 
@@ -33,14 +34,12 @@ BlobEditor::BlobEditor(const QString& name, QWidget* parent)
     , m_form(new SegmentedControl({tr("Text"), tr("Hex"), tr("Base64")}, this))
     , m_null(new QCheckBox(tr("null"), this))
     , m_file(new QToolButton(this))
-    , m_size(new QLabel(this))
+    , m_size(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_text(new QPlainTextEdit(this)) {
     auto* head = new QHBoxLayout;
     head->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing / 2, 0);
-    for (QWidget* widget : {static_cast<QWidget*>(m_name), static_cast<QWidget*>(m_size)}) {
-        head->addWidget(widget);
-    }
-    head->addStretch(1);
+    head->addWidget(m_name);
+    head->addWidget(m_size, 1);
     for (QWidget* widget :
          {static_cast<QWidget*>(m_null), static_cast<QWidget*>(m_form), static_cast<QWidget*>(m_file)}) {
         head->addWidget(widget);
@@ -60,7 +59,6 @@ void BlobEditor::setUpHead() {
     bold.setWeight(QFont::DemiBold);
     m_name->setFont(bold);
     m_name->setBuddy(m_text);
-    m_size->setForegroundRole(QPalette::PlaceholderText);
     m_null->setAccessibleName(tr("%1 is null").arg(m_name->text()));
     m_form->setAccessibleName(tr("How the %1 is written").arg(m_name->text().toLower()));
     m_file->setIcon(icon(QStringLiteral("open")));

@@ -12,6 +12,7 @@ class QToolButton;
 
 namespace brokerscope {
 
+class ElidedLabel;
 class SegmentedControl;
 
 // A key or value of many lines: bytes written as text, hex or base64 or taken from a file, or null. Text is offered
@@ -53,7 +54,7 @@ private:
     SegmentedControl* m_form;
     QCheckBox* m_null;
     QToolButton* m_file;
-    QLabel* m_size;
+    ElidedLabel* m_size;
     QPlainTextEdit* m_text;
 };
 

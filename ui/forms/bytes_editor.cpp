@@ -7,6 +7,7 @@
 #include "ui/models/value_format.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
 #include <QFile>
@@ -45,6 +46,7 @@ BytesEditor::BytesEditor(QWidget* parent)
     m_form->setAccessibleName(tr("How the bytes are written"));
     m_form->setFocusPolicy(Qt::ClickFocus);
     followMonospaceFont(*m_text);
+    keepWholeText(*m_text);
     m_text->setAccessibleName(tr("Bytes"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -210,9 +210,8 @@ void DraftTree::addTag(const QModelIndex& tags) {
 void DraftTree::askForLength(const QModelIndex& field) {
     const QPersistentModelIndex kept(field);
     bool taken = false;
-    const int length =
-        QInputDialog::getInt(this, tr("Write another length or count"), tr("What the prefix is to say (-1 is null):"),
-                             0, INT32_MIN, INT32_MAX, 1, &taken);
+    const int length = QInputDialog::getInt(this, tr("Length or count"), tr("What the prefix is to say (-1 is null):"),
+                                            0, INT32_MIN, INT32_MAX, 1, &taken);
     if (taken) {
         m_model.setWrittenLength(kept, length);
     }

@@ -6,6 +6,7 @@
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/draft_model.h"
 #include "ui/models/roles.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
 #include <QCompleter>
@@ -20,6 +21,7 @@ using Edited = std::function<void()>;
 
 QLineEdit* makeLine(QWidget* parent, const Edited& edited) {
     auto* line = new QLineEdit(parent);
+    keepWholeText(*line);
     QObject::connect(line, &QLineEdit::textEdited, line, [edited] { edited(); });
     return line;
 }
@@ -51,6 +53,7 @@ QWidget* makeBytes(QWidget* parent, const QModelIndex& /*index*/, const Edited& 
 QComboBox* makeCombo(QWidget* parent, const Edited& edited) {
     auto* combo = new QComboBox(parent);
     combo->setEditable(true);
+    keepWholeText(*combo->lineEdit());
     combo->setInsertPolicy(QComboBox::NoInsert);
     combo->completer()->setFilterMode(Qt::MatchContains);
     combo->completer()->setCompletionMode(QCompleter::PopupCompletion);
@@ -112,6 +115,17 @@ QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edi
     combo->addItems(names);
     combo->setProperty("isUuid", isUuid);
     return combo;
+}
+
+// "3", "UNKNOWN_TOPIC_OR_PARTITION" and both together say 3. Invalid: the text says none.
+QVariant enumerationValue(const QComboBox& combo, const QString& text) {
+    for (int item = 0; item < combo.count(); ++item) {
+        if (combo.itemText(item).section(QStringLiteral("  "), 1).compare(text, Qt::CaseInsensitive) == 0) {
+            return combo.itemData(item);
+        }
+    }
+    const auto number = parseInteger(text.section(QLatin1Char(' '), 0, 0).toStdString());
+    return number ? QVariant(qlonglong{*number}) : QVariant();
 }
 
 using Maker = QWidget* (*)(QWidget*, const QModelIndex&, const Edited&);
@@ -183,9 +197,7 @@ QVariant fieldEditorValue(const QWidget* editor) {
                 at < 0 && combo->property("isUuid").toBool() && !Uuid::fromString(text.toStdString());
             return isUnfinished ? QVariant() : QVariant(text);
         }
-        // "3" and "3  UNKNOWN_TOPIC_OR_PARTITION" both say 3.
-        const auto number = parseInteger(text.section(QLatin1Char(' '), 0, 0).toStdString());
-        return at >= 0 ? combo->itemData(at) : number ? QVariant(qlonglong{*number}) : QVariant();
+        return at >= 0 ? combo->itemData(at) : enumerationValue(*combo, text);
     }
     if (const auto* box = qobject_cast<const WholeNumberBox*>(editor)) {
         return box->value() ? QVariant(box->valueText()) : QVariant();

@@ -10,6 +10,7 @@
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/title_bar.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
 #include <QEvent>
@@ -123,6 +124,8 @@ QWidget* ReferencePrimitives::makeCalculator() {
     m_value->setAccessibleName(tr("Value"));
     followMonospaceFont(*m_value);
     m_bytes = new QLineEdit(page);
+    keepWholeText(*m_value);
+    keepWholeText(*m_bytes);
     m_bytes->setAccessibleName(tr("Bytes as hexadecimal digits"));
     followMonospaceFont(*m_bytes);
     m_explanation = new QTextBrowser(page);

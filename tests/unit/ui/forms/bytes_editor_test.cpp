@@ -51,5 +51,14 @@ TEST_F(BytesEditorKeys, TakeAFile) {
     EXPECT_EQ(line.text(), QStringLiteral("01 ff"));
 }
 
+TEST_F(BytesEditorKeys, LoseNothingOfALongValueInAnyForm) {
+    const QByteArray most(BytesEditor::kLongest, 'x');
+    editor.setBytes(most);
+    for (const auto form : {BytesEditor::Form::Base64, BytesEditor::Form::Text, BytesEditor::Form::Hex}) {
+        editor.setForm(form);
+        EXPECT_TRUE(editor.bytes() == most) << static_cast<int>(form);
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope
