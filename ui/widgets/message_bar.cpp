@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
+#include <QResizeEvent>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -142,6 +143,19 @@ void MessageBar::updateLook() {
     m_icon->setPixmap(
         icon(name, statusIconRole(m_kind)).pixmap(QSize(Metrics::IconSize, Metrics::IconSize), devicePixelRatioF()));
     update();
+}
+
+// It is never higher than this says, and in a narrow place its sentences take more lines than they would like to.
+QSize MessageBar::sizeHint() const {
+    const QSize wanted = QFrame::sizeHint();
+    return isVisible() ? wanted.expandedTo({0, heightForWidth(width())}) : wanted;
+}
+
+void MessageBar::resizeEvent(QResizeEvent* event) {
+    QFrame::resizeEvent(event);
+    if (height() < heightForWidth(width())) {
+        updateGeometry();
+    }
 }
 
 void MessageBar::changeEvent(QEvent* event) {

@@ -38,12 +38,14 @@ public:
     StatusKind kind() const { return m_kind; }
     QString cause() const;
     QString nextStep() const;
+    QSize sizeHint() const override;
 
 Q_SIGNALS:
     void cleared();  // dismissed, or about to say something else
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:

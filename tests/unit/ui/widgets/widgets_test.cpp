@@ -34,6 +34,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QVBoxLayout>
 #include <memory>
 
 namespace brokerscope {
@@ -54,6 +55,20 @@ bool hasPixel(QWidget& widget, const QColor& colour) {
         }
     }
     return false;
+}
+
+TEST(MessageBar, HasRoomForAllItsLinesInANarrowPlace) {
+    QWidget panel;
+    auto* layout = new QVBoxLayout(&panel);
+    auto* bar = new MessageBar(&panel);
+    bar->setNarrow();
+    layout->addWidget(bar);
+    layout->addWidget(new QWidget, 1);
+    panel.setFixedSize(220, 900);
+    panel.show();
+    bar->showMessage(StatusKind::Error, QStringLiteral("a few more words ").repeated(12), QStringLiteral("Mend it."));
+    EXPECT_TRUE(
+        QTest::qWaitFor([&] { return bar->width() < 220 && bar->height() >= bar->heightForWidth(bar->width()); }));
 }
 
 TEST_F(WidgetsTest, RailKeepsExactlyOnePageCurrent) {
