@@ -73,13 +73,15 @@ TEST_F(FrameOfTheWindow, ThePaletteLeadsToApisFieldsAndErrorCodes) {
     EXPECT_EQ(m_window.reference().target().kind, ReferenceTarget::Kind::ErrorCodes);
     goTo("retentiontimems", "field of OffsetCommitRequest up to v4");
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("OffsetCommit"));
+    goTo("reference metadata", "Metadata · reference");
+    EXPECT_EQ(m_window.reference().target().name, QStringLiteral("Metadata"));
 }
 
 TEST_F(FrameOfTheWindow, ColoursAndTheSizeOfTextAreChosenByKeyOrInThePalette) {
     const int usual = m_window.fontInfo().pixelSize();
     QTest::keyClick(&m_window, Qt::Key_Plus, Qt::ControlModifier);
     EXPECT_TRUE(waitUntil([&] { return m_window.fontInfo().pixelSize() == usual + 1; }));
-    goTo("high contrast, dark", "Ctrl+Alt+Shift+D");
+    goTo("theme contrast dark", "Ctrl+Alt+Shift+D");
     EXPECT_TRUE(waitUntil([&] { return m_window.palette().color(QPalette::Base).lightness() < 20; }));
     EXPECT_EQ(m_window.settings().theme, Theme::HighContrastDark);
     QTest::keyClick(&m_window, Qt::Key_0, Qt::ControlModifier);

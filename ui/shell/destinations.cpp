@@ -151,8 +151,9 @@ void Destinations::give() {
     for (QAction* action : m_window.actions()) {
         if (action->isEnabled() && std::ranges::count(kPages, action->text(), pageTitle) == 0) {
             const QString keys = action->shortcut().toString(QKeySequence::NativeText);
-            all.push_back({action->text(), keys.isEmpty() ? tr("action") : keys, QStringLiteral("chevron-right"),
-                           [action] { action->trigger(); }});
+            const QString detail = keys.isEmpty() ? tr("action") : keys;
+            all.push_back({action->text(), action->actionGroup() != nullptr ? tr("theme · %1").arg(detail) : detail,
+                           QStringLiteral("chevron-right"), [action] { action->trigger(); }});
         }
     }
     addOfReference(all);

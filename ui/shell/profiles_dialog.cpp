@@ -1,6 +1,7 @@
 #include "ui/shell/profiles_dialog.h"
 
 #include "ui/style/metrics.h"
+#include "ui/style/palette.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/tint_box.h"
@@ -138,7 +139,11 @@ void ProfilesDialog::add(const Profile& profile) {
 void ProfilesDialog::addNew() {
     Profile profile;
     profile.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    profile.colour = m_list->count();
+    profile.colour = 0;
+    while (profile.colour + 1 < Palette::TintCount &&
+           std::ranges::count(m_profiles, profile.colour, &Profile::colour) > 0) {
+        ++profile.colour;
+    }
     profile.bootstrap = m_firstBootstrap;
     add(profile);
     m_list->setCurrentRow(m_list->count() - 1);

@@ -44,7 +44,7 @@ void QuickGo::setDestinations(std::vector<Destination> destinations) {
 
 QStringList QuickGo::offers() const {
     QStringList texts;
-    for (int row = 0; row < m_entries->rowCount(); ++row) {
+    for (int row = 0; row < std::ssize(m_offered); ++row) {
         texts.append(m_entries->item(row)->text());
     }
     return texts;
@@ -62,16 +62,21 @@ void QuickGo::offer() {
             m_offered.push_back(&one);
         }
     }
-    std::ranges::stable_sort(m_offered, std::greater(), [&typed](const Destination* one) {
+    std::ranges::stable_sort(m_offered, std::greater(), [&](const Destination* one) {
         const bool begins = one->name.startsWith(typed, Qt::CaseInsensitive);
         return std::tuple{(begins && one->name.size() == typed.size()) || one->detail.endsWith(u' ' + typed), begins,
-                          one->name.contains(typed, Qt::CaseInsensitive)};
+                          one->name.contains(typed, Qt::CaseInsensitive),
+                          words.contains(one->name, Qt::CaseInsensitive)};
     });
     m_offered.resize(std::min(m_offered.size(), kMostOffered));
     QList<QStandardItem*> items;
     for (const Destination* one : m_offered) {
         items.append(
             new QStandardItem(icon(one->icon, IconRole::Muted), QStringLiteral("%1 · %2").arg(one->name, one->detail)));
+    }
+    if (items.isEmpty() && !words.isEmpty()) {
+        items.append(new QStandardItem(tr("Nothing is called so")));
+        items.last()->setEnabled(false);
     }
     m_entries->clear();
     m_entries->appendColumn(items);
