@@ -12,6 +12,8 @@
 #include "ui/pages/traffic_tools.h"
 #include "ui/style/palette.h"
 
+#include <QAbstractItemView>
+#include <QCompleter>
 #include <QLineEdit>
 #include <QTableView>
 #include <QTest>
@@ -80,6 +82,22 @@ TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     EXPECT_TRUE(tomorrow.traffic().table().isColumnHidden(TrafficModel::BrokerColumn));
     EXPECT_EQ(tomorrow.traffic().table().columnWidth(TrafficModel::ApiColumn), 77);
     EXPECT_EQ(tomorrow.traffic().tools().delegate().rules().size(), 1U);
+}
+
+TEST_F(ConnectedWindow, EscapeClosesTheOffersOfAFilterBeforeItClearsIt) {
+    m_window.showPage(Page::Traffic);
+    m_window.activateWindow();
+    m_window.traffic().focusFilter();
+    auto* filter = m_window.traffic().findChild<FilterField*>();
+    ASSERT_TRUE(waitUntil([&] { return filter->hasFocus(); }));
+    QTest::keyClick(filter, Qt::Key_E);
+    QAbstractItemView* offers = filter->findChild<QCompleter*>()->popup();
+    ASSERT_TRUE(offers->isVisible());
+    QTest::keyClick(offers, Qt::Key_Escape);
+    EXPECT_FALSE(offers->isVisible());
+    EXPECT_EQ(filter->text(), QStringLiteral("e"));
+    QTest::keyClick(filter, Qt::Key_Escape);
+    EXPECT_TRUE(filter->text().isEmpty());
 }
 
 TEST_F(ConnectedWindow, AWrongFilterIsToldWithItsColumn) {

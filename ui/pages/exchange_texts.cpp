@@ -125,8 +125,11 @@ QString summaryBesideError(const SchemaRegistry& registry, const Exchange& excha
     if (exchange.failure || exchange.errors.findings.empty()) {
         return summaryText(registry, exchange);
     }
-    const std::string& field = exchange.errors.findings.front().path;
-    const QString path = field == "errorCode" ? Exchanges::tr("refused as a whole") : QString::fromStdString(field);
+    // Whom the error is about: the code has a column of its own.
+    const QString field = QString::fromStdString(exchange.errors.findings.front().path);
+    const QString path = field == u"errorCode"           ? Exchanges::tr("refused as a whole")
+                         : field.endsWith(u".errorCode") ? field.section(u'.', 0, -2)
+                                                         : field;
     return exchange.notes.empty()
                ? path
                : QStringLiteral("%1 · %2").arg(path, QString::fromStdString(exchange.notes.front().text()));

@@ -69,6 +69,15 @@ void FilterField::insert(const QString& text) {
     offer();
 }
 
+// The offers go first; the text stays.
+void FilterField::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape && m_completer->popup()->isVisible()) {
+        m_completer->popup()->hide();
+    } else {
+        SearchField::keyPressEvent(event);
+    }
+}
+
 void FilterField::setProblem(const Error* error) {
     QString problem = error != nullptr ? QString::fromStdString(error->text()) : QString();
     if (error != nullptr && error->where) {

@@ -26,6 +26,9 @@ public:
     void setProblem(const Error* error);
     QString problem() const { return m_outline->hasProblem() ? toolTip() : QString(); }
 
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
 private:
     void offer();
     void insert(const QString& text);

@@ -31,7 +31,7 @@ namespace {
 
 constexpr QSize kReplaySize(900, 620);
 constexpr std::array kUsualReplayRow{"9999", "ConsumerGroupHeartbeat v99", "no answer"};
-constexpr std::array kUsualDifferenceRow{"response.topics[0].partitions[0].errorCode", "a value of some length",
+constexpr std::array kUsualDifferenceRow{"response.responses[0].partitions[0].highWatermark", "a value of some length",
                                          "a value of some length"};
 
 template <typename Texts>

@@ -97,10 +97,10 @@ TEST(ExchangeTexts, acksZeroIsNoFailure) {
 
 TEST(ExchangeTexts, aSummaryBesideTheErrorDoesNotRepeatIt) {
     Exchange exchange = withErrors(answeredMetadata(), {{"topics[0].errorCode", 3}});
-    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), QStringLiteral("topics[0].errorCode"));
+    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), QStringLiteral("topics[0]"));
     exchange.notes.push_back(Diagnostic{Severity::Note, MessageId::Other, {"an older version answered"}, {}, {}});
     EXPECT_EQ(summaryBesideError(testing::registry(), exchange),
-              QStringLiteral("topics[0].errorCode · an older version answered"));
+              QStringLiteral("topics[0] · an older version answered"));
     EXPECT_EQ(summaryBesideError(testing::registry(), answeredMetadata()),
               summaryText(testing::registry(), answeredMetadata()));
 }
