@@ -14,6 +14,7 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QTextBlock>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -133,6 +134,12 @@ QString CollectionFileEditor::write() const {
     QDir().mkpath(QFileInfo(m_path).path());
     const auto saved = saveFile(m_path.toStdString(), viewOf(bytes));
     return saved ? QString() : QString::fromStdString(saved.error().text());
+}
+
+void CollectionFileEditor::goToLine(std::size_t line) {
+    if (const QTextBlock block = m_text->document()->findBlockByNumber(static_cast<int>(line) - 1); block.isValid()) {
+        m_text->setTextCursor(QTextCursor(block));
+    }
 }
 
 void CollectionFileEditor::accept() {

@@ -20,6 +20,7 @@ public:
     CollectionFileEditor(const SchemaRegistry& registry, const QString& path, const QString& firstText,
                          QWidget* parent);
 
+    void goToLine(std::size_t line);  // from 1
     void accept() override;
     void reject() override;  // asks once where something was typed
 

@@ -420,8 +420,10 @@ void CollectionPanel::open(const std::string& file) {
                                                            : sentenceOf(opened.error().front()),
                                     tr("The form is as it was. Mend the file and read the collection again."));
             const std::string faulty = opened.error().empty() ? file : opened.error().front().file;
+            const std::size_t line =
+                opened.error().empty() ? 1 : opened.error().front().place.value_or(TextPlace()).line;
             connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this,
-                    [this, faulty] { editText(faulty); });
+                    [this, faulty, line] { editText(faulty, {}, line); });
             connect(m_messages->addAction(tr("Read again")), &QPushButton::clicked, this, [this, file] {
                 m_messages->clear();
                 read(file);

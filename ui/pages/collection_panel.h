@@ -90,7 +90,7 @@ private:
     QString folderToSaveIn();                                   // empty: none is open, and none was chosen
     CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on
     void read(const std::string& choose = {}, bool opensIt = false);
-    void editText(const std::string& file, const QString& firstText = {});
+    void editText(const std::string& file, const QString& firstText = {}, std::size_t line = 1);
     std::string formText() const;  // as a new file would have it
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
     void showNone(const Error& error);

@@ -271,7 +271,7 @@ std::string CollectionPanel::formText() const {
     return request ? newRequestFile(*request, m_context.registry()).file.text() : std::string();
 }
 
-void CollectionPanel::editText(const std::string& file, const QString& firstText) {
+void CollectionPanel::editText(const std::string& file, const QString& firstText, std::size_t line) {
     if (file.empty()) {
         return;
     }
@@ -301,6 +301,7 @@ void CollectionPanel::editText(const std::string& file, const QString& firstText
         }
         read(chosenFile(), m_edited && m_edited->path() == file);
     });
+    editor->goToLine(line);
     editor->open();
 }
 
