@@ -2,8 +2,12 @@
 
 #include "core/base/hex.h"
 #include "core/codec/encoder.h"
+#include "core/exchange/frame_facts.h"
 #include "core/schema/embedded_text.h"
+#include "core/schema/header_versions.h"
+#include "core/schema/schema_registry.h"
 #include "core/topology/node_values.h"
+#include "core/value/json_reader.h"
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
 
@@ -27,9 +31,32 @@ std::string shellWord(std::string_view text) {
     return word + '\'';
 }
 
+// Whether API, version, client id and the body as JSON give these bytes again, by the definitions that every bscope
+// has.
 bool isWellFormedRequest(const std::shared_ptr<const ValueTree>& frame) {
-    const auto draft = frame->hasErrors() || frame->unread > 0 ? std::nullopt : frameDraftFromTree(*frame);
-    return draft && !draft->size && draft->header.root.unknownTags.empty() && draft->header.root.overrides.empty();
+    const auto read = frame->hasErrors() || frame->unread > 0 ? std::nullopt : frameDraftFromTree(*frame);
+    const FrameFacts facts = frameFacts(*frame->bytes);
+    if (!read || read->size || !read->header.root.unknownTags.empty() || !read->header.root.overrides.empty() ||
+        !facts.apiKey || !facts.apiVersion || !facts.correlationId) {
+        return false;
+    }
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    const auto body = registry.request(*facts.apiKey, *facts.apiVersion);
+    const auto header = body.and_then([&](const auto& layout) {
+        return registry.layout("RequestHeader", requestHeaderVersion(*layout->spec, layout->version));
+    });
+    if (!header) {
+        return false;
+    }
+    const nlohmann::json said{{"requestApiKey", *facts.apiKey},
+                              {"requestApiVersion", *facts.apiVersion},
+                              {"correlationId", *facts.correlationId},
+                              {"clientId", textField(*NodeRef::root(frame).find("header"), "clientId").value_or("")}};
+    const auto headerDraft =
+        draftFromJson((*header)->spec, said.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+    const auto bodyDraft = draftFromJson((*body)->spec, toJson(bodyOf(frame)));
+    return headerDraft && bodyDraft &&
+           *encodeFrame(*header, headerDraft->draft, *body, bodyDraft->draft)->bytes == *frame->bytes;
 }
 
 // Null where the body has nothing at that JSON pointer.
@@ -80,7 +107,7 @@ std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const C
         route += " --no-negotiation";
     }
     const auto clientId = isWellFormedRequest(frame) ? textField(*root.find("header"), "clientId") : std::nullopt;
-    if (!clientId || clientId->find('\0') != std::string::npos) {
+    if (!clientId || place.keepsCorrelationId || clientId->find('\0') != std::string::npos) {
         ByteBuffer bytes = *frame->bytes;
         for (const ByteSpan& secret : hiddenSpans(root)) {
             std::fill_n(bytes.begin() + static_cast<std::ptrdiff_t>(secret.offset), secret.length, '*');

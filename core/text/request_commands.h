@@ -16,9 +16,11 @@ struct CommandPlace {
     std::string target = "auto";            // as `send --target` takes it
     std::vector<std::string> options = {};  // more words for bscope: "--read-only"
     Delivery delivery = {};                 // of bscope alone
+    bool keepsCorrelationId = false;        // the same: it was chosen by hand
 };
 
-// `bscope send` with the body as JSON; with --raw where JSON would not give these bytes. `frame`: of a request.
+// `bscope send` with the body as JSON; with --raw where JSON and the built-in definitions would not give these bytes.
+// `frame`: of a request.
 std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place);
 
 // Of Kafka's own scripts and kcat, by resources/tool_commands.json: they ask for the same, with versions and bytes of

@@ -1,11 +1,15 @@
 #include "core/workbench/raw_request.h"
 
 #include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
 #include "core/exchange/close_cause.h"
+#include "core/exchange/frame_facts.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/mutation.h"
 
+#include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -64,6 +68,15 @@ std::optional<RawChange> changeByRawBytes(const SchemaRegistry& registry, ByteVi
         at += frame.size();
     }
     return std::nullopt;
+}
+
+std::vector<ByteBuffer> wholeRequests(ByteView bytes) {
+    std::vector<ByteBuffer> pieces = splitRequests(bytes);
+    const bool areWhole = std::ranges::all_of(pieces, [](const ByteBuffer& piece) {
+        return piece.size() >= kFrameHeadBytes &&
+               std::cmp_equal(*frameFacts(piece).sizePrefix, piece.size() - kFrameSizeBytes);
+    });
+    return areWhole ? std::move(pieces) : std::vector<ByteBuffer>();
 }
 
 }  // namespace brokerscope

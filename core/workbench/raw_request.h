@@ -13,6 +13,8 @@ namespace brokerscope {
 // Raw bytes as a broker cuts them: whole frames (size prefix included), then what is left, which is no whole frame or
 // begins with a size that cannot be one. At least one piece, which is empty where there are no bytes.
 std::vector<ByteBuffer> splitRequests(ByteView bytes);
+// The same where each piece is a whole frame with a header; else none.
+std::vector<ByteBuffer> wholeRequests(ByteView bytes);
 
 // What raw bytes may do to the cluster.
 struct RawChange {

@@ -407,14 +407,10 @@ std::vector<std::shared_ptr<const ByteBuffer>> SendJob::frames() const {
         return {m_frame.bytes};
     }
     std::vector<std::shared_ptr<const ByteBuffer>> whole;
-    for (ByteBuffer& piece : splitRequests(*m_frame.bytes)) {
-        if (piece.size() < kFrameHeadBytes ||
-            std::cmp_not_equal(*frameFacts(piece).sizePrefix, piece.size() - kFrameSizeBytes)) {
-            return {m_frame.bytes};
-        }
+    for (ByteBuffer& piece : wholeRequests(*m_frame.bytes)) {
         whole.push_back(std::make_shared<const ByteBuffer>(std::move(piece)));
     }
-    return whole;
+    return whole.empty() ? std::vector{m_frame.bytes} : whole;
 }
 
 void SendJob::sendFrame() {

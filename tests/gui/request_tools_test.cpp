@@ -6,14 +6,17 @@
 #include "ui/charts/histogram_chart.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
+#include "ui/forms/field_editors.h"
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/fields_and_bytes.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/comparison_model.h"
+#include "ui/models/roles.h"
 #include "ui/pages/all_versions_window.h"
 #include "ui/pages/collection_model.h"
 #include "ui/pages/collection_panel.h"
+#include "ui/pages/compose_header.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
 #include "ui/pages/latency_panel.h"
@@ -24,6 +27,7 @@
 #include "ui/pages/target_box.h"
 #include "ui/pages/traffic_page.h"
 #include "ui/shell/status_line.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 
@@ -45,6 +49,8 @@
 #include <QToolTip>
 #include <QTreeView>
 
+#include <QLineEdit>
+#include <QThreadPool>
 #include <fstream>
 #include <gmock/gmock.h>
 
@@ -365,6 +371,69 @@ TEST_F(ToolsOfARequest, ADeliveryGoesWithItsRequest) {
     request.delivery = {};
     m_page.openComposed(request, {});
     EXPECT_TRUE(m_tools.delivery().isHidden());
+}
+
+TEST_F(ToolsOfARequest, ACommandHasTheBytesWhereJsonWouldGiveOthers) {
+    const auto copied = [this] {
+        choose("Copy as bscope command");
+        return QApplication::clipboard()->text().toStdString();
+    };
+    DraftModel& draft = m_page.draft();
+    const auto raw = [this] { return ::testing::EndsWith("--raw " + toHex(m_page.request().frame())); };
+    EXPECT_THAT(copied(), ::testing::HasSubstr("--body"));
+    ASSERT_TRUE(draft.setWrittenLength(draft.indexOfPath(QStringLiteral("topics")).siblingAtColumn(0), 9));
+    EXPECT_THAT(copied(), raw());
+    draft.undo();
+    ASSERT_TRUE(draft.setData(draft.indexOfPath(QStringLiteral("header.correlationId")), 77));
+    EXPECT_THAT(copied(), raw());
+}
+
+TEST_F(ToolsOfARequest, AnEditorTakesAChoiceByItsNameAndATextOfAnyLength) {
+    compose(api_key::kFindCoordinator, 3);
+    const auto valueOf = [this](const char* path, const QString& typed) {
+        const std::unique_ptr<QWidget> editor(
+            makeFieldEditor(nullptr, m_page.draft().indexOfPath(QLatin1String(path)), [] {}));
+        auto* line = qobject_cast<QLineEdit*>(editor.get());
+        (line != nullptr ? line : editor->findChild<QLineEdit*>())->setText(typed);
+        return fieldEditorValue(editor.get());
+    };
+    EXPECT_EQ(valueOf("keyType", QStringLiteral("transaction")).toInt(), 1);
+    EXPECT_FALSE(valueOf("keyType", QStringLiteral("trans")).isValid());
+    EXPECT_EQ(valueOf("key", QString(40'000, u'x')).toString().size(), 40'000);
+}
+
+TEST_F(ToolsOfARequest, EditedBytesAreToldAsWhatTheyAre) {
+    const auto says = [this](const char16_t* words) {
+        return std::ranges::any_of(m_page.findChildren<ElidedLabel*>(), [words](const ElidedLabel* label) {
+            return label->text().contains(QStringView(words));
+        });
+    };
+    m_tools.malform(FrameFault::Twice);
+    EXPECT_TRUE(m_page.request().messages().cause().startsWith(u"These are 2 whole frames"));
+    m_page.request().editFrame(*fromHex("0000000e 0003 0001 00000007 0000 ffffffff"));
+    EXPECT_TRUE(m_page.request().messages().isHidden());
+    EXPECT_TRUE(says(u"· v1 ·"));
+    EXPECT_FALSE(says(u"· v12 ·"));
+}
+
+TEST_F(ToolsOfARequest, AFrameThatLacksBytesIsSaidToBeWaitedFor) {
+    m_page.findChild<ComposeHeader*>()->findChild<QSpinBox*>()->setValue(1);
+    m_page.request().editFrame(*fromHex("00000015 0003 0004 00000007 0000 ffffffff"));
+    m_page.send();
+    clickLast(m_page, QStringLiteral("Send Metadata"));
+    EXPECT_TRUE(waitUntil([this] { return m_page.messages().nextStep().contains(u"7 bytes more"); }))
+        << m_page.messages().cause().toStdString();
+}
+
+TEST_F(ToolsOfARequest, AnotherDraftIsNoChangeOfVersion) {
+    ComposedRequest request = *m_page.composed();
+    request.version = 9;
+    m_page.openComposed(request, {});
+    QThreadPool::globalInstance()->waitForDone();
+    QCoreApplication::processEvents();
+    for (const ElidedLabel* label : m_page.request().findChildren<ElidedLabel*>()) {
+        EXPECT_FALSE(label->text().startsWith(u"marked"));
+    }
 }
 
 TEST_F(ToolsOfARequest, AnAnswerThatComesAfterAChangeSaysSo) {

@@ -119,6 +119,8 @@ void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
 
 void ComparisonView::take(TreeDifferences found) {
     tellJob(*this, {});
+    std::erase_if(found.differences,
+                  [this](const TreeDifference& one) { return !m_passedOver.empty() && one.path == m_passedOver; });
     const QString count = countText(found.differences.size(), tr("difference"), tr("differences"));
     const QString said = found.differences.empty() ? tr("both say the same")
                          : found.isCut             ? tr("the first %1").arg(count)

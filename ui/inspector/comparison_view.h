@@ -40,6 +40,7 @@ public:
 
     // The documents must not be null.
     void compare(ComparedMessage left, ComparedMessage right);
+    void passOver(std::string path) { m_passedOver = std::move(path); }  // a field that differs each time
     bool isComparing() const { return m_work.isRunning(); }
 
     ComparisonModel& model() const { return *m_model; }
@@ -79,6 +80,7 @@ private:
     TitleBar* m_bar;
     QSplitter* m_bytes = nullptr;
     std::vector<Side> m_sides;  // left, right
+    std::string m_passedOver;   // empty: none
     bool m_isFollowing = false;
 };
 

@@ -37,6 +37,7 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
     new WrappingDelegate(*m_table);
     m_table->setItemDelegateForColumn(kVersionOutcomeColumn,
                                       new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
+    m_comparison->passOver("header.correlationId");
     addControl(tr("compare"), m_side);
     addControl(tr("with"), m_against);
     auto* rows = new QSplitter(Qt::Vertical, this);
@@ -74,11 +75,12 @@ void AllVersionsWindow::take(const SendResult& result) {
     const Exchange& exchange = *result.exchange;
     const int row = m_rows->rowCount();
     const int version = wanted().versions.min + row;
-    QString remark = summaryText(registry, exchange);
-    if (remark.isEmpty()) {
-        remark = result.remarks.empty() ? versionStory(registry, wanted().request.apiKey, version).line
-                                        : QString::fromStdString(result.remarks.front().text());
-    }
+    // What this version could not say is often why it was refused.
+    QStringList remarks{result.remarks.empty() ? QString() : QString::fromStdString(result.remarks.front().text()),
+                        summaryText(registry, exchange)};
+    remarks.removeAll(QString());
+    const QString remark = remarks.isEmpty() ? versionStory(registry, wanted().request.apiKey, version).line
+                                             : remarks.join(QStringLiteral(" · "));
     m_results.push_back(result);
     m_against->addItem(QStringLiteral("v%1").arg(version));
     m_rows->addTexts({m_against->itemText(row + 1), bytesCountText(exchange.requestBytes()),

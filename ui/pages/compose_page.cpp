@@ -1,6 +1,7 @@
 #include "ui/pages/compose_page.h"
 
 #include "core/exchange/exchange_annotation.h"
+#include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
 #include "ui/models/pool_work.h"
 #include "ui/models/value_format.h"
@@ -239,6 +240,7 @@ void ComposePage::takeStartingDraft(ValueDraft body, int version) {
     beginDraft();
     m_isStartingDraft = true;
     m_draft.setDraft(std::move(body), version);
+    m_request->clearVersionMarks();
     showVersion();
 }
 
@@ -246,6 +248,7 @@ void ComposePage::takeDrafts(DraftPair drafts, int version) {
     beginDraft();
     m_isStartingDraft = false;
     m_draft.setDraft(std::move(drafts.header), std::move(drafts.body), version);
+    m_request->clearVersionMarks();
     showVersion();
 }
 
@@ -261,6 +264,7 @@ void ComposePage::replaceDrafts(DraftPair drafts, int version) {
     beginDraft();
     m_isStartingDraft = false;
     m_draft.adopt(std::move(drafts.header), std::move(drafts.body), version);
+    m_request->clearVersionMarks();
     showVersion();
     offerBytes(aside);
 }
@@ -319,8 +323,15 @@ void ComposePage::chooseNewestVersion() {
 }
 
 void ComposePage::showVersion() {
-    const VersionStory story = versionStory(m_context.registry(), m_apiKey, version());
-    m_story->setText(QStringLiteral("%1 · %2").arg(m_header->facts(), story.line));
+    const auto edited = isEditingBytes() ? m_request->tree() : nullptr;
+    const FrameFacts bytes = edited != nullptr ? frameFacts(*edited->bytes) : FrameFacts();
+    const int apiKey = bytes.apiKey.value_or(m_apiKey);
+    const int asked = bytes.apiVersion.value_or(version());
+    const bool isKnown = edited == nullptr || m_context.registry().request(apiKey, asked);
+    const VersionStory story = isKnown ? versionStory(m_context.registry(), apiKey, asked)
+                                       : VersionStory{tr("v%1 is not known").arg(asked), {}};
+    m_story->setText(
+        QStringLiteral("%1 · %2").arg(apiKey == m_apiKey ? m_header->facts() : tr("key %1").arg(apiKey), story.line));
     m_story->setToolTip(story.details);
     updateSendState();
     showAge();

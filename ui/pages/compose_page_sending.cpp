@@ -54,8 +54,7 @@ void ComposePage::updateSendState() {
 void ComposePage::followBytes() {
     const FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
     m_header->setBytesFacts(facts.apiKey, facts.apiVersion);
-    updateSendState();
-    showAge();
+    showVersion();
 }
 
 std::optional<SendRequest> ComposePage::makeRequest() {
@@ -220,7 +219,9 @@ QString ComposePage::whatIsChanged(const QString& where) const {
 void ComposePage::start(SendRequest request) {
     m_request->clearVersionMarks();
     m_messages->clear();
-    m_response->showWaiting(tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
+    m_response->showWaiting(request.target.kind == TargetKind::Auto
+                                ? tr("sent")
+                                : tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
     m_sending = m_workbench.send(std::move(request));
     // What was given up may be told only after the next one was sent.
     const std::uint64_t number = ++m_sendings;

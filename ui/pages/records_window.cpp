@@ -15,6 +15,8 @@
 #include "ui/widgets/problem_list.h"
 
 #include <QAction>
+#include <QDialogButtonBox>
+#include <QPushButton>
 #include <QScopedValueRollback>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -22,7 +24,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr QSize kFirstSize{1280, 860};
+constexpr QSize kFirstSize{1280, 800};
 constexpr int kComposerShare = 600;  // of the height
 constexpr int kBytesShare = 260;
 constexpr int kProblemsWidth = 530;
@@ -84,7 +86,12 @@ void RecordsWindow::setUpLayout() {
     keepSizes(*rows, "recordsWindow/rows");
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, Metrics::Margin);
-    layout->addWidget(rows);
+    layout->addWidget(rows, 1);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
+    buttons->button(QDialogButtonBox::Close)->setToolTip(tr("Every change is in the request already"));
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    layout->addWidget(buttons);
     resize(firstSize(kFirstSize, *this));
 }
 

@@ -121,7 +121,7 @@ QLayout* ReferencePartition::makeForm() {
     share->addRow(tr("partition"), m_sharePartition);
     auto* form = new QFormLayout;
     form->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, 0);
-    form->setVerticalSpacing(Metrics::Spacing);
+    form->setSpacing(Metrics::Spacing);
     form->addRow(m_kind);
     form->addRow(m_idCaption, m_id);
     form->addRow(m_shareFields);

@@ -3,6 +3,7 @@
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
+#include "core/workbench/raw_request.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/hexview/hex_view.h"
@@ -386,6 +387,11 @@ void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
     m_frame = frame->bytes;
     m_frameTree = frame;
     m_messages->clear();
+    if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1) {
+        m_messages->showMessage(
+            StatusKind::Info, tr("These are %1 whole frames, which go out in one write.").arg(frames),
+            tr("The fields are those of the first, whose size prefix is right. Traffic will have each of them."));
+    }
     const auto document = ownDocument(m_context, frame);
     m_read->showDocument(document);
     m_bytes->setDocument(document);

@@ -1,6 +1,7 @@
 #include "ui/pages/request_tools.h"
 
 #include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
 #include "core/codec/masked_requests.h"
 #include "core/collections/pasted_request.h"
 #include "core/collections/variable_text.h"
@@ -29,6 +30,7 @@
 #include <QMenu>
 #include <QTimer>
 
+#include <QComboBox>
 #include <algorithm>
 
 namespace brokerscope {
@@ -44,6 +46,8 @@ CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedReque
                        request.target,
                        {},
                        request.delivery};
+    place.keepsCorrelationId =
+        request.header && draftToJson(*request.header, -1).text.find("\"correlationId\":") != std::string::npos;
     for (const auto& [from, to] : settings.resolve) {
         place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
     }
@@ -77,6 +81,16 @@ bool changesTopics(const SchemaRegistry& registry, const Exchange& exchange) {
     const ApiFacts* facts = registry.overlays().api(apiKey);
     return exchange.response != nullptr && facts != nullptr && Workbench::isMutating(apiKey) &&
            std::ranges::count(facts->mutations, "topics", &MutatingRule::changes) > 0;
+}
+
+// Of a request that got no answer in time: how many bytes it lacks by its own size prefix.
+std::uint64_t bytesWaitedFor(const Exchange& exchange) {
+    if (!exchange.failure || exchange.failure->error.id != MessageId::TimedOut || exchange.request == nullptr) {
+        return 0;
+    }
+    const auto announced =
+        static_cast<std::uint64_t>(std::max(frameFacts(*exchange.request).sizePrefix.value_or(0), 0)) + kFrameSizeBytes;
+    return announced - std::min(announced, exchange.requestBytes());
 }
 
 bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -225,6 +239,10 @@ void RequestTools::remarkOn(const SendResult& result) {
     if (result.followers > 0) {
         messages.showMessage(StatusKind::Info, tr("%1 frames went out in one write.").arg(result.followers + 1),
                              tr("Below is what came of the first; all are in Traffic."));
+    } else if (const std::uint64_t missing = bytesWaitedFor(*result.exchange); missing > 0) {
+        messages.showMessage(
+            StatusKind::Info, tr("The broker was probably waiting for the rest of the frame."),
+            tr("Its size prefix announces %1 more than were sent.").arg(countText(missing, tr("byte"), tr("bytes"))));
     } else if (isOfOtherBroker(m_context.registry(), *result.exchange)) {
         messages.showMessage(StatusKind::Info, tr("This broker is not the one for the request, or not yet."));
         connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this,
@@ -325,8 +343,10 @@ bool RequestTools::askAboutVariables() {
     const auto body = std::make_shared<const Result<ValueDraft>>(*header ? withValues(draft.body(), scope)
                                                                          : tl::unexpected(header->error()));
     MessageBar& messages = m_page.messages();
+    const QString environment = m_page.collection().environment().currentData().toString();
+    const QString undo = tr("Undo brings them back afterwards.");
     messages.showMessage(StatusKind::Info, tr("The request has variables."),
-                         *body ? tr("Undo brings them back afterwards.")
+                         *body ? (environment.isEmpty() ? undo : tr("The environment is %1. %2").arg(environment, undo))
                                : QString::fromStdString(body->error().text()));
     if (*body) {
         connect(messages.addAction(tr("Put their values in and send")), &QPushButton::clicked, this,

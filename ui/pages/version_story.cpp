@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include <QRegularExpression>
 #include <algorithm>
 
 namespace brokerscope {
@@ -111,7 +112,11 @@ VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int versio
         parts << inOneLine(VersionTexts::tr("request"), request, before)
               << inOneLine(VersionTexts::tr("response"), response, before);
     }
-    parts += noted;
+    // Such a note is of one of the two messages, and the line has just said which.
+    static const QRegularExpression kSameBytes(QStringLiteral("^Same bytes as v\\d+\\. "));
+    for (QString note : noted) {
+        parts.append(request.isEmpty() && response.isEmpty() ? note : note.remove(kSameBytes));
+    }
 
     QStringList details;
     for (const QString& change : request) {
