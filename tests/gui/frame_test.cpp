@@ -211,6 +211,19 @@ TEST_F(FrameOfTheWindow, ACommandOfRowsGetsOtherKeysInFormsAndListsAlike) {
     EXPECT_EQ(page.historyPanel().list().actions().at(1)->shortcut().toString(), QStringLiteral("Ctrl+D"));
 }
 
+TEST_F(FrameOfTheWindow, ACommandOfRowsGetsItsUsualKeysBackAtNobodysCost) {
+    QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+    auto* dialog = m_window.findChild<ShortcutsDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    for (const auto& [name, usual] : {std::pair{"Remove the row", "Del"}, {"Duplicate the row", "Ctrl+D"}}) {
+        dialog->findChild<SearchField*>()->setText(QLatin1String(name));
+        QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_F12);
+        EXPECT_EQ(dialog->changed().size(), 1) << name;
+        QTest::keySequence(dialog->findChild<QKeySequenceEdit*>(), QKeySequence(QLatin1String(usual)));
+        EXPECT_TRUE(dialog->changed().isEmpty()) << name;
+    }
+}
+
 TEST_F(FrameOfTheWindow, NoTextOfAPageIsCut) {
     ASSERT_NE(sendAndWait(), nullptr);
     for (const auto& [size, font] : {std::pair{QSize(1440, 900), 13}, {QSize(1100, 700), 13}, {QSize(1440, 900), 17}}) {

@@ -28,11 +28,13 @@ bool mayBeShortcut(QKeyCombination keys) {
 // Takes the first combination at once, and leaves Return and Escape to the dialog.
 class ShortcutField : public QKeySequenceEdit {
 public:
-    using QKeySequenceEdit::QKeySequenceEdit;
+    // `usual`: the keys that the chosen action has by itself, which are taken whatever they are.
+    ShortcutField(std::function<QKeySequence()> usual, QWidget* parent)
+        : QKeySequenceEdit(parent), m_usual(std::move(usual)) {}
 
 protected:
     void keyPressEvent(QKeyEvent* event) override {
-        if (mayBeShortcut(event->keyCombination())) {
+        if (mayBeShortcut(event->keyCombination()) || QKeySequence(event->keyCombination()) == m_usual()) {
             QKeySequenceEdit::keyPressEvent(event);
         } else {
             event->ignore();
@@ -41,6 +43,9 @@ protected:
             Q_EMIT editingFinished();
         }
     }
+
+private:
+    std::function<QKeySequence()> m_usual;
 };
 
 }  // namespace
@@ -91,7 +96,8 @@ QWidget* ShortcutsDialog::makeFilter() {
 }
 
 QLayout* ShortcutsDialog::makeEditor() {
-    auto* field = new ShortcutField(this);
+    auto* field = new ShortcutField(
+        [this] { return m_shortcuts[static_cast<std::size_t>(m_table->currentIndex().row())].usual; }, this);
     field->setAccessibleName(tr("New keys"));
     field->setToolTip(tr("With Ctrl or Alt, or a function key"));
     connect(field, &QKeySequenceEdit::editingFinished, this, [this, field] {
@@ -117,9 +123,12 @@ void ShortcutsDialog::setKeys(int row, const QKeySequence& keys) {
 
 void ShortcutsDialog::assign(const QKeySequence& keys) {
     const int chosen = m_table->currentIndex().row();
-    QStringList others;  // a command of rows may share its usual keys with an action
+    const bool isUsual = keys == m_shortcuts[static_cast<std::size_t>(chosen)].usual;
+    QStringList others;
     for (int row = 0; row < m_rows->rowCount() && !keys.isEmpty(); ++row) {
-        if (const Shortcut& other = m_shortcuts[static_cast<std::size_t>(row)]; other.keys == keys && row != chosen) {
+        const Shortcut& other = m_shortcuts[static_cast<std::size_t>(row)];
+        // A command of rows may share its usual keys with an action.
+        if (other.keys == keys && row != chosen && !(isUsual && other.usual == keys)) {
             others.append(other.name);
             setKeys(row, {});
         }
