@@ -31,13 +31,15 @@ std::string shellWord(std::string_view text) {
     return word + '\'';
 }
 
-// Whether API, version, client id and the body as JSON give these bytes again, by the definitions that every bscope
-// has.
 bool isWellFormedRequest(const std::shared_ptr<const ValueTree>& frame) {
-    const auto read = frame->hasErrors() || frame->unread > 0 ? std::nullopt : frameDraftFromTree(*frame);
+    const auto draft = frame->hasErrors() || frame->unread > 0 ? std::nullopt : frameDraftFromTree(*frame);
+    return draft && !draft->size && draft->header.root.unknownTags.empty() && draft->header.root.overrides.empty();
+}
+
+// Whether API, version, client id and the body as JSON give these bytes again, by the built-in definitions.
+bool isSaidByJson(const std::shared_ptr<const ValueTree>& frame) {
     const FrameFacts facts = frameFacts(*frame->bytes);
-    if (!read || read->size || !read->header.root.unknownTags.empty() || !read->header.root.overrides.empty() ||
-        !facts.apiKey || !facts.apiVersion || !facts.correlationId) {
+    if (!isWellFormedRequest(frame) || !facts.apiKey || !facts.apiVersion || !facts.correlationId) {
         return false;
     }
     const SchemaRegistry& registry = SchemaRegistry::embedded();
@@ -106,7 +108,7 @@ std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const C
     if (place.delivery.skipsApiVersions) {
         route += " --no-negotiation";
     }
-    const auto clientId = isWellFormedRequest(frame) ? textField(*root.find("header"), "clientId") : std::nullopt;
+    const auto clientId = isSaidByJson(frame) ? textField(*root.find("header"), "clientId") : std::nullopt;
     if (!clientId || place.keepsCorrelationId || clientId->find('\0') != std::string::npos) {
         ByteBuffer bytes = *frame->bytes;
         for (const ByteSpan& secret : hiddenSpans(root)) {

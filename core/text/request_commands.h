@@ -16,7 +16,7 @@ struct CommandPlace {
     std::string target = "auto";            // as `send --target` takes it
     std::vector<std::string> options = {};  // more words for bscope: "--read-only"
     Delivery delivery = {};                 // of bscope alone
-    bool keepsCorrelationId = false;        // the same: it was chosen by hand
+    bool keepsCorrelationId = false;        // it was chosen by hand, and bscope is to send that one
 };
 
 // `bscope send` with the body as JSON; with --raw where JSON and the built-in definitions would not give these bytes.

@@ -26,11 +26,11 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
+#include <QComboBox>
 #include <QGuiApplication>
 #include <QMenu>
 #include <QTimer>
 
-#include <QComboBox>
 #include <algorithm>
 
 namespace brokerscope {
@@ -46,8 +46,9 @@ CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedReque
                        request.target,
                        {},
                        request.delivery};
-    place.keepsCorrelationId =
-        request.header && draftToJson(*request.header, -1).text.find("\"correlationId\":") != std::string::npos;
+    if (const FieldSpec* id = request.header ? request.header->root.spec->find("CorrelationId") : nullptr) {
+        place.keepsCorrelationId = !std::holds_alternative<std::monostate>(request.header->root.fields[id->index]);
+    }
     for (const auto& [from, to] : settings.resolve) {
         place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
     }
