@@ -17,7 +17,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int16_t kInvalidRequest = 42;
 constexpr std::int64_t kMsInNs = 1'000'000;
 constexpr std::int64_t kTroublePauseMs = 100;
 constexpr std::int64_t kNoTopicMs = 1000;      // __consumer_offsets is made with the first group
@@ -76,6 +75,7 @@ PollSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& re
     if (result) {
         link.state = LinkState::Ready;
         link.versions = *result;
+        link.lacksConfigs = false;  // it may be of another release now
         link.backoff.reached();
         m_isLost = false;
     } else {
@@ -127,7 +127,7 @@ void GroupPoller::takeAnswer(const Asked& asked, const Exchange& exchange) {
 void GroupPoller::configsAnswered(const Asked& asked, const Exchange& exchange) {
     const NodeRef body = bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits));
     m_links[asked.broker].lacksConfigs = std::ranges::any_of(elementsField(body, "results"), [](const NodeRef& result) {
-        return integerField(result, "errorCode", 0) == kInvalidRequest;
+        return integerField(result, "errorCode", 0) == error_code::kInvalidRequest;
     });
 }
 
