@@ -79,7 +79,7 @@ bool RecordedExchanges::readMore() {
         ++m_number;
         RecordedPlace place{m_reader.entry(), m_number, numbered(recorded->exchange.connection),
                             recorded->isRequestMasked, recorded->isResponseMasked};
-        place.wallBehindMs = m_wall.behindMs(recorded->exchange.times);
+        place.wallBehindMs = m_wall.wallMs(recorded->exchange.times) - recorded->exchange.times.wallMs;
         CapturedExchange exchange =
             capturedExchange(std::move(*recorded), place.connection, m_number, place.wallBehindMs);
         if (!m_port || exchange.exchange.broker.port == *m_port) {

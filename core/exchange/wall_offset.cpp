@@ -7,23 +7,30 @@ namespace {
 
 constexpr std::int64_t kWallNsPerMs = 1'000'000;
 // The two clocks are not read at the same moment.
-constexpr std::int64_t kLeastLeapNs = 1'000 * kWallNsPerMs;
+constexpr std::int64_t kLeastLeapMs = 1'000;
 // Foreign numbers must not overflow.
-constexpr std::int64_t kFarthestNs = std::numeric_limits<std::int64_t>::max() / 4;
+constexpr std::int64_t kFarthestWallMs = std::numeric_limits<std::int64_t>::max() / kWallNsPerMs - 1;
 
 }  // namespace
 
-std::int64_t WallOffset::behindMs(const ExchangeTimes& times) {
-    if (times.sentNs < 0 || times.sentNs > kFarthestNs || times.wallMs < 0 ||
-        times.wallMs > kFarthestNs / kWallNsPerMs) {
-        return m_behindMs;
+std::int64_t WallOffset::wallMs(const ExchangeTimes& times) {
+    if (times.wallMs < 0 || times.wallMs > kFarthestWallMs) {
+        return times.wallMs;
+    }
+    if (times.sentNs < 0) {
+        return times.wallMs + m_behindMs;
     }
     const std::int64_t offsetNs = times.wallMs * kWallNsPerMs - times.sentNs;
-    if (!m_ns || offsetNs - *m_ns > kLeastLeapNs) {
+    const std::int64_t apartMs = m_ns.value_or(offsetNs) / kWallNsPerMs - offsetNs / kWallNsPerMs;
+    if (!m_ns || apartMs < -kLeastLeapMs) {
         m_ns = offsetNs;
     }
-    m_behindMs = *m_ns - offsetNs > kLeastLeapNs ? (*m_ns - offsetNs) / kWallNsPerMs : 0;
-    return m_behindMs;
+    const std::int64_t behindMs = apartMs > kLeastLeapMs ? apartMs : 0;
+    if (times.sentNs >= m_newestNs) {
+        m_newestNs = times.sentNs;
+        m_behindMs = behindMs;
+    }
+    return times.wallMs + behindMs;
 }
 
 }  // namespace brokerscope

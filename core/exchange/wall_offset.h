@@ -12,13 +12,15 @@ namespace brokerscope {
 // was. A value.
 class WallOffset {
 public:
-    // By how many ms the wall clock of these times is behind: 0 unless it was set back. Times that have no steady one,
-    // or that no clock has, are as those before.
-    std::int64_t behindMs(const ExchangeTimes& times);
+    // Of these times by that count, in ms: their own wall clock's unless that was set back, or has leapt since. Times
+    // that have no steady one are taken as the newest were; those that no clock has stay as they are.
+    std::int64_t wallMs(const ExchangeTimes& times);
+    std::int64_t behindMs() const { return m_behindMs; }     // by how much the wall clock of the newest times is
     std::optional<std::int64_t> ns() const { return m_ns; }  // nothing: no times were given yet
 
 private:
     std::optional<std::int64_t> m_ns;
+    std::int64_t m_newestNs = 0;  // steady
     std::int64_t m_behindMs = 0;
 };
 

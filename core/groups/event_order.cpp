@@ -32,6 +32,7 @@ EventOrder::Put EventOrder::put(GroupEvent event) {
         put.place = Place::TooLate;
         return put;
     }
+    noteDistance(event, put);
     m_evidence.insert(event.evidence);
     m_batch.push_back(std::move(event));
     return put;
@@ -50,6 +51,21 @@ void EventOrder::endBatch() {
     m_batch.clear();
 }
 
+EventOrder::Clock& EventOrder::clockOf(const EventEvidence& evidence) {
+    return m_clocks[{evidence.source, {evidence.feed, evidence.record.partition}}];
+}
+
+// Of records alone: that they could not be read is said by the watch's own clock.
+void EventOrder::noteDistance(const GroupEvent& event, Put& put) {
+    if (event.evidence.source != EventSource::Offsets || std::holds_alternative<SourceBlind>(event.said)) {
+        return;
+    }
+    std::int64_t& toldMs = clockOf(event.evidence).behindMs;
+    if ((event.clockBehindMs == 0) != (toldMs == 0) || std::abs(event.clockBehindMs - toldMs) > kSameDistanceMs) {
+        put.clockBehindMs = toldMs = event.clockBehindMs;
+    }
+}
+
 // Records of one partition have one clock, and so has everything that one feed saw. Exchanges come when they are
 // answered, with steps of long before, and their clock is steady.
 std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
@@ -57,16 +73,12 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
     if (evidence.source == EventSource::Exchange) {
         return event.timeMs;
     }
-    Clock& clock = m_clocks[{evidence.source, {evidence.feed, evidence.record.partition}}];
+    Clock& clock = clockOf(evidence);
     // That nobody could be asked, or nothing read, has no place among answers and records, and so says nothing of their
     // clock: what was written meanwhile comes later, with its own times.
     const bool isOfReading = evidence.source == EventSource::Offsets && std::holds_alternative<SourceBlind>(event.said);
     if (isOfReading || (evidence.source == EventSource::Describe && evidence.exchange == ExchangeId::None)) {
         return event.timeMs + clock.shiftMs;
-    }
-    if ((event.clockBehindMs == 0) != (clock.behindMs == 0) ||
-        std::abs(event.clockBehindMs - clock.behindMs) > kSameDistanceMs) {
-        put.clockBehindMs = clock.behindMs = event.clockBehindMs;
     }
     std::int64_t timeMs = event.timeMs;
     if (clock.isRunning && clock.last < evidence) {

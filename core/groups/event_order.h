@@ -48,6 +48,8 @@ private:
         bool isRunning = false;
     };
 
+    Clock& clockOf(const EventEvidence& evidence);
+    void noteDistance(const GroupEvent& event, Put& put);
     std::int64_t counted(const GroupEvent& event, Put& put);
 
     TimelineLimits m_limits;

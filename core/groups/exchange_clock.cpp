@@ -12,7 +12,7 @@ std::int64_t floorMs(std::int64_t ns) {
 }  // namespace
 
 std::optional<std::int64_t> ExchangeClock::at(const Exchange& exchange, std::int64_t steadyNs) {
-    m_behindMs = m_offset.behindMs(exchange.times);
+    m_offset.wallMs(exchange.times);
     const auto offsetNs = m_offset.ns();
     if (steadyNs < 0 || !offsetNs) {
         return std::nullopt;
@@ -23,7 +23,7 @@ std::optional<std::int64_t> ExchangeClock::at(const Exchange& exchange, std::int
 
 std::int64_t ExchangeClock::sentMs(const Exchange& exchange) {
     const auto steady = at(exchange, exchange.times.sentNs);
-    return steady ? *steady : ofWall(exchange.times.wallMs);
+    return steady ? *steady : m_offset.wallMs(exchange.times);
 }
 
 std::optional<std::int64_t> ExchangeClock::answeredMs(const Exchange& exchange) {

@@ -15,14 +15,11 @@ public:
     std::int64_t sentMs(const Exchange& exchange);
     // When the last byte of the answer was here. Nothing: there is none, or it is not known when.
     std::optional<std::int64_t> answeredMs(const Exchange& exchange);
-    // What this clock says when the wall clock says that, as of the last exchange.
-    std::int64_t ofWall(std::int64_t wallMs) const { return wallMs + m_behindMs; }
 
 private:
     std::optional<std::int64_t> at(const Exchange& exchange, std::int64_t steadyNs);
 
     WallOffset m_offset;
-    std::int64_t m_behindMs = 0;
 };
 
 }  // namespace brokerscope

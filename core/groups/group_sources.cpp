@@ -56,9 +56,12 @@ struct GroupSources::Builders {
         , configs(schemas, options.choice, options.limits, options.feed)
         , records(options.limits) {}
 
+    template <class Take>
+    void byOneClock(const Exchange& exchange, Take take);
+    void takeExchange(const Exchange& exchange);
     void takeMetadata(const Exchange& exchange);
     void takeFetch(const Exchange& exchange);
-    void timeFetch(const Exchange& exchange);
+    void noteLogEnds(const Exchange& exchange, std::int64_t answeredMs);
     void takeRefusals(const Exchange& exchange);
     void takeLoss(const Exchange& exchange);
     void noteCoordinator(const Endpoint& broker, std::span<const GroupEvent> events);
@@ -82,8 +85,10 @@ struct GroupSources::Builders {
     MetadataEvents metadata;
     GroupConfigEvents configs;
     RecordReader records;
-    ExchangeClock clock;
+    WallOffset wall;
+    ExchangeClock clock;  // of Fetch answers
     RecordClocks recordClocks;
+    bool hasFetchedOffsets = false;  // an answer has named the topic
     std::optional<TopicInfo> offsets;
     std::map<std::int32_t, GroupStateReplay> replays;
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
@@ -96,6 +101,23 @@ struct GroupSources::Builders {
     std::vector<GroupEvent>* out = nullptr;                     // during a call
 };
 
+void GroupSources::Builders::takeExchange(const Exchange& exchange) {
+    const std::size_t first = out->size();
+    if (exchange.failure && exchange.internal && options.isReadingFetches) {
+        takeLoss(exchange);
+    } else if (exchange.apiKey == api_key::kMetadata) {
+        takeMetadata(exchange);
+    } else if (exchange.apiKey == api_key::kFetch) {
+        if (options.isReadingFetches) {
+            takeFetch(exchange);
+        }
+    } else if (describe.take(exchange, *out)) {
+        noteCoordinator(exchange.broker, std::span(*out).subspan(first));
+    } else if (!configs.take(exchange, *out)) {
+        exchanges.take(exchange, *out);
+    }
+}
+
 void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
     const auto answer = responseTree(registry, exchange, options.choice, options.limits);
     if (answer == nullptr || failureOf(exchange, answer.get())) {
@@ -104,48 +126,63 @@ void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
     const NodeRef body = bodyOf(answer);
     names->learn(body);
     ClusterSnapshot snapshot = snapshotFromMetadata(body);
-    snapshot.wallMs = clock.ofWall(exchange.times.wallMs);
+    snapshot.wallMs = exchange.times.wallMs;
     const NodeRef request = bodyOf(requestTree(registry, exchange, options.choice, options.limits));
     if (const TopicInfo* topic = snapshot.topic(kOffsetsTopic)) {
         offsets = *topic;
         if (topic->errorCode == error_code::kUnknownTopicOrPartition) {
-            describe.noGroups(clock.ofWall(exchange.times.wallMs));
+            describe.noGroups(exchange.times.wallMs);
         }
         if (options.isReadingFetches && topic->errorCode == error_code::kTopicAuthorizationFailed) {
-            tellRecords(-1, 0, clock.ofWall(exchange.times.wallMs), {refusalOf(topic->errorCode), false}, *out);
+            tellRecords(-1, 0, exchange.times.wallMs, {refusalOf(topic->errorCode), false}, *out);
         }
     }
     metadata.take(snapshot, exchange.id, askedTopics(request, exchange), *out);
 }
 
-void GroupSources::Builders::timeFetch(const Exchange& exchange) {
-    const auto answeredMs = clock.answeredMs(exchange);
-    if (!answeredMs || exchange.failure) {
+// Readers begin at different exchanges, and must not each have their own idea of a wall clock that was set back.
+template <class Take>
+void GroupSources::Builders::byOneClock(const Exchange& exchange, Take take) {
+    const std::int64_t wallMs = wall.wallMs(exchange.times);
+    if (wallMs == exchange.times.wallMs) {
+        take(exchange);
         return;
     }
-    visitFetchedRecords(
-        registry, exchange, *names, kOffsetsTopic,
-        [&](std::int32_t partition, ByteView set) { recordClocks.arrived(partition, set, *answeredMs); },
-        options.choice, options.limits);
-    // An answer within a session leaves out the partitions of which there is no news.
+    Exchange moved = exchange;
+    moved.times.wallMs = wallMs;
+    take(moved);
+}
+
+// An answer within a session leaves out the partitions of which there is no news, and so does one that is throttled.
+void GroupSources::Builders::noteLogEnds(const Exchange& exchange, std::int64_t answeredMs) {
     const FetchSessionState* session = exchange.fetchSession.get();
-    if (session == nullptr || session->kind == FetchKind::Lost || !exchange.errors.isEmpty()) {
+    if (!hasFetchedOffsets || session == nullptr || session->kind == FetchKind::Lost || exchange.failure ||
+        !exchange.errors.isEmpty() || exchange.throttleMs.value_or(0) > 0) {
         return;
     }
     for (const auto& [of, position] : session->positions()) {
         const bool isWhole = position.isNew || position.fetchOffset >= position.highWatermark;
         if (isWhole && (of.topic == kOffsetsTopic || names->name(of.topicId) == kOffsetsTopic)) {
-            recordClocks.endsAt(of.partition, position.highWatermark, clock.sentMs(exchange), *answeredMs);
+            recordClocks.endsAt(of.partition, position.highWatermark, clock.sentMs(exchange), answeredMs);
         }
     }
 }
 
 void GroupSources::Builders::takeFetch(const Exchange& exchange) {
-    timeFetch(exchange);
-    visitFetchedRecords(
-        registry, exchange, *names, kOffsetsTopic,
-        [this](std::int32_t partition, ByteView set) { takeRecords(partition, set); }, options.choice, options.limits);
-    if (exchange.response != nullptr && (exchange.response->size() <= kLongestRefusal || !refused.empty())) {
+    const auto answeredMs = clock.answeredMs(exchange);
+    if (!answeredMs) {
+        return;
+    }
+    const auto take = [&](std::int32_t partition, ByteView set) {
+        hasFetchedOffsets = true;
+        recordClocks.arrived(partition, set, *answeredMs);
+        if (options.isReadingFetches) {
+            takeRecords(partition, set);
+        }
+    };
+    visitFetchedRecords(registry, exchange, *names, kOffsetsTopic, take, options.choice, options.limits);
+    noteLogEnds(exchange, *answeredMs);
+    if (options.isReadingFetches && (exchange.response->size() <= kLongestRefusal || !refused.empty())) {
         takeRefusals(exchange);
     }
 }
@@ -158,7 +195,7 @@ void GroupSources::Builders::takeLoss(const Exchange& exchange) {
     const std::string words = exchange.failure->text();
     for (const auto& [group, broker] : coordinators) {
         if (broker == exchange.broker) {
-            describe.blind(group, std::max(clock.ofWall(exchange.times.wallMs), describedMs + 1), words, *out);
+            describe.blind(group, std::max(exchange.times.wallMs, describedMs + 1), words, *out);
         }
     }
 }
@@ -191,9 +228,9 @@ void GroupSources::Builders::takeRefusals(const Exchange& exchange) {
             const ErrorCodeInfo* info = registry.errorCode(code);
             const bool passes = info != nullptr && info->retriable;
             if (code != 0 && !passes && refused.insert(partition).second) {
-                tellRecords(partition, partitions, clock.ofWall(exchange.times.wallMs), {refusalOf(code), false}, *out);
+                tellRecords(partition, partitions, exchange.times.wallMs, {refusalOf(code), false}, *out);
             } else if (code == 0 && refused.erase(partition) > 0) {
-                tellRecords(partition, partitions, clock.ofWall(exchange.times.wallMs), {std::string(), true}, *out);
+                tellRecords(partition, partitions, exchange.times.wallMs, {std::string(), true}, *out);
             }
         }
     }
@@ -309,34 +346,20 @@ void GroupSources::learnTopic(const Uuid& id, std::string_view name) {
 }
 
 void GroupSources::exchange(const Exchange& exchange, std::vector<GroupEvent>& events) {
-    Builders& builders = *m_builders;
-    builders.out = &events;
-    builders.clock.sentMs(exchange);  // which looks at the wall clock
+    m_builders->out = &events;
     const std::size_t first = events.size();
-    if (exchange.failure && exchange.internal && builders.options.isReadingFetches) {
-        builders.takeLoss(exchange);
-    } else if (exchange.apiKey == api_key::kMetadata) {
-        builders.takeMetadata(exchange);
-    } else if (exchange.apiKey == api_key::kFetch) {
-        if (builders.options.isReadingFetches) {
-            builders.takeFetch(exchange);
-        }
-    } else if (builders.describe.take(exchange, events)) {
-        builders.noteCoordinator(exchange.broker, std::span(events).subspan(first));
-    } else if (!builders.configs.take(exchange, events)) {
-        builders.exchanges.take(exchange, events);
-    }
-    builders.settle(events, first);
+    m_builders->byOneClock(exchange, [this](const Exchange& timed) { m_builders->takeExchange(timed); });
+    m_builders->settle(events, first);
 }
 
 void GroupSources::timeFetch(const Exchange& exchange) {
     if (exchange.apiKey == api_key::kFetch && !m_builders->options.isReadingFetches) {
-        m_builders->timeFetch(exchange);
+        m_builders->byOneClock(exchange, [this](const Exchange& timed) { m_builders->takeFetch(timed); });
     }
 }
 
 std::int64_t GroupSources::wallBehindMs() const {
-    return m_builders->clock.ofWall(0);
+    return m_builders->wall.behindMs();
 }
 
 void GroupSources::records(std::int32_t partition, ByteView set, std::vector<GroupEvent>& events) {

@@ -25,8 +25,11 @@ std::string clockWords(const EventOrder::Put& put) {
     if (*put.clockBehindMs == 0) {
         return "records come at their own times again";
     }
-    return fmt::format("the coordinator's clock seems to be {} ms {} that of the watch: records are told by the latter",
-                       std::abs(*put.clockBehindMs), *put.clockBehindMs > 0 ? "behind" : "ahead of");
+    const std::string why =
+        *put.clockBehindMs > 0
+            ? fmt::format("the coordinator's clock is {} ms behind, or replication took as long", *put.clockBehindMs)
+            : fmt::format("the coordinator's clock is at least {} ms ahead", -*put.clockBehindMs);
+    return why + ": records are told as they arrived";
 }
 
 }  // namespace

@@ -12,7 +12,8 @@ namespace brokerscope {
 // Records bear the time of their coordinator, answers that of whoever asked: told together by clocks that differ, a
 // rebalance would happen twice. Fetch answers bound when a record was written: before it arrived, and after a moment at
 // which the log still ended before it. Where its timestamp lies outside, the records of that partition are moved to the
-// asker's clock. Times are ms since 1970. Not thread safe.
+// asker's clock. Replication that stalls looks like a clock that is behind, until the next record. Times are ms since
+// 1970. Not thread safe.
 class RecordClocks {
 public:
     // A record may take so long from its timestamp to the high watermark: a clock that is behind by less is not
@@ -22,7 +23,8 @@ public:
     // Of each Fetch answer: first the record sets that it brought, then where it says that the logs end.
     void arrived(std::int32_t partition, ByteView set, std::int64_t answeredMs);
     void endsAt(std::int32_t partition, std::int64_t highWatermark, std::int64_t askedMs, std::int64_t answeredMs);
-    // Events of the partition's next records. None is put before one that was placed earlier.
+    // Events of the partition's next records. A shift that is lowered puts none before those that were placed until
+    // then.
     void place(std::int32_t partition, std::span<GroupEvent> events);
 
 private:

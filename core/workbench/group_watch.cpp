@@ -49,7 +49,8 @@ GroupWatch::GroupWatch(Workbench& workbench, const SchemaRegistry& registry, Gro
     , m_options(std::move(options))
     , m_sources(registry, sourcesOptions(m_options, limits))
     , m_poll(workbench.pollGroups(watchedPoll(m_options)))
-    , m_beganMs(currentTime().wallMs) {
+    , m_beganMs(currentTime().wallMs)
+    , m_timed(ExchangeId{workbench.exchanges()->status().appended}) {
     m_status.isCatchingUp = m_options.isReadingRecords && m_options.recordsSinceMs.has_value();
     m_poll->setNotice([this] { noticed(); });
 }

@@ -94,7 +94,7 @@ private:
     std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
-    ExchangeId m_timed = ExchangeId::None;  // the last one that was looked at for its times
+    ExchangeId m_timed;  // the last one that was looked at for its times
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 
