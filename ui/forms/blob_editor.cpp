@@ -59,6 +59,8 @@ void BlobEditor::setUpHead() {
     bold.setWeight(QFont::DemiBold);
     m_name->setFont(bold);
     m_name->setBuddy(m_text);
+    // Not by what it says now, or the window would grow while somebody types.
+    m_size->setMinimumWidth(fontMetrics().horizontalAdvance(tr("not hex yet")));
     m_null->setAccessibleName(tr("%1 is null").arg(m_name->text()));
     m_form->setAccessibleName(tr("How the %1 is written").arg(m_name->text().toLower()));
     m_file->setIcon(icon(QStringLiteral("open")));
