@@ -2,7 +2,6 @@
 
 #include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "core/base/utf8.h"
 #include "ui/models/byte_arrays.h"
 #include "ui/models/value_format.h"
 #include "ui/style/icons.h"
@@ -72,7 +71,7 @@ BytesEditor::BytesEditor(QWidget* parent)
     setFocusProxy(m_text);
     setAutoFillBackground(true);
     connect(m_text, &QLineEdit::textEdited, this, &BytesEditor::textChanged);
-    connect(m_form, &QComboBox::currentIndexChanged, this, &BytesEditor::formChanged);
+    connect(m_form, &QComboBox::currentIndexChanged, this, &BytesEditor::showBytes);
     setUpKeys();
 }
 
@@ -109,6 +108,10 @@ void BytesEditor::setBytes(const QByteArray& bytes) {
 }
 
 void BytesEditor::showBytes() {
+    if (form() == Form::Text && read(written(m_bytes, Form::Text), Form::Text) != m_bytes) {
+        setForm(Form::Hex);  // which shows them
+        return;
+    }
     const bool isLong = m_bytes.size() > kLongest;
     m_text->setReadOnly(isLong);
     m_form->setVisible(!isLong);
@@ -138,14 +141,6 @@ void BytesEditor::textChanged() {
         m_bytes = *now;
     }
     Q_EMIT edited();
-}
-
-void BytesEditor::formChanged() {
-    if (form() == Form::Text && firstInvalidUtf8(viewOf(m_bytes))) {
-        setForm(Form::Hex);
-        return;
-    }
-    showBytes();
 }
 
 std::optional<QByteArray> BytesEditor::askForFile(QWidget* parent, QString& failure) {

@@ -40,7 +40,6 @@ Q_SIGNALS:
 private:
     void setUpKeys();
     void textChanged();
-    void formChanged();
     void takeFile();
     void showBytes();
 

@@ -60,5 +60,15 @@ TEST_F(BytesEditorKeys, LoseNothingOfALongValueInAnyForm) {
     }
 }
 
+TEST_F(BytesEditorKeys, LeaveTextForHexWhereTextWouldChangeTheBytes) {
+    for (const QByteArray& bytes :
+         {QByteArray("\xff\xfe\x41\x80"), QByteArray("\xef\xbb\xbfmark"), QByteArray("a\r\n\0b", 5)}) {
+        editor.setBytes("text");
+        editor.setForm(BytesEditor::Form::Text);
+        editor.setBytes(bytes);
+        EXPECT_TRUE(editor.bytes() == bytes) << bytes.toHex().toStdString();
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope
