@@ -10,6 +10,7 @@
 #include "ui/widgets/field_cell.h"
 
 #include <QAbstractItemView>
+#include <QComboBox>
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
@@ -17,6 +18,7 @@
 namespace brokerscope {
 namespace {
 
+constexpr int kNarrowestChoice = 100;  // pixels
 constexpr int kButtonSize = 20;
 constexpr const char* kFilled = "isFilled";
 constexpr const char* kEdited = "isEdited";
@@ -245,7 +247,16 @@ void DraftDelegate::updateEditorGeometry(QWidget* editor, const QStyleOptionView
         return;
     }
     const int taken = static_cast<int>(buttonsOf(index).size()) * kButtonSize;
-    editor->setGeometry(option.rect.adjusted(0, 0, -taken - 2, 0));
+    QRect place = option.rect.adjusted(0, 0, -taken - 2, 0);
+    // Choices must be readable, also from a column of numbers.
+    if (auto* combo = qobject_cast<QComboBox*>(editor)) {
+        const int wanted = combo->view()->sizeHintForColumn(0) + 2 * kButtonSize;
+        combo->view()->setMinimumWidth(std::min(wanted, editor->window()->width()));
+        if (place.width() < kNarrowestChoice) {
+            place.setWidth(std::min(wanted, editor->parentWidget()->width() - place.left() - 2));
+        }
+    }
+    editor->setGeometry(place);
 }
 
 }  // namespace brokerscope

@@ -96,6 +96,14 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
         Q_EMIT rowHovered(m_model.node(index));
     });
     setUpReset();
+    // The current row is then the same at another place; later, when the bytes are those of the change.
+    const auto tellRow = [this] {
+        if (hasFocus()) {
+            Q_EMIT rowSelected(m_model.node(currentIndex()));
+        }
+    };
+    connect(&model, &QAbstractItemModel::rowsMoved, this, tellRow, Qt::QueuedConnection);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, tellRow, Qt::QueuedConnection);
 }
 
 void DraftTree::setUpReset() {
