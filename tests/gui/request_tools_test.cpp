@@ -6,12 +6,15 @@
 #include "ui/charts/histogram_chart.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
+#include "ui/forms/draft_tree.h"
 #include "ui/forms/field_editors.h"
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
+#include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/fields_and_bytes.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/comparison_model.h"
+#include "ui/models/open_document.h"
 #include "ui/models/roles.h"
 #include "ui/pages/all_versions_window.h"
 #include "ui/pages/collection_model.h"
@@ -30,6 +33,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/title_bar.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -423,6 +427,39 @@ TEST_F(ToolsOfARequest, AFrameThatLacksBytesIsSaidToBeWaitedFor) {
     clickLast(m_page, QStringLiteral("Send Metadata"));
     EXPECT_TRUE(waitUntil([this] { return m_page.messages().nextStep().contains(u"7 bytes more"); }))
         << m_page.messages().cause().toStdString();
+}
+
+TEST_F(ToolsOfARequest, TheChosenBytesGoWithAnElementThatIsMovedOrTakesAnothersPlace) {
+    compose(m_window.registry().apiByName("DeleteGroups")->key, 2);
+    DraftModel& draft = m_page.draft();
+    const QPersistentModelIndex groups = draft.indexOfPath(QStringLiteral("groupsNames")).siblingAtColumn(0);
+    ASSERT_TRUE(draft.addLines(groups, QStringLiteral("a\nb\nc")));
+    auto* form = m_page.request().findChild<DraftTree*>();
+    m_window.activateWindow();
+    form->setFocus();
+    ASSERT_TRUE(waitUntil([form] { return form->hasFocus(); }));
+    const auto isChosen = [this](const std::string& text) {
+        RequestPane& pane = m_page.request();
+        return waitUntil([&] {
+            const NodeRef node = pane.bytes().document()->nodeOf(pane.link().selection());
+            return node.isValid() && node.kind() == NodeKind::String && node.text() == text;
+        });
+    };
+    form->goTo(draft.index(draft.rowCount(groups) - 3, 0, groups));
+    QTest::keyClick(form, Qt::Key_Down, Qt::AltModifier);
+    EXPECT_TRUE(isChosen("a"));
+    QTest::keyClick(form, Qt::Key_Delete);
+    EXPECT_TRUE(isChosen("c"));
+}
+
+TEST_F(ToolsOfARequest, WhatCameOfBytesWithoutAVersionIsNoEarlierResponse) {
+    m_page.request().editFrame(*fromHex("00000001 00"));
+    m_page.send();
+    clickLast(m_page, QStringLiteral("Send Metadata"));
+    const TitleBar& title = m_page.response().inspector().titleBar();
+    QSignalSpy answered(&m_page, &ComposePage::answered);
+    ASSERT_TRUE(answered.wait());
+    EXPECT_EQ(title.heading(), QStringLiteral("Response"));
 }
 
 TEST_F(ToolsOfARequest, AnotherDraftIsNoChangeOfVersion) {

@@ -472,9 +472,13 @@ void ComposePage::showHistory() {
     m_historyPanel->focusFilter();
 }
 
-void ComposePage::showCollection() {
+CollectionPanel& ComposePage::collectionInSight() {
     m_side->showList(*m_collection);
-    m_collection->tree().setFocus(Qt::ShortcutFocusReason);
+    return *m_collection;
+}
+
+void ComposePage::showCollection() {
+    collectionInSight().tree().setFocus(Qt::ShortcutFocusReason);
 }
 
 }  // namespace brokerscope

@@ -67,6 +67,7 @@ public:
     void focusFilter();
     void showHistory();
     void showCollection();
+    CollectionPanel& collectionInSight();  // for what it has to say; the keyboard stays where it is
     CollectionPanel& collection() const { return *m_collection; }
     // Opened by the owner, which says where it is kept; follows the exchanges of the workbench.
     RequestHistory& history() const { return *m_history; }

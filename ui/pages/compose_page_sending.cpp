@@ -266,8 +266,12 @@ void ComposePage::finish(const Result<SendResult>& result) {
 // What the answer below is an answer to, where it is no longer what is being made.
 void ComposePage::showAge() {
     const auto frame = m_request->tree();
-    const int version = frame != nullptr ? frameFacts(*frame->bytes).apiVersion.value_or(-1) : this->version();
-    m_response->setFormRequest(sentApiKey(), version);
+    if (frame == nullptr) {
+        m_response->setFormRequest(m_apiKey, version());
+        return;
+    }
+    const FrameFacts facts = frameFacts(*frame->bytes);
+    m_response->setFormRequest(facts.apiKey.value_or(-1), facts.apiVersion.value_or(-1));
 }
 
 void ComposePage::report(const QString& sentence) {

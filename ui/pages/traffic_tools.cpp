@@ -210,7 +210,7 @@ void TrafficTools::askForNote() {
     auto* dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Note"));
-    dialog->setLabelText(tr("Stands before the summary, where the filter finds it, as long as this list is open:"));
+    dialog->setLabelText(tr("Stands before the summary, where the filter finds it, and is saved with a recording:"));
     dialog->setTextValue(m_model.note(exchange->id));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, id = exchange->id](const QString& note) {
         m_changes->push(new MarkChange(m_model, id, false, note.trimmed()));

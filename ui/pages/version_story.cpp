@@ -113,7 +113,7 @@ VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int versio
               << inOneLine(VersionTexts::tr("response"), response, before);
     }
     // Such a note is of one of the two messages, and the line has just said which.
-    static const QRegularExpression kSameBytes(QStringLiteral("^Same bytes as v\\d+\\. "));
+    static const QRegularExpression kSameBytes(QStringLiteral("^Same bytes as v\\d+[.;] "));
     for (QString note : noted) {
         parts.append(request.isEmpty() && response.isEmpty() ? note : note.remove(kSameBytes));
     }

@@ -6,6 +6,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/message_search.h"
+#include "ui/models/open_document.h"
 #include "ui/pages/answer_views.h"
 #include "ui/pages/cluster_page.h"
 #include "ui/pages/collection_panel.h"
@@ -170,8 +171,8 @@ void MainWindow::setUpKeepingActions() {
         m_compose->showHistory();
         m_compose->historyPanel().removeAll();
     });
-    onCompose(ActionId::SaveRequest, [this] { m_compose->collection().save(); });
-    onCompose(ActionId::SaveRequestAs, [this] { m_compose->collection().saveAs(); });
+    onCompose(ActionId::SaveRequest, [this] { m_compose->collectionInSight().save(); });
+    onCompose(ActionId::SaveRequestAs, [this] { m_compose->collectionInSight().saveAs(); });
     onCompose(ActionId::ShowCollection, [this] { m_compose->showCollection(); });
     const auto onCollection = [this, onCompose](ActionId id, void (CollectionPanel::*handler)()) {
         onCompose(id, [this, handler] {
@@ -384,7 +385,14 @@ ComparedMessage MainWindow::shownMessage() const {
         return {tr("Request v%1").arg(m_compose->version()), m_compose->request().bytes().document()};
     }
     const Inspector* shown = inspector();
-    return shown != nullptr ? ComparedMessage{shown->titleBar().heading(), shown->document()} : ComparedMessage();
+    if (shown == nullptr || shown->document() == nullptr) {
+        return {};
+    }
+    // Two answers are mostly compared for their versions.
+    const auto& layouts = shown->document()->message()->layouts;
+    const QString heading = shown->titleBar().heading();
+    const bool isOfCompose = page() == Page::Compose && !layouts.empty();
+    return {isOfCompose ? tr("%1 v%2").arg(heading).arg(layouts.back()->version) : heading, shown->document()};
 }
 
 void MainWindow::find(SearchMode mode) {
