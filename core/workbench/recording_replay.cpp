@@ -204,7 +204,10 @@ void RecordingReplay::compare(ReplayOutcome& outcome) {
 
 std::optional<Uuid> RecordingReplay::topicNow(const Uuid& recorded) {
     const auto names = m_selection.topicNames(m_run);
-    const auto name = names != nullptr ? names->name(recorded) : std::nullopt;
+    auto name = names != nullptr ? names->name(recorded) : std::nullopt;
+    for (const auto& others : m_options.topicNames) {
+        name = name ? name : others->name(recorded);
+    }
     return name ? askedTopic(*name) : std::nullopt;
 }
 

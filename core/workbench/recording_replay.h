@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,8 @@ struct ReplayOptions {
     bool mayChange = false;  // requests that may change the cluster are allowed; else each of them is not sent
     bool mask = true;        // secrets in differences
     RequestTarget target;
+    // Of the recorded clusters, for ids that nothing in the recording names: it may be a part of another.
+    std::set<std::shared_ptr<const TopicNames>> topicNames;
     std::function<bool()> isCancelled;  // asked every few ms while an answer is waited for: true ends the replay
 };
 

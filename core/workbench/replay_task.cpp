@@ -22,6 +22,11 @@ void replay(QPromise<ReplayPiece>& promise, Workbench& workbench, const Exchange
     if (options.isCancelled()) {
         return;
     }
+    for (const auto& exchange : what.exchanges) {
+        if (exchange->topicNames != nullptr) {
+            options.topicNames.insert(exchange->topicNames);
+        }
+    }
     const bool mayChange = options.mayChange;
     RecordingReplay replay(workbench, *selection, *what.registry, std::move(options));
     const std::vector<ReplayChange> changes = replay.changes();

@@ -293,6 +293,24 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     picture(QStringLiteral("replay"), replay);
 }
 
+TEST_F(KeptRequests, AReplayKnowsTheTopicOfAnIdThoughTheFilterHidesWhoNamedIt) {
+    compose(api_key::kFetch, 13);
+    const auto sent = sendAndWait();
+    ASSERT_NE(sent, nullptr);
+    TrafficPage& traffic = m_window.traffic();
+    traffic.setFilterText(QStringLiteral("api:Fetch"));
+    ASSERT_TRUE(waitUntil([&] { return traffic.model().waitingCount() == 0 && traffic.model().rowCount() == 1; }));
+    traffic.askForReplay();
+    ReplayWindow& replay = m_window.replay();
+    replay.startOrStop();
+    ASSERT_TRUE(waitUntil([&] { return !replay.isRunning() && replay.model().rowCount() == 1; }));
+    const auto& replaced = replay.model().outcome(replay.model().index(0, 0))->replaced;
+    EXPECT_TRUE(std::ranges::all_of(replaced, [](const auto& id) { return !id.to.empty(); }));
+    const auto since = m_window.workbench().exchanges()->since(sent->id);
+    EXPECT_GE(std::ranges::count(since, std::optional(api_key::kMetadata), &Exchange::apiKey), 1)
+        << "its id there was asked for";
+}
+
 // What is done with one request over two days, by keys alone.
 TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     const auto press = [](QWidget& window, const char* keys) {
@@ -336,6 +354,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     CollectionPanel& collection = today.compose().collection();
     pressAndNameFile(today, "Ctrl+Shift+S", path("checks/brokers.request"));
     ASSERT_TRUE(waitUntil([&] { return !collection.isReading() && collection.tree().currentIndex().isValid(); }));
+    EXPECT_TRUE(collection.isVisible()) << "or nobody would read what came of saving";
     today.activateWindow();
     ASSERT_TRUE(waitUntil([&] { return today.isActiveWindow(); }));
     press(today, "F6");
