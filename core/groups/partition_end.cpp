@@ -25,6 +25,12 @@ void boundByLooks(MovedPartition& moved, const PartitionCell& cell, const Said& 
     }
 }
 
+// Two records of one millisecond: it was let go and taken, and was nobody's for less than their clock tells.
+bool isHandedOver(const Said& released, const Said& taken) {
+    return released.evidence.source == EventSource::Offsets && taken.evidence.source == EventSource::Offsets &&
+           released.timeMs == taken.timeMs && released.certainty == Certainty::Observed;
+}
+
 }  // namespace
 
 void MomentEnd::endPartition(PartitionIndex index) {
@@ -154,6 +160,10 @@ void MomentEnd::tellOwners(PartitionIndex index) {
                                       : cell.owners.front().member;
         const bool isReplaced = cell.unownedSinceMs < 0 && m_state.isSameOwner(cell.lastOwner, owner);
         if (isActive && (!isStill || cell.unownedSinceMs >= 0) && !isReplaced) {
+            if (cell.unownedSinceMs < 0 && cell.lastOwner != MemberIndex::None && !m_state.isClassic() &&
+                cell.released.timeMs == nowMs && isHandedOver(cell.released, m_state.member(owner).assignment)) {
+                cell.unownedSinceMs = nowMs;
+            }
             const bool isMeasured = cell.unownedSinceMs >= 0 && !m_state.isBlindWithin(cell.unownedSinceMs, nowMs);
             const bool isDirect = !isMeasured && cell.lastOwner != MemberIndex::None;
             MovedPartition moved{index, cell.lastOwner, owner, isMeasured ? nowMs - cell.unownedSinceMs : -1,

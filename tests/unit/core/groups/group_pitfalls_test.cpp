@@ -154,5 +154,18 @@ TEST(GroupPitfalls, OnePartitionHasOneOwnerButInShareGroups) {
     EXPECT_EQ(twice(GroupType::Consumer), 1u);
 }
 
+// A session may end, and a heartbeat bring what the member had, within one tick of the coordinator's clock.
+TEST(GroupPitfalls, WhatIsLetGoAndTakenInOneMillisecondWasUnownedForNone) {
+    GroupStory story(GroupType::Consumer);
+    story.at(1000).group("Stable", 3, 3).member(written("a", 3, 2, {0})).member(written("b", 3, 2, {1}));
+    story.at(2000).gone("b").group("Assigning", 4, 3);
+    story.at(2000).member(written("a", 4, 3, {0, 1})).group("Stable", 4, 4);
+    const auto ended = factsOf<RebalanceFinished>(story);
+    ASSERT_FALSE(ended.empty());
+    ASSERT_EQ(ended.back().moved.size(), 1U);
+    EXPECT_EQ(ended.back().moved.front().unownedMs, 0);
+    EXPECT_EQ(ended.back().moved.front().certainty, Certainty::Observed);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
