@@ -60,18 +60,19 @@ foreach(version 4.4.0 3.9.2)
       kafka_tests
       TEST_PREFIX "${preset}/kafka:"
       NO_PRETTY_VALUES
-      TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*"
+      TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*:*/GroupScenarios.*"
       TEST_LIST kafka_tests_${state}_${release}
       PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED ${state}-${version} RESOURCE_LOCK kafka-${state}-${version}
                  ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   endforeach()
-  # Who was killed is told by the pace of its commits. Two dozen clients keep a pace only where no other test takes the processors.
+  # Two dozen clients keep their sessions, and the pace of commits that tells who was killed, only where no other test takes the
+  # processors.
   gtest_discover_tests(
     kafka_tests
     TEST_PREFIX "${preset}/kafka:"
     NO_PRETTY_VALUES
-    TEST_FILTER "*/GroupDepartures.*/groups_${release}_*"
-    TEST_LIST kafka_tests_departures_${release}
+    TEST_FILTER "*/GroupDepartures.*/groups_${release}_*:*/GroupScenarios.*/groups_${release}_*"
+    TEST_LIST kafka_tests_lives_${release}
     PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
                ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 endforeach()

@@ -20,6 +20,8 @@ using Json = nlohmann::json;
 
 namespace {
 
+constexpr const char* kLongSessionMs = "45000";
+
 // A Java member may take up an assignment that has been withdrawn meanwhile, and say so in its next heartbeat. Then a
 // partition does have two owners, which only the wire shows.
 bool isTakenUpLate(const Json& violation) {
@@ -50,6 +52,12 @@ Life& GroupLives::life(const std::string& name, int partitions) {
     made->topic = unique(name);
     made->group = made->topic + "-group";
     makeTopic(*made, made->topic, partitions);
+    if (m_hasLongSessions && isNew()) {
+        m_members.obey({{"do", "setConfig"},
+                        {"resource", "group"},
+                        {"name", made->group},
+                        {"config", {{"consumer.session.timeout.ms", kLongSessionMs}}}});
+    }
     m_lives.push_back(std::move(made));
     return *m_lives.back();
 }
@@ -63,6 +71,9 @@ void GroupLives::join(const Life& life, const std::string& name, const std::stri
                       MembersPeer* home) {
     if (!more.contains("pattern") && !more.contains("brokerPattern")) {
         more["topics"] = {life.topic};
+    }
+    if (m_hasLongSessions && protocol.ends_with("classic")) {
+        config["session.timeout.ms"] = kLongSessionMs;
     }
     more["config"] = std::move(config);
     MembersPeer& host = home != nullptr ? *home : m_members;

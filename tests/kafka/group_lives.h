@@ -64,6 +64,8 @@ protected:
     static nlohmann::json assignedBy(const char* assignor);  // the config of classic Java members
 
     Life& life(const std::string& name, int partitions);
+    // For lives that are made afterwards, and whose members are not to be missed however busy the machine is.
+    void setLongSessions() { m_hasLongSessions = true; }
     void makeTopic(Life& life, const std::string& topic, int partitions);
 
     // Clients have the names of their groups, so that all are told apart.
@@ -107,6 +109,7 @@ private:
     std::map<std::string, MembersPeer*> m_homes;  // of clients
     std::unique_ptr<DumpcapRun> m_dumpcap;
     std::string m_capture;
+    bool m_hasLongSessions = false;
 };
 
 }  // namespace brokerscope::testing

@@ -31,14 +31,6 @@ void GroupScenarios::addStaticRestart(const std::string& protocol, Json config) 
     Life& own = life("static-" + protocol, 4);
     Json fixed = config;
     fixed["group.instance.id"] = "i-1";
-    if (protocol == "classic") {
-        fixed["session.timeout.ms"] = "20000";
-    } else {
-        m_members.obey({{"do", "setConfig"},
-                        {"resource", "group"},
-                        {"name", own.group},
-                        {"config", {{"consumer.session.timeout.ms", "20000"}}}});
-    }
     own.steps.push_back({[this, &own, protocol, config, fixed] {
                              join(own, "a", protocol, config);
                              join(own, "s", protocol, fixed);
@@ -179,6 +171,7 @@ void GroupScenarios::addLibrdkafka(const std::string& protocol, Json config) {
 }
 
 TEST_P(GroupScenarios, AreToldAsMembersAndBrokerTellThem) {
+    setLongSessions();
     addStaticRestart("classic", assignedBy("RangeAssignor"));
     addStoppedPolling("classic", assignedBy("RangeAssignor"));
     addRollingRestart("classic", assignedBy("CooperativeStickyAssignor"));
