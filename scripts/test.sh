@@ -78,6 +78,14 @@ fetch_kafka() {
   done
 }
 
+# The first failed expectation lies thousands of lines up, and the end of a log is what gets read.
+repeat_failure() {
+  grep -aq ': Failure$' "$1" || return 0
+  sed -n '/: Failure$/,$p' "$1" | sed -n 1,6p | cut -c1-600
+  sed -n '/^The following tests FAILED:/,$p' "$1"
+  grep -a 'tests passed, ' "$1" || true
+}
+
 # Where the tests have their brokers, apart from those that someone works with: what a run left behind is stopped.
 export BROKERSCOPE_KAFKA_STATE=$PWD/build/dev/kafka
 # They do not live long enough for the optimizing compiler to pay.
@@ -108,6 +116,7 @@ say "running the tests"
 export QT_QPA_PLATFORM=${QT_QPA_PLATFORM:-offscreen}
 # One more than there are processors: those with brokers wait much of their time.
 ctest --test-dir build/dev --output-on-failure --no-tests=error -j "$(($(nproc 2>/dev/null || echo 2) + 1))" \
-  ${filter[@]+"${filter[@]}"} ${without[@]+"${without[@]}"} || status=$?
+  ${filter[@]+"${filter[@]}"} ${without[@]+"${without[@]}"} | tee build/test-run.log || status=$?
+[ $status = 0 ] || repeat_failure build/test-run.log
 wait $without_qt || fail "The build without Qt failed: see build/test-core-only.log."
 exit $status
