@@ -17,17 +17,6 @@
 namespace brokerscope {
 namespace {
 
-bool draftHasSecret(const ComposedRequest& draft, const SchemaRegistry& registry) {
-    const auto isIn = [](const std::shared_ptr<const ValueTree>& tree) {
-        return std::ranges::any_of(hiddenSpans(NodeRef::root(tree)),
-                                   [](const ByteSpan& span) { return span.length > 0; });
-    };
-    return (mayHoldSecrets(*draft.body->spec) &&
-            isIn(encodeMessage(MessageLayout::make(draft.body->spec, draft.version), *draft.body))) ||
-           (draft.raw && isIn(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*draft.raw)))) ||
-           (draft.raw && maskedRequests(registry, *draft.raw) != *draft.raw);
-}
-
 std::string lineOfDraft(const ComposedRequest& draft) {
     return fmt::format(R"({{"apiKey":{},"version":{},"headerVersion":{},"header":{},"body":{}{}}})", draft.apiKey,
                        draft.version, draft.header->headerVersion.value_or(-1), draftToJson(*draft.header, -1).text,
@@ -73,11 +62,22 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
 
 }  // namespace
 
+bool holdsSecret(const ComposedRequest& draft, const SchemaRegistry& registry) {
+    const auto isIn = [](const std::shared_ptr<const ValueTree>& tree) {
+        return std::ranges::any_of(hiddenSpans(NodeRef::root(tree)),
+                                   [](const ByteSpan& span) { return span.length > 0; });
+    };
+    return (draft.body && mayHoldSecrets(*draft.body->spec) &&
+            isIn(encodeMessage(MessageLayout::make(draft.body->spec, draft.version), *draft.body))) ||
+           (draft.raw && isIn(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*draft.raw)))) ||
+           (draft.raw && maskedRequests(registry, *draft.raw) != *draft.raw);
+}
+
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
                         const SchemaRegistry& registry, const std::string& unread) {
     std::string text = unread;
     for (const ComposedRequest& draft : drafts) {
-        text += draftHasSecret(draft, registry) ? std::string() : lineOfDraft(draft);
+        text += holdsSecret(draft, registry) ? std::string() : lineOfDraft(draft);
     }
     auto file = OutputFile::toFile(path);
     if (!file) {

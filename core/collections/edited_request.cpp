@@ -1,7 +1,6 @@
 #include "core/collections/edited_request.h"
 
 #include "core/base/file_byte_source.h"
-#include "core/base/output_file.h"
 #include "core/collections/request_file_changes.h"
 #include "core/collections/request_writing.h"
 
@@ -43,13 +42,6 @@ Result<std::vector<std::string>> EditedRequest::save(const std::string& path, co
     m_text = written.file.text();
     m_request = now.clone();
     return std::move(written.lost);
-}
-
-Result<void> EditedRequest::revertTo(const EditedRequest& before) {
-    if (m_path != before.m_path || !isUnchanged()) {
-        return failure(MessageId::FileUnwritable, {before.m_path, "it has been changed since"});
-    }
-    return saveFile(m_path, asBytes(before.m_text)).map([&] { *this = before.clone(); });
 }
 
 }  // namespace brokerscope

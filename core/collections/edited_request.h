@@ -31,9 +31,6 @@ public:
     // everything is as before then.
     Result<std::vector<std::string>> save(const std::string& path, const ComposedRequest& now,
                                           const SchemaRegistry& registry);
-    // Writes the file as `before` had it, and is that from then on. Errors: FileUnwritable, also where another program
-    // has changed the file; everything is as before then.
-    Result<void> revertTo(const EditedRequest& before);
     EditedRequest clone() const { return {m_path, m_text, m_request.clone(), m_scope}; }
 
 private:

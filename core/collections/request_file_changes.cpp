@@ -4,26 +4,12 @@
 #include "core/collections/collection.h"
 
 #include <filesystem>
-#include <fstream>
 
 namespace brokerscope {
 namespace {
 
 tl::unexpected<Error> unwritable(const std::string& path, std::string reason) {
     return failure(MessageId::FileUnwritable, {path, std::move(reason)});
-}
-
-std::optional<DeletedRequestFile> copyToRestore(const std::string& path) {
-    std::error_code code;
-    const auto status = std::filesystem::symlink_status(path, code);
-    const auto size = std::filesystem::file_size(path, code);
-    if (code || !std::filesystem::is_regular_file(status) || size > CollectionLimits().fileBytes) {
-        return std::nullopt;
-    }
-    DeletedRequestFile copy{path, std::string(size, '\0'), status.permissions()};
-    std::ifstream in(path, std::ios::binary);
-    return in.read(copy.text.data(), static_cast<std::streamsize>(size)) ? std::optional(std::move(copy))
-                                                                         : std::nullopt;
 }
 
 }  // namespace
@@ -49,30 +35,12 @@ Result<void> renameRequestFile(const std::string& from, const std::string& to) {
     return code ? Result<void>(unwritable(to, code.message())) : Result<void>();
 }
 
-Result<std::optional<DeletedRequestFile>> deleteRequestFile(const std::string& path) {
-    auto copy = copyToRestore(path);
+Result<void> deleteRequestFile(const std::string& path) {
     std::error_code code;
     if (!std::filesystem::remove(path, code)) {
         return unwritable(path, code ? code.message() : "no such file");
     }
-    return copy;
-}
-
-Result<void> restoreRequestFile(const DeletedRequestFile& file) {
-    std::error_code code;
-    if (std::filesystem::exists(file.path, code)) {
-        return unwritable(file.path, "it is there already");
-    }
-    auto output = OutputFile::toFile(file.path);
-    if (!output) {
-        return tl::unexpected<Error>(output.error());
-    }
-    output->makePrivate();
-    const auto written = output->write(file.text).and_then([&output] { return output->finish(); });
-    if (written) {
-        std::filesystem::permissions(file.path, file.permissions, code);
-    }
-    return written;
+    return {};
 }
 
 }  // namespace brokerscope

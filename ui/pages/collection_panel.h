@@ -27,6 +27,7 @@ namespace brokerscope {
 
 class CollectionModel;
 class ElidedLabel;
+class FileChange;
 class MessageBar;
 struct CollectionTemplate;
 struct ReadCollection;
@@ -101,13 +102,12 @@ private:
     std::string chosenFile() const;  // empty: none
     void open(const std::string& file);
     void takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened);
-    QString whatIsReplaced(const ComposedRequest& request) const;
     void askToReplace(const QString& what);
     void addSaveAs();
     void saveOver();
-    void offerToRevert(const std::shared_ptr<const EditedRequest>& before, const std::string& formBefore);
-    using Saved = Result<std::vector<std::string>>;  // what the file cannot say
-    void takeSaved(const Saved& saved);
+    void saveInto(std::string file, EditedRequest edited, const ComposedRequest& request);
+    void offerUndo(const FileChange& change, std::function<void()> afterwards);
+    void takeEdited(FileChange change);
     void readSaved(const std::string& file);
     void rename(const std::string& file, const QString& name);
     void begin(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);

@@ -1,4 +1,6 @@
 #include "core/collections/collection_template.h"
+#include "core/collections/draft_file.h"
+#include "core/collections/file_change.h"
 #include "core/collections/request_file_changes.h"
 #include "core/collections/request_writing.h"
 #include "ui/pages/collection_file_editor.h"
@@ -14,34 +16,60 @@
 #include <QTreeView>
 
 namespace brokerscope {
+namespace {
+
+// `lost`: what the file cannot say.
+void warnOfSaved(MessageBar& messages, const std::vector<std::string>& lost, bool holdsSecret) {
+    messages.clear();
+    QStringList paths;
+    std::ranges::transform(lost, std::back_inserter(paths), &QString::fromStdString);
+    const QString ofSecret =
+        holdsSecret
+            ? CollectionPanel::tr(
+                  "Whoever reads the file reads its secret, unless a variable such as {{password}} stands for it.")
+            : QString();
+    if (!paths.isEmpty()) {
+        messages.showMessage(StatusKind::Warning,
+                             CollectionPanel::tr("Saved, but a text file cannot say all of it: %1.")
+                                 .arg(paths.join(QStringLiteral(", "))),
+                             ofSecret);
+    } else if (!ofSecret.isEmpty()) {
+        messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved, and the request holds a secret."),
+                             ofSecret);
+    }
+}
+
+// What the file would lose that no one sees in the form; empty: nothing.
+QString whatIsReplaced(const EditedRequest& edited, const ComposedRequest& request, const SchemaRegistry& registry) {
+    const ComposedRequest& before = edited.request();
+    const QString title = requestTitle(edited.path());
+    if (request.raw) {
+        return before.raw
+                   ? QString()
+                   : CollectionPanel::tr("Bytes take the place of the fields of %1 and their comments.").arg(title);
+    }
+    if (before.raw || before.apiKey == request.apiKey) {
+        return {};
+    }
+    const ApiInfo* api = registry.api(request.apiKey);
+    return CollectionPanel::tr("%1 is a request of another API: the form holds %2.")
+        .arg(title, api ? QString::fromStdString(api->name) : CollectionPanel::tr("API %1").arg(request.apiKey));
+}
+
+}  // namespace
 
 void CollectionPanel::save() {
     const auto request = m_composed();
     if (!m_edited) {
         saveAs();
     } else if (request) {
-        const QString what = whatIsReplaced(*request);
+        const QString what = whatIsReplaced(*m_edited, *request, m_context.registry());
         if (what.isEmpty()) {
             saveOver();
         } else {
             askToReplace(what);
         }
     }
-}
-
-// What the file would lose that no one sees in the form; empty: nothing.
-QString CollectionPanel::whatIsReplaced(const ComposedRequest& request) const {
-    const ComposedRequest& before = m_edited->request();
-    const QString title = requestTitle(m_edited->path());
-    if (request.raw) {
-        return before.raw ? QString() : tr("Bytes take the place of the fields of %1 and their comments.").arg(title);
-    }
-    if (before.raw || before.apiKey == request.apiKey) {
-        return {};
-    }
-    const ApiInfo* api = m_context.registry().api(request.apiKey);
-    return tr("%1 is a request of another API: the form holds %2.")
-        .arg(title, api ? QString::fromStdString(api->name) : tr("API %1").arg(request.apiKey));
 }
 
 void CollectionPanel::askToReplace(const QString& what) {
@@ -76,33 +104,48 @@ void CollectionPanel::saveOver() {
         addSaveAs();
         return;
     }
-    const auto before = std::make_shared<const EditedRequest>(m_edited->clone());
-    const std::string formBefore = m_formOfFile;
-    const Saved saved = m_edited->save(m_edited->path(), *request, m_context.registry());
-    takeSaved(saved);
-    if (saved && m_edited->text() != before->text()) {
-        offerToRevert(before, formBefore);
-    }
+    saveInto(m_edited->path(), m_edited->clone(), *request);
 }
 
-// The form stays as it is: it has an undo of its own.
-void CollectionPanel::offerToRevert(const std::shared_ptr<const EditedRequest>& before, const std::string& formBefore) {
-    if (m_messages->isHidden()) {
-        m_messages->showMessage(StatusKind::Info, tr("%1 is saved.").arg(requestTitle(before->path())));
+// `edited` gives its comments and expectations. Undo leaves the form as it is: that has an undo of its own.
+void CollectionPanel::saveInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
+    FileChange change(file);
+    const bool isOtherFile = !m_edited || m_edited->path() != file;
+    const auto lost = edited.save(file, request, m_context.registry());
+    if (!lost) {
+        tell(lost.error());
+        return;
     }
-    connect(m_messages->addUndo(), &QPushButton::clicked, this,
-            [this, before, formBefore, saved = std::make_shared<EditedRequest>(m_edited->clone())] {
-                m_messages->clear();
-                if (const auto reverted = saved->revertTo(*before); !reverted) {
-                    tell(reverted.error());
-                    return;
-                }
-                if (m_edited && m_edited->path() == before->path()) {
-                    m_edited = before->clone();
-                    m_formOfFile = formBefore;
-                }
-                readSaved(before->path());
-            });
+    const auto before = std::make_shared<std::optional<EditedRequest>>(std::exchange(m_edited, std::move(edited)));
+    const std::string formBefore = std::exchange(m_formOfFile, formText());
+    if (m_path.isEmpty()) {
+        m_path = QFileInfo(QString::fromStdString(file)).path();
+    }
+    warnOfSaved(*m_messages, *lost, holdsSecret(request, m_context.registry()));
+    readSaved(file);
+    if (!change.finish()) {
+        return;
+    }
+    if (m_messages->isHidden()) {
+        const QString sentence = isOtherFile && change.hasReplaced() ? tr("%1 is replaced.") : tr("%1 is saved.");
+        m_messages->showMessage(StatusKind::Info, sentence.arg(requestTitle(file)));
+    }
+    offerUndo(change, [this, before, formBefore, file] {
+        if (m_edited && m_edited->path() == file) {
+            m_edited.swap(*before);
+            m_formOfFile = formBefore;
+        }
+        read(m_edited ? m_edited->path() : file);
+    });
+}
+
+// Beside the message that is shown. `afterwards` is called once the file is as it was.
+void CollectionPanel::offerUndo(const FileChange& change, std::function<void()> afterwards) {
+    connect(m_messages->addUndo(), &QPushButton::clicked, this, [this, change, afterwards = std::move(afterwards)] {
+        m_messages->clear();
+        const auto undone = change.undo();
+        undone ? afterwards() : tell(undone.error());
+    });
 }
 
 QString CollectionPanel::folderToSaveIn() {
@@ -152,39 +195,8 @@ void CollectionPanel::saveAs(const QString& path) {
     }
     const std::string target = info.path().toStdString() + '/' + *name;
     // A copy keeps the comments and expectations of the request that it is made from.
-    if (m_edited && m_edited->request().apiKey == request->apiKey && !request->raw) {
-        takeSaved(m_edited->save(target, *request, m_context.registry()));
-        return;
-    }
-    EditedRequest made;
-    const Saved saved = made.save(target, *request, m_context.registry());
-    if (saved) {
-        m_edited = std::move(made);
-    }
-    takeSaved(saved);
-}
-
-void CollectionPanel::takeSaved(const Saved& saved) {
-    if (!saved) {
-        tell(saved.error());
-        return;
-    }
-    m_messages->clear();
-    if (!saved->empty()) {
-        QStringList lost;
-        for (const std::string& path : *saved) {
-            lost.append(QString::fromStdString(path));
-        }
-        m_messages->showMessage(
-            StatusKind::Warning,
-            tr("Saved, but a text file cannot say all of it: %1.").arg(lost.join(QStringLiteral(", "))));
-    }
-    const std::string file = m_edited->path();
-    m_formOfFile = formText();
-    if (m_path.isEmpty()) {
-        m_path = QFileInfo(QString::fromStdString(file)).path();
-    }
-    readSaved(file);
+    const bool isCopy = m_edited && m_edited->request().apiKey == request->apiKey && !request->raw;
+    saveInto(target, isCopy ? m_edited->clone() : EditedRequest(), *request);
 }
 
 // Only the tree: the form may have been changed meanwhile, and its answer is still looked at.
@@ -239,8 +251,8 @@ void CollectionPanel::askToDelete() {
     m_messages->showMessage(StatusKind::Warning, tr("This deletes the file %1.").arg(QString::fromStdString(file)));
     connect(m_messages->addAction(tr("Delete %1").arg(requestTitle(file))), &QPushButton::clicked, this, [this, file] {
         m_messages->clear();
-        const auto deleted = deleteRequestFile(file);
-        if (!deleted) {
+        FileChange change(file);
+        if (const auto deleted = deleteRequestFile(file); !deleted) {
             tell(deleted.error());
             return;
         }
@@ -249,20 +261,17 @@ void CollectionPanel::askToDelete() {
             edited->swap(m_edited);
         }
         read();
-        if (!*deleted) {
+        if (!change.finish()) {
             return;
         }
         m_messages->showMessage(StatusKind::Info, tr("%1 is deleted.").arg(requestTitle(file)));
         m_tree->setFocus();
-        connect(m_messages->addUndo(), &QPushButton::clicked, this,
-                [this, edited, form = formText(), copy = **deleted] {
-                    m_messages->clear();
-                    const auto restored = restoreRequestFile(copy);
-                    if (restored && !m_edited && form == formText()) {
-                        edited->swap(m_edited);
-                    }
-                    restored ? read(copy.path) : tell(restored.error());
-                });
+        offerUndo(change, [this, edited, form = formText(), file] {
+            if (!m_edited && form == formText()) {
+                edited->swap(m_edited);
+            }
+            read(file);
+        });
     });
 }
 
@@ -293,16 +302,25 @@ void CollectionPanel::editText(const std::string& file, const QString& firstText
     }
     auto* editor = new CollectionFileEditor(m_context.registry(), QString::fromStdString(file), firstText, this);
     editor->setAttribute(Qt::WA_DeleteOnClose);
-    connect(editor, &QDialog::accepted, this, [this, file] {
-        m_messages->clear();
-        if (!file.ends_with(kRequestSuffix)) {
-            m_preferred = QFileInfo(QString::fromStdString(file)).completeBaseName();
-            m_environment->clear();
-        }
-        read(chosenFile(), m_edited && m_edited->path() == file);
-    });
+    // The editor saves only a file that is still as it found it.
+    connect(editor, &QDialog::accepted, this, [this, change = FileChange(file)] { takeEdited(change); });
     editor->goToLine(line);
     editor->open();
+}
+
+void CollectionPanel::takeEdited(FileChange change) {
+    const std::string& file = change.path();
+    const auto follow = [this, file] { read(chosenFile(), m_edited && m_edited->path() == file); };
+    m_messages->clear();
+    if (!file.ends_with(kRequestSuffix)) {
+        m_preferred = QFileInfo(QString::fromStdString(file)).completeBaseName();
+        m_environment->clear();
+    }
+    follow();
+    if (change.finish()) {
+        m_messages->showMessage(StatusKind::Info, tr("%1 is saved.").arg(requestTitle(file)));
+        offerUndo(change, follow);
+    }
 }
 
 // Where none is chosen: the one that the profile prefers, which may be new.

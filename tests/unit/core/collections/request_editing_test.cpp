@@ -3,6 +3,7 @@
 #include "core/collections/request_opening.h"
 #include "core/collections/request_writing.h"
 
+#include "core/collections/file_change.h"
 #include "tests/support/temporary_path.h"
 
 #include <filesystem>
@@ -219,6 +220,42 @@ TEST_F(RequestFileChanges, AnEditedRequestSeesEveryForeignChange) {
     EXPECT_FALSE(edited.isUnchanged()) << "whatever it is, it is somebody's";
     std::filesystem::remove(at("1.request"));
     EXPECT_TRUE(edited.isUnchanged());
+}
+
+TEST_F(RequestFileChanges, MakingReplacingAndDeletingAreUndone) {
+    using std::filesystem::perms;
+    const std::string file = at("1.request");
+    FileChange making(file);
+    ASSERT_TRUE(saveRequestFile(file, request));
+    ASSERT_TRUE(making.finish());
+    EXPECT_FALSE(making.hasReplaced());
+    std::filesystem::permissions(file, perms::owner_all | perms::group_read);
+    FileChange replacing(file);
+    ASSERT_TRUE(saveRequestFile(file, *RequestFile::parse("api: Fetch\n")));
+    ASSERT_TRUE(replacing.finish());
+    EXPECT_TRUE(replacing.hasReplaced());
+    EXPECT_FALSE(making.undo()) << "it has been changed since";
+    FileChange deleting(file);
+    ASSERT_TRUE(deleteRequestFile(file));
+    ASSERT_TRUE(deleting.finish());
+    ASSERT_TRUE(deleting.undo());
+    EXPECT_EQ(textOf(file), "api: Fetch\n");
+    EXPECT_EQ(std::filesystem::status(file).permissions(), perms::owner_all | perms::group_read);
+    ASSERT_TRUE(replacing.undo());
+    EXPECT_EQ(textOf(file), "api: Metadata\r\n");
+    ASSERT_TRUE(making.undo());
+    EXPECT_FALSE(std::filesystem::exists(file));
+}
+
+TEST_F(RequestFileChanges, WhatIsNoChangeOrCannotComeBackIsNotUndone) {
+    ASSERT_TRUE(saveRequestFile(at("1.request"), request));
+    FileChange none(at("1.request"));
+    EXPECT_FALSE(none.finish());
+    EXPECT_FALSE(none.undo());
+    std::filesystem::create_symlink("1.request", at("link.request"));
+    FileChange unlinking(at("link.request"));
+    ASSERT_TRUE(deleteRequestFile(at("link.request")));
+    EXPECT_FALSE(unlinking.finish()) << "a copy would stand where the link was";
 }
 
 TEST_F(RequestFileChanges, ANewNameReplacesNothing) {

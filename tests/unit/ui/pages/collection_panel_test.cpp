@@ -373,5 +373,56 @@ TEST_F(CollectionPanelTest, AnEnvironmentThatCannotBeReadIsNotTheFaultOfARequest
     EXPECT_TRUE(panel.messages().cause().contains(u"local.json")) << panel.messages().cause().toStdString();
 }
 
+TEST_F(CollectionPanelTest, SavingUnderAnotherNameIsUndone) {
+    openFolder();
+    openRequest("1-brokers.request");
+    composed = opened->request.clone();
+    const std::string replaced = textOf("2-wrong.request");
+    panel.saveAs(QString::fromStdString(fileOf("2-wrong.request")));
+    EXPECT_EQ(panel.messages().cause(), QStringLiteral("2-wrong is replaced."));
+    ASSERT_NE(textOf("2-wrong.request"), replaced);
+    ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
+    EXPECT_EQ(textOf("2-wrong.request"), replaced);
+    panel.saveAs(QString::fromStdString(fileOf("groups/new.request")));
+    ASSERT_TRUE(settled());
+    ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
+    ASSERT_TRUE(settled());
+    EXPECT_FALSE(std::filesystem::exists(fileOf("groups/new.request")));
+    EXPECT_EQ(panel.path(), QString::fromStdString(folder.string()));
+    composed->target = "controller";
+    panel.save();
+    EXPECT_NE(textOf("1-brokers.request").find("controller"), std::string::npos)
+        << "the form is of its first file again";
+}
+
+TEST_F(CollectionPanelTest, WhatWasEditedAsTextIsUndone) {
+    openFolder();
+    openRequest("1-brokers.request");
+    composed = opened->request.clone();
+    openRequest("1-brokers.request");
+    const std::string before = textOf("1-brokers.request");
+    panel.editChosen();
+    auto& editor = *panel.findChild<CollectionFileEditor*>();
+    editor.findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("api: ListGroups\n"));
+    editor.accept();
+    ASSERT_TRUE(settled());
+    ASSERT_EQ(opened->request.apiKey, 16);
+    ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
+    ASSERT_TRUE(settled());
+    EXPECT_EQ(textOf("1-brokers.request"), before);
+    EXPECT_EQ(opened->request.apiKey, 3) << "the form follows its file";
+}
+
+TEST_F(CollectionPanelTest, ASecretIsNotSavedWithoutAWord) {
+    write("4-login.request", "api: SaslAuthenticate\nversion: 2\n\n{\"authBytes\": \"aHVudGVyMjI=\"}\n");
+    openFolder();
+    openRequest("4-login.request");
+    composed = opened->request.clone();
+    panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
+    EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
+    EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("secret")));
+    EXPECT_TRUE(panel.messages().offersUndo());
+}
+
 }  // namespace
 }  // namespace brokerscope
