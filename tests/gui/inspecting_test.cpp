@@ -76,6 +76,27 @@ TEST_F(Inspecting, APlaceIsFoundMarkedAndComeBackTo) {
     EXPECT_EQ(selectedPath(m_answer), QStringLiteral("brokers[0].host"));
 }
 
+TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
+    const auto count = [this] { return m_answer.navigator().bookmarks().all().size(); };
+    DraftModel& draft = m_window.compose().draft();
+    m_answer.goToPath(QStringLiteral("brokers[0].host"));
+    press(Qt::Key_D);
+    press(Qt::Key_D);
+    ASSERT_EQ(count(), 0U);
+    press(Qt::Key_Z);
+    EXPECT_EQ(count(), 1U);
+    press(Qt::Key_Z);
+    EXPECT_EQ(count(), 0U);
+    press(Qt::Key_Z, Qt::ShiftModifier);
+    EXPECT_EQ(count(), 1U);
+    const ByteBuffer before = m_request.frame();
+    draft.addElement(draft.indexOfPath(QStringLiteral("topics")));
+    ASSERT_NE(m_request.frame(), before);
+    press(Qt::Key_Z);
+    EXPECT_EQ(m_request.frame(), before);
+    EXPECT_EQ(count(), 1U);
+}
+
 TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {
     hexOf(m_request).setFocus();
     EXPECT_EQ(ask(Qt::Key_F, QStringLiteral("brokerscope"), m_request.navigator().findBar()), "at offset 14");

@@ -7,15 +7,32 @@
 
 #include <QAction>
 #include <QMenu>
+#include <QUndoStack>
 
 namespace brokerscope {
+namespace {
+
+// A change that is its own undoing.
+class Toggling : public QUndoCommand {
+public:
+    explicit Toggling(std::function<void()> toggle) : m_toggle(std::move(toggle)) {}
+
+    void undo() override { m_toggle(); }
+    void redo() override { m_toggle(); }
+
+private:
+    std::function<void()> m_toggle;
+};
+
+}  // namespace
 
 MessageNavigator::MessageNavigator(const SchemaRegistry& registry, BytesPane& bytes, SelectionLink& link)
     : QObject(&bytes)
     , m_bytes(bytes)
     , m_link(link)
     , m_find(new FindBar(&bytes))
-    , m_bookmarkMenu(new QMenu(tr("Bookmarks"), &bytes)) {
+    , m_bookmarkMenu(new QMenu(tr("Bookmarks"), &bytes))
+    , m_changes(new QUndoStack(this)) {
     m_find->setTexts(FieldTexts(registry));
     setUpActions();
     connect(&bytes, &BytesPane::bufferShown, this, &MessageNavigator::followBytes);
@@ -45,6 +62,7 @@ void MessageNavigator::followBytes() {
         if (m_followed != nullptr) {
             connect(m_followed, &OpenDocument::opened, this, &MessageNavigator::placeBookmarks);
         }
+        m_changes->clear();
         dropBookmarksOfOthers();
     }
     placeBookmarks();
@@ -72,9 +90,12 @@ void MessageNavigator::toggleBookmark() {
     const NodeRef node =
         m_bytes.document() != nullptr && offset ? m_bytes.document()->nodeAt(m_bytes.buffer(), *offset) : NodeRef();
     if (node.isValid()) {
-        m_bookmarks.toggle({m_bytes.document()->fullPath(node), *offset - node.span().offset,
-                            Bookmark::Place{m_bytes.buffer(), *offset}});
-        showBookmarks();
+        const Bookmark bookmark{m_bytes.document()->fullPath(node), *offset - node.span().offset,
+                                Bookmark::Place{m_bytes.buffer(), *offset}};
+        m_changes->push(new Toggling([this, bookmark] {
+            m_bookmarks.toggle(bookmark);
+            showBookmarks();
+        }));
     }
 }
 

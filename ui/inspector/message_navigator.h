@@ -8,6 +8,7 @@
 
 class QAction;
 class QMenu;
+class QUndoStack;
 
 namespace brokerscope {
 
@@ -38,6 +39,8 @@ public:
     void toggleBookmark();
     void stepBookmark(bool backwards);  // to the next one, around the end
     const Bookmarks& bookmarks() const { return m_bookmarks; }
+    // Bookmarks that were set and taken away since this message is shown.
+    QUndoStack& changes() const { return *m_changes; }
 
 Q_SIGNALS:
     void bytesWanted();  // they are to be in view
@@ -56,6 +59,7 @@ private:
     SelectionLink& m_link;
     FindBar* m_find;
     QMenu* m_bookmarkMenu;
+    QUndoStack* m_changes;
     QList<QAction*> m_actions;
     QPointer<OpenDocument> m_followed;  // in which the bookmarks are placed
     Bookmarks m_bookmarks;

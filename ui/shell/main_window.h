@@ -84,6 +84,7 @@ private:
     void setUpPages();
     void setUpTopics();
     void setUpFiles();
+    void setUpUndo();
     void setUpReference();
     void setUpWorkbench();
     void restore();

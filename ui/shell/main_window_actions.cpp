@@ -236,19 +236,32 @@ void MainWindow::setUpEditing() {
             request.json().editor().setFocus(Qt::ShortcutFocusReason);
         }
     });
-    // What is not seen is not undone.
+    setUpUndo();
+}
+
+// What is not seen is not undone. Bookmarks are, as long as nothing else has been changed on their page.
+void MainWindow::setUpUndo() {
+    const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
+    connect(&m_compose->draft(), &DraftModel::draftChanged, &m_compose->response().inspector().navigator().changes(),
+            &QUndoStack::clear);
+    connect(&m_traffic->tools().changes(), &QUndoStack::indexChanged, &m_traffic->inspector().navigator().changes(),
+            &QUndoStack::clear);
     on(ActionId::UndoChange, [this] {
         if (MessageBar::undoAround(focusWidget())) {
             return;
         }
-        if (page() == Page::Compose) {
+        if (MessageNavigator* shown = navigator(); shown != nullptr && shown->changes().canUndo()) {
+            shown->changes().undo();
+        } else if (page() == Page::Compose) {
             m_compose->draft().undo();
         } else if (page() == Page::Traffic) {
             m_traffic->tools().changes().undo();
         }
     });
     on(ActionId::RedoChange, [this] {
-        if (page() == Page::Compose) {
+        if (MessageNavigator* shown = navigator(); shown != nullptr && shown->changes().canRedo()) {
+            shown->changes().redo();
+        } else if (page() == Page::Compose) {
             m_compose->draft().redo();
         } else if (page() == Page::Traffic) {
             m_traffic->tools().changes().redo();
