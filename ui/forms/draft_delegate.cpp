@@ -78,6 +78,15 @@ FieldCell cellOf(const QModelIndex& index, bool hovered) {
     return cell;
 }
 
+// Of the one with the most letters: a cluster may have a hundred thousand topics.
+int widthOfChoices(const QComboBox& combo) {
+    int longest = 0;
+    for (int row = 1; row < combo.count(); ++row) {
+        longest = combo.itemText(row).size() > combo.itemText(longest).size() ? row : longest;
+    }
+    return combo.view()->sizeHintForIndex(combo.model()->index(longest, 0)).width();
+}
+
 QString iconOf(DraftDelegate::Button button) {
     switch (button) {
         case DraftDelegate::Button::Add:
@@ -250,7 +259,7 @@ void DraftDelegate::updateEditorGeometry(QWidget* editor, const QStyleOptionView
     QRect place = option.rect.adjusted(0, 0, -taken - 2, 0);
     // Choices must be readable, also from a column of numbers.
     if (auto* combo = qobject_cast<QComboBox*>(editor)) {
-        const int wanted = combo->view()->sizeHintForColumn(0) + 2 * kButtonSize;
+        const int wanted = widthOfChoices(*combo) + 2 * kButtonSize;
         combo->view()->setMinimumWidth(std::min(wanted, editor->window()->width()));
         if (place.width() < kNarrowestChoice) {
             place.setWidth(std::min(wanted, editor->parentWidget()->width() - place.left() - 2));

@@ -217,9 +217,14 @@ void DraftTree::addTag(const QModelIndex& tags) {
 
 void DraftTree::askForLength(const QModelIndex& field) {
     const QPersistentModelIndex kept(field);
+    const NodeRef node = m_model.node(field);
+    int right = -1;
+    if (node.isValid() && !node.isNull()) {
+        right = static_cast<int>(node.kind() == NodeKind::Array ? node.childCount() : node.content().size());
+    }
     bool taken = false;
     const int length = QInputDialog::getInt(this, tr("Length or count"), tr("What the prefix is to say (-1 is null):"),
-                                            0, INT32_MIN, INT32_MAX, 1, &taken);
+                                            right, INT32_MIN, INT32_MAX, 1, &taken);
     if (taken) {
         m_model.setWrittenLength(kept, length);
     }
@@ -293,7 +298,7 @@ void DraftTree::keyPressEvent(QKeyEvent* event) {
         command->run(*this, row);
         return;
     }
-    if (isReturn && event->modifiers() == Qt::NoModifier && row.isValid() &&
+    if ((isReturn || event->key() == Qt::Key_F2) && event->modifiers() == Qt::NoModifier && row.isValid() &&
         edit(row.siblingAtColumn(TreeColumn::Value), EditKeyPressed, event)) {
         return;
     }

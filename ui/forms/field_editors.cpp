@@ -11,6 +11,7 @@
 #include <QComboBox>
 #include <QCompleter>
 #include <QLineEdit>
+#include <QListView>
 #include <QStandardItemModel>
 #include <array>
 
@@ -52,6 +53,11 @@ QWidget* makeBytes(QWidget* parent, const QModelIndex& /*index*/, const Edited& 
 // Numbers that the list lacks can be typed: nothing is refused because we have no name for it.
 QComboBox* makeCombo(QWidget* parent, const Edited& edited) {
     auto* combo = new QComboBox(parent);
+    // Else it measures every entry, for itself and for its list.
+    combo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    if (auto* list = qobject_cast<QListView*>(combo->view())) {
+        list->setUniformItemSizes(true);
+    }
     combo->setEditable(true);
     keepWholeText(*combo->lineEdit());
     combo->setInsertPolicy(QComboBox::NoInsert);

@@ -7,8 +7,10 @@
 #include "ui/models/roles.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QComboBox>
 #include <QDialog>
+#include <QInputDialog>
 #include <QLineEdit>
 #include <QListView>
 #include <QPlainTextEdit>
@@ -16,6 +18,7 @@
 #include <QSignalSpy>
 #include <QStandardItemModel>
 #include <QTest>
+#include <QTimer>
 #include <QTreeView>
 #include <gtest/gtest.h>
 #include <limits>
@@ -72,6 +75,34 @@ TEST_F(DraftFormTest, bytesAreTypedInALineWithRoomAndReturnOnlyEndsIt) {
     EXPECT_EQ(form.findChild<QDialog*>(), nullptr);
     EXPECT_TRUE(text("assignments[0].assignment").contains(u"ca fe"))
         << text("assignments[0].assignment").toStdString();
+}
+
+TEST_F(DraftFormTest, f2OnTheNameOfAFieldEditsItsValue) {
+    show("SaslAuthenticateRequest", 2);
+    view().setCurrentIndex(at("authBytes"));
+    QTest::keyClick(&view(), Qt::Key_F2);
+    EXPECT_NE(view().indexWidget(at("authBytes").siblingAtColumn(TreeColumn::Value)), nullptr);
+}
+
+TEST_F(DraftFormTest, aWrongLengthBeginsAsTheRightOne) {
+    show("JoinGroupRequest", 9);
+    model.setData(at("groupId").siblingAtColumn(TreeColumn::Value), QStringLiteral("billing"));
+    model.addElements(at("protocols"), 3);
+    const auto offered = [this](const char* path) {
+        int length = -2;
+        form.goTo(QString::fromLatin1(path));
+        QTimer::singleShot(0, &form, [&length] {
+            if (auto* dialog = qobject_cast<QInputDialog*>(QApplication::activeModalWidget())) {
+                length = dialog->intValue();
+                dialog->reject();
+            }
+        });
+        QTest::keyClick(&view(), Qt::Key_L, Qt::AltModifier);
+        return length;
+    };
+    EXPECT_EQ(offered("groupId"), 7);
+    EXPECT_EQ(offered("protocols"), 3);
+    EXPECT_EQ(offered("groupInstanceId"), -1);
 }
 
 TEST_F(DraftFormTest, openingAnEditorTouchesNothing) {
