@@ -93,7 +93,7 @@ public:
     std::vector<SparseArray> sparse;                            // ascending by node
     std::uint64_t unread = 0;                                   // bytes left after the message
     bool mayHoldSecrets = false;                                // a body that no layout describes, by what the
-                                                                // newest definition says of it
+                                                                // newest definition says of it; or a later frame
     ChunkDecoder chunkDecoder = nullptr;                        // for `sparse`
 
     bool hasErrors() const;

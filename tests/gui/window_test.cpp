@@ -185,6 +185,7 @@ TEST_F(ConnectedWindow, SecretsAreShownInThePageByItsAction) {
     QTest::keyClick(&m_window, Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
     EXPECT_TRUE(inspector.showsSecrets());
     EXPECT_FALSE(m_window.compose().response().inspector().showsSecrets()) << "of that page alone";
+    EXPECT_FALSE(m_window.compose().draft().showsSecrets());
     QTest::keyClick(&m_window, Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
     EXPECT_FALSE(inspector.showsSecrets());
 }

@@ -3,6 +3,7 @@
 #include "core/value/draft_json.h"
 #include "ui/forms/json_editor.h"
 #include "ui/models/draft_model.h"
+#include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QScopedValueRollback>
@@ -13,13 +14,26 @@
 namespace brokerscope {
 
 DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
-    : QWidget(parent), m_model(model), m_editor(new JsonEditor(this)), m_messages(new MessageBar(this)) {
+    : QWidget(parent)
+    , m_model(model)
+    , m_editor(new JsonEditor(this))
+    , m_cover(
+          new EmptyPage({}, {}, tr("The request holds a secret, which its JSON would show."), tr("Show secrets"), this))
+    , m_messages(new MessageBar(this)) {
     m_editor->setFrameShape(QFrame::NoFrame);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_editor, 1);
+    layout->addWidget(m_cover, 1);
     layout->addWidget(m_messages);
+    m_cover->setPrimary(false);
+    m_cover->hide();
+    connect(m_cover, &EmptyPage::actionWanted, this, [this] {
+        m_model.showSecrets(true);
+        m_editor->setFocus();
+    });
+    connect(&model, &DraftModel::secretsShown, this, &DraftJsonView::cover);
     connect(&model, &DraftModel::draftChanged, this, &DraftJsonView::follow);
     connect(m_editor, &JsonEditor::draftRead, this, &DraftJsonView::take);
     connect(m_editor, &JsonEditor::problemChanged, this, &DraftJsonView::showProblem);
@@ -28,6 +42,14 @@ DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
 void DraftJsonView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     follow();
+    cover();
+}
+
+// Masks in the text would be read as the value with the next key.
+void DraftJsonView::cover() {
+    const bool isCovered = !m_model.showsSecrets() && m_model.holdsSecrets();
+    m_editor->setVisible(!isCovered);
+    m_cover->setVisible(isCovered);
 }
 
 std::string DraftJsonView::fingerprint() const {
@@ -45,6 +67,7 @@ void DraftJsonView::follow() {
         m_editor->setVersion(m_model.version());
     } else {
         m_editor->showDraft(m_model.body(), m_model.version());
+        cover();
     }
 }
 

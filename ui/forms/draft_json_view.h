@@ -7,13 +7,15 @@
 namespace brokerscope {
 
 class DraftModel;
+class EmptyPage;
 class JsonEditor;
 class MessageBar;
 struct ValueDraft;
 
 // The body of a request as JSON, in step with its form: each text that can be read becomes the draft, what is typed in
-// one go as one step of its history. The text stays as it was typed until the body is changed elsewhere. Does no work
-// while it is hidden. GUI thread. The model must outlive it.
+// one go as one step of its history. The text stays as it was typed until the body is changed elsewhere. A text with
+// secrets that the draft hides is covered, unless they have just been typed here. Does no work while it is hidden. GUI
+// thread. The model must outlive it.
 class DraftJsonView : public QWidget {
     Q_OBJECT
 
@@ -28,12 +30,14 @@ protected:
 
 private:
     void follow();
+    void cover();
     void take(const ValueDraft* body);
     void showProblem(const QString& sentence);
     std::string fingerprint() const;
 
     DraftModel& m_model;
     JsonEditor* m_editor;
+    EmptyPage* m_cover;
     MessageBar* m_messages;
     std::string m_shown;  // fingerprint of the body that the text stands for
     bool m_isTaking = false;

@@ -55,6 +55,10 @@ BytesPane::BytesPane(const SchemaRegistry& registry, SelectionLink& link, QWidge
     setDocument(nullptr);
 }
 
+void BytesPane::addToTitle(QWidget* widget) {
+    m_bar->addAfter(widget);
+}
+
 void BytesPane::setUpHex() {
     m_hex->setFrameShape(QFrame::NoFrame);
     m_hex->setContextMenuPolicy(Qt::CustomContextMenu);

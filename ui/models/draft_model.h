@@ -44,6 +44,11 @@ public:
     // A topic id then takes a name too; where a version has only one of the two, the other follows it.
     void setNames(const EntityNames& names);
 
+    // At first they are hidden: their rows read "***". EditRole always has the value.
+    void showSecrets(bool shown);
+    bool showsSecrets() const;
+    bool holdsSecrets() const;  // some row has one that is not empty, whether or not the version sends it
+
     const ValueDraft& body() const;
     const ValueDraft& writtenBody() const;    // as the version says it: what is sent
     ValueDraft header() const;                // with its automatic fields filled in
@@ -94,7 +99,8 @@ public:
 Q_SIGNALS:
     void draftChanged();
     void versionChanged(int version);
-    void stepped();  // back or forth: editedBytes() may be other ones
+    void secretsShown();  // or hidden again
+    void stepped();       // back or forth: editedBytes() may be other ones
     void editRefused(const QModelIndex& index, const QString& reason);
 
 private:
@@ -111,7 +117,6 @@ private:
     bool setListChoice(const QModelIndex& index, ListChoice choice);
     bool setHeaderVersion(int version);
     void followTopic(const DraftRow& edited, const QString& text);
-    QVariantList headerVersions() const;
     bool insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values);
     bool setTagBytes(DraftRow& row, const QVariant& value);
     void restore(ValueDraft header, ValueDraft body, int version);
@@ -124,9 +129,8 @@ private:
     const FieldLayout* layoutOf(const DraftRow& row) const;
     const DraftValue* shownValue(const DraftRow& row, DraftValue& holder) const;
     QString text(const DraftRow& row, int column) const;
-    QString nameText(const DraftRow& row) const;
     QString valueText(const DraftRow& row) const;
-    QString emptyMeaning(const DraftRow& row, const DraftValue& value) const;
+    bool isSecret(const DraftRow& row) const;
     QString typeText(const DraftRow& row) const;
     QString bytesText(const DraftRow& row) const;
     Loss lossOf(const DraftRow& row) const;
@@ -137,7 +141,6 @@ private:
     QVariant editorData(const DraftRow& row, int role) const;
     QVariant draftData(const DraftRow& row, int role) const;
     QVariant remarks(const DraftRow& row, int role) const;
-    QString help(const DraftRow& row) const;
     QString toolTip(const DraftRow& row, int column) const;
     QVariant nodeData(const DraftRow& row, int role) const;
 

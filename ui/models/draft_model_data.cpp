@@ -31,6 +31,47 @@ QString versionsText(const VersionRange& field, const VersionRange& message) {
                                   : QStringLiteral("%1-%2").arg(std::max(field.min, message.min)).arg(field.max);
 }
 
+QVariantList headerVersions(const SchemaRegistry& registry) {
+    QVariantList choices{QVariant::fromValue(Choice{-1, DraftModel::tr("automatic")})};
+    for (int version = 0; const auto layout = registry.requestHeader(version); ++version) {
+        choices.append(QVariant::fromValue(Choice{
+            version,
+            ((*layout)->spec->isPreview ? DraftModel::tr("v%1, preview") : DraftModel::tr("v%1")).arg(version)}));
+    }
+    return choices;
+}
+
+QString rowName(const DraftRows& rows, const DraftRow& row) {
+    switch (row.kind) {
+        case RowKind::Section:
+            return row.isHeader ? DraftModel::tr("Request header") : DraftModel::tr("Body");
+        case RowKind::Element:
+            return QStringLiteral("[%1]").arg(row.number);
+        case RowKind::Tags:
+            return DraftModel::tr("tagged fields");
+        case RowKind::UnknownTag:
+            return DraftModel::tr("tag %1").arg(rows.unknownTag(row)->tag);
+        default:
+            return QString::fromStdString(row.field->name);
+    }
+}
+
+QString rowHelp(const DraftRows& rows, const DraftRow& row) {
+    return row.field != nullptr ? FieldTexts::help(rows.message(row), *row.field) : QString();
+}
+
+// "all topics" of null, or of an array without elements; empty for anything else.
+QString emptyMeaning(const DraftDocument& document, const DraftRow& row, const DraftValue& value) {
+    const FieldMeaning* meaning = row.kind == RowKind::Field ? row.field->meaning : nullptr;
+    const bool isNull = std::holds_alternative<DraftNull>(value);
+    const auto* array = std::get_if<std::unique_ptr<DraftArray>>(&value);
+    if (meaning == nullptr || (!isNull && (array == nullptr || !(*array)->elements.empty()))) {
+        return {};
+    }
+    const std::string* label = meaning->emptyLabel(isNull, document.layoutVersion(row.isHeader));
+    return label != nullptr ? QString::fromStdString(*label) : QString();
+}
+
 }  // namespace
 
 bool DraftModel::isInVersion(const DraftRow& row) const {
@@ -84,23 +125,11 @@ const DraftValue* DraftModel::shownValue(const DraftRow& row, DraftValue& holder
     return &holder;
 }
 
-QString DraftModel::nameText(const DraftRow& row) const {
-    switch (row.kind) {
-        case RowKind::Section:
-            return row.isHeader ? tr("Request header") : tr("Body");
-        case RowKind::Element:
-            return QStringLiteral("[%1]").arg(row.number);
-        case RowKind::Tags:
-            return tr("tagged fields");
-        case RowKind::UnknownTag:
-            return tr("tag %1").arg(m_state->rows->unknownTag(row)->tag);
-        default:
-            return QString::fromStdString(row.field->name);
-    }
-}
-
 QString DraftModel::valueText(const DraftRow& row) const {
     const DraftRows& rows = *m_state->rows;
+    if (!showsSecrets() && isSecret(row)) {
+        return withMeaning(FieldTexts::hiddenText(), overrideText(row));
+    }
     if (row.kind == RowKind::Section) {
         const QString version = QStringLiteral("v%1").arg(m_state->document->layoutVersion(row.isHeader));
         if (row.isHeader) {
@@ -130,24 +159,13 @@ QString DraftModel::valueText(const DraftRow& row) const {
     if (isList && std::holds_alternative<DraftNull>(value) &&
         writesNullAsEmpty(*row.field, m_state->document->layoutVersion(row.isHeader))) {
         const DraftValue written = std::make_unique<DraftArray>();
-        return withMeaning(draftText(m_state->texts, *row.field, written, -1), emptyMeaning(row, written));
+        return withMeaning(draftText(m_state->texts, *row.field, written, -1),
+                           emptyMeaning(*m_state->document, row, written));
     }
     const QString shown =
         withMeaning(draftText(m_state->texts, *row.field, value, m_state->document->layoutVersion(row.isHeader)),
-                    emptyMeaning(row, value));
+                    emptyMeaning(*m_state->document, row, value));
     return withMeaning(shown, overrideText(row));
-}
-
-// "all topics" of null, or of an array without elements; empty for anything else.
-QString DraftModel::emptyMeaning(const DraftRow& row, const DraftValue& value) const {
-    const FieldMeaning* meaning = row.kind == RowKind::Field ? row.field->meaning : nullptr;
-    const bool isNull = std::holds_alternative<DraftNull>(value);
-    const auto* array = std::get_if<std::unique_ptr<DraftArray>>(&value);
-    if (meaning == nullptr || (!isNull && (array == nullptr || !(*array)->elements.empty()))) {
-        return {};
-    }
-    const std::string* label = meaning->emptyLabel(isNull, m_state->document->layoutVersion(row.isHeader));
-    return label != nullptr ? QString::fromStdString(*label) : QString();
 }
 
 QString DraftModel::typeText(const DraftRow& row) const {
@@ -183,7 +201,7 @@ QString DraftModel::bytesText(const DraftRow& row) const {
 QString DraftModel::text(const DraftRow& row, int column) const {
     switch (column) {
         case TreeColumn::Field:
-            return nameText(row);
+            return rowName(*m_state->rows, row);
         case TreeColumn::Value:
             return valueText(row);
         case TreeColumn::Type:
@@ -205,15 +223,6 @@ Loss DraftModel::lossOf(const DraftRow& row) const {
         return Loss::None;
     }
     return row.field->ignorable ? Loss::Dropped : Loss::Refused;
-}
-
-QVariantList DraftModel::headerVersions() const {
-    QVariantList choices{QVariant::fromValue(Choice{-1, tr("automatic")})};
-    for (int version = 0; const auto layout = registry().requestHeader(version); ++version) {
-        choices.append(QVariant::fromValue(
-            Choice{version, ((*layout)->spec->isPreview ? tr("v%1, preview") : tr("v%1")).arg(version)}));
-    }
-    return choices;
 }
 
 EditorKind DraftModel::editorOf(const DraftRow& row) const {
@@ -276,7 +285,7 @@ QVariant DraftModel::editorData(const DraftRow& row, int role) const {
         }
         case ChoicesRole:
             if (row.kind == RowKind::Section && row.isHeader) {
-                return headerVersions();
+                return headerVersions(registry());
             }
             if (editorOf(row) == EditorKind::ListChoice) {
                 return listChoices(*row.field, m_state->document->layoutVersion(row.isHeader));
@@ -309,15 +318,11 @@ QVariant DraftModel::draftData(const DraftRow& row, int role) const {
     }
 }
 
-QString DraftModel::help(const DraftRow& row) const {
-    return row.field != nullptr ? FieldTexts::help(m_state->rows->message(row), *row.field) : QString();
-}
-
 // Never shorter than what the cell may have no room for.
 QString DraftModel::toolTip(const DraftRow& row, int column) const {
     const QString shown = text(row, column);
     if (column == TreeColumn::Field) {
-        const QString meaning = help(row);
+        const QString meaning = rowHelp(*m_state->rows, row);
         return meaning.isEmpty() ? shown : shown + QLatin1Char('\n') + meaning;
     }
     return column == TreeColumn::Value ? (remarks(row, OwnRemarksRole).toStringList() << shown).join(QLatin1Char('\n'))
@@ -371,7 +376,7 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             return toolTip(row, index.column());
         case HelpRole:
-            return help(row);
+            return rowHelp(*m_state->rows, row);
         case Qt::EditRole:
             return isValue ? editValue(row) : QVariant();
         case Qt::CheckStateRole: {

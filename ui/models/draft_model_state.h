@@ -36,6 +36,7 @@ struct DraftModel::State {
     std::shared_ptr<const ByteBuffer> editedBytes;
     std::deque<Snapshot> undo;
     std::vector<Snapshot> redo;
+    bool showsSecrets = false;
     const DraftRow* typedIn = nullptr;  // typing on in one row is one undo step
 };
 

@@ -3,6 +3,7 @@
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
+#include "core/value/overlay_values.h"
 #include "core/workbench/raw_request.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
@@ -30,6 +31,7 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QStackedWidget>
+#include <QToolButton>
 
 namespace brokerscope {
 
@@ -37,11 +39,9 @@ namespace {
 
 enum Mode : int { FormMode, JsonMode, BytesMode };
 
-// Nothing is hidden of what is being written.
-std::shared_ptr<OpenDocument> ownDocument(const ReadingContext& context, std::shared_ptr<const ValueTree> frame) {
-    auto document = std::make_shared<OpenDocument>(std::move(frame), context.document());
-    document->showSecrets(true);
-    return document;
+bool hasHiddenBytes(const std::shared_ptr<const ValueTree>& frame) {
+    return frame != nullptr && mayHoldSecrets(*frame) &&
+           std::ranges::any_of(hiddenSpans(NodeRef::root(frame)), [](const ByteSpan& span) { return span.length > 0; });
 }
 
 }  // namespace
@@ -60,6 +60,7 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     , m_navigator(new MessageNavigator(context.registry(), *m_bytes, m_link))
     , m_messages(new MessageBar(this)) {
     setUpLeft();
+    setUpSecrets();
     setUpBytes();
     setUpByteEditing();
     auto* box = new QFrame(this);
@@ -95,6 +96,38 @@ void RequestPane::setUpLeft() {
     connect(m_form, &DraftForm::rowHovered, this,
             [this](const NodeRef& node) { m_link.hover(linkedTo(node), m_form); });
     connect(m_form, &DraftForm::recordsWanted, this, [this](const QModelIndex& field) { records().edit(field); });
+}
+
+void RequestPane::setUpSecrets() {
+    m_secrets = new QToolButton(this);
+    m_secrets->setIcon(icon(QStringLiteral("lock")));
+    m_secrets->setText(tr("Show secrets"));
+    m_secrets->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_secrets->setAutoRaise(true);
+    m_secrets->setCheckable(true);
+    m_secrets->setToolTip(tr("Passwords and other secrets are masked, but in the editor of their field"));
+    m_bytes->addToTitle(m_secrets);
+    m_secrets->hide();
+    connect(m_secrets, &QToolButton::clicked, &m_draft, &DraftModel::showSecrets);
+    connect(&m_draft, &DraftModel::secretsShown, this, [this] {
+        m_secrets->setChecked(m_draft.showsSecrets());
+        if (m_bytes->document() != nullptr) {
+            m_bytes->document()->showSecrets(m_draft.showsSecrets());
+        }
+    });
+}
+
+// Null: nothing is shown.
+void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
+    const auto document = frame != nullptr ? std::make_shared<OpenDocument>(frame, m_context.document()) : nullptr;
+    if (document != nullptr) {
+        document->showSecrets(m_draft.showsSecrets());
+    }
+    if (isEditingBytes()) {
+        m_read->showDocument(document);
+    }
+    m_bytes->setDocument(document);
+    m_secrets->setVisible(hasHiddenBytes(frame) || (!isEditingBytes() && m_draft.holdsSecrets()));
 }
 
 RecordsWindow& RequestPane::records() {
@@ -334,7 +367,7 @@ void RequestPane::showPreview() {
     if (!isEditingBytes()) {
         const auto preview = m_draft.preview();
         markVersionChange(m_bytes->document() != nullptr ? m_bytes->document()->message() : nullptr, preview);
-        m_bytes->setDocument(preview != nullptr ? ownDocument(m_context, preview) : nullptr);
+        showDocument(preview);
     }
 }
 
@@ -392,9 +425,7 @@ void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
             StatusKind::Info, tr("These are %1 whole frames, which go out in one write.").arg(frames),
             tr("The fields are those of the first, whose size prefix is right. Traffic will have each of them."));
     }
-    const auto document = ownDocument(m_context, frame);
-    m_read->showDocument(document);
-    m_bytes->setDocument(document);
+    showDocument(frame);
     Q_EMIT bytesEdited();
 }
 

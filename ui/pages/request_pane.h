@@ -12,6 +12,7 @@
 
 class QPushButton;
 class QStackedWidget;
+class QToolButton;
 
 namespace brokerscope {
 
@@ -33,7 +34,8 @@ struct FrameReading;
 // themselves, and then the left side shows what they say. Back in the form, edited bytes are taken over: their values,
 // and overrides where they are written otherwise. What no form can keep is said, and nothing is dropped unasked. Edits
 // of form, JSON and bytes are steps of the draft's one history. After a change of version, and until the next edit, the
-// bytes that it changed are marked. GUI thread. Registry and draft must outlive it.
+// bytes that it changed are marked. Secrets are masked unless the draft shows them. GUI thread. Registry and draft must
+// outlive it.
 class RequestPane : public QWidget {
     Q_OBJECT
 
@@ -84,6 +86,7 @@ Q_SIGNALS:
 
 private:
     void setUpLeft();
+    void setUpSecrets();
     void setUpBytes();
     void setUpByteEditing();
     void leaveBytes();
@@ -91,6 +94,7 @@ private:
     void ask(const FrameReading& reading);
     void showForm();
     void showPreview();
+    void showDocument(const std::shared_ptr<const ValueTree>& frame);
     void markVersionChange(const std::shared_ptr<const ValueTree>& before, const std::shared_ptr<const ValueTree>& now);
     std::shared_ptr<const ValueTree> decoded(ByteBuffer frame) const;
     void changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typedAt = std::nullopt);
@@ -116,6 +120,7 @@ private:
     QStackedWidget* m_left = nullptr;
     TitledPanel* m_leftPanel = nullptr;
     SegmentedControl* m_mode = nullptr;
+    QToolButton* m_secrets = nullptr;  // in sight while there are some
     QWidget* m_byteTools = nullptr;
     BytesPane* m_bytes = nullptr;
     MessageNavigator* m_navigator = nullptr;

@@ -116,7 +116,12 @@ void MainWindow::setUpMessageActions() {
         [this](const ComparedMessage& before, const ComparedMessage& after) { comparison().compare(before, after); });
     on(ActionId::ShowSecrets, [this] {
         if (Inspector* shown = inspector()) {
-            shown->showSecrets(!shown->showsSecrets());
+            const bool isCompose = page() == Page::Compose;
+            const bool areHidden = !shown->showsSecrets() && !(isCompose && m_compose->draft().showsSecrets());
+            shown->showSecrets(areHidden);
+            if (isCompose) {
+                m_compose->draft().showSecrets(areHidden);
+            }
         }
     });
     on(ActionId::ChangeLimits, [this] { askForLimits(); });

@@ -7,7 +7,10 @@
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/forms/structure_dialog.h"
+#include "ui/inspector/bytes_pane.h"
 #include "ui/models/draft_model.h"
+#include "ui/models/hidden_bytes.h"
+#include "ui/models/open_document.h"
 #include "ui/models/roles.h"
 #include "ui/pages/request_draft.h"
 #include "ui/widgets/message_bar.h"
@@ -15,6 +18,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolButton>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -239,6 +243,79 @@ TEST_F(RequestPaneTest, aSubscriptionIsWrittenAsWhatItIs) {
     EXPECT_EQ(dialog.bytes(), *fromHex("0000 00000001 0002 6263 ffffffff"));
     EXPECT_EQ(StructureDialog(model.registry(), structures, {}).bytes(),
               *fromHex("0003 00000000 ffffffff 00000000 ffffffff ffff"));
+}
+
+class SecretInRequestPane : public RequestPaneTest {
+protected:
+    SecretInRequestPane() {
+        model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("AlterConfigsRequest").value()), 2);
+        model.addElement(at("resources"));
+        model.addElement(at("resources[0].configs"));
+        model.setData(value("resources[0].configs[0].name"), QStringLiteral("ssl.key.password"));
+        model.setData(value(kPath), QStringLiteral("hunter22"));
+    }
+    std::string shownFrame() const {
+        const OpenDocument& document = *pane.bytes().document();
+        return std::string(asText(shownBytes(document, {BufferId::Main, 0, document.message()->bytes->size()})));
+    }
+    QToolButton& button() const {
+        const auto buttons = pane.findChildren<QToolButton*>();
+        return **std::ranges::find(buttons, QStringLiteral("Show secrets"), &QToolButton::text);
+    }
+
+    static constexpr const char* kPath = "resources[0].configs[0].value";
+};
+
+TEST_F(SecretInRequestPane, isMaskedInFormAndBytesUntilItIsAskedFor) {
+    EXPECT_EQ(text(kPath), QStringLiteral("***"));
+    EXPECT_EQ(value(kPath).data(Qt::ToolTipRole).toString(), QStringLiteral("***"));
+    EXPECT_EQ(value(kPath).data(Qt::EditRole).toString(), QStringLiteral("hunter22"));
+    EXPECT_THAT(shownFrame(), HasSubstr("********"));
+    EXPECT_THAT(std::string(asText(pane.frame())), HasSubstr("hunter22")) << "what is sent";
+    ASSERT_TRUE(button().isVisible());
+    button().click();
+    EXPECT_EQ(text(kPath), QStringLiteral("hunter22"));
+    EXPECT_THAT(shownFrame(), HasSubstr("hunter22"));
+    model.showSecrets(false);
+    EXPECT_FALSE(button().isChecked());
+    pane.setEditingBytes(true);
+    EXPECT_THAT(shownFrame(), HasSubstr("********"));
+}
+
+TEST_F(SecretInRequestPane, isNoneUnderAnotherName) {
+    model.setData(value("resources[0].configs[0].name"), QStringLiteral("retention.ms"));
+    EXPECT_EQ(text(kPath), QStringLiteral("hunter22"));
+    EXPECT_FALSE(button().isVisible());
+}
+
+TEST_F(SecretInRequestPane, staysMaskedAtAVersionThatHasNoBytes) {
+    model.setVersion(99);
+    EXPECT_EQ(text(kPath), QStringLiteral("***"));
+}
+
+TEST_F(SecretInRequestPane, staysMaskedBehindAFrameOfAnotherApi) {
+    ByteBuffer frames = *fromHex("0000000a 0012 0000 00000001 ffff");
+    std::ranges::copy(pane.frame(), std::back_inserter(frames));
+    pane.editFrame(frames);
+    EXPECT_THAT(shownFrame(), ::testing::Not(HasSubstr("hunter22")));
+    EXPECT_TRUE(button().isVisible());
+}
+
+TEST_F(SecretInRequestPane, coversTheJsonUnlessItWasTypedThere) {
+    JsonEditor& editor = pane.json().editor();
+    pane.setShowingJson(true);
+    EXPECT_FALSE(editor.isVisible());
+    model.showSecrets(true);
+    EXPECT_TRUE(editor.isVisible());
+    model.setData(value(kPath), QString());
+    model.showSecrets(false);
+    ASSERT_TRUE(editor.isVisible()) << "an empty one is none";
+    editor.setPlainText(QStringLiteral(R"({"resources":[{"configs":[{"name":"my.secret","value":"s3"}]}]})"));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return model.holdsSecrets(); }));
+    EXPECT_TRUE(editor.isVisible());
+    pane.setShowingJson(false);
+    pane.setShowingJson(true);
+    EXPECT_FALSE(editor.isVisible());
 }
 
 }  // namespace
