@@ -205,6 +205,8 @@ BROKERSCOPE_MESSAGE(ControlTypeUnknown, "CONTROL_TYPE_UNKNOWN", "control type {0
 BROKERSCOPE_MESSAGE(ControlRecordInvalid, "CONTROL_RECORD_INVALID", "not a control record: {0}")  // {0} reason
 // {0} inner, {1} wrapper
 BROKERSCOPE_MESSAGE(InnerMagicDiffers, "INNER_MAGIC_DIFFERS", "magic {0} within a wrapper of magic {1}")
+BROKERSCOPE_MESSAGE(ZstdBeforeBatches, "ZSTD_BEFORE_BATCHES",
+                    "zstd in a message of magic {0}: Kafka reads it only in record batches (KIP-110)")  // {0} magic
 BROKERSCOPE_MESSAGE(NestedCompression, "NESTED_COMPRESSION",
                     "a compressed message within a compressed message is not opened")
 // {0} producer, {1} expected, {2} found

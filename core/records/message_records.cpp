@@ -95,7 +95,15 @@ void MessageRecords::readMessage(const BatchEntry& message, RecordView& record, 
 
 void MessageRecords::openWrapper(const BatchEntry& message) {
     m_isCompressed = true;
-    m_decompressor.begin(*compressionOf(m_message.attributes), m_message.value.bytes, message.magic);
+    const CompressionType codec = *compressionOf(m_message.attributes);
+    if (codec == CompressionType::Zstd) {
+        m_outer.push_back({Severity::Warning,
+                           MessageId::ZstdBeforeBatches,
+                           {std::to_string(message.magic)},
+                           kAttributes,
+                           "attributes"});
+    }
+    m_decompressor.begin(codec, m_message.value.bytes, message.magic);
     m_valueAt = m_message.value.bytes.empty()
                     ? message.bytes.size()
                     : static_cast<std::size_t>(m_message.value.bytes.data() - message.bytes.data());

@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/records/batch_composer.h"
 #include "core/records/batch_header.h"
+#include "core/records/record_reader.h"
 #include "tests/unit/ui/models/draft_batches.h"
 
 #include <gmock/gmock.h>
@@ -42,6 +43,23 @@ TEST(DraftBatchReader, everyFormatAndCodecComesBackAsItWas) {
             EXPECT_EQ(read[0].recordCount(), 3) << format << codec;
             EXPECT_EQ(joined(read), bytes) << format << codec;
         }
+    }
+}
+
+TEST(DraftBatchReader, zstdBeforeRecordBatchesIsReadAndWarnedOf) {
+    for (int format = 1; format < 3; ++format) {
+        DraftBatch batch = batchWith(format, 3);
+        setDraftField(batch.head.root, "attributes", std::int64_t{4});
+        const ByteBuffer bytes = composed(batch);
+        BatchEntry entry;
+        RecordReader reader;
+        ASSERT_TRUE(BatchIterator(bytes).next(entry) && reader.open(entry));
+        int records = 0;
+        while (reader.next()) {
+            ++records;
+        }
+        EXPECT_EQ(records, 3);
+        EXPECT_EQ(std::ranges::count(reader.takeRemarks(), MessageId::ZstdBeforeBatches, &Diagnostic::id), format == 1);
     }
 }
 
