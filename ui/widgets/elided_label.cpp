@@ -4,6 +4,7 @@
 #include "ui/style/palette.h"
 #include "ui/widgets/fitted_text.h"
 
+#include <QEvent>
 #include <QFontMetrics>
 #include <QPainter>
 
@@ -16,6 +17,7 @@ ElidedLabel::ElidedLabel(const QString& text, Rank rank, QWidget* parent) : QWid
 
 void ElidedLabel::setText(const QString& text) {
     m_text = text;
+    m_heights.clear();
     setAccessibleName(text);
     updateToolTip();
     updateGeometry();
@@ -28,6 +30,7 @@ QFont ElidedLabel::rankFont() const {
 
 void ElidedLabel::setMostLines(int lines) {
     m_mostLines = lines;
+    m_heights.clear();
     QSizePolicy policy = sizePolicy();
     policy.setHeightForWidth(lines > 1);
     setSizePolicy(policy);
@@ -47,8 +50,12 @@ QStringList ElidedLabel::shownLines() const {
 }
 
 int ElidedLabel::heightForWidth(int width) const {
-    const int line = QFontMetrics(rankFont()).height();
-    return line * static_cast<int>(wrappedLines(m_text, rankFont(), width, m_mostLines).size()) + 2;
+    int& height = m_heights[width];
+    if (height == 0) {
+        const auto lines = static_cast<int>(wrappedLines(m_text, rankFont(), width, m_mostLines).size());
+        height = lines * QFontMetrics(rankFont()).height() + 2;
+    }
+    return height;
 }
 
 bool ElidedLabel::isElided() const {
@@ -73,6 +80,13 @@ void ElidedLabel::paintEvent(QPaintEvent* /*event*/) {
     const Palette& palette = Palette::of(this->palette());
     painter.setPen(!isEnabled() ? palette.disabled : m_rank == Rank::Muted ? palette.muted : palette.text);
     fitted().paint(painter, rect());
+}
+
+void ElidedLabel::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::FontChange) {
+        m_heights.clear();
+    }
+    QWidget::changeEvent(event);
 }
 
 void ElidedLabel::resizeEvent(QResizeEvent* event) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QHash>
 #include <QString>
 #include <QStringList>
 #include <QWidget>
@@ -33,6 +34,7 @@ public:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
 
 private:
     QFont rankFont() const;
@@ -42,6 +44,7 @@ private:
     QString m_text;
     int m_mostLines = 1;
     Rank m_rank;
+    mutable QHash<int, int> m_heights;  // by width: layouts ask again whenever a neighbour changes
 };
 
 }  // namespace brokerscope

@@ -68,9 +68,7 @@ QString lastWordsOfType(const QString& type, const QFontMetrics& metrics, int ro
 }
 
 // What is too long for a line, where a smaller font shows all of it.
-std::optional<FittedText> fittedWhole(const QRect& area, QFont font, const FieldCell& cell) {
-    font.setBold(cell.bold || cell.isError);
-    const int width = QFontMetrics(font).horizontalAdvance(cell.text);
+std::optional<FittedText> fittedWhole(const QRect& area, const QFont& font, int width, const FieldCell& cell) {
     if (cell.monospace || cell.alignment != Qt::AlignLeft || width <= area.width() ||
         width > kMostFittedWidths * area.width()) {
         return std::nullopt;
@@ -81,7 +79,17 @@ std::optional<FittedText> fittedWhole(const QRect& area, QFont font, const Field
 
 // Draws the parts one after the other, as far as there is room; gives the first free x.
 int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFont& base, const FieldCell& cell) {
-    if (const auto whole = fittedWhole(area, base, cell)) {
+    QFont widest = base;
+    widest.setBold(cell.bold || cell.isError);
+    const int width = QFontMetrics(widest).horizontalAdvance(cell.text);
+    // Most cells are such, and measuring their texts is most of what a frame costs.
+    if (width < area.width() && !cell.isError && !cell.text.contains(FieldCell::kPartSeparator)) {
+        painter.setFont(widest);
+        painter.setPen(partColour(palette, cell, 0));
+        painter.drawText(area, static_cast<int>(Qt::AlignVCenter | cell.alignment) | Qt::TextSingleLine, cell.text);
+        return area.left() + width + kPartGap;
+    }
+    if (const auto whole = fittedWhole(area, widest, width, cell)) {
         painter.setPen(partColour(palette, cell, 0));
         whole->paint(painter, area, cell.text.indexOf(FieldCell::kPartSeparator), partColour(palette, cell, 1));
         return area.left() + whole->width() + kPartGap;
