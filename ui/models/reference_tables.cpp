@@ -1,6 +1,7 @@
 #include "ui/models/reference_tables.h"
 
 #include "core/schema/definition_releases.h"
+#include "core/schema/release_history.h"
 #include "core/text/error_texts.h"
 #include "core/text/record_type_table.h"
 #include "core/text/version_notes.h"
@@ -56,6 +57,19 @@ QString releaseName(const DefinitionInRelease& facts) {
 
 QString unstableText(const DefinitionInRelease& facts) {
     return facts.isPreview ? ReferenceTexts::tr("preview") : rangeOrNothing(facts.unstable);
+}
+
+QString runsText(const std::vector<ReleaseRun>& runs) {
+    QStringList texts;
+    for (const ReleaseRun& run : runs) {
+        if (run.last == kafkaReleases().back()) {
+            texts.append(ReferenceTexts::tr("%1 and later").arg(plain(run.first)));
+        } else {
+            texts.append(run.first == run.last ? plain(run.first)
+                                               : ReferenceTexts::tr("%1 to %2").arg(plain(run.first), plain(run.last)));
+        }
+    }
+    return texts.join(QStringLiteral(", "));
 }
 
 // "request" and "response" of an API; a definition by itself needs no side.
@@ -171,6 +185,35 @@ FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std
         }
     }
     return table;
+}
+
+FactTable versionReleaseTable(const ApiInfo& api) {
+    FactTable table;
+    table.columns = {ReferenceTexts::tr("Version"), ReferenceTexts::tr("Releases that have it"),
+                     ReferenceTexts::tr("As an unstable version")};
+    table.numberColumns = {0};
+    VersionRange all;
+    for (const std::string& release : kafkaReleases()) {
+        all = all.hull(versionsInRelease(api.key, release).versions);
+    }
+    const VersionRange newest = versionsInRelease(api.key, kafkaReleases().back()).versions;
+    for (int version = all.max; version >= all.min; --version) {
+        const ReleasesOfVersion releases = releasesOfVersion(api.key, version);
+        table.rows.push_back({{QString::number(version), runsText(releases.stable), runsText(releases.unstable)},
+                              {},
+                              version,
+                              !newest.contains(version)});
+    }
+    return table;
+}
+
+QString releasesText(int apiKey, int version) {
+    const ReleasesOfVersion releases = releasesOfVersion(apiKey, version);
+    if (!releases.stable.empty()) {
+        return ReferenceTexts::tr("Kafka %1").arg(runsText(releases.stable));
+    }
+    return releases.unstable.empty() ? QString()
+                                     : ReferenceTexts::tr("Kafka %1, unstable").arg(runsText(releases.unstable));
 }
 
 FactTable changeTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions, VersionPair pair,

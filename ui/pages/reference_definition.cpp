@@ -1,6 +1,7 @@
 #include "ui/pages/reference_definition.h"
 
 #include "core/schema/definition_choice.h"
+#include "core/schema/release_history.h"
 #include "core/text/layout_bnf.h"
 #include "ui/models/reference_tables.h"
 #include "ui/pages/fact_table_view.h"
@@ -44,11 +45,10 @@ ReferenceDefinition::ReferenceDefinition(const SchemaRegistry& registry, QWidget
     m_stack->setFrameShape(QFrame::StyledPanel);
     setUpLayoutView();
     m_changes = new ReferenceChanges(registry, this);
-    m_releases = new FactTableView(tr("Releases"), FactTableView::Parts::Table, this);
     m_stack->addWidget(m_layoutView);
     m_stack->addWidget(makeGrammar());
     m_stack->addWidget(m_changes);
-    m_stack->addWidget(m_releases);
+    m_stack->addWidget(makeReleases());
     auto* tabs = new QHBoxLayout;
     tabs->addWidget(m_tabs);
     tabs->addStretch(1);
@@ -111,6 +111,29 @@ QWidget* ReferenceDefinition::makeGrammar() {
     layout->addWidget(bar);
     layout->addWidget(m_grammar, 1);
     return page;
+}
+
+QWidget* ReferenceDefinition::makeReleases() {
+    auto* page = new QWidget(this);
+    m_versionReleases = new FactTableView(tr("Releases of each version"), FactTableView::Parts::Table, page);
+    m_versionReleases->setHeading(tr("Releases since %1").arg(QString::fromStdString(kafkaReleases().front())));
+    m_releases = new FactTableView(tr("Releases"), FactTableView::Parts::Table, page);
+    m_releases->setHeading(tr("Loaded definitions"));
+    auto* layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_versionReleases, 2);
+    layout->addWidget(m_releases, 1);
+    return page;
+}
+
+void ReferenceDefinition::showReleases() {
+    m_releases->setTable(releaseFactTable(m_registry, m_definitions));
+    m_versionReleases->setVisible(m_api != nullptr);
+    if (m_api != nullptr) {
+        m_versionReleases->setTable(versionReleaseTable(*m_api));
+        m_versionReleases->chooseNumber(version());
+    }
 }
 
 void ReferenceDefinition::setUpConnections() {
@@ -182,8 +205,7 @@ void ReferenceDefinition::showTab() {
             m_changes->setDefinitions(m_definitions, m_header->versions(), choice(), version());
             break;
         case Tab::Releases:
-            m_releases->setTable(releaseFactTable(m_registry, m_definitions));
-            m_releases->setHeading(tr("Which release has which versions"));
+            showReleases();
             break;
     }
 }

@@ -46,6 +46,7 @@ public:
     QTreeView& layoutView() const { return *m_layoutView; }
     ReferenceChanges& changes() const { return *m_changes; }
     FactTableView& releases() const { return *m_releases; }
+    FactTableView& versionReleases() const { return *m_versionReleases; }  // of an API
     ReferenceHeader& header() const { return *m_header; }
     QString grammar() const;
     void copyGrammar() const;
@@ -63,6 +64,8 @@ protected:
 private:
     void fitColumns();
     QWidget* makeGrammar();
+    QWidget* makeReleases();
+    void showReleases();
     void setUpLayoutView();
     void setUpConnections();
     void showVersion();
@@ -87,6 +90,7 @@ private:
     QPlainTextEdit* m_grammar = nullptr;
     ReferenceChanges* m_changes = nullptr;
     FactTableView* m_releases = nullptr;
+    FactTableView* m_versionReleases = nullptr;
     bool m_isSizedByHand = false;  // the columns of the layout table
 };
 

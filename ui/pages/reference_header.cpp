@@ -2,6 +2,7 @@
 
 #include "core/schema/definition_choice.h"
 #include "core/schema/definition_releases.h"
+#include "ui/models/reference_tables.h"
 #include "ui/pages/version_story.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
@@ -214,7 +215,9 @@ void ReferenceHeader::updateFacts() {
     m_facts->setText(facts.join(QStringLiteral(" · ")));
     m_version->setText(m_versions.isEmpty() ? QStringLiteral("–") : QStringLiteral("v%1").arg(version()));
     const VersionStory story = m_api != nullptr ? versionStory(m_registry, m_api->key, version()) : VersionStory{};
-    m_story->setText(m_versions.isEmpty() ? tr("This release has no version of it.") : story.line);
+    const QString releases = m_api != nullptr ? releasesText(m_api->key, version()) : QString();
+    const QString line = releases.isEmpty() ? story.line : QStringLiteral("%1 · %2").arg(releases, story.line);
+    m_story->setText(m_versions.isEmpty() ? tr("This release has no version of it.") : line);
     m_story->setToolTip(story.details);
     m_compose->setEnabled(m_api != nullptr && m_api->request.contains(version()));
     m_mark->setText(mark());

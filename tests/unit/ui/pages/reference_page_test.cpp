@@ -124,6 +124,20 @@ TEST_F(ReferencePageTest, ChangesBetweenAnyTwoVersions) {
     EXPECT_EQ(page.definition().releases().model().rowCount(), 4) << "two sides in two releases";
 }
 
+TEST_F(ReferencePageTest, EveryVersionSaysWhichReleasesHaveIt) {
+    page.showDefinition(QStringLiteral("FetchRequest"), 13);
+    page.definition().setTab(ReferenceDefinition::Tab::Releases);
+    const FactTableView& view = page.definition().versionReleases();
+    const auto releasesOf = [&model = view.model()](int version) {
+        return model.index(model.rowOf(version), 1).data().toString().toStdString();
+    };
+    EXPECT_EQ(view.chosenNumber(), 13);
+    EXPECT_EQ(releasesOf(13), "3.1.0 and later") << "topic ids, KIP-516";
+    EXPECT_EQ(releasesOf(3), "0.10.1.0 to 3.9.2");
+    page.showDefinition(QStringLiteral("ConsumerProtocolAssignment"), 0);
+    EXPECT_TRUE(view.isHidden()) << "it is no API";
+}
+
 TEST_F(ReferencePageTest, AnApiIsComposedAtTheShownVersion) {
     QSignalSpy wanted(&page, &ReferencePage::composeWanted);
     page.showDefinition(QStringLiteral("HeartbeatRequest"), 2);
