@@ -11,24 +11,6 @@ namespace {
 
 using Bytes = std::shared_ptr<const ByteBuffer>;
 
-// `head` begins with API key and version.
-bool headMayHoldSecrets(const SchemaRegistry& registry, ByteView head, const SchemaChoice& choice) {
-    return requestMayHoldSecrets(registry, static_cast<int>(readInteger(FieldType::Int16, head.data())),
-                                 static_cast<int>(readInteger(FieldType::Int16, head.data() + 2)), choice);
-}
-
-// Of several requests in one write, all but the first are a gap in its tree.
-bool laterFramesMayHoldSecrets(const SchemaRegistry& registry, ByteView frames, const SchemaChoice& choice) {
-    for (std::uint64_t at = 0; at + kFrameSizeBytes + kCertainHeaderBytes <= frames.size();) {
-        const ByteView frame = frames.subspan(at);
-        if (at != 0 && headMayHoldSecrets(registry, frame.subspan(kFrameSizeBytes), choice)) {
-            return true;
-        }
-        at += kFrameSizeBytes + std::uint64_t{static_cast<std::uint32_t>(readInteger(FieldType::Int32, frame.data()))};
-    }
-    return false;
-}
-
 // The tree of what a walk tells.
 class TreeDecoder {
 public:
@@ -50,10 +32,9 @@ public:
                                                  const SchemaChoice& choice, std::uint32_t prefix) {
         const ByteView head = ByteView(*m_bytes).first(m_end).subspan(std::min(m_start + prefix, m_end));
         if (!hasBody() && head.size() >= kCertainHeaderBytes) {
-            m_builder.tree().mayHoldSecrets = headMayHoldSecrets(registry, head, choice);
-        }
-        if (prefix != 0 && unread != 0 && laterFramesMayHoldSecrets(registry, *m_bytes, choice)) {
-            m_builder.tree().mayHoldSecrets = true;
+            m_builder.tree().mayHoldSecrets =
+                requestMayHoldSecrets(registry, static_cast<int>(readInteger(FieldType::Int16, head.data())),
+                                      static_cast<int>(readInteger(FieldType::Int16, head.data() + 2)), choice);
         }
         return finish(unread);
     }

@@ -2,13 +2,10 @@
 
 #include "core/base/hex.h"
 #include "core/base/output_file.h"
-#include "core/codec/decoder.h"
-#include "core/codec/encoder.h"
-#include "core/codec/masked_requests.h"
 #include "core/collections/commented_json.h"
+#include "core/collections/request_secrets.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
-#include "core/value/overlay_values.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -62,22 +59,11 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
 
 }  // namespace
 
-bool holdsSecret(const ComposedRequest& draft, const SchemaRegistry& registry) {
-    const auto isIn = [](const std::shared_ptr<const ValueTree>& tree) {
-        return std::ranges::any_of(hiddenSpans(NodeRef::root(tree)),
-                                   [](const ByteSpan& span) { return span.length > 0; });
-    };
-    return (draft.body && mayHoldSecrets(*draft.body->spec) &&
-            isIn(encodeMessage(MessageLayout::make(draft.body->spec, draft.version), *draft.body))) ||
-           (draft.raw && isIn(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*draft.raw)))) ||
-           (draft.raw && maskedRequests(registry, *draft.raw) != *draft.raw);
-}
-
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
                         const SchemaRegistry& registry, const std::string& unread) {
     std::string text = unread;
     for (const ComposedRequest& draft : drafts) {
-        text += holdsSecret(draft, registry) ? std::string() : lineOfDraft(draft);
+        text += secretsOf(draft, registry).empty() ? lineOfDraft(draft) : std::string();
     }
     auto file = OutputFile::toFile(path);
     if (!file) {

@@ -12,9 +12,6 @@ namespace brokerscope {
 //   {"apiKey":3,"version":12,"header":{…},"body":{…},"raw":"0000…"}
 // Header and body are as draftToJson() writes them; "raw" is there where bytes stand in their place. Any thread.
 
-// Whether something that is not empty would be masked, in its body at its version or in its raw bytes.
-bool holdsSecret(const ComposedRequest& draft, const SchemaRegistry& registry);
-
 // Each draft has a header and a body. One with a secret in it is left out. The file is its owner's alone, and is
 // replaced whole or not at all. Errors: FileUnwritable.
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,

@@ -1,7 +1,7 @@
 #include "core/collections/collection_template.h"
-#include "core/collections/draft_file.h"
 #include "core/collections/file_change.h"
 #include "core/collections/request_file_changes.h"
+#include "core/collections/request_secrets.h"
 #include "core/collections/request_writing.h"
 #include "ui/pages/collection_file_editor.h"
 #include "ui/pages/collection_model.h"
@@ -19,23 +19,21 @@ namespace brokerscope {
 namespace {
 
 // `lost`: what the file cannot say.
-void warnOfSaved(MessageBar& messages, const std::vector<std::string>& lost, bool holdsSecret) {
+void warnOfSaved(MessageBar& messages, const std::vector<std::string>& lost, bool hasSecret) {
     messages.clear();
     QStringList paths;
     std::ranges::transform(lost, std::back_inserter(paths), &QString::fromStdString);
     const QString ofSecret =
-        holdsSecret
-            ? CollectionPanel::tr(
-                  "Whoever reads the file reads its secret, unless a variable such as {{password}} stands for it.")
-            : QString();
+        hasSecret ? CollectionPanel::tr(
+                        "To keep the secret out of the file, write a variable such as {{password}} in its place.")
+                  : QString();
     if (!paths.isEmpty()) {
         messages.showMessage(StatusKind::Warning,
                              CollectionPanel::tr("Saved, but a text file cannot say all of it: %1.")
                                  .arg(paths.join(QStringLiteral(", "))),
                              ofSecret);
     } else if (!ofSecret.isEmpty()) {
-        messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved, and the request holds a secret."),
-                             ofSecret);
+        messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved, with a secret in the file."), ofSecret);
     }
 }
 
@@ -121,7 +119,7 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
     if (m_path.isEmpty()) {
         m_path = QFileInfo(QString::fromStdString(file)).path();
     }
-    warnOfSaved(*m_messages, *lost, holdsSecret(request, m_context.registry()));
+    warnOfSaved(*m_messages, *lost, revealsSecret(m_edited->text(), request, m_context.registry()));
     readSaved(file);
     if (!change.finish()) {
         return;
@@ -130,7 +128,8 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
         const QString sentence = isOtherFile && change.hasReplaced() ? tr("%1 is replaced.") : tr("%1 is saved.");
         m_messages->showMessage(StatusKind::Info, sentence.arg(requestTitle(file)));
     }
-    offerUndo(change, [this, before, formBefore, file] {
+    offerUndo(change, [this, before, formBefore, file, collection = m_path] {
+        m_path = collection;  // a file elsewhere has opened its own folder
         if (m_edited && m_edited->path() == file) {
             m_edited.swap(*before);
             m_formOfFile = formBefore;
@@ -310,7 +309,11 @@ void CollectionPanel::editText(const std::string& file, const QString& firstText
 
 void CollectionPanel::takeEdited(FileChange change) {
     const std::string& file = change.path();
-    const auto follow = [this, file] { read(chosenFile(), m_edited && m_edited->path() == file); };
+    // A form with changes of its own keeps them.
+    const auto follow = [this, file] {
+        const bool isInForm = m_edited && m_edited->path() == file && formText() == m_formOfFile;
+        read(isInForm ? file : chosenFile(), isInForm);
+    };
     m_messages->clear();
     if (!file.ends_with(kRequestSuffix)) {
         m_preferred = QFileInfo(QString::fromStdString(file)).completeBaseName();

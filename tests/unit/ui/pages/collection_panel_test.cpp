@@ -407,6 +407,7 @@ TEST_F(CollectionPanelTest, WhatWasEditedAsTextIsUndone) {
     editor.accept();
     ASSERT_TRUE(settled());
     ASSERT_EQ(opened->request.apiKey, 16);
+    choose("groups/1-leave.request");
     ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
     ASSERT_TRUE(settled());
     EXPECT_EQ(textOf("1-brokers.request"), before);
@@ -422,6 +423,32 @@ TEST_F(CollectionPanelTest, ASecretIsNotSavedWithoutAWord) {
     EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
     EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("secret")));
     EXPECT_TRUE(panel.messages().offersUndo());
+}
+
+TEST_F(CollectionPanelTest, ASecretThatAVariableStandsForIsNoneOfTheFile) {
+    write("4-login.request", "api: SaslAuthenticate\nversion: 2\n\n{\"authBytes\": \"{{login}}\"}\n");
+    write("environments/local.json", "{\"login\": \"aHVudGVyMjI=\"}\n");
+    panel.preferEnvironment(QStringLiteral("local"));
+    openFolder();
+    openRequest("4-login.request");
+    ASSERT_NE(opened, nullptr);
+    composed = opened->request.clone();
+    panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
+    EXPECT_EQ(panel.messages().cause(), QStringLiteral("5-copy is saved."));
+}
+
+TEST_F(CollectionPanelTest, UndoingASaveElsewhereComesBackToTheCollection) {
+    openFolder();
+    openRequest("1-brokers.request");
+    composed = opened->request.clone();
+    const auto other = temporaryPath("collection-elsewhere");
+    std::filesystem::create_directories(other);
+    panel.saveAs(QString::fromStdString((other / "copy.request").string()));
+    ASSERT_TRUE(settled());
+    ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
+    ASSERT_TRUE(settled());
+    EXPECT_TRUE(panel.model().indexOf(fileOf("1-brokers.request")).isValid());
+    std::filesystem::remove_all(other);
 }
 
 }  // namespace
