@@ -2,6 +2,7 @@
 
 #include "core/codec/chunk_decoder.h"
 #include "core/codec/frame_walk.h"
+#include "core/codec/masked_requests.h"
 #include "core/codec/tree_builder.h"
 
 #include <algorithm>
@@ -10,6 +11,16 @@ namespace brokerscope {
 namespace {
 
 using Bytes = std::shared_ptr<const ByteBuffer>;
+
+// Of several requests in one write, all but the first are a gap in its tree.
+bool laterFramesHoldSecrets(const SchemaRegistry& registry, ByteView frames) {
+    if (frames.size() < kLeastRequestBytes) {
+        return false;
+    }
+    const std::uint64_t size = static_cast<std::uint32_t>(readInteger(FieldType::Int32, frames.data()));
+    const ByteView later = frames.subspan(std::min<std::uint64_t>(kFrameSizeBytes + size, frames.size()));
+    return !std::ranges::equal(maskedRequests(registry, later), later);
+}
 
 // The tree of what a walk tells.
 class TreeDecoder {
@@ -35,6 +46,9 @@ public:
             m_builder.tree().mayHoldSecrets =
                 requestMayHoldSecrets(registry, static_cast<int>(readInteger(FieldType::Int16, head.data())),
                                       static_cast<int>(readInteger(FieldType::Int16, head.data() + 2)), choice);
+        }
+        if (prefix != 0 && unread != 0 && laterFramesHoldSecrets(registry, *m_bytes)) {
+            m_builder.tree().mayHoldSecrets = true;
         }
         return finish(unread);
     }

@@ -94,7 +94,11 @@ TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
     ASSERT_NE(m_request.frame(), before);
     press(Qt::Key_Z);
     EXPECT_EQ(m_request.frame(), before);
-    EXPECT_EQ(count(), 1U);
+    press(Qt::Key_D);
+    m_request.editFrame(ByteBuffer(before.begin(), before.end() - 1));
+    press(Qt::Key_Z);
+    EXPECT_EQ(m_request.frame(), before);
+    EXPECT_EQ(count(), 0U);
 }
 
 TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {

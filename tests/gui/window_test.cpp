@@ -188,6 +188,10 @@ TEST_F(ConnectedWindow, SecretsAreShownInThePageByItsAction) {
     EXPECT_FALSE(m_window.compose().draft().showsSecrets());
     QTest::keyClick(&m_window, Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
     EXPECT_FALSE(inspector.showsSecrets());
+    m_window.showPage(Page::Compose);
+    QTest::keyClick(&m_window, Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
+    EXPECT_TRUE(m_window.compose().response().inspector().showsSecrets());
+    EXPECT_TRUE(m_window.compose().draft().showsSecrets());
 }
 
 TEST_F(ConnectedWindow, AWrongSizePrefixClosesTheConnectionAndIsExplained) {

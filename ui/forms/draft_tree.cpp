@@ -218,7 +218,7 @@ void DraftTree::addTag(const QModelIndex& tags) {
 void DraftTree::askForLength(const QModelIndex& field) {
     const QPersistentModelIndex kept(field);
     const NodeRef node = m_model.node(field);
-    int right = -1;
+    int right = node.isValid() ? -1 : 0;
     if (node.isValid() && !node.isNull()) {
         right = static_cast<int>(node.kind() == NodeKind::Array ? node.childCount() : node.content().size());
     }

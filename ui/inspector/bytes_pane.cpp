@@ -160,9 +160,12 @@ void BytesPane::saveBytes(const ByteSpan& span) {
 }
 
 void BytesPane::saveBytesTo(const ByteSpan& span, const QString& path) {
+    const bool isMasked = !hiddenBytes(*m_document, span.buffer, span.offset, span.end()).empty();
     m_saving.start(
         this, [bytes = shownBytes(*m_document, span), path](const CancelToken&) { return saveToFile(bytes, path); },
-        [this](const QString& sentence) { Q_EMIT saved(sentence); });
+        [this, isMasked](const QString& sentence) {
+            Q_EMIT saved(isMasked ? tr("%1 Secrets are masked.").arg(sentence) : sentence);
+        });
 }
 
 void BytesPane::addLayoutMenu(QMenu& menu) {
@@ -300,7 +303,8 @@ void BytesPane::showMenu(const QPoint& position) {
             m_copying.copyBytes(*document, copied, format);
         });
     }
-    menu.addAction(tr("Save bytes…"), this, [this, copied] { saveBytes(copied); });
+    menu.addAction(isMasked ? tr("Save bytes, secrets masked…") : tr("Save bytes…"), this,
+                   [this, copied] { saveBytes(copied); });
     menu.addSeparator();
     addLayoutMenu(menu);
     menu.addSeparator();

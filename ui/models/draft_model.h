@@ -47,7 +47,7 @@ public:
     // At first they are hidden: their rows read "***". EditRole always has the value.
     void showSecrets(bool shown);
     bool showsSecrets() const;
-    bool holdsSecrets() const;  // some row has one that is not empty, whether or not the version sends it
+    bool holdsSecrets() const;  // that are not empty; looks at the whole request each time
 
     const ValueDraft& body() const;
     const ValueDraft& writtenBody() const;    // as the version says it: what is sent

@@ -59,7 +59,9 @@ QString DraftModel::overrideText(const DraftRow& row) const {
         return {};
     }
     QStringList parts;
-    if (told->bytes) {
+    if (told->bytes && !showsSecrets() && isSecret(row)) {
+        parts.append(tr("written as other bytes"));
+    } else if (told->bytes) {
         parts.append(told->bytes->empty() ? tr("not written")
                                           : tr("written as %1").arg(hexText(*told->bytes, kShownForced)));
     }

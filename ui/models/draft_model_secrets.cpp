@@ -29,16 +29,19 @@ bool DraftModel::isSecret(const DraftRow& row) const {
     if (!mayBe) {
         return false;
     }
-    if (const NodeRef node = nodeOf(row); node.isValid()) {
-        return isHidden(node) && node.span().end() > node.prefixSpan().end();
-    }
-    const DraftValue* value = m_state->rows->value(row);
-    return row.kind == RowKind::Field && value != nullptr && !isDefault(*row.field, *value);
+    const DraftValue* value = row.kind == RowKind::Field ? m_state->rows->value(row) : nullptr;
+    const bool hasValue = value != nullptr && !isDefault(*row.field, *value) && !m_state->rows->isNull(row);
+    const NodeRef node = nodeOf(row);
+    return node.isValid() ? isHidden(node) && (hasValue || node.span().end() > node.prefixSpan().end()) : hasValue;
 }
 
 bool DraftModel::holdsSecrets() const {
     if (isEmpty() || !mayHoldSecrets(*body().spec)) {
         return false;
+    }
+    if (const auto frame = preview()) {
+        return std::ranges::any_of(hiddenSpans(NodeRef::root(frame)),
+                                   [](const ByteSpan& span) { return span.length > 0; });
     }
     std::vector<DraftRow*> pending{&m_state->rows->root()};
     while (!pending.empty()) {

@@ -39,11 +39,6 @@ namespace {
 
 enum Mode : int { FormMode, JsonMode, BytesMode };
 
-bool hasHiddenBytes(const std::shared_ptr<const ValueTree>& frame) {
-    return frame != nullptr && mayHoldSecrets(*frame) &&
-           std::ranges::any_of(hiddenSpans(NodeRef::root(frame)), [](const ByteSpan& span) { return span.length > 0; });
-}
-
 }  // namespace
 
 RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidget* parent)
@@ -110,11 +105,19 @@ void RequestPane::setUpSecrets() {
     m_secrets->hide();
     connect(m_secrets, &QToolButton::clicked, &m_draft, &DraftModel::showSecrets);
     connect(&m_draft, &DraftModel::secretsShown, this, [this] {
-        m_secrets->setChecked(m_draft.showsSecrets());
+        updateSecretsButton();
         if (m_bytes->document() != nullptr) {
             m_bytes->document()->showSecrets(m_draft.showsSecrets());
         }
     });
+}
+
+// Whether there is one now would take a look at the whole request, with every key.
+void RequestPane::updateSecretsButton() {
+    const bool mayHold =
+        isEditingBytes() ? mayHoldSecrets(*m_frameTree) : !m_draft.isEmpty() && mayHoldSecrets(*m_draft.body().spec);
+    m_secrets->setVisible(mayHold || m_draft.showsSecrets());
+    m_secrets->setChecked(m_draft.showsSecrets());
 }
 
 // Null: nothing is shown.
@@ -127,7 +130,7 @@ void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
         m_read->showDocument(document);
     }
     m_bytes->setDocument(document);
-    m_secrets->setVisible(hasHiddenBytes(frame) || (!isEditingBytes() && m_draft.holdsSecrets()));
+    updateSecretsButton();
 }
 
 RecordsWindow& RequestPane::records() {
@@ -142,6 +145,7 @@ RecordsWindow& RequestPane::records() {
 void RequestPane::setUpBytes() {
     m_bytes->setTitle(tr("Request bytes"));
     connect(m_bytes, &BytesPane::pathHovered, this, &RequestPane::pathHovered);
+    connect(m_bytes, &BytesPane::saved, this, &RequestPane::pathHovered);
     connect(&m_bytes->hexView(), &HexView::byteEdited, this, &RequestPane::replaceByte);
     connect(&m_bytes->hexView(), &HexView::editingWanted, this, [this] { setEditingBytes(true); });
     connect(&m_link, &SelectionLink::selectionChanged, this, &RequestPane::followLink);

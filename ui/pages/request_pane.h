@@ -87,6 +87,7 @@ Q_SIGNALS:
 private:
     void setUpLeft();
     void setUpSecrets();
+    void updateSecretsButton();
     void setUpBytes();
     void setUpByteEditing();
     void leaveBytes();
@@ -120,7 +121,7 @@ private:
     QStackedWidget* m_left = nullptr;
     TitledPanel* m_leftPanel = nullptr;
     SegmentedControl* m_mode = nullptr;
-    QToolButton* m_secrets = nullptr;  // in sight while there are some
+    QToolButton* m_secrets = nullptr;  // in sight where the request may have some, or they are shown
     QWidget* m_byteTools = nullptr;
     BytesPane* m_bytes = nullptr;
     MessageNavigator* m_navigator = nullptr;

@@ -164,7 +164,7 @@ void RequestTools::fillCopies(QMenu& menu) {
     if (frame == nullptr) {
         return;
     }
-    // The tree is that of the first frame, and knows nothing of secrets in those behind it.
+    // The tree is that of the first frame, and does not know where the secrets of those behind it are.
     const auto masked = std::make_shared<const ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
     const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
     if (isMasked) {

@@ -117,10 +117,10 @@ void MainWindow::setUpMessageActions() {
     on(ActionId::ShowSecrets, [this] {
         if (Inspector* shown = inspector()) {
             const bool isCompose = page() == Page::Compose;
-            const bool areHidden = !shown->showsSecrets() && !(isCompose && m_compose->draft().showsSecrets());
-            shown->showSecrets(areHidden);
+            const bool shows = !shown->showsSecrets() && !(isCompose && m_compose->draft().showsSecrets());
+            shown->showSecrets(shows);
             if (isCompose) {
-                m_compose->draft().showSecrets(areHidden);
+                m_compose->draft().showSecrets(shows);
             }
         }
     });
@@ -247,8 +247,9 @@ void MainWindow::setUpEditing() {
 // What is not seen is not undone. Bookmarks are, as long as nothing else has been changed on their page.
 void MainWindow::setUpUndo() {
     const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
-    connect(&m_compose->draft(), &DraftModel::draftChanged, &m_compose->response().inspector().navigator().changes(),
-            &QUndoStack::clear);
+    QUndoStack* const ofAnswer = &m_compose->response().inspector().navigator().changes();
+    connect(&m_compose->draft(), &DraftModel::draftChanged, ofAnswer, &QUndoStack::clear);
+    connect(&m_compose->request(), &RequestPane::bytesEdited, ofAnswer, &QUndoStack::clear);
     connect(&m_traffic->tools().changes(), &QUndoStack::indexChanged, &m_traffic->inspector().navigator().changes(),
             &QUndoStack::clear);
     on(ActionId::UndoChange, [this] {

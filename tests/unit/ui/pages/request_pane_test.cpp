@@ -285,7 +285,36 @@ TEST_F(SecretInRequestPane, isMaskedInFormAndBytesUntilItIsAskedFor) {
 TEST_F(SecretInRequestPane, isNoneUnderAnotherName) {
     model.setData(value("resources[0].configs[0].name"), QStringLiteral("retention.ms"));
     EXPECT_EQ(text(kPath), QStringLiteral("hunter22"));
-    EXPECT_FALSE(button().isVisible());
+    EXPECT_FALSE(model.holdsSecrets());
+    ByteBuffer frames = *fromHex("0000000a 0012 0000 00000001 ffff");
+    std::ranges::copy(pane.frame(), std::back_inserter(frames));
+    pane.editFrame(frames);
+    EXPECT_THAT(shownFrame(), HasSubstr("hunter22")) << "nor in a later frame";
+}
+
+TEST_F(SecretInRequestPane, staysMaskedWhereAWrongLengthHasLeftItOver) {
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("SaslAuthenticateRequest").value()), 1);
+    model.setData(value("authBytes"), QByteArray("hunter22"));
+    const std::uint64_t length = offsetOf("authBytes");
+    pane.setEditingBytes(true);
+    pane.replaceByte(length + 3, 0);
+    pane.setShowingJson(true);
+    ASSERT_FALSE(pane.isEditingBytes());
+    EXPECT_THAT(shownFrame(), ::testing::Not(HasSubstr("hunter22")));
+    EXPECT_FALSE(pane.json().editor().isVisible());
+}
+
+TEST_F(SecretInRequestPane, staysMaskedWhereOtherBytesAreWrittenForIt) {
+    const std::uint64_t text = offsetOf(kPath) + 1;
+    pane.setEditingBytes(true);
+    ByteBuffer frame = pane.frame();
+    frame[text - 1] |= 0x80;  // a length of two bytes, where one would do
+    frame.insert(frame.begin() + static_cast<std::ptrdiff_t>(text), 0);
+    pane.editFrame(frame);
+    pane.setSizePrefix();
+    pane.setEditingBytes(false);
+    EXPECT_THAT(value(kPath).data().toString().toStdString(),
+                ::testing::AllOf(HasSubstr("***"), HasSubstr("other bytes")));
 }
 
 TEST_F(SecretInRequestPane, staysMaskedAtAVersionThatHasNoBytes) {
