@@ -156,14 +156,16 @@ std::optional<Result<SendResult>> RecordingReplay::wait(SendRequest request) {
     return sending.resultCount() == 0 ? std::nullopt : std::optional(sending.result());
 }
 
-// A new cluster has only just made the topic of its coordinators. What they refuse as a whole has had no effect; of a
-// request about several groups a part may have.
+bool isRefusedByCoordinator(const ErrorSummary& errors) {
+    return std::ranges::any_of(errors.findings, [](const ErrorFinding& error) {
+        return (error.path == "errorCode" || error.path.starts_with("topics[")) && isCoordinatorTrouble(error.code);
+    });
+}
+
+// A new cluster has only just made the topic of its coordinators.
 bool RecordingReplay::isTooEarly(const Exchange& recorded, const Exchange& now) const {
-    const auto isRefusal = [](const ErrorFinding& error) {
-        return error.path == "errorCode" && isCoordinatorTrouble(error.code);
-    };
-    return m_options.target.kind == TargetKind::Auto && std::ranges::any_of(now.errors.findings, isRefusal) &&
-           std::ranges::none_of(recorded.errors.findings, isRefusal);
+    return m_options.target.kind == TargetKind::Auto && isRefusedByCoordinator(now.errors) &&
+           !isRefusedByCoordinator(recorded.errors);
 }
 
 void RecordingReplay::send(ReplayOutcome& outcome) {

@@ -98,4 +98,8 @@ private:
     std::uint32_t m_run = 0;  // of the request that is being replayed
 };
 
+// Whether a coordinator was not ready for a request, which then had no effect: it says so of the whole, or, for the
+// commits of one group, at each partition. Not so of one among several groups: the others may have had theirs.
+bool isRefusedByCoordinator(const ErrorSummary& errors);
+
 }  // namespace brokerscope
