@@ -1,6 +1,7 @@
 #include "core/value/json_reader.h"
 
 #include "core/base/nearest_name.h"
+#include "core/schema/field_meaning.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_reader_overrides.h"
 #include "core/value/json_reader_scalars.h"
@@ -100,7 +101,12 @@ private:
     Result<DraftValue> readOne(const FieldSpec& field, const JsonValue& json) {
         if (field.type != FieldType::Struct) {
             remarkEmptyRecords(field, json);
-            return scalarFromJson(field.type, json, m_path);
+            auto value = scalarFromJson(field.type, json, m_path);
+            const bool mayBeSecret = field.meaning != nullptr && !field.meaning->secrets.empty();
+            if (!value && mayBeSecret && value.error().id == MessageId::InvalidValue) {
+                value.error().arguments.at(1) = "***";
+            }
+            return value;
         }
         if (json.isNull()) {
             return DraftNull{};

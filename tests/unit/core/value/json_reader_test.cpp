@@ -97,7 +97,10 @@ TEST(JsonReader, BytesAreBase64) {
     ASSERT_TRUE(made);
     EXPECT_EQ(as<ByteBuffer>(made->draft.root, "authBytes"), (ByteBuffer{0, 255}));
     EXPECT_EQ(errorOf("SaslAuthenticateRequest", R"({"authBytes":"A"})"),
-              "INVALID_VALUE authBytes: authBytes: \"A\" is not base64");
+              "INVALID_VALUE authBytes: authBytes: \"***\" is not base64");
+    EXPECT_EQ(errorOf("SyncGroupRequest", R"({"assignments":[{"assignment":"A"}]})"),
+              "INVALID_VALUE assignments[0].assignment: assignments[0].assignment: \"A\" is not base64")
+        << "only a secret is not quoted";
     EXPECT_EQ(errorOf("SaslAuthenticateRequest", R"({"authBytes":[1]})"),
               "JSON_WRONG_TYPE authBytes: authBytes: expected bytes as base64 in quotes, found an array");
 }
@@ -313,7 +316,8 @@ TEST(JsonReader, OverridesThatCannotBe) {
 }
 
 TEST(JsonReader, LongWrongValuesAreShortened) {
-    const std::string error = errorOf("SaslAuthenticateRequest", R"({"authBytes":"!)" + std::string(5000, 'x') + "\"}");
+    const std::string error =
+        errorOf("SyncGroupRequest", R"({"assignments":[{"assignment":"!)" + std::string(5000, 'x') + "\"}]}");
     EXPECT_LT(error.size(), 200U);
     EXPECT_NE(error.find("…"), std::string::npos);
 }
