@@ -311,14 +311,15 @@ void CollectionPanel::takeEdited(FileChange change) {
     const std::string& file = change.path();
     // A form with changes of its own keeps them.
     const auto follow = [this, file] {
+        if (!file.ends_with(kRequestSuffix)) {
+            const QFileInfo environment(QString::fromStdString(file));
+            m_preferred = environment.exists() ? environment.completeBaseName() : QString();
+            m_environment->clear();
+        }
         const bool isInForm = m_edited && m_edited->path() == file && formText() == m_formOfFile;
         read(isInForm ? file : chosenFile(), isInForm);
     };
     m_messages->clear();
-    if (!file.ends_with(kRequestSuffix)) {
-        m_preferred = QFileInfo(QString::fromStdString(file)).completeBaseName();
-        m_environment->clear();
-    }
     follow();
     if (change.finish()) {
         m_messages->showMessage(StatusKind::Info, tr("%1 is saved.").arg(requestTitle(file)));

@@ -451,5 +451,20 @@ TEST_F(CollectionPanelTest, UndoingASaveElsewhereComesBackToTheCollection) {
     std::filesystem::remove_all(other);
 }
 
+TEST_F(CollectionPanelTest, AnEnvironmentThatIsUndoneIsNoLongerAskedFor) {
+    std::filesystem::remove_all(folder / "environments");
+    openFolder();
+    const int rows = panel.model().rowCount();
+    panel.editEnvironment();
+    panel.findChild<CollectionFileEditor*>()->accept();
+    ASSERT_TRUE(settled());
+    EXPECT_EQ(panel.environment().currentText(), QStringLiteral("local"));
+    ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
+    ASSERT_TRUE(settled());
+    EXPECT_EQ(panel.environment().count(), 1);
+    EXPECT_FALSE(panel.model().indexOf(fileOf("environments")).isValid());
+    EXPECT_EQ(panel.model().rowCount(), rows);
+}
+
 }  // namespace
 }  // namespace brokerscope
