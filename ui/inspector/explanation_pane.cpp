@@ -83,7 +83,7 @@ QString messageRemarksHtml(const NodeRef& root, ByteSpan span, const Palette& pa
 
 QString hiddenHtml(const Palette& palette) {
     return paragraph(coloured(ExplanationPane::tr("These bytes are a secret, or may hold one until they are opened. "
-                                                  "\u201cShow secrets\u201d in the menu of the field shows them.")
+                                                  "\u201cShow secrets\u201d shows them.")
                                   .toHtmlEscaped(),
                               palette.muted));
 }

@@ -62,11 +62,13 @@ QString unstableText(const DefinitionInRelease& facts) {
 QString runsText(const std::vector<ReleaseRun>& runs) {
     QStringList texts;
     for (const ReleaseRun& run : runs) {
+        const QString first = run.first == kafkaReleases().front()
+                                  ? ReferenceTexts::tr("%1 (or before)").arg(plain(run.first))
+                                  : plain(run.first);
         if (run.last == kafkaReleases().back()) {
-            texts.append(ReferenceTexts::tr("%1 and later").arg(plain(run.first)));
+            texts.append(ReferenceTexts::tr("%1 and later").arg(first));
         } else {
-            texts.append(run.first == run.last ? plain(run.first)
-                                               : ReferenceTexts::tr("%1 to %2").arg(plain(run.first), plain(run.last)));
+            texts.append(run.first == run.last ? first : ReferenceTexts::tr("%1 to %2").arg(first, plain(run.last)));
         }
     }
     return texts.join(QStringLiteral(", "));

@@ -25,7 +25,7 @@ FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std
 // The same of an API's versions in every Kafka release, also those whose definitions are not loaded: a row a version,
 // the newest first; its number is the version.
 FactTable versionReleaseTable(const ApiInfo& api);
-// "Kafka 2.4.0 and later", "Kafka 0.10.0.0 to 3.9.2"; empty: no release has it.
+// "Kafka 2.4.0 and later", "Kafka 1.0.0 to 3.9.2"; empty: no release has it.
 QString releasesText(int apiKey, int version);
 
 // What differs between two versions, with our notes on the way there. "identical" of a side is a row too.

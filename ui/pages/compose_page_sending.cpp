@@ -247,14 +247,16 @@ void ComposePage::finish(const Result<SendResult>& result) {
     updateSendState();
     const bool isAway = !result && isOfReaching(result.error());
     // The window's word about the cluster is as old as its metadata.
-    if (isAway ? m_state == ClusterState::Connected : result && m_state == ClusterState::Failed) {
+    const bool isNewBroker = result && result->exchange->brokerId >= 0 && m_view.snapshot != nullptr &&
+                             m_view.snapshot->broker(result->exchange->brokerId) == nullptr;
+    if (isAway ? m_state == ClusterState::Connected : isNewBroker || (result && m_state == ClusterState::Failed)) {
         m_workbench.refresh();
     }
     if (!result) {
         m_response->clear(tr("The request was not sent."));
         report(QString::fromStdString(result.error().text()));
         if (isAway) {
-            m_messages->setNextStep(tr("The request is kept. Send it again when the broker is back, or to another."));
+            m_messages->setNextStep(tr("The request is kept. Send it again when the broker is there, or to another."));
         }
         return;
     }

@@ -103,7 +103,7 @@ constexpr std::array kActions{
     ActionSpec{ActionId::NextError, "Traffic", QT_TR_NOOP("Next exchange with an error"), "error", "F7"},
     ActionSpec{ActionId::PreviousError, "Traffic", QT_TR_NOOP("Previous exchange with an error"), "", "Shift+F7"},
     ActionSpec{ActionId::FollowTraffic, "Traffic", QT_TR_NOOP("Follow the end, or stop"), "", "F4"},
-    ActionSpec{ActionId::GroupTraffic, "Traffic", QT_TR_NOOP("Order by connection, or by time"), "", "Shift+F4"},
+    ActionSpec{ActionId::GroupTraffic, "Traffic", QT_TR_NOOP("Group by connection, or stop"), "", "Shift+F4"},
     ActionSpec{ActionId::EditColourRules, "Traffic", QT_TR_NOOP("Colour rules…"), "", "Ctrl+Shift+D"},
     ActionSpec{ActionId::ChooseColumns, "Traffic", QT_TR_NOOP("Columns…"), "table", "Ctrl+Shift+I"},
     ActionSpec{ActionId::ShowStatistics, "Traffic", QT_TR_NOOP("Statistics…"), "timing", "Ctrl+I"},
