@@ -22,6 +22,7 @@ struct TrafficMarks {
     std::map<ExchangeId, Row> pinned;
     std::map<ExchangeId, QString> notes;
     ExchangeId adopted = ExchangeId::None;  // the last one
+    bool isUnsaved = false;                 // one was put on or taken away since they were read or saved
 };
 
 }  // namespace brokerscope

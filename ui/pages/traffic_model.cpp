@@ -224,6 +224,7 @@ void TrafficModel::setGrouped(bool byConnection) {
 
 void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
     if (const Row row = exchange(index)) {
+        m_marks.isUnsaved = true;
         m_marks.pinned.erase(row->id);
         if (pinned) {
             m_marks.pinned.emplace(row->id, row);
@@ -234,6 +235,7 @@ void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
 
 void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
     if (const Row row = exchange(index)) {
+        m_marks.isUnsaved = true;
         m_marks.notes[row->id] = note;
         m_texts.forget(row->id);
         Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));

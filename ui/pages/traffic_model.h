@@ -78,9 +78,11 @@ public:
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
     std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, oldest first
     std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
-    QModelIndex indexOf(ExchangeId id) const;                                  // invalid where it is not shown
-    std::uint64_t hiddenCount() const;                                         // kept and looked at, but not shown
-    std::uint64_t waitingCount() const;                                        // kept, but not looked at yet
+    bool hasUnsavedMarks() const { return m_marks.isUnsaved; }                 // of the store that is shown
+    void setMarksSaved() { m_marks.isUnsaved = false; }
+    QModelIndex indexOf(ExchangeId id) const;  // invalid where it is not shown
+    std::uint64_t hiddenCount() const;         // kept and looked at, but not shown
+    std::uint64_t waitingCount() const;        // kept, but not looked at yet
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

@@ -80,9 +80,13 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(m_rows, 1);
     layout->addWidget(m_empty, 1);
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
+    m_sources->setBeforeClosing(std::bind_front(&TrafficPage::askAboutMarks, this));
     connect(m_sources, &TrafficSources::grew, m_model, &TrafficModel::append);
     connect(m_exporter, &TrafficExporter::finished, this, [this](bool isGood, const QString& sentence) {
         tellJob(*m_exporter, {});
+        if (isGood && m_recorded.lock() == m_sources->store()) {
+            m_model->setMarksSaved();
+        }
         m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, sentence);
     });
     connect(m_exporter, &TrafficExporter::progressed, this, [this](const QString& sentence) {
@@ -101,7 +105,19 @@ void TrafficPage::openCapture(const QString& path) {
     m_sources->openCapture(path);
 }
 
+void TrafficPage::askAboutMarks(const std::function<void()>& go) {
+    if (!m_model->hasUnsavedMarks()) {
+        go();
+        return;
+    }
+    m_messages->showMessage(StatusKind::Warning, tr("The pins and notes of %1 are in no file.").arg(m_sources->name()));
+    connect(m_messages->addAction(tr("Save as a recording…")), &QPushButton::clicked, this,
+            [this] { askForExport(ExchangeForm::Recording); });
+    connect(m_messages->addAction(tr("Drop them")), &QPushButton::clicked, this, go);
+}
+
 void TrafficPage::showSource() {
+    m_messages->clear();
     // The same id means another exchange there.
     showExchange(nullptr);
     // A capture is read from its beginning, what goes on now from its end.
@@ -191,6 +207,8 @@ void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
         {m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), m_withSecrets->isChecked()}, path);
     if (!isStarted) {
         m_messages->showMessage(StatusKind::Info, tr("Another file is being written."), tr("Wait for its end."));
+    } else {
+        m_recorded = form == ExchangeForm::Recording ? m_sources->store() : nullptr;
     }
     m_withSecrets->setChecked(false);  // each time it is said anew
 }

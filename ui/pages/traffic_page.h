@@ -96,6 +96,7 @@ private:
     void decodeChosen();
     void showNothing();
     void showTree();
+    void askAboutMarks(const std::function<void()>& go);
     void showSource();
 
     ReadingContext m_context;
@@ -116,6 +117,7 @@ private:
     MessageBar* m_messages = nullptr;
     TrafficExporter* m_exporter = nullptr;
     QAction* m_withSecrets = nullptr;
+    std::weak_ptr<const ExchangeStore> m_recorded;  // whose marks the last export took along
     QPushButton* m_replay = nullptr;
     QPushButton* m_export = nullptr;
     AssumedRequestBox* m_assumedBox = nullptr;

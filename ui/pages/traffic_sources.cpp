@@ -65,13 +65,8 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
             capture->reading.cancel();
         }
     });
-    connect(m_close, &QPushButton::clicked, this, &TrafficSources::closeShown);
-    connect(m_again, &QPushButton::clicked, this, [this] {
-        if (const QString path = isCapture() ? shownCapture()->path : QString(); !path.isEmpty()) {
-            closeShown();
-            openCapture(path);
-        }
-    });
+    connect(m_close, &QPushButton::clicked, this, [this] { m_beforeClosing([this] { closeShown(); }); });
+    connect(m_again, &QPushButton::clicked, this, [this] { m_beforeClosing([this] { readAgain(); }); });
     hide();
 }
 
@@ -213,6 +208,13 @@ void TrafficSources::closeShown() {
     m_captures.erase(m_captures.begin() + (source - 1));
     showSource(0);
     setVisible(!m_captures.empty());
+}
+
+void TrafficSources::readAgain() {
+    if (const QString file = path(); !file.isEmpty()) {
+        closeShown();
+        openCapture(file);
+    }
 }
 
 void TrafficSources::cancel() {

@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -39,6 +40,9 @@ public:
     // "orders.pcapng: 291 exchanges · 11 with an error or without an answer"; empty: the run is shown.
     QString status() const;
     void cancel();  // all of them
+    // Is asked before a button closes the capture that is shown, or reads it again; `go` does that, at once or later.
+    using BeforeClosing = std::function<void(std::function<void()> go)>;
+    void setBeforeClosing(BeforeClosing ask) { m_beforeClosing = std::move(ask); }
 
 Q_SIGNALS:
     void chosen();  // another one is shown
@@ -59,12 +63,14 @@ private:
     void showFacts();
     static void countProblems(Capture& capture);
     void closeShown();
+    void readAgain();
     QString factsOf(const Capture& capture) const;
 
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_live;
     std::shared_ptr<const ExchangeStore> m_shown;
     std::vector<std::unique_ptr<Capture>> m_captures;
+    BeforeClosing m_beforeClosing = [](const std::function<void()>& go) { go(); };
     QComboBox* m_chooser;
     ElidedLabel* m_facts;
     QProgressBar* m_progress;
