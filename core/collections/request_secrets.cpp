@@ -3,6 +3,7 @@
 #include "core/base/base64.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
+#include "core/codec/masked_requests.h"
 #include "core/value/json_text.h"
 #include "core/value/overlay_values.h"
 
@@ -26,6 +27,26 @@ std::vector<ByteBuffer> secretsOf(const ComposedRequest& request, const SchemaRe
         addOf(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*request.raw)));
     }
     return secrets;
+}
+
+std::vector<ByteSpan> straySecrets(const std::vector<ByteBuffer>& secrets, ByteView frames,
+                                   const SchemaRegistry& registry) {
+    constexpr std::size_t kShortest = 4;
+    const auto placesIn = [&secrets](std::string_view bytes) {
+        std::vector<ByteSpan> places;
+        for (const ByteBuffer& secret : secrets) {
+            const std::string_view text = asText(secret);
+            if (text.size() < kShortest || text.find_first_not_of('*') == std::string_view::npos) {
+                continue;
+            }
+            for (auto at = bytes.find(text); at != std::string_view::npos; at = bytes.find(text, at + text.size())) {
+                places.push_back({BufferId::Main, at, text.size()});
+            }
+        }
+        return places;
+    };
+    return placesIn(asText(frames)).empty() ? std::vector<ByteSpan>()
+                                            : placesIn(asText(maskedRequests(registry, frames)));
 }
 
 bool revealsSecret(std::string_view text, const ComposedRequest& request, const SchemaRegistry& registry) {

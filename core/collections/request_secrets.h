@@ -12,6 +12,11 @@ namespace brokerscope {
 // thread.
 std::vector<ByteBuffer> secretsOf(const ComposedRequest& request, const SchemaRegistry& registry);
 
+// Where `secrets` stand in request frames and are not masked, since damage has moved them or renamed their API. Those
+// of less than four bytes are not looked for: any frame may have them by chance.
+std::vector<ByteSpan> straySecrets(const std::vector<ByteBuffer>& secrets, ByteView frames,
+                                   const SchemaRegistry& registry);
+
 // Whether `text`, a request file that says `request`, has one of them itself, and not a variable in its place.
 bool revealsSecret(std::string_view text, const ComposedRequest& request, const SchemaRegistry& registry);
 

@@ -17,6 +17,7 @@
 #include "ui/pages/replay_model.h"
 #include "ui/pages/replay_window.h"
 #include "ui/pages/request_history.h"
+#include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
 #include "ui/pages/response_panel.h"
 #include "ui/pages/target_box.h"
@@ -27,6 +28,7 @@
 #include "ui/widgets/title_bar.h"
 
 #include <QListView>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QStandardItemModel>
 #include <QTableView>
@@ -196,6 +198,40 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     saveAndOpen("pinned.bsrec");
     ASSERT_EQ(rows.rowCount(), 1);
     EXPECT_FALSE(rows.index(0, TrafficModel::SummaryColumn).data().toString().contains(u"here it begins"));
+    const auto press = [&traffic](const char* text) {
+        const auto buttons = traffic.findChildren<QPushButton*>();
+        (*std::ranges::find(buttons, QLatin1String(text), &QPushButton::text))->click();
+    };
+    rows.setNote(rows.index(0, 0), QStringLiteral("not saved"));
+    press("Close");
+    EXPECT_EQ(traffic.sources().path(), path("pinned.bsrec")) << "it asks first";
+    press("Drop them");
+    EXPECT_FALSE(traffic.sources().isCapture());
+    traffic.openCapture(path("marked.bsrec"));
+    press("Close");
+    EXPECT_FALSE(traffic.sources().isCapture()) << "its marks were saved";
+}
+
+TEST_F(KeptRequests, ASecretThatDamageHasLaidBareStaysOutOfTheHistory) {
+    ComposePage& page = m_window.compose();
+    page.history().open(path("history.bsrec"));
+    ASSERT_TRUE(waitUntil([&] { return page.history().file() != nullptr; }));
+    compose(m_window.registry().apiByName("SaslAuthenticate")->key, 1);
+    page.draft().setData(page.draft().indexOfPath(QStringLiteral("authBytes")).siblingAtColumn(TreeColumn::Value),
+                         QByteArray("hunter22"));
+    page.request().setEditingBytes(true);
+    page.request().replaceByte(5, api_key::kApiVersions);
+    ASSERT_NE(sendAndWait(), nullptr);
+    compose(api_key::kMetadata, 12);
+    page.draft().setData(page.draft().indexOfPath(QStringLiteral("header.clientId")).siblingAtColumn(TreeColumn::Value),
+                         QStringLiteral("afterwards"));
+    ASSERT_NE(sendAndWait(), nullptr);
+    const auto kept = [this] {
+        std::ifstream file(fileOf("history.bsrec"), std::ios::binary);
+        return std::string(std::istreambuf_iterator<char>(file), {});
+    };
+    ASSERT_TRUE(waitUntil([&] { return kept().find("afterwards") != std::string::npos; }));
+    EXPECT_EQ(kept().find("hunter22"), std::string::npos);
 }
 
 TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {

@@ -302,6 +302,12 @@ void DraftTree::keyPressEvent(QKeyEvent* event) {
         edit(row.siblingAtColumn(TreeColumn::Value), EditKeyPressed, event)) {
         return;
     }
+    if (event->matches(QKeySequence::Copy) && row.isValid()) {
+        const QModelIndex value = row.siblingAtColumn(TreeColumn::Value);
+        const QVariant raw = value.data(RawValueRole);
+        QGuiApplication::clipboard()->setText((raw.isValid() ? raw : value.data()).toString());
+        return;
+    }
     // Typing edits the value whatever column is current.
     if (row.isValid() && currentIndex().column() != TreeColumn::Value && !event->text().isEmpty() &&
         event->text()[0].isPrint()) {

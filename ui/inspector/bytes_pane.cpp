@@ -14,6 +14,7 @@
 
 #include <QFileDialog>
 #include <QMenu>
+#include <QShortcut>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -66,6 +67,12 @@ void BytesPane::setUpHex() {
     connect(m_hex, &HexView::byteHovered, this, &BytesPane::hoverByte);
     connect(m_hex, &HexView::rangeSelected, this, &BytesPane::showRange);
     connect(m_hex, &QWidget::customContextMenuRequested, this, &BytesPane::showMenu);
+    const auto copy = [this] {
+        if (const ByteSpan copied = chosen(); copied.length > 0) {
+            m_copying.copyBytes(*m_document, copied, CopyFormat::Hex);
+        }
+    };
+    new QShortcut(QKeySequence::Copy, m_hex, this, copy, Qt::WidgetShortcut);
 }
 
 void BytesPane::setDocument(std::shared_ptr<OpenDocument> document) {

@@ -1,5 +1,6 @@
 #include "ui/inspector/find_bar.h"
 
+#include "ui/models/hidden_bytes.h"
 #include "ui/models/open_document.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -152,12 +153,34 @@ void FindBar::search(bool backwards) {
     if (!isWithin(query.from.part, query.mode)) {
         query.from = {m_buffer, 0};
     }
+    start(query, std::nullopt);
+}
+
+bool FindBar::isInSecret(const SearchQuery& query, const SearchHit& hit) const {
+    return (query.mode == SearchMode::Text || query.mode == SearchMode::Hex) &&
+           !hiddenBytes(*m_document, m_document->parts()[query.buffer]->buffer, hit.place.offset,
+                        hit.place.offset + hit.length)
+                .empty();
+}
+
+// A hit in a secret would tell it, letter by letter.
+void FindBar::start(const SearchQuery& query, std::optional<std::uint64_t> firstHidden) {
     m_work.start(
         this,
         [parts = searchedParts(*m_document), query, progress = m_progress](const CancelToken& cancel) {
             return searchMessage(parts, query, cancel, progress.get());
         },
-        [this](const Result<std::optional<SearchHit>>& hit) { take(hit); });
+        [this, query, firstHidden](const Result<std::optional<SearchHit>>& hit) {
+            if (!hit || !*hit || !isInSecret(query, **hit)) {
+                take(hit);
+            } else if ((*hit)->place.offset == firstHidden) {
+                take(std::optional<SearchHit>());
+            } else {
+                SearchQuery next = query;
+                next.from = (*hit)->place;
+                start(next, firstHidden.value_or(next.from.offset));
+            }
+        });
     m_progressTimer.start();
 }
 

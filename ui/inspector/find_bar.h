@@ -45,6 +45,9 @@ protected:
 private:
     void setUpButtons();
     void search(bool backwards);
+    // `firstHidden`: of the hits in hidden bytes that were passed over on the way here.
+    void start(const SearchQuery& query, std::optional<std::uint64_t> firstHidden);
+    bool isInSecret(const SearchQuery& query, const SearchHit& hit) const;
     bool isWithin(std::size_t part, SearchMode mode) const;
     void take(const Result<std::optional<SearchHit>>& hit);
     void forget();

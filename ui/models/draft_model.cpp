@@ -29,6 +29,7 @@ void DraftModel::setDraft(ValueDraft header, ValueDraft body, int version) {
     endResetModel();
     Q_EMIT versionChanged(version);
     Q_EMIT draftChanged();
+    showSecrets(false);
 }
 
 const SchemaRegistry& DraftModel::registry() const {

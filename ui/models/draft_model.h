@@ -44,7 +44,7 @@ public:
     // A topic id then takes a name too; where a version has only one of the two, the other follows it.
     void setNames(const EntityNames& names);
 
-    // At first they are hidden: their rows read "***". EditRole always has the value.
+    // Of each new draft they are hidden: their rows read "***". EditRole always has the value.
     void showSecrets(bool shown);
     bool showsSecrets() const;
     bool holdsSecrets() const;  // that are not empty; looks at the whole request each time

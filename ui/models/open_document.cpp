@@ -175,13 +175,20 @@ bool OpenDocument::mayHide(const DocumentPart& part) const {
     if (m_showsSecrets || part.tree == nullptr) {
         return false;
     }
-    return (part.kind == PartKind::Message && mayHoldRecords(*part.tree)) || secrets().mayHide(part);
+    return !m_alsoHidden.empty() || (part.kind == PartKind::Message && mayHoldRecords(*part.tree)) ||
+           secrets().mayHide(part);
 }
 
 bool OpenDocument::hides(const NodeRef& node) const {
     const DocumentPart* part = m_showsSecrets ? nullptr : partOf(node);
     if (part == nullptr) {
         return false;
+    }
+    const auto isIn = [span = node.span()](const ByteSpan& hidden) {
+        return hidden.offset < span.end() && span.offset < hidden.end();
+    };
+    if (part->buffer == BufferId::Main && std::ranges::any_of(m_alsoHidden, isIn) && node.childCount() == 0) {
+        return true;
     }
     const bool isClosed = node.kind() == NodeKind::Bytes || node.kind() == NodeKind::Records;
     return secrets().hides(*part, node, isClosed ? openedAt(node) : nullptr,

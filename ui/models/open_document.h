@@ -72,6 +72,8 @@ public:
     bool mayHide(const DocumentPart& part) const;  // false: no node of its tree is hidden
     bool showsSecrets() const { return m_showsSecrets; }
     void showSecrets(bool shown);
+    // Values of the message that have one of these bytes count as secrets too. Before it is shown.
+    void hideAlso(std::vector<ByteSpan> spans) { m_alsoHidden = std::move(spans); }
 
     LinkedSelection linkedTo(const NodeRef& node) const;  // empty for a node of another document
     NodeRef nodeOf(const LinkedSelection& selection) const;
@@ -95,6 +97,7 @@ private:
     std::set<Place> m_underWay;
     mutable std::unique_ptr<DocumentSecrets> m_secrets;  // made when first asked for
     std::vector<NodeRef> m_errors;
+    std::vector<ByteSpan> m_alsoHidden;
     bool m_showsSecrets = false;
 };
 

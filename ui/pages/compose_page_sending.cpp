@@ -8,6 +8,7 @@
 #include "ui/pages/compose_header.h"
 #include "ui/pages/compose_page.h"
 #include "ui/pages/delivery_bar.h"
+#include "ui/pages/request_history.h"
 #include "ui/pages/request_objects.h"
 #include "ui/pages/request_pane.h"
 #include "ui/pages/request_tools.h"
@@ -94,6 +95,7 @@ SendRequest ComposePage::requestTo(RequestTarget target) const {
     request.delivery = m_tools->delivery().delivery();
     if (isSentAsBytes()) {
         request.rawFrame = m_request->frame();
+        m_history->keepOut(m_request->secretsAstray());
         return request;
     }
     request.version = static_cast<std::int16_t>(m_draft.version());

@@ -1,5 +1,6 @@
 #include "ui/pages/request_history.h"
 
+#include "core/collections/request_secrets.h"
 #include "ui/models/pool_work.h"
 #include "ui/models/value_format.h"
 
@@ -56,8 +57,15 @@ void RequestHistory::takeNew() {
     }
     for (auto& exchange : m_store->since(m_fed)) {
         m_fed = exchange->id;
-        m_feed->record(std::move(exchange));
+        if (exchange->request == nullptr || straySecrets(m_keptOut, *exchange->request, m_context.registry()).empty()) {
+            m_feed->record(std::move(exchange));
+        }
     }
+}
+
+void RequestHistory::keepOut(const std::vector<ByteBuffer>& secrets) {
+    std::ranges::copy_if(secrets, std::back_inserter(m_keptOut),
+                         [this](const ByteBuffer& secret) { return std::ranges::count(m_keptOut, secret) == 0; });
 }
 
 QString RequestHistory::problem() const {

@@ -26,7 +26,9 @@ public:
 
     // Does nothing while one is open. What comes of it: changed().
     void open(const QString& path);
-    void takeNew();                                                          // the store has new exchanges
+    void takeNew();  // the store has new exchanges
+    // From now on requests are left out in which masking would miss one of these.
+    void keepOut(const std::vector<ByteBuffer>& secrets);
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
     bool isOpening() const { return m_isOpening; }
@@ -41,6 +43,7 @@ private:
 
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
+    std::vector<ByteBuffer> m_keptOut;
     QString m_path;
     QString m_failure;  // to open it
     bool m_isOpening = false;

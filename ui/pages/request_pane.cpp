@@ -2,6 +2,7 @@
 
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/collections/request_secrets.h"
 #include "core/exchange/frame_facts.h"
 #include "core/value/overlay_values.h"
 #include "core/workbench/raw_request.h"
@@ -114,10 +115,26 @@ void RequestPane::setUpSecrets() {
 
 // Whether there is one now would take a look at the whole request, with every key.
 void RequestPane::updateSecretsButton() {
-    const bool mayHold =
-        isEditingBytes() ? mayHoldSecrets(*m_frameTree) : !m_draft.isEmpty() && mayHoldSecrets(*m_draft.body().spec);
+    const bool mayHold = isEditingBytes() ? mayHoldSecrets(*m_frameTree) || !m_stray.empty()
+                                          : !m_draft.isEmpty() && mayHoldSecrets(*m_draft.body().spec);
     m_secrets->setVisible(mayHold || m_draft.showsSecrets());
     m_secrets->setChecked(m_draft.showsSecrets());
+    m_secrets->setText(m_draft.showsSecrets() ? tr("Hide secrets") : tr("Show secrets"));
+}
+
+std::vector<ByteBuffer> RequestPane::secretsOfForm() const {
+    if (m_draft.preview() == nullptr || !mayHoldSecrets(*m_draft.body().spec)) {
+        return {};
+    }
+    return secretsOf({.version = static_cast<std::int16_t>(m_draft.version()),
+                      .header = {},
+                      .body = m_draft.body().clone(),
+                      .raw = {}},
+                     m_context.registry());
+}
+
+std::vector<ByteBuffer> RequestPane::secretsAstray() const {
+    return m_stray.empty() ? std::vector<ByteBuffer>() : secretsOfForm();
 }
 
 // Null: nothing is shown.
@@ -125,6 +142,7 @@ void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
     const auto document = frame != nullptr ? std::make_shared<OpenDocument>(frame, m_context.document()) : nullptr;
     if (document != nullptr) {
         document->showSecrets(m_draft.showsSecrets());
+        document->hideAlso(m_stray);
     }
     if (isEditingBytes()) {
         m_read->showDocument(document);
@@ -271,6 +289,7 @@ void RequestPane::dropBytes() {
 void RequestPane::showForm() {
     m_frame.reset();
     m_frameTree.reset();
+    m_stray.clear();
     m_messages->clear();
     const QSignalBlocker blocker(m_mode);
     m_mode->setCurrentIndex(m_wantsJson ? JsonMode : FormMode);
@@ -423,8 +442,13 @@ void RequestPane::changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typ
 void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
     m_frame = frame->bytes;
     m_frameTree = frame;
+    m_stray = straySecrets(secretsOfForm(), *m_frame, m_context.registry());
     m_messages->clear();
-    if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1) {
+    if (!m_stray.empty()) {
+        m_messages->showMessage(
+            StatusKind::Warning, tr("These bytes have the form's secret where nothing tells it as one."),
+            tr("It is masked here and stays out of the history. Copies, Traffic and recordings have it as it is."));
+    } else if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1) {
         m_messages->showMessage(
             StatusKind::Info, tr("These are %1 whole frames, which go out in one write.").arg(frames),
             tr("The fields are those of the first, whose size prefix is right. Traffic will have each of them."));

@@ -63,6 +63,9 @@ public:
     // The edited bytes are not what their header says, or have bytes left over.
     bool areBytesMalformed() const;
 
+    // The form's secrets, where the edited bytes have one that is no longer known as such (straySecrets); else none.
+    std::vector<ByteBuffer> secretsAstray() const;
+
     BytesPane& bytes() const { return *m_bytes; }
     MessageNavigator& navigator() const { return *m_navigator; }
     bool isKeyboardInBytes() const;  // or in what they say, or in the line that finds in them
@@ -88,6 +91,7 @@ private:
     void setUpLeft();
     void setUpSecrets();
     void updateSecretsButton();
+    std::vector<ByteBuffer> secretsOfForm() const;
     void setUpBytes();
     void setUpByteEditing();
     void leaveBytes();
@@ -109,6 +113,7 @@ private:
     SelectionLink m_link;
     std::shared_ptr<const ByteBuffer> m_frame;     // while the bytes are edited
     std::shared_ptr<const ValueTree> m_frameTree;  // what they say
+    std::vector<ByteSpan> m_stray;                 // where the form's secrets are astray in them
     std::optional<std::uint64_t> m_typedAt;        // both digits of a byte are one step
     bool m_wantsJson = false;                      // where no bytes are edited
     // The frame before its version began to change; null: edited since.

@@ -4,10 +4,14 @@
 #include "tests/support/decoding.h"
 #include "tests/unit/ui/models/model_text.h"
 #include "tests/unit/ui/models/reading.h"
+#include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/forms/structure_dialog.h"
+#include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/find_bar.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/models/draft_model.h"
 #include "ui/models/hidden_bytes.h"
 #include "ui/models/open_document.h"
@@ -15,10 +19,14 @@
 #include "ui/pages/request_draft.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
+#include <QTreeView>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -260,7 +268,8 @@ protected:
     }
     QToolButton& button() const {
         const auto buttons = pane.findChildren<QToolButton*>();
-        return **std::ranges::find(buttons, QStringLiteral("Show secrets"), &QToolButton::text);
+        return **std::ranges::find_if(buttons,
+                                      [](const QToolButton* one) { return one->text().endsWith(u" secrets"); });
     }
 
     static constexpr const char* kPath = "resources[0].configs[0].value";
@@ -345,6 +354,57 @@ TEST_F(SecretInRequestPane, coversTheJsonUnlessItWasTypedThere) {
     pane.setShowingJson(false);
     pane.setShowingJson(true);
     EXPECT_FALSE(editor.isVisible());
+}
+
+TEST_F(SecretInRequestPane, staysMaskedWhereTheBytesNoLongerSayWhatItIs) {
+    const ByteBuffer whole = pane.frame();
+    pane.setEditingBytes(true);
+    EXPECT_THAT(pane.secretsAstray(), ::testing::IsEmpty());
+    pane.replaceByte(4, 0x03);
+    EXPECT_THAT(shownFrame(), ::testing::Not(HasSubstr("hunter22"))) << "an API that nobody knows";
+    EXPECT_EQ(pane.messages().kind(), StatusKind::Warning);
+    EXPECT_EQ(pane.secretsAstray().size(), 1U);
+    pane.editFrame(ByteBuffer(whole.begin() + 1, whole.end()));
+    EXPECT_THAT(shownFrame(), ::testing::Not(HasSubstr("hunter22"))) << "everything has moved";
+    button().click();
+    EXPECT_THAT(shownFrame(), HasSubstr("hunter22"));
+}
+
+TEST_F(SecretInRequestPane, isHiddenAgainWithAnotherRequest) {
+    model.showSecrets(true);
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("SaslAuthenticateRequest").value()), 2);
+    EXPECT_FALSE(model.showsSecrets());
+    EXPECT_FALSE(pane.bytes().document()->showsSecrets());
+}
+
+TEST_F(SecretInRequestPane, isNotFoundWhileItIsMasked) {
+    FindBar& bar = pane.navigator().findBar();
+    const auto find = [&](const char* text) {
+        pane.navigator().find(SearchMode::Text);
+        bar.findChild<QLineEdit*>()->setText(QString::fromLatin1(text));
+        QTest::keyClick(&bar, Qt::Key_Return);
+        EXPECT_TRUE(QTest::qWaitFor([&] { return !bar.isSearching(); }));
+        return bar.answer().toStdString();
+    };
+    EXPECT_EQ(find("hunt"), "not in these bytes");
+    model.addElement(at("resources"));
+    model.setData(value("resources[1].resourceName"), QStringLiteral("hunt"));
+    EXPECT_EQ(find("hunt"), "at offset " + std::to_string(offsetOf("resources[1].resourceName") + 1)) << "behind it";
+    model.showSecrets(true);
+    EXPECT_THAT(find("hunter"), HasSubstr("at offset"));
+}
+
+TEST_F(RequestPaneTest, theKeyForCopyingTakesTheValueOrTheBytes) {
+    pane.activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&pane));
+    pane.form().view()->setCurrentIndex(at("topics[0].name"));
+    QTest::keySequence(pane.form().view(), QKeySequence::Copy);
+    EXPECT_EQ(QGuiApplication::clipboard()->text(), QStringLiteral("orders"));
+    HexView& hex = pane.bytes().hexView();
+    hex.setFocus();
+    hex.selectRange(4, 4);
+    QTest::keySequence(&hex, QKeySequence::Copy);
+    EXPECT_EQ(QGuiApplication::clipboard()->text().remove(u' '), QStringLiteral("0003000c"));
 }
 
 }  // namespace
