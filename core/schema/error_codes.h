@@ -32,6 +32,7 @@ inline constexpr std::int16_t kFencedLeaderEpoch = 74;
 inline constexpr std::int16_t kUnknownLeaderEpoch = 75;
 inline constexpr std::int16_t kMemberIdRequired = 79;
 inline constexpr std::int16_t kFencedInstanceId = 82;
+inline constexpr std::int16_t kUnstableOffsetCommit = 88;
 inline constexpr std::int16_t kResourceNotFound = 91;
 inline constexpr std::int16_t kTransactionalIdNotFound = 105;
 inline constexpr std::int16_t kFencedMemberEpoch = 110;

@@ -3,6 +3,7 @@
 #include "core/codec/encoder.h"
 #include "core/exchange/topic_names.h"
 #include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_text.h"
@@ -158,7 +159,8 @@ std::optional<Result<SendResult>> RecordingReplay::wait(SendRequest request) {
 
 bool isRefusedByCoordinator(const ErrorSummary& errors) {
     return std::ranges::any_of(errors.findings, [](const ErrorFinding& error) {
-        return (error.path == "errorCode" || error.path.starts_with("topics[")) && isCoordinatorTrouble(error.code);
+        const bool isOfAll = error.path == "errorCode" || error.path.starts_with("topics[");
+        return (isOfAll && isCoordinatorTrouble(error.code)) || error.code == error_code::kUnstableOffsetCommit;
     });
 }
 

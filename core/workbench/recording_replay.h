@@ -100,6 +100,7 @@ private:
 
 // Whether a coordinator was not ready for a request, which then had no effect: it says so of the whole, or, for the
 // commits of one group, at each partition. Not so of one among several groups: the others may have had theirs.
+// Or it was asked for offsets whose transaction has ended, and whose marker has not reached it yet (KIP-447).
 bool isRefusedByCoordinator(const ErrorSummary& errors);
 
 }  // namespace brokerscope

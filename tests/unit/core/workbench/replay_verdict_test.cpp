@@ -22,6 +22,7 @@ TEST(ReplayVerdict, WhatACoordinatorRefusedHadNoEffectUnlessItIsOfSeveralGroups)
     constexpr std::int16_t kNotCoordinator = 16;
     EXPECT_TRUE(isRefused("errorCode", kNotCoordinator));
     EXPECT_TRUE(isRefused("topics[0].partitions[0].errorCode", kNotCoordinator));
+    EXPECT_TRUE(isRefused("groups[0].topics[0].partitions[0].errorCode", 88)) << "UNSTABLE_OFFSET_COMMIT";
     EXPECT_FALSE(isRefused("results[1].errorCode", kNotCoordinator));
     EXPECT_FALSE(isRefused("topics[0].partitions[0].errorCode", 3));
 }
