@@ -210,6 +210,17 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     traffic.openCapture(path("marked.bsrec"));
     press("Close");
     EXPECT_FALSE(traffic.sources().isCapture()) << "its marks were saved";
+    traffic.setFilterText({});
+    traffic.openCapture(path("marked.bsrec"));
+    ASSERT_TRUE(
+        waitUntil([&] { return !traffic.sources().isReading() && rows.waitingCount() == 0 && rows.rowCount() > 1; }));
+    rows.setNote(rows.index(0, 0), QStringLiteral("hidden by the filter"));
+    traffic.setFilterText(QStringLiteral("api:Produce"));
+    ASSERT_TRUE(waitUntil([&] { return rows.waitingCount() == 0 && rows.rowCount() == 1; }));
+    traffic.exportShown(ExchangeForm::Recording, path("part.bsrec"));
+    ASSERT_TRUE(waitUntil([&] { return traffic.messages().cause().contains(path("part.bsrec")); }));
+    press("Close");
+    EXPECT_TRUE(traffic.sources().isCapture()) << "that note is in no file";
 }
 
 TEST_F(KeptRequests, ASecretThatDamageHasLaidBareStaysOutOfTheHistory) {

@@ -233,6 +233,11 @@ void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
     }
 }
 
+bool TrafficModel::showsAllMarks() const {
+    return std::ranges::all_of(
+        m_marks.notes, [this](const auto& note) { return note.second.isEmpty() || indexOf(note.first).isValid(); });
+}
+
 void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
     if (const Row row = exchange(index)) {
         m_marks.isUnsaved = true;

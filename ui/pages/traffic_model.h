@@ -79,6 +79,7 @@ public:
     std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, oldest first
     std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
     bool hasUnsavedMarks() const { return m_marks.isUnsaved; }                 // of the store that is shown
+    bool showsAllMarks() const;                                                // the filter hides no row with a note
     void setMarksSaved() { m_marks.isUnsaved = false; }
     QModelIndex indexOf(ExchangeId id) const;  // invalid where it is not shown
     std::uint64_t hiddenCount() const;         // kept and looked at, but not shown

@@ -110,7 +110,9 @@ void TrafficPage::askAboutMarks(const std::function<void()>& go) {
         go();
         return;
     }
-    m_messages->showMessage(StatusKind::Warning, tr("The pins and notes of %1 are in no file.").arg(m_sources->name()));
+    m_messages->showMessage(
+        StatusKind::Warning, tr("The pins and notes of %1 are in no file.").arg(m_sources->name()),
+        m_model->showsAllMarks() ? QString() : tr("What the list shows is saved: its filter hides some notes."));
     connect(m_messages->addAction(tr("Save as a recording…")), &QPushButton::clicked, this,
             [this] { askForExport(ExchangeForm::Recording); });
     connect(m_messages->addAction(tr("Drop them")), &QPushButton::clicked, this, go);
@@ -208,7 +210,7 @@ void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
     if (!isStarted) {
         m_messages->showMessage(StatusKind::Info, tr("Another file is being written."), tr("Wait for its end."));
     } else {
-        m_recorded = form == ExchangeForm::Recording ? m_sources->store() : nullptr;
+        m_recorded = form == ExchangeForm::Recording && m_model->showsAllMarks() ? m_sources->store() : nullptr;
     }
     m_withSecrets->setChecked(false);  // each time it is said anew
 }
