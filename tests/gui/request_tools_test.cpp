@@ -597,6 +597,7 @@ TEST_F(ToolsOfARequest, AConnectionThatIsLostWhileSendingLeavesTheDraft) {
     const auto sent = sendAndWait();
     ASSERT_TRUE(sent != nullptr && sent->failure);
     EXPECT_EQ(m_page.request().frame(), *sent->request);
+    EXPECT_TRUE(m_page.response().inspector().emptyPage().text().contains(u"The request is kept"));
     EXPECT_TRUE(m_page.draft().canUndo());
     const EmptyPage& said = m_page.response().inspector().emptyPage();
     EXPECT_TRUE(said.isVisible());

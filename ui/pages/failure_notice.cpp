@@ -15,13 +15,14 @@ struct Failures {
 
 }  // namespace
 
-void showFailure(EmptyPage& page, const Exchange& exchange) {
+void showFailure(EmptyPage& page, const Exchange& exchange, const QString& afterwards) {
     if (!exchange.failure) {
         page.clearProblem();
         return;
     }
     const QString line = logLine(exchange);
-    page.setProblem(StatusKind::Error, reasonText(exchange),
+    page.setProblem(StatusKind::Error,
+                    afterwards.isEmpty() ? reasonText(exchange) : reasonText(exchange) + u'\n' + afterwards,
                     line.isEmpty() ? QString() : Failures::tr("In the broker's log, look for"), line);
 }
 

@@ -47,7 +47,7 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     m_nextStep.clear();
     showNextStep();
     m_inspector->setEmptyText(tr("This request is never answered (acks=0)."));
-    showFailure(m_inspector->emptyPage(), exchange);
+    showFailure(m_inspector->emptyPage(), exchange, when.isEmpty() ? tr("The request is kept, above.") : QString());
     const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
     m_views->take(exchange, answer);
     m_inspector->setDocument(answer);
