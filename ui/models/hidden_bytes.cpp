@@ -41,9 +41,25 @@ public:
         }
     }
 
+    void add(std::uint64_t begin, std::uint64_t end) {
+        begin = std::max(begin, m_from);
+        end = std::min(end, m_to);
+        if (begin < end) {
+            m_found.push_back({m_buffer, begin, end - begin});
+        }
+    }
+
     std::vector<ByteSpan> take() {
         std::ranges::sort(m_found, {}, &ByteSpan::offset);
-        return std::move(m_found);
+        std::vector<ByteSpan> joined;
+        for (const ByteSpan& span : m_found) {
+            if (!joined.empty() && span.offset < joined.back().end()) {
+                joined.back().length = std::max(joined.back().end(), span.end()) - joined.back().offset;
+            } else {
+                joined.push_back(span);
+            }
+        }
+        return joined;
     }
 
 private:
@@ -55,14 +71,6 @@ private:
                 return;
             }
             visit(child);
-        }
-    }
-
-    void add(std::uint64_t begin, std::uint64_t end) {
-        begin = std::max(begin, m_from);
-        end = std::min(end, m_to);
-        if (begin < end) {
-            m_found.push_back({m_buffer, begin, end - begin});
         }
     }
 
@@ -80,6 +88,11 @@ std::vector<ByteSpan> hiddenBytes(const OpenDocument& document, BufferId buffer,
     for (const DocumentPart* part : document.parts()) {
         if (part->buffer == buffer && document.mayHide(*part)) {
             finder.visit(NodeRef::root(part->tree));
+        }
+    }
+    if (buffer == BufferId::Main && !document.showsSecrets()) {
+        for (const ByteSpan& span : document.alsoHidden()) {
+            finder.add(span.offset, span.end());  // a part of it may be read as a prefix
         }
     }
     return finder.take();

@@ -74,6 +74,7 @@ public:
     void showSecrets(bool shown);
     // Values of the message that have one of these bytes count as secrets too. Before it is shown.
     void hideAlso(std::vector<ByteSpan> spans) { m_alsoHidden = std::move(spans); }
+    const std::vector<ByteSpan>& alsoHidden() const { return m_alsoHidden; }
 
     LinkedSelection linkedTo(const NodeRef& node) const;  // empty for a node of another document
     NodeRef nodeOf(const LinkedSelection& selection) const;

@@ -370,6 +370,14 @@ TEST_F(SecretInRequestPane, staysMaskedWhereTheBytesNoLongerSayWhatItIs) {
     EXPECT_THAT(shownFrame(), HasSubstr("hunter22"));
 }
 
+TEST_F(SecretInRequestPane, staysMaskedWhereAPartOfItIsReadAsALength) {
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("SaslAuthenticateRequest").value()), 2);
+    model.setData(value("authBytes"), QByteArray("hunter2"));
+    pane.setEditingBytes(true);
+    pane.replaceByte(5, 3);
+    EXPECT_THAT(shownFrame(), HasSubstr("\x08*******"));
+}
+
 TEST_F(SecretInRequestPane, isHiddenAgainWithAnotherRequest) {
     model.showSecrets(true);
     model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("SaslAuthenticateRequest").value()), 2);
