@@ -26,8 +26,10 @@
 #include <QKeySequenceEdit>
 #include <QLabel>
 #include <QListView>
+#include <QListWidget>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -269,6 +271,37 @@ TEST_F(FrameOfTheWindow, AProfileHasAWindowAConnectionAndAHistoryOfItsOwn) {
     EXPECT_TRUE(second.windowTitle().startsWith(QLatin1String("staging")));
     second.connectTo(QStringLiteral("127.0.0.1:1"));
     EXPECT_EQ(second.windowTitle(), QStringLiteral("Brokerscope")) << "another address is not the profile's";
+}
+
+TEST_F(FrameOfTheWindow, DialogsUndoTheirLastChange) {
+    const auto undo = [](QDialog& dialog, QWidget& focused) {
+        dialog.activateWindow();
+        ASSERT_TRUE(waitUntil([&dialog] { return QApplication::activeWindow() == &dialog; }));
+        focused.setFocus();
+        QTest::keySequence(&focused, QKeySequence::Undo);
+    };
+    QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+    auto& shortcuts = *m_window.findChild<ShortcutsDialog*>();
+    QTest::keyClick(shortcuts.findChild<QKeySequenceEdit*>(), Qt::Key_3, Qt::ControlModifier);
+    const ChangedShortcuts changed = shortcuts.changed();
+    ASSERT_EQ(changed.size(), 2);
+    ASSERT_TRUE(clickLast(shortcuts, QStringLiteral("Restore Defaults")));
+    ASSERT_TRUE(shortcuts.changed().isEmpty());
+    undo(shortcuts, *shortcuts.findChild<QTableView*>());
+    EXPECT_EQ(shortcuts.changed(), changed);
+    shortcuts.reject();
+
+    const QString file = m_folder.filePath(QStringLiteral("profiles.json"));
+    ProfilesDialog profiles(file, QStringLiteral("127.0.0.1:9092"));
+    profiles.show();
+    QTest::keyClicks(profiles.findChild<QLineEdit*>(), QStringLiteral("staging"));
+    profiles.findChild<QCheckBox*>()->click();
+    ASSERT_TRUE(clickLast(profiles, QStringLiteral("Remove")));
+    auto& list = *profiles.findChild<QListWidget*>();
+    ASSERT_EQ(list.count(), 0);
+    undo(profiles, list);
+    ASSERT_TRUE(clickLast(profiles, QStringLiteral("Save")));
+    EXPECT_TRUE(loadProfile(file, QStringLiteral("staging")).value().readOnly);
 }
 
 }  // namespace

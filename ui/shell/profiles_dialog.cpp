@@ -36,6 +36,7 @@ ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
     , m_firstBootstrap(std::move(bootstrap))
     , m_messages(new MessageBar(this)) {
     setWindowTitle(tr("Profiles"));
+    m_messages->takeUndoKey();
     auto* layout = new QGridLayout(this);
     layout->setSpacing(Metrics::Margin);
     layout->addWidget(makeList(), 0, 0);
@@ -151,12 +152,29 @@ void ProfilesDialog::addNew() {
 }
 
 void ProfilesDialog::removeChosen() {
-    if (const int row = std::exchange(m_shown, -1); row >= 0) {
-        const QSignalBlocker blocker(m_list);
-        m_profiles.removeAt(row);
-        delete m_list->takeItem(row);
-        showProfile(m_list->currentRow());
+    takeFields();
+    const int row = std::exchange(m_shown, -1);
+    if (row < 0) {
+        return;
     }
+    const QSignalBlocker blocker(m_list);
+    const Profile removed = m_profiles.takeAt(row);
+    delete m_list->takeItem(row);
+    showProfile(m_list->currentRow());
+    m_messages->showMessage(StatusKind::Info, tr("“%1” is removed.").arg(removed.name),
+                            tr("That is for good once you save."));
+    connect(m_messages->addUndo(), &QPushButton::clicked, this, [this, row, removed] { restore(row, removed); });
+}
+
+void ProfilesDialog::restore(int row, const Profile& profile) {
+    m_messages->clear();
+    takeFields();
+    m_shown = -1;
+    const QSignalBlocker blocker(m_list);
+    m_profiles.insert(row, profile);
+    m_list->insertItem(row, new QListWidgetItem(tintIcon(profile.colour, palette()), profile.name));
+    m_list->setCurrentRow(row);
+    showProfile(row);
 }
 
 void ProfilesDialog::showProfile(int row) {

@@ -38,6 +38,7 @@ private:
     void add(const Profile& profile);
     void addNew();
     void removeChosen();
+    void restore(int row, const Profile& profile);
     void showProfile(int row);
     void takeFields();
     bool save();

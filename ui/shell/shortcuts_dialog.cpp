@@ -56,6 +56,7 @@ ShortcutsDialog::ShortcutsDialog(std::vector<Shortcut> shortcuts, QWidget* paren
     , m_rows(new TextTable({tr("Menu"), tr("Action"), tr("Keys")}, 0, 0, this))
     , m_messages(new MessageBar(this)) {
     setWindowTitle(tr("Shortcuts"));
+    m_messages->takeUndoKey();
     for (const Shortcut& shortcut : m_shortcuts) {
         m_rows->addTexts({shortcut.menu, shortcut.name, shortcut.keys.toString(QKeySequence::NativeText)});
     }
@@ -71,6 +72,8 @@ ShortcutsDialog::ShortcutsDialog(std::vector<Shortcut> shortcuts, QWidget* paren
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons->button(QDialogButtonBox::RestoreDefaults), &QPushButton::clicked, this, [this] {
+        m_messages->showMessage(StatusKind::Info, tr("All actions have their usual keys."));
+        offerUndo(m_shortcuts);
         for (int row = 0; row < m_rows->rowCount(); ++row) {
             setKeys(row, m_shortcuts[static_cast<std::size_t>(row)].usual);
         }
@@ -124,6 +127,7 @@ void ShortcutsDialog::setKeys(int row, const QKeySequence& keys) {
 void ShortcutsDialog::assign(const QKeySequence& keys) {
     const int chosen = m_table->currentIndex().row();
     const bool isUsual = keys == m_shortcuts[static_cast<std::size_t>(chosen)].usual;
+    const std::vector<Shortcut> before = m_shortcuts;
     QStringList others;
     for (int row = 0; row < m_rows->rowCount() && !keys.isEmpty(); ++row) {
         const Shortcut& other = m_shortcuts[static_cast<std::size_t>(row)];
@@ -133,13 +137,25 @@ void ShortcutsDialog::assign(const QKeySequence& keys) {
             setKeys(row, {});
         }
     }
-    m_messages->clear();
-    if (!others.isEmpty()) {
+    if (others.isEmpty()) {
+        m_messages->showMessage(StatusKind::Info,
+                                tr("The keys of “%1” are changed.").arg(before[static_cast<std::size_t>(chosen)].name));
+    } else {
         const QString said = others.size() == 1 ? tr("“%1” had these keys, and has none now.")
                                                 : tr("“%1” had these keys, and have none now.");
         m_messages->showMessage(StatusKind::Warning, said.arg(others.join(tr("” and “"))));
     }
+    offerUndo(before);
     setKeys(chosen, keys);
+}
+
+void ShortcutsDialog::offerUndo(const std::vector<Shortcut>& before) {
+    connect(m_messages->addUndo(), &QPushButton::clicked, this, [this, before] {
+        m_messages->clear();
+        for (int row = 0; row < m_rows->rowCount(); ++row) {
+            setKeys(row, before[static_cast<std::size_t>(row)].keys);
+        }
+    });
 }
 
 ChangedShortcuts ShortcutsDialog::changed() const {

@@ -26,6 +26,7 @@ private:
     QWidget* makeFilter();
     QLayout* makeEditor();
     void assign(const QKeySequence& keys);  // to the chosen action
+    void offerUndo(const std::vector<Shortcut>& before);
     void setKeys(int row, const QKeySequence& keys);
 
     std::vector<Shortcut> m_shortcuts;  // by row

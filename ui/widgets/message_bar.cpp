@@ -10,6 +10,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QResizeEvent>
+#include <QShortcut>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -92,6 +93,10 @@ QPushButton* MessageBar::addAction(const QString& text) {
 QPushButton* MessageBar::addUndo() {
     m_undo = addAction(tr("Undo"));
     return m_undo;
+}
+
+void MessageBar::takeUndoKey() {
+    new QShortcut(QKeySequence::Undo, parentWidget(), this, [this] { undoAround(parentWidget()); });
 }
 
 bool MessageBar::undoAround(const QWidget* widget) {
