@@ -245,8 +245,10 @@ void SourceViews::checkState(const GroupEvent& event, const std::string& word) {
     const Said& told = group.stateTold;
     const bool isLog = event.evidence.source == EventSource::Offsets && !m_state.isClassic();
     const bool isGapless = isLog || event.evidence.source == EventSource::Exchange;
+    // Records of one millisecond have an order; what several connections had in it has none.
+    const bool isLater = isLog ? event.earliestMs >= told.timeMs : event.earliestMs > told.timeMs;
     if (!isGapless || !isSameSource(told.evidence, event.evidence) || told.certainty != Certainty::Observed ||
-        told.timeMs < 0 || event.earliestMs < told.timeMs || group.open.lastJoinMs >= told.timeMs ||
+        told.timeMs < 0 || !isLater || group.open.lastJoinMs >= told.timeMs ||
         mayFollow(group.type, group.now.state, word)) {
         return;
     }

@@ -68,6 +68,7 @@ TEST(GroupInvariants, StateTransition) {
     EXPECT_EQ(rules(syncedInARebalance(2'400)), (Rules{"stateTransition"}));
     // Sent before: the answer may be of before.
     EXPECT_EQ(rules(syncedInARebalance(1'990)), Rules());
+    EXPECT_EQ(rules(syncedInARebalance(2'000)), Rules());
     // With the JoinGroup in between.
     GroupStory whole(GroupType::Classic, EventSource::Exchange);
     const auto state = [&](std::int64_t ms, std::string word, std::int32_t generation) -> GroupStory& {
