@@ -58,13 +58,6 @@ GroupStatus statusIn(const FollowedGroup& group, std::string_view state) {
     return status;
 }
 
-void putIdentity(MemberStatus& status, const NodeRef& structure, const FollowedGroup& group) {
-    status.instanceId = textField(structure, "groupInstanceId");
-    if (group.type == GroupType::Consumer) {
-        status.isClassic = true;
-    }
-}
-
 void sayToldToRejoin(const GroupExchange& exchange, const FollowedGroup& group, const std::string& id,
                      EventList& events) {
     events.at(exchange.endMs());
@@ -87,7 +80,7 @@ void saySeen(const GroupExchange& exchange, FollowedGroup& group, const std::str
     status.memberId = id;
     status.clientId = exchange.clientId;
     status.epoch = generation >= 0 ? generation : -1;
-    putIdentity(status, exchange.request, group);
+    status.instanceId = textField(exchange.request, "groupInstanceId");
     events.at(exchange.sentMs);
     events.say(std::move(status));
 }
@@ -194,7 +187,7 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
     status.memberId = id;
     status.clientId = exchange.clientId;
     status.sessionTimeoutMs = static_cast<std::int32_t>(integerField(exchange.request, "sessionTimeoutMs", -1));
-    putIdentity(status, exchange.request, group);
+    status.instanceId = textField(exchange.request, "groupInstanceId");
     const auto protocols = elementsField(exchange.request, "protocols");
     if (!protocols.empty()) {
         const MemberSubscription said =
@@ -262,7 +255,7 @@ void ClassicSteps::sayListed(const GroupExchange& exchange, FollowedGroup& group
         MemberStatus status;
         status.memberId = idIn(entry);
         status.epoch = group.generation;
-        putIdentity(status, entry, group);
+        status.instanceId = textField(entry, "groupInstanceId");
         const MemberSubscription said =
             m_data.subscription(group.protocolType, group.assignor, contentOf(entry, "metadata"));
         MemberAssignment unsaid;

@@ -219,9 +219,10 @@ bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
     evidence.feed = m_followed->feed;
     evidence.exchange = exchange.id;
     EventList list(events, evidence);
-    list.of(*id, group->type);
+    const ClassicStep step = classicStepOf(opened.apiKey);
+    list.of(*id, group->type, step != nullptr);
     sayWatchedAgain(opened, *group, list);
-    if (const ClassicStep step = classicStepOf(opened.apiKey)) {
+    if (step != nullptr) {
         (m_followed->classic.*step)(opened, *group, list);
     } else if (HeartbeatSteps::heartbeatType(opened.apiKey) != GroupType::Unknown) {
         m_followed->heartbeats.take(opened, *group, list);

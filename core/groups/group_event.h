@@ -102,6 +102,9 @@ struct GroupEvent {
     std::int64_t earliestMs = 0;  // the earliest: of polling, when the answer before was received; else timeMs
     GroupSaying said;
     std::int64_t clockBehindMs = 0;  // of a record: what was added to its own times (RecordClocks)
+    // Said by JoinGroup, SyncGroup, Heartbeat or LeaveGroup, which members of consumer groups may use too (KIP-848).
+    // `type` is then what the exchanges that were answered before tell, and one that still waits may tell better.
+    bool isOfClassicApi = false;
 };
 
 // The order in which a timeline takes events: by time, then by source, then by evidence. Total; equal means the same

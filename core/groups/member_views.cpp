@@ -177,7 +177,9 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
     if (status.rackId.has_value()) {
         cell.now.rackId = status.rackId;
     }
-    if (status.isClassic.has_value()) {
+    if (event.evidence.source == EventSource::Exchange) {
+        cell.now.isClassic = event.isOfClassicApi;
+    } else if (status.isClassic.has_value()) {
         cell.now.isClassic = status.isClassic;
     }
     if (status.sessionTimeoutMs >= 0) {
@@ -343,6 +345,8 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
         m_state.group.isRecounted = true;
     } else if (m_state.isClassic()) {
         takeClassicStep(event, step, index);
+    } else if (step.kind == MemberStepKind::ToldToRejoin) {
+        departMissed(event, index);
     } else if (isJoin && cell.arrivedMs < event.timeMs) {
         cell.now.epoch = -1;  // its epochs begin anew
     } else if (isJoin || step.kind == MemberStepKind::JoinAnswered) {

@@ -59,6 +59,10 @@ void RebalanceTracker::begin(const Said& said) {
     group.open = OpenRebalance();
     group.open.isOpen = true;
     group.open.above = group.isMigrating ? group.now.epoch : group.roundEpoch;
+    // A join that is answered in the moment in which it is sent has the epoch of this very rebalance.
+    if (group.isMigrating && group.typeTold.evidence.source == EventSource::Exchange && !m_state.isClassic()) {
+        group.open.above = -1;
+    }
     if (foldIntoLast()) {
         return;
     }

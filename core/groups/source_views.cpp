@@ -83,6 +83,23 @@ bool SourceViews::isLoaded(const GroupEvent& event) const {
     return isFirstLook(event) && (!m_state.isClassic() || m_state.group.now.epoch > kFirstGeneration);
 }
 
+// Exchanges overlap, and a request that is refused changes nothing: of a group whose type is known, a request tells
+// another only where its member comes in by it. A group becomes classic when no member of another protocol is left,
+// and the classic ones join again.
+GroupType SourceViews::typeOnWire(const GroupEvent& event) const {
+    const GroupType known = m_state.group.type;
+    const auto* step = std::get_if<MemberStep>(&event.said);
+    const bool isJoin = step != nullptr && step->kind == MemberStepKind::JoinSent;
+    if (!event.isOfClassicApi) {
+        return isJoin || std::holds_alternative<MemberStatus>(event.said) ? event.type : known;
+    }
+    if (known == GroupType::Classic || !(isJoin || (step != nullptr && step->kind == MemberStepKind::ToldToRejoin))) {
+        return known;
+    }
+    const auto isOfOtherProtocol = [this](MemberIndex index) { return m_state.member(index).now.isClassic == false; };
+    return std::ranges::any_of(m_state.present, isOfOtherProtocol) ? known : GroupType::Classic;
+}
+
 bool SourceViews::takeType(const GroupEvent& event) {
     GroupCell& group = m_state.group;
     if (event.type == GroupType::Unknown) {
@@ -93,18 +110,26 @@ bool SourceViews::takeType(const GroupEvent& event) {
         group.typeTold = saidBy(event);
         return true;
     }
-    if (event.type == group.type) {
+    const bool isOfWire = event.evidence.source == EventSource::Exchange;
+    const GroupType type = isOfWire ? typeOnWire(event) : event.type;
+    if (type == group.type) {
         return true;
     }
     if (isOlderView(event, group.typeTold)) {
         return false;
     }
+    // The classic members of a consumer group were heard before the others, which did not join either.
+    if (isOfWire && group.typeTold.evidence.source == EventSource::Exchange && m_state.isClassic() && isLoaded(event)) {
+        group.type = type;
+        group.isRecounted = true;
+        return true;
+    }
     hint(event, GroupReason::Migration, MemberIndex::None,
-         fmt::format("{} to {}", groupTypeName(group.type), groupTypeName(event.type)));
+         fmt::format("{} to {}", groupTypeName(group.type), groupTypeName(type)));
     if (group.typeTold.timeMs < event.timeMs) {
         m_tracker.interrupt();
     }
-    group.type = event.type;
+    group.type = type;
     group.typeTold = saidBy(event);
     group.isMigrating = true;
     forgetEpochs();
@@ -318,9 +343,11 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
         return;
     }
     noteCauses(event, status);
+    // A consumer group that has classic members goes on in its own states, and has no mode.
+    const bool isInOwnWords = !event.isOfClassicApi || m_state.isClassic();
     if (!isOlder || group.now.epoch < status.epoch) {
         takeEpochs(event, status);
-        if (const std::string word = stateOfAll(status); !word.empty()) {
+        if (const std::string word = stateOfAll(status); isInOwnWords && !word.empty()) {
             checkState(event, word);
             noteJump(event, word);
             group.now.state = word;
@@ -335,7 +362,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
     };
     take(group.now.protocolType, status.protocolType);
     take(group.now.assignor, status.assignor);
-    take(group.now.mode, status.mode);
+    take(group.now.mode, isInOwnWords ? status.mode : std::string());
     take(group.now.leader, status.leader);
     if (status.rebalanceTimeoutMs >= 0) {
         group.now.rebalanceTimeoutMs = status.rebalanceTimeoutMs;

@@ -38,7 +38,9 @@ constexpr std::int64_t kMuchLonger = 3;
 void TriggerFinder::hint(TriggerHint hint) {
     auto& hints = m_state.group.hints;
     if (hints.size() < kMostHints) {
-        hints.push_back(std::move(hint));
+        // Who came or went in the same moment is why the group migrates; that it does is why all members are concerned.
+        const auto place = hint.reason == GroupReason::Migration ? hints.begin() : hints.end();
+        hints.insert(place, std::move(hint));
     }
 }
 

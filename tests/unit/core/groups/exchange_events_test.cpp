@@ -359,9 +359,11 @@ TEST(ExchangeEvents, ClassicMembersOfAConsumerGroup) {
     const auto said = wire.take(exchangeOf("Heartbeat", 4, R"({"groupId":"g","generationId":2,"memberId":"c-1"})",
                                            R"({"errorCode":27})", 2000, 2001));
     // No state of a classic group.
-    EXPECT_THAT(said, ElementsAre("2000 member c-1 client=c classic=yes epoch=2", "2000 step c-1 Heartbeat epoch=2",
+    EXPECT_THAT(said, ElementsAre("2000 member c-1 client=c epoch=2", "2000 step c-1 Heartbeat epoch=2",
                                   "2001 step c-1 ToldToRejoin"));
     EXPECT_EQ(wire.all.back().type, GroupType::Consumer);
+    EXPECT_FALSE(wire.all.front().isOfClassicApi);
+    EXPECT_TRUE(wire.all.back().isOfClassicApi);
 }
 
 TEST(ExchangeEvents, BlindUntilTheGroupIsSpokenOfAgain) {

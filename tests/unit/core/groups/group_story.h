@@ -61,6 +61,7 @@ public:
         GroupEvent event;
         event.group = "g";
         event.type = m_type;
+        event.isOfClassicApi = m_source == EventSource::Exchange && m_type == GroupType::Classic;
         event.timeMs = m_timeMs;
         event.earliestMs = m_earliestMs;
         event.evidence.source = m_source;
