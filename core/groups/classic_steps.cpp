@@ -53,8 +53,7 @@ GroupReason reasonOf(std::string_view words) {
 GroupStatus statusIn(const FollowedGroup& group, std::string_view state) {
     GroupStatus status;
     status.epoch = group.generation;
-    // A consumer group that has classic members goes on in its own states.
-    status.state = group.type == GroupType::Classic ? std::string(state) : std::string();
+    status.state = state;
     return status;
 }
 
@@ -62,11 +61,9 @@ void sayToldToRejoin(const GroupExchange& exchange, const FollowedGroup& group, 
                      EventList& events) {
     events.at(exchange.endMs());
     events.say(stepOf(id, MemberStepKind::ToldToRejoin, group.generation, exchange));
-    if (group.type == GroupType::Classic) {
-        GroupStatus status;
-        status.state = kPreparing;
-        events.say(std::move(status));
-    }
+    GroupStatus status;
+    status.state = kPreparing;
+    events.say(std::move(status));
 }
 
 // A member that is seen the first time, or at another generation.
@@ -205,9 +202,6 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
 }
 
 void ClassicSteps::sayMode(const GroupExchange& exchange, FollowedGroup& group, EventList& events) const {
-    if (group.type != GroupType::Classic) {
-        return;
-    }
     std::vector<std::vector<std::string>> lists;
     for (const auto& [id, member] : group.members) {
         lists.push_back(member.assignors);

@@ -10,7 +10,7 @@ namespace brokerscope {
 //
 //   states     an answer that carries a higher generation is given in CompletingRebalance, a SyncGroup that is answered
 //              in Stable, error 27 in PreparingRebalance; other answers tell none. A consumer group that has classic
-//              members has states of its own: none is told then
+//              members has states of its own: who takes the events passes over these then
 //   ownership  an eager member gives up everything before it joins; a cooperative one names what it keeps. The
 //              assignment is owned when SyncGroup is answered; members whose own requests are not seen have theirs by
 //              the leader's

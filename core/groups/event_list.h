@@ -18,11 +18,11 @@ public:
         m_next.evidence = std::move(evidence);
     }
 
-    void of(std::string_view group, GroupType type, bool isOfClassicApi = false) {
+    void of(std::string_view group, GroupType type) {
         m_next.group = group;
         m_next.type = type;
-        m_next.isOfClassicApi = isOfClassicApi;
     }
+    void setOfClassicApi(bool isOfClassicApi) { m_next.isOfClassicApi = isOfClassicApi; }
     // ms since 1970. `earliestMs`: since when it may have been so.
     void at(std::int64_t timeMs, std::int64_t earliestMs) {
         m_next.timeMs = timeMs;

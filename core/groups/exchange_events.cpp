@@ -214,13 +214,17 @@ bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
         return true;
     }
     group->type = m_followed->typeOf(opened.apiKey, *id, *group);
+    if (group->type != GroupType::Classic) {
+        group->mode.clear();  // to be said again: the next join may be the first after a downgrade
+    }
     EventEvidence evidence;
     evidence.source = EventSource::Exchange;
     evidence.feed = m_followed->feed;
     evidence.exchange = exchange.id;
     EventList list(events, evidence);
     const ClassicStep step = classicStepOf(opened.apiKey);
-    list.of(*id, group->type, step != nullptr);
+    list.of(*id, group->type);
+    list.setOfClassicApi(step != nullptr);
     sayWatchedAgain(opened, *group, list);
     if (step != nullptr) {
         (m_followed->classic.*step)(opened, *group, list);

@@ -15,7 +15,8 @@ public:
         if (status.isOfRecordedMembers && status.state == "Empty" && m_row.members > 1) {
             return;  // others are known to be in it
         }
-        m_row.state = status.state.empty() ? m_row.state : status.state;
+        const bool isInOwnWords = !m_event.isOfClassicApi || m_row.type == GroupType::Classic;
+        m_row.state = isInOwnWords && !status.state.empty() ? status.state : m_row.state;
         m_row.protocolType = status.protocolType.empty() ? m_row.protocolType : status.protocolType;
         m_row.members = status.state == "Empty" ? 0 : m_row.members;
         seen();

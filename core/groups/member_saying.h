@@ -23,7 +23,7 @@ struct MemberStatus {
     std::string clientId;
     std::string host;
     std::optional<std::string> rackId;
-    std::optional<bool> isClassic;  // in a consumer group
+    std::optional<bool> isClassic;  // it uses the classic protocol, as members of consumer groups may
     SharedNames topics;
     std::optional<std::string> regularExpression;  // "": none; what it resolves to is in the group's events
     std::string assignor;

@@ -84,8 +84,8 @@ bool SourceViews::isLoaded(const GroupEvent& event) const {
 }
 
 // Exchanges overlap, and a request that is refused changes nothing: of a group whose type is known, a request tells
-// another only where its member comes in by it. A group becomes classic when no member of another protocol is left,
-// and the classic ones join again.
+// another only where its member comes in by it. A group is classic for certain when its leader is told the members.
+// Where nobody else looks, it is taken to be once classic members join again and no other is left.
 GroupType SourceViews::typeOnWire(const GroupEvent& event) const {
     const GroupType known = m_state.group.type;
     const auto* step = std::get_if<MemberStep>(&event.said);
@@ -93,11 +93,23 @@ GroupType SourceViews::typeOnWire(const GroupEvent& event) const {
     if (!event.isOfClassicApi) {
         return isJoin || std::holds_alternative<MemberStatus>(event.said) ? event.type : known;
     }
-    if (known == GroupType::Classic || !(isJoin || (step != nullptr && step->kind == MemberStepKind::ToldToRejoin))) {
-        return known;
+    if (known == GroupType::Classic || std::holds_alternative<MemberRoster>(event.said)) {
+        return GroupType::Classic;
     }
+    const bool isRejoin = isJoin || (step != nullptr && step->kind == MemberStepKind::ToldToRejoin);
     const auto isOfOtherProtocol = [this](MemberIndex index) { return m_state.member(index).now.isClassic == false; };
-    return std::ranges::any_of(m_state.present, isOfOtherProtocol) ? known : GroupType::Classic;
+    const bool isDowngrade = isRejoin && isOnlyEye(numberOf(EventSource::Exchange)) &&
+                             std::ranges::none_of(m_state.present, isOfOtherProtocol);
+    return isDowngrade ? GroupType::Classic : known;
+}
+
+// The group was taken to be classic only because its classic members were the first to be heard.
+bool SourceViews::wasMixedAllAlong(const GroupEvent& event) const {
+    const GroupCell& group = m_state.group;
+    const bool isOfWireAlone =
+        event.evidence.source == EventSource::Exchange && isOnlyEye(numberOf(EventSource::Exchange));
+    return isOfWireAlone && m_state.isClassic() && group.listedMs < 0 && event.type == GroupType::Consumer &&
+           isLoaded(event);
 }
 
 bool SourceViews::takeType(const GroupEvent& event) {
@@ -110,18 +122,18 @@ bool SourceViews::takeType(const GroupEvent& event) {
         group.typeTold = saidBy(event);
         return true;
     }
-    const bool isOfWire = event.evidence.source == EventSource::Exchange;
-    const GroupType type = isOfWire ? typeOnWire(event) : event.type;
+    const GroupType type = event.evidence.source == EventSource::Exchange ? typeOnWire(event) : event.type;
     if (type == group.type) {
         return true;
     }
     if (isOlderView(event, group.typeTold)) {
         return false;
     }
-    // The classic members of a consumer group were heard before the others, which did not join either.
-    if (isOfWire && group.typeTold.evidence.source == EventSource::Exchange && m_state.isClassic() && isLoaded(event)) {
+    if (wasMixedAllAlong(event)) {
+        m_tracker.interrupt();
+        forgetEpochs();
         group.type = type;
-        group.isRecounted = true;
+        group.isEpochKnown = false;
         return true;
     }
     hint(event, GroupReason::Migration, MemberIndex::None,

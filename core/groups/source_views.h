@@ -41,6 +41,7 @@ private:
     bool isLoaded(const GroupEvent& event) const;
     bool takeType(const GroupEvent& event);
     GroupType typeOnWire(const GroupEvent& event) const;
+    bool wasMixedAllAlong(const GroupEvent& event) const;
     void forgetEpochs();
     bool isEpochUsed(const GroupEvent& event, const GroupStatus& status);
     std::string stateOfAll(const GroupStatus& status) const;

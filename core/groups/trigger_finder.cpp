@@ -38,7 +38,7 @@ constexpr std::int64_t kMuchLonger = 3;
 void TriggerFinder::hint(TriggerHint hint) {
     auto& hints = m_state.group.hints;
     if (hints.size() < kMostHints) {
-        // Who came or went in the same moment is why the group migrates; that it does is why all members are concerned.
+        // A migration is named before the join or leave of the same moment that brought it about.
         const auto place = hint.reason == GroupReason::Migration ? hints.begin() : hints.end();
         hints.insert(place, std::move(hint));
     }

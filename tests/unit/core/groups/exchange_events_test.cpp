@@ -1,6 +1,7 @@
 #include "core/groups/exchange_events.h"
 
 #include "core/exchange/topic_names.h"
+#include "core/groups/group_rows.h"
 #include "tests/support/group_event_words.h"
 #include "tests/support/group_exchanges.h"
 
@@ -358,9 +359,12 @@ TEST(ExchangeEvents, ClassicMembersOfAConsumerGroup) {
                          R"({"memberId":"m","memberEpoch":2})", 1000, 1001));
     const auto said = wire.take(exchangeOf("Heartbeat", 4, R"({"groupId":"g","generationId":2,"memberId":"c-1"})",
                                            R"({"errorCode":27})", 2000, 2001));
-    // No state of a classic group.
     EXPECT_THAT(said, ElementsAre("2000 member c-1 client=c epoch=2", "2000 step c-1 Heartbeat epoch=2",
-                                  "2001 step c-1 ToldToRejoin"));
+                                  "2001 step c-1 ToldToRejoin", "2001 group state=PreparingRebalance"));
+    // Which is no state of this group.
+    GroupRows rows;
+    rows.take(wire.all);
+    EXPECT_EQ(rows.rows().at("g").state, "");
     EXPECT_EQ(wire.all.back().type, GroupType::Consumer);
     EXPECT_FALSE(wire.all.front().isOfClassicApi);
     EXPECT_TRUE(wire.all.back().isOfClassicApi);

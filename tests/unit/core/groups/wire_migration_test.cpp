@@ -28,13 +28,15 @@ public:
         add("Heartbeat", 4, fmt::format(R"("memberId":"a","generationId":{})", generation),
             fmt::format(R"("errorCode":{})", errorCode), sentMs, answeredMs);
     }
-    // Takes 6 ms.
-    void aJoins(int generation, std::string_view assignment, std::int64_t sentMs) {
+    // Takes 6 ms. `listed`: the members that a leader is told, as JSON.
+    void aJoins(int generation, std::string_view assignment, std::int64_t sentMs, std::string_view listed = {}) {
         add("JoinGroup", 9,
             fmt::format(R"("memberId":"a","sessionTimeoutMs":45000,"protocolType":"consumer",)"
                         R"("protocols":[{{"name":"range","metadata":"{}"}}])",
                         kWantsT),
-            fmt::format(R"("memberId":"a","generationId":{},"protocolName":"range")", generation), sentMs, sentMs + 2);
+            fmt::format(R"("memberId":"a","generationId":{},"protocolName":"range","members":[{}])", generation,
+                        listed),
+            sentMs, sentMs + 2);
         add("SyncGroup", 5, fmt::format(R"("memberId":"a","generationId":{})", generation),
             fmt::format(R"("assignment":"{}")", assignment), sentMs + 4, sentMs + 6);
     }
@@ -63,13 +65,14 @@ public:
         aBeats(2, 0, 2'500, 2'501);
     }
 
-    GroupTimeline timeline() {
+    GroupTimeline timeline(const std::vector<GroupEvent>& ofOtherSources = {}) {
         const NestedOpener opener(SchemaRegistry::embedded());
         const auto names = std::make_shared<TopicNames>();
         names->learn(Uuid::fromString(testing::kOrders).value(), "t");
         ExchangeEvents wire(SchemaRegistry::embedded(), opener, names, {}, {});
         std::ranges::stable_sort(m_exchanges, {}, [](const Exchange& one) { return one.times.lastByteNs; });
         GroupTimeline timeline("g");
+        timeline.append(ofOtherSources);
         for (const Exchange& exchange : m_exchanges) {
             std::vector<GroupEvent> events;
             wire.take(exchange, events);
@@ -116,6 +119,10 @@ TEST(WireMigration, AnUpgradeIsOneRebalanceWheneverTheJoinIsAnswered) {
         const GroupTimeline timeline = talk.timeline();
         EXPECT_THAT(rebalancesOf(timeline, 2'000), ElementsAre("consumer migration 2000-2201 t-2:a>b")) << answeredMs;
         EXPECT_EQ(timeline.lanes().states.back().state, "Stable") << answeredMs;
+        const auto isClassicState = [](const auto& interval) {
+            return interval.span.fromMs >= 2'000 && isClassicRebalancing(interval.state);
+        };
+        EXPECT_TRUE(std::ranges::none_of(timeline.lanes().states, isClassicState)) << answeredMs;
         EXPECT_THAT(timeline.violations(), IsEmpty()) << answeredMs;
     }
 }
@@ -134,6 +141,7 @@ TEST(WireMigration, ADowngradeIsToldWheneverTheLeaveIsAnswered) {
                     ElementsAre("consumer left 3000-3030 t-2:b>-", "classic migration 3030-3046 t-2:b>a"))
             << answeredMs;
         EXPECT_EQ(timeline.type(), GroupType::Classic) << answeredMs;
+        EXPECT_EQ(timeline.rebalances().back().mode, "eager") << answeredMs;
     }
 }
 
@@ -159,6 +167,29 @@ TEST(WireMigration, TheLastMemberOfTheNewProtocolMayFallSilent) {
     const GroupTimeline timeline = talk.timeline();
     EXPECT_THAT(rebalancesOf(timeline, 2'600),
                 ElementsAre("consumer sessionTimeout 48001-48010 t-2:b>-", "classic migration 48010-48016 t-2:b>a"));
+    EXPECT_EQ(timeline.rebalances().back().mode, "eager");
+}
+
+// b dies, and its coordinator has missed it before anything on the wire tells.
+TEST(WireMigration, ALeaderThatIsToldTheMembersIsOfAClassicGroup) {
+    Conversation talk;
+    talk.bSends(0, Conversation::given("0,1,2"), 1'000, 1'001);
+    talk.aJoins(1, kAllThree, 9'000, fmt::format(R"({{"memberId":"a","metadata":"{}"}})", kWantsT));
+    talk.aBeats(1, 0, 9'500, 9'501);
+    const GroupTimeline timeline = talk.timeline();
+    EXPECT_EQ(timeline.type(), GroupType::Classic);
+    EXPECT_EQ(timeline.lanes().states.back().state, "Stable");
+    EXPECT_THAT(rebalancesOf(timeline, 9'001), ElementsAre(::testing::StartsWith("classic migration 9002-9006")));
+}
+
+// As with group.consumer.migration.policy=upgrade.
+TEST(WireMigration, AGroupOfClassicMembersAloneIsWhatItsDescriptionSays) {
+    stories::GroupStory polled(GroupType::Consumer, EventSource::Describe);
+    polled.at(1'000).group("Stable", 2, 2).member(stories::has("a", 2, {})).roster({"a"});
+    Conversation talk;
+    talk.aBeats(2, 27, 2'000, 2'001);
+    talk.aJoins(3, kAllThree, 2'010);
+    EXPECT_EQ(talk.timeline(polled.events()).type(), GroupType::Consumer);
 }
 
 // As with group.consumer.migration.policy=disabled.
