@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 
 namespace brokerscope {
@@ -60,9 +61,9 @@ public:
 
     void checkStruct(const StructLayout& layout, const DraftStruct& value) {
         for (const FieldSpec& field : value.spec->fields) {
-            const std::size_t size = enter(field.jsonName);
+            m_steps.push_back({&field, std::nullopt});
             checkField(layout, value, field);
-            m_path.resize(size);
+            m_steps.pop_back();
         }
         checkTags(layout, value);
     }
@@ -89,15 +90,23 @@ public:
     std::vector<Diagnostic> take() { return std::move(m_found); }
 
 private:
-    std::size_t enter(std::string_view name) {
-        const std::size_t size = m_path.size();
-        m_path += size == 0 ? "" : ".";
-        m_path += name;
-        return size;
+    // On the way to what is checked. Put into words only for a problem: most values have none.
+    struct Step {
+        const FieldSpec* field = nullptr;
+        std::optional<std::size_t> element;
+    };
+
+    std::string path() const {
+        std::string path;
+        for (const Step& step : m_steps) {
+            path += (path.empty() ? "" : ".") + step.field->jsonName;
+            path += step.element ? '[' + std::to_string(*step.element) + ']' : "";
+        }
+        return path;
     }
 
     void report(Severity severity, MessageId id, std::vector<std::string> arguments) {
-        m_found.push_back({severity, id, std::move(arguments), {}, m_path});
+        m_found.push_back({severity, id, std::move(arguments), {}, path()});
     }
 
     static const FieldOverride* overrideOf(const DraftStruct& value, std::uint32_t index) {
@@ -154,11 +163,11 @@ private:
     }
 
     void checkAbsent(const FieldSpec& field, const DraftValue& content, const FieldOverride* told) {
-        const std::string version = std::to_string(m_layout.version);
         const bool isToldToBeWritten = told != nullptr && told->write;
         if (!isToldToBeWritten && !isDefault(field, content)) {
             report(field.ignorable ? Severity::Note : Severity::Error,
-                   field.ignorable ? MessageId::FieldDropped : MessageId::FieldNotInVersion, {field.jsonName, version});
+                   field.ignorable ? MessageId::FieldDropped : MessageId::FieldNotInVersion,
+                   {field.jsonName, std::to_string(m_layout.version)});
         }
     }
 
@@ -183,17 +192,16 @@ private:
             wrongType(field, "an array", content);
             return;
         }
-        const std::size_t size = m_path.size();
         for (std::size_t i = 0; i < (*array)->elements.size(); ++i) {
             const DraftValue& element = (*array)->elements[i];
-            m_path += '[' + std::to_string(i) + ']';
+            m_steps.back().element = i;
             if (std::holds_alternative<DraftNull>(element)) {
                 report(Severity::Error, MessageId::NullNotAllowed, {});
             } else if (!std::holds_alternative<std::monostate>(element)) {
                 checkOne(field, element);
             }
-            m_path.resize(size);
         }
+        m_steps.back().element.reset();
     }
 
     // A value that is neither null nor untouched.
@@ -289,7 +297,7 @@ private:
     }
 
     const MessageLayout& m_layout;
-    std::string m_path;
+    std::vector<Step> m_steps;
     std::uint64_t m_contentBytes = 0;
     std::vector<Diagnostic> m_found;
 };
