@@ -35,10 +35,13 @@ private:
 // The tree of what is being written.
 class TreeEncoder {
 public:
-    TreeEncoder()
-        : m_builder(Limits{}, kUsualRequestBytes, [this](const ValueTree& tree, const SparseArray& array) {
-            return isChunkRepeatable(m_out.written(), tree, array);
-        }) {}
+    explicit TreeEncoder(std::size_t keptNodes = 0)
+        : m_builder(Limits{}, kUsualRequestBytes,
+                    [this](const ValueTree& tree, const SparseArray& array) {
+                        return !takeRoomForChunk(tree.nodes.size() - array.node) &&
+                               isChunkRepeatable(m_out.written(), tree, array);
+                    })
+        , m_roomForNodes(keptNodes) {}
     TreeEncoder(const TreeEncoder&) = delete;
     TreeEncoder& operator=(const TreeEncoder&) = delete;
 
@@ -92,8 +95,15 @@ public:
     }
 
 private:
+    bool takeRoomForChunk(std::size_t nodes) {
+        const bool fits = nodes <= m_roomForNodes;
+        m_roomForNodes -= fits ? nodes : 0;
+        return fits;
+    }
+
     ByteWriter m_out;
     TreeBuilder m_builder;
+    std::size_t m_roomForNodes;
     std::vector<std::shared_ptr<const MessageLayout>> m_layouts;
     std::vector<std::shared_ptr<const MessageLayout>> m_forced;
     std::uint32_t m_trailing = 0;
@@ -121,8 +131,9 @@ ByteBuffer encodeBytes(const MessageLayout& layout, const ValueDraft& draft) {
 
 std::shared_ptr<const ValueTree> encodeFrame(std::shared_ptr<const MessageLayout> headerLayout,
                                              const ValueDraft& header, std::shared_ptr<const MessageLayout> bodyLayout,
-                                             const ValueDraft& body, std::optional<std::int32_t> sizeOverride) {
-    TreeEncoder encoder;
+                                             const ValueDraft& body, std::optional<std::int32_t> sizeOverride,
+                                             std::size_t keptNodes) {
+    TreeEncoder encoder(keptNodes);
     encoder.beginFrame();
     encoder.write(std::move(headerLayout), header);
     encoder.write(std::move(bodyLayout), body);

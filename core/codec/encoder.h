@@ -18,11 +18,14 @@ std::shared_ptr<const ValueTree> encodeMessage(std::shared_ptr<const MessageLayo
 // The bytes alone (no tree): the fast path.
 ByteBuffer encodeBytes(const MessageLayout& layout, const ValueDraft& draft);
 
-// Size prefix, header and body; `sizeOverride` replaces the prefix that was computed.
+// Size prefix, header and body; `sizeOverride` replaces the prefix that was computed. Of long arrays a tree keeps
+// only the chunks that their bytes would not give again, and decodes each to know. Up to `keptNodes` nodes it keeps
+// without that, which is for previews: it saves time, and costs their memory.
 std::shared_ptr<const ValueTree> encodeFrame(std::shared_ptr<const MessageLayout> headerLayout,
                                              const ValueDraft& header, std::shared_ptr<const MessageLayout> bodyLayout,
                                              const ValueDraft& body,
-                                             std::optional<std::int32_t> sizeOverride = std::nullopt);
+                                             std::optional<std::int32_t> sizeOverride = std::nullopt,
+                                             std::size_t keptNodes = 0);
 
 // What Kafka would refuse or drop: null where not allowed, value beyond the type, string longer than 32767, invalid
 // UTF-8, field that the version lacks (FieldNotInVersion when not ignorable, FieldDropped as a note when ignorable),

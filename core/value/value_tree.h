@@ -68,8 +68,8 @@ struct SparseArray {
     std::uint32_t node = 0;
     std::uint32_t count = 0;                  // elements that were read, fewer than the array's count after a failure
     std::vector<std::uint32_t> chunkOffsets;  // offset of element i * kStride
-    // Chunks whose bytes do not say what was written (overrides): nodes and sparse arrays as a chunk's tree has them.
-    // Ascending by chunk.
+    // Chunks whose bytes do not say what was written (overrides), or were not asked whether they do (previews): nodes
+    // and sparse arrays as a chunk's tree has them. Ascending by chunk.
     std::vector<std::pair<std::uint32_t, std::shared_ptr<const ValueTree>>> stored;
 };
 

@@ -7,6 +7,11 @@
 #include <iterator>
 
 namespace brokerscope {
+namespace {
+
+constexpr std::size_t kPreviewNodes = 100'000;  // 3 MB
+
+}  // namespace
 
 DraftDocument::DraftDocument(const SchemaRegistry& registry, ValueDraft header, ValueDraft body, int version)
     : m_registry(registry), m_header(std::move(header)), m_body(std::move(body)), m_version(version) {
@@ -114,7 +119,8 @@ int DraftDocument::layoutVersion(bool ofHeader) const {
 
 std::shared_ptr<const ValueTree> DraftDocument::preview() const {
     if (m_preview == nullptr && m_headerLayout != nullptr && m_bodyLayout != nullptr) {
-        m_preview = encodeFrame(m_headerLayout, filledHeader(), m_bodyLayout, writtenBody());
+        m_preview =
+            encodeFrame(m_headerLayout, filledHeader(), m_bodyLayout, writtenBody(), std::nullopt, kPreviewNodes);
     }
     return m_preview;
 }

@@ -122,6 +122,20 @@ TEST(SparseTree, BigArrayWithinAStoredElement) {
     EXPECT_EQ(jsonAt(tree, "items[63].name"), "\"i63\"");
 }
 
+TEST(SparseTree, APreviewKeepsAsManyNodesAsItIsToldAndSaysTheSame) {
+    ValueDraft draft = itemsDraft(1500, 1200);
+    itemOf(draft, 1499).overrides.emplace_back(0, FieldOverride{{}, 9, {}, false});
+    const ValueDraft header = ValueDraft::fromDefaults(lists()->spec);
+    const TreePtr lean = encodeFrame(lists(), header, lists(), draft);
+    const TreePtr preview = encodeFrame(lists(), header, lists(), draft, std::nullopt, 2'500);
+    ASSERT_EQ(preview->sparse.size(), 1U);
+    EXPECT_GT(preview->sparse[0].stored.size(), 3U);
+    EXPECT_LT(preview->sparse[0].stored.size(), 10U);
+    EXPECT_EQ(preview->sparse[0].stored.back().first, 1499U / SparseArray::kStride);
+    EXPECT_EQ(toJson(NodeRef::root(preview)), toJson(NodeRef::root(lean)));
+    EXPECT_TRUE(everyByteOnce(preview));
+}
+
 TEST(SparseTree, CountOnTheWireDecidesNothing) {
     for (const std::int64_t count : {std::int64_t{3}, std::int64_t{1'000'000'000}}) {
         ValueDraft draft = ValueDraft::fromDefaults(lists()->spec);
