@@ -200,7 +200,7 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         }
         contents.setLeft(contents.left() + 22);
     }
-    paintFieldContents(*painter, contents, option, cell);
+    paintFieldContents(*painter, contents, option, cell, m_texts);
     for (qsizetype i = 0; i < buttons.size(); ++i) {
         const bool isNull = buttons[i] == Button::Null && index.siblingAtColumn(0).data(IsNullRole).toBool();
         const bool strong = isNull || buttons[i] == Button::Add || buttons[i] == Button::Records || hovered;

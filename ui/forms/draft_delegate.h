@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/shaped_texts.h"
+
 #include <QStyledItemDelegate>
 
 namespace brokerscope {
@@ -30,11 +32,15 @@ public:
     void updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
                               const QModelIndex& index) const override;
 
+protected:
+    ShapedTexts& shapedTexts() const { return m_texts; }
+
 private:
     QList<Button> buttonsOf(const QModelIndex& index) const;
     QRect buttonRect(const QRect& cell, qsizetype position) const;
 
     QPersistentModelIndex m_hovered;
+    mutable ShapedTexts m_texts;
 };
 
 }  // namespace brokerscope

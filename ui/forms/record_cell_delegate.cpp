@@ -53,7 +53,7 @@ void RecordCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& op
         option.widget->style()->drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &box, painter, option.widget);
         contents.setLeft(contents.left() + kBoxRoom);
     }
-    paintFieldContents(*painter, contents, option, cell);
+    paintFieldContents(*painter, contents, option, cell, shapedTexts());
     // Rows are selected as a whole; what would be edited is one cell.
     if ((option.state & QStyle::State_HasFocus) != 0) {
         painter->setPen(Palette::of(option.palette).accent);

@@ -87,7 +87,7 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     }
     const FieldCell cell = cellOf(index, hovered);
     paintFieldGround(*painter, option, cell);
-    paintFieldContents(*painter, option.rect, option, cell);
+    paintFieldContents(*painter, option.rect, option, cell, m_texts);
 }
 
 QSize FieldDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/shaped_texts.h"
+
 #include <QPersistentModelIndex>
 #include <QStyledItemDelegate>
 
@@ -21,6 +23,7 @@ public:
 
 private:
     QPersistentModelIndex m_hovered;
+    mutable ShapedTexts m_texts;
 };
 
 }  // namespace brokerscope

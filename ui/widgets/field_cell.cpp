@@ -4,7 +4,7 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/badge.h"
-#include "ui/widgets/fitted_text.h"
+#include "ui/widgets/shaped_texts.h"
 
 #include <QPainter>
 #include <QStyleOptionViewItem>
@@ -68,28 +68,28 @@ QString lastWordsOfType(const QString& type, const QFontMetrics& metrics, int ro
 }
 
 // What is too long for a line, where a smaller font shows all of it.
-std::optional<FittedText> fittedWhole(const QRect& area, const QFont& font, int width, const FieldCell& cell) {
+std::optional<FittedText> fittedWhole(const QRect& area, const QFont& font, int width, const FieldCell& cell,
+                                      ShapedTexts& texts) {
     if (cell.monospace || cell.alignment != Qt::AlignLeft || width <= area.width() ||
         width > kMostFittedWidths * area.width()) {
         return std::nullopt;
     }
-    FittedText text = FittedText::in(area.size(), cell.text, font);
+    FittedText text = texts.fitted(area.size(), cell.text, font);
     return text.isCut() ? std::nullopt : std::optional(std::move(text));
 }
 
+QString elidedPart(const QString& part, const QFontMetrics& metrics, int room, bool isType) {
+    return metrics.elidedText(isType ? lastWordsOfType(part, metrics, room) : part,
+                              isType && !part.contains(u' ') ? Qt::ElideLeft : Qt::ElideRight, room);
+}
+
 // Draws the parts one after the other, as far as there is room; gives the first free x.
-int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFont& base, const FieldCell& cell) {
+int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFont& base, const FieldCell& cell,
+               ShapedTexts& texts) {
     QFont widest = base;
     widest.setBold(cell.bold || cell.isError);
-    const int width = QFontMetrics(widest).horizontalAdvance(cell.text);
-    // Most cells are such, and measuring their texts is most of what a frame costs.
-    if (width < area.width() && !cell.isError && !cell.text.contains(FieldCell::kPartSeparator)) {
-        painter.setFont(widest);
-        painter.setPen(partColour(palette, cell, 0));
-        painter.drawText(area, static_cast<int>(Qt::AlignVCenter | cell.alignment) | Qt::TextSingleLine, cell.text);
-        return area.left() + width + kPartGap;
-    }
-    if (const auto whole = fittedWhole(area, widest, width, cell)) {
+    const int width = texts.width(cell.text, widest);
+    if (const auto whole = fittedWhole(area, widest, width, cell, texts)) {
         painter.setPen(partColour(palette, cell, 0));
         whole->paint(painter, area, cell.text.indexOf(FieldCell::kPartSeparator), partColour(palette, cell, 1));
         return area.left() + whole->width() + kPartGap;
@@ -100,18 +100,16 @@ int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFon
         font.setBold(cell.bold || (cell.isError && i == 1));
         const QFontMetrics metrics(font);
         const bool isNumber = parts[i].toLongLong() != 0;  // half of one is another one
-        const int wanted = i + 1 < parts.size() && !isNumber ? metrics.horizontalAdvance(parts[i + 1]) + kPartGap : 0;
-        const int room = roomOfFieldPart(area.width(), metrics.horizontalAdvance(parts[i]), wanted);
-        if (i > 0 && room < kFewestLetters * metrics.averageCharWidth() && room < metrics.horizontalAdvance(parts[i])) {
+        const int wanted = i + 1 < parts.size() && !isNumber ? texts.width(parts[i + 1], font) + kPartGap : 0;
+        const int whole = texts.width(parts[i], font);
+        const int room = roomOfFieldPart(area.width(), whole, wanted);
+        if (i > 0 && room < kFewestLetters * metrics.averageCharWidth() && room < whole) {
             break;  // an ellipsis alone says nothing
         }
-        const QString shown =
-            metrics.elidedText(cell.isType ? lastWordsOfType(parts[i], metrics, room) : parts[i],
-                               cell.isType && !parts[i].contains(u' ') ? Qt::ElideLeft : Qt::ElideRight, room);
-        painter.setFont(font);
+        const QString shown = whole < room ? parts[i] : elidedPart(parts[i], metrics, room, cell.isType);
         painter.setPen(partColour(palette, cell, i));
-        painter.drawText(area, static_cast<int>(Qt::AlignVCenter | cell.alignment) | Qt::TextSingleLine, shown);
-        area.setLeft(area.left() + metrics.horizontalAdvance(shown) + kPartGap);
+        texts.paint(painter, area, cell.alignment, shown, font);
+        area.setLeft(area.left() + texts.width(shown, font) + kPartGap);
     }
     return area.left();
 }
@@ -130,8 +128,8 @@ void paintFieldGround(QPainter& painter, const QStyleOptionViewItem& option, con
     painter.drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
 }
 
-void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOptionViewItem& option,
-                        const FieldCell& cell) {
+void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOptionViewItem& option, const FieldCell& cell,
+                        ShapedTexts& texts) {
     const Palette& palette = Palette::of(option.palette);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -150,7 +148,7 @@ void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOption
         painter.drawRoundedRect(frame, Metrics::SmallRadius, Metrics::SmallRadius);
     }
     const int badgeRoom = cell.badge.isEmpty() ? 0 : QFontMetrics(smallFont()).horizontalAdvance(cell.badge) + 20;
-    const int end = paintParts(painter, rest.adjusted(0, 0, -badgeRoom, 0), palette, font, cell);
+    const int end = paintParts(painter, rest.adjusted(0, 0, -badgeRoom, 0), palette, font, cell, texts);
     if (!cell.badge.isEmpty()) {
         rest.setLeft(end);
         Badge::paint(painter, rest, cell.badge, cell.badgeKind, palette);

@@ -10,6 +10,8 @@ class QStyleOptionViewItem;
 
 namespace brokerscope {
 
+class ShapedTexts;
+
 // What one cell of a tree of fields shows; pure data. Text holds a value and what is known about it, joined by
 // `kPartSeparator`: the parts after the first are muted.
 struct FieldCell {
@@ -40,7 +42,7 @@ int roomOfFieldPart(int room, int wanted, int wantedByNext);
 // Ground and hairline of a whole cell, selection included.
 void paintFieldGround(QPainter& painter, const QStyleOptionViewItem& option, const FieldCell& cell);
 // Bar, text and badge within `area`.
-void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOptionViewItem& option,
-                        const FieldCell& cell);
+void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOptionViewItem& option, const FieldCell& cell,
+                        ShapedTexts& texts);
 
 }  // namespace brokerscope

@@ -1,10 +1,13 @@
 #pragma once
 
+#include "ui/widgets/shaped_texts.h"
+
 #include <QStyledItemDelegate>
 
 namespace brokerscope {
 
-// Paints the cells that say so as FittedText: names in rows that all have one height. GUI thread.
+// Paints cells of one line, in rows that all have one height. A text that is too long is a FittedText in the cells that
+// say so, and elided in the others. GUI thread.
 class FittingDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -13,6 +16,9 @@ public:
 
 protected:
     virtual bool isFitted(const QModelIndex& index) const = 0;
+
+private:
+    mutable ShapedTexts m_texts;
 };
 
 }  // namespace brokerscope
