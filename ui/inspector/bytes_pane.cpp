@@ -90,7 +90,7 @@ void BytesPane::setDocument(std::shared_ptr<OpenDocument> document) {
             m_explanation->showAgain();
         });
     }
-    showBuffer(BufferId::Main);
+    showBytesOf(BufferId::Main);
     showSelection(m_link.selection(), nullptr);
 }
 
@@ -100,6 +100,12 @@ std::shared_ptr<const ValueTree> BytesPane::tree() const {
 }
 
 void BytesPane::showBuffer(BufferId buffer) {
+    m_explanation->clearExplanation();
+    showBytesOf(buffer);
+}
+
+// The explanation is left to the caller, who may have a new one: laying it out takes longer than all of this.
+void BytesPane::showBytesOf(BufferId buffer) {
     m_buffer = buffer;
     m_framed = {};
     showCovered({});
@@ -112,7 +118,6 @@ void BytesPane::showBuffer(BufferId buffer) {
     m_bar->setHeading(heading());
     m_bar->setStatus(whole == nullptr ? QString() : countText(whole->bytes->size(), tr("byte"), tr("bytes")));
     m_bar->setFacts({});
-    m_explanation->clearExplanation();
     Q_EMIT bufferShown();
 }
 
@@ -262,7 +267,7 @@ void BytesPane::showSelection(const LinkedSelection& selection, const QObject* o
     // A buffer that somebody looks at stays until a field of another one is chosen.
     const BufferId buffer = m_document->partOf(node)->buffer;
     if (buffer != m_buffer) {
-        showBuffer(buffer);
+        showBytesOf(buffer);
     }
     frame(node, selection.node ? node.span() : selection.span);
 }

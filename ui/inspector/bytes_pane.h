@@ -69,6 +69,7 @@ Q_SIGNALS:
 private:
     void setUpHex();
     void showBuffer(BufferId buffer);
+    void showBytesOf(BufferId buffer);
     QString heading() const;
     void showLooks();
     NodeRef nodeAt(std::uint64_t offset) const;
