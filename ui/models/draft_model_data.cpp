@@ -359,7 +359,9 @@ QVariant DraftModel::nodeData(const DraftRow& row, int role) const {
         return tintOf(node);
     }
     if (role == RawValueRole) {
-        return m_state->texts.rawValue(node);
+        FieldTexts texts = m_state->texts;
+        texts.showSecrets(showsSecrets());
+        return texts.rawValue(node);
     }
     return static_cast<qulonglong>(role == OffsetRole ? node.span().offset : node.span().length);
 }
