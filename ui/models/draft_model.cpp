@@ -51,7 +51,7 @@ void DraftModel::setVersion(int version) {
     } else {
         beginResetModel();
         m_state->document->setVersion(version);
-        resetRows();
+        m_state->resetRows();
         endResetModel();
     }
     Q_EMIT versionChanged(version);
@@ -59,9 +59,9 @@ void DraftModel::setVersion(int version) {
 }
 
 // Undo steps are kept as they are: they are bound to the definition that they were made with.
-void DraftModel::resetRows() {
-    m_state->typedIn = nullptr;
-    m_state->rows = std::make_unique<DraftRows>(m_state->document->header(), m_state->document->body());
+void DraftModel::State::resetRows() {
+    typedIn = nullptr;
+    rows = std::make_unique<DraftRows>(document->header(), document->body());
 }
 
 int DraftModel::version() const {
@@ -201,6 +201,11 @@ QModelIndex DraftModel::parent(const QModelIndex& child) const {
 int DraftModel::rowCount(const QModelIndex& parent) const {
     DraftRow* row = rowOf(parent);
     return row == nullptr || parent.column() > 0 ? 0 : static_cast<int>(m_state->rows->childCount(*row));
+}
+
+bool DraftModel::hasChildren(const QModelIndex& parent) const {
+    DraftRow* row = rowOf(parent);
+    return row != nullptr && parent.column() <= 0 && m_state->rows->hasChildren(*row);
 }
 
 int DraftModel::columnCount(const QModelIndex& /*parent*/) const {

@@ -87,6 +87,7 @@ public:
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& child) const override;
     int rowCount(const QModelIndex& parent = {}) const override;
+    bool hasChildren(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
@@ -109,7 +110,6 @@ private:
     DraftRow* rowOf(const QModelIndex& index) const;
     QModelIndex indexOfRow(const DraftRow* row, int column = 0) const;
     NodeRef nodeOf(const DraftRow& row) const;
-    void resetRows();
 
     void remember(const DraftRow* typedIn = nullptr);
     void announce();

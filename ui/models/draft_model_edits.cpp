@@ -32,7 +32,9 @@ void DraftModel::announce() {
         Q_EMIT dataChanged(indexOfRow(row->children.front().get()),
                            indexOfRow(row->children.back().get(), TreeColumn::Count - 1));
         for (const auto& child : row->children) {
-            pending.push_back(child.get());
+            if (child->populated) {
+                pending.push_back(child.get());
+            }
         }
     }
     Q_EMIT draftChanged();
@@ -419,7 +421,7 @@ void DraftModel::restore(ValueDraft header, ValueDraft body, int version) {
     m_state->rows = nullptr;
     m_state->document->replace(std::move(header), std::move(body));
     m_state->document->setVersion(version);
-    resetRows();
+    m_state->resetRows();
     endResetModel();
     if (version != before) {
         Q_EMIT versionChanged(version);

@@ -25,6 +25,7 @@ struct DraftModel::State {
     Snapshot now(bool withVersion) const;
     // As the newest step to go back; the oldest ones give way where they are many, or hold much together.
     void keep(Snapshot step);
+    void resetRows();  // after the document got other drafts
 
     FieldTexts texts;
     EntityOffers offers;

@@ -74,6 +74,12 @@ std::vector<std::unique_ptr<DraftRow>>& DraftRows::childrenOf(DraftRow& row) {
     return row.children;
 }
 
+bool DraftRows::hasChildren(DraftRow& row) {
+    const bool willHave = !row.populated && row.kind == RowKind::Element && isStructure(row) && !isNull(row) &&
+                          !row.structure->fields.empty();
+    return willHave || childCount(row) > 0;
+}
+
 void DraftRows::populate(DraftRow& row) {
     if (row.kind == RowKind::Tags) {
         populateTags(row);

@@ -35,6 +35,8 @@ public:
     DraftRow& root() { return m_root; }
     std::vector<std::unique_ptr<DraftRow>>& childrenOf(DraftRow& row);
     std::size_t childCount(DraftRow& row) { return childrenOf(row).size(); }
+    // Does not make the fields of a structure: a view asks it of every element of an array.
+    bool hasChildren(DraftRow& row);
 
     // The stored value; null where a structure above it is untouched or null. For reading.
     const DraftValue* value(const DraftRow& row) const;

@@ -403,5 +403,22 @@ TEST_F(DraftModelTest, typingThatWasEndedIsAStepOfItsOwn) {
     EXPECT_EQ(text("groupId"), QStringLiteral("a"));
 }
 
+// A view asks of every element whether it has children, and looks at those of few. The model tester would look at all.
+TEST(DraftModelRows, AKeyIsToldForTheRowsThatWereLookedAt) {
+    DraftModel model{FieldTexts(SchemaRegistry::embedded())};
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("MetadataRequest").value()), 12);
+    const QModelIndex topics = model.indexOfPath(QStringLiteral("topics"));
+    EXPECT_FALSE(model.hasChildren(topics));
+    model.addElements(topics, 1'000);
+    for (int row = 0; row < model.rowCount(topics); ++row) {
+        ASSERT_TRUE(model.hasChildren(model.index(row, 0, topics)));
+    }
+    const QModelIndex name = model.indexOfPath(QStringLiteral("topics[500].name"));
+    EXPECT_FALSE(model.hasChildren(name));
+    const QSignalSpy told(&model, &DraftModel::dataChanged);
+    model.setData(name.siblingAtColumn(TreeColumn::Value), QStringLiteral("x"));
+    EXPECT_LT(told.count(), 10);
+}
+
 }  // namespace
 }  // namespace brokerscope
