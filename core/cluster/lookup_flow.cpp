@@ -69,8 +69,11 @@ FlowStep LookupFlow::start() {
             const BrokerInfo* broker = snapshot != nullptr ? snapshot->brokerAt(m_target.address) : nullptr;
             return found(m_target.address, broker != nullptr ? broker->id : kBootstrapNode, {});
         }
-        case TargetKind::Broker:
-            return brokerWithId(m_target.brokerId, {});
+        case TargetKind::Broker: {
+            // It may have joined the cluster since the snapshot was taken.
+            const bool isMissing = snapshot != nullptr && snapshot->broker(m_target.brokerId) == nullptr;
+            return isMissing ? FlowStep(flow_step::Prepare{m_context.home}) : brokerWithId(m_target.brokerId, {});
+        }
         case TargetKind::Controller: {
             const std::int32_t id = snapshot != nullptr ? snapshot->controllerId : -1;
             return brokerWithId(id, "controller is broker " + std::to_string(id));
@@ -186,7 +189,8 @@ FlowStep LookupFlow::askMetadata() {
         return unknown(fmt::format("topics are asked for by id from Metadata {} on, and {} is the newest here",
                                    kTopicIdSince, version));
     }
-    auto body = topicMetadataBody(m_context.registry, version, m_context.choice, {m_target.topic});
+    const auto topics = m_target.kind == TargetKind::Broker ? std::vector<std::string>() : std::vector{m_target.topic};
+    auto body = topicMetadataBody(m_context.registry, version, m_context.choice, topics);
     if (!body) {
         return unknown(body.error().text());
     }
@@ -229,6 +233,10 @@ FlowStep LookupFlow::coordinatorAnswered(const Exchange& exchange) {
 
 FlowStep LookupFlow::metadataAnswered(const NodeRef& body) {
     const ClusterSnapshot snapshot = snapshotFromMetadata(body);
+    if (m_target.kind == TargetKind::Broker) {
+        m_context.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
+        return brokerWithId(m_target.brokerId, {});
+    }
     const PartitionInfo* known = partition(snapshot);
     const BrokerInfo* broker = known != nullptr ? snapshot.broker(known->leader) : nullptr;
     if (broker == nullptr) {

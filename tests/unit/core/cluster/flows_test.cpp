@@ -139,6 +139,23 @@ TEST(LookupFlow, ShareAndTransactionCoordinatorsHaveKeyTypesOfTheirOwn) {
     }
 }
 
+TEST(LookupFlow, ABrokerThatHasJustJoinedIsAskedFor) {
+    const auto outcomeFor = [](std::int32_t id) {
+        auto snapshot = std::make_shared<ClusterSnapshot>();
+        snapshot->brokers = {{1, {"a", 1}, {}, false}};
+        RequestTarget target;
+        target.kind = TargetKind::Broker;
+        target.brokerId = id;
+        LookupFlow flow = lookup(target, std::move(snapshot), false, false);
+        EXPECT_TRUE(std::holds_alternative<flow_step::Prepare>(flow.start()));
+        EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
+        flow.answered(answerOf(3, 0, "00000002 00000001 000161 00000001 00000007 000168 00002384 00000000"));
+        return flow.outcome();
+    };
+    EXPECT_EQ(outcomeFor(7).value().endpoint.toString(), "h:9092");
+    EXPECT_THAT(outcomeFor(8).error().text(), ::testing::HasSubstr("the metadata has 1, 7"));
+}
+
 TEST(LookupFlow, KnownLeadersAndBrokersNeedNoQuestion) {
     auto snapshot = std::make_shared<ClusterSnapshot>();
     snapshot->brokers = {{1, {"a", 1}, {}, false}, {2, {"b", 2}, {}, false}};
@@ -161,9 +178,6 @@ TEST(LookupFlow, KnownLeadersAndBrokersNeedNoQuestion) {
     LookupFlow controller = lookup(*RequestTarget::parse("controller"), snapshot, false, false);
     controller.start();
     EXPECT_EQ(controller.outcome()->brokerId, 2);
-    LookupFlow missing = lookup(*RequestTarget::parse("9"), snapshot, false, false);
-    missing.start();
-    EXPECT_FALSE(missing.outcome());
 }
 
 TEST(LookupFlow, AsksNobodyForTheTopicWhoseIdIsZero) {
