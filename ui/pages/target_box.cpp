@@ -2,6 +2,7 @@
 
 #include "ui/widgets/elided_line_edit.h"
 
+#include <QAbstractItemView>
 #include <QSignalBlocker>
 #include <QStyle>
 #include <QStyleOptionComboBox>
@@ -76,6 +77,7 @@ void TargetBox::fill() {
         }
         choose(value);
     }
+    view()->setMinimumWidth(view()->sizeHintForColumn(0) + style()->pixelMetric(QStyle::PM_ScrollBarExtent));
     setToolTip(explanation());
     updateGeometry();
     Q_EMIT targetChanged();

@@ -2,6 +2,7 @@
 
 #include "ui/style/application_style.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 
 #include <gtest/gtest.h>
@@ -20,6 +21,16 @@ TEST(TargetBox, WishesTheRoomOfItsTextAndGivesWay) {
     // A text that goes on and on is cut.
     box.setRouting(QString(200, u'x'));
     EXPECT_LT(box.sizeHint().width(), 400);
+}
+
+TEST(TargetBox, ItsListShowsWholeAddresses) {
+    TargetBox box;
+    const auto snapshot = std::make_shared<ClusterSnapshot>();
+    snapshot->brokers = {{1, {"kafka-1.kafka-headless.payments.svc.cluster.local", 9092}, {}, false}};
+    box.setSnapshot(snapshot);
+    box.show();
+    box.showPopup();
+    EXPECT_GT(box.view()->viewport()->width(), box.fontMetrics().horizontalAdvance(box.itemText(box.count() - 1)));
 }
 
 }  // namespace
