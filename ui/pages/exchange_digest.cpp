@@ -5,6 +5,7 @@
 #include "ui/models/draft_text.h"
 #include "ui/models/value_format.h"
 
+#include <QCoreApplication>
 #include <QStringList>
 
 #include <algorithm>
@@ -106,6 +107,8 @@ QString exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange,
         if (const NodeRef body = bodyOf(tree); body.isValid()) {
             parts += listTexts(body);
         }
+    } else if (exchange.response != nullptr) {
+        parts.append(QCoreApplication::translate("ExchangeDigest", "a long answer: read when it is opened"));
     }
     return parts.join(QStringLiteral(" · "));
 }

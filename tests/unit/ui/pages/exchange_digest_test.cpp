@@ -75,7 +75,8 @@ TEST(ExchangeDigest, aLargeFrameIsLeftOut) {
     auto large = std::make_shared<ByteBuffer>(*exchange.response);
     large->resize(100'000);
     exchange.response = large;
-    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("orders, payments"));
+    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}),
+              QStringLiteral("orders, payments · a long answer: read when it is opened"));
 }
 
 TEST(ExchangeDigest, saysNothingOfTokensAndOfNothing) {
