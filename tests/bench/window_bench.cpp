@@ -16,6 +16,7 @@
 #include "ui/pages/file_view.h"
 #include "ui/pages/files_page.h"
 #include "ui/pages/request_pane.h"
+#include "ui/pages/traffic_delegate.h"
 #include "ui/pages/traffic_model.h"
 #include "ui/style/application_style.h"
 #include "ui/style/fonts.h"
@@ -146,7 +147,11 @@ void typeInLargeRequest() {
     page.resize(1280, 800);
     page.show();
     DraftModel& draft = page.draft();
-    draft.addElements(draft.indexOfPath(QStringLiteral("topics")), 10'000);
+    QString names;
+    for (int topic = 0; topic < 10'000; ++topic) {
+        names += QStringLiteral("payments.settled.%1\n").arg(topic);
+    }
+    draft.addLines(draft.indexOfPath(QStringLiteral("topics")), names);
     const QString path = QStringLiteral("topics[5000].name");
     page.request().form().goTo(path);
     const auto type = [&page](int /*frame*/) {
@@ -157,7 +162,7 @@ void typeInLargeRequest() {
     type(0);  // which opens the editor
     const std::size_t before = page.request().frame().size();
     printFrames("keystroke in a request of 10 000 elements", type);
-    fmt::print("  the keys added {} bytes to it\n", page.request().frame().size() - before);
+    fmt::print("  the keys added {} bytes to its {}\n", page.request().frame().size() - before, before);
 }
 
 // ListGroups v0: a million groups with ids of 100 bytes.
@@ -209,6 +214,7 @@ void filterExchanges(std::size_t count) {
     TrafficModel model(testing::reading(), store);
     const std::unique_ptr<QTableView> view(makePlainTable(model, {}, nullptr));
     QTableView& table = *view;
+    table.setItemDelegate(new TrafficDelegate(SchemaRegistry::embedded(), model, table));
     table.resize(1280, 800);
     table.show();
     runUntil([&] { return model.waitingCount() == 0; });
