@@ -1,11 +1,26 @@
+# brokerscope_glob(<variable> <folder> <pattern>...)
+# The matching files of a folder and of its sub-folders. A sub-folder with a CMakeLists.txt builds its own targets and is left out.
+function(brokerscope_glob variable folder)
+  list(TRANSFORM ARGN PREPEND ${folder}/ OUTPUT_VARIABLE patterns)
+  file(GLOB_RECURSE candidates CONFIGURE_DEPENDS ${patterns})
+  set(files)
+  foreach(file IN LISTS candidates)
+    cmake_path(GET file PARENT_PATH parent)
+    if(parent STREQUAL folder OR NOT EXISTS ${parent}/CMakeLists.txt)
+      list(APPEND files ${file})
+    endif()
+  endforeach()
+  set(${variable} ${files} PARENT_SCOPE)
+endfunction()
+
 # brokerscope_library(FOLDER core/base [LINKS <targets>] [PRIVATE_LINKS <targets>] [QT] [PCH <target>])
-# One static library from all sources of a folder; its target is the folder's path with _ for /.
+# One static library from all sources of a folder and its sub-folders; its target is the folder's path with _ for /.
 # PCH: the target whose precompiled header it uses, brokerscope_pch where none is named; with QT
 # brokerscope_qt_pch, and then debug builds do not optimize it.
 function(brokerscope_library)
   cmake_parse_arguments(arg "QT" "FOLDER;PCH" "LINKS;PRIVATE_LINKS" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${arg_FOLDER}/*.cpp ${CMAKE_SOURCE_DIR}/${arg_FOLDER}/*.h)
+  brokerscope_glob(sources ${CMAKE_SOURCE_DIR}/${arg_FOLDER} *.cpp *.h)
   add_library(${target} STATIC ${sources})
   target_link_libraries(${target} PUBLIC ${arg_LINKS} PRIVATE ${arg_PRIVATE_LINKS})
   if(arg_QT)

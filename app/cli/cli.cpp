@@ -1,8 +1,8 @@
 #include "app/cli/cli.h"
 
-#include "app/cli/cluster_options.h"
-#include "app/cli/command_context.h"
 #include "app/cli/command_table.h"
+#include "app/cli/live/cluster_options.h"
+#include "app/cli/support/command_context.h"
 #include "core/base/nearest_name.h"
 
 #include <CLI/CLI.hpp>

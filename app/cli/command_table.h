@@ -1,12 +1,8 @@
 #pragma once
 
-#include "app/cli/command_context.h"
+#include "app/cli/support/command_context.h"
 
 #include <span>
-
-namespace CLI {
-class App;
-}
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/cli/command_table.h"
+#include "app/cli/support/command_context.h"
 
 namespace brokerscope {
 

@@ -1,5 +1,5 @@
 #include "app/cli/cli.h"
-#include "app/cli/standard_output.h"
+#include "app/cli/support/standard_output.h"
 
 #include <cstdlib>
 #include <iostream>

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rules for the sources: `check_sources.py includes|links|sizes|format|file_map|habits|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
+"""Rules for the sources: `check_sources.py includes|subfolders|links|sizes|format|file_map|habits|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
 import json
 import pathlib
 import re
@@ -8,7 +8,8 @@ import subprocess
 import sys
 
 from qt_headers import qt_module
-from rules import EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAY_INCLUDE, OWN_TARGETS, STANDARD, SYSTEM, SYSTEM_FOLDERS
+from rules import (EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAY_INCLUDE, OWN_TARGETS, STANDARD, SUBFOLDERS, SYSTEM,
+                   SYSTEM_FOLDERS)
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 HEADER_LINES, SOURCE_LINES, FUNCTION_LINES = 150, 600, 60
@@ -22,7 +23,17 @@ def sources(root, tops=("core", "ui", "app")):
 
 
 def folder_of(root, path):
-    return path.parent.relative_to(root).as_posix()
+    """The folder of the library or test program that the file is compiled into."""
+    parent = path.parent.relative_to(root)
+    for folder in SUBFOLDERS:
+        for candidate in (folder, f"tests/unit/{folder}"):
+            if parent.is_relative_to(candidate):
+                return candidate
+    return parent.as_posix()
+
+
+def subfolder_of(root, path):
+    return path.parent.relative_to(root / folder_of(root, path)).as_posix()
 
 
 def library_of(name):
@@ -39,7 +50,7 @@ def includes(root):
         folders, libraries = MAY_INCLUDE[folder]
         for bracket, name in INCLUDE.findall(path.read_text()):
             if bracket == '"':
-                target = name.rsplit("/", 1)[0] if "/" in name else ""
+                target = folder_of(root, root / name)
                 if target.split("/")[0] not in ("core", "ui", "app"):
                     if not name.endswith(".moc"):
                         yield f"{path}: include \"{name}\" is not written from the root"
@@ -52,6 +63,28 @@ def includes(root):
                         yield f"{path}: <{name}> is in no table (tests/architecture/rules.py)"
                 elif library not in libraries and library not in EVERYWHERE:
                     yield f"{path}: {folder} may not use {library} (<{name}>)"
+
+
+def subfolders(root):
+    """Sub-folders include each other in one direction and stay small. Forwarding headers are for other people's programs."""
+    classes = {}
+    for path in sources(root):
+        folder, own = folder_of(root, path), subfolder_of(root, path)
+        order = SUBFOLDERS.get(folder, ["."])
+        if folder in SUBFOLDERS or folder.startswith("app/"):
+            classes.setdefault(path.parent, set()).add(path.stem)
+        if own not in order:
+            yield f"{path}: {folder}/{own} is not in the table of sub-folders (tests/architecture/rules.py)"
+            continue
+        for _, name in INCLUDE.findall(path.read_text()):
+            target, other = folder_of(root, root / name), subfolder_of(root, root / name)
+            if target in SUBFOLDERS and not (root / name).exists():
+                yield f"{path}: {name} is not in the source tree; name its sub-folder"
+            elif target == folder and other not in order[:order.index(own) + 1]:
+                yield f"{path}: {folder}/{own} may not include {folder}/{other}"
+    for parent, names in classes.items():
+        if len(names) > MAX_CLASSES:
+            yield f"{parent}: {len(names)} classes, at most {MAX_CLASSES}"
 
 
 LIBRARY = re.compile(r"^\s*brokerscope_(?:ui_)?library\(\s*FOLDER\s+(\S+)([^)]*)\)", re.M)
@@ -136,7 +169,7 @@ def format(root):
 
 def file_map(root):
     text = (root / "docs/architecture.md").read_text()
-    folders = {folder_of(root, p) for p in sources(root)}
+    folders = {name for p in sources(root) for name in (folder_of(root, p), p.parent.relative_to(root).as_posix())}
     named = set(re.findall(r"^\| `([a-z_/]+)` \|", text, re.M))
     for folder in sorted(folders - named):
         yield f"docs/architecture.md: the file map lacks {folder}"
@@ -193,13 +226,13 @@ def hidden_names(root):
     for path in sources(root, ("core", "ui", "app", "tests")):
         if path.suffix == ".cpp" and folder_of(root, path) not in ("tests/bench", "tests/fuzz"):
             for name in sorted({name for hidden in HIDDEN.findall(RAW_TEXT.sub("", path.read_text())) for name in names_in(hidden)}):
-                first = seen.setdefault((path.parent, name), path)
+                first = seen.setdefault((folder_of(root, path), name), path)
                 if first != path:
                     yield f"{path}: {name} stands in an anonymous namespace of {first.name} too"
             for hidden in HIDDEN.findall(RAW_TEXT.sub("", path.read_text())):
                 # An alias may be repeated as long as it means one type.
                 for name, meaning in (alias.split(" = ", 1) for alias in ALIAS.findall(hidden)):
-                    first, others = seen.setdefault((path.parent, name, "alias"), (path, meaning))
+                    first, others = seen.setdefault((folder_of(root, path), name, "alias"), (path, meaning))
                     if others != meaning:
                         yield f"{path}: {name} is another type in {first.name}"
 

@@ -45,6 +45,16 @@ MAY_INCLUDE = {
     "app/cli": (OFFLINE + ["core/workbench"], ["CLI", "nlohmann", "QtCore"]),
     "app/gui": (["core/workbench", "ui/shell"], WIDGETS),
 }
+# folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
+SUBFOLDERS = {
+    "core/workbench": [".", "tasks", "files", "topics", "state", "groups", "comparison", "collections", "recordings"],
+    "ui/models": ["base", "message", "draft", "reference", "groups"],
+    "ui/pages": ["parts", "cluster", "collections", "history", "compose", "traffic", "files", "reference", "groups", "topic_data",
+                 "topic_state", "topics"],
+    "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "groups", "offsets", "."],
+}
+# Classes (a header and its source count once) in one folder of those above, or of app/.
+MAX_CLASSES = 30
 # Every folder may use these.
 EVERYWHERE = ["fmt", "tl"]
 

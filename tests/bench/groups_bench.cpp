@@ -4,9 +4,9 @@
 // the timeline that were painted meanwhile. A screen that shows 60 frames a second leaves 16.7 ms for one.
 #include "bench_life.h"
 
-#include "ui/models/group_timelines.h"
-#include "ui/pages/group_tables.h"
-#include "ui/pages/groups_page.h"
+#include "ui/models/groups/group_timelines.h"
+#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/groups_page.h"
 #include "ui/style/application_style.h"
 #include "ui/timeline/timeline_view.h"
 

@@ -3,9 +3,9 @@
 #include "core/schema/api_keys.h"
 #include "core/workbench/workbench.h"
 #include "tests/unit/ui/models/reading.h"
-#include "ui/models/group_timelines.h"
-#include "ui/pages/groups_page.h"
-#include "ui/pages/live_groups_feed.h"
+#include "ui/models/groups/group_timelines.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/live_groups_feed.h"
 #include "ui/style/application_style.h"
 #include "ui/style/fonts.h"
 

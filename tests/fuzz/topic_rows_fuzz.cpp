@@ -1,9 +1,9 @@
 // Any record sets and any records as the rows of a topic; the first byte says which topic, and whether what follows is
 // a record set or items. Rows lie within their piece, the records behind them are found again, and filters, histories
 // and answers can be asked of them.
-#include "core/workbench/key_records.h"
-#include "core/workbench/piece_answers.h"
-#include "core/workbench/topic_row_builder.h"
+#include "core/workbench/state/key_records.h"
+#include "core/workbench/state/piece_answers.h"
+#include "core/workbench/topics/topic_row_builder.h"
 #include "tests/fuzz/record_items.h"
 #include "tests/unit/core/internal_topics/group_log.h"
 

@@ -1,13 +1,13 @@
 #include "tests/gui/connected_window.h"
 
-#include "ui/pages/answer_views.h"
-#include "ui/pages/compose_page.h"
-#include "ui/pages/reference_definition.h"
-#include "ui/pages/reference_page.h"
-#include "ui/pages/request_pane.h"
-#include "ui/pages/response_panel.h"
-#include "ui/pages/traffic_model.h"
-#include "ui/pages/traffic_page.h"
+#include "ui/pages/compose/answer_views.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/reference/reference_definition.h"
+#include "ui/pages/reference/reference_page.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_page.h"
 #include "ui/shell/actions.h"
 
 #include <QAbstractButton>

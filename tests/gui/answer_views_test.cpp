@@ -3,11 +3,11 @@
 #include "core/schema/api_keys.h"
 #include "ui/inspector/comparison_window.h"
 #include "ui/inspector/element_table_pane.h"
-#include "ui/models/comparison_model.h"
-#include "ui/pages/answer_views.h"
-#include "ui/pages/compose_page.h"
-#include "ui/pages/request_tools.h"
-#include "ui/pages/response_panel.h"
+#include "ui/models/message/comparison_model.h"
+#include "ui/pages/compose/answer_views.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/response_panel.h"
 #include "ui/widgets/text_table.h"
 
 #include <QAbstractItemModelTester>

@@ -3,8 +3,8 @@
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
-#include "ui/models/roles.h"
-#include "ui/pages/compose_page.h"
+#include "ui/models/base/roles.h"
+#include "ui/pages/compose/compose_page.h"
 
 #include <QApplication>
 #include <QDialog>

@@ -3,7 +3,7 @@
 #include "tests/kafka/members_peer.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
-#include "tests/unit/core/workbench/written_topic.h"
+#include "tests/unit/core/workbench/topics/written_topic.h"
 
 #include <QDateTime>
 

@@ -1,6 +1,6 @@
 #include "core/base/file_byte_source.h"
 #include "core/exchange/recording_reader.h"
-#include "core/workbench/run_recording.h"
+#include "core/workbench/recordings/run_recording.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/support/exchange_text.h"

@@ -1,8 +1,8 @@
 #include "ui/forms/blob_editor.h"
 
-#include "ui/models/byte_arrays.h"
-#include "ui/models/draft_blob.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/byte_arrays.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/draft/draft_blob.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"

@@ -2,8 +2,8 @@
 
 #include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "ui/models/byte_arrays.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/byte_arrays.h"
+#include "ui/models/base/value_format.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/whole_text.h"

@@ -2,8 +2,8 @@
 
 #include "ui/forms/draft_tree.h"
 #include "ui/forms/severity_kind.h"
-#include "ui/models/roles.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/base/value_format.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/problem_list.h"

@@ -2,7 +2,7 @@
 
 #include "core/value/draft_json.h"
 #include "ui/forms/json_editor.h"
-#include "ui/models/draft_model.h"
+#include "ui/models/draft/draft_model.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 

@@ -2,8 +2,8 @@
 
 #include "ui/forms/draft_delegate.h"
 #include "ui/forms/structure_dialog.h"
-#include "ui/models/byte_arrays.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/byte_arrays.h"
+#include "ui/models/base/roles.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
 #include "ui/widgets/row_keys.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/draft_model.h"
+#include "ui/models/draft/draft_model.h"
 #include "ui/widgets/tree_view_state.h"
 
 #include <QTreeView>

@@ -4,8 +4,8 @@
 #include "core/schema/default_value.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/whole_number_box.h"
-#include "ui/models/draft_model.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/draft/draft_model.h"
 #include "ui/widgets/whole_text.h"
 
 #include <QComboBox>

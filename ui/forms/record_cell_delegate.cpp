@@ -2,9 +2,9 @@
 
 #include "core/base/diagnostic.h"
 #include "ui/forms/bytes_editor.h"
-#include "ui/models/byte_arrays.h"
-#include "ui/models/draft_blob.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/byte_arrays.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/draft/draft_blob.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/field_cell.h"
 

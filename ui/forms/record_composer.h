@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/value/node_ref.h"
-#include "ui/models/draft_record_set.h"
+#include "ui/models/draft/draft_record_set.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/draft_record_set.h"
+#include "ui/models/draft/draft_record_set.h"
 
 #include <QWidget>
 

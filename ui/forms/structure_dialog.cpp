@@ -4,7 +4,7 @@
 #include "core/schema/nested_rules.h"
 #include "core/schema/overlays.h"
 #include "ui/forms/json_editor.h"
-#include "ui/models/draft_model.h"
+#include "ui/models/draft/draft_model.h"
 #include "ui/widgets/first_size.h"
 
 #include <QComboBox>

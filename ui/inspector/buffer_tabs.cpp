@@ -1,7 +1,7 @@
 #include "ui/inspector/buffer_tabs.h"
 
-#include "ui/models/open_document.h"
-#include "ui/models/record_field_texts.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_field_texts.h"
 #include "ui/style/metrics.h"
 
 #include <QHBoxLayout>

@@ -6,10 +6,10 @@
 #include "ui/inspector/explanation_pane.h"
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/save_bytes.h"
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/open_document.h"
-#include "ui/models/record_field_texts.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_field_texts.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QFileDialog>

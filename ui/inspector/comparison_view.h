@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/value/tree_difference.h"
-#include "ui/models/pool_work.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/selection/selection_link.h"
 
 #include <QWidget>

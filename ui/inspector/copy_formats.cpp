@@ -6,8 +6,8 @@
 #include "core/text/hex_dump.h"
 #include "core/text/test_vector.h"
 #include "core/value/json_writer.h"
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/open_document.h"
 
 #include <QClipboard>
 #include <QCoreApplication>

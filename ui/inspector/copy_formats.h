@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/value/node_ref.h"
-#include "ui/models/pool_work.h"
+#include "ui/models/base/pool_work.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,8 +1,8 @@
 #include "ui/inspector/element_table_pane.h"
 
 #include "ui/inspector/inspector.h"
-#include "ui/models/element_table_model.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/element_table_model.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 

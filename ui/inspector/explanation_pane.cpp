@@ -2,11 +2,11 @@
 
 #include "core/text/explanation.h"
 #include "core/value/node_lookup.h"
-#include "ui/models/field_texts.h"
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/open_document.h"
-#include "ui/models/record_field_texts.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/field_texts.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_field_texts.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 

@@ -1,7 +1,7 @@
 #include "ui/inspector/field_delegate.h"
 
 #include "core/base/diagnostic.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/roles.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/remark_row.h"
 

@@ -1,9 +1,9 @@
 #include "ui/inspector/field_tree.h"
 
 #include "ui/inspector/field_delegate.h"
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/roles.h"
-#include "ui/models/value_tree_model.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/value_tree_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
 

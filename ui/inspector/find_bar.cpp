@@ -1,7 +1,7 @@
 #include "ui/inspector/find_bar.h"
 
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/open_document.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"

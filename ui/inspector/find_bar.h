@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/inspector/message_search.h"
-#include "ui/models/pool_work.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/selection/selection_link.h"
 
 #include <QTimer>

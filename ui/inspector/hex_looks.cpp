@@ -1,8 +1,8 @@
 #include "ui/inspector/hex_looks.h"
 
-#include "ui/models/byte_intervals.h"
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/byte_intervals.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/open_document.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "core/value/node_ref.h"
 #include "core/value/value_tree.h"
-#include "ui/models/entity_names.h"
+#include "ui/models/base/entity_names.h"
 #include "ui/selection/selection_link.h"
 
 #include <QWidget>

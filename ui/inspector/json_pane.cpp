@@ -3,9 +3,9 @@
 #include "core/text/decode_answer.h"
 #include "core/text/document_json.h"
 #include "core/value/json_writer.h"
-#include "ui/models/hidden_bytes.h"
-#include "ui/models/open_document.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/message/open_document.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
 

@@ -3,7 +3,7 @@
 #include "core/schema/default_value.h"
 #include "ui/inspector/byte_search.h"
 #include "ui/inspector/field_search.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/open_document.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "core/base/cancel_token.h"
 #include "core/base/error.h"
 #include "core/value/node_ref.h"
-#include "ui/models/field_texts.h"
+#include "ui/models/base/field_texts.h"
 
 #include <QString>
 

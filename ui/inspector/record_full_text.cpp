@@ -3,7 +3,7 @@
 #include "core/internal_topics/record_phrase.h"
 #include "core/text/indented_json.h"
 #include "core/text/topic_record_text.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>
 

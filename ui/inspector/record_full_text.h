@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/record_table_model.h"
+#include "ui/models/message/record_table_model.h"
 
 #include <QString>
 

@@ -1,6 +1,6 @@
 #include "ui/inspector/record_row_delegate.h"
 
-#include "ui/models/record_table_model.h"
+#include "ui/models/message/record_table_model.h"
 #include "ui/style/palette.h"
 
 namespace brokerscope {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/text/document_secrets.h"
-#include "ui/models/pool_work.h"
-#include "ui/models/record_list.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/message/record_list.h"
 #include "ui/selection/selection_link.h"
 
 #include <QWidget>

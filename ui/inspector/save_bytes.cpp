@@ -1,7 +1,7 @@
 #include "ui/inspector/save_bytes.h"
 
 #include "core/base/output_file.h"
-#include "ui/models/value_format.h"
+#include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>
 

@@ -2,9 +2,9 @@
 
 #include "core/internal_topics/group_type.h"
 #include "core/records/record_trees.h"
-#include "core/workbench/kept_groups.h"
-#include "ui/models/open_document.h"
-#include "ui/pages/exchange_documents.h"
+#include "core/workbench/groups/kept_groups.h"
+#include "ui/models/message/open_document.h"
+#include "ui/pages/parts/exchange_documents.h"
 
 namespace brokerscope {
 namespace {

@@ -3,8 +3,8 @@
 #include "core/groups/event_evidence.h"
 #include "core/workbench/fetch_stream.h"
 #include "core/workbench/workbench.h"
-#include "ui/models/pool_work.h"
-#include "ui/models/reading_context.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/reading_context.h"
 
 #include <QObject>
 

@@ -5,9 +5,9 @@
 #include "core/topology/node_values.h"
 #include "core/value/json_writer.h"
 #include "ui/inspector/inspector.h"
-#include "ui/pages/compose_page.h"
-#include "ui/pages/exchange_texts.h"
-#include "ui/pages/response_panel.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/parts/exchange_texts.h"
 #include "ui/shell/main_window.h"
 
 #include <QTextStream>

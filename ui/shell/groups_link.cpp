@@ -1,11 +1,11 @@
 #include "ui/shell/groups_link.h"
 
-#include "core/workbench/run_recording.h"
-#include "ui/models/value_format.h"
-#include "ui/pages/file_groups_feed.h"
-#include "ui/pages/groups_page.h"
-#include "ui/pages/groups_source_bar.h"
-#include "ui/pages/live_groups_feed.h"
+#include "core/workbench/recordings/run_recording.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/groups_source_bar.h"
+#include "ui/pages/groups/live_groups_feed.h"
 #include "ui/shell/evidence_finder.h"
 #include "ui/widgets/message_bar.h"
 

@@ -2,7 +2,7 @@
 
 #include "core/groups/event_evidence.h"
 #include "core/workbench/workbench.h"
-#include "ui/models/reading_context.h"
+#include "ui/models/base/reading_context.h"
 
 #include <QObject>
 #include <QStringList>

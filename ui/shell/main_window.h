@@ -2,7 +2,7 @@
 
 #include "core/workbench/workbench.h"
 #include "ui/inspector/comparison_view.h"
-#include "ui/models/reading_context.h"
+#include "ui/models/base/reading_context.h"
 #include "ui/shell/page.h"
 #include "ui/shell/window_parts.h"
 #include "ui/shell/window_settings.h"

@@ -3,9 +3,9 @@
 #include "core/exchange/recording_writer.h"
 #include "core/records/batch_iterator.h"
 #include "core/schema/api_keys.h"
-#include "ui/models/open_document.h"
-#include "ui/models/record_sets.h"
-#include "ui/pages/exchange_documents.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_sets.h"
+#include "ui/pages/parts/exchange_documents.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,7 +1,7 @@
 #include "ui/shell/status_line.h"
 
-#include "ui/models/value_format.h"
-#include "ui/pages/exchange_texts.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/parts/exchange_texts.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"

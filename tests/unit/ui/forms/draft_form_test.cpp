@@ -4,7 +4,7 @@
 #include "ui/forms/blob_editor.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/whole_number_box.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/roles.h"
 
 #include <QAction>
 #include <QApplication>

@@ -1,13 +1,13 @@
 #include "ui/forms/record_composer.h"
 
 #include "core/records/batch_header.h"
-#include "tests/unit/ui/models/draft_batches.h"
+#include "tests/unit/ui/models/draft/draft_batches.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/forms/blob_editor.h"
 #include "ui/forms/record_detail.h"
-#include "ui/models/draft_batch_field_model.h"
-#include "ui/models/draft_header_table_model.h"
-#include "ui/models/draft_record_table_model.h"
+#include "ui/models/draft/draft_batch_field_model.h"
+#include "ui/models/draft/draft_header_table_model.h"
+#include "ui/models/draft/draft_record_table_model.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/segmented_control.h"
 

@@ -5,7 +5,7 @@
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/change_marks.h"
-#include "ui/models/comparison_model.h"
+#include "ui/models/message/comparison_model.h"
 
 #include <QTableView>
 #include <QTest>

@@ -7,7 +7,7 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/open_document.h"
 
 #include <QLineEdit>
 #include <QSignalSpy>

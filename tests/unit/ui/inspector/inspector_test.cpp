@@ -15,8 +15,8 @@
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/message_search.h"
 #include "ui/inspector/node_link.h"
-#include "ui/models/open_document.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/message/open_document.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QClipboard>

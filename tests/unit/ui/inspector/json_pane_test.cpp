@@ -2,7 +2,7 @@
 
 #include "tests/unit/ui/models/fetched_records.h"
 #include "tests/unit/ui/models/reading.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/open_document.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

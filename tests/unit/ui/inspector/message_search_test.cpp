@@ -5,7 +5,7 @@
 #include "tests/unit/ui/models/reading.h"
 #include "ui/inspector/copy_formats.h"
 #include "ui/inspector/hex_looks.h"
-#include "ui/models/open_document.h"
+#include "ui/models/message/open_document.h"
 
 #include <QTest>
 #include <gmock/gmock.h>

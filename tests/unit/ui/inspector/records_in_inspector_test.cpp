@@ -8,9 +8,9 @@
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/records_pane.h"
-#include "ui/models/open_document.h"
-#include "ui/models/record_table_model.h"
-#include "ui/models/roles.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_table_model.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 

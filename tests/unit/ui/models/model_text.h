@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/value_format.h"
+#include "ui/models/base/value_format.h"
 
 #include <QAbstractItemModel>
 #include <QAbstractItemModelTester>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "ui/models/open_document.h"
-#include "ui/models/reading_context.h"
-#include "ui/models/value_tree_model.h"
+#include "ui/models/base/reading_context.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/value_tree_model.h"
 
 namespace brokerscope::testing {
 

@@ -1,5 +1,5 @@
 #include "tests/unit/ui/pages/sample_exchanges.h"
-#include "ui/pages/replay_window.h"
+#include "ui/pages/traffic/replay_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/message_bar.h"
 

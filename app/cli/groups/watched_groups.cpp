@@ -1,0 +1,121 @@
+#include "app/cli/groups/watched_groups.h"
+
+#include "app/cli/support/counted.h"
+#include "core/text/assignment_text.h"
+#include "core/text/group_event_json.h"
+#include "core/text/group_event_text.h"
+#include "core/text/group_report.h"
+#include "core/text/group_report_json.h"
+#include "core/topology/coordinator_errors.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <iterator>
+#include <ostream>
+
+namespace brokerscope {
+
+void WatchedGroups::take(const std::vector<GroupEvent>& events) {
+    std::vector<GroupEvent> wanted;
+    std::ranges::copy_if(events, std::back_inserter(wanted), [this](const GroupEvent& event) {
+        return event.evidence.source == EventSource::Metadata || m_printing.sources.contains(event.evidence.source);
+    });
+    m_timelines.append(wanted);
+    for (const GroupEvent& event : wanted) {
+        const auto timeline = m_timelines.timelines().find(event.group);
+        if (timeline != m_timelines.timelines().end()) {
+            const RebalanceList& rebalances = timeline->second.rebalances();
+            m_busy[event.group] = !rebalances.empty() && rebalances.back().span.toMs == kStillGoing;
+            tellRefusal(event);
+        }
+    }
+}
+
+// Who is never let in makes no event.
+void WatchedGroups::tellRefusal(const GroupEvent& event) {
+    const auto* refused = std::get_if<MemberRefused>(&event.said);
+    if (refused != nullptr && !isCoordinatorTrouble(refused->errorCode) &&
+        m_refusals.emplace(event.group, refused->errorCode).second) {
+        m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused->api,
+                                     escapedName(refused->words)));
+    }
+}
+
+bool WatchedGroups::isAbsent(const std::string& group) const {
+    const auto found = m_timelines.timelines().find(group);
+    return found == m_timelines.timelines().end() ||
+           (found->second.lanes().states.empty() && found->second.lanes().blind.empty());
+}
+
+void WatchedGroups::advance(std::int64_t nowMs) {
+    m_timelines.advance(nowMs);
+}
+
+void WatchedGroups::finish() {
+    m_timelines.finish();
+    if (m_timelines.leftOut() > 0) {
+        m_context.remark(fmt::format("bscope: {} of groups beyond the first {} were left out",
+                                     counted(m_timelines.leftOut(), "event", "events"), TimelineSet::kMost));
+    }
+}
+
+void WatchedGroups::print() {
+    const std::vector<TimelineEvent> concluded = m_timelines.takeEvents();
+    if (concluded.empty()) {
+        return;
+    }
+    EventTextOptions text;
+    text.groupWidth = m_printing.groupWidth;
+    std::string out;
+    for (const TimelineEvent& event : concluded) {
+        if (m_printing.isJson) {
+            appendEventJson(out, event);
+        } else {
+            appendEventLine(out, event, text);
+        }
+        out += '\n';
+    }
+    m_context.streams.out << out << std::flush;
+}
+
+std::string WatchedGroups::sightOf(const std::string& group, bool isEnough) const {
+    constexpr std::size_t kMostNamed = 10;
+    const auto found = m_timelines.timelines().find(group);
+    if (found == m_timelines.timelines().end() || found->second.lanes().states.empty()) {
+        return {};
+    }
+    const GroupLanes& lanes = found->second.lanes();
+    const std::string& state = lanes.states.back().state;
+    std::vector<std::string> members;
+    for (const MemberLane& lane : lanes.members) {
+        if (!lane.intervals.empty() && lane.intervals.back().span.toMs == kStillGoing) {
+            members.push_back(escapedName(lane.instanceId.empty() ? lane.memberId : lane.instanceId));
+        }
+    }
+    const bool isTold = !state.empty() && (!members.empty() || state == "Empty");
+    if (!isTold && !isEnough) {
+        return {};
+    }
+    std::string text =
+        fmt::format("{}: {}, {}, {}", escapedName(group), groupTypeName(found->second.type()),
+                    state.empty() ? "state not known" : state, counted(members.size(), "member", "members"));
+    const std::size_t more = members.size() - std::min(members.size(), kMostNamed);
+    members.resize(members.size() - more);
+    text += members.empty() ? "" : fmt::format(": {}", fmt::join(members, " "));
+    return text + (more > 0 ? fmt::format(" and {} more", more) : "");
+}
+
+void WatchedGroups::printReports() const {
+    std::string out;
+    for (const auto& [group, timeline] : m_timelines.timelines()) {
+        if (m_printing.isJson) {
+            out += timelineJson(*timeline.snapshot()) + '\n';
+        } else {
+            out += '\n' + timelineReport(*timeline.snapshot());
+        }
+    }
+    m_context.streams.out << out << std::flush;
+}
+
+}  // namespace brokerscope

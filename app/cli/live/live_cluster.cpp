@@ -1,0 +1,278 @@
+#include "app/cli/live/live_cluster.h"
+
+#include "app/cli/live/cluster_options.h"
+#include "app/cli/output/exchange_output.h"
+#include "app/cli/support/counted.h"
+#include "core/base/hex.h"
+#include "core/exchange/exchange.h"
+#include "core/schema/api_keys.h"
+#include "core/text/decode_answer.h"
+#include "core/text/diagnostic_json.h"
+#include "core/text/text_tree.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <ostream>
+
+namespace brokerscope {
+namespace {
+
+// Qt keeps references to both.
+int g_argumentCount = 1;
+char g_programName[] = "bscope";
+char* g_arguments[] = {g_programName, nullptr};
+
+constexpr std::size_t kToldBytes = 256;  // of an answer that cannot be read
+
+std::string withAddress(const Endpoint& endpoint, const std::string& sentence) {
+    const std::string address = endpoint.toString();
+    return sentence.find(address) != std::string::npos ? sentence : address + ": " + sentence;
+}
+
+}  // namespace
+
+LiveCluster::LiveCluster(const ExchangeStoreLimits& kept) {
+    if (QCoreApplication::instance() == nullptr) {
+        m_application = std::make_unique<QCoreApplication>(g_argumentCount, g_arguments);
+    }
+    m_workbench = std::make_unique<Workbench>(std::make_shared<ExchangeStore>(kept));
+}
+
+LiveCluster::~LiveCluster() {
+    // What is cancelled now is recorded too.
+    m_workbench.reset();
+    endRecording();
+}
+
+int LiveCluster::beginRecording(const CommandContext& context, const ClusterSettings& settings) {
+    if (!context.connection.record || m_recording != nullptr) {
+        return kDone;
+    }
+    auto begun =
+        RunRecording::begin(*context.connection.record, m_workbench->exchanges(), settings, context.global.unmask);
+    if (!begun) {
+        return context.fail(begun.error());
+    }
+    m_recording = std::move(*begun);
+    m_context = &context;
+    return kDone;
+}
+
+void LiveCluster::endRecording() {
+    if (m_recording == nullptr) {
+        return;
+    }
+    const RecordingStatus status = m_recording->stop();
+    if (status.error) {
+        m_context->fail(*status.error);
+    }
+    if (status.lost > 0) {
+        m_context->remark("bscope: " + counted(status.lost, "exchange", "exchanges") + " not recorded");
+    }
+}
+
+int LiveCluster::connect(const CommandContext& context) {
+    auto settings = clusterSettings(context);
+    if (!settings) {
+        return context.fail(settings.error());
+    }
+    if (const int status = beginRecording(context, *settings); status != kDone) {
+        return status;
+    }
+    if (!settings->negotiate) {
+        m_workbench->useCluster(std::move(*settings));
+        return kDone;
+    }
+    auto connecting = m_workbench->connectToCluster(std::move(*settings));
+    connecting.waitForFinished();
+    const Result<ClusterView> view = connecting.result();
+    if (view) {
+        m_view = *view;
+        tellFallbacks(context);
+        return kDone;
+    }
+    const std::string sentence = sentenceOf(view.error());
+    if (hasListedVersions()) {
+        auto reaching = m_workbench->reachCluster(*clusterSettings(context));
+        reaching.waitForFinished();
+        if (const Result<ClusterView> reached = reaching.result()) {
+            context.remark("bscope: the cluster's metadata is not known: " + sentence);
+            m_view = *reached;
+            tellFallbacks(context);
+            return kDone;
+        }
+    }
+    m_failure = sentence;
+    return fail(context, view.error());
+}
+
+bool LiveCluster::hasListedVersions() const {
+    const auto exchanges = m_workbench->exchanges()->since({});
+    return std::any_of(exchanges.begin(), exchanges.end(), [](const std::shared_ptr<const Exchange>& exchange) {
+        return exchange->apiKey == api_key::kApiVersions && !failureOf(*exchange) && exchange->errors.isEmpty();
+    });
+}
+
+int LiveCluster::fail(const CommandContext& context, const Error& error) const {
+    const int status = statusOfError(error) == kDataError ? kDataError : kNoAnswer;
+    context.fail(status, sentenceOf(error));
+    const auto failed = failedWith(error);
+    if (context.global.format == "json") {
+        context.line(unreachedJson(error, failed));
+    } else {
+        tellAnswers(context, failed);
+    }
+    return status;
+}
+
+std::vector<std::shared_ptr<const Exchange>> LiveCluster::failedWith(const Error& error) const {
+    auto all = m_workbench->exchanges()->since({});
+    std::erase_if(all, [](const auto& exchange) { return !failureOf(*exchange); });
+    if (error.id == MessageId::NoBroker) {
+        return all;
+    }
+    // The last one: it ended what the error ended.
+    const auto found = std::find_if(all.rbegin(), all.rend(),
+                                    [&error](const auto& exchange) { return failureOf(*exchange)->error == error; });
+    return found == all.rend() ? decltype(all){} : decltype(all){*found};
+}
+
+std::string LiveCluster::sentenceOf(const Error& error) const {
+    const auto failed = failedWith(error);
+    return failed.size() == 1 ? withAddress(failed.front()->broker, errorLine(error)) : errorLine(error);
+}
+
+void LiveCluster::tellFallbacks(const CommandContext& context) const {
+    std::vector<std::string> told;
+    const auto tell = [&](std::string sentence) {
+        if (std::ranges::find(told, sentence) == told.end()) {
+            context.remark("bscope: " + sentence);
+            told.push_back(std::move(sentence));
+        }
+    };
+    for (const AddressFailure& address : m_view.unusable) {
+        tell(withAddress(address.address, errorLine(address.error.error)));
+    }
+    for (const std::shared_ptr<const Exchange>& exchange : m_workbench->exchanges()->since({})) {
+        const auto failed = exchange->apiKey == api_key::kApiVersions && exchange->internal
+                                ? failureOf(*exchange)
+                                : std::optional<TransportError>();
+        if (failed) {
+            tell(withAddress(exchange->broker, errorLine(failed->error)));
+        }
+    }
+}
+
+std::vector<std::shared_ptr<const Exchange>> LiveCluster::unasked() const {
+    auto exchanges = m_workbench->exchanges()->since({});
+    std::erase_if(exchanges, [](const std::shared_ptr<const Exchange>& exchange) {
+        return exchange->request != nullptr || exchange->response == nullptr;
+    });
+    return exchanges;
+}
+
+int LiveCluster::tellUnasked(const CommandContext& context, int status) const {
+    for (const std::shared_ptr<const Exchange>& exchange : unasked()) {
+        status = std::max(status, context.fail(kDataError, unaskedRemark(*exchange).text()));
+        for (const Diagnostic& note : exchange->notes) {
+            context.remark("bscope: " + problemLine(note));
+        }
+    }
+    return status;
+}
+
+int LiveCluster::tellRefusals(const CommandContext& context,
+                              const std::vector<std::shared_ptr<const BrokerVersions>>& brokers, int status) const {
+    for (const std::shared_ptr<const BrokerVersions>& broker : brokers) {
+        if (broker->failure) {
+            status = std::max(status, context.fail(kDataError, errorLine(*broker->failure)));
+        } else if (broker->errorCode != 0) {
+            const std::string code = context.registry().errorName(broker->errorCode);
+            status = std::max(status, context.fail(kDataError, fmt::format("{} answered ApiVersions with {}",
+                                                                           broker->endpoint.toString(), code)));
+        }
+    }
+    return status;
+}
+
+void LiveCluster::tellAnswers(const CommandContext& context,
+                              const std::vector<std::shared_ptr<const Exchange>>& failed) const {
+    for (const std::shared_ptr<const Exchange>& exchange : failed) {
+        if (failed.size() > 1 && exchange->response != nullptr) {
+            context.remark("bscope: " + withAddress(exchange->broker, failureOf(*exchange)->text()));
+        }
+        tellAnswer(context, *exchange);
+    }
+}
+
+void LiveCluster::tellAnswer(const CommandContext& context, const Exchange& exchange) const {
+    for (const Diagnostic& note : exchange.notes) {
+        context.remark("bscope: " + problemLine(note));
+    }
+    const auto answer = responseTree(context.registry(), exchange, context.choice(), context.limits);
+    if (answer == nullptr) {
+        return;
+    }
+    const NodeRef root = NodeRef::root(answer);
+    if (bodyNode(root).isValid()) {
+        context.remark("what came of the answer:");
+        writeTree(root, context.readable(), [&context](std::string_view text) { context.remark(text); });
+        return;
+    }
+    const ByteView bytes = *exchange.response;
+    const ByteView told = bytes.first(std::min(bytes.size(), kToldBytes));
+    context.remark(fmt::format("what came: {}{}", toHex(told),
+                               told.size() < bytes.size() ? fmt::format(" … {} in all", bytes.size()) : ""));
+}
+
+int LiveCluster::readVersions(const CommandContext& context,
+                              std::vector<std::shared_ptr<const BrokerVersions>>& versions) {
+    if (context.connection.noNegotiation) {
+        return context.fail(kUsageError, "this asks what the brokers list first: it takes no --no-negotiation");
+    }
+    if (const int status = connect(context); status != kDone) {
+        return status;
+    }
+    // Where the metadata names no broker, the one that was asked is all that is known.
+    if (m_view.snapshot == nullptr || (m_view.snapshot->brokers.empty() && m_view.versions != nullptr)) {
+        versions.push_back(m_view.versions);
+        return kDone;
+    }
+    auto asking = m_workbench->brokerVersions();
+    asking.waitForFinished();
+    const auto answered = asking.result();
+    if (!answered) {
+        return fail(context, answered.error());
+    }
+    for (const auto& broker : *answered) {
+        if (broker->failure) {
+            context.remark("bscope: broker " + std::to_string(broker->brokerId) + " (" + broker->endpoint.toString() +
+                           ") did not tell its versions: " + errorLine(*broker->failure));
+        } else {
+            versions.push_back(broker);
+        }
+    }
+    // The addresses of the metadata may be of no use from here.
+    if (versions.empty() && m_view.versions != nullptr && !m_view.versions->failure) {
+        context.remark("bscope: what follows is of " + m_view.versions->endpoint.toString() +
+                       ", which was connected to");
+        versions.push_back(m_view.versions);
+    }
+    return versions.empty() ? fail(context, {MessageId::NoVersionsTold, {}, std::nullopt, {}}) : kDone;
+}
+
+int statusOfError(const Error& error) {
+    if (error.id == MessageId::AnswerMalformed) {
+        return kDataError;
+    }
+    static constexpr std::array kUnreached{
+        MessageId::NoBroker,         MessageId::ConnectRefused,    MessageId::HostUnknown,
+        MessageId::TimedOut,         MessageId::NotKafka,          MessageId::Cancelled,
+        MessageId::ConnectionClosed, MessageId::FrameSizeNegative, MessageId::FrameSizeTooLarge,
+        MessageId::FrameSizeZero,    MessageId::FrameSizeTooSmall, MessageId::CorrelationUnexpected,
+    };
+    return std::find(kUnreached.begin(), kUnreached.end(), error.id) != kUnreached.end() ? kNoAnswer : kUsageError;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,173 @@
+#include "app/cli/requests/run_command.h"
+
+#include "app/cli/live/cluster_options.h"
+#include "app/cli/live/live_cluster.h"
+#include "app/cli/requests/junit_file.h"
+#include "app/cli/requests/run_report.h"
+#include "app/cli/support/counted.h"
+#include "app/cli/support/interruption.h"
+#include "core/collections/collection.h"
+#include "core/collections/environment_file.h"
+#include "core/workbench/collections/collection_preparation.h"
+#include "core/workbench/collections/collection_run.h"
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+#include <ostream>
+
+namespace brokerscope {
+namespace {
+
+constexpr const char* kRunFooter =
+    R"(A collection is a folder of text files, one request a file (NAME.request), in the order of their names; each folder in it is
+a chain of its own. docs/collections.md has the format: header lines such as "api: Metadata", "expect: response.errorCode == NONE"
+and "set: member = response.memberId", a blank line, and the body as JSON with comments. A request that is malformed on purpose
+passes with "expect: failure == CONNECTION_CLOSED".
+
+Everything is read and checked before anything is sent: files with errors are said with line and column, and the status is 2.
+Requests that change the cluster ask first on a terminal, and need --yes elsewhere.
+
+Formats: text; json (one object a request).
+The status is 1 where an expectation does not hold, 3 where an answer that was due did not come, and after Ctrl+C.
+
+Examples:
+  bscope --bootstrap 127.0.0.1:9092 run checks/
+  bscope --bootstrap 127.0.0.1:9092 run checks/ --env staging --junit checks.xml
+  bscope --bootstrap 127.0.0.1:9092 run checks/groups/ --set group=billing --yes
+  bscope --bootstrap 127.0.0.1:9092 run checks/1-brokers.request --format json)";
+
+struct RunOptions {
+    std::string path;
+    std::string environment;
+    std::vector<std::string> assignments;  // NAME=VALUE
+    std::string junit;
+};
+
+// Everything that is known before a broker is asked.
+struct PreparedRun {
+    Collection collection;
+    CollectionTerms terms;
+    PreparedCollection known;
+};
+
+int tellBroken(const CommandContext& context, const std::vector<FileRemark>& problems) {
+    for (const FileRemark& problem : problems) {
+        context.fail(kUsageError, problem.line());
+    }
+    return problems.empty() ? kDone : kUsageError;
+}
+
+int readTerms(const CommandContext& context, const RunOptions& options, CollectionTerms& terms) {
+    terms.environment = options.environment;
+    for (const std::string& text : options.assignments) {
+        auto assignment = readAssignment(text);
+        if (!assignment) {
+            return context.fail(assignment.error());
+        }
+        terms.assignments.push_back(std::move(*assignment));
+    }
+    return kDone;
+}
+
+// Whether requests that change the cluster may be sent; asks once for all of them.
+int consentTo(const CommandContext& context, const std::vector<CollectionChange>& changes) {
+    if (changes.empty()) {
+        return kDone;
+    }
+    std::string sentence = fmt::format("{}: {}", changes.front().path, changes.front().sentence);
+    if (changes.size() > 1) {
+        sentence += fmt::format("; {} may too", counted(changes.size() - 1, "other request", "other requests"));
+    }
+    if (context.connection.readOnly) {
+        return context.fail(kUsageError, sentence + ": it is refused in read-only mode");
+    }
+    return mayChangeCluster(context, sentence) ? kDone : kUsageError;
+}
+
+int prepareRun(const CommandContext& context, const RunOptions& options, PreparedRun& run) {
+    auto collection = Collection::open(options.path);
+    if (!collection) {
+        return context.fail(collection.error());
+    }
+    if (collection->isEmpty()) {
+        return context.fail(
+            failure(MessageId::Other, {options.path + " holds no request file (NAME.request)"}).value());
+    }
+    run.collection = std::move(*collection);
+    const auto settings = clusterSettings(context);
+    if (!settings) {
+        return context.fail(settings.error());
+    }
+    run.terms.context = collectionContext(context.registry(), *settings);
+    if (const int status = readTerms(context, options, run.terms); status != kDone) {
+        return status;
+    }
+    // Nothing is sent from a collection that is broken anywhere.
+    run.known = prepareCollection(run.collection, run.terms);
+    if (const int status = tellBroken(context, run.known.problems); status != kDone) {
+        return status;
+    }
+    return consentTo(context, run.known.changes);
+}
+
+int runCollection(const CommandContext& context, const RunOptions& options) {
+    const auto format = context.format({"text", "json"});
+    if (!format) {
+        return context.fail(format.error());
+    }
+    PreparedRun prepared;
+    if (const int status = prepareRun(context, options, prepared); status != kDone) {
+        return status;
+    }
+    JunitFile junit;
+    if (const int status = junit.open(context, options.junit); status != kDone) {
+        return status;
+    }
+    LiveCluster cluster;
+    if (const int status = cluster.connect(context); status != kDone) {
+        junit.write(context, junitOfUnreached(prepared.collection, cluster.failure()));
+        return status;
+    }
+    const Interruption interruption;
+    CollectionRunOptions running;
+    running.variables = prepared.known.variables;
+    running.mayChange = context.connection.yes;
+    for (const CollectionChange& change : prepared.known.changes) {
+        running.mayChangeBy.insert(change.path);
+    }
+    running.isCancelled = [&interruption] { return interruption.isAsked(); };
+    CollectionRun run(cluster.workbench(), prepared.collection, prepared.terms.context, std::move(running));
+    RunReport report(context, *format == "json");
+    while (const auto outcome = run.next()) {
+        report.add(*outcome);
+    }
+    report.finish();
+    const int written = junit.write(context, report.junit());
+    if (interruption.isAsked()) {
+        return context.fail(kNoAnswer, "stopped; what was not sent is skipped");
+    }
+    return written != kDone ? written : report.status();
+}
+
+}  // namespace
+
+void addRunCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
+    auto options = std::make_shared<RunOptions>();
+    CLI::App* command = app.add_subcommand("run", "Send the requests of a collection and check what it expects");
+    command->footer(kRunFooter);
+    command->add_option("FOLDER", options->path, "Folder of the collection, or one request file of it")
+        ->required()
+        ->type_name("FOLDER|FILE");
+    command->add_option("--env", options->environment, "Variables of environments/NAME.json beside the requests")
+        ->type_name("NAME");
+    command
+        ->add_option("--set", options->assignments,
+                     "A variable: JSON where the value can be read so, else text; may repeat")
+        ->type_name("NAME=VALUE")
+        ->allow_extra_args(false);
+    command->add_option("--junit", options->junit, "Also write the outcomes as JUnit XML")->type_name("FILE");
+    command->callback(
+        [&context, &action, options] { action = [&context, options] { return runCollection(context, *options); }; });
+}
+
+}  // namespace brokerscope

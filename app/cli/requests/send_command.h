@@ -1,0 +1,10 @@
+#pragma once
+
+#include "app/cli/support/command_context.h"
+
+namespace brokerscope {
+
+// `send`: sends a request at one version or several and prints what came back.
+void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& action);
+
+}  // namespace brokerscope

@@ -1,0 +1,206 @@
+#include "core/workbench/comparison/broker_comparison.h"
+
+#include "core/internal_topics/group_topic_state.h"
+#include "core/workbench/comparison/state_questions.h"
+#include "core/workbench/topics/batch_bytes.h"
+#include "core/workbench/workbench.h"
+
+#include <algorithm>
+#include <map>
+#include <thread>
+
+namespace brokerscope {
+namespace {
+
+using SurveyedByName = std::map<std::string, SurveyedGroup>;
+
+bool isGivenUp(const BrokerAsking& asking) {
+    return asking.survey.isCancelled && asking.survey.isCancelled();
+}
+
+template <typename Value>
+Result<Value> awaitedResult(QFuture<Result<Value>> future) {
+    future.waitForFinished();
+    return future.isCanceled() ? failure(MessageId::Cancelled) : future.result();
+}
+
+// What no broker lists is not there.
+SurveyedByName groupsOfBothSides(const BrokerAsking& asking, const GroupSurveyResult& survey,
+                                 const TopicStateFold::States& states) {
+    SurveyedByName told;
+    for (const SurveyedGroup& group : survey.groups) {
+        told[group.group] = group;
+    }
+    for (const auto& [partition, folded] : states) {
+        for (const StateObjectId& object : folded->objects()) {
+            if (asking.isWanted(object)) {
+                SurveyedGroup& group = told[object.id];
+                group.group = object.id;
+                if (!group.isThere && group.problem.empty() && !survey.unanswered.empty()) {
+                    group.problem = "not every broker listed its groups";
+                }
+            }
+        }
+    }
+    return told;
+}
+
+// Share groups commit no offsets.
+Result<std::map<std::string, GroupOffsets>> committedByGroup(Workbench& workbench, const SurveyedByName& told) {
+    GroupOffsetsOptions asked;
+    for (const auto& [name, group] : told) {
+        if (group.isThere && group.type != GroupType::Share) {
+            asked.groups.push_back(name);
+        }
+    }
+    std::map<std::string, GroupOffsets> offsets;
+    if (asked.groups.empty()) {
+        return offsets;
+    }
+    return awaitedResult(workbench.groupOffsets(std::move(asked))).map([&offsets](const auto& answered) {
+        for (const GroupOffsets& each : answered) {
+            offsets[each.group] = each;
+        }
+        return std::move(offsets);
+    });
+}
+
+Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const TopicStateFold::States& states) {
+    const GroupSurveyResult survey = surveyGroups(asking.workbench, asking.registry, asking.survey, asking.limits);
+    if (survey.problem) {
+        return tl::unexpected(*survey.problem);
+    }
+    const SurveyedByName told = groupsOfBothSides(asking, survey, states);
+    const auto offsets = committedByGroup(asking.workbench, told);
+    if (!offsets) {
+        return tl::unexpected(offsets.error());
+    }
+    StateComparison found;
+    found.unanswered = survey.unanswered;
+    const TopicRecordReader reader(asking.registry, asking.survey.choice);
+    const GroupStateReplay nothing(reader, -1);
+    for (const auto& [name, group] : told) {
+        const GroupStateReplay* replay = &nothing;
+        for (const auto& [partition, folded] : states) {
+            const GroupStateReplay& candidate = dynamic_cast<const GroupTopicState&>(*folded).replay();
+            replay = candidate.find(name) != nullptr ? &candidate : replay;
+        }
+        const auto committed = offsets->find(name);
+        compareGroup(*replay, replay->find(name), group, committed == offsets->end() ? nullptr : &committed->second,
+                     found);
+    }
+    return found;
+}
+
+TopicReadingStatus foldSource(const BrokerAsking& asking, TopicSource& source, TopicStateFold& fold,
+                              const std::function<void(int)>& tell) {
+    TopicRowBuilder builder(asking.registry, {.decodedAs = {}, .limits = asking.limits});
+    BatchBytes bytes;
+    TopicReadingStatus status;
+    for (bool isMore = true; isMore && !isGivenUp(asking);) {
+        isMore = source.read(builder) != TopicSource::Step::End;
+        const SharedTopicPiece piece = builder.take();
+        for (const TopicBatch& batch : piece->batches) {
+            const auto stored = bytes.open(batch);
+            if (BatchEntry entry; stored && BatchIterator(*stored).next(entry)) {
+                isMore =
+                    fold.take({.partition = batch.partition, .entry = entry, .checkpoint = batch.place.checkpoint}) &&
+                    isMore;
+            }
+        }
+        status = {};
+        source.tell(status);
+        tell(status.percent());
+    }
+    source.cancel();
+    fold.finish();
+    return status;
+}
+
+Result<TopicComparison> lookAtTopic(const BrokerAsking& asking, const std::string& decodedAs, TopicSource& source,
+                                    const std::function<void(int)>& tell) {
+    const TopicRecordReader reader(asking.registry, asking.survey.choice);
+    const InternalTopicFacts* topic = reader.topic(decodedAs);
+    if (topic == nullptr || makeTopicState(reader, *topic, 0, asking.limits) == nullptr) {
+        source.cancel();
+        return failure(MessageId::Other, {"the records of this topic make no state"});
+    }
+    TopicStateFold fold(
+        [&](std::int32_t partition) { return makeTopicState(reader, *topic, partition, asking.limits); }, {},
+        asking.limits);
+    const TopicReadingStatus status = foldSource(asking, source, fold, tell);
+    if (status.problem || isGivenUp(asking)) {
+        return status.problem ? tl::unexpected(*status.problem) : failure(MessageId::Cancelled);
+    }
+    return compareWithBrokers(asking, *topic, fold.states()).map([&](StateComparison found) {
+        TopicComparison made{std::move(found)};
+        for (const auto& [partition, state] : fold.states()) {
+            made.records += state->counts().records;
+            made.bytes += state->counts().bytes;
+        }
+        for (const TopicPartitionStatus& partition : status.partitions) {
+            if (partition.problem) {
+                made.found.unanswered.push_back(partition.problem->error.text());
+            }
+        }
+        for (const RecordFault& fault : fold.faults().first()) {
+            made.found.unanswered.push_back(faultLine(decodedAs, fault));
+        }
+        return made;
+    });
+}
+
+}  // namespace
+
+Result<StateComparison> compareWithBrokers(const BrokerAsking& asking, const InternalTopicFacts& topic,
+                                           const TopicStateFold::States& states) {
+    if (topic.topic == kOffsetsTopic) {
+        return compareAllGroups(asking, states);
+    }
+    ToldState told;
+    if (asking.snapshot == nullptr) {
+        told.unanswered("which brokers there are is not known");
+    } else {
+        for (StateQuestion& question : stateQuestions(topic.word, states, *asking.snapshot)) {
+            if (isGivenUp(asking)) {
+                return failure(MessageId::Cancelled);
+            }
+            takeAnswer(asking.registry, question, awaitedResult(asking.workbench.send(std::move(question.request))),
+                       told);
+        }
+        if (asking.snapshot->fromController) {
+            told.unanswered("controllers answer for a part of it alone: connect to a broker to ask for all");
+        }
+    }
+    StateComparison found;
+    told.compare(states, asking.isWanted, found);
+    return found;
+}
+
+void keepLasting(StateComparison& comparison, const StateComparison& earlier) {
+    std::multimap<std::pair<std::string_view, std::string_view>, const StateDifference*> byFact;
+    for (const StateDifference& each : earlier.differences) {
+        byFact.insert({{each.object.id, each.fact}, &each});
+    }
+    std::erase_if(comparison.differences, [&byFact](const StateDifference& each) {
+        const auto [first, last] = byFact.equal_range({each.object.id, each.fact});
+        return std::none_of(first, last, [&each](const auto& before) { return *before.second == each; });
+    });
+}
+
+Result<TopicComparison> compareTopic(const BrokerAsking& asking, const std::string& decodedAs,
+                                     const std::function<std::unique_ptr<TopicSource>()>& open,
+                                     const std::function<void(int)>& tell) {
+    auto first = lookAtTopic(asking, decodedAs, *open(), tell);
+    if (!first || first->found.differences.empty()) {
+        return first;
+    }
+    std::this_thread::sleep_for(kBetweenLooks);
+    auto second = lookAtTopic(asking, decodedAs, *open(), tell);
+    if (second) {
+        keepLasting(second->found, first->found);
+    }
+    return second;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,333 @@
+#include "core/workbench/groups/group_watch.h"
+
+#include "core/internal_topics/group_type.h"
+#include "core/net/connection.h"
+#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
+#include "core/workbench/workbench.h"
+
+#include <set>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+// So that a burst of records is seen in parts.
+constexpr std::size_t kMostEvents = 20'000;
+constexpr std::int64_t kConfigsMs = 60'000;
+// By how much clocks of brokers may be behind.
+constexpr std::int64_t kClockMarginMs = 60'000;
+// What is refused ends with the first.
+constexpr std::uint64_t kAnswersOfGoodReading = 2;
+// What is so much older than the newest event still finds its place in a timeline.
+constexpr std::int64_t kRecentMs = 4'000;
+constexpr int kMostPasses = 4;
+
+GroupSourcesOptions sourcesOptions(const GroupWatchOptions& options, const Limits& limits) {
+    GroupSourcesOptions wanted;
+    wanted.groups = options.poll.groups;
+    wanted.isReadingFetches = false;
+    wanted.choice = options.choice;
+    wanted.limits = limits;
+    return wanted;
+}
+
+// That a member's session ended, or cannot have, is known by its length.
+GroupPollOptions watchedPoll(const GroupWatchOptions& options) {
+    GroupPollOptions poll = options.poll;
+    poll.configsMs = kConfigsMs;
+    poll.busyMs = std::min(poll.busyMs, poll.calmMs);
+    return poll;
+}
+
+}  // namespace
+
+GroupWatch::GroupWatch(Workbench& workbench, const SchemaRegistry& registry, GroupWatchOptions options,
+                       const Limits& limits)
+    : m_workbench(workbench)
+    , m_registry(registry)
+    , m_options(std::move(options))
+    , m_sources(registry, sourcesOptions(m_options, limits))
+    , m_poll(workbench.pollGroups(watchedPoll(m_options)))
+    , m_beganMs(currentTime().wallMs)
+    , m_timed(ExchangeId{workbench.exchanges()->status().appended}) {
+    m_status.isCatchingUp = m_options.isReadingRecords && m_options.recordsSinceMs.has_value();
+    m_poll->setNotice([this] { noticed(); });
+}
+
+GroupWatch::~GroupWatch() {
+    m_poll->setNotice(nullptr);
+    if (m_tail != nullptr) {
+        m_tail->setNotice(nullptr);
+    }
+    cancel();
+}
+
+void GroupWatch::cancel() {
+    m_poll->cancel();
+    {
+        const std::lock_guard lock(m_mutex);
+        m_isCancelled = true;
+        if (m_tail != nullptr) {
+            m_tail->cancel();
+        }
+    }
+    noticed();
+}
+
+void GroupWatch::noticed() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_hasNews = true;
+    }
+    m_changed.notify_all();
+}
+
+// Records have the ids of topics alone: the names of those that are there were told when connecting.
+void GroupWatch::learnNames() {
+    std::vector<GroupEvent> none;
+    for (const auto& exchange : m_workbench.exchanges()->since({})) {
+        if (exchange->apiKey == api_key::kMetadata && exchange->response != nullptr) {
+            m_sources.exchange(*exchange, none);
+        }
+    }
+}
+
+// Pieces have records alone; that a log had not grown yet is in the answers without any.
+void GroupWatch::timeFetches() {
+    for (const auto& exchange : m_workbench.exchanges()->since(m_timed)) {
+        m_timed = exchange->id;
+        if (exchange->internal) {
+            m_sources.timeFetch(*exchange);
+        }
+    }
+}
+
+std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
+    {
+        std::unique_lock lock(m_mutex);
+        m_changed.wait_for(lock, patience, [this] { return m_hasNews; });
+        m_hasNews = false;
+    }
+    if (!std::exchange(m_hasLearntNames, true)) {
+        learnNames();
+    }
+    std::vector<GroupEvent> events;
+    bool isMore = true;
+    while (isMore && events.size() < kMostEvents) {
+        const auto news = m_poll->next();
+        if (news && m_status.isCatchingUp) {
+            beginPast(*news);
+        } else if (news) {
+            takePoll(*news, events);
+        }
+        isMore = takeRecords(events) || news.has_value();
+    }
+    if (isMore) {
+        const std::lock_guard lock(m_mutex);
+        m_hasNews = true;
+    }
+    tellTopics();
+    return events;
+}
+
+std::optional<Error> GroupWatch::problem() const {
+    return m_poll->hasEnded() ? m_poll->problem() : std::nullopt;
+}
+
+GroupWatchStatus GroupWatch::status() const {
+    GroupWatchStatus status = m_status;
+    status.requests = m_poll->requests();
+    status.lost = m_poll->lost();
+    status.wallBehindMs = m_sources.wallBehindMs();
+    status.recordsProblem = m_status.recordsProblem.empty() ? m_problems.text() : m_status.recordsProblem;
+    return status;
+}
+
+void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events) {
+    if (const auto* lost = std::get_if<GroupsNotAsked>(&news)) {
+        m_sources.describeBlind(lost->groups, lost->wallMs, lost->why, events);
+        return;
+    }
+    const Exchange& exchange = *std::get<std::shared_ptr<const Exchange>>(news);
+    m_sources.exchange(exchange, events);
+    m_status.isListed = m_status.isListed || (exchange.apiKey == api_key::kListGroups && exchange.errors.isEmpty());
+    if (exchange.apiKey == api_key::kMetadata && m_tail == nullptr && m_options.isReadingRecords) {
+        followRecords();
+    }
+    if (m_tail == nullptr && m_status.isTopicRefused) {
+        m_sources.recordsBlind(-1, 0, currentTime().wallMs, m_status.recordsProblem, events);
+    }
+}
+
+// Metadata says where the records are. Whatever else the poll tells meanwhile is asked again afterwards.
+void GroupWatch::beginPast(const GroupPollNews& news) {
+    const auto* exchange = std::get_if<std::shared_ptr<const Exchange>>(&news);
+    if (m_tail != nullptr || (exchange != nullptr && (*exchange)->apiKey != api_key::kMetadata)) {
+        return;
+    }
+    if (exchange != nullptr) {
+        std::vector<GroupEvent> none;
+        m_sources.exchange(**exchange, none);
+        followRecords();
+    }
+    if (m_tail == nullptr) {
+        const std::string& why = exchange != nullptr ? m_status.recordsProblem : std::get<GroupsNotAsked>(news).why;
+        m_status.pastProblem = m_isTopicNew ? std::string() : why;
+        endPast();
+    }
+}
+
+void GroupWatch::endPast() {
+    m_status.isCatchingUp = false;
+    m_poll->askAnew(m_calmMs);
+}
+
+// What was written during a long pass is the past as well.
+void GroupWatch::endPass() {
+    if (currentTime().wallMs - m_passBeganMs <= kRecentMs || ++m_passes == kMostPasses) {
+        endPast();
+    }
+    m_options.recordsSinceMs = std::max(*m_options.recordsSinceMs, m_passBeganMs - kClockMarginMs);
+    m_tail->setNotice(nullptr);
+    followRecords();
+}
+
+// One partition where all groups that were named are in it; else all of them.
+void GroupWatch::followRecords() {
+    const TopicInfo* topic = m_sources.offsetsTopic();
+    if (topic == nullptr || topic->partitions.empty()) {
+        // It is made with the first group: what is in it then was written since.
+        m_isTopicNew = m_isTopicNew || (topic != nullptr && topic->errorCode == error_code::kUnknownTopicOrPartition);
+        m_status.recordsProblem = topic != nullptr && topic->errorCode != 0
+                                      ? m_registry.errorName(topic->errorCode)
+                                      : "there is no topic __consumer_offsets yet";
+        m_status.isTopicRefused = topic != nullptr && topic->errorCode == error_code::kTopicAuthorizationFailed;
+        if (m_status.isTopicRefused) {
+            m_status.recordsProblem += ": the operation READ on topic __consumer_offsets is not allowed";
+            m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
+        }
+        return;
+    }
+    m_status.isTopicRefused = false;
+    m_status.offsetsPartitions = static_cast<std::int32_t>(topic->partitions.size());
+    m_status.recordsProblem.clear();
+    std::set<std::int32_t> wanted;
+    for (const std::string& group : m_options.poll.groups) {
+        wanted.insert(groupPartition(group, m_status.offsetsPartitions));
+    }
+    FetchOptions fetch;
+    fetch.topic = kOffsetsTopic;
+    fetch.isInternal = true;
+    fetch.follow = !m_status.isCatchingUp;
+    fetch.isPatient = fetch.follow;
+    m_passBeganMs = currentTime().wallMs;
+    const FetchFrom now = m_isTopicNew ? FetchFrom::Beginning : FetchFrom::End;
+    fetch.from = m_options.recordsSinceMs ? FetchFrom::Timestamp : now;
+    fetch.value = m_options.recordsSinceMs.value_or(0);
+    if (m_lostSinceMs) {
+        // What was written meanwhile; the replay passes over what it has.
+        fetch.from = FetchFrom::Timestamp;
+        m_isResuming = true;
+        const std::int64_t earliest = m_options.recordsSinceMs.value_or(m_beganMs);
+        fetch.value = m_status.records == 0 ? earliest : std::max(earliest, *m_lostSinceMs - kClockMarginMs);
+    }
+    if (wanted.size() == 1) {
+        fetch.partition = *wanted.begin();
+    }
+    const auto tail = m_workbench.fetch(std::move(fetch));
+    tail->setNotice([this] { noticed(); });
+    const std::lock_guard lock(m_mutex);
+    m_tail = tail;
+    if (m_isCancelled) {
+        m_tail->cancel();
+    }
+}
+
+bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
+    if (m_tail == nullptr) {
+        return false;
+    }
+    const auto piece = m_tail->next();
+    timeFetches();
+    if (piece) {
+        takePiece(*piece, events);
+        return true;
+    }
+    const auto end = m_tail->end();
+    if (end && m_status.isCatchingUp) {
+        m_status.pastProblem = end->problem ? end->problem->error.text() : m_status.pastProblem;
+        endPass();
+    } else if (end) {
+        endRecords(*end, events);
+    } else if (m_isResuming && m_tail->progress().answers >= kAnswersOfGoodReading) {
+        resumed(events);
+    }
+    return false;
+}
+
+void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events) {
+    if (!piece.records.empty()) {
+        const std::uint64_t before = recordsOf(piece.partition);
+        m_sources.records(piece.partition, piece.records, events);
+        m_status.records += recordsOf(piece.partition) - before;
+    }
+    if (m_status.isCatchingUp) {
+        m_status.pastProblem = piece.problem ? piece.problem->error.text() : m_status.pastProblem;
+    } else if (piece.problem) {
+        recordsLost(piece.partition, *piece.problem, events);
+    } else if (piece.records.empty()) {
+        m_problems.seen(piece.partition);
+        if (m_problems.text().empty()) {
+            m_lostSinceMs.reset();
+        }
+        m_sources.recordsSeen(piece.partition, m_status.offsetsPartitions, currentTime().wallMs, events);
+    }
+}
+
+// Partitions that have a problem of their own keep it.
+void GroupWatch::endRecords(const FetchStream::End& end, std::vector<GroupEvent>& events) {
+    const FetchProblem ended{{MessageId::Other, {"reading has ended"}, std::nullopt, {}}, 0, true};
+    for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
+        if (!m_problems.has(partition)) {
+            recordsLost(partition, end.problem.value_or(ended), events);
+        }
+    }
+    // The next look at the topic begins anew: what was not allowed may be by then.
+    m_tail->setNotice(nullptr);  // waits for a notice that is under way, which takes the mutex
+    const std::lock_guard lock(m_mutex);
+    m_tail = nullptr;
+}
+
+void GroupWatch::resumed(std::vector<GroupEvent>& events) {
+    m_isResuming = false;
+    m_lostSinceMs.reset();
+    for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
+        if (m_problems.has(partition)) {
+            m_problems.seen(partition);
+            m_sources.recordsSeen(partition, m_status.offsetsPartitions, currentTime().wallMs, events);
+        }
+    }
+}
+
+std::uint64_t GroupWatch::recordsOf(std::int32_t partition) const {
+    const GroupStateReplay* const replay = m_sources.replay(partition);
+    return replay != nullptr ? replay->counts().records : 0;
+}
+
+void GroupWatch::recordsLost(std::int32_t partition, const FetchProblem& problem, std::vector<GroupEvent>& events) {
+    const std::string why = problem.error.text();
+    m_problems.lost(partition, why);
+    m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
+    m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs, why, events);
+}
+
+void GroupWatch::tellTopics() {
+    std::vector<std::string> topics = m_sources.topics();
+    if (topics != m_topics) {
+        m_topics = topics;
+        m_poll->setTopics(std::move(topics));
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,92 @@
+#include "ui/pages/compose/response_panel.h"
+
+#include "tests/unit/ui/models/reading.h"
+#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
+#include "ui/models/base/roles.h"
+#include "ui/models/message/open_document.h"
+#include "ui/widgets/empty_page.h"
+#include "ui/widgets/title_bar.h"
+
+#include <QPushButton>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+class ResponsePanelTest : public ::testing::Test {
+protected:
+    void show(Exchange exchange) {
+        SendResult result;
+        result.exchange = std::make_shared<const Exchange>(std::move(exchange));
+        panel.showResult(result);
+    }
+    std::string heading() const { return panel.inspector().titleBar().heading().toStdString(); }
+
+    ResponsePanel panel{testing::reading()};
+};
+
+TEST_F(ResponsePanelTest, AnAnswerToSomethingElseSaysSo) {
+    panel.setFormRequest(12, 0);
+    show(testing::heartbeat());
+    EXPECT_FALSE(panel.isOfEarlierRequest());
+    EXPECT_EQ(heading(), "Response");
+    panel.setFormRequest(0, 13);
+    EXPECT_TRUE(panel.isOfEarlierRequest());
+    EXPECT_EQ(heading(), "Earlier response");
+    EXPECT_THAT(panel.inspector().titleBar().facts().toStdString(), ::testing::StartsWith("Heartbeat v0"));
+    panel.setFormRequest(12, 4);
+    EXPECT_EQ(heading(), "Earlier response");
+    panel.clear(QStringLiteral("Nothing was sent."));
+    EXPECT_EQ(heading(), "Response");
+}
+
+TEST_F(ResponsePanelTest, AClosedConnectionIsExplainedWhereTheAnswerWouldBe) {
+    show(testing::closedMetadata());
+    EmptyPage& page = panel.inspector().emptyPage();
+    EXPECT_TRUE(page.hasProblem());
+    EXPECT_THAT(page.text().toStdString(), ::testing::HasSubstr("the broker does not know it"));
+    EXPECT_THAT(page.text().toStdString(), ::testing::EndsWith("UnsupportedVersionException"));
+    panel.clear(QStringLiteral("Nothing was sent."));
+    EXPECT_FALSE(page.hasProblem());
+    EXPECT_EQ(page.text(), QStringLiteral("Nothing was sent."));
+}
+
+TEST_F(ResponsePanelTest, TheNextStepIsAnywayWhereTheRequestHasProblems) {
+    panel.clear(QStringLiteral("Nothing was sent."), QStringLiteral("Send"));
+    const auto* button = panel.inspector().emptyPage().findChild<QPushButton*>();
+    ASSERT_NE(button, nullptr);
+    EXPECT_EQ(button->text(), QStringLiteral("Send"));
+    EXPECT_FALSE(button->isDefault()) << "the page has a more important one";
+    panel.setAnyway(true);
+    EXPECT_EQ(button->text(), QStringLiteral("Send anyway"));
+    panel.setAnyway(false);
+    EXPECT_EQ(button->text(), QStringLiteral("Send"));
+    panel.clear(QStringLiteral("Nothing was sent."));
+    panel.setAnyway(true);
+    EXPECT_TRUE(button->isHidden());
+}
+
+// The answer's error is counted on the way to it, and is a click away.
+TEST_F(ResponsePanelTest, AnErrorIsLedTo) {
+    Exchange rebalancing = testing::withErrors(testing::heartbeat(), {{"errorCode", 27}});
+    rebalancing.response = std::make_shared<const ByteBuffer>(*fromHex("00000006 00000007 001b"));
+    SendResult result;
+    result.response = responseTree(testing::registry(), rebalancing, {}, {});
+    result.exchange = std::make_shared<const Exchange>(std::move(rebalancing));
+    panel.showResult(result);
+    Inspector& inspector = panel.inspector();
+    ASSERT_NE(inspector.document(), nullptr);
+    ASSERT_EQ(inspector.document()->errors().size(), 1u);
+    const QModelIndex body = inspector.fieldTree().model()->index(2, 0);
+    EXPECT_EQ(body.data(Role::RemarkCountRole).toInt(), 1);
+    EXPECT_EQ(body.data(Role::SeverityRole).toInt(), static_cast<int>(Severity::Error));
+    inspector.goToPath(QStringLiteral("header.correlationId"));
+    Q_EMIT inspector.titleBar().statusClicked();
+    EXPECT_EQ(inspector.fieldTree().currentIndex().data(Role::PathRole).toString(), QStringLiteral("errorCode"));
+}
+
+}  // namespace
+}  // namespace brokerscope

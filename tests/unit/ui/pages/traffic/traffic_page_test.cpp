@@ -1,0 +1,84 @@
+#include "ui/pages/traffic/traffic_page.h"
+
+#include "tests/unit/ui/models/reading.h"
+#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/style/palette.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/list_placeholder.h"
+
+#include <QTableView>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+class TrafficPageTest : public ::testing::Test {
+protected:
+    static constexpr std::size_t kKept = 4;
+
+    void SetUp() override {
+        page.resize(1200, 700);
+        page.show();
+    }
+    void add(std::uint32_t connection, std::int64_t sentMs, std::int64_t answeredMs) {
+        constexpr std::int64_t kNs = 1'000'000;
+        Exchange exchange = testing::answeredMetadata();
+        exchange.connection = ConnectionId{connection};
+        exchange.times = {1'000, (sentMs - 1) * kNs, sentMs * kNs, sentMs * kNs, answeredMs * kNs, answeredMs * kNs};
+        store->append(exchange);
+        page.takeNew();
+    }
+    int lineWidthAt(int row) const {
+        const QImage image = page.table().viewport()->grab().toImage();
+        int width = 0;
+        while (image.pixel(width, page.table().rowViewportPosition(row) + 3) ==
+               Palette::of(page.palette()).accent.rgb()) {
+            ++width;
+        }
+        return width;
+    }
+
+    std::shared_ptr<ExchangeStore> store = std::make_shared<ExchangeStore>(ExchangeStoreLimits{kKept, 1'000'000});
+    TrafficPage page{testing::reading(), store};
+};
+
+TEST_F(TrafficPageTest, aLineJoinsAConnectionAndIsWideBetweenARequestAndItsAnswer) {
+    add(1, 10, 20);
+    add(1, 30, 50);
+    add(2, 35, 55);
+    add(1, 40, 60);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().rowCount() == 4; }));
+    page.table().selectRow(1);
+    EXPECT_EQ(lineWidthAt(0), 1);
+    EXPECT_EQ(lineWidthAt(1), 4);
+    EXPECT_EQ(lineWidthAt(2), 0) << "another connection";
+    EXPECT_EQ(lineWidthAt(3), 4) << "sent before the answer came";
+    EXPECT_EQ(page.model().index(1, TrafficModel::LatencyColumn).data(Qt::ToolTipRole).toString().toStdString(),
+              "queued 1.0, sent 0.0, waited 20.0, read 0.0");
+}
+
+TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {
+    add(1, 10, 20);
+    page.setFilterText(QStringLiteral("response.brokers[].nodeId:77"));
+    const auto* placeholder = page.table().findChild<ListPlaceholder*>();
+    ASSERT_GT(page.model().waitingCount(), 0U);
+    EXPECT_THAT(placeholder->text().toStdString(), ::testing::StartsWith("Looking"));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No exchange passes the filter."; }));
+}
+
+TEST_F(TrafficPageTest, whatWasDroppedIsCounted) {
+    for (std::size_t i = 0; i < kKept + 2; ++i) {
+        add(1, 10, 20);
+    }
+    EXPECT_TRUE(QTest::qWaitFor([&] {
+        return std::ranges::any_of(page.findChildren<ElidedLabel*>(), [](const ElidedLabel* label) {
+            return label->text() == u"4 exchanges · the oldest 2 were dropped";
+        });
+    }));
+}
+
+}  // namespace
+}  // namespace brokerscope

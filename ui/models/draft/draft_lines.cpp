@@ -1,0 +1,62 @@
+#include "ui/models/draft/draft_lines.h"
+
+#include "ui/models/draft/draft_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+struct DraftLineWords {
+    Q_DECLARE_TR_FUNCTIONS(DraftLines)
+};
+
+Result<DraftValue> structureOfLine(const StructSpec& spec, int version, const QString& line) {
+    std::vector<const FieldSpec*> fields;
+    for (const FieldSpec& field : spec.fields) {
+        if (field.versions.contains(version) && !field.isArray && field.type != FieldType::Struct) {
+            fields.push_back(&field);
+        }
+    }
+    const QStringList cells = line.split(u'\t');
+    if (cells.size() > std::ssize(fields)) {
+        return failure(
+            MessageId::Other,
+            {DraftLineWords::tr("%1 values for %2 fields").arg(cells.size()).arg(fields.size()).toStdString()});
+    }
+    const auto text = std::ranges::find(fields, FieldType::String, &FieldSpec::type);
+    auto field = cells.size() == 1 && text != fields.end() ? text : fields.begin();
+    auto made = std::make_unique<DraftStruct>(makeStruct(spec));
+    for (const QString& cell : cells) {
+        auto value = draftValueFrom(**field, cell);
+        if (!value) {
+            return value;
+        }
+        made->fields[(*field++)->index] = std::move(*value);
+    }
+    return DraftValue(std::move(made));
+}
+
+}  // namespace
+
+Result<std::vector<DraftValue>> elementsOfLines(const FieldSpec& array, int version, const QString& text) {
+    std::vector<DraftValue> elements;
+    const QStringList lines = QString(text).remove(u'\r').split(u'\n');
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (lines[i].isEmpty()) {
+            continue;
+        }
+        auto element = array.structure != nullptr ? structureOfLine(*array.structure, version, lines[i])
+                                                  : draftValueFrom(array, lines[i]);
+        if (!element) {
+            return failure(MessageId::Other,
+                           {DraftLineWords::tr("line %1: ").arg(i + 1).toStdString() + element.error().text()});
+        }
+        elements.push_back(std::move(*element));
+    }
+    return elements;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,120 @@
+#include "ui/pages/compose/all_versions_window.h"
+
+#include "ui/inspector/comparison_view.h"
+#include "ui/pages/parts/exchange_documents.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/parts/remark_delegate.h"
+#include "ui/pages/parts/version_story.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/first_size.h"
+#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/text_table.h"
+#include "ui/widgets/wrapping_delegate.h"
+
+#include <QComboBox>
+#include <QSplitter>
+#include <QTableView>
+#include <QTimer>
+
+namespace brokerscope {
+namespace {
+
+constexpr QSize kAllVersionsSize(1280, 860);
+constexpr int kVersionOutcomeColumn = 4;
+
+}  // namespace
+
+AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
+    : SeriesWindow(workbench, context, parent)
+    , m_rows(new TextTable({tr("Version"), tr("Request"), tr("Response"), tr("Latency"), tr("Outcome"), tr("Remark")},
+                           0, kVersionOutcomeColumn, this))
+    , m_side(new SegmentedControl({tr("Responses"), tr("Requests")}, this))
+    , m_against(new QComboBox(this))
+    , m_table(m_rows->makeView(tr("Versions"), this))
+    , m_comparison(new ComparisonView(context.registry(), this)) {
+    setWindowTitle(tr("All versions"));
+    new WrappingDelegate(*m_table);
+    m_table->setItemDelegateForColumn(kVersionOutcomeColumn,
+                                      new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
+    m_comparison->passOver("header.correlationId");
+    addControl(tr("compare"), m_side);
+    addControl(tr("with"), m_against);
+    auto* rows = new QSplitter(Qt::Vertical, this);
+    rows->addWidget(m_table);
+    rows->addWidget(m_comparison);
+    rows->setChildrenCollapsible(false);
+    rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "allVersionsWindow/rows");
+    rows->setSizes({kAllVersionsSize.height() / 3, 2 * kAllVersionsSize.height() / 3});
+    setContent(rows);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &AllVersionsWindow::compare);
+    connect(m_side, &SegmentedControl::currentIndexChanged, this, &AllVersionsWindow::compare);
+    connect(m_against, &QComboBox::activated, this, &AllVersionsWindow::compare);
+    resize(firstSize(kAllVersionsSize, *this));
+}
+
+std::size_t AllVersionsWindow::count() const {
+    return static_cast<std::size_t>(wanted().versions.max - wanted().versions.min) + 1;
+}
+
+SendRequest AllVersionsWindow::request(std::size_t number) const {
+    return requestAt(wanted().versions.min + static_cast<int>(number));
+}
+
+void AllVersionsWindow::clearResults() {
+    m_rows->setRowCount(0);
+    m_results.clear();
+    m_against->clear();
+    m_against->addItem(tr("the version before"));
+    compare();
+}
+
+void AllVersionsWindow::take(const SendResult& result) {
+    const SchemaRegistry& registry = context().registry();
+    const Exchange& exchange = *result.exchange;
+    const int row = m_rows->rowCount();
+    const int version = wanted().versions.min + row;
+    // What this version could not say is often why it was refused.
+    QStringList remarks{result.remarks.empty() ? QString() : QString::fromStdString(result.remarks.front().text()),
+                        summaryText(registry, exchange)};
+    remarks.removeAll(QString());
+    const QString remark = remarks.isEmpty() ? versionStory(registry, wanted().request.apiKey, version).line
+                                             : remarks.join(QStringLiteral(" · "));
+    m_results.push_back(result);
+    m_against->addItem(QStringLiteral("v%1").arg(version));
+    m_rows->addTexts({m_against->itemText(row + 1), bytesCountText(exchange.requestBytes()),
+                      bytesCountText(exchange.responseBytes()), millisText(timingOf(exchange.times).totalMs),
+                      outcomeText(registry, exchange), remark});
+    m_rows->item(row, kVersionOutcomeColumn)->setData(hasProblem(exchange), Qt::UserRole);
+    if (m_results.size() == count() && !m_table->selectionModel()->hasSelection()) {
+        m_table->selectRow(row);
+        QTimer::singleShot(0, m_table, &QTableView::scrollToBottom);  // once the comparison has taken its room
+    }
+    compare();
+}
+
+void AllVersionsWindow::compare() {
+    const auto messageOf = [this](int row) {
+        if (row < 0 || row >= std::ssize(m_results)) {
+            return ComparedMessage();
+        }
+        const SendResult& result = m_results[static_cast<std::size_t>(row)];
+        const ExchangeDocuments both = documentsOf(context(), *result.exchange, {result.request, result.response});
+        return ComparedMessage{wanted().name + u' ' + m_against->itemText(row + 1),
+                               m_side->currentIndex() == 0 ? both.response : both.request};
+    };
+    const int row = m_table->currentIndex().row();
+    ComparedMessage left =
+        messageOf(m_against->currentIndex() > 0 ? m_against->currentIndex() - 1 : std::max(row - 1, 0));
+    ComparedMessage right = messageOf(row);
+    const bool hasBoth = left.document != nullptr && right.document != nullptr;
+    const QString progress = tr("%1 of %2 versions").arg(m_results.size()).arg(count());
+    setProgress(hasBoth || row < 0 ? progress : tr("%1 · one of the two has no answer to compare").arg(progress));
+    m_comparison->setVisible(hasBoth);
+    if (hasBoth) {
+        m_comparison->compare(std::move(left), std::move(right));
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,107 @@
+#include "ui/pages/compose/answer_views.h"
+
+#include "ui/inspector/element_table_pane.h"
+#include "ui/models/message/open_document.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/style/icons.h"
+#include "ui/widgets/empty_page.h"
+#include "ui/widgets/text_table.h"
+
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QTableView>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kTimedAnswers = 100;
+constexpr int kFirstTimeColumn = 3;
+constexpr int kEndOfTimeColumns = 10;
+
+}  // namespace
+
+AnswerViews::AnswerViews(const SchemaRegistry& registry, Inspector& inspector)
+    : QObject(&inspector)
+    , m_registry(registry)
+    , m_inspector(inspector)
+    , m_table(new ElementTablePane(registry, inspector))
+    , m_diff(new QStackedWidget)
+    , m_times(new TextTable({tr("Time"), tr("Request"), tr("Broker"), tr("Connected"), tr("Queued"), tr("Sent"),
+                             tr("Waited"), tr("Read"), tr("Latency"), tr("Throttle"), tr("Outcome")},
+                            kFirstTimeColumn, kEndOfTimeColumns, this))
+    , m_tableView(inspector.addView(tr("Table"), m_table))
+    , m_diffView(inspector.addView(tr("Diff"), m_diff))
+    , m_timingView(inspector.addView(tr("Timing"), m_times->makeView(tr("Times of the last requests"), nullptr))) {
+    m_diff->addWidget(new EmptyPage(
+        {}, {}, tr("Send the request again, changed or at another version: what differs in its answer is listed here."),
+        {}));
+    connect(&inspector, &Inspector::shownChanged, this, &AnswerViews::follow);
+}
+
+void AnswerViews::addTimes(const Exchange& exchange, const QString& request) {
+    if (std::ranges::find(m_timed, exchange.times) != m_timed.end()) {
+        return;
+    }
+    const ExchangeTiming timing = timingOf(exchange.times);
+    m_times->addTexts({wallTimeText(exchange), request, brokerText(exchange), millisText(timing.connectMs),
+                       millisText(timing.queuedMs), millisText(timing.sendMs), millisText(timing.waitMs),
+                       millisText(timing.receiveMs), millisText(timing.totalMs),
+                       millisText(exchange.throttleMs.value_or(-1)), outcomeText(m_registry, exchange)});
+    m_times->insertRow(0, m_times->takeRow(m_times->rowCount() - 1));
+    m_times->setRowCount(std::min(m_times->rowCount(), kTimedAnswers));
+    m_timed.push_front(exchange.times);
+    m_timed.resize(static_cast<std::size_t>(m_times->rowCount()));
+    if (m_timed.size() == 1) {
+        m_inspector.keepWithoutMessage(m_timingView);
+    }
+}
+
+void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer) {
+    if (std::exchange(m_lastTimes, exchange.times) == exchange.times) {
+        return;
+    }
+    const QString request =
+        QStringLiteral("%1 v%2").arg(apiText(m_registry, exchange)).arg(exchange.apiVersion.value_or(-1));
+    addTimes(exchange, request);
+    if (answer == nullptr && m_inspector.view() == m_timingView) {
+        m_inspector.setView(Inspector::View::TreeAndHex);  // which says why there is none
+    }
+    if (answer != nullptr) {
+        m_before = std::exchange(m_apiKey, exchange.apiKey) == exchange.apiKey ? m_latest : ComparedMessage();
+        m_latest = {tr("%1 at %2").arg(request, wallTimeText(exchange)), std::move(answer)};
+    }
+}
+
+void AnswerViews::follow() {
+    for (const auto& document : {m_before.document, m_latest.document}) {
+        if (document != nullptr) {
+            document->showSecrets(m_inspector.showsSecrets());
+        }
+    }
+    if (m_inspector.view() == m_tableView) {
+        m_table->refresh();
+    } else if (m_inspector.view() == m_diffView && m_inspector.document() != nullptr) {
+        compare();
+    }
+}
+
+void AnswerViews::compare() {
+    if (m_before.document == nullptr) {
+        m_diff->setCurrentIndex(0);
+        return;
+    }
+    if (m_comparison == nullptr) {
+        auto* bytes = new QPushButton(icon(QStringLiteral("compare")), tr("Bytes side by side"));
+        connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_latest); });
+        m_comparison = new ComparisonView(m_registry);
+        m_comparison->hideBytes(bytes);
+        m_diff->addWidget(m_comparison);
+    }
+    m_diff->setCurrentWidget(m_comparison);
+    m_comparison->compare(m_before, m_latest);
+}
+
+}  // namespace brokerscope

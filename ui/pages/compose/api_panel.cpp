@@ -1,0 +1,180 @@
+#include "ui/pages/compose/api_panel.h"
+
+#include "ui/models/base/roles.h"
+#include "ui/pages/parts/api_delegate.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/font_follower.h"
+#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/search_field.h"
+
+#include <QHeaderView>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr int kWidestName = 222;  // longer ones give way
+constexpr int kLeastWidth = 210;
+constexpr int kScrollBarWidth = 11;
+
+}  // namespace
+
+ApiPanel::ApiPanel(const SchemaRegistry& registry, QWidget* parent)
+    : QWidget(parent), m_model(new ApiListModel(registry, this)), m_filtered(new ApiFilterModel(this)) {
+    m_filtered->setSourceModel(m_model);
+    setUpFilter();
+    setUpView();
+    setMinimumWidth(kLeastWidth);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    auto* margins = new QHBoxLayout;
+    margins->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, 0);
+    margins->addWidget(m_filter);
+    layout->addLayout(margins);
+    layout->addWidget(m_view, 1);
+    followFont(*this, [this] { fitVersions(); });
+}
+
+void ApiPanel::setUpFilter() {
+    m_filter = new SearchField(tr("Name, key or field…"), this);
+    m_filter->setAccessibleName(tr("Filter the APIs by name, key or field"));
+    connect(m_filter, &QLineEdit::textChanged, this,
+            [this](const QString& text) { keepChoice([this, &text] { m_filtered->setFilterText(text); }); });
+    connect(m_filter, &SearchField::resultsWanted, this, &ApiPanel::goToList);
+}
+
+void ApiPanel::setUpView() {
+    m_view = new QTreeView(this);
+    m_view->setModel(m_filtered);
+    m_view->setAccessibleName(tr("API list"));
+    m_view->setHeaderHidden(true);
+    m_view->setRootIsDecorated(false);
+    m_view->setIndentation(0);
+    m_view->setFrameShape(QFrame::NoFrame);
+    new ApiDelegate(*m_view);
+    m_view->setExpandsOnDoubleClick(true);
+    m_view->header()->setStretchLastSection(false);
+    m_view->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    m_view->header()->setSectionResizeMode(1, QHeaderView::Fixed);
+    m_view->header()->setMinimumSectionSize(1);
+    m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_view->expandAll();
+    new ListPlaceholder(*m_view, tr("No API is called so."));
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& current) {
+        const QVariant key = current.data(Role::ApiKeyRole);
+        if (key.isValid() && !m_isKeepingChoice) {
+            m_chosen = key.toInt();
+            Q_EMIT apiChosen(*m_chosen);
+        }
+    });
+}
+
+// Of the widest text of a column.
+int ApiPanel::widthOf(int column) const {
+    int widest = 0;
+    for (int family = 0; family < m_model->rowCount(); ++family) {
+        const QModelIndex above = m_model->index(family, 0);
+        for (int row = 0; row < m_model->rowCount(above); ++row) {
+            QStyleOptionViewItem option;
+            option.font = m_view->font();
+            option.fontMetrics = m_view->fontMetrics();
+            widest =
+                std::max(widest, m_view->itemDelegate()->sizeHint(option, m_model->index(row, column, above)).width());
+        }
+    }
+    return widest;
+}
+
+QSize ApiPanel::sizeHint() const {
+    return {m_wantedWidth, QWidget::sizeHint().height()};
+}
+
+void ApiPanel::setVersions(const BrokerVersions* versions) {
+    if (!versions) {
+        m_model->setBroker(std::nullopt);
+        return;
+    }
+    ApiListModel::BrokerRanges ranges;
+    for (const AdvertisedApi& api : versions->apis) {
+        ranges.emplace(api.key, api.versions);
+    }
+    keepChoice([this, &ranges] { m_model->setBroker(std::move(ranges)); });
+}
+
+// A view whose current row goes takes another one, which nobody chose: what is chosen stays, in the list or not.
+void ApiPanel::keepChoice(const std::function<void()>& change) {
+    m_isKeepingChoice = true;
+    change();
+    m_view->expandAll();
+    const QModelIndex kept = m_chosen ? m_filtered->mapFromSource(m_model->indexOfKey(*m_chosen)) : QModelIndex();
+    if (kept.isValid()) {
+        m_view->setCurrentIndex(kept);
+    } else {
+        m_view->selectionModel()->clear();
+    }
+    m_isKeepingChoice = false;
+    showWithHeading(m_view->currentIndex());
+    m_view->viewport()->update();
+}
+
+// Brings the heading of its family into view as well, where there is room for both.
+void ApiPanel::showWithHeading(const QModelIndex& index) {
+    if (!index.isValid()) {
+        return;
+    }
+    m_view->scrollTo(index);
+    const QModelIndex heading = index.parent();
+    const int top = heading.isValid() ? m_view->visualRect(heading).top() : 0;
+    if (top < 0 && m_view->visualRect(index).bottom() - top < m_view->viewport()->height()) {
+        m_view->scrollTo(heading, QAbstractItemView::PositionAtTop);
+    }
+}
+
+// Fonts and paddings are known now, and may change later.
+void ApiPanel::fitVersions() {
+    const int versions = widthOf(1);
+    m_view->header()->resizeSection(1, versions);
+    m_wantedWidth = std::min(kWidestName, widthOf(0)) + versions + kScrollBarWidth;
+}
+
+void ApiPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    fitVersions();
+    showWithHeading(m_view->currentIndex());
+}
+
+void ApiPanel::choose(int apiKey) {
+    const QModelIndex source = m_model->indexOfKey(apiKey);
+    if (!source.isValid()) {
+        return;
+    }
+    if (!m_filtered->mapFromSource(source).isValid()) {
+        m_filter->clear();
+    }
+    m_chosen = apiKey;
+    const QModelIndex index = m_filtered->mapFromSource(source);
+    if (m_view->currentIndex() == index) {
+        return;  // chosen in the list itself, which stays where it is
+    }
+    m_view->setCurrentIndex(index);
+    showWithHeading(index);
+}
+
+void ApiPanel::focusFilter() {
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+void ApiPanel::goToList() {
+    const QModelIndex family = m_filtered->index(0, 0);
+    const QModelIndex first = m_filtered->index(0, 0, family);
+    if (first.isValid() && !m_view->currentIndex().isValid()) {
+        m_view->setCurrentIndex(first);
+    }
+    m_view->setFocus(Qt::ShortcutFocusReason);
+}
+
+}  // namespace brokerscope

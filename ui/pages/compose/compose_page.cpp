@@ -1,0 +1,484 @@
+#include "ui/pages/compose/compose_page.h"
+
+#include "core/exchange/exchange_annotation.h"
+#include "core/exchange/frame_facts.h"
+#include "core/schema/api_keys.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/api_panel.h"
+#include "ui/pages/compose/compose_header.h"
+#include "ui/pages/compose/compose_side.h"
+#include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/target_box.h"
+#include "ui/pages/history/history_model.h"
+#include "ui/pages/history/history_panel.h"
+#include "ui/pages/history/request_history.h"
+#include "ui/pages/parts/cluster_names.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/parts/version_story.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/font_follower.h"
+#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QPushButton>
+#include <QSplitter>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr int kRequestShare = 460;  // of the height
+constexpr int kResponseShare = 540;
+constexpr int kStoryLines = 3;
+constexpr int kComposeShare = 4;  // of the width, the list of APIs one
+
+}  // namespace
+
+ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QWidget* parent)
+    : QWidget(parent)
+    , m_workbench(workbench)
+    , m_context(context)
+    , m_draft(FieldTexts(context.registry()))
+    , m_kept(context.registry(), [this] { return touchedDraft(); })
+    , m_apis(new ApiPanel(context.registry(), this))
+    , m_history(new RequestHistory(context, workbench.exchanges(), this))
+    , m_historyPanel(new HistoryPanel(context, *m_history, this))
+    , m_collection(new CollectionPanel(
+          workbench, context, [this] { return composed(); }, this))
+    , m_side(new ComposeSide({{tr("APIs"), m_apis}, {tr("History"), m_historyPanel}, {tr("Collection"), m_collection}},
+                             this))
+    , m_header(new ComposeHeader(context.registry(), this))
+    , m_story(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_tools(new RequestTools(*this, workbench, context))
+    , m_messages(new MessageBar(this))
+    , m_request(new RequestPane(context, m_draft, this))
+    , m_response(new ResponsePanel(context, this)) {
+    m_story->setMostLines(kStoryLines);
+    // Most versions have two lines to tell: what is below stays where it is while one steps through them.
+    followFont(*m_story, [this] { m_story->setMinimumHeight(2 * m_story->fontMetrics().lineSpacing()); });
+    setUpLayout();
+    setUpConnections();
+    m_apis->choose(api_key::kMetadata);
+}
+
+ComposePage::~ComposePage() {
+    m_kept.flush();
+}
+
+void ComposePage::setUpLayout() {
+    auto* rows = new QSplitter(Qt::Vertical, this);
+    rows->addWidget(m_request);
+    rows->addWidget(m_response);
+    rows->setStretchFactor(0, 1);
+    rows->setStretchFactor(1, 1);
+    rows->setChildrenCollapsible(false);
+    rows->setSizes({kRequestShare, kResponseShare});
+    rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "compose/rows");
+
+    auto* work = new QWidget(this);
+    auto* workLayout = new QVBoxLayout(work);
+    workLayout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
+    workLayout->setSpacing(Metrics::Spacing);
+    workLayout->addWidget(m_header);
+    auto* story = new QHBoxLayout;
+    story->addWidget(m_story, 1);
+    story->addWidget(m_tools, 0, Qt::AlignTop);
+    workLayout->addLayout(story);
+    workLayout->addWidget(&m_tools->delivery());
+    workLayout->addWidget(m_messages);
+    workLayout->addWidget(rows, 1);
+
+    auto* columns = new QSplitter(Qt::Horizontal, this);
+    columns->addWidget(m_side);
+    columns->addWidget(work);
+    columns->setStretchFactor(0, 1);
+    columns->setStretchFactor(1, kComposeShare);
+    columns->setChildrenCollapsible(false);
+    columns->setHandleWidth(1);
+    keepSizes(*columns, "compose/columns");
+    columns->setSizes({m_side->sizeHint().width(), kComposeShare * m_side->sizeHint().width()});
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(columns);
+}
+
+void ComposePage::setUpConnections() {
+    connect(m_apis, &ApiPanel::apiChosen, this, &ComposePage::chooseApi);
+    connect(m_historyPanel, &HistoryPanel::exchangeWanted, this, &ComposePage::restoreExchange);
+    connect(&m_workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
+    connect(m_collection, &CollectionPanel::requestOpened, this,
+            [this](const std::shared_ptr<const OpenedRequestFile>& opened) {
+                openComposed(opened->request,
+                             tr("The request is one of the collection. Change it, save it, or send it."));
+            });
+    connect(m_collection, &CollectionPanel::answerWanted, this, [this](const SendResult& sent) {
+        m_response->showResult(sent, tr("sent %1").arg(historyTimeText(sent.exchange->times.wallMs)));
+        showAge();
+    });
+    connect(m_collection, &CollectionPanel::connectWanted, this, &ComposePage::connectWanted);
+    connect(m_header, &ComposeHeader::versionChosen, this, &ComposePage::setVersion);
+    connect(m_header, &ComposeHeader::sendRequested, this, &ComposePage::send);
+    connect(m_header, &ComposeHeader::cancelRequested, this, [this] { m_sending.cancel(); });
+    connect(&m_draft, &DraftModel::draftChanged, this, &ComposePage::updateSendState);
+    connect(m_request, &RequestPane::editingBytesChanged, this, &ComposePage::editingBytesChanged);
+    connect(m_request, &RequestPane::editingBytesChanged, this, &ComposePage::followBytes);
+    connect(m_request, &RequestPane::bytesEdited, this, &ComposePage::followBytes);
+    connect(m_request, &RequestPane::otherRequestRead, this,
+            [this](int apiKey, int version, const std::shared_ptr<DraftPair>& drafts) {
+                chooseApi(apiKey);
+                replaceDrafts(std::move(*drafts), version);
+            });
+    connect(&m_draft, &DraftModel::versionChanged, this, &ComposePage::followVersion);
+    connect(&m_draft, &DraftModel::draftChanged, &m_kept, &KeptDrafts::noteChange);
+    connect(m_request, &RequestPane::bytesEdited, &m_kept, &KeptDrafts::noteChange);
+    connect(m_request, &RequestPane::editingBytesChanged, &m_kept, &KeptDrafts::noteChange);
+    connect(&m_kept, &KeptDrafts::opened, this, &ComposePage::beginAnew);
+    connect(&m_kept, &KeptDrafts::failed, this,
+            [this](const QString& sentence) { m_messages->showMessage(StatusKind::Warning, sentence); });
+    connect(m_request, &RequestPane::pathHovered, this, &ComposePage::pathHovered);
+    connect(m_response, &ResponsePanel::pathHovered, this, &ComposePage::pathHovered);
+    connect(m_response, &ResponsePanel::nextStepWanted, this, &ComposePage::send);
+    m_response->clear(tr("Fill in the request, then send it. Its answer appears here, byte by byte."), tr("Send"));
+}
+
+void ComposePage::setCluster(const ClusterView& view) {
+    const bool wasKnown = m_view.versions != nullptr;
+    m_view = view;
+    m_collection->setCluster(view);
+    m_apis->setVersions(view.versions.get());
+    m_header->setCluster(view);
+    m_tools->setCluster(view);
+    const EntityNames names = entityNames(view.snapshot.get());
+    m_response->setNames(names);
+    m_draft.setNames(names);
+    showVersion();
+    if (view.versions && !wasKnown) {
+        beginAnew(m_apiKey);
+    }
+    if (view.versions && m_connectButton) {
+        m_messages->clear();  // there is a cluster now; what else is said stays
+    }
+}
+
+void ComposePage::setState(ClusterState state) {
+    m_state = state;
+    m_collection->setState(state);
+}
+
+// With what has become known, unless somebody is at work in the form.
+void ComposePage::beginAnew(int apiKey) {
+    if (isUntouched()) {
+        m_apiKey = -1;
+        chooseApi(apiKey);
+    }
+}
+
+void ComposePage::chooseApi(int apiKey) {
+    if (apiKey == m_apiKey) {
+        return;
+    }
+    m_kept.keepPresent();
+    m_opening = nullptr;
+    m_apiKey = apiKey;
+    auto kept = m_kept.take(apiKey);
+    const int version = kept ? kept->version : startingVersion(m_context.registry(), m_view.versions.get(), apiKey);
+    m_header->setApi(apiKey, version);
+    m_apis->choose(apiKey);
+    m_messages->clear();
+    if (kept) {
+        takeDrafts({std::move(*kept->header), std::move(*kept->body)}, version);
+        if (kept->raw) {
+            m_request->editFrame(std::move(*kept->raw));
+        }
+        return;
+    }
+    auto draft = startingDraft(m_workbench, m_context.registry(), apiKey, version);
+    if (draft) {
+        takeStartingDraft(std::move(*draft), version);
+    } else {
+        report(QString::fromStdString(draft.error().text()));
+    }
+}
+
+bool ComposePage::isUntouched() const {
+    return m_draft.isEmpty() || (m_isStartingDraft && !m_draft.canUndo() && !isEditingBytes());
+}
+
+std::optional<ComposedRequest> ComposePage::touchedDraft() const {
+    if (m_apiKey < 0 || m_draft.isEmpty() || (m_isStartingDraft && !m_draft.canUndo())) {
+        return std::nullopt;
+    }
+    return ComposedRequest{.apiKey = m_draft.body().spec->apiKey.value_or(-1),
+                           .version = static_cast<std::int16_t>(m_draft.version()),
+                           .header = m_draft.writtenHeader().clone(),
+                           .body = m_draft.body().clone(),
+                           .raw = m_request->hasOwnBytes() ? std::optional(m_request->frame()) : std::nullopt};
+}
+
+void ComposePage::beginDraft() {
+    m_request->dropBytes();
+    renewAutomatic();
+}
+
+void ComposePage::renewAutomatic() {
+    m_correlationId += std::exchange(m_isIdSpent, false) ? 1 : 0;
+    m_draft.setAutomatic(QString::fromStdString(m_workbench.settings().clientId), m_correlationId);
+}
+
+void ComposePage::takeStartingDraft(ValueDraft body, int version) {
+    beginDraft();
+    m_isStartingDraft = true;
+    m_draft.setDraft(std::move(body), version);
+    m_request->clearVersionMarks();
+    showVersion();
+}
+
+void ComposePage::takeDrafts(DraftPair drafts, int version) {
+    beginDraft();
+    m_isStartingDraft = false;
+    m_draft.setDraft(std::move(drafts.header), std::move(drafts.body), version);
+    m_request->clearVersionMarks();
+    showVersion();
+}
+
+// Takes the place of what is being made of the same API. Nobody's work is lost by it: the form can go back a step, and
+// edited bytes are offered.
+void ComposePage::replaceDrafts(DraftPair drafts, int version) {
+    if (m_draft.isEmpty()) {
+        m_header->setVersion(version);
+        takeDrafts(std::move(drafts), version);
+        return;
+    }
+    const ByteBuffer aside = ownBytes();
+    beginDraft();
+    m_isStartingDraft = false;
+    m_draft.adopt(std::move(drafts.header), std::move(drafts.body), version);
+    m_request->clearVersionMarks();
+    showVersion();
+    offerBytes(aside);
+}
+
+ByteBuffer ComposePage::ownBytes() const {
+    return m_request->hasOwnBytes() ? m_request->frame() : ByteBuffer();
+}
+
+void ComposePage::offerBytes(const ByteBuffer& frame) {
+    if (frame.empty() || frame == m_request->frame()) {
+        return;
+    }
+    m_messages->showMessage(
+        StatusKind::Info, tr("The bytes that you edited were set aside."),
+        tr("%1 are kept as long as this is shown.").arg(countText(frame.size(), tr("byte"), tr("bytes"))));
+    connect(m_messages->addAction(tr("Bring them back")), &QPushButton::clicked, this,
+            [this, frame, apiKey = m_apiKey] {
+                chooseApi(apiKey);
+                const ByteBuffer aside = ownBytes();
+                m_messages->clear();
+                m_request->editFrame(frame);
+                offerBytes(aside);
+            });
+}
+
+void ComposePage::setVersion(int version) {
+    if (m_draft.isEmpty() || version == m_draft.version()) {
+        return;
+    }
+    m_header->setVersion(version);
+    // The minimal request of one version may be refused at another (null topics), so one that nobody edited is made
+    // anew.
+    auto fresh = isUntouched() ? startingDraft(m_workbench, m_context.registry(), m_apiKey, version)
+                               : Result<ValueDraft>(failure(MessageId::Other));
+    if (fresh) {
+        m_draft.setDraft(std::move(*fresh), version);
+    } else {
+        m_draft.setVersion(version);
+    }
+    showVersion();
+}
+
+int ComposePage::version() const {
+    return m_header->version();
+}
+
+void ComposePage::stepVersion(int by) {
+    const ApiInfo* api = m_context.registry().api(m_apiKey);
+    if (api && composableVersions(m_context.registry(), *api).contains(version() + by)) {
+        setVersion(version() + by);
+    }
+}
+
+void ComposePage::chooseNewestVersion() {
+    setVersion(startingVersion(m_context.registry(), m_view.versions.get(), m_apiKey));
+}
+
+void ComposePage::showVersion() {
+    const auto edited = isEditingBytes() ? m_request->tree() : nullptr;
+    const FrameFacts bytes = edited != nullptr ? frameFacts(*edited->bytes) : FrameFacts();
+    const int apiKey = bytes.apiKey.value_or(m_apiKey);
+    const int asked = bytes.apiVersion.value_or(version());
+    const bool isKnown = edited == nullptr || m_context.registry().request(apiKey, asked);
+    const VersionStory story = isKnown ? versionStory(m_context.registry(), apiKey, asked)
+                                       : VersionStory{tr("v%1 is not known").arg(asked), {}};
+    m_story->setText(
+        QStringLiteral("%1 · %2").arg(apiKey == m_apiKey ? m_header->facts() : tr("key %1").arg(apiKey), story.line));
+    m_story->setToolTip(story.details);
+    updateSendState();
+    showAge();
+}
+
+// A step back, or bytes that became the form, may lead to another version.
+void ComposePage::followVersion(int version) {
+    if (version != m_header->version()) {
+        m_header->setVersion(version);
+        showVersion();
+    }
+}
+
+void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) {
+    openFrame(exchange, [this, exchange](const OpenedRequest& /*opened*/) {
+        m_response->clear(tr("The request is that of %1. Change it, or send it again.").arg(wallTimeText(*exchange)),
+                          tr("Send again"));
+        if (exchange->isRequestMasked) {
+            m_messages->showMessage(StatusKind::Warning, tr("Secrets are * in this request."),
+                                    tr("Put them in, or open it again while Traffic shows them."));
+        }
+    });
+}
+
+void ComposePage::restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked) {
+    openFrame(exchange, [this, exchange, isMasked](const OpenedRequest& opened) {
+        // Only here: the target of somebody's recording is of another cluster.
+        const std::string target = exchange->annotation != nullptr ? exchange->annotation->target : std::string();
+        m_header->target().setValue(QString::fromStdString(target.empty() ? "auto" : target));
+        const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
+        m_response->showResult({exchange, opened.tree, opened.response, broker, {}, {}},
+                               tr("sent %1").arg(historyTimeText(exchange->times.wallMs)));
+        showAge();
+        if (isMasked) {
+            m_messages->showMessage(StatusKind::Warning,
+                                    tr("The history keeps no secrets: they are * in this request."),
+                                    tr("Put them in again before you send it."));
+        }
+    });
+}
+
+void ComposePage::openFrame(const std::shared_ptr<const Exchange>& exchange,
+                            std::function<void(const OpenedRequest& opened)> then) {
+    if (!exchange->request) {
+        report(tr("This exchange has no request: the answer came without one."));
+        return;
+    }
+    m_opening = exchange;
+    whenDone(openRequest(m_context, exchange), this,
+             [this, exchange, then = std::move(then)](const OpenedRequest& opened) {
+                 if (m_opening != exchange) {
+                     return;  // something else has been chosen meanwhile
+                 }
+                 takeRequest(*exchange, opened);
+                 then(opened);
+                 Q_EMIT exchangeOpened();
+             });
+}
+
+void ComposePage::takeRequest(const Exchange& exchange, const OpenedRequest& opened) {
+    if (exchange.apiKey && m_context.registry().api(*exchange.apiKey)) {
+        chooseApi(*exchange.apiKey);
+    }
+    m_opening = nullptr;
+    m_tools->delivery().showDelivery(exchange.annotation != nullptr ? exchange.annotation->delivery : Delivery());
+    if (opened.drafts) {
+        replaceDrafts(std::move(*opened.drafts), opened.tree->layouts.back()->version);
+    } else {
+        const ByteBuffer aside = ownBytes();
+        m_request->editFrame(opened.tree);
+        offerBytes(aside);
+    }
+}
+
+void ComposePage::openComposed(const ComposedRequest& request, const QString& origin) {
+    const SchemaRegistry& registry = m_context.registry();
+    if (registry.api(request.apiKey)) {
+        chooseApi(request.apiKey);
+    }
+    m_opening = nullptr;
+    m_header->target().setValue(QString::fromStdString(request.target));
+    m_tools->delivery().showDelivery(request.delivery);
+    m_response->clear(origin, tr("Send"));
+    if (request.raw) {
+        const ByteBuffer aside = ownBytes();
+        m_request->editFrame(*request.raw);
+        offerBytes(aside);
+        return;
+    }
+    const auto headerSpec = registry.spec("RequestHeader");
+    auto body = request.body ? Result<ValueDraft>(request.body->clone())
+                             : startingDraft(m_workbench, registry, request.apiKey, request.version);
+    if (!headerSpec || !body) {
+        report(QString::fromStdString((body ? headerSpec.error() : body.error()).text()));
+        return;
+    }
+    replaceDrafts({request.header ? request.header->clone() : ValueDraft::fromDefaults(*headerSpec), std::move(*body)},
+                  request.version);
+}
+
+std::optional<ComposedRequest> ComposePage::composed() const {
+    if (m_draft.isEmpty()) {
+        return std::nullopt;
+    }
+    ComposedRequest request;
+    request.apiKey = static_cast<std::int16_t>(m_apiKey);
+    request.version = static_cast<std::int16_t>(m_draft.version());
+    request.target = m_header->target().value().toStdString();
+    request.delivery = m_tools->delivery().delivery();
+    if (isSentAsBytes()) {
+        request.raw = m_request->frame();
+        return request;
+    }
+    request.header = m_draft.writtenHeader().clone();
+    request.body = m_draft.body().clone();
+    return request;
+}
+
+void ComposePage::setEditingBytes(bool editing) {
+    m_request->setEditingBytes(editing);
+}
+
+TargetBox& ComposePage::target() const {
+    return m_header->target();
+}
+
+bool ComposePage::isEditingBytes() const {
+    return m_request->isEditingBytes();
+}
+
+void ComposePage::focusFilter() {
+    m_side->showList(*m_apis);
+    m_apis->focusFilter();
+}
+
+void ComposePage::showHistory() {
+    m_side->showList(*m_historyPanel);
+    m_historyPanel->focusFilter();
+}
+
+CollectionPanel& ComposePage::collectionInSight() {
+    m_side->showList(*m_collection);
+    return *m_collection;
+}
+
+void ComposePage::showCollection() {
+    collectionInSight().tree().setFocus(Qt::ShortcutFocusReason);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,150 @@
+#pragma once
+
+#include "core/collections/composed_request.h"
+#include "core/workbench/workbench.h"
+#include "ui/models/base/reading_context.h"
+#include "ui/models/draft/draft_model.h"
+#include "ui/pages/compose/kept_drafts.h"
+#include "ui/pages/parts/request_draft.h"
+
+#include <QPointer>
+#include <QWidget>
+
+#include <functional>
+#include <optional>
+
+class QPushButton;
+
+namespace brokerscope {
+
+class ApiPanel;
+class CollectionPanel;
+class ComposeHeader;
+class ComposeSide;
+class ElidedLabel;
+class HistoryPanel;
+class MessageBar;
+class RequestHistory;
+class RequestPane;
+class RequestTools;
+class ResponsePanel;
+class TargetBox;
+
+// Makes a request of any API at any version, shows its bytes while it is made, sends it, and shows the answer. Drafts
+// of other APIs are kept. GUI thread. Workbench and registry must outlive it.
+class ComposePage : public QWidget {
+    Q_OBJECT
+
+public:
+    ComposePage(Workbench& workbench, const ReadingContext& context, QWidget* parent = nullptr);
+    ~ComposePage() override;
+
+    void setCluster(const ClusterView& view);
+    void setState(ClusterState state);  // a request is sent unless disconnected
+    void chooseApi(int apiKey);         // at its newest common version, or as it was left
+    int apiKey() const { return m_apiKey; }
+    void setVersion(int version);
+    int version() const;
+    void stepVersion(int by);
+    void chooseNewestVersion();
+    // A request that was sent before, to be changed and sent again. What no form can say is opened as bytes.
+    // exchangeOpened follows when the frame has been read.
+    void openExchange(const std::shared_ptr<const Exchange>& exchange);
+    void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
+    // The same with its target and the answer that it got. `isMasked`: secrets of the request are '*', which is said.
+    void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
+
+    // In the place of what is being made of its API; `origin` stands where the answer will.
+    void openComposed(const ComposedRequest& request, const QString& origin);
+    std::optional<ComposedRequest> composed() const;  // what is being made, for a request file
+
+    void send();
+    std::optional<SendRequest> makeRequest();                // nothing: it cannot be sent, and the page says why
+    QString whatIsChanged(const QString& where = {}) const;  // empty: as the target is chosen
+    TargetBox& target() const;
+    void setEditingBytes(bool editing);
+    bool isEditingBytes() const;
+    void focusFilter();
+    void showHistory();
+    void showCollection();
+    CollectionPanel& collectionInSight();  // for what it has to say; the keyboard stays where it is
+    CollectionPanel& collection() const { return *m_collection; }
+    // Opened by the owner, which says where it is kept; follows the exchanges of the workbench.
+    RequestHistory& history() const { return *m_history; }
+    HistoryPanel& historyPanel() const { return *m_historyPanel; }
+    DraftModel& draft() { return m_draft; }
+    KeptDrafts& keptDrafts() { return m_kept; }
+    RequestTools& tools() const { return *m_tools; }
+    RequestPane& request() const { return *m_request; }
+    ResponsePanel& response() const { return *m_response; }
+    MessageBar& messages() const { return *m_messages; }
+
+Q_SIGNALS:
+    void answered(const brokerscope::SendResult& result);
+    void notSent(const QString& sentence);
+    void exchangeOpened();
+    void editingBytesChanged(bool editing);
+    void pathHovered(const QString& text);
+    void connectWanted();
+
+private:
+    void setUpLayout();
+    void setUpConnections();
+    std::optional<ComposedRequest> touchedDraft() const;
+    void beginAnew(int apiKey);
+    void replaceDrafts(DraftPair drafts, int version);
+    ByteBuffer ownBytes() const;  // empty: the form is edited
+    void offerBytes(const ByteBuffer& frame);
+    bool isUntouched() const;
+    void takeStartingDraft(ValueDraft body, int version);
+    void takeDrafts(DraftPair drafts, int version);
+    void beginDraft();
+    void renewAutomatic();
+    void showVersion();
+    void followVersion(int version);
+    void updateSendState();
+    void askBeforeChange(int apiKey);
+    void nameBrokerInQuestion(QPushButton& sure);
+    SendRequest requestTo(RequestTarget target) const;
+    void followBytes();
+    void openFrame(const std::shared_ptr<const Exchange>& exchange,
+                   std::function<void(const OpenedRequest& opened)> then);
+    void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
+    int sentApiKey() const;
+    bool isSentAsBytes() const;
+    std::optional<int> changingApi() const;  // of a frame that is to be asked about before it is sent
+    void sendNow();
+    void start(SendRequest request);
+    void finish(const Result<SendResult>& result);
+    void showAge();
+    void report(const QString& sentence);
+
+    Workbench& m_workbench;
+    ReadingContext m_context;
+    ClusterView m_view;
+    ClusterState m_state = ClusterState::Disconnected;
+    DraftModel m_draft;
+    KeptDrafts m_kept;
+    int m_apiKey = -1;
+    bool m_isStartingDraft = false;             // the draft is the minimal request, edits aside
+    std::shared_ptr<const Exchange> m_opening;  // is being read; null: none
+    std::int32_t m_correlationId = 1'000'001;   // apart from those that connections count from 1
+    bool m_isIdSpent = false;                   // it is that of the last request, which is still shown above its answer
+    QPointer<QPushButton> m_connectButton;      // of the message that there is no cluster
+    QFuture<Result<SendResult>> m_sending;
+    std::uint64_t m_sendings = 0;
+
+    ApiPanel* m_apis = nullptr;
+    RequestHistory* m_history = nullptr;
+    HistoryPanel* m_historyPanel = nullptr;
+    CollectionPanel* m_collection = nullptr;
+    ComposeSide* m_side = nullptr;
+    ComposeHeader* m_header = nullptr;
+    ElidedLabel* m_story = nullptr;
+    RequestTools* m_tools = nullptr;
+    MessageBar* m_messages = nullptr;
+    RequestPane* m_request = nullptr;
+    ResponsePanel* m_response = nullptr;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,301 @@
+#include "core/codec/frame_size.h"
+#include "core/exchange/frame_facts.h"
+#include "core/workbench/raw_request.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/pages/compose/compose_header.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/request_objects.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/target_box.h"
+#include "ui/pages/history/request_history.h"
+#include "ui/pages/parts/cluster_names.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+bool isOfReaching(const Error& error) {
+    return error.id == MessageId::ConnectRefused || error.id == MessageId::NoBroker || error.id == MessageId::TimedOut;
+}
+
+QString foundText(const FoundTarget& found) {
+    const QString address = QString::fromStdString(found.broker.endpoint.toString());
+    if (!found.routing.empty()) {
+        return ComposePage::tr("It goes to %1: %2.").arg(address, QString::fromStdString(found.routing));
+    }
+    return found.broker.id < 0 ? ComposePage::tr("It goes to %1.").arg(address)
+                               : ComposePage::tr("It goes to %1, broker %2.").arg(address).arg(found.broker.id);
+}
+
+}  // namespace
+
+void ComposePage::updateSendState() {
+    if (m_sending.isRunning()) {
+        m_header->setSendState(ComposeHeader::SendState::InFlight);
+        return;
+    }
+    const bool problems = isEditingBytes() ? m_request->areBytesMalformed()
+                                           : std::ranges::any_of(m_draft.problems(), [](const Diagnostic& one) {
+                                                 return one.severity != Severity::Note;
+                                             });
+    m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
+    m_response->setAnyway(problems);
+}
+
+// What the edited bytes ask for may be another API, or another version, than the form's.
+void ComposePage::followBytes() {
+    const FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
+    m_header->setBytesFacts(facts.apiKey, facts.apiVersion);
+    showVersion();
+}
+
+std::optional<SendRequest> ComposePage::makeRequest() {
+    if (m_state == ClusterState::Disconnected) {
+        m_messages->showMessage(StatusKind::Info, tr("The request was not sent: there is no cluster to send it to."),
+                                tr("Connect to a broker first."));
+        m_connectButton = m_messages->addAction(tr("Connect…"));
+        connect(m_connectButton, &QPushButton::clicked, this, &ComposePage::connectWanted);
+        Q_EMIT notSent(m_messages->cause());
+        return std::nullopt;
+    }
+    if (m_request->isShowingJson() && !m_request->json().editor().isReadable()) {
+        report(tr("The request was not sent: its JSON cannot be read. Mend it, or go back to the form."));
+        connect(
+            &m_request->json().editor(), &JsonEditor::problemChanged, this,
+            [this, said = m_messages->cause()] {
+                if (m_messages->cause() == said) {
+                    m_messages->clear();
+                }
+            },
+            Qt::SingleShotConnection);
+        return std::nullopt;
+    }
+    auto target = m_header->target().target();
+    if (!target) {
+        report(QString::fromStdString(target.error().text()));
+        return std::nullopt;
+    }
+    return requestTo(std::move(*target));
+}
+
+SendRequest ComposePage::requestTo(RequestTarget target) const {
+    SendRequest request;
+    request.apiKey = static_cast<std::int16_t>(m_apiKey);
+    request.target = std::move(target);
+    request.timeout = m_header->timeout();
+    request.delivery = m_tools->delivery().delivery();
+    if (isSentAsBytes()) {
+        request.rawFrame = m_request->frame();
+        m_history->keepOut(m_request->secretsAstray());
+        return request;
+    }
+    request.version = static_cast<std::int16_t>(m_draft.version());
+    request.body = m_draft.writtenBody().clone();
+    request.header = m_draft.header();
+    return request;
+}
+
+void ComposePage::send() {
+    if (m_sending.isRunning()) {
+        m_sending.cancel();
+        return;
+    }
+    if (m_tools->askAboutVariables()) {
+        return;
+    }
+    const auto changing = changingApi();
+    if (changing && m_state != ClusterState::Disconnected) {
+        askBeforeChange(*changing);
+    } else {
+        sendNow();
+    }
+}
+
+// Edited bytes may be several requests.
+std::optional<int> ComposePage::changingApi() const {
+    std::vector<int> apiKeys{sentApiKey()};
+    for (const ByteBuffer& frame : splitRequests(ownBytes())) {
+        const auto apiKey = frameFacts(frame).apiKey;
+        if (apiKey && frame.size() == kFrameSizeBytes + static_cast<std::size_t>(*frameFacts(frame).sizePrefix)) {
+            apiKeys.push_back(*apiKey);
+        }
+    }
+    const auto changing = std::ranges::find_if(apiKeys, &Workbench::isMutating);
+    return changing == apiKeys.end() || m_workbench.settings().readOnly ? std::nullopt : std::optional(*changing);
+}
+
+void ComposePage::sendNow() {
+    if (!isEditingBytes()) {
+        renewAutomatic();
+    }
+    if (auto request = makeRequest()) {
+        m_isIdSpent = true;
+        start(std::move(*request));
+    }
+}
+
+// Connections and request files know no previews.
+bool ComposePage::isSentAsBytes() const {
+    return isEditingBytes() ||
+           (m_draft.preview() != nullptr && !m_context.registry().request(m_apiKey, m_draft.version()));
+}
+
+// Edited bytes, and the header's fields, may ask for another API than the one that was chosen.
+int ComposePage::sentApiKey() const {
+    const auto frame = m_request->tree();
+    return frame != nullptr ? frameFacts(*frame->bytes).apiKey.value_or(m_apiKey) : m_apiKey;
+}
+
+// A yes holds for what the question was about: other bytes, another target or cluster are another question.
+void ComposePage::askBeforeChange(int apiKey) {
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    const QString name = api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
+    m_messages->showMessage(StatusKind::Warning,
+                            api ? tr("%1 changes the cluster.").arg(name)
+                                : tr("%1 is not known here and may change the cluster.").arg(name),
+                            whatIsChanged());
+    QPushButton* sure = m_messages->addAction(tr("Send %1").arg(name));
+    sure->setDefault(true);
+    sure->setFocus(Qt::OtherFocusReason);
+    m_header->beginQuestion(sure);
+    connect(sure, &QObject::destroyed, m_header, [header = m_header, sure] { header->endQuestion(sure); });
+    connect(sure, &QPushButton::clicked, this, [this, frame = m_request->frame(), asked = whatIsChanged()] {
+        if (frame == m_request->frame() && asked == whatIsChanged()) {
+            sendNow();
+        } else {
+            send();
+        }
+    });
+    const auto follow = [this, question = m_messages->cause()] {
+        if (m_messages->cause() == question) {
+            m_messages->setNextStep(whatIsChanged());
+        }
+    };
+    connect(&m_draft, &DraftModel::draftChanged, sure, follow);
+    connect(m_request, &RequestPane::bytesEdited, sure, follow);
+    nameBrokerInQuestion(*sure);
+}
+
+// Nobody has to wait for it, and what cannot be looked up now is said when the request is sent.
+void ComposePage::nameBrokerInQuestion(QPushButton& sure) {
+    auto target = m_header->target().target();
+    // Without ApiVersions the request is meant to be the first thing that the cluster hears.
+    if (!target || target->kind == TargetKind::Address || m_tools->delivery().delivery().skipsApiVersions) {
+        return;
+    }
+    whenDone(m_workbench.findTarget(requestTo(std::move(*target))), &sure,
+             [this, asked = m_messages->nextStep()](const Result<FoundTarget>& found) {
+                 if (found && m_messages->nextStep() == asked && whatIsChanged() == asked) {
+                     m_messages->setNextStep(whatIsChanged(foundText(*found)));
+                 }
+             });
+}
+
+// Which topics and groups, where, and of which cluster.
+QString ComposePage::whatIsChanged(const QString& where) const {
+    QStringList parts;
+    const auto tree = m_request->tree();
+    if (const QString objects =
+            tree ? requestObjects(NodeRef::root(tree), entityNames(m_view.snapshot.get())) : QString();
+        !objects.isEmpty()) {
+        parts.append(objects + u'.');
+    }
+    parts.append(where.isEmpty() ? m_header->target().explanation() : where);
+    QStringList addresses;
+    for (const Endpoint& address : m_workbench.settings().bootstrap) {
+        addresses.append(QString::fromStdString(address.toString()));
+    }
+    parts.append(tr("Cluster: %1.").arg(addresses.join(QLatin1String(", "))));
+    return parts.join(u' ');
+}
+
+void ComposePage::start(SendRequest request) {
+    m_request->clearVersionMarks();
+    m_messages->clear();
+    m_response->showWaiting(request.target.kind == TargetKind::Auto
+                                ? tr("sent")
+                                : tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
+    m_sending = m_workbench.send(std::move(request));
+    // What was given up may be told only after the next one was sent.
+    const std::uint64_t number = ++m_sendings;
+    whenDone(
+        m_sending, this,
+        [this, sent = m_request->frame()](const Result<SendResult>& result) {
+            if (sent != m_request->frame() && m_messages->isHidden()) {
+                m_messages->showMessage(StatusKind::Info,
+                                        tr("Below is what came of what was sent; the request has changed since."));
+            }
+            finish(result);
+        },
+        [this, number] {
+            if (number == m_sendings) {
+                m_response->clear(tr("The request was given up. Its answer, if any, is in Traffic."), tr("Send again"));
+                updateSendState();
+            }
+        });
+    updateSendState();
+}
+
+void ComposePage::finish(const Result<SendResult>& result) {
+    updateSendState();
+    const bool isAway = !result && isOfReaching(result.error());
+    // The window's word about the cluster is as old as its metadata.
+    const bool isNewBroker = result && result->exchange->brokerId >= 0 && m_view.snapshot != nullptr &&
+                             m_view.snapshot->broker(result->exchange->brokerId) == nullptr;
+    if (isAway ? m_state == ClusterState::Connected : isNewBroker || (result && m_state == ClusterState::Failed)) {
+        m_workbench.refresh();
+    }
+    if (!result) {
+        m_response->clear(tr("The request was not sent."));
+        report(QString::fromStdString(result.error().text()));
+        if (isAway) {
+            m_messages->setNextStep(tr("The request is kept. Send it again when the broker is there, or to another."));
+        }
+        return;
+    }
+    m_response->showResult(*result);
+    showAge();
+    Q_EMIT answered(*result);
+}
+
+// What the answer below is an answer to, where it is no longer what is being made.
+void ComposePage::showAge() {
+    const auto frame = m_request->tree();
+    if (frame == nullptr) {
+        m_response->setFormRequest(m_apiKey, version());
+        return;
+    }
+    const FrameFacts facts = frameFacts(*frame->bytes);
+    m_response->setFormRequest(facts.apiKey.value_or(-1), facts.apiVersion.value_or(-1));
+}
+
+void ComposePage::report(const QString& sentence) {
+    m_messages->showMessage(StatusKind::Error, sentence);
+    Q_EMIT notSent(sentence);
+}
+
+void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker) {
+    openFrame(exchange, [this, exchange, toItsBroker](const OpenedRequest& /*opened*/) {
+        m_header->target().setValue(toItsBroker && exchange->brokerId >= 0 ? QString::number(exchange->brokerId)
+                                                                           : QStringLiteral("auto"));
+        if (exchange->isRequestMasked || exchange->saslMechanism) {
+            report(tr("The request was not sent: its secrets are masked, or those of another login. Those of this run "
+                      "are sent while Traffic shows them."));
+        } else if (m_sending.isRunning()) {
+            report(tr("The request was not sent: the one before it is still on its way."));
+        } else {
+            send();
+        }
+    });
+}
+
+}  // namespace brokerscope

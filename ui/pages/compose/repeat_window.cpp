@@ -1,0 +1,88 @@
+#include "ui/pages/compose/repeat_window.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/parts/latency_panel.h"
+#include "ui/widgets/first_size.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QSpinBox>
+
+namespace brokerscope {
+namespace {
+
+constexpr QSize kRepeatSize(940, 460);
+constexpr int kMostRepeats = 1'000'000;
+constexpr int kUsualRepeats = 100;
+constexpr int kMostInFlight = 1000;
+constexpr int kRepeatShownMs = 100;
+constexpr double kNsASecond = 1e9;
+
+}  // namespace
+
+RepeatWindow::RepeatWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
+    : SeriesWindow(workbench, context, parent)
+    , m_times(new QSpinBox(this))
+    , m_atOnce(new QSpinBox(this))
+    , m_latencies(new LatencyPanel(this)) {
+    setWindowTitle(tr("Repeat"));
+    m_times->setRange(1, kMostRepeats);
+    m_times->setValue(kUsualRepeats);
+    m_atOnce->setRange(1, kMostInFlight);
+    m_atOnce->setToolTip(tr("A broker answers the requests of a connection in turn: each waits for those before it"));
+    addControl(tr("times"), m_times);
+    addControl(tr("in flight"), m_atOnce);
+    setContent(m_latencies);
+    m_showing.setSingleShot(true);
+    m_showing.callOnTimeout(this, &RepeatWindow::showResults);
+    resize(firstSize(kRepeatSize, *this));
+}
+
+std::size_t RepeatWindow::count() const {
+    return static_cast<std::size_t>(m_times->value());
+}
+
+std::size_t RepeatWindow::inFlight() const {
+    return static_cast<std::size_t>(m_atOnce->value());
+}
+
+SendRequest RepeatWindow::request(std::size_t number) const {
+    SendRequest made = requestAt(wanted().request.version);
+    made.isRepeat = number > 0;
+    return made;
+}
+
+void RepeatWindow::clearResults() {
+    m_statistics = {};
+    m_firstNs = m_lastNs = 0;
+    showResults();
+}
+
+void RepeatWindow::take(const SendResult& result) {
+    const Exchange& exchange = *result.exchange;
+    if (m_statistics.count() == 0) {
+        m_firstNs = exchange.times.sentNs;
+    }
+    if (m_statistics.errors() == 0 && hasProblem(exchange)) {
+        messages().showMessage(StatusKind::Warning, summaryText(context().registry(), exchange),
+                               tr("That was the first problem; all exchanges are in Traffic."));
+    }
+    m_lastNs = std::max(m_lastNs, exchange.times.lastByteNs);
+    m_statistics.add(exchange);
+    if (!m_showing.isActive()) {
+        m_showing.start(kRepeatShownMs);
+    }
+}
+
+void RepeatWindow::showResults() {
+    QStringList facts{countText(m_statistics.count(), tr("exchange"), tr("exchanges")),
+                      countText(m_statistics.errors(), tr("error"), tr("errors"))};
+    if (m_lastNs > m_firstNs) {
+        const double seconds = static_cast<double>(m_lastNs - m_firstNs) / kNsASecond;
+        facts.append(tr("%1 a second").arg(grouped(qRound64(static_cast<double>(m_statistics.count()) / seconds))));
+    }
+    setProgress(facts.join(QStringLiteral(" · ")));
+    m_latencies->showStatistics(m_statistics);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "core/exchange/exchange_statistics.h"
+#include "ui/pages/compose/series_window.h"
+
+#include <QTimer>
+
+class QSpinBox;
+
+namespace brokerscope {
+
+class LatencyPanel;
+
+// Sends a request again and again, pipelined if wished, and draws how long the answers take. All but the first count as
+// the program's own: they are in Traffic, and push nothing out of the history. GUI thread.
+class RepeatWindow : public SeriesWindow {
+    Q_OBJECT
+
+public:
+    RepeatWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent = nullptr);
+
+    QSpinBox& times() const { return *m_times; }
+    QSpinBox& atOnce() const { return *m_atOnce; }
+    LatencyPanel& latencies() const { return *m_latencies; }
+
+private:
+    std::size_t count() const override;
+    std::size_t inFlight() const override;
+    SendRequest request(std::size_t number) const override;
+    void clearResults() override;
+    void take(const SendResult& result) override;
+    void showResults();
+
+    ExchangeStatistics m_statistics;
+    std::int64_t m_firstNs = 0;  // when the first was sent
+    std::int64_t m_lastNs = 0;   // when the last answer came
+    QTimer m_showing;
+    QSpinBox* m_times;
+    QSpinBox* m_atOnce;
+    LatencyPanel* m_latencies;
+};
+
+}  // namespace brokerscope

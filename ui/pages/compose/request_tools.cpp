@@ -1,0 +1,368 @@
+#include "ui/pages/compose/request_tools.h"
+
+#include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
+#include "core/codec/masked_requests.h"
+#include "core/collections/pasted_request.h"
+#include "core/collections/variable_text.h"
+#include "core/exchange/frame_facts.h"
+#include "core/schema/error_codes.h"
+#include "core/schema/overlays.h"
+#include "core/text/request_commands.h"
+#include "core/topology/node_values.h"
+#include "core/value/draft_json.h"
+#include "core/value/json_reader.h"
+#include "core/value/overlay_values.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/open_document.h"
+#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/all_versions_window.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/repeat_window.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/target_box.h"
+#include "ui/style/icons.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QMenu>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+// Of more bytes a command is longer than systems take one argument.
+constexpr std::size_t kLargestCommandFrame = 65'536;
+// The controller answers before the brokers have heard of a change.
+constexpr std::chrono::milliseconds kMetadataSpreadsIn{300};
+
+CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedRequest& request) {
+    CommandPlace place{settings.bootstrap.empty() ? "HOST:PORT" : settings.bootstrap.front().toString(),
+                       request.target,
+                       {},
+                       request.delivery};
+    if (const FieldSpec* id = request.header ? request.header->root.spec->find("CorrelationId") : nullptr) {
+        place.keepsCorrelationId = !std::holds_alternative<std::monostate>(request.header->root.fields[id->index]);
+    }
+    for (const auto& [from, to] : settings.resolve) {
+        place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
+    }
+    if (settings.readOnly) {
+        place.options.emplace_back("--read-only");
+    }
+    return place;
+}
+
+bool hasVariables(const std::string& json) {
+    return json.find("{{") != std::string::npos;
+}
+
+std::string typedJson(const DraftModel& draft) {
+    return draftToJson(draft.writtenHeader(), -1).text + draftToJson(draft.body(), -1).text;
+}
+
+Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scope) {
+    const std::string json = draftToJson(typed, -1).text;
+    if (!hasVariables(json)) {
+        return typed.clone();
+    }
+    return CommentedJson::parse(json)
+        .and_then([&scope](const CommentedJson& text) { return expandJson(text, lookUpIn(scope)); })
+        .and_then([&typed](const JsonExpansion& expanded) { return draftFromJson(typed.spec, expanded.text); })
+        .map([](DraftWithRemarks read) { return std::move(read.draft); });
+}
+
+bool changesTopics(const SchemaRegistry& registry, const Exchange& exchange) {
+    const int apiKey = exchange.apiKey.value_or(-1);
+    const ApiFacts* facts = registry.overlays().api(apiKey);
+    return exchange.response != nullptr && facts != nullptr && Workbench::isMutating(apiKey) &&
+           std::ranges::count(facts->mutations, "topics", &MutatingRule::changes) > 0;
+}
+
+// Of a request that got no answer in time: how many bytes it lacks by its own size prefix.
+std::uint64_t bytesWaitedFor(const Exchange& exchange) {
+    if (!exchange.failure || exchange.failure->error.id != MessageId::TimedOut || exchange.request == nullptr) {
+        return 0;
+    }
+    const auto announced =
+        static_cast<std::uint64_t>(std::max(frameFacts(*exchange.request).sizePrefix.value_or(0), 0)) + kFrameSizeBytes;
+    return announced - std::min(announced, exchange.requestBytes());
+}
+
+bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
+    std::vector<std::int16_t> codes{error_code::kLeaderNotAvailable};
+    const ApiFacts* facts = registry.overlays().api(exchange.apiKey.value_or(-1));
+    for (const RouteRule& route : facts != nullptr ? std::span(facts->routes) : std::span<const RouteRule>()) {
+        std::ranges::copy(registry.overlays().staleTargetErrors(route.target), std::back_inserter(codes));
+    }
+    const auto& found = exchange.errors.findings;
+    return std::ranges::find_first_of(found, codes, {}, &ErrorFinding::code) != found.end();
+}
+
+}  // namespace
+
+RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const ReadingContext& context)
+    : QPushButton(tr("Tools"), &page)
+    , m_page(page)
+    , m_workbench(workbench)
+    , m_context(context)
+    , m_delivery(new DeliveryBar(&page)) {
+    setToolTip(tr("Paste, copy, malform or repeat the request"));
+    auto* all = new QMenu(this);
+    all->addAction(tr("Paste a request"), this, &RequestTools::paste);
+    QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
+    connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
+    all->addSeparator();
+    m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
+    addFaults(*m_faults);
+    all->addAction(tr("Write in pieces, or without ApiVersions…"), this, &RequestTools::askForDelivery);
+    all->addSeparator();
+    all->addAction(brokerscope::icon(QStringLiteral("compare")), tr("Send at all versions"), this,
+                   &RequestTools::sendAtAllVersions);
+    all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Repeat…"), this, &RequestTools::askToRepeat);
+    setMenu(all);
+    connect(&page, &ComposePage::answered, this, &RequestTools::remarkOn);
+}
+
+void RequestTools::addFaults(QMenu& menu) {
+    using enum FrameFault;
+    for (const auto& [fault, name] : {std::pair{CutBody, tr("Truncate the body")},
+                                      {CutFrame, tr("Truncate the body, keep the size prefix")},
+                                      {TrailingBytes, tr("Add trailing bytes")},
+                                      {NegativeSize, tr("Size prefix -1")},
+                                      {HugeSize, tr("Size prefix 2 GiB")},
+                                      {BadUtf8, tr("Invalid UTF-8 in the first text")},
+                                      {UnknownVersion, tr("A version that nobody knows")},
+                                      {Twice, tr("Twice in one write, same correlation id")}}) {
+        menu.addAction(name, this, [this, fault = fault] { malform(fault); });
+    }
+}
+
+void RequestTools::showFaults() {
+    m_faults->popup(mapToGlobal(rect().bottomLeft()));
+}
+
+void RequestTools::malform(FrameFault fault) {
+    const auto frame = m_page.request().tree();
+    if (auto bytes = frame ? withFault(m_context.registry(), frame, fault) : std::nullopt) {
+        m_page.messages().clear();
+        m_page.request().editFrame(std::move(*bytes));
+    } else {
+        m_page.messages().showMessage(StatusKind::Info,
+                                      tr("Nothing changed: the request is so already, or has no such part."));
+    }
+}
+
+void RequestTools::fillCopies(QMenu& menu) {
+    menu.clear();
+    auto frame = m_page.request().tree();
+    if (frame == nullptr) {
+        return;
+    }
+    // The tree is that of the first frame, and does not know where the secrets of those behind it are.
+    const auto masked = std::make_shared<const ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
+    const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
+    if (isMasked) {
+        frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
+    }
+    if (frame->bytes->size() <= kLargestCommandFrame) {
+        const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_page.composed());
+        std::vector<std::string> commands = toolCommands(frame, place);
+        commands.insert(commands.begin(), bscopeCommand(frame, place));
+        for (const std::string& command : commands) {
+            const QString line = QString::fromStdString(command);
+            const QString name = isMasked ? tr("Copy as %1 command, secrets masked") : tr("Copy as %1 command");
+            menu.addAction(name.arg(line.section(u' ', 0, 0)), this,
+                           [line] { QGuiApplication::clipboard()->setText(line); });
+        }
+        menu.addSeparator();
+    }
+    for (const CopyFormat format : nodeCopyFormats(isMasked)) {
+        const NodeRef node =
+            format == CopyFormat::Json || format == CopyFormat::KafkaJson ? bodyOf(frame) : NodeRef::root(frame);
+        if (node.isValid() && format != CopyFormat::Value && format != CopyFormat::Path) {
+            menu.addAction(copyFormatName(format, isMasked), this, [this, frame, node, format] {
+                m_copying.copyNode(OpenDocument(frame, m_context.document()), node, {}, format);
+            });
+        }
+    }
+}
+
+void RequestTools::paste() {
+    const PastePlace place{static_cast<std::int16_t>(m_page.apiKey()), static_cast<std::int16_t>(m_page.version())};
+    m_pasting.start(
+        this,
+        [context = m_context.frozen(), text = QGuiApplication::clipboard()->text(), place](const CancelToken&) {
+            return std::make_shared<const Result<PastedRequest>>(
+                readPastedRequest(context.registry(), text.toStdString(), place, context.limits()));
+        },
+        [this](const auto& pasted) { takePasted(*pasted); });
+}
+
+void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
+    if (!pasted) {
+        m_page.messages().showMessage(
+            StatusKind::Error, tr("Nothing was pasted: %1.").arg(QString::fromStdString(pasted.error().text())),
+            tr("Copy hex, a hex dump, a byte literal, base64, JSON, or a line of a broker's request log."));
+        return;
+    }
+    ComposedRequest request = pasted->request.clone();
+    request.target = m_page.composed().value_or(ComposedRequest()).target;
+    request.delivery = m_delivery->delivery();
+    if (request.raw) {
+        request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
+    }
+    m_page.openComposed(request, tr("The request was pasted. Change it, or send it."));
+    if (!m_page.request().areBytesMalformed()) {
+        m_page.setEditingBytes(false);
+    }
+    QStringList remarks;
+    std::ranges::transform(pasted->remarks, std::back_inserter(remarks), &QString::fromStdString);
+    m_page.messages().showMessage(remarks.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
+                                  tr("Pasted %1.").arg(QString::fromStdString(pasted->what)), remarks.join(u'\n'));
+    Q_EMIT m_page.exchangeOpened();
+}
+
+void RequestTools::remarkOn(const SendResult& result) {
+    MessageBar& messages = m_page.messages();
+    if (changesTopics(m_context.registry(), *result.exchange)) {
+        QTimer::singleShot(kMetadataSpreadsIn, this, [this] {
+            if (m_view.snapshot != nullptr) {
+                m_workbench.refresh();
+            }
+        });
+    }
+    if (result.followers > 0) {
+        messages.showMessage(StatusKind::Info, tr("%1 frames went out in one write.").arg(result.followers + 1),
+                             tr("Below is what came of the first; all are in Traffic."));
+    } else if (const std::uint64_t missing = bytesWaitedFor(*result.exchange); missing > 0) {
+        messages.showMessage(
+            StatusKind::Info, tr("The broker was probably waiting for the rest of the frame."),
+            tr("Its size prefix announces %1 more than were sent.").arg(countText(missing, tr("byte"), tr("bytes"))));
+    } else if (isOfOtherBroker(m_context.registry(), *result.exchange)) {
+        messages.showMessage(StatusKind::Info, tr("This broker is not the one for the request, or not yet."));
+        connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this,
+                &RequestTools::refreshAndSend);
+        if (const auto chosen = m_page.target().target(); chosen && chosen->kind != TargetKind::Auto) {
+            connect(messages.addAction(tr("Send to the one that it is for")), &QPushButton::clicked, this, [this] {
+                m_page.target().setValue(QStringLiteral("auto"));
+                refreshAndSend();
+            });
+        }
+    }
+}
+
+void RequestTools::refreshAndSend() {
+    whenDone(m_workbench.refresh(), this, [this](const Result<ClusterView>& view) {
+        if (view) {
+            m_page.send();
+        } else {
+            m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(view.error().text()));
+        }
+    });
+}
+
+std::optional<SeriesRequest> RequestTools::seriesRequest() {
+    auto composed = m_page.composed();
+    const auto once = composed ? m_page.makeRequest() : std::nullopt;
+    if (!once) {
+        return std::nullopt;
+    }
+    const int apiKey = composed->raw ? frameFacts(*composed->raw).apiKey.value_or(-1) : composed->apiKey;
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    return SeriesRequest{std::move(*composed),
+                         once->target,
+                         once->timeout,
+                         m_view.versions ? apiUsability(m_context.registry(), *m_view.versions, apiKey).usable
+                                         : VersionRange(),
+                         api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),
+                         m_page.whatIsChanged()};
+}
+
+void RequestTools::sendAtAllVersions() {
+    auto series = seriesRequest();
+    if (!series) {
+        return;
+    }
+    if (series->request.raw) {
+        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes, and previews, are of one version."),
+                                      tr("Go to the form of a released version first."));
+    } else if (series->versions.isEmpty()) {
+        m_page.messages().showMessage(StatusKind::Info,
+                                      tr("No version of %1 is known to both sides.").arg(series->name));
+    } else {
+        series->change += u' ' + tr("Old versions may lack the field that keeps a request from changing anything.");
+        allVersions().open(std::move(*series));
+        allVersions().startOrStop();
+    }
+}
+
+void RequestTools::askToRepeat() {
+    if (auto series = seriesRequest()) {
+        repeat().open(std::move(*series));
+    }
+}
+
+void RequestTools::askForDelivery() {
+    m_delivery->show();
+    m_delivery->setFocus(Qt::TabFocusReason);  // which selects what is to be typed over
+}
+
+void RequestTools::leaveCluster() {
+    for (SeriesWindow* window : m_page.findChildren<SeriesWindow*>(Qt::FindDirectChildrenOnly)) {
+        window->close();
+    }
+}
+
+AllVersionsWindow& RequestTools::allVersions() {
+    if (m_allVersions == nullptr) {
+        m_allVersions = new AllVersionsWindow(m_workbench, m_context, &m_page);
+    }
+    return *m_allVersions;
+}
+
+RepeatWindow& RequestTools::repeat() {
+    if (m_repeat == nullptr) {
+        m_repeat = new RepeatWindow(m_workbench, m_context, &m_page);
+    }
+    return *m_repeat;
+}
+
+bool RequestTools::askAboutVariables() {
+    DraftModel& draft = m_page.draft();
+    const std::string json = draft.isEmpty() || m_page.isEditingBytes() ? std::string() : typedJson(draft);
+    if (!hasVariables(json) || json == m_asTyped) {
+        return false;
+    }
+    const VariableScope scope = m_page.collection().variables();
+    const auto header = std::make_shared<const Result<ValueDraft>>(withValues(draft.writtenHeader(), scope));
+    const auto body = std::make_shared<const Result<ValueDraft>>(*header ? withValues(draft.body(), scope)
+                                                                         : tl::unexpected(header->error()));
+    MessageBar& messages = m_page.messages();
+    const QString environment = m_page.collection().environment().currentData().toString();
+    const QString undo = tr("Undo brings them back afterwards.");
+    messages.showMessage(StatusKind::Info, tr("The request has variables."),
+                         *body ? (environment.isEmpty() ? undo : tr("The environment is %1. %2").arg(environment, undo))
+                               : QString::fromStdString(body->error().text()));
+    if (*body) {
+        connect(messages.addAction(tr("Put their values in and send")), &QPushButton::clicked, this,
+                [this, &draft, header, body, json] {
+                    if (typedJson(draft) == json) {
+                        draft.adopt((*header)->clone(), (*body)->clone(), draft.version());
+                    }
+                    m_page.send();
+                });
+    }
+    connect(messages.addAction(tr("Send as typed")), &QPushButton::clicked, this, [this, json] {
+        m_asTyped = json;
+        m_page.send();
+    });
+    return true;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,132 @@
+#include "ui/pages/compose/series_window.h"
+
+#include "ui/models/draft/draft_document.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/job_board.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QShortcut>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+
+SeriesWindow::SeriesWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
+    : QWidget(parent, Qt::Window)
+    , m_context(context)
+    , m_series(workbench)
+    , m_bar(new QHBoxLayout)
+    , m_title(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
+    , m_progress(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_start(new QPushButton(this))
+    , m_messages(new MessageBar(this)) {
+    m_start->setDefault(true);
+    m_bar->addWidget(m_title);
+    m_bar->addWidget(m_progress, 1);
+    m_bar->addWidget(m_start);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, Metrics::Margin);
+    rows->setSpacing(Metrics::Spacing);
+    rows->addLayout(m_bar);
+    rows->addWidget(m_messages);
+    connect(new QShortcut(QKeySequence::Cancel, this), &QShortcut::activated, this, &QWidget::close);
+    connect(m_start, &QPushButton::clicked, this, &SeriesWindow::startOrStop);
+    connect(&m_series, &RequestSeries::answered, this, &SeriesWindow::take);
+    connect(&m_series, &RequestSeries::ended, this, &SeriesWindow::showState);
+    connect(&m_series, &RequestSeries::notSent, this, &SeriesWindow::tellRefusal);
+    showState();
+}
+
+void SeriesWindow::addControl(const QString& caption, QWidget* control) {
+    auto* label = new QLabel(caption, this);
+    label->setForegroundRole(QPalette::PlaceholderText);
+    control->setAccessibleName(caption);
+    m_bar->insertWidget(m_bar->indexOf(m_start), label);
+    m_bar->insertWidget(m_bar->indexOf(m_start), control);
+}
+
+void SeriesWindow::setContent(QWidget* content) {
+    static_cast<QVBoxLayout*>(layout())->addWidget(content, 1);
+}
+
+void SeriesWindow::setProgress(const QString& text) {
+    m_progress->setText(text);
+    showState();
+}
+
+void SeriesWindow::open(SeriesRequest request) {
+    m_series.stop();
+    m_wanted = std::move(request);
+    m_title->setText(m_wanted.name);
+    m_messages->clear();
+    clearResults();
+    show();
+    raise();
+    activateWindow();
+}
+
+void SeriesWindow::closeEvent(QCloseEvent* event) {
+    m_series.stop();
+    QWidget::closeEvent(event);
+}
+
+SendRequest SeriesWindow::requestAt(int version) const {
+    const ComposedRequest& composed = m_wanted.request;
+    SendRequest made;
+    made.apiKey = composed.apiKey;
+    made.target = m_wanted.target;
+    made.timeout = m_wanted.timeout;
+    made.delivery = composed.delivery;
+    made.rawFrame = composed.raw;
+    if (!composed.raw) {
+        DraftDocument document(m_context.registry(), composed.header->clone(), composed.body->clone(), version);
+        made.version = static_cast<std::int16_t>(version);
+        made.body = document.writtenBody().clone();
+        made.header = document.header().clone();
+    }
+    return made;
+}
+
+void SeriesWindow::startOrStop() {
+    if (isRunning()) {
+        m_series.stop();
+    } else {
+        start(false);
+    }
+}
+
+// Each request is judged by its own bytes, and by the lock as it is then.
+void SeriesWindow::tellRefusal(const Error& error) {
+    if (error.id != MessageId::ChangeNotAllowed) {
+        m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()), tr("Nothing more was sent."));
+        return;
+    }
+    m_messages->showMessage(StatusKind::Warning, QString::fromStdString(error.arguments.front() + '.'),
+                            m_wanted.change);
+    connect(m_messages->addAction(tr("Send %1 times").arg(count())), &QPushButton::clicked, this,
+            [this, asked = count()] { start(asked == count()); });
+}
+
+void SeriesWindow::start(bool mayChange) {
+    m_messages->clear();
+    clearResults();
+    const auto make = [this, mayChange](std::size_t number) {
+        SendRequest made = request(number);
+        made.mayChange = mayChange;
+        return made;
+    };
+    m_series.start(make, count(), inFlight());
+    showState();
+}
+
+void SeriesWindow::showState() {
+    tellJob(*this, isRunning() ? tr("sending %1 of %2").arg(m_series.sentCount()).arg(count()) : QString(),
+            [this] { m_series.stop(); });
+    m_start->setText(isRunning() ? tr("Stop") : tr("Send"));
+    m_start->setIcon(icon(isRunning() ? QStringLiteral("stop") : QStringLiteral("send"), IconRole::OnAccent));
+}
+
+}  // namespace brokerscope

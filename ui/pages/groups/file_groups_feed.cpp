@@ -1,0 +1,154 @@
+#include "ui/pages/groups/file_groups_feed.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/pages/groups/group_lags.h"
+#include "ui/pages/parts/exchange_texts.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMostCombinedEvents = 1'000'000;
+
+SharedLags lagsOf(const std::vector<TimedOffsets>& rounds, const SchemaRegistry& registry) {
+    auto lags = std::make_shared<std::vector<GroupLag>>();
+    for (const TimedOffsets& round : rounds) {
+        lags->push_back(lagOf(round.offsets, registry, round.timeMs));
+    }
+    return lags;
+}
+
+}  // namespace
+
+FileGroupsFeed::FileGroupsFeed(const ReadingContext& context, QStringList paths, QObject* parent)
+    : GroupsFeed(parent), m_context(context), m_paths(std::move(paths)) {}
+
+FileGroupsFeed::~FileGroupsFeed() {
+    m_cancel.cancel();
+    if (m_thread.joinable()) {
+        m_thread.join();
+    }
+}
+
+QString FileGroupsFeed::name() const {
+    QStringList names;
+    for (const QString& path : m_paths) {
+        names.append(QFileInfo(path).fileName());
+    }
+    return names.join(QStringLiteral(" + "));
+}
+
+QString FileGroupsFeed::pathOfRecords() const {
+    const auto found = std::ranges::find_if(m_paths, KeptGroups::isOfSegments, &QString::toStdString);
+    return found != m_paths.end() ? *found : m_paths.constFirst();
+}
+
+void FileGroupsFeed::start() {
+    if (m_kept == nullptr) {
+        auto kept = std::make_shared<KeptGroups>(m_context.registry(), m_context.limits());
+        m_kept = kept;
+        m_isReading = true;
+        m_thread = std::thread([this, kept] { read(kept); });
+    }
+}
+
+void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
+    GroupRows rows;
+    TimelineSet timelines;
+    std::int64_t lastMs = 0;
+    const auto hand = [&](KeptGroupsPiece piece, bool isLast) {
+        News news;
+        news.rows = rows.take(piece.events) ? listingsOf(rows.rows()) : nullptr;
+        for (const GroupEvent& event : piece.events) {
+            lastMs = std::max(lastMs, event.timeMs);
+        }
+        timelines.append(std::exchange(piece.events, {}));
+        if (isLast) {
+            timelines.finish();
+        }
+        news.timelines = std::make_shared<const TimelineNews>(timelines.takeNews());
+        news.lastMs = lastMs;
+        news.lags = lagsOf(std::exchange(piece.offsets, {}), m_context.registry());
+        news.piece = std::move(piece);
+        news.isLast = isLast;
+        // Queued calls of an object that is gone are dropped; the destructor waits for this thread.
+        QMetaObject::invokeMethod(
+            this, [this, news] { take(news); }, Qt::QueuedConnection);
+    };
+    // Each file begins at its own beginning: what several say is put in order together.
+    std::vector<GroupEvent> together;
+    std::vector<TimedOffsets> offsets;
+    KeptGroupsPiece last;
+    const auto take = [&](KeptGroupsPiece piece) {
+        std::ranges::move(std::exchange(piece.events, {}), std::back_inserter(together));
+        std::ranges::move(std::exchange(piece.offsets, {}), std::back_inserter(offsets));
+        piece.progress.failure = last.progress.failure ? last.progress.failure : piece.progress.failure;
+        piece.damage = last.damage.empty() ? piece.damage : last.damage;
+        last = piece;
+        if (m_paths.size() == 1) {
+            piece.events = std::exchange(together, {});
+            piece.offsets = std::exchange(offsets, {});
+        } else if (together.size() > kMostCombinedEvents) {
+            last.progress.failure =
+                failure(MessageId::Other, {"too many events to combine: open one file at a time"}).value();
+            m_cancel.cancel();
+        }
+        hand(std::move(piece), false);
+    };
+    std::vector<std::string> paths;
+    std::ranges::transform(std::as_const(m_paths), std::back_inserter(paths), &QString::toStdString);
+    kept->read(paths, take, m_cancel);
+    std::ranges::sort(together, isBefore);
+    last.events = std::move(together);
+    std::ranges::stable_sort(offsets, {}, &TimedOffsets::timeMs);
+    last.offsets = std::move(offsets);
+    hand(std::move(last), true);
+}
+
+void FileGroupsFeed::take(const News& news) {
+    m_progress = news.piece.progress;
+    m_nowMs = news.lastMs;
+    if (news.rows != nullptr) {
+        m_hasRows = true;
+        Q_EMIT listed(news.rows);
+    } else if (news.isLast && !m_hasRows) {
+        Q_EMIT listed(std::make_shared<const std::vector<GroupListing>>());
+    }
+    if (!news.timelines->empty()) {
+        Q_EMIT timelinesCame(news.timelines);
+    }
+    if (!news.lags->empty()) {
+        Q_EMIT lagsCame(news.lags);
+    }
+    if (news.isLast) {
+        m_isReading = false;
+        if (news.piece.progress.failure) {
+            Q_EMIT failed(QString::fromStdString(news.piece.progress.failure->text()));
+        }
+        Q_EMIT finished();
+    }
+    tellSource(news.piece);
+    Q_EMIT progressed();
+}
+
+void FileGroupsFeed::tellSource(const KeptGroupsPiece& piece) {
+    QStringList parts{name()};
+    if (piece.exchanges > 0) {
+        parts.append(countText(piece.exchanges, tr("exchange"), tr("exchanges")));
+    }
+    if (piece.records > 0) {
+        parts.append(countText(piece.records, tr("batch"), tr("batches")));
+    }
+    const bool isCut = !m_isReading && piece.progress.read < piece.progress.size;
+    Q_EMIT sourcesChanged({{parts.join(QStringLiteral(" · ")),
+                            isCut ? tr("It was read up to %1 % of %2: what comes after that is not seen.")
+                                        .arg(piece.progress.percent())
+                                        .arg(bytesCountText(piece.progress.size))
+                                  : QString::fromStdString(piece.damage)}});
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "core/exchange/exchange_store.h"
+#include "core/exchange/history_feed.h"
+#include "core/workbench/recordings/history_opening.h"
+#include "ui/models/base/reading_context.h"
+
+#include <QObject>
+#include <QString>
+
+#include <atomic>
+#include <memory>
+
+namespace brokerscope {
+
+// What was sent, kept in a file from one run of the program to the next: opened in the background, and fed with what a
+// store has and gets. GUI thread. The registry must outlive it and the work of the pool.
+class RequestHistory : public QObject {
+    Q_OBJECT
+
+public:
+    RequestHistory(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store,
+                   QObject* parent = nullptr);
+    // Waits until what the store had is in the file.
+    ~RequestHistory() override;
+
+    // Does nothing while one is open. What comes of it: changed().
+    void open(const QString& path);
+    void takeNew();  // the store has new exchanges
+    // From now on requests are left out in which masking would miss one of these.
+    void keepOut(const std::vector<ByteBuffer>& secrets);
+    const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
+    const QString& path() const { return m_path; }                           // empty: none was asked for
+    bool isOpening() const { return m_isOpening; }
+    // Why something is not kept, as a sentence; empty: all is.
+    QString problem() const;
+
+Q_SIGNALS:
+    void changed();  // the list, or the problem
+
+private:
+    void feed(const std::shared_ptr<ExchangeHistory>& file);
+
+    ReadingContext m_context;
+    std::shared_ptr<const ExchangeStore> m_store;
+    std::vector<ByteBuffer> m_keptOut;
+    QString m_path;
+    QString m_failure;  // to open it
+    bool m_isOpening = false;
+    ExchangeId m_fed = ExchangeId::None;  // the last one that was handed over
+    std::atomic<bool> m_isTelling = false;
+    std::shared_ptr<ExchangeHistory> m_file;
+    std::unique_ptr<HistoryFeed> m_feed;  // the last: its thread uses the others
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "ui/pages/traffic/colour_rule.h"
+#include "ui/widgets/fitting_delegate.h"
+
+#include <optional>
+#include <vector>
+
+class QTableView;
+
+namespace brokerscope {
+
+class TrafficModel;
+
+// Paints rows of the traffic list: what the program sent for itself is muted, errors have the colour of errors, rules
+// give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection;
+// it is wide from its request to its answer, beside what was in flight with it. Belongs to the table. GUI thread. Model
+// and registry must outlive it.
+class TrafficDelegate : public FittingDelegate {
+    Q_OBJECT
+
+public:
+    TrafficDelegate(const SchemaRegistry& registry, const TrafficModel& model, QTableView& table);
+
+    void setRules(const std::vector<ColourRule>& rules);
+    const std::vector<ColourRule>& rules() const { return m_rules; }
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+
+protected:
+    bool isFitted(const QModelIndex& index) const override;
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
+
+private:
+    std::optional<int> tintOf(const std::shared_ptr<const Exchange>& exchange) const;
+
+    const SchemaRegistry& m_registry;
+    const TrafficModel& m_model;
+    QTableView& m_table;
+    std::vector<ColourRule> m_rules;
+    // The cells of a row are painted one after the other.
+    mutable std::weak_ptr<const Exchange> m_last;
+    mutable std::optional<int> m_lastTint;
+};
+
+}  // namespace brokerscope

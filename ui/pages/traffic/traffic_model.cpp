@@ -1,0 +1,487 @@
+#include "ui/pages/traffic/traffic_model.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/traffic/exchange_brief.h"
+#include "ui/pages/traffic/exchange_digests.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr qint64 kSliceMs = 8;     // half a frame
+constexpr qint64 kInsertMs = 100;  // views lay out and paint again for each batch
+constexpr std::size_t kRowsAtOnce = 256;
+// Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
+constexpr std::size_t kRowsAsked = 256;
+constexpr std::size_t kSummariesAsked = 8192;
+
+std::uint64_t numberOf(ExchangeId id) {
+    return static_cast<std::uint64_t>(id);
+}
+
+}  // namespace
+
+TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent)
+    : QAbstractTableModel(parent)
+    , m_context(context)
+    , m_store(std::move(store))
+    , m_digests(new ExchangeDigests(context, this)) {
+    m_more.setSingleShot(true);
+    connect(&m_more, &QTimer::timeout, this, &TrafficModel::lookOn);
+    connect(m_digests, &ExchangeDigests::came, this, &TrafficModel::showDigests);
+    reload();
+}
+
+void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store) {
+    m_otherMarks[m_store] = std::move(m_marks);
+    m_marks = std::exchange(m_otherMarks[store], {});
+    m_store = std::move(store);
+    std::erase_if(m_otherMarks, [](const auto& marks) { return marks.first.expired(); });
+    m_digests->clear();
+    m_texts.clear();
+    reload();
+}
+
+void TrafficModel::append() {
+    lookOn();
+}
+
+void TrafficModel::lookOn() {
+    dropEvicted();
+    lookAtSome();
+    const bool isFirst = m_rows.empty() && !m_found.empty();
+    if (waitingCount() == 0 || isFirst || m_inserted.elapsed() >= kInsertMs) {
+        insertFound();
+        Q_EMIT lookedOn();
+    }
+}
+
+void TrafficModel::insertFound() {
+    std::erase_if(m_found, std::bind_front(&TrafficModel::isGone, this));
+    const auto order = std::bind_front(&TrafficModel::isBefore, this);
+    if (m_isGrouped) {
+        std::ranges::sort(m_found, order);
+    }
+    const bool isBetween = !m_rows.empty() && !m_found.empty() && order(m_found.front(), m_rows.back());
+    showRows(m_rows.size(), m_found);
+    if (isBetween) {
+        reorder([&] { std::ranges::inplace_merge(m_rows, m_rows.end() - std::ssize(m_found), order); });
+    }
+    m_found.clear();
+    m_inserted.start();
+}
+
+bool TrafficModel::isBefore(const Row& first, const Row& second) const {
+    return m_isGrouped && first->connection != second->connection ? first->connection < second->connection
+                                                                  : first->id < second->id;
+}
+
+bool TrafficModel::isGone(const Row& row) const {
+    return numberOf(row->id) <= m_evicted && !m_marks.pinned.contains(row->id);
+}
+
+// What is selected goes along with its row.
+void TrafficModel::reorder(const std::function<void()>& change) {
+    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
+    std::map<Row, QModelIndexList> held;
+    for (const QModelIndex& before : persistentIndexList()) {
+        held[exchange(before)].append(before);
+    }
+    change();
+    QModelIndexList from;
+    QModelIndexList to;
+    for (const auto& [row, indexes] : held) {
+        const auto now = static_cast<int>(std::ranges::find(m_rows, row) - m_rows.begin());
+        from += indexes;
+        std::ranges::transform(indexes, std::back_inserter(to),
+                               [&](const QModelIndex& one) { return index(now, one.column()); });
+    }
+    changePersistentIndexList(from, to);
+    Q_EMIT layoutChanged({}, VerticalSortHint);
+}
+
+void TrafficModel::showRows(std::size_t at, const std::vector<Row>& rows) {
+    if (rows.empty()) {
+        return;
+    }
+    const auto first = static_cast<int>(at);
+    beginInsertRows({}, first, first + static_cast<int>(rows.size()) - 1);
+    m_rows.insert(m_rows.begin() + first, rows.begin(), rows.end());
+    endInsertRows();
+}
+
+// At exchanges that were not looked at before, as many as there is time for; the others follow.
+void TrafficModel::lookAtSome() {
+    if (m_filter.filter != nullptr) {
+        askFilter();
+        return;
+    }
+    QElapsedTimer clock;
+    clock.start();
+    bool isEnd = false;
+    do {
+        const std::vector<Row> rows = m_store->since(m_last, kRowsAtOnce);
+        isEnd = rows.size() < kRowsAtOnce;
+        if (!rows.empty()) {
+            m_last = rows.back()->id;
+        }
+        m_marks.adopt(rows);
+        m_digests->read(rows);
+        std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found),
+                     [this](const Row& row) { return matches(*row); });
+    } while (!isEnd && clock.elapsed() < kSliceMs);
+    if (isEnd) {
+        m_more.stop();
+    } else {
+        m_more.start(0);
+    }
+}
+
+// One piece of work after the other: filters may decode whole messages.
+void TrafficModel::askFilter() {
+    if (m_asking.isRunning()) {
+        return;
+    }
+    const bool isSlow = m_filter.looksAtRow || m_filter.filter->usesPaths();
+    std::vector<Row> rows = m_store->since(m_last, isSlow ? kRowsAsked : kSummariesAsked);
+    if (rows.empty()) {
+        return;
+    }
+    m_marks.adopt(rows);
+    m_digests->read(rows);
+    std::vector<std::string> texts(rows.size());
+    if (m_filter.looksAtRow) {
+        std::ranges::transform(rows, texts.begin(), [this](const Row& row) { return allTexts(*row).toStdString(); });
+    }
+    const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
+    m_asking.start(
+        this,
+        [&registry = m_context.registry(), filter = m_filter, asked,
+         texts = std::move(texts)](const CancelToken& cancel) {
+            std::vector<bool> holds(asked->size(), false);
+            for (std::size_t i = 0; i < asked->size() && !cancel.isCancelled(); ++i) {
+                holds[i] = filter.matches(registry, *(*asked)[i], texts[i]);
+            }
+            return holds;
+        },
+        [this, asked](const std::vector<bool>& holds) { takeAsked(*asked, holds); });
+}
+
+void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds) {
+    m_last = rows.back()->id;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        if ((holds[i] && (m_showInternal || !rows[i]->internal)) || m_marks.pinned.contains(rows[i]->id)) {
+            m_found.push_back(rows[i]);
+        }
+    }
+    lookOn();
+}
+
+// Ids ascend from 1 without gaps and the oldest go first, so the number of evicted ones is the highest id among them.
+void TrafficModel::dropEvicted() {
+    const std::uint64_t before = std::exchange(m_evicted, m_store->status().evicted);
+    m_digests->dropUpTo(ExchangeId{m_evicted});
+    m_texts.dropUpTo(ExchangeId{m_evicted});
+    if (m_evicted == before) {
+        return;
+    }
+    const auto gone = std::bind_front(&TrafficModel::isGone, this);
+    const auto end =
+        m_isGrouped ? m_rows.end() : std::ranges::upper_bound(m_rows, ExchangeId{m_evicted}, {}, &Exchange::id);
+    if (!std::is_partitioned(m_rows.begin(), end, gone)) {
+        reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
+    }
+    if (const auto kept = std::partition_point(m_rows.begin(), end, gone); kept != m_rows.begin()) {
+        beginRemoveRows({}, 0, static_cast<int>(kept - m_rows.begin()) - 1);
+        m_rows.erase(m_rows.begin(), kept);
+        endRemoveRows();
+    }
+}
+
+void TrafficModel::setFilter(TrafficFilter filter) {
+    if (filter != m_filter) {
+        m_filter = std::move(filter);
+        reload();
+    }
+}
+
+void TrafficModel::setShowInternal(bool show) {
+    m_showInternal = show;
+    reload();
+}
+
+void TrafficModel::setGrouped(bool byConnection) {
+    m_isGrouped = byConnection;
+    reload();
+}
+
+void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
+    if (const Row row = exchange(index)) {
+        m_marks.isUnsaved = true;
+        m_marks.pinned.erase(row->id);
+        if (pinned) {
+            m_marks.pinned.emplace(row->id, row);
+        }
+        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
+    }
+}
+
+bool TrafficModel::showsAllMarks() const {
+    return std::ranges::all_of(
+        m_marks.notes, [this](const auto& note) { return note.second.isEmpty() || indexOf(note.first).isValid(); });
+}
+
+void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
+    if (const Row row = exchange(index)) {
+        m_marks.isUnsaved = true;
+        m_marks.notes[row->id] = note;
+        m_texts.forget(row->id);
+        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
+    }
+}
+
+QString TrafficModel::note(ExchangeId id) const {
+    const auto found = m_marks.notes.find(id);
+    return found == m_marks.notes.end() ? QString() : found->second;
+}
+
+QModelIndex TrafficModel::nextProblem(const QModelIndex& from, bool backwards) const {
+    const int count = rowCount();
+    int row = from.isValid() || !backwards ? from.row() : 0;
+    for (int looked = 0; looked < count; ++looked) {
+        row = (row + (backwards ? count - 1 : 1)) % count;
+        if (hasProblem(*m_rows[static_cast<std::size_t>(row)])) {
+            return index(row, 0);
+        }
+    }
+    return {};
+}
+
+// By ids: the store goes on while it is asked one thing after the other.
+std::uint64_t TrafficModel::hiddenCount() const {
+    const std::uint64_t looked = std::max(numberOf(m_last), m_evicted) - m_evicted;
+    const auto outlived = static_cast<std::uint64_t>(
+        std::distance(m_marks.pinned.begin(), m_marks.pinned.upper_bound(ExchangeId{m_evicted})));
+    return looked + outlived - std::min<std::uint64_t>(looked + outlived, m_rows.size() + m_found.size());
+}
+
+std::uint64_t TrafficModel::waitingCount() const {
+    return m_more.isActive() || m_asking.isRunning()
+               ? m_store->status().appended - std::max(numberOf(m_last), m_evicted)
+               : 0;
+}
+
+void TrafficModel::reload() {
+    m_asking.cancel();
+    m_more.stop();
+    beginResetModel();
+    m_rows.clear();
+    m_last = ExchangeId::None;
+    m_evicted = m_store->status().evicted;
+    m_found.clear();
+    for (const auto& [id, row] : m_marks.pinned) {
+        if (numberOf(id) <= m_evicted) {
+            m_found.push_back(row);
+        }
+    }
+    lookAtSome();
+    if (m_isGrouped) {
+        std::ranges::sort(m_found, std::bind_front(&TrafficModel::isBefore, this));
+    }
+    m_rows.assign(m_found.begin(), m_found.end());
+    m_found.clear();
+    m_inserted.start();
+    endResetModel();
+    Q_EMIT lookedOn();
+}
+
+bool TrafficModel::matches(const Exchange& exchange) {
+    if (m_marks.pinned.contains(exchange.id)) {
+        return true;
+    }
+    if (exchange.internal && !m_showInternal) {
+        return false;
+    }
+    if (m_filter.filter != nullptr) {
+        // It was asked already; only its texts can be others now.
+        return m_filter.looksAtRow &&
+               m_filter.matches(m_context.registry(), exchange, allTexts(exchange).toStdString());
+    }
+    return m_filter.words.empty() || m_texts.haveAll(exchange.id, m_filter.words, [&] { return allTexts(exchange); });
+}
+
+// No word goes over the end of a column.
+QString TrafficModel::allTexts(const Exchange& exchange) const {
+    QString texts;
+    for (int column = 0; column < ColumnCount; ++column) {
+        texts += text(exchange, column);
+        texts += QLatin1Char('\n');
+    }
+    return briefText(exchange).isEmpty() ? texts : texts + summaryBesideError(m_context.registry(), exchange);
+}
+
+void TrafficModel::showDigests(const std::vector<Row>& rows) {
+    insertFound();
+    int firstChanged = rowCount();
+    int lastChanged = -1;
+    for (const Row& row : rows) {
+        m_texts.forget(row->id);
+        const std::size_t at = positionOf(row);
+        if (at < m_rows.size() && m_rows[at]->id == row->id) {
+            firstChanged = std::min(firstChanged, static_cast<int>(at));
+            lastChanged = std::max(lastChanged, static_cast<int>(at));
+        } else if (numberOf(row->id) > m_evicted && row->id <= m_last && matches(*row)) {
+            showRows(at, {row});
+        }
+    }
+    if (lastChanged >= 0) {
+        Q_EMIT dataChanged(index(firstChanged, SummaryColumn), index(lastChanged, SummaryColumn));
+    }
+}
+
+QString TrafficModel::summary(const Exchange& exchange) const {
+    if (QString brief = briefText(exchange); !brief.isEmpty() && !isOddlyRead(exchange)) {
+        return brief;
+    }
+    const QString text = summaryBesideError(m_context.registry(), exchange);
+    const QString digest = m_digests->of(exchange.id);
+    // The digest says where and why an answer could not be read, and whom an error is about.
+    if ((isOddlyRead(exchange) || !exchange.errors.isEmpty()) && !digest.isEmpty()) {
+        return QStringLiteral("%1 · %2").arg(text, digest);
+    }
+    return text.isEmpty() ? digest : text;
+}
+
+std::shared_ptr<const Exchange> TrafficModel::exchange(const QModelIndex& index) const {
+    return index.isValid() && index.row() < rowCount() ? m_rows[static_cast<std::size_t>(index.row())] : nullptr;
+}
+
+// Where it stands, or would.
+std::size_t TrafficModel::positionOf(const Row& wanted) const {
+    const auto row = std::ranges::lower_bound(m_rows, wanted, std::bind_front(&TrafficModel::isBefore, this));
+    return static_cast<std::size_t>(std::distance(m_rows.begin(), row));
+}
+
+std::vector<std::shared_ptr<const Exchange>> TrafficModel::shown() const {
+    std::vector<Row> rows(m_rows.begin(), m_rows.end());
+    if (m_isGrouped) {
+        std::ranges::sort(rows, {}, &Exchange::id);
+    }
+    return rows;
+}
+
+std::vector<std::shared_ptr<const Exchange>> TrafficModel::shownWithMarks() const {
+    std::vector<Row> rows = shown();
+    std::ranges::transform(rows, rows.begin(), std::bind_front(&TrafficMarks::putOn, &m_marks));
+    return rows;
+}
+
+QModelIndex TrafficModel::indexOf(ExchangeId id) const {
+    const Row row = m_marks.pinned.contains(id) ? m_marks.pinned.at(id) : m_store->find(id);
+    const std::size_t at = row != nullptr ? positionOf(row) : m_rows.size();
+    const bool found = at < m_rows.size() && m_rows[at]->id == id;
+    return found ? index(static_cast<int>(at), 0) : QModelIndex();
+}
+
+int TrafficModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+int TrafficModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QString TrafficModel::text(const Exchange& exchange, int column) const {
+    switch (column) {
+        case TimeColumn:
+            return wallTimeText(exchange);
+        case ConnectionColumn:
+            return QString::number(static_cast<std::uint32_t>(exchange.connection));
+        case BrokerColumn:
+            return brokerText(exchange);
+        case ApiColumn:
+            return apiText(m_context.registry(), exchange);
+        case VersionColumn:
+            return exchange.apiVersion ? QStringLiteral("v%1").arg(*exchange.apiVersion) : QString();
+        case CorrelationColumn:
+            return exchange.correlationId ? QString::number(*exchange.correlationId) : QString();
+        case RequestColumn:
+            return exchange.request ? bytesCountText(exchange.requestBytes()) : QString();
+        case ResponseColumn:
+            return exchange.response ? bytesCountText(exchange.responseBytes()) : QString();
+        case LatencyColumn:
+            return millisText(timingOf(exchange.times).totalMs);
+        case ThrottleColumn:
+            return exchange.throttleMs.value_or(0) > 0 ? millisText(*exchange.throttleMs) : QString();
+        case ErrorColumn:
+            return errorText(m_context.registry(), exchange);
+        case SummaryColumn:
+            return note(exchange.id).isEmpty() ? summary(exchange)
+                                               : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
+        default:
+            return {};
+    }
+}
+
+QVariant TrafficModel::data(const QModelIndex& index, int role) const {
+    const Row row = exchange(index);
+    if (!row) {
+        return {};
+    }
+    switch (role) {
+        case Qt::DisplayRole:
+            return text(*row, index.column());
+        case Qt::ToolTipRole:
+            if (index.column() == LatencyColumn) {
+                return allTimingText(*row);
+            }
+            if (index.column() == SummaryColumn && (row->failure || !briefText(*row).isEmpty())) {
+                return row->failure ? failureText(*row) : summaryBesideError(m_context.registry(), *row);
+            }
+            return text(*row, index.column());
+        case Qt::TextAlignmentRole:
+            if (index.column() == ConnectionColumn ||
+                (index.column() >= VersionColumn && index.column() <= ThrottleColumn)) {
+                return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
+            }
+            return {};
+        case ExchangeIdRole:
+            return QVariant::fromValue(static_cast<qulonglong>(row->id));
+        case InternalRole:
+            return row->internal;
+        case PinnedRole:
+            return m_marks.pinned.contains(row->id);
+        case ProblemRole:
+            return hasProblem(*row);
+        case OutcomeRole:
+            return static_cast<int>(outcomeKind(*row));
+        default:
+            return {};
+    }
+}
+
+QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal) {
+        return {};
+    }
+    if (role == Qt::TextAlignmentRole &&
+        (section == ConnectionColumn || (section >= VersionColumn && section <= ThrottleColumn))) {
+        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
+    }
+    if (role != Qt::DisplayRole) {
+        return {};
+    }
+    const QStringList titles{tr("Time"),    tr("Conn."),       tr("Broker"),  tr("API"),
+                             tr("Version"), tr("Correlation"), tr("Request"), tr("Response"),
+                             tr("Latency"), tr("Throttle"),    tr("Error"),   tr("Summary")};
+    return titles.value(section);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,466 @@
+#include "ui/pages/traffic/traffic_page.h"
+
+#include "core/exchange/recording_masking.h"
+#include "ui/inspector/inspector.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/parts/cluster_names.h"
+#include "ui/pages/parts/exchange_documents.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/parts/failure_notice.h"
+#include "ui/pages/parts/filter_field.h"
+#include "ui/pages/parts/page_metrics.h"
+#include "ui/pages/traffic/assumed_request_box.h"
+#include "ui/pages/traffic/traffic_exporter.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_sources.h"
+#include "ui/pages/traffic/traffic_tools.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/empty_page.h"
+#include "ui/widgets/font_follower.h"
+#include "ui/widgets/job_board.h"
+#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/plain_table.h"
+#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/shortcut_tip.h"
+#include "ui/widgets/title_bar.h"
+
+#include <QCheckBox>
+#include <QFileDialog>
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr int kFilterWidth = 420;
+constexpr int kTrafficTypingMs = 200;
+
+}  // namespace
+
+TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<const ExchangeStore>& store,
+                         QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_model(new TrafficModel(context, store, this))
+    , m_sources(new TrafficSources(context, store, this))
+    , m_table(makePlainTable(*m_model, tr("Exchanges"), this, DraggedWidths::OfOwner)) {
+    m_messages = new MessageBar(this);
+    m_exporter = new TrafficExporter(this);
+    setUpTable();
+    auto* empty = new EmptyPage(QStringLiteral("traffic"), tr("No exchanges yet"),
+                                tr("Every request of this run appears here with its answer, also those that the "
+                                   "program sends for itself. Connect to a broker to begin."),
+                                tr("Connect…"), this);
+    connect(empty, &EmptyPage::actionWanted, this, &TrafficPage::connectWanted);
+    m_empty = empty;
+    m_rows = new QSplitter(Qt::Vertical, this);
+    m_rows->addWidget(m_table);
+    m_rows->addWidget(makeDetails());
+    m_rows->setChildrenCollapsible(false);
+    m_rows->setHandleWidth(Metrics::Spacing);
+    m_rows->setStretchFactor(0, 1);
+    m_rows->setStretchFactor(1, 1);
+    keepSizes(*m_rows, "traffic/rows");
+    m_rows->setSizes({PageMetrics::kListShare, PageMetrics::kDetailsShare});
+
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
+    layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_sources);
+    layout->addWidget(makeBar());
+    layout->addWidget(m_messages);
+    layout->addWidget(m_rows, 1);
+    layout->addWidget(m_empty, 1);
+    connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
+    m_sources->setBeforeClosing(std::bind_front(&TrafficPage::askAboutMarks, this));
+    connect(m_sources, &TrafficSources::grew, m_model, &TrafficModel::append);
+    connect(m_exporter, &TrafficExporter::finished, this, [this](bool isGood, const QString& sentence) {
+        tellJob(*m_exporter, {});
+        if (isGood && m_recorded.lock() == m_sources->store()) {
+            m_model->setMarksSaved();
+        }
+        m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, sentence);
+    });
+    connect(m_exporter, &TrafficExporter::progressed, this, [this](const QString& sentence) {
+        tellJob(*m_exporter, tr("exporting"), [this] { m_exporter->cancel(); });
+        m_messages->showMessage(StatusKind::Info, sentence);
+        connect(m_messages->addAction(tr("Cancel")), &QPushButton::clicked, m_exporter, &TrafficExporter::cancel);
+    });
+    updateCount();
+}
+
+void TrafficPage::readAgain() {
+    decodeChosen();
+}
+
+void TrafficPage::openCapture(const QString& path) {
+    m_sources->openCapture(path);
+}
+
+void TrafficPage::askAboutMarks(const std::function<void()>& go) {
+    if (!m_model->hasUnsavedMarks()) {
+        go();
+        return;
+    }
+    m_messages->showMessage(
+        StatusKind::Warning, tr("The pins and notes of %1 are in no file.").arg(m_sources->name()),
+        m_model->showsAllMarks() ? QString() : tr("What the list shows is saved: its filter hides some notes."));
+    connect(m_messages->addAction(tr("Save as a recording…")), &QPushButton::clicked, this,
+            [this] { askForExport(ExchangeForm::Recording); });
+    connect(m_messages->addAction(tr("Drop them")), &QPushButton::clicked, this, go);
+}
+
+void TrafficPage::showSource() {
+    m_messages->clear();
+    // The same id means another exchange there.
+    showExchange(nullptr);
+    // A capture is read from its beginning, what goes on now from its end.
+    m_model->setStore(m_sources->store());
+    m_table->scrollToTop();
+    m_tools->setFollowing(!m_sources->isCapture());
+}
+
+QWidget* TrafficPage::makeBar() {
+    auto* bar = new QWidget(this);
+    m_filter =
+        new FilterField(tr("Filter: api:Fetch error!=NONE, any text…"), trafficVocabulary(m_context.registry()), bar);
+    followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
+    m_internal = new QCheckBox(tr("internal ones"), bar);
+    m_internal->setChecked(true);
+    m_internal->setToolTip(tr("Also what the program sends for itself: ApiVersions, Metadata, FindCoordinator"));
+    m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(kTrafficTypingMs);
+    connect(m_filter, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
+    connect(&m_typing, &QTimer::timeout, this, &TrafficPage::readFilter);
+    connect(m_filter, &SearchField::resultsWanted, m_table, [this] { m_table->setFocus(Qt::ShortcutFocusReason); });
+    connect(m_internal, &QCheckBox::toggled, m_model, &TrafficModel::setShowInternal);
+    auto* layout = new QHBoxLayout(bar);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Margin);
+    layout->addWidget(m_filter, 2);
+    layout->addWidget(m_internal);
+    layout->addWidget(m_count, 1);
+    m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
+    layout->addWidget(m_tools);
+    auto* open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), bar);
+    open->setToolTip(tr("Open a recording or a packet capture"));
+    addShortcutToTip(*open, "Ctrl+Shift+E");
+    connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
+    m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
+    m_replay->setToolTip(tr("Send the shown requests again and compare the answers"));
+    addShortcutToTip(*m_replay, "Ctrl+Alt+Y");
+    connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
+    m_export = makeExport(bar);
+    for (QPushButton* button : {open, m_replay, m_export}) {
+        layout->addWidget(button);
+    }
+    return bar;
+}
+
+QPushButton* TrafficPage::makeExport(QWidget* bar) {
+    auto* button = new QPushButton(icon(QStringLiteral("export")), tr("Export"), bar);
+    button->setToolTip(tr("Write the shown exchanges to a file"));
+    auto* menu = new QMenu(button);
+    for (const ExchangeForm form : {ExchangeForm::Recording, ExchangeForm::JsonLines, ExchangeForm::Pcapng,
+                                    ExchangeForm::Hex, ExchangeForm::Vectors}) {
+        menu->addAction(tr("%1…").arg(exchangeFormName(form)), this, [this, form] { askForExport(form); });
+    }
+    menu->addSeparator();
+    m_withSecrets = menu->addAction(tr("With secrets"));
+    m_withSecrets->setCheckable(true);
+    m_withSecrets->setToolTip(tr("Else each byte of a secret is a *"));
+    button->setMenu(menu);
+    return button;
+}
+
+void TrafficPage::askForFile() {
+    const QString path =
+        QFileDialog::getOpenFileName(this, tr("Open recording or capture"), {},
+                                     tr("Recordings and captures (*.bsrec *.pcap *.pcapng *.cap);;All files (*)"));
+    if (!path.isEmpty()) {
+        openCapture(path);
+    }
+}
+
+void TrafficPage::askForExport(ExchangeForm form) {
+    const QString path = askForExchangePath(this, form);
+    if (!path.isEmpty()) {
+        exportShown(form, path);
+    }
+}
+
+void TrafficPage::askForExportForm() {
+    if (m_export->isEnabled()) {
+        m_export->menu()->popup(m_export->mapToGlobal(m_export->rect().bottomLeft()));
+    }
+}
+
+void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
+    const bool isStarted = m_exporter->start(
+        {m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), m_withSecrets->isChecked()}, path);
+    if (!isStarted) {
+        m_messages->showMessage(StatusKind::Info, tr("Another file is being written."), tr("Wait for its end."));
+    } else {
+        m_recorded = form == ExchangeForm::Recording && m_model->showsAllMarks() ? m_sources->store() : nullptr;
+    }
+    m_withSecrets->setChecked(false);  // each time it is said anew
+}
+
+void TrafficPage::askForReplay() {
+    Q_EMIT replayWanted(m_model->shown(), m_sources->name());
+}
+
+void TrafficPage::setFilterText(const QString& text) {
+    m_filter->setText(text);
+    readFilter();
+}
+
+// What the field says wrong is said beside it; the list stays as it was.
+void TrafficPage::readFilter() {
+    m_typing.stop();
+    auto filter = TrafficFilter::parse(m_context.registry(), m_filter->text());
+    m_filter->setProblem(filter ? nullptr : &filter.error());
+    if (filter) {
+        m_model->setFilter(std::move(*filter));
+    }
+    updateCount();
+}
+
+void TrafficPage::setUpTable() {
+    m_nothing = new ListPlaceholder(*m_table, {});
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, &TrafficPage::updateCount);
+    connect(m_model, &TrafficModel::lookedOn, this, &TrafficPage::afterLooking);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &TrafficPage::showChosen);
+    connect(m_table, &QTableView::doubleClicked, this, &TrafficPage::openInCompose);
+}
+
+QWidget* TrafficPage::makeDetails() {
+    auto* details = new QFrame(this);
+    details->setFrameShape(QFrame::StyledPanel);
+    m_side = new SegmentedControl({tr("Request"), tr("Response")}, details);
+    m_side->setCurrentIndex(1);
+    m_side->setAccessibleName(tr("Side of the exchange"));
+    m_compose = new QPushButton(icon(QStringLiteral("compose")), tr("Open in Compose"), details);
+    m_compose->setToolTip(tr("Change the request and send it again"));
+    addShortcutToTip(*m_compose, "Ctrl+E");
+    m_inspector = new Inspector(m_context.registry(), details);
+    connect(m_side, &SegmentedControl::currentIndexChanged, this, &TrafficPage::showTree);
+    connect(m_compose, &QPushButton::clicked, this, &TrafficPage::openInCompose);
+    connect(m_inspector, &Inspector::pathHovered, this, &TrafficPage::pathHovered);
+    m_assumedBox = new AssumedRequestBox(m_context.registry(), details);
+    m_assumedBox->hide();
+    connect(m_assumedBox, &AssumedRequestBox::requestChosen, this, &TrafficPage::assume);
+    m_inspector->titleBar().addBefore(m_side);
+    m_inspector->titleBar().addAfter(m_assumedBox);
+    m_inspector->titleBar().addAfter(m_compose);
+    auto* layout = new QVBoxLayout(details);
+    layout->setContentsMargins(1, 1, 1, 1);
+    layout->addWidget(m_inspector);
+    showNothing();
+    return details;
+}
+
+void TrafficPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    // The table itself is laid out later.
+    m_tools->setRoom(width() - 2 * Metrics::Margin - 2 * m_table->frameWidth() -
+                     m_table->verticalScrollBar()->sizeHint().width());
+}
+
+// The chosen exchange stays chosen where the list still shows it, or shows it again.
+void TrafficPage::afterLooking() {
+    updateCount();
+    if (m_chosen && !m_table->currentIndex().isValid()) {
+        choose(m_chosen->id);
+    }
+}
+
+void TrafficPage::setCluster(const ClusterView& view) {
+    m_inspector->setNames(entityNames(view.snapshot.get()));
+}
+
+void TrafficPage::takeNew() {
+    m_model->append();
+}
+
+void TrafficPage::updateCount() {
+    const auto shown = static_cast<std::uint64_t>(m_model->rowCount());
+    const std::uint64_t waiting = m_model->waitingCount();
+    const bool nothing = shown + m_model->hiddenCount() + waiting == 0 && !m_sources->isCapture();
+    constexpr std::uint64_t kLongFiltering = 10'000;
+    const bool isLong = waiting > kLongFiltering && !m_filter->text().isEmpty();
+    tellJob(*m_filter, isLong ? tr("filtering: %1 to go").arg(grouped(static_cast<std::int64_t>(waiting))) : QString(),
+            [this] { setFilterText({}); });
+    m_empty->setVisible(nothing);
+    m_rows->setVisible(!nothing);
+    for (QPushButton* button : {m_replay, m_export}) {
+        button->setEnabled(shown > 0);
+    }
+    QString text = countText(shown, tr("exchange"), tr("exchanges"));
+    if (m_model->hiddenCount() > 0) {
+        text += tr(" · %1 hidden by the filter").arg(grouped(static_cast<std::int64_t>(m_model->hiddenCount())));
+    }
+    if (waiting > 0) {
+        text += tr(" · %1 not looked at yet").arg(grouped(static_cast<std::int64_t>(waiting)));
+    }
+    if (const std::uint64_t evicted = m_sources->store()->status().evicted; evicted > 0) {
+        text += tr(" · the oldest %1 were dropped").arg(grouped(static_cast<std::int64_t>(evicted)));
+    }
+    if (!m_filter->problem().isEmpty()) {
+        text = m_filter->problem();
+    }
+    m_count->setText(nothing ? QString() : text);
+    m_nothing->setText(waiting > 0                  ? tr("Looking through the exchanges…")
+                       : m_model->hiddenCount() > 0 ? tr("No exchange passes the filter.")
+                                                    : tr("There is no exchange."));
+}
+
+void TrafficPage::focusFilter() {
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+void TrafficPage::choose(ExchangeId id) {
+    const QModelIndex index = m_model->indexOf(id);
+    if (index.isValid()) {
+        m_table->setCurrentIndex(index);
+        m_table->scrollTo(index);
+    }
+}
+
+std::shared_ptr<const Exchange> TrafficPage::chosenAsShown() const {
+    if (!m_chosen || m_inspector->showsSecrets()) {
+        return m_chosen;
+    }
+    RecordedExchange masked = withoutSecrets(m_context.registry(), *m_chosen, {}, m_context.limits());
+    masked.exchange.isRequestMasked = masked.isRequestMasked;
+    return masked.isRequestMasked ? std::make_shared<const Exchange>(std::move(masked.exchange)) : m_chosen;
+}
+
+void TrafficPage::openInCompose() {
+    if (m_chosen) {
+        Q_EMIT composeWanted(chosenAsShown());
+    }
+}
+
+// A list that gets the keyboard makes a row current without selecting it.
+void TrafficPage::showChosen() {
+    const QModelIndex current = m_table->currentIndex();
+    if (current.isValid() && !m_table->selectionModel()->isRowSelected(current.row())) {
+        m_table->selectRow(current.row());
+    }
+    showExchange(m_model->exchange(m_table->currentIndex()));
+}
+
+void TrafficPage::showExchange(const std::shared_ptr<const Exchange>& chosen) {
+    if (chosen == m_chosen) {
+        return;
+    }
+    m_chosen = chosen;
+    m_inspector->clear();
+    decodeChosen();
+}
+
+void TrafficPage::decodeChosen() {
+    m_decoding.cancel();
+    m_request.reset();
+    m_response.reset();
+    m_shown = m_chosen;
+    if (!m_chosen) {
+        showNothing();
+        return;
+    }
+    m_compose->setEnabled(true);
+    struct Decoded {
+        std::shared_ptr<const Exchange> exchange;
+        ExchangeTrees trees;
+    };
+    const auto assumed = assumedOfChosen();
+    m_assumedBox->setRequest(assumed);
+    m_decoding.start(
+        this,
+        [context = m_context.frozen(), store = m_sources->store(), chosen = m_chosen,
+         assumed](const CancelToken& cancel) {
+            const auto exchange =
+                assumed ? withAssumed(context.registry(), *chosen, *assumed, context.limits()) : chosen;
+            return Decoded{exchange, decodeTrees(context.registry(), *store, *exchange, context.limits(), cancel)};
+        },
+        [this](const Decoded& decoded) {
+            m_shown = decoded.exchange;
+            const ExchangeDocuments documents = documentsOf(m_context, *m_shown, decoded.trees);
+            m_request = documents.request;
+            m_response = documents.response;
+            showTree();
+        });
+}
+
+// While no exchange is chosen.
+void TrafficPage::showNothing() {
+    m_compose->setEnabled(false);
+    m_assumedBox->hide();
+    TitleBar& title = m_inspector->titleBar();
+    title.setHeading({});
+    title.setStatus({});
+    title.setFacts({});
+    m_inspector->emptyPage().clearProblem();
+    m_inspector->setEmptyText(tr("Choose an exchange above to see what it said."));
+}
+
+std::optional<AssumedRequest> TrafficPage::assumedOfChosen() const {
+    const auto store = m_assumed.find(m_sources->store());
+    if (store == m_assumed.end() || !store->second.contains(m_chosen->id)) {
+        return std::nullopt;
+    }
+    return store->second.at(m_chosen->id);
+}
+
+void TrafficPage::assume() {
+    if (!m_chosen) {
+        return;
+    }
+    std::erase_if(m_assumed, [](const auto& store) { return store.first.expired(); });
+    if (const auto request = m_assumedBox->request()) {
+        m_assumed[m_sources->store()][m_chosen->id] = *request;
+    } else {
+        m_assumed[m_sources->store()].erase(m_chosen->id);
+    }
+    decodeChosen();
+}
+
+void TrafficPage::showTree() {
+    if (!m_chosen) {
+        return;
+    }
+    const bool request = m_side->currentIndex() == 0;
+    TitleBar& title = m_inspector->titleBar();
+    const bool isAssumed = m_shown != m_chosen;
+    m_assumedBox->setVisible(!request && lacksRequest(*m_chosen));
+    const QString version = m_shown->apiVersion ? QStringLiteral(" v%1").arg(*m_shown->apiVersion) : QString();
+    const QString heading = apiText(m_context.registry(), *m_shown) + version;
+    title.setHeading(isAssumed ? tr("%1, as you say").arg(heading) : heading);
+    if (request) {
+        title.setStatus({});
+        title.setFacts(tr("%1 · %2 · correlation id %3")
+                           .arg(bytesCountText(m_chosen->requestBytes()), brokerText(*m_chosen))
+                           .arg(m_chosen->correlationId.value_or(-1)));
+        m_inspector->emptyPage().clearProblem();
+        m_inspector->setEmptyText(tr("This exchange has no request: the answer came without one."));
+    } else {
+        title.setStatus(outcomeText(m_context.registry(), *m_shown), outcomeKind(*m_shown));
+        title.setFacts(isAssumed ? tr("its request was not seen · %1").arg(factsText(*m_shown)) : factsText(*m_shown));
+        m_inspector->setEmptyText(tr("There is no answer to this request."));
+        showFailure(m_inspector->emptyPage(), *m_chosen);
+    }
+    m_inspector->setDocument(request ? m_request : m_response);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,133 @@
+#pragma once
+
+#include "core/workbench/workbench.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/reading_context.h"
+#include "ui/pages/parts/assumed_request.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <map>
+#include <memory>
+#include <optional>
+
+class QAction;
+class QCheckBox;
+class QPushButton;
+class QSplitter;
+class QTableView;
+
+namespace brokerscope {
+
+class AssumedRequestBox;
+class ElidedLabel;
+class FilterField;
+class Inspector;
+class ListPlaceholder;
+class MessageBar;
+class SegmentedControl;
+class OpenDocument;
+class TrafficExporter;
+class TrafficModel;
+class TrafficSources;
+class TrafficTools;
+enum class ExchangeForm : std::uint8_t;
+
+// Every exchange of this run, or of a packet capture that was opened; the chosen one opens below, request or answer.
+// GUI thread. The registry must outlive it and the work of the pool.
+class TrafficPage : public QWidget {
+    Q_OBJECT
+
+public:
+    TrafficPage(const ReadingContext& context, const std::shared_ptr<const ExchangeStore>& store,
+                QWidget* parent = nullptr);
+
+    void setCluster(const ClusterView& view);
+    void takeNew();    // the run has new exchanges
+    void readAgain();  // what is shown, with the limits as they are now
+    void openCapture(const QString& path);
+    void focusFilter();
+    void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
+    FilterField& filter() const { return *m_filter; }
+    void choose(ExchangeId id);  // nothing where the list does not show it
+    // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
+    std::shared_ptr<const Exchange> chosenAsShown() const;
+    void openInCompose();  // the chosen exchange
+    void askForFile();     // a recording or capture
+    // The exchanges that the list shows, to a file; what comes of it is said on the page. Secrets are masked unless
+    // withSecrets() is checked.
+    void exportShown(ExchangeForm form, const QString& path);
+    void askForExport(ExchangeForm form);
+    void askForExportForm();
+    void askForReplay();  // replayWanted() follows
+    TrafficModel& model() const { return *m_model; }
+    AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
+    TrafficSources& sources() const { return *m_sources; }
+    QTableView& table() const { return *m_table; }
+    TrafficTools& tools() const { return *m_tools; }
+    Inspector& inspector() const { return *m_inspector; }
+    QPushButton& compose() const { return *m_compose; }
+    MessageBar& messages() const { return *m_messages; }
+    QAction& withSecrets() const { return *m_withSecrets; }
+
+Q_SIGNALS:
+    // The exchanges that are shown, and what they are from.
+    void replayWanted(const std::vector<std::shared_ptr<const brokerscope::Exchange>>& exchanges, const QString& from);
+    void composeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange);
+    void pathHovered(const QString& text);
+    void connectWanted();
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    QWidget* makeBar();
+    QPushButton* makeExport(QWidget* bar);
+    QWidget* makeDetails();
+    void setUpTable();
+    void readFilter();
+    void afterLooking();
+    void updateCount();
+    void showChosen();
+    void assume();
+    std::optional<AssumedRequest> assumedOfChosen() const;
+    void showExchange(const std::shared_ptr<const Exchange>& chosen);  // null: none
+    void decodeChosen();
+    void showNothing();
+    void showTree();
+    void askAboutMarks(const std::function<void()>& go);
+    void showSource();
+
+    ReadingContext m_context;
+    TrafficModel* m_model = nullptr;
+    TrafficSources* m_sources = nullptr;
+    QTableView* m_table = nullptr;
+    TrafficTools* m_tools = nullptr;
+    FilterField* m_filter = nullptr;
+    ListPlaceholder* m_nothing = nullptr;
+    QTimer m_typing;  // in the filter
+    QCheckBox* m_internal = nullptr;
+    ElidedLabel* m_count = nullptr;
+    SegmentedControl* m_side = nullptr;
+    Inspector* m_inspector = nullptr;
+    QPushButton* m_compose = nullptr;
+    QSplitter* m_rows = nullptr;
+    QWidget* m_empty = nullptr;
+    MessageBar* m_messages = nullptr;
+    TrafficExporter* m_exporter = nullptr;
+    QAction* m_withSecrets = nullptr;
+    std::weak_ptr<const ExchangeStore> m_recorded;  // whose marks the last export took along
+    QPushButton* m_replay = nullptr;
+    QPushButton* m_export = nullptr;
+    AssumedRequestBox* m_assumedBox = nullptr;
+    std::shared_ptr<const Exchange> m_chosen;
+    std::shared_ptr<const Exchange> m_shown;  // the same, or as somebody says that it is
+    LatestWork m_decoding;                    // of the chosen one
+    std::shared_ptr<OpenDocument> m_request;
+    std::shared_ptr<OpenDocument> m_response;
+    // What was said of answers, for each store as long as it is open.
+    std::map<std::weak_ptr<const ExchangeStore>, std::map<ExchangeId, AssumedRequest>, std::owner_less<>> m_assumed;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,288 @@
+#include "ui/pages/traffic/traffic_tools.h"
+
+#include "ui/pages/traffic/colour_rules_dialog.h"
+#include "ui/pages/traffic/statistics_window.h"
+#include "ui/pages/traffic/traffic_delegate.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/end_follower.h"
+#include "ui/widgets/font_follower.h"
+
+#include <QHeaderView>
+#include <QInputDialog>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QMenu>
+#include <QScopedValueRollback>
+#include <QTableView>
+#include <QUndoStack>
+
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kLeastSummaryLetters = 26;
+// Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
+constexpr std::array kUsualRow{
+    "00:00:00.000", "Conn.",    "127.0.0.1:00000", "AddPartitionsToTxn",        "Version", "Correlation", "999 999 B",
+    "Response",     "999.9 ms", "Throttle",        "UNKNOWN_TOPIC_OR_PARTITION"};
+
+// Exchanges the marks of a row for others, and back.
+class MarkChange : public QUndoCommand {
+public:
+    MarkChange(TrafficModel& model, ExchangeId id, bool togglesPin, QString note)
+        : m_model(model), m_id(id), m_togglesPin(togglesPin), m_note(std::move(note)) {}
+
+    void undo() override { redo(); }
+    void redo() override {
+        const QModelIndex row = m_model.indexOf(m_id);
+        setObsolete(!row.isValid());  // evicted: there is nothing left to mark
+        m_model.setNote(row, std::exchange(m_note, m_model.note(m_id)));
+        m_model.setPinned(row, row.data(TrafficModel::PinnedRole).toBool() != m_togglesPin);
+    }
+
+private:
+    TrafficModel& m_model;
+    ExchangeId m_id;
+    bool m_togglesPin;
+    QString m_note;
+};
+
+// From one state() of the list to another.
+class ViewChange : public QUndoCommand {
+public:
+    ViewChange(TrafficTools& tools, const QByteArray& before)
+        : m_tools(tools)
+        , m_before(QJsonDocument::fromJson(before).object())
+        , m_after(QJsonDocument::fromJson(tools.state()).object()) {}
+
+    void undo() override { go(m_after, m_before); }
+    void redo() override { go(m_before, m_after); }
+
+private:
+    // What else has changed since, such as a column that was dragged, stays.
+    void go(const QJsonObject& from, const QJsonObject& to) const {
+        QJsonObject now = QJsonDocument::fromJson(m_tools.state()).object();
+        for (const QString& key : from.keys() + to.keys()) {
+            if (from[key] != to[key]) {
+                now.insert(key, to[key]);  // what is undefined is removed
+            }
+        }
+        m_tools.restoreState(QJsonDocument(now).toJson());
+    }
+
+    TrafficTools& m_tools;
+    QJsonObject m_before;
+    QJsonObject m_after;
+};
+
+}  // namespace
+
+TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, QWidget* parent)
+    : QPushButton(tr("View"), parent)
+    , m_registry(registry)
+    , m_model(model)
+    , m_table(table)
+    , m_delegate(new TrafficDelegate(registry, model, table))
+    , m_follower(new EndFollower(table))
+    , m_changes(new QUndoStack(this)) {
+    connect(&model, &TrafficModel::modelReset, m_changes, &QUndoStack::clear);
+    setToolTip(tr("Pins, notes, colours, columns and statistics"));
+    table.setItemDelegate(m_delegate);
+    setUpMenu();
+    setUpHeader();
+    followFont(*this, [this] { fitColumns(); });
+}
+
+void TrafficTools::setUpMenu() {
+    auto* all = new QMenu(this);
+    all->addAction(brokerscope::icon(QStringLiteral("pin")), tr("Pin or unpin"), this, &TrafficTools::togglePin);
+    all->addAction(brokerscope::icon(QStringLiteral("note")), tr("Note…"), this, &TrafficTools::askForNote);
+    all->addAction(brokerscope::icon(QStringLiteral("error")), tr("Next error"), this,
+                   [this] { stepToProblem(false); });
+    all->addAction(tr("Previous error"), this, [this] { stepToProblem(true); });
+    all->addSeparator();
+    m_following = all->addAction(tr("Follow the end"), this, &TrafficTools::setFollowing);
+    m_following->setCheckable(true);
+    m_following->setChecked(true);
+    m_grouping = all->addAction(tr("Group by connection"));
+    m_grouping->setCheckable(true);
+    connect(m_grouping, &QAction::toggled, &m_model, &TrafficModel::setGrouped);
+    all->addAction(tr("Colour rules…"), this, &TrafficTools::askForRules);
+    all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Statistics…"), this, &TrafficTools::showStatistics);
+    setMenu(all);
+    m_table.setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(&m_table, &QWidget::customContextMenuRequested, this,
+            [this](QPoint at) { menu()->popup(m_table.viewport()->mapToGlobal(at)); });
+}
+
+void TrafficTools::setUpHeader() {
+    m_columns = menu()->addMenu(brokerscope::icon(QStringLiteral("table")), tr("Columns"));
+    connect(m_columns, &QMenu::aboutToShow, this, [this] { fillColumns(*m_columns); });
+    QHeaderView* header = m_table.horizontalHeader();
+    header->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(header, &QWidget::customContextMenuRequested, this,
+            [this, header](QPoint at) { m_columns->popup(header->mapToGlobal(at)); });
+    connect(header, &QHeaderView::sectionResized, this, [this](int column, int before, int width) {
+        if (!m_isFitting && column < TrafficModel::SummaryColumn && before > 0 && width > 0) {
+            m_widths[column] = width;
+        }
+    });
+}
+
+void TrafficTools::askForColumns() {
+    m_columns->popup(mapToGlobal(rect().bottomLeft()));
+}
+
+void TrafficTools::fillColumns(QMenu& menu) {
+    menu.clear();
+    for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
+        QAction* action =
+            menu.addAction(m_model.headerData(column, Qt::Horizontal).toString(), this,
+                           [this, column](bool isShown) { changeView([&] { m_chosen[column] = isShown; }); });
+        action->setCheckable(true);
+        action->setChecked(!m_table.isColumnHidden(column));
+    }
+    menu.addSeparator();
+    menu.addAction(tr("As they fit"), this, &TrafficTools::resetColumns);
+}
+
+void TrafficTools::resetColumns() {
+    changeView([this] {
+        m_chosen.clear();
+        m_widths.clear();
+    });
+}
+
+void TrafficTools::changeView(const std::function<void()>& change) {
+    const QByteArray before = state();
+    change();
+    m_changes->push(new ViewChange(*this, before));
+}
+
+void TrafficTools::setRoom(int width) {
+    m_room = width;
+    fitColumns();
+}
+
+void TrafficTools::fitColumns() {
+    const QScopedValueRollback fitting(m_isFitting, true);
+    const QFontMetrics metrics = m_table.fontMetrics();
+    std::array<int, TrafficColumns::kCount> wished{};
+    wished.back() = kLeastSummaryLetters * metrics.averageCharWidth();
+    for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
+        const auto at = static_cast<std::size_t>(column);
+        const int width = m_widths.contains(column)
+                              ? m_widths[column]
+                              : metrics.horizontalAdvance(QLatin1String(kUsualRow[at])) + Metrics::CellRoom;
+        m_table.setColumnWidth(column, width);
+        wished[at] = m_chosen.contains(column) && !m_chosen[column] ? 0 : width;
+    }
+    const auto hidden = TrafficColumns::hidden(m_room, wished);
+    for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
+        m_table.setColumnHidden(column, m_chosen.contains(column) ? !m_chosen[column]
+                                                                  : hidden[static_cast<std::size_t>(column)]);
+    }
+}
+
+void TrafficTools::setFollowing(bool following) {
+    m_following->setChecked(following);
+    m_follower->setEnabled(following);
+    if (following) {
+        m_table.scrollToBottom();
+    }
+}
+
+void TrafficTools::togglePin() {
+    if (const auto exchange = m_model.exchange(m_table.currentIndex())) {
+        m_changes->push(new MarkChange(m_model, exchange->id, true, m_model.note(exchange->id)));
+    }
+}
+
+void TrafficTools::askForNote() {
+    const auto exchange = m_model.exchange(m_table.currentIndex());
+    if (exchange == nullptr) {
+        return;
+    }
+    auto* dialog = new QInputDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Note"));
+    dialog->setLabelText(tr("Stands before the summary, where the filter finds it, and is saved with a recording:"));
+    dialog->setTextValue(m_model.note(exchange->id));
+    connect(dialog, &QInputDialog::textValueSelected, this, [this, id = exchange->id](const QString& note) {
+        m_changes->push(new MarkChange(m_model, id, false, note.trimmed()));
+    });
+    dialog->open();
+}
+
+void TrafficTools::askForRules() {
+    auto* dialog = new ColourRulesDialog(m_registry, m_delegate->rules(), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &ColourRulesDialog::rulesChosen, this,
+            [this](const std::vector<ColourRule>& rules) { changeView([&] { m_delegate->setRules(rules); }); });
+    dialog->open();
+}
+
+void TrafficTools::stepToProblem(bool backwards) {
+    if (const QModelIndex next = m_model.nextProblem(m_table.currentIndex(), backwards); next.isValid()) {
+        m_table.selectRow(next.row());
+    }
+}
+
+StatisticsWindow& TrafficTools::statistics() {
+    if (m_statistics == nullptr) {
+        m_statistics = new StatisticsWindow(m_registry, m_model, this);
+    }
+    return *m_statistics;
+}
+
+void TrafficTools::showStatistics() {
+    statistics().count();
+    statistics().show();
+    statistics().activateWindow();
+}
+
+QByteArray TrafficTools::state() const {
+    QJsonObject all;
+    for (const auto& [column, isShown] : m_chosen) {
+        all[QStringLiteral("shown%1").arg(column)] = isShown;
+    }
+    for (const auto& [column, width] : m_widths) {
+        all[QStringLiteral("width%1").arg(column)] = width;
+    }
+    QJsonArray rules;
+    for (const ColourRule& rule : m_delegate->rules()) {
+        rules.append(QJsonArray{rule.text, rule.tint});
+    }
+    all[u"rules"] = rules;
+    all[u"grouped"] = m_model.isGrouped();
+    return QJsonDocument(all).toJson(QJsonDocument::Compact);
+}
+
+void TrafficTools::restoreState(const QByteArray& state) {
+    const QJsonObject all = QJsonDocument::fromJson(state).object();
+    m_chosen.clear();
+    m_widths.clear();
+    for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
+        if (const QJsonValue shown = all[QStringLiteral("shown%1").arg(column)]; shown.isBool()) {
+            m_chosen[column] = shown.toBool();
+        }
+        if (const int width = all[QStringLiteral("width%1").arg(column)].toInt(); width > 0) {
+            m_widths[column] = width;
+        }
+    }
+    std::vector<ColourRule> rules;
+    for (const QJsonValue stored : all[u"rules"].toArray()) {
+        if (auto rule = ColourRule::parse(m_registry, stored[0].toString(), stored[1].toInt())) {
+            rules.push_back(std::move(*rule));
+        }
+    }
+    m_delegate->setRules(rules);
+    m_grouping->setChecked(all[u"grouped"].toBool());
+    fitColumns();
+}
+
+}  // namespace brokerscope

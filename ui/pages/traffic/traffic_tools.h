@@ -1,0 +1,72 @@
+#pragma once
+
+#include "ui/pages/traffic/traffic_columns.h"
+
+#include <QPushButton>
+
+#include <array>
+#include <functional>
+#include <map>
+
+class QTableView;
+class QUndoStack;
+
+namespace brokerscope {
+
+class EndFollower;
+class SchemaRegistry;
+class StatisticsWindow;
+class TrafficDelegate;
+class TrafficModel;
+
+// How the list of Traffic is looked at: its columns, colours, order and marks. A button with a menu, which is the
+// list's context menu too. GUI thread. Model, table and registry must outlive it.
+class TrafficTools : public QPushButton {
+    Q_OBJECT
+
+public:
+    TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, QWidget* parent = nullptr);
+
+    void setRoom(int width);            // pixels that the columns have; those that nobody chose give way to the summary
+    void setFollowing(bool following);  // the end of the list
+    void togglePin();                   // of the chosen exchange
+    void askForNote();
+    QUndoStack& changes() const { return *m_changes; }  // of marks, rules and columns, until other rows are listed
+    void askForRules();
+    void askForColumns();
+    QAction& following() const { return *m_following; }
+    QAction& grouping() const { return *m_grouping; }
+    void stepToProblem(bool backwards);
+    void showStatistics();
+    StatisticsWindow& statistics();  // made when it is first asked for
+    TrafficDelegate& delegate() const { return *m_delegate; }
+
+    // Columns, rules and order; and back again. What cannot be read of it is passed over.
+    QByteArray state() const;
+    void restoreState(const QByteArray& state);
+
+private:
+    void setUpMenu();
+    void setUpHeader();
+    void fillColumns(QMenu& menu);
+    void resetColumns();
+    void changeView(const std::function<void()>& change);  // as a step that can be undone
+    void fitColumns();
+
+    const SchemaRegistry& m_registry;
+    TrafficModel& m_model;
+    QTableView& m_table;
+    TrafficDelegate* m_delegate;
+    EndFollower* m_follower;
+    QUndoStack* m_changes;
+    QAction* m_following = nullptr;
+    QAction* m_grouping = nullptr;
+    QMenu* m_columns = nullptr;
+    StatisticsWindow* m_statistics = nullptr;
+    std::map<int, bool> m_chosen;  // columns that were switched on or off by hand
+    std::map<int, int> m_widths;   // that were dragged
+    int m_room = 0;
+    bool m_isFitting = false;
+};
+
+}  // namespace brokerscope
