@@ -46,15 +46,6 @@ struct Message {
     std::string path;
 };
 
-MessageId idOfCode(std::string_view code) {
-    for (std::uint16_t id = 0; id < static_cast<std::uint16_t>(MessageId::Count); ++id) {
-        if (messageCode(static_cast<MessageId>(id)) == code) {
-            return static_cast<MessageId>(id);
-        }
-    }
-    return MessageId::Count;
-}
-
 void putMessage(ByteWriter& out, const Message& message) {
     putText(out, messageCode(message.id));
     out.putFixed(message.arguments.size(), 4);
@@ -69,7 +60,7 @@ void putMessage(ByteWriter& out, const Message& message) {
 
 Message readMessage(RecordingFields& fields) {
     Message message;
-    message.id = idOfCode(fields.text());
+    message.id = messageIdOf(fields.text());
     for (std::size_t left = fields.count(kLeastTextBytes); left > 0; --left) {
         message.arguments.push_back(fields.text());
     }
