@@ -325,3 +325,8 @@ BROKERSCOPE_MESSAGE(Other, "OTHER", "{0}")  // {0} sentence
 
 // No message: the rows above are the enumerators of MessageId, in their order. New messages go below (message_id.h).
 BROKERSCOPE_MESSAGE(Count, "", "")
+
+// Profiles.
+// {0} profile, {1} key
+BROKERSCOPE_MESSAGE(ProfileKeyUnknown, "PROFILE_KEY_UNKNOWN",
+                    "profile \"{0}\": unknown key \"{1}\" has no effect and stays in the file")

@@ -17,9 +17,15 @@ namespace brokerscope {
 namespace {
 
 constexpr qint64 kLargestProfilesFile = 1 << 20;  // bytes
+constexpr int kProfilesVersion = 1;
+
+bool isMisspelledReadOnly(QString key) {
+    key.removeIf([](QChar character) { return !character.isLetter(); });
+    return key.compare(u"readOnly", Qt::CaseInsensitive) == 0;
+}
 
 QJsonObject objectOfProfile(const Profile& profile) {
-    QJsonObject object;
+    QJsonObject object = profile.unknownKeys;
     object[u"name"] = profile.name;
     object[u"id"] = profile.id;
     object[u"colour"] = profile.colour;
@@ -52,7 +58,15 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
         return failure(MessageId::Other,
                        {fmt::format("line {}, column {}: {} {}", place.line, place.column, path, why)});
     };
-    const QJsonValue all = QJsonDocument::fromJson(QByteArray::fromStdString(json.plain()))[u"profiles"];
+    const QJsonDocument document = QJsonDocument::fromJson(QByteArray::fromStdString(json.plain()));
+    if (const QJsonValue version = document[u"version"];
+        !version.isUndefined() && version.toInt() != kProfilesVersion) {
+        return refuse("version", version.toInt() > kProfilesVersion
+                                     ? fmt::format("{} is newer than this release reads ({}): upgrade Brokerscope",
+                                                   version.toInt(), kProfilesVersion)
+                                     : fmt::format("is invalid: expected the number {}", kProfilesVersion));
+    }
+    const QJsonValue all = document[u"profiles"];
     if (!all.isArray()) {
         return refuse("profiles", "is no list");
     }
@@ -61,13 +75,15 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
     for (const QJsonValue entry : all.toArray()) {
         const QJsonObject object = entry.toObject();
         const std::string path = fmt::format("profiles[{}]", profiles.size());
+        Profile profile = profileOfObject(object);
         for (const QString& key : object.keys()) {
-            if (pattern[key].type() != object[key].type()) {
+            if (!pattern.contains(key) && !isMisspelledReadOnly(key)) {
+                profile.unknownKeys.insert(key, object[key]);
+            } else if (pattern[key].type() != object[key].type()) {
                 return refuse(path + '.' + key.toStdString(),
-                              pattern.contains(key) ? "has a value of another type" : "is no key of a profile");
+                              pattern.contains(key) ? "has a value of another type" : "must be spelled \"readOnly\"");
             }
         }
-        const Profile profile = profileOfObject(object);
         if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
             return refuse(path, "needs a name of its own");
         }
@@ -86,6 +102,15 @@ Result<std::pair<Endpoint, Endpoint>> parseAddressMapping(const std::string& wha
         return failure(MessageId::InvalidValue, {what, text, "HOST:PORT=HOST:PORT"});
     }
     return std::pair{*from, *to};
+}
+
+std::vector<Diagnostic> Profile::warnings() const {
+    std::vector<Diagnostic> diagnostics;
+    for (const QString& key : unknownKeys.keys()) {
+        diagnostics.push_back(
+            {Severity::Warning, message::kProfileKeyUnknown, {name.toStdString(), key.toStdString()}, {}, {}});
+    }
+    return diagnostics;
 }
 
 Result<ClusterSettings> Profile::clusterSettings() const {
@@ -150,10 +175,10 @@ Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles) {
     for (const Profile& profile : profiles) {
         all.append(objectOfProfile(profile));
     }
+    const QJsonObject root{{QStringLiteral("version"), kProfilesVersion}, {QStringLiteral("profiles"), all}};
     QDir().mkpath(QFileInfo(path).path());
     QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) ||
-        file.write(QJsonDocument(QJsonObject{{QStringLiteral("profiles"), all}}).toJson()) < 0 || !file.flush() ||
+    if (!file.open(QIODevice::WriteOnly) || file.write(QJsonDocument(root).toJson()) < 0 || !file.flush() ||
         !file.commit()) {
         return failure(MessageId::FileUnwritable, {path.toStdString(), file.errorString().toStdString()});
     }

@@ -1,12 +1,18 @@
 #pragma once
 
+#include "core/base/diagnostic.h"
 #include "core/cluster/cluster_settings.h"
 
+#include <QJsonObject>
 #include <QList>
 #include <QString>
 #include <QStringList>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kProfileKeyUnknown;
+}
 
 // A cluster by name, with how to reach it and how to behave there; for the window and `bscope --profile`. A value, its
 // parts as they were written.
@@ -20,7 +26,10 @@ struct Profile {
     QStringList resolve;  // as --resolve: HOST:PORT=HOST:PORT
     QString environment;  // of collections that are opened in the window; empty: none
     bool readOnly = false;
+    QJsonObject unknownKeys = {};  // of the file, perhaps from a later release; saved again unchanged
 
+    // A warning for each unknown key.
+    std::vector<Diagnostic> warnings() const;
     // Without definitions and limits. Errors: InvalidValue.
     Result<ClusterSettings> clusterSettings() const;
     bool operator==(const Profile&) const = default;
@@ -29,12 +38,13 @@ struct Profile {
 // "HOST:PORT=HOST:PORT". Errors: InvalidValue of `what`.
 Result<std::pair<Endpoint, Endpoint>> parseAddressMapping(const std::string& what, const std::string& text);
 
-// The file is {"profiles":[{…}]}, its keys the names above. All functions wait for the disk; any thread.
+// The file is {"version":1,"profiles":[{…}]}, its keys the names above; one without "version" is read as version 1. All
+// functions wait for the disk; any thread.
 
 // $BROKERSCOPE_PROFILES, else brokerscope/profiles.json in the user's folder for settings.
 QString profilesPath();
-// A file that is not there has none. Errors: FileUnreadable with line and column, also for a key that means nothing
-// and a value of another type: a misspelled "readOnly" must not go unnoticed.
+// A file that is not there has none. Errors: FileUnreadable with line and column, also for a later version, a value of
+// another type, and another spelling of "readOnly" such as "read_only": ignoring that one would allow writes.
 Result<QList<Profile>> loadProfiles(const QString& path);
 // Errors: as loadProfiles(); Other, which lists the names that there are.
 Result<Profile> loadProfile(const QString& path, const QString& name);

@@ -273,6 +273,24 @@ TEST_F(FrameOfTheWindow, AProfileHasAWindowAConnectionAndAHistoryOfItsOwn) {
     EXPECT_EQ(second.windowTitle(), QStringLiteral("Brokerscope")) << "another address is not the profile's";
 }
 
+TEST_F(FrameOfTheWindow, TheProfilesDialogReportsAndKeepsUnknownKeys) {
+    const QString file = m_folder.filePath(QStringLiteral("profiles.json"));
+    Profile profile;
+    profile.name = QStringLiteral("staging");
+    profile.bootstrap = QStringLiteral("127.0.0.1:1");
+    profile.unknownKeys.insert(QStringLiteral("proxy"), 1);
+    ASSERT_TRUE(saveProfiles(file, {profile}));
+    ProfilesDialog dialog(file, {});
+    dialog.show();
+    EXPECT_EQ(dialog.messages().kind(), StatusKind::Warning);
+    EXPECT_TRUE(dialog.messages().cause().contains(QLatin1String("unknown key \"proxy\"")));
+    dialog.findChild<QCheckBox*>()->click();
+    ASSERT_TRUE(clickLast(dialog, QStringLiteral("Save")));
+    const Profile saved = loadProfile(file, profile.name).value();
+    EXPECT_TRUE(saved.readOnly);
+    EXPECT_EQ(saved.unknownKeys, profile.unknownKeys);
+}
+
 TEST_F(FrameOfTheWindow, DialogsUndoTheirLastChange) {
     const auto undo = [](QDialog& dialog, QWidget& focused) {
         dialog.activateWindow();

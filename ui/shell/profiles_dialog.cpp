@@ -30,6 +30,18 @@ QStringList filledLines(const QPlainTextEdit& edit) {
 
 }  // namespace
 
+QString profileWarnings(const QList<Profile>& profiles) {
+    QStringList texts;
+    for (const Profile& profile : profiles) {
+        for (const Diagnostic& warning : profile.warnings()) {
+            texts.append(QString::fromStdString(warning.text()));
+        }
+    }
+    return texts.size() > 1
+               ? ProfilesDialog::tr("%1 (and %2 more)").arg(texts.first(), QString::number(texts.size() - 1))
+               : texts.value(0);
+}
+
 ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
     : QDialog(parent)
     , m_path(std::move(path))
@@ -57,6 +69,9 @@ ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
         m_stored = *profiles;
         std::ranges::for_each(*profiles, std::bind_front(&ProfilesDialog::add, this));
         m_list->setCurrentRow(0);
+        if (const QString warnings = profileWarnings(*profiles); !warnings.isEmpty()) {
+            m_messages->showMessage(StatusKind::Warning, warnings);
+        }
     }
 }
 
@@ -207,7 +222,8 @@ void ProfilesDialog::takeFields() {
                .schemas = filledLines(*m_schemas),
                .resolve = filledLines(*m_resolve),
                .environment = m_environment->text().trimmed(),
-               .readOnly = m_readOnly->isChecked()};
+               .readOnly = m_readOnly->isChecked(),
+               .unknownKeys = profile.unknownKeys};
     m_list->item(m_shown)->setText(profile.name);
     m_list->item(m_shown)->setIcon(tintIcon(profile.colour, palette()));
 }

@@ -63,4 +63,7 @@ private:
     MessageBar* m_messages;
 };
 
+// The first warning about these profiles, with the number of further ones; empty if there is none.
+QString profileWarnings(const QList<Profile>& profiles);
+
 }  // namespace brokerscope

@@ -75,6 +75,7 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
     }
     if (!profile.name.isEmpty()) {
         window->connectAs(profile);
+        window->statusLine().setProblem(profileWarnings({profile}));
     }
     return window;
 }
@@ -128,9 +129,9 @@ void WindowSet::remember(const MainWindow& window) {
 }
 
 void WindowSet::setUnsavedSettings(const QString& file) {
-    const QString sentence = file.isEmpty() ? QString() : tr("Settings are not saved: %1 cannot be written.").arg(file);
+    const QString sentence = tr("Settings are not saved: %1 cannot be written.").arg(file);
     for (const MainWindow* window : m_open) {
-        window->statusLine().setProblem(sentence);
+        window->statusLine().setProblem(file.isEmpty() ? profileWarnings({window->settings().profile}) : sentence);
     }
 }
 

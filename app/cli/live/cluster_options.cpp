@@ -18,6 +18,9 @@ Result<void> applyProfile(CommandContext& context) {
     if (!profile) {
         return tl::unexpected(profile.error());
     }
+    for (const Diagnostic& warning : profile->warnings()) {
+        context.remark("warning: " + warning.text());
+    }
     if (options.bootstrap.empty()) {
         options.bootstrap = profile->bootstrap.toStdString();
     }
