@@ -8,7 +8,7 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${other_builds})
 
 # Every folder under tests that holds a CMakeLists.txt; those that need Qt say so themselves.
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true unit/core/* unit/ui/* unit/app/* conformance cases fuzz kafka gui
-     architecture)
+     architecture compatibility lint)
 foreach(folder IN LISTS folders)
   if(EXISTS ${folder}/CMakeLists.txt)
     add_subdirectory(${folder})

@@ -1,0 +1,176 @@
+#!/usr/bin/env python3
+"""Runs a linter on the source files that are not in tests/lint/exempt_files.txt. Exits 1 on any finding."""
+
+import argparse
+import concurrent.futures
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+PROJECT = Path(__file__).resolve().parent.parent
+VENV = PROJECT / "build/lint-venv"
+PYTHON_TOOLS = ("ruff==0.17.8", "mypy==2.5.0")
+EXEMPT_LIST = "tests/lint/exempt_files.txt"
+RELEASED_COMMIT = "b457a55a"
+LANGUAGE_OF_SUFFIX = {".h": "c++", ".cpp": "c++", ".inl": "c++", ".inc": "c++", ".py": "python", ".sh": "shell"}
+# Each source in these folders is a program of its own.
+PROGRAM_FOLDERS = ("tests/bench", "tests/fuzz")
+
+
+@dataclass(frozen=True)
+class Tree:
+    root: Path
+    build: Path  # has compile_commands.json
+
+    def exempt_files(self) -> list[Path]:
+        lines = (self.root / EXEMPT_LIST).read_text().splitlines()
+        return [Path(line) for line in lines if line and not line.startswith("#")]
+
+    def new_files(self, language: str) -> list[Path]:
+        """Relative to the root; files that git does not know yet count too."""
+        exempt = set(self.exempt_files())
+        return sorted(path for path in walk(self.root) if path not in exempt and language_of(self.root / path) == language)
+
+
+def walk(root: Path) -> Iterator[Path]:
+    for folder, subfolders, names in os.walk(root):
+        relative = Path(folder).relative_to(root)
+        if "CMakeCache.txt" in names or relative == Path("build") or relative == Path("tests/fuzz/corpus"):
+            subfolders.clear()
+            continue
+        subfolders[:] = [name for name in subfolders if name == ".ci" or not name.startswith(".")]
+        yield from (relative / name for name in names)
+
+
+def language_of(path: Path) -> str | None:
+    if path.suffix or not path.is_file():
+        return LANGUAGE_OF_SUFFIX.get(path.suffix)
+    with path.open("rb") as file:
+        interpreter = re.match(rb"#!.*\b(python3?|bash|sh)\b", file.readline(200))
+    if interpreter is None:
+        return None
+    return "python" if interpreter[1].startswith(b"python") else "shell"
+
+
+def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
+    if not files:
+        return True
+    result = subprocess.run([*command, *files], cwd=tree.root, capture_output=True, text=True, check=False)
+    if result.returncode != 0:
+        print(result.stdout + result.stderr, flush=True)
+    return result.returncode == 0
+
+
+def compile_flags(tree: Tree) -> list[str]:
+    """The include folders and definitions of all targets, so that sources outside this build compile too."""
+    flags: dict[str, None] = {}
+    for entry in json.loads((tree.build / "compile_commands.json").read_text()):
+        words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
+        flags.update((word, None) for word in words if word.startswith(("-I", "-isystem", "-D")))
+    return ["-std=c++20", "-fPIC", "-w", f"-I{tree.root}", *flags]
+
+
+def unit_of(tree: Tree, path: Path) -> Path:
+    """The folder of the library or test program that `path` belongs to; its files can be compiled as one."""
+    if path.parent.as_posix() in PROGRAM_FOLDERS:
+        return path
+    with_targets = (folder for folder in path.parents[:-2] if (tree.root / folder / "CMakeLists.txt").exists())
+    return next(with_targets, path.parent)
+
+
+def clang_tidy(tree: Tree) -> bool:
+    """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per folder."""
+    files = tree.new_files("c++")
+    units: dict[Path, list[Path]] = defaultdict(list)
+    for path in files:
+        if path.suffix in (".h", ".cpp"):
+            units[unit_of(tree, path)].append(path)
+    output = tree.build / "lint"
+    shutil.rmtree(output, ignore_errors=True)
+    output.mkdir()
+    (output / "compile_flags.txt").write_text("\n".join(compile_flags(tree)) + "\n")
+    sources = [output / ("_".join(unit.parts) + ".cpp") for unit in units]
+    for source, members in zip(sources, units.values(), strict=True):
+        source.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n' for path in members))
+    only_new = "/(" + "|".join(re.escape(path.as_posix()) for path in files) + ")$"
+    command: list[str | Path] = ["clang-tidy-16", "--quiet", f"--config-file={PROJECT / '.clang-tidy'}"]
+    command += [f"-p={output}", f"--header-filter={only_new}"]
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        results = list(pool.map(lambda source: run(tree, command, [source]), sources))
+    return all(results)
+
+
+def ruff(tree: Tree) -> bool:
+    command: list[str | Path] = [VENV / "bin/ruff", "check", "--no-cache", "--config", PROJECT / "ruff.toml"]
+    return run(tree, command, tree.new_files("python"))
+
+
+def mypy(tree: Tree) -> bool:
+    command: list[str | Path] = [VENV / "bin/mypy", "--config-file", PROJECT / "mypy.ini", "--cache-dir", os.devnull]
+    return run(tree, command, [path for path in tree.new_files("python") if path.parts[0] != "tests"])
+
+
+def shellcheck(tree: Tree) -> bool:
+    return run(tree, ["shellcheck"], tree.new_files("shell"))
+
+
+def exempt_list(tree: Tree) -> bool:
+    """The list only shrinks. Files may move, so it is compared with the released commit by file name."""
+    exempt = tree.exempt_files()
+    problems = [f"{path} does not exist: remove its line" for path in exempt if not (tree.root / path).is_file()]
+    listing = ["git", "ls-tree", "-r", "--name-only", RELEASED_COMMIT]
+    released = subprocess.run(listing, cwd=PROJECT, capture_output=True, text=True, check=False)
+    if released.returncode == 0:
+        added = Counter(path.name for path in exempt) - Counter(Path(line).name for line in released.stdout.split("\n"))
+        problems += [f"{name} is newer than {RELEASED_COMMIT} and cannot be exempt" for name in added]
+    else:
+        print(f"This checkout lacks commit {RELEASED_COMMIT}, so additions to the list were not checked.")
+    for problem in problems:
+        print(f"{EXEMPT_LIST}: {problem}")
+    return not problems
+
+
+def install(_tree: Tree) -> bool:
+    """Debian 12 has no ruff, so the Python tools come from PyPI, at fixed versions."""
+    marker = VENV / "-".join(PYTHON_TOOLS)
+    if not marker.exists():
+        subprocess.run([sys.executable, "-m", "venv", "--clear", VENV], check=True)
+        options = ["--quiet", "--disable-pip-version-check", "--no-input", "--only-binary", ":all:"]
+        subprocess.run([VENV / "bin/pip", "install", *options, *PYTHON_TOOLS], check=True)
+        marker.touch()
+    return True
+
+
+CHECKS: dict[str, Callable[[Tree], bool]] = {
+    "clang-tidy": clang_tidy,
+    "ruff": ruff,
+    "mypy": mypy,
+    "shellcheck": shellcheck,
+    "exempt-list": exempt_list,
+    "install": install,
+}
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("check", choices=CHECKS, help="the linter to run; 'install' fetches ruff and mypy")
+    parser.add_argument("--root", type=Path, default=PROJECT, help="the source tree")
+    parser.add_argument("--build", type=Path, default=PROJECT / "build/dev", help="a configured build folder")
+    arguments = parser.parse_args()
+    try:
+        return 0 if CHECKS[arguments.check](Tree(arguments.root.resolve(), arguments.build.resolve())) else 1
+    except (OSError, subprocess.CalledProcessError) as error:
+        print(f"lint: {error}\nlint: scripts/test.sh installs the linters and configures the build.", file=sys.stderr)
+        return 2
+
+
+if __name__ == "__main__":
+    sys.exit(main())

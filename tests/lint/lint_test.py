@@ -1,0 +1,73 @@
+#!/usr/bin/env python3
+"""Each linter fails on a fault planted in a new file, and ignores the same fault in an exempt one."""
+
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+LINT = Path(__file__).resolve().parents[2] / "scripts/lint.py"
+NULL_AS_ZERO = "inline int* nothing() { return 0; }\n"
+UNTYPED = "def double(number):\n    return 2 * number\n"
+
+# check, file, faulty text, what the linter reports
+FAULTS = [
+    ("clang-tidy", "core/base/a.cpp", NULL_AS_ZERO, "modernize-use-nullptr"),
+    ("clang-tidy", "ui/pages/parts/a.h", NULL_AS_ZERO, "modernize-use-nullptr"),
+    ("clang-tidy", "tests/unit/core/base/a_test.cpp", "void Bad_name() {}\n", "readability-identifier-naming"),
+    ("ruff", "scripts/a.py", "import os\n", "F401"),
+    ("ruff", "tests/a.py", "import os\n", "F401"),
+    ("ruff", "scripts/a", "#!/usr/bin/env python3\nimport os\n", "F401"),
+    ("mypy", "scripts/a.py", UNTYPED, "no-untyped-def"),
+    ("shellcheck", "scripts/a.sh", "#!/bin/sh\nls $1\n", "SC2086"),
+    ("shellcheck", ".ci/a", "#!/usr/bin/env bash\nls $1\n", "SC2086"),
+]
+
+
+def lint(check, files, exempt=()):
+    with tempfile.TemporaryDirectory() as folder:
+        root = Path(folder)
+        files = {**files, "tests/lint/exempt_files.txt": "\n".join(exempt), "build/compile_commands.json": "[]"}
+        for name, text in files.items():
+            (root / name).parent.mkdir(parents=True, exist_ok=True)
+            (root / name).write_text(text)
+        command = [sys.executable, LINT, check, "--root", root, "--build", root / "build"]
+        return subprocess.run(command, capture_output=True, text=True, check=False)
+
+
+class LintTest(unittest.TestCase):
+    def test_a_fault_in_a_new_file_fails(self):
+        for check, name, text, finding in FAULTS:
+            with self.subTest(check=check, name=name):
+                result = lint(check, {name: text})
+                self.assertEqual(result.returncode, 1, result.stderr)
+                self.assertIn(finding, result.stdout)
+
+    def test_an_exempt_file_is_not_checked(self):
+        for check, name, text, _ in FAULTS:
+            with self.subTest(check=check, name=name):
+                self.assertEqual(lint(check, {name: text}, [name]).returncode, 0)
+
+    def test_an_exempt_header_is_not_checked_through_a_new_source(self):
+        files = {"core/base/old.h": NULL_AS_ZERO, "core/base/new.cpp": '#include "core/base/old.h"\n'}
+        self.assertEqual(lint("clang-tidy", files, ["core/base/old.h"]).returncode, 0)
+
+    def test_tests_need_no_types(self):
+        self.assertEqual(lint("mypy", {"tests/a.py": UNTYPED}).returncode, 0)
+
+    def test_a_deleted_file_leaves_the_list(self):
+        result = lint("exempt-list", {}, ["core/base/error.h"])
+        self.assertEqual(result.returncode, 1)
+        self.assertIn("does not exist", result.stdout)
+
+    def test_a_new_file_cannot_join_the_list(self):
+        result = lint("exempt-list", {"core/base/brand_new.h": ""}, ["core/base/brand_new.h"])
+        if "lacks commit" in result.stdout:
+            self.skipTest(result.stdout)
+        self.assertEqual(result.returncode, 1)
+        self.assertIn("cannot be exempt", result.stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
