@@ -71,11 +71,11 @@ def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
 
 def compile_flags(tree: Tree) -> list[str]:
     """The include folders and definitions of all targets, so that sources outside this build compile too."""
-    flags: dict[str, None] = {}
+    flags: dict[str, str] = {}
     for entry in json.loads((tree.build / "compile_commands.json").read_text()):
         words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
-        flags.update((word, None) for word in words if word.startswith(("-I", "-isystem", "-D")))
-    return ["-std=c++20", "-fPIC", "-w", f"-I{tree.root}", *flags]
+        flags.update((word.split("=")[0], word) for word in words if word.startswith(("-I", "-isystem", "-D")))
+    return ["-std=c++20", "-fPIC", "-w", f"-I{tree.root}", *flags.values()]
 
 
 def unit_of(tree: Tree, path: Path) -> Path:
