@@ -90,6 +90,14 @@ gtest_discover_tests(
   PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED replay-4.4.0 RESOURCE_LOCK kafka-groups-4.4.0
              ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 
+# What the released bscope printed of a seeded broker (docs/compatibility.md).
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+kafka_fixture(compatibility 4.4.0 SEED)
+add_test(NAME ${preset}/kafka:compatibility COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/compatibility/cli_output_test.py
+                                                    $<TARGET_FILE:bscope> --broker compatibility)
+set_tests_properties(${preset}/kafka:compatibility PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED compatibility
+                                                              ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
+
 # The program against Kafka's own classes: what is stored and how it is laid out, and fresh random messages both ways. The seed is in
 # the output. They need no broker, but the jars, which scripts/test.sh fetches beforehand.
 add_test(NAME ${preset}/kafka:schemas COMMAND ${CMAKE_SOURCE_DIR}/scripts/check_schemas --bscope $<TARGET_FILE:bscope>)

@@ -1,0 +1,140 @@
+#!/usr/bin/env python3
+"""bscope still has every flag, exit status, JSON key and JSON value that the released program had. It may have more."""
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+RELEASED = HERE / "b457a55a"
+GROUPS = "../../kafka/data/groups"
+API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
+BATCH_INPUT = f"""\
+{{"op":"encode","name":"MetadataRequest","version":12,"json":{{"topics":null}},"frame":true}}
+{{"op":"annotate","frame":true,"hex":"{API_VERSIONS_FRAME}"}}
+{{"op":"decode","name":"MetadataResponse","version":1,"hex":"000000010000"}}
+not JSON
+"""
+# Arguments by the name of the stored output. They run in the fixture folder, with --format json.
+OFFLINE = {
+    "apis": "apis --release 3.9.2",
+    "schema": "schema FetchRequest --version 13 --release 3.9.2",
+    "schema-diff": "schema Fetch --diff 12..13 --release 3.9.2",
+    "encode": 'encode Metadata --version 12 --frame --body {"topics":[{"name":"orders"}]}',
+    "decode": f"decode --frame {API_VERSIONS_FRAME}",
+    "decode-truncated": f"decode --frame {API_VERSIONS_FRAME[:-8]}",
+    "batch": "batch",
+    "records": "records logs/payments-0/00000000000000000000.log --max 6",
+    "dump": "dump logs/payments-0/00000000000000000000.log logs/__consumer_offsets-9/00000000000000000000.log",
+    "dump-files": "dump logs/payments-0/00000000000000000000.txnindex logs/payments-0/leader-epoch-checkpoint",
+    "dump-folder": "dump logs",
+    "capture": f"capture {GROUPS}/classic-range.pcap --filter api:SyncGroup",
+    "capture-summary": f"capture {GROUPS}/classic-range.pcap --summary",
+    "groups-watch-classic": f"groups watch --file {GROUPS}/classic-range.pcap --report",
+    "groups-watch-consumer": f"groups watch --file {GROUPS}/consumer-uniform.00000000000000000000.log",
+    "offsets": "offsets --file logs",
+    "offsets-state": "offsets --file logs --state",
+    "offsets-history": "offsets --file logs --history billing",
+    "offsets-answers": "offsets --file logs --answers",
+    "recording": "recording run.bsrec",
+    "recording-export": "recording data/history.bsrec --to json",
+    "recording-diff": "recording run.bsrec --diff data/history.bsrec",
+}
+# These need a Kafka 4.4.0 that `scripts/kafka.sh seed` has filled.
+LIVE = {
+    "send": 'send Metadata --version 12 --body {"topics":[{"name":"customers"},{"name":"x"}],"allowAutoTopicCreation":false}',
+    "check": "check ListGroups",
+    "versions": "versions --release 4.4.0",
+    "apis-brokers": "apis --release 3.9.2",
+    "fetch": "fetch orders:0 --max 3",
+    "groups-list": "groups list",
+    "groups-describe": "groups describe shipping",
+    "run": "run collection --env local",
+    "recording-replay": "recording data/history.bsrec --replay",
+}
+# Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
+SENTENCE_KEYS = {"about", "cause", "help", "hiddenBecause", "message", "note", "operation", "why", "words"}
+VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
+VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs"}
+
+
+def kind(value):
+    return "number" if type(value) in (int, float) else type(value).__name__
+
+
+def differences(stored, present, volatile, path="", key=""):
+    is_sentence = key in SENTENCE_KEYS and " " in str(stored)
+    if kind(stored) != kind(present):
+        yield f"{path}: {kind(stored)} became {kind(present)}"
+    elif isinstance(stored, dict):
+        for name, value in stored.items():
+            if name in present:
+                yield from differences(value, present[name], volatile, f"{path}.{name}", name)
+            else:
+                yield f"{path}.{name}: missing"
+    elif isinstance(stored, list):
+        if len(stored) != len(present):
+            yield f"{path}: {len(stored)} elements became {len(present)}"
+        for index, (old, new) in enumerate(zip(stored, present, strict=False)):
+            yield from differences(old, new, volatile, f"{path}[{index}]", key)
+    elif stored != present and not is_sentence and key not in volatile:
+        yield f"{path}: {stored!r} became {present!r}"
+
+
+def run(command):
+    return subprocess.run(command, cwd=RELEASED, input=BATCH_INPUT, capture_output=True, encoding="utf-8", check=False)
+
+
+def output_of(command):
+    """The exit status, then each line of standard output."""
+    result = run([*command, "--format", "json"])
+    return [{"status": result.returncode}, *map(json.loads, result.stdout.splitlines())]
+
+
+def flags_of(bscope):
+    overview = run([bscope, "--help"]).stdout
+    commands = re.findall(r"^  ([a-z]+)  ", overview, re.M)
+    helps = {"bscope": overview} | {command: run([bscope, command, "--help"]).stdout for command in commands}
+    options = {name: " ".join(re.findall(r"^  (-\S+)", text, re.M)) for name, text in helps.items()}
+    return [{name: dict.fromkeys(re.findall(r"--[a-z-]+", text), True) for name, text in options.items()}]
+
+
+def bootstrap_of(broker):
+    status = run([HERE.parents[1] / "scripts/kafka.sh", "status", "--name", broker]).stdout
+    return re.search(r"^bootstrap=(\S+)", status, re.M)[1]
+
+
+def check_the_comparison():
+    stored = [{"a": 1, "message": "old text", "why": "left", "list": [1]}]
+    assert not list(differences(stored, [{"a": 1.0, "message": "new", "why": "left", "list": [1], "added": 0}], ()))
+    assert len(list(differences(stored, [{"a": True, "why": "joined", "list": [2, 3]}], ()))) == 5
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("bscope", type=lambda path: Path(path).resolve())
+    parser.add_argument("--broker", help="run the live commands on this broker of scripts/kafka.sh")
+    parser.add_argument("--record", action="store_true", help="store what a released bscope prints")
+    options = parser.parse_args()
+    check_the_comparison()
+    program = [options.bscope, *(["--bootstrap", bootstrap_of(options.broker)] if options.broker else [])]
+    cases, volatile = (LIVE, VOLATILE) if options.broker else (OFFLINE, ())
+    outputs = {name: output_of([*program, *arguments.split()]) for name, arguments in cases.items()}
+    if not options.broker:
+        outputs["flags"] = flags_of(options.bscope)
+    problems = []
+    for name, lines in outputs.items():
+        file = RELEASED / "output" / f"{name}.jsonl"
+        if options.record:
+            file.write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in lines))
+        stored = [json.loads(line) for line in file.read_text().splitlines()]
+        problems += differences(stored, lines, volatile, name)
+    print("\n".join(problems) or f"{len(outputs)} outputs are compatible")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

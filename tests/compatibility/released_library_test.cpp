@@ -1,0 +1,40 @@
+// Written as a program against commit b457a55a would be: the headers of core/workbench have their old paths.
+#include "core/workbench/answer_collector.h"
+#include "core/workbench/file_task.h"
+
+#include <filesystem>
+#include <fstream>
+#include <gmock/gmock.h>
+#include <iterator>
+
+namespace brokerscope {
+namespace {
+
+std::vector<std::string> releasedList(const std::string& name) {
+    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/b457a55a/" + name);
+    return {std::istream_iterator<std::string>(file), {}};
+}
+
+TEST(ReleasedLibrary, EveryIncludePathResolves) {
+    const auto headers = releasedList("headers.txt");
+    ASSERT_THAT(headers, ::testing::Contains("core/workbench/hanging_producers.h"));
+    for (const std::string& header : headers) {
+        EXPECT_TRUE(std::filesystem::exists(BROKERSCOPE_SOURCE_DIR "/" + header) ||
+                    std::filesystem::exists(BROKERSCOPE_BINARY_DIR "/include/" + header))
+            << header;
+    }
+    static_assert(std::is_class_v<HangingProducers>, "answer_collector.h declares it");
+    EXPECT_EQ((ProducerTransaction{.topic = "orders", .partition = 3}.partitionName()), "orders-3");
+}
+
+TEST(ReleasedLibrary, EveryDiagnosticCodeHasItsEnumerator) {
+    std::vector<std::string> codes;
+    codes.reserve(static_cast<std::size_t>(MessageId::Count));
+    for (int id = 0; id < static_cast<int>(MessageId::Count); ++id) {
+        codes.emplace_back(messageCode(static_cast<MessageId>(id)));
+    }
+    EXPECT_EQ(codes, releasedList("diagnostic_codes.txt"));
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,103 @@
+// What the window of commit b457a55a stored opens whole. cli_output_test.py covers recordings and collections.
+#include "app/gui/stored_settings.h"
+#include "core/collections/draft_file.h"
+#include "core/exchange/exchange_history.h"
+#include "core/value/draft_json.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/history/request_history.h"
+#include "ui/shell/main_window.h"
+
+#include <QAction>
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <filesystem>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+// On a copy, because opening a history writes to it.
+class ReleasedFiles : public ::testing::Test {
+protected:
+    ReleasedFiles() {
+        std::filesystem::copy(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/b457a55a", m_folder.path().toStdString(),
+                              std::filesystem::copy_options::recursive);
+        QCoreApplication::setOrganizationName(QStringLiteral("brokerscope"));
+        QCoreApplication::setApplicationName(QStringLiteral("brokerscope"));
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, path("config"));
+    }
+
+    QString path(const char* name) const { return m_folder.filePath(QLatin1String(name)); }
+
+private:
+    QTemporaryDir m_folder;
+};
+
+TEST_F(ReleasedFiles, Profiles) {
+    const Profile staging{.name = QStringLiteral("staging"),
+                          .id = QStringLiteral("f92e6717-6dd7-4db0-a6b8-07e958ba1dae"),
+                          .colour = 1,
+                          .bootstrap = QStringLiteral("127.0.0.1:19092"),
+                          .clientId = QStringLiteral("ops-tool"),
+                          .schemas = {},
+                          .resolve = {QStringLiteral("kafka-1:9092=127.0.0.1:19092")},
+                          .environment = QStringLiteral("local"),
+                          .readOnly = true};
+    EXPECT_EQ(loadProfiles(path("config/brokerscope/profiles.json")), QList<Profile>{staging});
+}
+
+TEST_F(ReleasedFiles, Drafts) {
+    const LoadedDrafts loaded = loadDrafts(path("data/drafts.jsonl").toStdString(), SchemaRegistry::embedded());
+    EXPECT_THAT(loaded.problems, ::testing::IsEmpty());
+    ASSERT_EQ(loaded.drafts.size(), 1U);
+    EXPECT_EQ(loaded.drafts[0].apiKey, 15);
+    EXPECT_EQ(loaded.drafts[0].version, 6);
+    EXPECT_EQ(draftToJson(loaded.drafts[0].body.value(), -1).text,
+              R"({"groups":["billing"],"includeAuthorizedOperations":true})");
+}
+
+TEST_F(ReleasedFiles, History) {
+    const auto history =
+        ExchangeHistory::open(path("data/history.bsrec").toStdString(), SchemaRegistry::embedded(), {});
+    ASSERT_TRUE(history) << history.error().text();
+    EXPECT_TRUE((*history)->diagnostics().empty());
+    std::vector<std::tuple<int, std::uint64_t, std::uint64_t>> exchanges;
+    for (const HistorySummary& summary : *(*history)->list()) {
+        const Exchange exchange = (*history)->load(summary.id).value().exchange;
+        exchanges.emplace_back(exchange.apiKey.value(), exchange.requestBytes(), exchange.responseBytes());
+    }
+    EXPECT_THAT(exchanges, ::testing::ElementsAre(std::tuple(15, 37U, 48U), std::tuple(16, 28U, 85U)));
+}
+
+TEST_F(ReleasedFiles, Settings) {
+    const WindowSettings settings = readStoredSettings();
+    EXPECT_EQ(settings.bootstrap, QStringLiteral("127.0.0.1:19092"));
+    EXPECT_EQ(settings.collection, QStringLiteral("/srv/checks"));
+    EXPECT_EQ(settings.theme, Theme::Dark);
+    EXPECT_EQ(settings.fontSize, 14);
+    EXPECT_EQ(settings.hex.columns, 24);
+    EXPECT_EQ(settings.hex.offsets, HexOffsets::Decimal);
+    EXPECT_EQ(settings.limits.frame, 200U << 20U);
+    EXPECT_TRUE(settings.geometry.startsWith("\x01\xd9\xd0\xcb")) << "the magic number of QWidget::saveGeometry";
+    EXPECT_FALSE(settings.layouts.value(QStringLiteral("compose/rows")).isEmpty());
+}
+
+// Shortcuts are stored under the label of their action, so a reworded label needs a migration.
+TEST_F(ReleasedFiles, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    settings.collection = path("collection");
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    EXPECT_EQ(window.page(), Page::Compose);
+    EXPECT_TRUE(std::ranges::any_of(window.findChildren<QAction*>(), [](const QAction* action) {
+        return action->shortcut() == QKeySequence(QStringLiteral("Ctrl+Alt+9"));
+    }));
+    const ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 15 && window.compose().history().file(); }, 30'000));
+    EXPECT_EQ(window.compose().history().file()->list()->size(), 2U);
+}
+
+}  // namespace
+}  // namespace brokerscope
