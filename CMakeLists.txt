@@ -5,8 +5,12 @@ option(BROKERSCOPE_QT "Build the live half and the window (needs Qt 6); off buil
 option(BROKERSCOPE_GUI "Build the window; off builds everything that needs no Qt Gui" ON)
 option(BROKERSCOPE_CLI "Build bscope (needs Qt 6)" ON)
 option(BROKERSCOPE_TESTS "Build the tests" ON)
+option(BROKERSCOPE_CORE_TESTS "With the tests, build those of core/ that the asan preset has too" ON)
 option(BROKERSCOPE_FUZZ "Build the fuzz programs (needs clang and libFuzzer)" OFF)
-option(BROKERSCOPE_BENCH "Build the benchmarks (needs Google Benchmark)" OFF)
+option(BROKERSCOPE_FUZZ_COVERAGE "Instrument for fuzzing; without it the fuzz programs only replay their corpora" ON)
+option(BROKERSCOPE_BENCH "Build the benchmarks" OFF)
+option(BROKERSCOPE_WERROR "Treat compiler warnings as errors" OFF)
+option(BROKERSCOPE_TEST_CASES "Give ctest an entry for each unit test case, not for each test program" OFF)
 set(BROKERSCOPE_SANITIZE "" CACHE STRING "Sanitizers, comma separated: address,undefined or thread")
 set(BROKERSCOPE_EXTRA_TEST_DIRS "" CACHE STRING "Other build folders whose tests the ctest run of this one includes")
 

@@ -8,6 +8,7 @@ target_link_libraries(
   brokerscope_test_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected nlohmann_json::nlohmann_json GTest::gmock)
 target_precompile_headers(brokerscope_test_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS} <gmock/gmock.h> <gtest/gtest.h>)
 if(BROKERSCOPE_QT AND BROKERSCOPE_GUI)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
   add_library(brokerscope_widget_test_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
   target_link_libraries(brokerscope_widget_test_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized Qt6::Widgets GTest::gmock)
   target_precompile_headers(brokerscope_widget_test_pch PRIVATE <memory> <string> <vector> <QtWidgets> <gmock/gmock.h>
@@ -16,8 +17,8 @@ endif()
 
 # brokerscope_test(FOLDER unit/core/base [LINKS <targets>] [LABELS <labels>] [QT] [TIMEOUT s] [ENVIRONMENT ...] [PCH <target>]
 #                  [OPTIMIZED])
-# One GoogleTest program from all sources of tests/<FOLDER>; ctest runs each case, under sanitizers the whole program. OPTIMIZED: its own
-# code is what takes the time, so that it is compiled as core/ is.
+# One GoogleTest program from all sources of tests/<FOLDER> and its sub-folders. ctest runs it as one process, or each case alone (within
+# TIMEOUT) with FIXTURES or BROKERSCOPE_TEST_CASES. OPTIMIZED: its own code is what takes the time, so that it is compiled as core/ is.
 function(brokerscope_test)
   cmake_parse_arguments(arg "QT;OPTIMIZED" "FOLDER;TIMEOUT;PCH" "LINKS;LABELS;ENVIRONMENT;FIXTURES" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})
@@ -60,8 +61,8 @@ function(brokerscope_test)
   if(arg_FIXTURES)
     list(APPEND properties FIXTURES_REQUIRED ${arg_FIXTURES} RESOURCE_LOCK ${arg_FIXTURES})
   endif()
-  # There a process takes far longer to read the definitions than a case takes to run.
-  if(BROKERSCOPE_SANITIZE)
+  # A process takes far longer to read the definitions than most cases take to run.
+  if(NOT arg_FIXTURES AND NOT BROKERSCOPE_TEST_CASES)
     add_test(NAME ${preset}/${arg_FOLDER}:all COMMAND ${target})
     set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES ${properties} TIMEOUT 900)
     return()

@@ -13,11 +13,12 @@ if(NOT MSVC)
 endif()
 
 # ccache needs to be told that precompiled headers are safe to cache. Their content names the folder that they were made in, so a
-# tree finds what was compiled at its own place, also when it was laid there anew.
+# tree finds what was compiled at its own place, also when it was laid there anew. Its depend mode spares a cache miss the
+# extra run of the preprocessor.
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(launcher ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-               ${CCACHE_PROGRAM})
+               CCACHE_DEPEND=1 ${CCACHE_PROGRAM})
   set(CMAKE_C_COMPILER_LAUNCHER ${launcher})
   set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 endif()
@@ -25,11 +26,11 @@ endif()
 add_library(brokerscope_config INTERFACE)
 target_include_directories(brokerscope_config INTERFACE ${CMAKE_SOURCE_DIR})
 if(MSVC)
-  target_compile_options(brokerscope_config INTERFACE /W4 /WX /permissive- /utf-8)
+  target_compile_options(brokerscope_config INTERFACE /W4 /permissive- /utf-8 $<$<BOOL:${BROKERSCOPE_WERROR}>:/WX>)
 else()
   target_compile_options(
-    brokerscope_config INTERFACE -Wall -Wextra -Wpedantic -Werror -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
-                                 -Wimplicit-fallthrough -fno-strict-aliasing)
+    brokerscope_config INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
+                                 -Wimplicit-fallthrough -fno-strict-aliasing $<$<BOOL:${BROKERSCOPE_WERROR}>:-Werror>)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # g++ needs this to let ccache see through precompiled headers.
     target_compile_options(brokerscope_config INTERFACE -fpch-preprocess)
@@ -68,7 +69,7 @@ if(BROKERSCOPE_SANITIZE)
                                    "SHELL:-mllvm -regalloc=fast" "SHELL:-mllvm -optimize-regalloc=0")
   endif()
 endif()
-if(BROKERSCOPE_FUZZ)
+if(BROKERSCOPE_FUZZ AND BROKERSCOPE_FUZZ_COVERAGE)
   target_compile_options(brokerscope_config INTERFACE -fsanitize=fuzzer-no-link)
   # Unoptimized code compares and calls all the time, and none of it reads bytes: its branches alone guide a fuzz program.
   target_compile_options(brokerscope_unoptimized INTERFACE -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls)
@@ -90,14 +91,14 @@ find_package(libzip REQUIRED)
 if(BROKERSCOPE_QT)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network)
   if(BROKERSCOPE_GUI)
-    find_package(Qt6 6.4 REQUIRED COMPONENTS Gui Widgets Svg Test)
+    find_package(Qt6 6.4 REQUIRED COMPONENTS Gui Widgets Svg)
   endif()
 endif()
 
 # The precompiled header of everything that shows no window.
 set(BROKERSCOPE_PCH_HEADERS <algorithm> <array> <cstdint> <functional> <map> <memory> <optional> <span> <string>
     <string_view> <unordered_map> <utility> <variant> <vector> <fmt/format.h> <tl/expected.hpp> <nlohmann/json.hpp>)
-file(WRITE ${CMAKE_BINARY_DIR}/pch/anchor.cpp "\n")
+file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/pch/anchor.cpp CONTENT "\n")
 add_library(brokerscope_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_pch PRIVATE brokerscope_config fmt::fmt tl::expected nlohmann_json::nlohmann_json)
 target_precompile_headers(brokerscope_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})

@@ -40,7 +40,7 @@ done
 
 bench_codec() {
   scripts/install.sh build kafka test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target codec_bench >&2
   local vectors theirs ours
   vectors=$(mktemp)
@@ -71,7 +71,7 @@ fill_topic() {
 
 bench_fetch() {
   scripts/install.sh build kafka test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target bscope >&2
   records=${records:-2000000}
   local bootstrap bscope=build/release/app/cli/bscope got round kcat ours
@@ -128,7 +128,7 @@ data_file() {
 
 bench_records() {
   scripts/install.sh build kafka test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target bscope segment_maker >&2
   local file=build/bench/segment/00000000000000000000.log jars megabytes found wanted
   local class=org.apache.kafka.tools.DumpLogSegments
@@ -152,7 +152,7 @@ bench_records() {
 
 bench_capture() {
   scripts/install.sh build test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target bscope capture_maker >&2
   local file=build/bench/kafka.pcap megabytes wanted found
   data_file capture_maker "$file" "${bytes:-220000000}"
@@ -179,7 +179,7 @@ bench_capture() {
 
 bench_ui() {
   scripts/install.sh build test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target brokerscope window_bench segment_maker >&2
   local file=build/bench/window/00000000000000000000.log
   data_file segment_maker "$file" "${bytes:-1073741824}"
@@ -191,7 +191,7 @@ bench_ui() {
 
 bench_timeline() {
   scripts/install.sh build kafka test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target timeline_bench groups_bench tail_bench >&2
   build/release/tests/bench/timeline_bench
   build/release/tests/bench/groups_bench 50 5000 10000
@@ -244,7 +244,7 @@ start_with_segments() {
 
 bench_offsets() {
   scripts/install.sh build kafka test >&2
-  cmake --preset release >/dev/null
+  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target bscope offsets_bench history_bench offset_maker >&2
   records=${records:-10000000}
   local bscope=build/release/app/cli/bscope logs=build/bench/offsets topic=bench-offsets loaded work

@@ -45,7 +45,7 @@ done
 
 if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
   say "this is no Debian system: what is needed, by its Debian names, is ${wanted[*]}"
-  say "README.md has the names for Fedora and Arch; going on with what is there"
+  say "docs/building.md has the names for Fedora and Arch; going on with what is there"
   exit 0
 fi
 

@@ -15,7 +15,8 @@ Usage: scripts/run.sh [options]
   --picture FILE         without a display: where the picture goes (default build/first-steps.png)
   --pictures DIR         no window: save a picture of each page, light and dark, there
 
-Without a display the first steps run offscreen: what was sent and received is printed, a picture is saved.
+Without a display the first steps run offscreen: the start of the request and of the response is printed, all of both
+is saved in build/first-steps.txt, and a picture is saved.
 TEXT
 }
 
@@ -64,6 +65,8 @@ quietly() {
 }
 
 build() {
+  # Compilers are a tenth faster with huge pages.
+  local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
   mkdir -p build
   if [ -e "$programs/gui/brokerscope" ]; then
     say "building what changed"
@@ -125,9 +128,10 @@ open_window() {
   else
     say "there is no display: first steps offscreen, connected to $bootstrap"
     mkdir -p "$(dirname "$picture")"
-    QT_QPA_PLATFORM=offscreen "$programs/gui/brokerscope" "${arguments[@]}" --first-steps --picture "$picture"
+    QT_QPA_PLATFORM=offscreen "$programs/gui/brokerscope" "${arguments[@]}" --first-steps --picture "$picture" |
+      tee build/first-steps.txt | awk '/^(Sent|Got) / { n = 0 } ++n <= 10; n == 11 { print "..." }'
     [ -s "$picture" ] || fail "The picture $picture was not saved."
-    say "the picture is $picture"
+    say "the picture is $picture; request and response are in build/first-steps.txt"
   fi
 }
 

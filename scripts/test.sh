@@ -1,20 +1,22 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs every test in one ctest run whose summary is the last thing printed.
+# Installs what is missing, builds, and runs the tests and linters in one ctest run whose summary is the last thing printed.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 usage() {
   cat <<'TEXT'
-Usage: scripts/test.sh [--quick] [--filter REGEX]
+Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
 
-  --quick         the dev build alone, without sanitizers, fuzz programs and the build without Qt
-  --filter REGEX  only the tests whose name matches
+  --quick         the dev build alone, without sanitizers and fuzz corpora
+  --full          also fuzzing, the core's tests without sanitizers, the slow group scenarios on Kafka 3.9.2,
+                  and the build without Qt
+  --filter REGEX  only the test cases whose name matches
 
 With CI=true in the environment a test that cannot run, for want of Kafka, a compiler or a font, is a failure.
 TEXT
 }
 
-quick=0 filter=()
+quick=0 full=0 by_case=0 filter=()
 
 say() { echo "test: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -22,12 +24,14 @@ fail() { say "$*"; exit 1; }
 while [ $# -gt 0 ]; do
   case $1 in
     --quick) quick=1; shift ;;
+    --full) full=1; shift ;;
     --filter) [ $# -ge 2 ] || { say "--filter needs a value."; exit 2; }
-      filter=(-R "$2"); shift 2 ;;
+      filter=(-R "$2") by_case=1; shift 2 ;;
     -h|--help) usage; exit 0 ;;
     *) say "Unknown option $1."; usage >&2; exit 2 ;;
   esac
 done
+[ $quick$full != 11 ] || { say "--quick and --full exclude each other."; exit 2; }
 
 # Something that some tests need is not there: that is a failure where nobody reads notes.
 lacking() {
@@ -55,14 +59,14 @@ build_extra() {
     lacking "clang++-16 is missing: the sanitizers, the fuzz programs and the build without Qt need it."
     return 0
   fi
-  build asan
+  build asan -DBROKERSCOPE_FUZZ_COVERAGE=$full
   extra="$PWD/build/asan"
 }
 
 # That it builds is the test: the same programs run in the other two builds, with one compiler each. For a subshell, which
 # takes the time in which tests wait for brokers.
 build_without_qt() {
-  [ -n "$extra" ] || return 0
+  [ $full = 1 ] && [ -n "$extra" ] || return 0
   renice -n 19 -p $BASHPID >/dev/null || true
   build core-only -DBROKERSCOPE_TESTS=OFF
 }
@@ -73,9 +77,15 @@ fetch_kafka() {
   for version in 4.4.0 3.9.2; do
     scripts/kafka.sh jars --version "$version" >/dev/null && scripts/import_schemas --class-path "$version" >/dev/null && continue
     lacking "There is no Kafka $version for the tests: the line above says why."
-    without=(-LE kafka)
+    left_out+='|kafka'
     return 0
   done
+}
+
+fetch_linters() {
+  python3 scripts/lint.py install && return 0
+  lacking "ruff and mypy could not be installed: the lines above say why."
+  left_out+='|lint'
 }
 
 # The first failed expectation lies thousands of lines up, and the end of a log is what gets read.
@@ -92,17 +102,24 @@ export BROKERSCOPE_KAFKA_STATE=$PWD/build/dev/kafka
 export BROKERSCOPE_KAFKA_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
 stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 
-extra='' without=() dev_options=()
+# left_out: a regular expression over ctest labels.
+extra='' left_out=full dev_options=()
+[ $full$by_case = 00 ] || left_out='^$'
 # Files compiled as one save half of a first build (docs/decisions/0007-unity-builds.md). Who has configured dev keeps that choice.
-[ "${CI:-}" != true ] && [ -f build/dev/CMakeCache.txt ] || dev_options=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=30)
+[ "${CI:-}" != true ] && [ -f build/dev/CMakeCache.txt ] || dev_options=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64)
 # In CI nobody starts a debugger; the sanitizers' build keeps its lines.
 [ "${CI:-}" != true ] || dev_options+=(-DBROKERSCOPE_DEBUG_FLAGS=-O1)
 # And nothing would be found in the compiler cache, which costs time to fill.
 [ "${CI:-}" != true ] || export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka test
 fetch_kafka
+fetch_linters
 build_extra
-build dev "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" ${dev_options[@]+"${dev_options[@]}"}
+# The default run has the core's tests once, under the sanitizers.
+core_tests=1
+[ -z "$extra" ] || [ $full$by_case != 00 ] || core_tests=0
+build dev -DBROKERSCOPE_CORE_TESTS=$core_tests -DBROKERSCOPE_TEST_CASES=$by_case "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" \
+  ${dev_options[@]+"${dev_options[@]}"}
 
 # A build folder whose tests ctest does not see would pass unseen.
 [ -z "$extra" ] || ctest --test-dir build/dev -N | grep ': asan/' >/dev/null ||
@@ -116,7 +133,7 @@ say "running the tests"
 export QT_QPA_PLATFORM=${QT_QPA_PLATFORM:-offscreen}
 # One more than there are processors: those with brokers wait much of their time.
 ctest --test-dir build/dev --output-on-failure --no-tests=error -j "$(($(nproc 2>/dev/null || echo 2) + 1))" \
-  ${filter[@]+"${filter[@]}"} ${without[@]+"${without[@]}"} | tee build/test-run.log || status=$?
+  ${filter[@]+"${filter[@]}"} -LE "$left_out" | tee build/test-run.log || status=$?
 [ $status = 0 ] || repeat_failure build/test-run.log
 wait $without_qt || fail "The build without Qt failed: see build/test-core-only.log."
 exit $status

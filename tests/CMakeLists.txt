@@ -7,8 +7,11 @@ endforeach()
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${other_builds})
 
 # Every folder under tests that holds a CMakeLists.txt; those that need Qt say so themselves.
-file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true unit/core/* unit/ui/* unit/app/* conformance cases fuzz kafka gui
-     architecture compatibility lint)
+set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility lint)
+if(BROKERSCOPE_CORE_TESTS)
+  list(APPEND patterns unit/core/* conformance cases)
+endif()
+file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${patterns})
 foreach(folder IN LISTS folders)
   if(EXISTS ${folder}/CMakeLists.txt)
     add_subdirectory(${folder})

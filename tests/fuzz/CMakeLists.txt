@@ -3,7 +3,8 @@ if(NOT BROKERSCOPE_FUZZ)
 endif()
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
-# brokerscope_fuzz(NAME message LINKS <targets>): tests/fuzz/<name>_fuzz.cpp run over tests/fuzz/corpus/<name> for a few seconds.
+# brokerscope_fuzz(NAME message LINKS <targets>): tests/fuzz/<name>_fuzz.cpp replays tests/fuzz/corpus/<name>. With BROKERSCOPE_FUZZ_COVERAGE it
+# goes on to fuzz for a few seconds.
 function(brokerscope_fuzz)
   cmake_parse_arguments(arg "" "NAME" "LINKS" ${ARGN})
   set(target fuzz_${arg_NAME})
@@ -15,8 +16,8 @@ function(brokerscope_fuzz)
   set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${arg_NAME})
   file(MAKE_DIRECTORY ${found})
   add_test(NAME ${preset}/fuzz:${arg_NAME}
-           COMMAND ${target} -max_total_time=4 -timeout=10 -rss_limit_mb=2048 -max_len=65536 -print_final_stats=1
-                   ${found} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${arg_NAME})
+           COMMAND ${target} $<IF:$<BOOL:${BROKERSCOPE_FUZZ_COVERAGE}>,-max_total_time=4,-runs=0> -timeout=10 -rss_limit_mb=2048
+                   -max_len=65536 -print_final_stats=1 ${found} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${arg_NAME})
   set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 120)
 endfunction()
 

@@ -2,7 +2,6 @@
 if(NOT TARGET ui_shell)
   return()
 endif()
-find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 foreach(verb start stop)

@@ -66,14 +66,18 @@ foreach(version 4.4.0 3.9.2)
                  ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   endforeach()
   # Two dozen clients keep their sessions, and the pace of commits that tells who was killed, only where no other test takes the
-  # processors.
+  # processors. They take minutes, so the older release has them in scripts/test.sh --full alone.
+  set(label kafka)
+  if(version STREQUAL 3.9.2)
+    set(label kafka-full)
+  endif()
   gtest_discover_tests(
     kafka_tests
     TEST_PREFIX "${preset}/kafka:"
     NO_PRETTY_VALUES
     TEST_FILTER "*/GroupDepartures.*/groups_${release}_*:*/GroupScenarios.*/groups_${release}_*"
     TEST_LIST kafka_tests_lives_${release}
-    PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
+    PROPERTIES TIMEOUT 300 LABELS ${label} FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
                ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 endforeach()
 
