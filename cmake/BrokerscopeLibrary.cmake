@@ -16,7 +16,7 @@ endfunction()
 # brokerscope_library(FOLDER core/base [LINKS <targets>] [PRIVATE_LINKS <targets>] [QT] [PCH <target>])
 # One static library from all sources of a folder and its sub-folders; its target is the folder's path with _ for /.
 # PCH: the target whose precompiled header it uses, brokerscope_pch where none is named; with QT
-# brokerscope_qt_pch, and then debug builds do not optimize it.
+# brokerscope_qt_pch, and then it is optimized less.
 function(brokerscope_library)
   cmake_parse_arguments(arg "QT" "FOLDER;PCH" "LINKS;PRIVATE_LINKS" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})

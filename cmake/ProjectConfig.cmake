@@ -54,9 +54,11 @@ if(MOLD_PROGRAM AND UNIX AND NOT APPLE)
   target_link_options(brokerscope_config INTERFACE -fuse-ld=mold)
 endif()
 
-# For folders in which a debug build spends its time compiling, not running: the live half, front ends and tests.
+# For folders that take long to compile and spend their run time in Qt or in the offline half: the live half, front ends and tests.
 add_library(brokerscope_unoptimized INTERFACE)
-target_compile_options(brokerscope_unoptimized INTERFACE $<$<AND:$<CONFIG:Debug>,$<NOT:$<CXX_COMPILER_ID:MSVC>>>:-O0>)
+if(NOT MSVC)
+  target_compile_options(brokerscope_unoptimized INTERFACE $<$<CONFIG:Debug>:-O0> $<$<CONFIG:Release>:-O1>)
+endif()
 
 if(BROKERSCOPE_SANITIZE)
   target_compile_options(brokerscope_config INTERFACE -fsanitize=${BROKERSCOPE_SANITIZE} -fno-omit-frame-pointer

@@ -65,8 +65,8 @@ quietly() {
 }
 
 build() {
-  # Compilers are a tenth faster with huge pages.
-  local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
+  # Compilers are faster with huge pages. Filling the compiler cache costs time that a user's build never wins back.
+  local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 CCACHE_DISABLE=1
   mkdir -p build
   if [ -e "$programs/gui/brokerscope" ]; then
     say "building what changed"

@@ -1,9 +1,4 @@
 # The window. One precompiled header for all of it; a folder joins as soon as it has a CMakeLists.txt.
-# It waits for Qt and for the core, not for its own code, so a release build saves the time of the higher optimizations.
-if(NOT MSVC)
-  string(APPEND CMAKE_CXX_FLAGS_RELEASE " -O1")
-endif()
-
 add_library(brokerscope_ui_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_ui_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized Qt6::Widgets)
 target_precompile_headers(brokerscope_ui_pch PRIVATE <algorithm> <array> <cstdint> <functional> <memory> <optional>
