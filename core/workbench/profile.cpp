@@ -1,5 +1,7 @@
 #include "core/workbench/profile.h"
 
+#include "core/base/control_characters.h"
+#include "core/base/nearest_name.h"
 #include "core/collections/commented_json.h"
 #include "core/collections/text_place.h"
 
@@ -21,7 +23,7 @@ constexpr int kProfilesVersion = 1;
 
 bool isMisspelledReadOnly(QString key) {
     key.removeIf([](QChar character) { return !character.isLetter(); });
-    return key.compare(u"readOnly", Qt::CaseInsensitive) == 0;
+    return !nearestName(key.toStdString(), {"readOnly"}).empty();
 }
 
 QJsonObject objectOfProfile(const Profile& profile) {
@@ -85,7 +87,7 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
             }
         }
         if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
-            return refuse(path, "needs a name of its own");
+            return refuse(path, "needs a \"name\" of its own");
         }
         profiles.append(profile);
     }
@@ -107,8 +109,11 @@ Result<std::pair<Endpoint, Endpoint>> parseAddressMapping(const std::string& wha
 std::vector<Diagnostic> Profile::warnings() const {
     std::vector<Diagnostic> diagnostics;
     for (const QString& key : unknownKeys.keys()) {
-        diagnostics.push_back(
-            {Severity::Warning, message::kProfileKeyUnknown, {name.toStdString(), key.toStdString()}, {}, {}});
+        diagnostics.push_back({Severity::Warning,
+                               message::kProfileKeyUnknown,
+                               {name.toStdString(), escapedControls(key.toStdString(), LineBreaks::Escaped)},
+                               {},
+                               {}});
     }
     return diagnostics;
 }

@@ -63,7 +63,7 @@ TEST_F(ProfilesFile, AnotherVersionIsRefused) {
 }
 
 TEST_F(ProfilesFile, AnotherSpellingOfReadOnlyIsRefused) {
-    for (const std::string key : {"readonly", "read_only", "Read-Only"}) {
+    for (const std::string key : {"readonly", "read_only", "Read-Only", "readOnyl", "isReadOnly"}) {
         EXPECT_THAT(errorOf(R"({"profiles":[{"name":"p",")" + key + R"(":true}]})"),
                     ::testing::HasSubstr(key + " must be spelled \"readOnly\""));
     }
