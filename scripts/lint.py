@@ -20,6 +20,7 @@ VENV = PROJECT / "build/lint-venv"
 PYTHON_TOOLS = ("ruff==0.17.8", "mypy==2.5.0")
 EXEMPT_LIST = "tests/lint/exempt_files.txt"
 RELEASED_COMMIT = "b457a55a"
+MAX_EXEMPT_FILES = 2504
 LANGUAGE_OF_SUFFIX = {".h": "c++", ".cpp": "c++", ".inl": "c++", ".inc": "c++", ".py": "python", ".sh": "shell"}
 # Each source in these folders is a program of its own.
 PROGRAM_FOLDERS = ("tests/bench", "tests/fuzz")
@@ -72,9 +73,11 @@ def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
 def compile_flags(tree: Tree) -> list[str]:
     """The include folders and definitions of all targets, so that sources outside this build compile too."""
     flags: dict[str, str] = {}
-    for entry in json.loads((tree.build / "compile_commands.json").read_text()):
-        words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
-        flags.update((word.split("=")[0], word) for word in words if word.startswith(("-I", "-isystem", "-D")))
+    # The core's tests may be in the sanitizer build alone.
+    for database in (*tree.build.parent.glob("asan/compile_commands.json"), tree.build / "compile_commands.json"):
+        for entry in json.loads(database.read_text()):
+            words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
+            flags.update((word.split("=")[0], word) for word in words if word.startswith(("-I", "-isystem", "-D")))
     return ["-std=c++20", "-fPIC", "-w", f"-I{tree.root}", *flags.values()]
 
 
@@ -132,7 +135,9 @@ def exempt_list(tree: Tree) -> bool:
         added = Counter(path.name for path in exempt) - Counter(Path(line).name for line in released.stdout.split("\n"))
         problems += [f"{name} is newer than {RELEASED_COMMIT} and cannot be exempt" for name in added]
     else:
-        print(f"This checkout lacks commit {RELEASED_COMMIT}, so additions to the list were not checked.")
+        print(f"This checkout lacks commit {RELEASED_COMMIT}, so only the length of the list was checked.")
+    if len(exempt) > MAX_EXEMPT_FILES:
+        problems.append(f"the list has grown beyond {MAX_EXEMPT_FILES} files")
     for problem in problems:
         print(f"{EXEMPT_LIST}: {problem}")
     return not problems

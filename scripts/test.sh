@@ -10,7 +10,7 @@ Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
   --quick         the dev build alone, without sanitizers and fuzz corpora
   --full          also fuzzing, the core's tests without sanitizers, the slow group scenarios on Kafka 3.9.2,
                   and the build without Qt
-  --filter REGEX  only the test cases whose name matches
+  --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
 With CI=true in the environment a test that cannot run, for want of Kafka, a compiler or a font, is a failure.
 TEXT
@@ -26,12 +26,15 @@ while [ $# -gt 0 ]; do
     --quick) quick=1; shift ;;
     --full) full=1; shift ;;
     --filter) [ $# -ge 2 ] || { say "--filter needs a value."; exit 2; }
-      filter=(-R "$2") by_case=1; shift 2 ;;
+      filter=(-R "$2"); shift 2 ;;
     -h|--help) usage; exit 0 ;;
     *) say "Unknown option $1."; usage >&2; exit 2 ;;
   esac
 done
 [ $quick$full != 11 ] || { say "--quick and --full exclude each other."; exit 2; }
+
+# A program that ran as one test is called PROGRAM:all.
+[ ${#filter[@]} = 0 ] || [[ ${filter[1]} == *:all* ]] || by_case=1
 
 # Something that some tests need is not there: that is a failure where nobody reads notes.
 lacking() {
@@ -85,7 +88,7 @@ fetch_kafka() {
 fetch_linters() {
   python3 scripts/lint.py install && return 0
   lacking "ruff and mypy could not be installed: the lines above say why."
-  left_out+='|lint'
+  left_out+='|python-lint'
 }
 
 # The first failed expectation lies thousands of lines up, and the end of a log is what gets read.
@@ -104,7 +107,7 @@ stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 
 # left_out: a regular expression over ctest labels.
 extra='' left_out=full dev_options=()
-[ $full$by_case = 00 ] || left_out='^$'
+[ $full${#filter[@]} = 00 ] || left_out='^$'
 # Files compiled as one save half of a first build (docs/decisions/0007-unity-builds.md). Who has configured dev keeps that choice.
 [ "${CI:-}" != true ] && [ -f build/dev/CMakeCache.txt ] || dev_options=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64)
 # In CI nobody starts a debugger; the sanitizers' build keeps its lines.
@@ -117,7 +120,7 @@ fetch_linters
 build_extra
 # The default run has the core's tests once, under the sanitizers.
 core_tests=1
-[ -z "$extra" ] || [ $full$by_case != 00 ] || core_tests=0
+[ -z "$extra" ] || [ $full${#filter[@]} != 00 ] || core_tests=0
 build dev -DBROKERSCOPE_CORE_TESTS=$core_tests -DBROKERSCOPE_TEST_CASES=$by_case "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" \
   ${dev_options[@]+"${dev_options[@]}"}
 

@@ -7,8 +7,9 @@ namespace brokerscope {
 // Every sentence that the offline half can say about a failure or about data. The list with templates and arguments is
 // core/base/message_list.inc. The numbers are not stored anywhere and may change.
 //
-// Nearly every source includes this header, so its enumerators are frozen and Count is their number. A new message is a
-// row at the end of the list, which defines a constant above Count. Declare it where it is used; the linker checks it:
+// Nearly every source includes this header, so it gets no more enumerators; Count is their number. A new message is a
+// row at the end of the list, which defines a constant above Count (not constexpr, so no case label). Declare it where
+// it is used; the linker checks the name:
 //
 //   namespace message {
 //   extern const MessageId kProfileKeyUnknown;

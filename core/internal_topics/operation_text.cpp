@@ -44,9 +44,9 @@ std::string operationText(const GroupOperation& operation) {
     if (what.starts_with(kGroup)) {
         return fmt::format("{} {}", group, what.substr(kGroup.size()));
     }
-    constexpr std::string_view kMember = "member";
-    if (const std::size_t at = what.find(kMember); at != std::string::npos && !operation.member.empty()) {
-        what.insert(at + kMember.size(), fmt::format(" {}", shownId(operation.member)));
+    constexpr std::string_view kMemberWord = "member";
+    if (const std::size_t at = what.find(kMemberWord); at != std::string::npos && !operation.member.empty()) {
+        what.insert(at + kMemberWord.size(), fmt::format(" {}", shownId(operation.member)));
     }
     return fmt::format("{}: {}", group, what);
 }

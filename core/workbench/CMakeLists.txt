@@ -3,6 +3,9 @@ brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_c
 # Release 0.1.0 has these headers directly in core/workbench. Generated headers keep those include paths working (docs/compatibility.md).
 function(forward_headers subfolder)
   foreach(name IN LISTS ARGN)
+    if(NOT EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${subfolder}/${name}.h)
+      message(FATAL_ERROR "core/workbench/${name}.h is forwarded to ${subfolder}/${name}.h, which does not exist")
+    endif()
     file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/include/core/workbench/${name}.h
          CONTENT "#pragma once\n\n#include \"core/workbench/${subfolder}/${name}.h\"\n")
   endforeach()

@@ -56,7 +56,7 @@ LIVE = {
     "recording-replay": "recording data/history.bsrec --replay",
 }
 # Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
-SENTENCE_KEYS = {"about", "cause", "help", "hiddenBecause", "message", "note", "operation", "why", "words"}
+SENTENCE_KEYS = {"cause", "help", "hiddenBecause", "message", "note", "why", "words"}
 VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
 VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs"}
 
@@ -66,7 +66,7 @@ def kind(value):
 
 
 def differences(stored, present, volatile, path="", key=""):
-    is_sentence = key in SENTENCE_KEYS and " " in str(stored)
+    is_sentence = key in SENTENCE_KEYS and " " in str(stored) and present != ""
     if kind(stored) != kind(present):
         yield f"{path}: {kind(stored)} became {kind(present)}"
     elif isinstance(stored, dict):

@@ -1,5 +1,6 @@
-// What the window of commit b457a55a stored opens whole. cli_output_test.py covers recordings and collections.
+// What the window of commit b457a55a stored opens whole. cli_output_test.py covers recordings, and runs the collection.
 #include "app/gui/stored_settings.h"
+#include "core/collections/collection.h"
 #include "core/collections/draft_file.h"
 #include "core/exchange/exchange_history.h"
 #include "core/value/draft_json.h"
@@ -69,6 +70,15 @@ TEST_F(ReleasedFiles, History) {
         exchanges.emplace_back(exchange.apiKey.value(), exchange.requestBytes(), exchange.responseBytes());
     }
     EXPECT_THAT(exchanges, ::testing::ElementsAre(std::tuple(15, 37U, 48U), std::tuple(16, 28U, 85U)));
+}
+
+TEST_F(ReleasedFiles, Collection) {
+    const auto collection = Collection::open(path("collection").toStdString());
+    ASSERT_TRUE(collection);
+    EXPECT_TRUE(collection->problems().empty());
+    ASSERT_EQ(collection->chains().size(), 1U);
+    EXPECT_EQ(collection->chains()[0].requests.size(), 2U);
+    EXPECT_THAT(collection->environments(), ::testing::ElementsAre("local"));
 }
 
 TEST_F(ReleasedFiles, Settings) {

@@ -6,13 +6,13 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(lint ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/scripts/lint.py)
 
-add_test(NAME ${preset}/lint:install COMMAND ${lint} install)
-set_tests_properties(${preset}/lint:install PROPERTIES LABELS lint FIXTURES_SETUP linters)
 add_test(NAME ${preset}/lint:planted-faults COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
-set_tests_properties(${preset}/lint:planted-faults PROPERTIES LABELS lint FIXTURES_REQUIRED linters)
-foreach(check clang-tidy ruff mypy shellcheck exempt-list)
+foreach(check install clang-tidy ruff mypy shellcheck exempt-list)
   add_test(NAME ${preset}/lint:${check} COMMAND ${lint} ${check} --build ${CMAKE_BINARY_DIR})
-  set_tests_properties(${preset}/lint:${check} PROPERTIES LABELS lint FIXTURES_REQUIRED linters)
+  set_tests_properties(${preset}/lint:${check} PROPERTIES LABELS lint)
 endforeach()
+set_tests_properties(${preset}/lint:install PROPERTIES LABELS python-lint FIXTURES_SETUP python-linters)
+set_tests_properties(${preset}/lint:planted-faults ${preset}/lint:ruff ${preset}/lint:mypy PROPERTIES LABELS python-lint
+                                                                                                     FIXTURES_REQUIRED python-linters)
 # It runs a process per core.
 set_tests_properties(${preset}/lint:clang-tidy PROPERTIES PROCESSORS 2)

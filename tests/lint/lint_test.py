@@ -16,6 +16,7 @@ FAULTS = [
     ("clang-tidy", "core/base/a.cpp", NULL_AS_ZERO, "modernize-use-nullptr"),
     ("clang-tidy", "ui/pages/parts/a.h", NULL_AS_ZERO, "modernize-use-nullptr"),
     ("clang-tidy", "tests/unit/core/base/a_test.cpp", "void Bad_name() {}\n", "readability-identifier-naming"),
+    ("clang-tidy", "core/base/a.cpp", "#include <limits.h>\n", "modernize-deprecated-headers"),
     ("ruff", "scripts/a.py", "import os\n", "F401"),
     ("ruff", "tests/a.py", "import os\n", "F401"),
     ("ruff", "scripts/a", "#!/usr/bin/env python3\nimport os\n", "F401"),
