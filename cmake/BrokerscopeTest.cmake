@@ -32,7 +32,6 @@ function(brokerscope_test)
   target_compile_definitions(
     ${target} PRIVATE BROKERSCOPE_SOURCE_DIR="${CMAKE_SOURCE_DIR}" BROKERSCOPE_BINARY_DIR="${CMAKE_BINARY_DIR}")
   if(arg_QT)
-    set_target_properties(${target} PROPERTIES AUTOMOC ON)
     target_link_libraries(${target} PRIVATE brokerscope_qt_config)
   else()
     target_link_libraries(${target} PRIVATE GTest::gmock_main)

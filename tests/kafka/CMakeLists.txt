@@ -39,7 +39,6 @@ endfunction()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(kafka_tests ${sources})
-set_target_properties(kafka_tests PROPERTIES AUTOMOC ON)
 target_link_libraries(kafka_tests PRIVATE app_cli core_workbench core_text brokerscope_qt_config brokerscope_unoptimized GTest::gmock)
 target_precompile_headers(kafka_tests REUSE_FROM brokerscope_test_pch)
 target_compile_definitions(kafka_tests PRIVATE BROKERSCOPE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
@@ -55,29 +54,35 @@ foreach(version 4.4.0 3.9.2)
   kafka_fixture(state-${version} ${version} GROUPS_FAST STATE_FAST)
   kafka_fixture(expiry-${version} ${version} EXPIRY_FAST)
   string(REPLACE . _ release ${version})
+  # Scenarios with real members take minutes, so the older release has them in scripts/test.sh --full alone.
+  set(groups_label kafka)
+  if(version STREQUAL 3.9.2)
+    set(groups_label kafka-full)
+  endif()
   foreach(state check fresh fetch groups state expiry)
+    set(label kafka)
+    if(state MATCHES "groups|expiry")
+      set(label ${groups_label})
+      set_tests_properties(${preset}/kafka:start-${state}-${version} ${preset}/kafka:stop-${state}-${version} PROPERTIES LABELS ${label})
+    endif()
     gtest_discover_tests(
       kafka_tests
       TEST_PREFIX "${preset}/kafka:"
       NO_PRETTY_VALUES
       TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*:*/GroupScenarios.*"
       TEST_LIST kafka_tests_${state}_${release}
-      PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED ${state}-${version} RESOURCE_LOCK kafka-${state}-${version}
+      PROPERTIES TIMEOUT 300 LABELS ${label} FIXTURES_REQUIRED ${state}-${version} RESOURCE_LOCK kafka-${state}-${version}
                  ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   endforeach()
   # Two dozen clients keep their sessions, and the pace of commits that tells who was killed, only where no other test takes the
-  # processors. They take minutes, so the older release has them in scripts/test.sh --full alone.
-  set(label kafka)
-  if(version STREQUAL 3.9.2)
-    set(label kafka-full)
-  endif()
+  # processors.
   gtest_discover_tests(
     kafka_tests
     TEST_PREFIX "${preset}/kafka:"
     NO_PRETTY_VALUES
     TEST_FILTER "*/GroupDepartures.*/groups_${release}_*:*/GroupScenarios.*/groups_${release}_*"
     TEST_LIST kafka_tests_lives_${release}
-    PROPERTIES TIMEOUT 300 LABELS ${label} FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
+    PROPERTIES TIMEOUT 300 LABELS ${groups_label} FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
                ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 endforeach()
 
