@@ -8,7 +8,7 @@ GUI = {"QGuiApplication", "QPainter", "QPainterPath", "QColor", "QFont", "QFontM
        "QHelpEvent", "QContextMenuEvent", "QTransform", "QActionGroup", "QShortcutEvent", "QHoverEvent", "QPolygonF",
        "QDropEvent", "QDragEnterEvent", "QShowEvent", "QHideEvent", "QCloseEvent", "QSurfaceFormat", "QTextCursor"}
 NETWORK = {"QTcpSocket", "QTcpServer", "QAbstractSocket", "QHostAddress", "QHostInfo", "QSslSocket", "QNetworkProxy",
-           "QNetworkInterface", "QSslConfiguration", "QLocalSocket"}
+           "QNetworkInterface", "QSslConfiguration", "QLocalSocket", "QNetworkAccessManager", "QNetworkReply"}
 CORE = {"QObject", "QString", "QStringList", "QStringLiteral", "QByteArray", "QVariant", "QVector", "QList", "QHash", "QMap", "QSet",
         "QTimer", "QThread", "QThreadPool", "QRunnable", "QMutex", "QFuture", "QPromise", "QFutureWatcher", "QPointer",
         "QElapsedTimer", "QDateTime", "QTimeZone", "QLocale", "QUrl", "QFile", "QFileInfo", "QDir", "QSettings",
@@ -16,7 +16,7 @@ CORE = {"QObject", "QString", "QStringList", "QStringLiteral", "QByteArray", "QV
         "QItemSelection", "QItemSelectionModel", "QModelIndex", "QPersistentModelIndex", "QIODevice", "QMetaObject",
         "QMetaType", "QEvent", "QEventLoop", "QRect", "QRectF", "QPoint", "QPointF", "QSize", "QSizeF", "QMargins",
         "QRegularExpression", "QStringView", "QSignalBlocker", "QScopedValueRollback", "QtGlobal", "QDeadlineTimer",
-        "QSaveFile",
+        "QSaveFile", "QLibrary", "QProcess",
         "QCommandLineParser", "QCommandLineOption", "QStandardPaths", "QMimeData", "QTranslator", "QBasicTimer",
         "QTimerEvent", "QReadWriteLock", "QWaitCondition", "QSemaphore", "QRandomGenerator", "QUuid", "QCollator",
         "QTextStream", "QJsonObject", "QJsonArray", "QJsonValue", "QJsonParseError", "QAtomicInt", "QIdentityProxyModel", "QStringListModel", "QLibraryInfo", "QProcess", "QJsonDocument",

@@ -1,7 +1,7 @@
 """The include table: what each folder may include besides itself and the standard library."""
 
 OFFLINE = [
-    "core/base", "core/schema", "core/value", "core/codec", "core/records", "core/log_files",
+    "core/base", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
     "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/capture", "core/collections", "core/text",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
@@ -14,6 +14,7 @@ EXCHANGE = ["core/base", "core/schema", "core/value", "core/codec", "core/record
 # folder -> (folders, libraries)
 MAY_INCLUDE = {
     "core/base": ([], []),
+    "core/security": (["core/base"], ["nlohmann", "openssl"]),
     "core/schema": (["core/base"], ["nlohmann", "zip"]),
     "core/value": (["core/base", "core/schema"], ["nlohmann"]),
     "core/codec": (["core/base", "core/schema", "core/value"], []),
@@ -25,12 +26,12 @@ MAY_INCLUDE = {
     "core/query": (["core/base", "core/schema", "core/value"], []),
     "core/exchange": (EXCHANGE, []),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
-    "core/capture": (EXCHANGE + ["core/exchange"], []),
+    "core/capture": (EXCHANGE + ["core/exchange", "core/security"], []),
     "core/collections": (["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
     "core/text": (OFFLINE, ["nlohmann"]),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
-    "core/workbench": (CORE, ["QtCore", "QtNetwork"]),
+    "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain"]),
     "ui/style": ([], WIDGETS),
     "ui/widgets": (["ui/style"], WIDGETS),
     "ui/models": (OFFLINE + ["ui/selection"], ["QtCore"]),
@@ -47,7 +48,7 @@ MAY_INCLUDE = {
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
-    "core/workbench": [".", "tasks", "files", "topics", "state", "groups", "comparison", "collections", "recordings"],
+    "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "collections", "recordings"],
     "ui/models": ["base", "message", "draft", "reference", "groups"],
     "ui/pages": ["parts", "cluster", "collections", "history", "compose", "traffic", "files", "reference", "groups", "topic_data",
                  "topic_state", "topics"],
@@ -60,7 +61,7 @@ EVERYWHERE = ["fmt", "tl"]
 
 # First part of an <include> -> library name as above, beside the class headers of Qt (qt_headers.py).
 LIBRARY_OF = {
-    "nlohmann": "nlohmann", "zip.h": "zip", "fmt": "fmt", "tl": "tl", "CLI": "CLI",
+    "nlohmann": "nlohmann", "zip.h": "zip", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
     "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "isa-l": "isal",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
@@ -72,7 +73,7 @@ LIBRARY_OF_TARGET = {
     "zstd::libzstd_shared": ["zstd"], "Snappy::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "PkgConfig::liblz4": ["lz4"],
     "PkgConfig::libisal": ["isal"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
-    "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"],
+    "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
 }
 # Targets of the build that are no libraries of others.
 OWN_TARGETS = {"Threads::Threads", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config"}
@@ -85,5 +86,5 @@ functional future initializer_list iomanip ios iosfwd iostream istream iterator 
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex
 source_location span sstream stack stdexcept streambuf string string_view system_error thread tuple type_traits typeindex
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
-SYSTEM = {"fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "unistd.h"}
+SYSTEM = {"fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "termios.h", "unistd.h"}
 SYSTEM_FOLDERS = {"app/cli", "core/exchange"}

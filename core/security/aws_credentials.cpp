@@ -1,0 +1,85 @@
+#include "core/security/aws_credentials.h"
+
+#include "core/security/config_text.h"
+#include "core/security/properties.h"
+#include "core/security/security_error.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+namespace brokerscope {
+namespace {
+
+std::string environmentOr(const char* name, const std::string& fallback = {}) {
+    const char* value = std::getenv(name);
+    return value != nullptr && *value != '\0' ? value : fallback;
+}
+
+AwsCredentials credentialsOfProfile(const std::string& file, const std::string& profile) {
+    AwsCredentials credentials;
+    bool isInProfile = false;
+    for (const Property& line : parseProperties(configTextAsUtf8(file), PropertySyntax::Librdkafka)) {
+        if (line.key.starts_with('[')) {
+            isInProfile = line.key == '[' + profile + ']';
+        } else if (isInProfile && line.key == "aws_access_key_id") {
+            credentials.keyId = line.value;
+        } else if (isInProfile && line.key == "aws_secret_access_key") {
+            credentials.secret = line.value;
+        } else if (isInProfile && line.key == "aws_session_token") {
+            credentials.sessionToken = line.value;
+        }
+    }
+    return credentials;
+}
+
+}  // namespace
+
+Result<AwsCredentials> localAwsCredentials(const std::string& profile) {
+    AwsCredentials credentials{environmentOr("AWS_ACCESS_KEY_ID"), environmentOr("AWS_SECRET_ACCESS_KEY"),
+                               environmentOr("AWS_SESSION_TOKEN"), "the environment"};
+    if (!profile.empty() || credentials.keyId.empty()) {
+        const std::string name = profile.empty() ? environmentOr("AWS_PROFILE", "default") : profile;
+        const std::string path = environmentOr(
+            "AWS_SHARED_CREDENTIALS_FILE", environmentOr("HOME", environmentOr("USERPROFILE")) + "/.aws/credentials");
+        credentials = credentialsOfProfile(readSecurityFile(path).value_or(""), name);
+        credentials.source = fmt::format("profile {} of {}", name, path);
+    }
+    if (credentials.keyId.empty() || credentials.secret.empty()) {
+        return securityError(message::kBadConfig, "There are no AWS credentials in " + credentials.source,
+                             "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For SSO and roles, set "
+                             "sasl.aws.credentials.command to \"aws configure export-credentials\".");
+    }
+    return credentials;
+}
+
+Result<AwsCredentials> awsCredentialsOfJson(std::string_view json, const std::string& source) {
+    const nlohmann::json object = nlohmann::json::parse(json, nullptr, false);
+    const auto text = [&object](const char* key) {
+        const auto found = object.find(key);
+        return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
+    };
+    AwsCredentials credentials{text("AccessKeyId"), text("SecretAccessKey"), text("SessionToken"), source};
+    if (credentials.keyId.empty() || credentials.secret.empty()) {
+        return securityError(message::kTokenEndpoint, "There are no AWS credentials in the output of " + source,
+                             "It must print JSON with AccessKeyId and SecretAccessKey.");
+    }
+    return credentials;
+}
+
+Result<std::string> awsRegion(const std::string& configured, const std::string& host) {
+    const std::vector<std::string> labels = splitList(host, ".");
+    const auto domain = std::ranges::find(labels, "amazonaws");
+    const std::string region = !configured.empty() ? configured
+                               : domain != labels.end() && domain != labels.begin()
+                                   ? *(domain - 1)
+                                   : environmentOr("AWS_REGION", environmentOr("AWS_DEFAULT_REGION"));
+    if (region.empty()) {
+        return securityError(message::kBadConfig, "The AWS region is not part of the name " + host,
+                             "Set sasl.aws.region or AWS_REGION.");
+    }
+    return region;
+}
+
+}  // namespace brokerscope

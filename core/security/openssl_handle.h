@@ -1,0 +1,32 @@
+#pragma once
+
+#include "core/base/bytes.h"
+
+#include <memory>
+#include <openssl/bio.h>
+#include <openssl/err.h>
+#include <string>
+
+// For the sources of core/security alone: no other header includes OpenSSL's.
+namespace brokerscope {
+
+template <typename Object, auto Free>
+using OpenSslHandle = std::unique_ptr<Object, std::integral_constant<decltype(Free), Free>>;
+
+using BioHandle = OpenSslHandle<BIO, BIO_free>;
+
+// Takes everything out of a memory BIO.
+inline ByteBuffer drainBio(BIO* bio) {
+    ByteBuffer bytes(BIO_ctrl_pending(bio));
+    BIO_read(bio, bytes.data(), static_cast<int>(bytes.size()));
+    return bytes;
+}
+
+// OpenSSL's words for this thread's first error; empties its queue.
+inline std::string takeOpenSslReason() {
+    const char* reason = ERR_reason_error_string(ERR_peek_error());
+    ERR_clear_error();
+    return reason != nullptr ? reason : "unknown error";
+}
+
+}  // namespace brokerscope

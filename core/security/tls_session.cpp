@@ -1,0 +1,137 @@
+#include "core/security/tls_session.h"
+
+#include "core/security/openssl_handle.h"
+
+#include <algorithm>
+#include <openssl/ssl.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kQuotedBytes = 16;
+
+int noteCertificateRequest(SSL* ssl, void* argument) {
+    TlsEvidence& evidence = *static_cast<TlsEvidence*>(argument);
+    evidence.isCertificateRequested = true;
+    const STACK_OF(X509_NAME)* names = SSL_get_client_CA_list(ssl);
+    for (int i = 0; i < sk_X509_NAME_num(names); ++i) {
+        evidence.acceptedIssuers.push_back(distinguishedName(sk_X509_NAME_value(names, i)));
+    }
+    return 1;
+}
+
+}  // namespace
+
+TlsSession::TlsSession(std::shared_ptr<const TlsContext> context, const std::string& host, std::string address)
+    : m_context(std::move(context)), m_ssl(SSL_new(m_context->get()), SSL_free) {
+    const TlsSettings& settings = m_context->settings();
+    m_evidence.address = std::move(address);
+    m_evidence.serverName = settings.serverName.empty() ? host : settings.serverName;
+    const char* name = m_evidence.serverName.c_str();
+    SSL* const ssl = m_ssl.get();
+    SSL_set_bio(ssl, BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
+    SSL_set_connect_state(ssl);
+    SSL_set_cert_cb(ssl, noteCertificateRequest, &m_evidence);
+    const OpenSslHandle<ASN1_OCTET_STRING, ASN1_OCTET_STRING_free> ip(a2i_IPADDRESS(name));
+    if (ip == nullptr) {
+        SSL_set_tlsext_host_name(ssl, name);
+    }
+    if (settings.verifyHostName) {
+        X509_VERIFY_PARAM* const check = SSL_get0_param(ssl);
+        ip != nullptr ? X509_VERIFY_PARAM_set1_ip_asc(check, name)
+                      : X509_VERIFY_PARAM_set1_host(check, name, m_evidence.serverName.size());
+    }
+}
+
+bool TlsSession::isEstablished() const {
+    return SSL_is_init_finished(m_ssl.get()) == 1;
+}
+
+TlsSession::Output TlsSession::receive(ByteView bytes) {
+    SSL* const ssl = m_ssl.get();
+    const ByteView quoted = bytes.first(std::min(bytes.size(), kQuotedBytes - m_evidence.firstBytes.size()));
+    m_evidence.firstBytes.insert(m_evidence.firstBytes.end(), quoted.begin(), quoted.end());
+    m_hasBytesAfterHandshake = m_hasBytesAfterHandshake || (isEstablished() && !bytes.empty());
+    ERR_clear_error();
+    Output output;
+    std::size_t size = 0;
+    std::size_t read = 0;
+    BIO_write_ex(SSL_get_rbio(ssl), bytes.data(), bytes.size(), &read);
+    // Plaintext is shorter than its records, and at most one record is left from earlier calls.
+    output.plaintext.resize(bytes.size() + SSL3_RT_MAX_PLAIN_LENGTH + 1);
+    while (SSL_read_ex(ssl, output.plaintext.data() + size, output.plaintext.size() - size, &read) == 1) {
+        size += read;
+    }
+    output.plaintext.resize(size);
+    m_evidence.isAccepted = m_evidence.isAccepted || size > 0;
+    // After close_notify the socket's own close follows.
+    if (const int state = SSL_get_error(ssl, 0); state != SSL_ERROR_WANT_READ && state != SSL_ERROR_ZERO_RETURN) {
+        output.failure = explain(false);
+    }
+    output.toPeer = drainBio(SSL_get_wbio(ssl));
+    return output;
+}
+
+TlsSession::Output TlsSession::send(ByteView plaintext) {
+    ERR_clear_error();
+    Output output;
+    std::size_t written = 0;
+    if (SSL_write_ex(m_ssl.get(), plaintext.data(), plaintext.size(), &written) != 1) {
+        output.failure = explain(false);
+    }
+    output.toPeer = drainBio(SSL_get_wbio(m_ssl.get()));
+    return output;
+}
+
+std::optional<Error> TlsSession::explainClose() {
+    // In TLS 1.3 the client finishes first, so a refusal of its certificate comes after the handshake.
+    const bool isRefusal = !isEstablished() || (SSL_version(m_ssl.get()) == TLS1_3_VERSION &&
+                                                m_evidence.isCertificateRequested && !m_hasBytesAfterHandshake);
+    return isRefusal ? std::optional(explain(true)) : std::nullopt;
+}
+
+std::vector<Certificate> TlsSession::peerChain() const {
+    std::vector<Certificate> chain;
+    const STACK_OF(X509)* sent = SSL_get_peer_cert_chain(m_ssl.get());
+    for (int i = 0; i < sk_X509_num(sent); ++i) {
+        X509* certificate = sk_X509_value(sent, i);
+        X509_up_ref(certificate);
+        chain.emplace_back(certificate);
+    }
+    return chain;
+}
+
+Error TlsSession::explain(bool isClose) {
+    const unsigned long error = ERR_peek_error();
+    if (!isClose && ERR_GET_LIB(error) == ERR_LIB_SSL && ERR_GET_REASON(error) >= SSL_AD_REASON_OFFSET &&
+        ERR_GET_REASON(error) <= SSL_AD_REASON_OFFSET + UINT8_MAX) {
+        m_evidence.alert = ERR_GET_REASON(error) - SSL_AD_REASON_OFFSET;
+    }
+    m_evidence.reason = isClose ? std::string() : takeOpenSslReason();
+    m_evidence.chain = peerChain();
+    m_evidence.verifyResult = m_context->settings().verifyCertificate ? SSL_get_verify_result(m_ssl.get()) : X509_V_OK;
+    return explainTlsFailure(m_evidence, *m_context);
+}
+
+StepDetails TlsSession::details() const {
+    const TlsSettings& settings = m_context->settings();
+    StepDetails details;
+    if (const SSL_CIPHER* cipher = SSL_get_current_cipher(m_ssl.get())) {
+        details.emplace_back("version", SSL_get_version(m_ssl.get()));
+        details.emplace_back("cipherSuite", SSL_CIPHER_standard_name(cipher));
+    }
+    details.emplace_back("verification", !settings.verifyCertificate ? "off"
+                                         : settings.verifyHostName   ? "on"
+                                                                     : "without host name");
+    std::vector<std::string> chain;
+    std::ranges::transform(peerChain(), std::back_inserter(chain), &Certificate::describe);
+    details.emplace_back("chain", std::move(chain));
+    if (m_evidence.isCertificateRequested) {
+        details.emplace_back("acceptedIssuers", m_evidence.acceptedIssuers);
+        details.emplace_back("clientCertificate",
+                             m_context->clientChain().empty() ? "none" : m_context->clientChain().front().describe());
+    }
+    return details;
+}
+
+}  // namespace brokerscope
