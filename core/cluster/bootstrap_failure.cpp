@@ -1,8 +1,17 @@
 #include "core/cluster/bootstrap_failure.h"
 
+#include "core/security/security_error.h"
+
+#include <algorithm>
+
 namespace brokerscope {
 
 TransportError bootstrapFailure(const std::vector<AddressFailure>& failures) {
+    const auto refused =
+        std::ranges::find_if(failures, [](const AddressFailure& one) { return isSecurityError(one.error.error.id); });
+    if (refused != failures.end()) {
+        return refused->error;
+    }
     if (failures.size() == 1) {
         return failures.front().error;
     }

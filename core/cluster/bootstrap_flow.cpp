@@ -3,10 +3,14 @@
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/request_body.h"
 #include "core/exchange/request_frame.h"
+#include "core/net/sasl_login.h"
 #include "core/schema/api_keys.h"
+#include "core/security/security_error.h"
+#include "core/security/security_settings.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -20,11 +24,13 @@ constexpr int kFencedBrokersSince = 2;
 }  // namespace
 
 BootstrapFlow::BootstrapFlow(const SchemaRegistry& registry, SchemaChoice choice, const Limits& limits,
-                             std::vector<Endpoint> addresses)
+                             std::vector<Endpoint> addresses, const SecuritySettings* security)
     : m_registry(registry)
     , m_choice(std::move(choice))
     , m_limits(limits)
     , m_addresses(std::move(addresses))
+    , m_mayProbeSasl(security == nullptr || (!security->sasl && !security->skipsLogin))
+    , m_usesTls(security != nullptr && security->tls)
     , m_outcome(tl::unexpected(bootstrapFailure({}))) {}
 
 FlowStep BootstrapFlow::start() {
@@ -98,8 +104,11 @@ FlowStep BootstrapFlow::answered(const AnsweredResult& result) {
         }
         return flow_step::Done{};
     }
+    if (m_stage == Stage::SaslProbe) {
+        return next(failed ? m_closed : afterSaslProbe(bodyOf(answer)));
+    }
     if (failed) {
-        return next(*failed);
+        return failed->error.id == MessageId::ConnectionClosed ? probeSasl(*failed) : next(*failed);
     }
     const bool isOfControllers = m_stage == Stage::Controllers;
     m_outcome =
@@ -109,6 +118,35 @@ FlowStep BootstrapFlow::answered(const AnsweredResult& result) {
     m_outcome->snapshot.answeredBy = m_addresses[m_at];
     m_outcome->snapshot.wallMs = (*result)->times.wallMs;
     return isOfControllers ? FlowStep(flow_step::Done{}) : afterMetadata();
+}
+
+// ApiVersions is the same on listeners with and without SASL. A handshake tells them apart: only the first lists
+// mechanisms. It goes over a new connection, since the broker has closed the other.
+FlowStep BootstrapFlow::probeSasl(const TransportError& closed) {
+    const std::int16_t version = m_mayProbeSasl && m_versions != nullptr
+                                     ? apiUsability(m_registry, *m_versions, api_key::kSaslHandshake, m_choice).highest
+                                     : std::int16_t{-1};
+    auto body = newRequestBody(m_registry, api_key::kSaslHandshake, version, m_choice);
+    if (version < 0 || !body) {
+        return next(closed);
+    }
+    m_stage = Stage::SaslProbe;
+    m_closed = closed;
+    setField(body->root, "Mechanism", DraftText{"PLAIN"});
+    return flow_step::Ask{m_addresses[m_at], api_key::kSaslHandshake, version, std::move(*body)};
+}
+
+TransportError BootstrapFlow::afterSaslProbe(const NodeRef& body) const {
+    const std::vector<std::string> offered = offeredMechanisms(body);
+    if (offered.empty()) {
+        return m_closed;
+    }
+    return {securityError(message::kSaslRequired,
+                          m_addresses[m_at].toString() + " closed the connection: this listener requires SASL",
+                          fmt::format("Set security.protocol={}, and sasl.mechanism to one that it offers: {}.",
+                                      m_usesTls ? "SASL_SSL" : "SASL_PLAINTEXT", fmt::join(offered, ", ")))
+                .value(),
+            std::nullopt};
 }
 
 FlowStep BootstrapFlow::afterMetadata() {

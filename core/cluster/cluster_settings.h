@@ -2,6 +2,7 @@
 
 #include "core/base/limits.h"
 #include "core/schema/schema_registry.h"
+#include "core/security/connection_step.h"
 #include "core/topology/endpoint.h"
 
 #include <chrono>
@@ -11,6 +12,8 @@
 #include <vector>
 
 namespace brokerscope {
+
+class ConnectionSecurity;
 
 // How to reach a cluster and how to behave there. A value: changing it means connecting anew.
 struct ClusterSettings {
@@ -22,7 +25,9 @@ struct ClusterSettings {
     bool readOnly = false;                      // refuse requests that change the cluster
     Limits limits;
     SchemaChoice schemas;
-    std::shared_ptr<const SchemaRegistry> registry;  // null: the embedded definitions
+    std::shared_ptr<const SchemaRegistry> registry;     // null: the embedded definitions
+    std::shared_ptr<ConnectionSecurity> security = {};  // null: PLAINTEXT
+    StepObserver onStep = {};                           // gets the steps of every connection; may be empty
 };
 
 }  // namespace brokerscope

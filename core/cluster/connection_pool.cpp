@@ -46,6 +46,8 @@ ConnectionPool::Entry& ConnectionPool::entryFor(const Endpoint& endpoint) {
     settings.limits = m_settings.limits;
     settings.schemas = m_settings.schemas;
     settings.topicNames = m_topicNames;
+    settings.security = m_settings.security;
+    settings.onStep = m_settings.onStep;
     settings.nextConnectionId = nextConnectionId;
     const auto resolved = m_settings.resolve.find(endpoint);
     const Endpoint& address = resolved != m_settings.resolve.end() ? resolved->second : endpoint;

@@ -64,6 +64,15 @@ LayerOutput LayerStack::send(ByteView bytes) {
     return total;
 }
 
+std::optional<TransportError> LayerStack::closed() {
+    for (const auto& layer : m_layers) {
+        if (auto reason = layer->closed()) {
+            return reason;
+        }
+    }
+    return std::nullopt;
+}
+
 ByteBuffer LayerStack::sendBelow(std::size_t layer, ByteBuffer bytes, LayerOutput& total) {
     while (layer > 0 && !bytes.empty() && !total.failure) {
         --layer;

@@ -25,6 +25,8 @@ public:
     virtual LayerOutput start() = 0;                   // the layer below is ready
     virtual LayerOutput received(ByteView bytes) = 0;  // from below
     virtual LayerOutput send(ByteView bytes) = 0;      // from above; only once ready
+    // The peer closed the connection: the layer's own reason, if it has one.
+    virtual std::optional<TransportError> closed() { return std::nullopt; }
 };
 
 // The layers of a connection, the one at the socket first. An empty stack passes bytes through and is ready at once.
@@ -35,6 +37,7 @@ public:
     LayerOutput start();
     LayerOutput received(ByteView bytes);
     LayerOutput send(ByteView bytes);
+    std::optional<TransportError> closed();
 
 private:
     void startNext(LayerOutput& total);

@@ -27,7 +27,8 @@ struct OutgoingRequest {
     std::shared_ptr<const ExchangeAnnotation> annotation = {};  // for its exchange
 };
 
-enum class TimerId : std::uint64_t { Connect = 0, Pause = UINT64_MAX };  // others are the tokens of requests
+// Other values are the tokens of requests.
+enum class TimerId : std::uint64_t { Connect = 0, Login = UINT64_MAX - 1, Pause = UINT64_MAX };
 
 // What happens to a connection. Of a socket before Open nothing is heard.
 namespace connection_event {

@@ -2,6 +2,8 @@
 
 #include "core/codec/decoder.h"
 #include "core/exchange/request_frame.h"
+#include "core/net/connection_security.h"
+#include "core/net/tls_layer.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/topology/own_versions.h"
@@ -14,6 +16,13 @@ namespace {
 constexpr int kSoftwareNameSince = 3;
 // Our own ApiVersions requests; the tokens of callers are smaller.
 constexpr std::uint64_t kNegotiationToken = UINT64_MAX;
+constexpr std::uint64_t kLoginToken = UINT64_MAX - 1;
+constexpr std::uint64_t kMaskedLoginToken = UINT64_MAX - 2;
+constexpr std::int64_t kCredentialsPollNs = 2'000'000;
+
+bool isOfLogin(const Exchange& exchange) {
+    return exchange.token == kLoginToken || exchange.token == kMaskedLoginToken;
+}
 
 int newestApiVersions(const SchemaRegistry& registry, const SchemaChoice& choice) {
     return std::max<int>(ownVersions(registry, api_key::kApiVersions, choice).latestStable, 0);
@@ -54,6 +63,7 @@ std::vector<ConnectionCommand> ConnectionMachine::handle(const ConnectionEvent& 
     }
     if (m_state != State::Ended) {
         std::visit([this](const auto& happened) { on(happened); }, event);
+        writeQueued();
     } else if (const auto* send = std::get_if<connection_event::Send>(&event)) {
         m_commands.emplace_back(connection_command::NotSent{
             send->request.token,
@@ -72,6 +82,10 @@ void ConnectionMachine::nameBroker(std::int32_t brokerId) {
 
 void ConnectionMachine::on(const connection_event::Open&) {
     m_openedNs = m_now.steadyNs;
+    if (m_settings.security != nullptr && !m_settings.security->tlsContext()) {
+        end({m_settings.security->tlsContext().error(), std::nullopt});
+        return;
+    }
     m_commands.emplace_back(connection_command::StartTimer{TimerId::Connect, m_openedNs + m_settings.timeoutNs});
     openSocket();
 }
@@ -85,7 +99,11 @@ void ConnectionMachine::openSocket() {
     facts.schemas = m_settings.schemas;
     facts.topicNames = m_settings.topicNames;
     m_decoder = std::make_unique<ConnectionDecoder>(m_registry, std::move(facts));
-    m_layers = LayerStack(m_settings.makeLayers ? m_settings.makeLayers() : std::vector<std::unique_ptr<ByteLayer>>());
+    auto layers = m_settings.makeLayers ? m_settings.makeLayers() : std::vector<std::unique_ptr<ByteLayer>>();
+    if (const auto tls = m_settings.security != nullptr ? *m_settings.security->tlsContext() : nullptr) {
+        layers.push_back(std::make_unique<TlsLayer>(tls, m_settings.broker, m_settings.onStep));
+    }
+    m_layers = LayerStack(std::move(layers));
     m_unwritten.clear();
     m_socketBytes = 0;
     m_state = State::Opening;
@@ -94,6 +112,7 @@ void ConnectionMachine::openSocket() {
 
 void ConnectionMachine::on(const connection_event::SocketConnected&) {
     m_state = State::Layers;
+    report(ConnectionStep::Tcp, {{"address", m_settings.dialled.value_or(m_settings.broker).toString()}});
     apply(m_layers.start());
 }
 
@@ -101,21 +120,29 @@ void ConnectionMachine::on(const connection_event::SocketFailed& event) {
     end({event.error, std::nullopt});
 }
 
+// The pace divides frames, before the layers: under TLS each chunk is a record that the broker can read.
 void ConnectionMachine::writeOn() {
-    while (auto piece = m_writes.take()) {
-        m_commands.emplace_back(connection_command::Write{std::move(piece->bytes)});
-        if (piece->pause) {
+    while (auto piece = m_state == State::Ended ? std::nullopt : m_writes.take()) {
+        LayerOutput output = m_layers.send(piece->bytes);
+        m_plainTaken += piece->bytes.size();
+        for (auto request = m_unwritten.rbegin(); request != m_unwritten.rend() && request->end == UINT64_MAX;
+             ++request) {
+            if (request->plainEnd <= m_plainTaken) {
+                request->end = m_socketBytes + output.toPeer.size() - (m_plainTaken - request->plainEnd);
+            }
+        }
+        apply(std::move(output));
+        if (piece->pause && m_state != State::Ended) {
             m_commands.emplace_back(connection_command::StartTimer{
                 TimerId::Pause, m_now.steadyNs + std::chrono::nanoseconds(*piece->pause).count()});
         }
     }
 }
 
-void ConnectionMachine::apply(LayerOutput output, WritePace pace, bool isFollowed) {
+void ConnectionMachine::apply(LayerOutput output) {
     if (!output.toPeer.empty()) {
         m_socketBytes += output.toPeer.size();
-        m_writes.add(std::move(output.toPeer), pace, isFollowed);
-        writeOn();
+        m_commands.emplace_back(connection_command::Write{std::move(output.toPeer)});
     }
     if (output.ready && !output.failure) {
         layersReady();
@@ -137,7 +164,7 @@ void ConnectionMachine::layersReady() {
         m_state = State::Negotiating;
         askVersions();
     } else {
-        become(nullptr);
+        negotiated(nullptr);
     }
 }
 
@@ -171,22 +198,25 @@ void ConnectionMachine::askVersions() {
 void ConnectionMachine::write(Queued queued) {
     OutgoingRequest& request = queued.request;
     if (request.ownCorrelationId) {
+        queued.masked = queued.masked ? withCorrelationId(*queued.masked, m_nextCorrelationId) : nullptr;
         request.frame = withCorrelationId(*request.frame, m_nextCorrelationId++);
     }
-    LayerOutput output = m_layers.send(*request.frame);
-    m_unwritten.push_back({request.token, m_socketBytes + output.toPeer.size()});
+    m_plainAdded += request.frame->size();
+    m_unwritten.push_back({request.token, m_plainAdded});
+    m_isFollowed = request.isFollowed;
     // A request that waited for the connection has the time that took, and so has the first that a caller wanted.
     const bool waited = queued.queuedNs < m_openedNs + m_connectNs;
     const bool isFirstWanted = !request.internal && !std::exchange(m_hasWanted, m_hasWanted || !request.internal);
     const bool tellsConnecting = m_connectNs >= 0 && (waited || isFirstWanted);
-    m_decoder->requestFrame(request.frame,
+    m_decoder->requestFrame(queued.masked ? queued.masked : request.frame,
                             {.token = request.token,
                              .internal = request.internal,
                              .queuedNs = queued.queuedNs,
                              .connectNs = tellsConnecting ? m_connectNs : -1,
                              .annotation = request.annotation},
                             m_now);
-    apply(std::move(output), request.pace, request.isFollowed);
+    m_writes.add(*request.frame, request.pace, request.isFollowed);
+    writeOn();
     deliverFinished();
 }
 
@@ -204,7 +234,11 @@ void ConnectionMachine::on(const connection_event::Written& event) {
 
 void ConnectionMachine::deliverFinished() {
     std::optional<Exchange> versions;
+    std::optional<Exchange> login;
     for (Exchange& exchange : m_decoder->take()) {
+        if (m_login != nullptr && isOfLogin(exchange)) {
+            login = exchange;
+        }
         if (exchange.token == kNegotiationToken && m_state == State::Negotiating && exchange.response) {
             versions = exchange;
         }
@@ -215,11 +249,14 @@ void ConnectionMachine::deliverFinished() {
         versionsAnswered(*versions);
     } else if (versions && versions->failure->error.id == MessageId::CorrelationUnexpected) {
         end(*versions->failure);
+    } else if (login) {
+        continueLogin(m_login->take(*login));
     }
 }
 
 void ConnectionMachine::tellFinished(Exchange exchange) {
-    if (exchange.token == kNegotiationToken) {
+    exchange.isRequestMasked = exchange.token == kMaskedLoginToken;
+    if (exchange.token == kNegotiationToken || isOfLogin(exchange)) {
         exchange.token = 0;
     }
     stopWaiting(exchange.token);
@@ -256,21 +293,88 @@ void ConnectionMachine::versionsAnswered(const Exchange& exchange) {
         case VersionNegotiation::Next::Reconnect:
         case VersionNegotiation::Next::Failed:
             // A peer that answers error 35 even to version 0 has told nothing; requests may still be tried.
-            become(std::move(versions));
+            negotiated(std::move(versions));
             return;
     }
 }
 
-void ConnectionMachine::become(std::shared_ptr<const BrokerVersions> versions) {
-    m_state = State::Ready;
+void ConnectionMachine::negotiated(std::shared_ptr<const BrokerVersions> versions) {
     m_versions = std::move(versions);
+    if (m_versions != nullptr) {
+        report(ConnectionStep::ApiVersions,
+               {{"version", m_versions->askedVersion}, {"apis", std::ssize(m_versions->apis)}});
+    }
+    if (m_settings.security != nullptr && m_settings.security->settings().sasl) {
+        m_state = State::LoggingIn;
+        beginLogin();
+    } else {
+        becomeReady();
+    }
+}
+
+void ConnectionMachine::beginLogin() {
+    m_login = std::make_unique<SaslLogin>(m_registry, m_settings, m_versions.get());
+    continueLogin(m_login->start());
+}
+
+void ConnectionMachine::continueLogin(const Result<SaslLogin::Step>& step) {
+    if (!step) {
+        m_login.reset();
+        end({step.error(), std::nullopt});
+        return;
+    }
+    const std::int64_t lifetimeMs = m_login->lifetimeMs();
+    if (step->isDone) {
+        m_login.reset();
+    }
+    if (step->frame != nullptr) {
+        const std::uint64_t token = step->masked ? kMaskedLoginToken : kLoginToken;
+        write({{token, step->frame, !step->isRawToken, true}, m_now.steadyNs, step->masked});
+    } else if (!step->isDone) {
+        m_commands.emplace_back(connection_command::StartTimer{TimerId::Login, m_now.steadyNs + kCredentialsPollNs});
+    }
+    if (!step->isDone || m_state == State::Ended) {
+        return;
+    }
+    m_session = lifetimeMs > 0 ? std::optional(SaslSession(m_now.steadyNs, lifetimeMs)) : std::nullopt;
+    if (m_session) {
+        m_commands.emplace_back(connection_command::StartTimer{TimerId::Login, m_session->renewAtNs()});
+    }
+    if (m_state == State::LoggingIn) {
+        becomeReady();
+    } else {
+        m_commands.emplace_back(connection_command::StopTimer{TimerId::Connect});
+    }
+}
+
+void ConnectionMachine::becomeReady() {
+    m_state = State::Ready;
     m_connectNs = m_now.steadyNs - m_openedNs;
     m_commands.emplace_back(connection_command::StopTimer{TimerId::Connect});
     m_commands.emplace_back(connection_command::Ready{m_versions});
-    while (!m_queue.empty() && m_state == State::Ready) {
+}
+
+void ConnectionMachine::writeQueued() {
+    while (m_state == State::Ready && m_login == nullptr && !m_queue.empty() &&
+           (!m_session || m_isFollowed || m_session->mayWrite(m_now.steadyNs, m_decoder->inFlight() > 0))) {
         Queued next = std::move(m_queue.front());
         m_queue.pop_front();
+        if (m_session) {
+            m_session->noteWritten(next.request.deadlineNs);
+        }
         write(std::move(next));
+    }
+    if (m_state == State::Ready && m_login == nullptr && m_session && m_now.steadyNs >= m_session->renewAtNs() &&
+        !m_isFollowed && m_decoder->inFlight() == 0) {
+        m_commands.emplace_back(
+            connection_command::StartTimer{TimerId::Connect, m_now.steadyNs + m_settings.timeoutNs});
+        beginLogin();
+    }
+}
+
+void ConnectionMachine::report(ConnectionStep step, StepDetails details) const {
+    if (m_settings.onStep) {
+        m_settings.onStep(step, true, std::move(details));
     }
 }
 
@@ -281,12 +385,7 @@ void ConnectionMachine::on(const connection_event::Send& event) {
                                         ? event.request.patienceMs
                                         : milliseconds(event.request.deadlineNs - m_now.steadyNs);
     m_patience[event.request.token] = {patienceMs, nameFor(event.request)};
-    Queued queued{event.request, m_now.steadyNs};
-    if (m_state == State::Ready) {
-        write(std::move(queued));
-    } else {
-        m_queue.push_back(std::move(queued));
-    }
+    m_queue.push_back({event.request, m_now.steadyNs});
 }
 
 void ConnectionMachine::on(const connection_event::GiveUp& event) {
@@ -308,6 +407,13 @@ void ConnectionMachine::on(const connection_event::TimerExpired& event) {
         writeOn();
         return;
     }
+    // For a session that is due, writeQueued() begins the login.
+    if (event.timer == TimerId::Login) {
+        if (m_login != nullptr && m_login->awaitsCredentials()) {
+            continueLogin(m_login->start());
+        }
+        return;
+    }
     if (event.timer != TimerId::Connect) {
         const auto token = static_cast<std::uint64_t>(event.timer);
         const auto patience = m_patience.extract(token);
@@ -317,6 +423,9 @@ void ConnectionMachine::on(const connection_event::TimerExpired& event) {
     }
     if (m_state == State::Opening) {
         end(timedOut("connecting to " + m_settings.broker.toString(), milliseconds(m_settings.timeoutNs)));
+    } else if (m_login != nullptr || (m_state == State::Layers && m_settings.security != nullptr)) {
+        const std::string awaited = m_login != nullptr ? m_login->awaited() : "TLS handshake";
+        end(timedOut(m_settings.broker.toString() + " (" + awaited + ')', milliseconds(m_settings.timeoutNs)));
     } else if (m_state == State::Layers || m_state == State::Negotiating) {
         end(timedOut(m_settings.broker.toString() + " (ApiVersions v" + std::to_string(m_negotiation.version()) + ")",
                      milliseconds(m_settings.timeoutNs)));
@@ -324,6 +433,10 @@ void ConnectionMachine::on(const connection_event::TimerExpired& event) {
 }
 
 void ConnectionMachine::on(const connection_event::PeerClosed&) {
+    if (const auto refused = m_layers.closed()) {
+        end(*refused);
+        return;
+    }
     const TransportError closed{
         {MessageId::ConnectionClosed, {m_settings.broker.toString(), "no request was waiting"}, std::nullopt, {}},
         std::nullopt};
@@ -365,6 +478,8 @@ void ConnectionMachine::end(const TransportError& error) {
             if (exchange.token == kNegotiationToken) {
                 // What became of the negotiation is why the connection is of no use.
                 reason = exchange.failure.value_or(error);
+            } else if (m_login != nullptr && isOfLogin(exchange) && exchange.failure) {
+                reason = {m_login->take(exchange).error(), std::nullopt};
             }
             tellFinished(std::move(exchange));
         }

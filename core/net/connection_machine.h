@@ -3,7 +3,9 @@
 #include "core/exchange/connection_decoder.h"
 #include "core/net/byte_layer.h"
 #include "core/net/connection_events.h"
-#include "core/net/software_version.h"
+#include "core/net/connection_settings.h"
+#include "core/net/sasl_login.h"
+#include "core/net/sasl_session.h"
 #include "core/net/version_negotiation.h"
 
 #include <deque>
@@ -16,32 +18,15 @@
 
 namespace brokerscope {
 
-struct ConnectionSettings {
-    Endpoint broker;                  // as the cluster names it
-    std::optional<Endpoint> dialled;  // where the socket leads instead (--resolve); absent: to `broker`
-    std::int32_t brokerId = -1;
-    std::string clientId = "brokerscope";
-    std::string softwareName = "brokerscope";  // ApiVersions v3 and newer; [a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?
-    std::string softwareVersion = programVersion();
-    bool negotiate = true;
-    std::int64_t timeoutNs = 30'000'000'000;  // from Open to Ready
-    Limits limits;
-    SchemaChoice schemas;
-    std::shared_ptr<TopicNames> topicNames;  // shared with the cluster's other connections; null: of this one alone
-    // Each socket is a connection of its own in the exchanges. Must not be empty.
-    std::function<ConnectionId()> nextConnectionId;
-    // The layers of each socket, the one at the socket first; empty: plain TCP.
-    std::function<std::vector<std::unique_ptr<ByteLayer>>()> makeLayers;
-};
-
 // One connection to a broker as a state machine: events and times in, commands out. No socket and no clock in it.
 //
-//   Idle -Open-> Opening -SocketConnected-> Layers -ready-> Negotiating -ApiVersions answered-> Ready -> Ended
+//   Idle -Open-> Opening -SocketConnected-> Layers -ready-> Negotiating -ApiVersions-> LoggingIn -> Ready -> Ended
 //
 // Requests sent before Ready wait. After it they are written at once (pipelining); answers come as Finished in the
 // order in which the broker gives them. A peer that closes, breaks the framing or is not Kafka ends the connection and
 // every request on it, each with its reason. While negotiating a closed connection is opened again
-// (VersionNegotiation). Not thread safe.
+// (VersionNegotiation). A SASL session is renewed within Ready, and requests wait for that (SaslSession). Not thread
+// safe.
 class ConnectionMachine {
 public:
     ConnectionMachine(const SchemaRegistry& registry, ConnectionSettings settings);
@@ -55,15 +40,17 @@ public:
     bool hasEnded() const { return m_state == State::Ended; }
 
 private:
-    enum class State : std::uint8_t { Idle, Opening, Layers, Negotiating, Ready, Ended };
+    enum class State : std::uint8_t { Idle, Opening, Layers, Negotiating, LoggingIn, Ready, Ended };
 
     struct Queued {
         OutgoingRequest request;
         std::int64_t queuedNs = 0;
+        std::shared_ptr<const ByteBuffer> masked = {};  // stands for the frame in its exchange
     };
     struct Unwritten {
         std::uint64_t token = 0;
-        std::uint64_t end = 0;  // position in the socket's stream after the request
+        std::uint64_t plainEnd = 0;      // position after the request, before the layers
+        std::uint64_t end = UINT64_MAX;  // the same in the socket's stream, once it is there
     };
 
     void on(const connection_event::Open&);
@@ -78,12 +65,17 @@ private:
     void on(const connection_event::Close&);
 
     void openSocket();
-    void apply(LayerOutput output, WritePace pace = {}, bool isFollowed = false);
+    void apply(LayerOutput output);
     void writeOn();
     void layersReady();
     void askVersions();
     void versionsAnswered(const Exchange& exchange);
-    void become(std::shared_ptr<const BrokerVersions> versions);
+    void negotiated(std::shared_ptr<const BrokerVersions> versions);
+    void beginLogin();
+    void continueLogin(const Result<SaslLogin::Step>& step);
+    void becomeReady();
+    void writeQueued();
+    void report(ConnectionStep step, StepDetails details = {}) const;
     void write(Queued queued);
     void deliverFinished();
     void tellFinished(Exchange exchange);
@@ -103,6 +95,11 @@ private:
     PacedWrites m_writes;
     VersionNegotiation m_negotiation;
     std::shared_ptr<const BrokerVersions> m_versions;
+    std::unique_ptr<SaslLogin> m_login;    // null: none is under way
+    std::optional<SaslSession> m_session;  // nothing: it has no end
+    bool m_isFollowed = false;             // the next request belongs to the last write
+    std::uint64_t m_plainAdded = 0;        // bytes given to m_writes
+    std::uint64_t m_plainTaken = 0;
     std::deque<Queued> m_queue;
     std::deque<Unwritten> m_unwritten;
     struct Patience {
