@@ -9,6 +9,7 @@ namespace {
 
 // Packets of a large piece are handed out before the next part is copied.
 constexpr std::size_t kLargestPiece = 1048576;
+constexpr std::uint32_t kTlsKeyLogSecrets = 0x544c534b;
 
 }  // namespace
 
@@ -30,6 +31,11 @@ void CaptureReader::feed(ByteView bytes) {
 
 void CaptureReader::readPackets() {
     while (const auto next = m_parser.next()) {
+        for (; m_secretsTaken < m_parser.secrets().size(); ++m_secretsTaken) {
+            if (const CaptureSecrets& secrets = m_parser.secrets()[m_secretsTaken]; secrets.type == kTlsKeyLogSecrets) {
+                m_options.keyLog.add(asText(secrets.bytes));
+            }
+        }
         packet(*next);
     }
     for (Diagnostic& diagnostic : m_parser.takeDiagnostics()) {

@@ -74,6 +74,7 @@ private:
     TcpConnections m_connections;
     CaptureStatistics m_statistics;
     std::set<std::string> m_saidUnreadable;  // each reason once
+    std::size_t m_secretsTaken = 0;
     bool m_isFinished = false;
 };
 

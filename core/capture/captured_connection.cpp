@@ -84,7 +84,16 @@ void CapturedConnection::piece(std::size_t side, const StreamPiece& piece) {
     if (isDelayed(side)) {
         delay({side, std::nullopt, ByteBuffer(piece.bytes.begin(), piece.bytes.end()), piece.offset,
                PacketStamp{piece.packet, piece.timeNs}});
-    } else if (m_recognizer) {
+    } else if (!m_tls) {
+        deliver(side, piece);
+    } else if (const ByteBuffer plain = m_tls->feed(side == m_client, piece.bytes); !plain.empty()) {
+        m_plainOffsets[side] += plain.size();
+        deliver(side, StreamPiece{plain, m_plainOffsets[side] - plain.size(), piece.packet, piece.timeNs});
+    }
+}
+
+void CapturedConnection::deliver(std::size_t side, const StreamPiece& piece) {
+    if (m_recognizer) {
         m_recognizer->piece(side, piece);
         settle();
     } else if (m_kafka) {
@@ -95,7 +104,17 @@ void CapturedConnection::piece(std::size_t side, const StreamPiece& piece) {
 void CapturedConnection::gap(std::size_t side, const StreamGap& gap) {
     if (isDelayed(side)) {
         delay({side, gap, {}, gap.offset, PacketStamp{gap.packet, gap.timeNs}});
-    } else if (m_recognizer) {
+    } else if (m_tls) {
+        m_tls->stop(side == m_client, "bytes are missing from the capture");
+        deliver(side, StreamGap{m_plainOffsets[side], gap.length, gap.reason, gap.packet, gap.timeNs});
+        m_plainOffsets[side] += gap.length;
+    } else {
+        deliver(side, gap);
+    }
+}
+
+void CapturedConnection::deliver(std::size_t side, const StreamGap& gap) {
+    if (m_recognizer) {
         m_recognizer->gap(side, gap);
         settle();
     } else if (m_kafka) {
@@ -138,7 +157,7 @@ void CapturedConnection::handOnDelayed() {
 }
 
 void CapturedConnection::repeat(std::size_t side, std::uint64_t offset, std::uint64_t length, std::uint64_t packet) {
-    if (m_kafka) {
+    if (m_kafka && !m_tls) {
         m_kafka->repeat(roleOf(side), offset, length, packet);
     }
 }
@@ -150,13 +169,33 @@ void CapturedConnection::settle() {
     // From here on what comes goes past it.
     const auto recognizer = std::exchange(m_recognizer, nullptr);
     const Recognition recognition = *recognizer->result();
+    if (m_tls && recognition.content == StreamContent::Unknown) {
+        return;
+    }
     m_summary.content = recognition.content;
     m_summary.says = recognition.says;
-    m_summary.serverName = recognition.serverName;
+    m_summary.serverName = m_tls ? m_summary.serverName : recognition.serverName;
     if (recognition.content == StreamContent::Kafka) {
-        beginKafka(recognition.client, *recognizer);
+        beginKafka(m_tls ? m_client : recognition.client, *recognizer);
+    } else if (recognition.content == StreamContent::Tls && !m_tls && !m_context.options.keyLog.isEmpty()) {
+        beginTls(*recognizer);
     } else {
         remarkOnContent();
+    }
+}
+
+void CapturedConnection::beginTls(StreamRecognizer& recognizer) {
+    const std::vector<HeldEvent> held = recognizer.takeHeld();
+    // The client speaks first.
+    m_client = m_summary.isFromStart || held.empty() ? m_client : held.front().side;
+    m_startSeen = {true, true};
+    m_tls = std::make_unique<TlsDecryptor>(m_context.options.keyLog);
+    m_recognizer = std::make_unique<StreamRecognizer>(m_context.registry, m_context.options.messageLimits.frame,
+                                                      m_context.options.limits, m_context.budget);
+    m_recognizer->openedBy(m_client);
+    m_recognizer->startSeen(1 - m_client);
+    for (const HeldEvent& event : held) {
+        handOn(event);
     }
 }
 
@@ -181,13 +220,22 @@ void CapturedConnection::beginKafka(std::size_t client, StreamRecognizer& recogn
     }
     m_summary.skipped = recognizer.letGo();
     for (const HeldEvent& event : recognizer.takeHeld()) {
-        handOn(event);
+        if (!m_tls) {
+            handOn(event);
+        } else if (event.gap) {
+            deliver(event.side, *event.gap);
+        } else {
+            deliver(event.side, StreamPiece{event.bytes, event.offset, event.stamp.number, event.stamp.timeNs});
+        }
     }
 }
 
 void CapturedConnection::remarkOnContent() {
     std::vector<std::string> arguments;
-    if (m_summary.content == StreamContent::Tls) {
+    if (m_tls && m_summary.content != StreamContent::Other) {
+        arguments = {"TLS", (m_kafka ? " to its end: " : ": ") +
+                                (m_tls->problem().empty() ? "no Kafka request was decrypted" : m_tls->problem())};
+    } else if (m_summary.content == StreamContent::Tls) {
         arguments = {"TLS", m_summary.serverName ? " without keys; server name " + *m_summary.serverName
                                                  : " without keys; no server name is seen"};
     } else if (m_summary.content == StreamContent::Other) {
@@ -208,9 +256,13 @@ void CapturedConnection::finish(ConnectionEnd end) {
     m_assemblers[m_client].end();
     handOnDelayed();
     m_assemblers[1 - m_client].end();
-    if (m_recognizer) {
+    // The end of the ciphertext may begin the recognition of its plaintext.
+    for (int round = 0; round < 2 && m_recognizer; ++round) {
         m_recognizer->end();
         settle();
+    }
+    if (m_tls && m_summary.content != StreamContent::Other && (!m_kafka || !m_tls->problem().empty())) {
+        remarkOnContent();
     }
     if (m_kafka) {
         m_kafka->end(m_summary.end, m_closer == m_client);

@@ -5,6 +5,7 @@
 #include "core/capture/kafka_conversation.h"
 #include "core/capture/stream_assembler.h"
 #include "core/capture/stream_recognizer.h"
+#include "core/security/tls_decryptor.h"
 
 #include <array>
 #include <cstddef>
@@ -26,7 +27,7 @@ struct CaptureContext {
 
 // One TCP connection: its two directions put in order, then recognised, then read. Side 0 is the one whose packet was
 // seen first. While bytes of the client are waited for, what the server sent meanwhile waits too: an answer is never
-// read before its request. Not thread safe.
+// read before its request. With a key log, TLS is decrypted and its plaintext is recognised in turn. Not thread safe.
 class CapturedConnection {
 public:
     // `context` and what it refers to must outlive it.
@@ -64,6 +65,9 @@ private:
     void piece(std::size_t side, const StreamPiece& piece);
     void gap(std::size_t side, const StreamGap& gap);
     void repeat(std::size_t side, std::uint64_t offset, std::uint64_t length, std::uint64_t packet);
+    void deliver(std::size_t side, const StreamPiece& piece);
+    void deliver(std::size_t side, const StreamGap& gap);
+    void beginTls(StreamRecognizer& recognizer);
     void handOn(const HeldEvent& event);
     void handOnDelayed();
     bool isDelayed(std::size_t side) const;
@@ -82,6 +86,8 @@ private:
     std::array<StreamAssembler, 2> m_assemblers;
     std::unique_ptr<StreamRecognizer> m_recognizer;  // null: settled
     std::unique_ptr<KafkaConversation> m_kafka;
+    std::unique_ptr<TlsDecryptor> m_tls;  // null: the bytes are not decrypted
+    std::array<std::uint64_t, 2> m_plainOffsets{};
     std::optional<ConnectionEnd> m_end;
     std::vector<HeldEvent> m_delayed;  // of the server
     std::uint64_t m_delayedBytes = 0;

@@ -90,6 +90,11 @@ Result<std::unique_ptr<ExchangeSource>> openSource(const CommandContext& context
     capture.messageLimits = context.limits;
     capture.schemas = context.choice();
     capture.port = options.port;
+    auto keys = KeyLog::forCapture(options.file, context.connection.keyLog);
+    if (!keys) {
+        return tl::unexpected(keys.error());
+    }
+    capture.keyLog = std::move(*keys);
     const ByteView first = pieces.next();
     if (!isRecording(first)) {
         return std::make_unique<CapturePieces>(

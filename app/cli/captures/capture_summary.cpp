@@ -62,8 +62,8 @@ void printPackets(const CommandContext& context, const CaptureStatistics& statis
             fmt::format("names of {} in the file", counted(statistics.namedAddresses, "address", "addresses")));
     }
     if (statistics.secrets > 0) {
-        context.line(fmt::format("{} of decryption secrets in the file; TLS is not decrypted",
-                                 counted(statistics.secrets, "block", "blocks")));
+        context.line(
+            fmt::format("{} of decryption secrets in the file", counted(statistics.secrets, "block", "blocks")));
     }
 }
 

@@ -129,6 +129,12 @@ void TopicFiles::readExchanges(const std::string& path) {
     CaptureOptions options;
     options.messageLimits = m_context.limits;
     options.schemas = m_context.choice();
+    auto keys = KeyLog::forCapture(path, m_context.connection.keyLog);
+    if (!keys) {
+        fail(keys.error());
+        return;
+    }
+    options.keyLog = std::move(*keys);
     const auto source = openExchangeSource(m_context.registry(), std::move(*file), options);
     if (!source) {
         fail(source.error());

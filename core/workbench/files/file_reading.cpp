@@ -189,6 +189,7 @@ public:
         const std::shared_ptr<const ByteSource> bytes = std::move(*file);
         CaptureOptions options;
         options.messageLimits = limits;
+        options.keyLog = KeyLog::forCapture(path).value_or(KeyLog());
         const auto source = openExchangeSource(registry, bytes, options);
         if (!source) {
             fail(source.error());

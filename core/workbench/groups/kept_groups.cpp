@@ -151,6 +151,7 @@ void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const By
     KeptGroupsPiece piece;
     piece.progress.size = file->size().value_or(0);
     CaptureOptions options;
+    options.keyLog = KeyLog::forCapture(path).value_or(KeyLog());
     options.messageLimits = m_limits;
     const auto source = openExchangeSource(m_registry, std::move(file), options);
     if (!source) {

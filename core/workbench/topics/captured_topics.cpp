@@ -202,6 +202,7 @@ private:
         }
         m_piece.progress.size = (*file)->size().value_or(0);
         CaptureOptions options;
+        options.keyLog = KeyLog::forCapture(path).value_or(KeyLog());
         options.messageLimits = m_limits;
         return openExchangeSource(m_registry, std::shared_ptr<const ByteSource>(std::move(*file)), options);
     }

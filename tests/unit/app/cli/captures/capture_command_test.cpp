@@ -199,7 +199,7 @@ TEST(Capture, SummaryTellsWhatTheFileKeepsBesidePackets) {
     const std::string input(asText(file.bytes));
     const CliRun run = runBscope({"capture", "-", "--summary"}, input);
     EXPECT_THAT(run.out, HasSubstr("\nnames of 1 address in the file\n"));
-    EXPECT_THAT(run.out, HasSubstr("\n1 block of decryption secrets in the file; TLS is not decrypted\n"));
+    EXPECT_THAT(run.out, HasSubstr("\n1 block of decryption secrets in the file\n"));
     const json summary = json::parse(runBscope({"capture", "-", "--summary", "--format", "json"}, input).out);
     EXPECT_EQ(summary["namedAddresses"], 1);
     EXPECT_EQ(summary["secrets"], 1);
