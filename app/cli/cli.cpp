@@ -45,9 +45,21 @@ void addGlobalOptions(CLI::App& app, GlobalOptions& options) {
 }
 
 void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
-    app.add_option("--bootstrap", options.bootstrap, "Brokers to begin with: HOST:PORT[,HOST:PORT]")
+    app.add_option("-b,--bootstrap,--bootstrap-server", options.bootstrap,
+                   "Brokers to begin with: HOST[:PORT][,HOST[:PORT]]")
         ->group(kConnection)
         ->type_name("HOST:PORT");
+    app.add_option("-F,--config,--command-config", options.config,
+                   "Client configuration of Kafka's tools or kcat: TLS, SASL, bootstrap servers")
+        ->group(kConnection)
+        ->type_name("FILE");
+    app.add_option("-X", options.properties, "One client setting; overrides --config, may repeat")
+        ->group(kConnection)
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false);
+    app.add_option("--keylog", options.keyLog, "TLS key log: appended to when connecting, read to decrypt captures")
+        ->group(kConnection)
+        ->type_name("FILE");
     app.add_option_function<std::string>(
            "--profile", [&options](const std::string& name) { options.profile = name; },
            "Connect as a profile of the window does; other options go before it")
@@ -122,7 +134,8 @@ std::string unknownOption(const CLI::App& app, const CLI::App* command, const st
     }
     for (const std::string& argument : arguments) {
         const std::string name = argument.substr(0, argument.find('='));
-        const bool looksSo = name.size() > 1 && name.front() == '-' && name != "--" && name != "-h";
+        const bool looksSo = name.size() > 1 && name.front() == '-' && name != "--" &&
+                             app.get_option_no_throw(name.substr(0, 2)) == nullptr;
         if (looksSo && std::find(known.begin(), known.end(), name) == known.end()) {
             const std::string nearest = nearestOption(name, known);
             return "no option is called \"" + name + '"' +
@@ -171,6 +184,10 @@ std::string sentenceOf(const CLI::App& app, const CLI::App* command, const CLI::
     const std::string text = error.what();
     if (code == static_cast<int>(CLI::ExitCodes::ExtrasError)) {
         const std::string unknown = unknownOption(app, command, arguments);
+        // What is left over may be a part of a password.
+        if (unknown.empty() && app.get_option("-X")->count() > 0) {
+            return "there are surplus arguments; quote each -X KEY=VALUE as one";
+        }
         return unknown.empty() ? sentenceOfExtras(text) : unknown;
     }
     if (std::string sentence = sentenceOfValue(text); !sentence.empty()) {
@@ -232,7 +249,8 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
     }
     const std::string unknown = unknownCommand(app, arguments);
     const bool isExtra = error.get_exit_code() == static_cast<int>(CLI::ExitCodes::ExtrasError);
-    if (isExtra && !unknown.empty() && std::string(error.what()).find(unknown) != std::string::npos) {
+    if (isExtra && !unknown.empty() && app.get_option("-X")->count() == 0 &&
+        std::string(error.what()).find(unknown) != std::string::npos) {
         std::vector<std::string> names;
         for (const CLI::App* command : app.get_subcommands({})) {
             names.push_back(command->get_name());
@@ -301,7 +319,8 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     if (const auto prepared = applyProfile(context).and_then([&context] { return context.prepare(); }); !prepared) {
         return context.fail(prepared.error());
     }
-    if (const auto checked = checkConnectionOptions(context); !checked) {
+    // diagnose reports them as its first step.
+    if (const auto checked = checkConnectionOptions(context); !checked && !app.got_subcommand("diagnose")) {
         return context.fail(checked.error());
     }
     const int status = action();

@@ -14,6 +14,7 @@
 #include "app/cli/messages/schema_command.h"
 #include "app/cli/offsets/offsets_command.h"
 #include "app/cli/requests/check_command.h"
+#include "app/cli/requests/diagnose_command.h"
 #include "app/cli/requests/run_command.h"
 #include "app/cli/requests/send_command.h"
 #include "app/cli/requests/versions_command.h"
@@ -25,12 +26,13 @@ namespace brokerscope {
 
 std::span<const CommandEntry> commandTable() {
     static constexpr std::array kCommands{
-        CommandEntry{addApisCommand},      CommandEntry{addSchemaCommand},      CommandEntry{addEncodeCommand},
-        CommandEntry{addDecodeCommand},    CommandEntry{addBatchCommand},       CommandEntry{addSendCommand},
-        CommandEntry{addCheckCommand},     CommandEntry{addVersionsCommand},    CommandEntry{addRecordsCommand},
-        CommandEntry{addDumpCommand},      CommandEntry{addCaptureCommand},     CommandEntry{addFetchCommand},
-        CommandEntry{addGroupsCommand},    CommandEntry{addOffsetsCommand},     CommandEntry{addRunCommand},
-        CommandEntry{addRecordingCommand}, CommandEntry{addCompletionsCommand}, CommandEntry{addHelpCommand},
+        CommandEntry{addApisCommand},      CommandEntry{addSchemaCommand},   CommandEntry{addEncodeCommand},
+        CommandEntry{addDecodeCommand},    CommandEntry{addBatchCommand},    CommandEntry{addSendCommand},
+        CommandEntry{addCheckCommand},     CommandEntry{addVersionsCommand}, CommandEntry{addRecordsCommand},
+        CommandEntry{addDumpCommand},      CommandEntry{addCaptureCommand},  CommandEntry{addFetchCommand},
+        CommandEntry{addGroupsCommand},    CommandEntry{addOffsetsCommand},  CommandEntry{addRunCommand},
+        CommandEntry{addRecordingCommand}, CommandEntry{addDiagnoseCommand}, CommandEntry{addCompletionsCommand},
+        CommandEntry{addHelpCommand},
     };
     return kCommands;
 }

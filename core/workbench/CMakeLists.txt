@@ -1,4 +1,6 @@
-brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_groups core_log_files core_text QT)
+find_package(Qt6Keychain REQUIRED)
+brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_groups core_log_files core_text QT
+                    PRIVATE_LINKS qt6keychain)
 
 # Release 0.1.0 has these headers directly in core/workbench. Generated headers keep those include paths working (docs/compatibility.md).
 function(forward_headers subfolder)

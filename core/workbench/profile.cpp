@@ -4,6 +4,8 @@
 #include "core/base/nearest_name.h"
 #include "core/collections/commented_json.h"
 #include "core/collections/text_place.h"
+#include "core/security/client_config.h"
+#include "core/workbench/client_settings.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -37,12 +39,24 @@ QJsonObject objectOfProfile(const Profile& profile) {
     object[u"resolve"] = QJsonArray::fromStringList(profile.resolve);
     object[u"environment"] = profile.environment;
     object[u"readOnly"] = profile.readOnly;
+    object[u"config"] = profile.config;
+    QJsonObject properties;
+    for (const auto& [key, value] : profile.properties.asKeyValueRange()) {
+        properties.insert(key, value);
+    }
+    object[u"properties"] = properties;
+    object[u"secrets"] = QJsonArray::fromStringList(profile.secrets);
     return object;
 }
 
 Profile profileOfObject(const QJsonObject& object) {
     const QString name = object[u"name"].toString();
     const QString id = object[u"id"].toString();
+    QMap<QString, QString> properties;
+    const QJsonObject written = object[u"properties"].toObject();
+    for (const QString& key : written.keys()) {
+        properties.insert(key, written[key].toVariant().toString());
+    }
     return {.name = name,
             .id = id.isEmpty() ? name : id,
             .colour = object[u"colour"].toInt(),
@@ -51,7 +65,10 @@ Profile profileOfObject(const QJsonObject& object) {
             .schemas = object[u"schemas"].toVariant().toStringList(),
             .resolve = object[u"resolve"].toVariant().toStringList(),
             .environment = object[u"environment"].toString(),
-            .readOnly = object[u"readOnly"].toBool()};
+            .readOnly = object[u"readOnly"].toBool(),
+            .config = object[u"config"].toString(),
+            .properties = properties,
+            .secrets = object[u"secrets"].toVariant().toStringList()};
 }
 
 Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
@@ -86,6 +103,13 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
                               pattern.contains(key) ? "has a value of another type" : "must be spelled \"readOnly\"");
             }
         }
+        for (const QString& key : profile.properties.keys()) {
+            if (ClientConfig::isSecret(key.toStdString())) {
+                return refuse(path + ".properties",
+                              fmt::format("has {}, which may be secret: move it to the file that \"config\" names",
+                                          key.toStdString()));
+            }
+        }
         if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
             return refuse(path, "needs a \"name\" of its own");
         }
@@ -118,17 +142,36 @@ std::vector<Diagnostic> Profile::warnings() const {
     return diagnostics;
 }
 
+Result<ClientConfig> Profile::clientConfig() const {
+    auto merged = config.isEmpty() ? ClientConfig() : ClientConfig::load(config.toStdString());
+    ClientConfig own;
+    for (const auto* values : {&properties, &secretValues}) {
+        for (const auto& [key, value] : values->asKeyValueRange()) {
+            if (const auto set = own.set(key.toStdString(), value.toStdString(), "profile"); !set) {
+                return tl::unexpected(set.error());
+            }
+        }
+    }
+    if (merged) {
+        merged->merge(own);
+    }
+    return merged;
+}
+
 Result<ClusterSettings> Profile::clusterSettings() const {
-    auto addresses = Endpoint::parseList(bootstrap.toStdString());
-    if (!addresses) {
-        return tl::unexpected(addresses.error());
+    const auto client = clientConfig();
+    const std::string servers =
+        bootstrap.isEmpty() && client ? client->text("bootstrap.servers") : bootstrap.toStdString();
+    auto addresses = client.and_then([&servers](const ClientConfig&) { return parseBootstrapServers(servers); });
+    const auto security = addresses.and_then([&](const auto&) { return connectionSecurity(*client, servers); });
+    if (!security) {
+        return tl::unexpected(security.error());
     }
     ClusterSettings settings;
     settings.bootstrap = std::move(*addresses);
+    settings.security = *security;
     settings.readOnly = readOnly;
-    if (!clientId.isEmpty()) {
-        settings.clientId = clientId.toStdString();
-    }
+    settings.clientId = clientId.isEmpty() ? client->text("client.id", settings.clientId) : clientId.toStdString();
     for (const QString& text : resolve) {
         const auto mapping = parseAddressMapping("address mapping", text.toStdString());
         if (!mapping) {

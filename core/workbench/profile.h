@@ -5,10 +5,13 @@
 
 #include <QJsonObject>
 #include <QList>
+#include <QMap>
 #include <QString>
 #include <QStringList>
 
 namespace brokerscope {
+
+class ClientConfig;
 
 namespace message {
 extern const MessageId kProfileKeyUnknown;
@@ -27,10 +30,16 @@ struct Profile {
     QString environment;  // of collections that are opened in the window; empty: none
     bool readOnly = false;
     QJsonObject unknownKeys = {};  // of the file, perhaps from a later release; saved again unchanged
+    QString config = {};           // a Java or librdkafka client configuration, read at each connect; empty: none
+    QMap<QString, QString> properties = {};    // canonical keys of ClientConfig that override it; never a secret
+    QStringList secrets = {};                  // the keys whose values are in the keychain, or are asked for
+    QMap<QString, QString> secretValues = {};  // those values, as far as they are known; never saved
 
     // A warning for each unknown key.
     std::vector<Diagnostic> warnings() const;
-    // Without definitions and limits. Errors: InvalidValue.
+    // The file, overridden by the properties and the known secrets. Errors: BadConfig.
+    Result<ClientConfig> clientConfig() const;
+    // Without definitions and limits; reads `config`. Errors: InvalidValue, BadConfig.
     Result<ClusterSettings> clusterSettings() const;
     bool operator==(const Profile&) const = default;
 };

@@ -2,6 +2,7 @@
 
 #include "core/cluster/bootstrap_flow.h"
 #include "core/cluster/flow_runner.h"
+#include "core/net/connection_security.h"
 #include "core/workbench/check_job.h"
 #include "core/workbench/group_offsets_job.h"
 #include "core/workbench/send_job.h"
@@ -154,7 +155,8 @@ std::shared_ptr<LookUpJob> WorkbenchSession::startLooking(const Found& found) {
 std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
     const auto job = startLooking(found);
     const auto flow =
-        std::make_shared<BootstrapFlow>(registry(), m_settings.schemas, m_settings.limits, m_settings.bootstrap);
+        std::make_shared<BootstrapFlow>(registry(), m_settings.schemas, m_settings.limits, m_settings.bootstrap,
+                                        m_settings.security ? &m_settings.security->settings() : nullptr);
     runFlow(*m_pool, registry(), m_settings, flow, [this, job, flow] {
         if (job->isOver()) {
             return;

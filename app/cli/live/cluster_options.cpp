@@ -1,5 +1,8 @@
 #include "app/cli/live/cluster_options.h"
 
+#include "app/cli/live/profile_secrets.h"
+#include "core/security/security_error.h"
+#include "core/workbench/client_settings.h"
 #include "core/workbench/profile.h"
 
 #include <array>
@@ -9,23 +12,67 @@
 
 namespace brokerscope {
 
+namespace {
+
+// In the order of precedence: the profile's, --config, -X.
+Result<ClientConfig> mergedClientConfig(const Profile& profile, const ConnectionOptions& options) {
+    auto config = profile.clientConfig();
+    const auto file = options.config.empty() ? ClientConfig() : ClientConfig::load(options.config);
+    if (!config || !file) {
+        return config ? file : config;
+    }
+    for (const auto& [key, value] :
+         {std::pair{"bootstrap.servers", profile.bootstrap}, {"client.id", profile.clientId}}) {
+        if (!value.isEmpty()) {
+            std::ignore = config->set(key, value.toStdString(), "profile");
+        }
+    }
+    ClientConfig given;
+    for (const std::string& property : options.properties) {
+        const std::size_t equals = property.find_first_of("=: ");
+        const auto set =
+            equals == std::string::npos || property[equals] != '='
+                ? securityError(message::kBadConfig, "-X has no \"=\" after its key", "Write -X KEY=VALUE.")
+                : given.set(property.substr(0, equals), property.substr(equals + 1), "-X");
+        if (!set) {
+            return tl::unexpected(set.error());
+        }
+    }
+    config->merge(*file);
+    config->merge(given);
+    return config;
+}
+
+}  // namespace
+
 Result<void> applyProfile(CommandContext& context) {
     ConnectionOptions& options = context.connection;
-    if (!options.profile) {
-        return {};
-    }
-    const auto profile = loadProfile(profilesPath(), QString::fromStdString(*options.profile));
+    auto profile = options.profile ? loadProfile(profilesPath(), QString::fromStdString(*options.profile)) : Profile();
     if (!profile) {
         return tl::unexpected(profile.error());
     }
     for (const Diagnostic& warning : profile->warnings()) {
         context.remark("warning: " + warning.text());
     }
-    if (options.bootstrap.empty()) {
-        options.bootstrap = profile->bootstrap.toStdString();
+    for (const std::string& property : options.properties) {
+        const std::string key = property.substr(0, property.find_first_of("=: "));
+        if (!ClientConfig::isSupported(key) && !ClientConfig::isSecret(key)) {
+            context.remark("warning: -X " + key + " is no connection setting and has no effect");
+        }
     }
-    if (!options.clientId && !profile->clientId.isEmpty()) {
-        options.clientId = profile->clientId.toStdString();
+    context.clientConfig = mergedClientConfig(*profile, options).and_then([&](ClientConfig config) {
+        return addProfileSecrets(context, *profile, config).map([&config] { return config; });
+    });
+    if (context.clientConfig) {
+        for (const std::string& warning : context.clientConfig->warnings()) {
+            context.remark("warning: " + warning);
+        }
+        if (options.bootstrap.empty()) {
+            options.bootstrap = context.clientConfig->text("bootstrap.servers");
+        }
+        if (!options.clientId && context.clientConfig->find("client.id") != nullptr) {
+            options.clientId = context.clientConfig->text("client.id");
+        }
     }
     options.readOnly = options.readOnly || profile->readOnly;
     // Of mappings the last one counts, of definitions the first.
@@ -62,9 +109,11 @@ Result<ClusterSettings> readSettings(const CommandContext& context) {
     const ConnectionOptions& options = context.connection;
     ClusterSettings settings;
     if (!options.bootstrap.empty()) {
-        auto bootstrap = Endpoint::parseList(options.bootstrap);
+        auto bootstrap = parseBootstrapServers(options.bootstrap);
         if (!bootstrap) {
-            return failure(MessageId::InvalidValue, {"--bootstrap", options.bootstrap, "HOST:PORT[,HOST:PORT]"});
+            return failure(
+                MessageId::InvalidValue,
+                {"--bootstrap", options.bootstrap.substr(0, options.bootstrap.find('=')), "HOST:PORT[,HOST:PORT]"});
         }
         settings.bootstrap = std::move(*bootstrap);
     }
@@ -94,11 +143,18 @@ Result<void> checkConnectionOptions(const CommandContext& context) {
 }
 
 Result<ClusterSettings> clusterSettings(const CommandContext& context) {
+    const auto security = context.clientConfig.and_then([&context](const ClientConfig& config) {
+        return connectionSecurity(config, context.connection.bootstrap, context.connection.keyLog);
+    });
+    if (!security) {
+        return tl::unexpected(security.error());
+    }
     if (context.connection.bootstrap.empty()) {
         return failure(MessageId::Other, {"which broker? Give --bootstrap HOST:PORT"});
     }
     auto settings = readSettings(context);
     if (settings) {
+        settings->security = *security;
         settings->limits = context.limits;
         settings->schemas = context.choice();
         settings->registry = context.loadedRegistry();

@@ -8,8 +8,8 @@
 
 namespace brokerscope {
 
-// Fills in what --profile says and the command line does not; a read-only profile stays so. Before the context is
-// prepared. Errors: as loadProfile().
+// Fills in what -X, --config and --profile say and the other options do not; a read-only profile stays so. Before the
+// context is prepared. Errors: as loadProfile().
 Result<void> applyProfile(CommandContext& context);
 
 // The connection options as the workbench wants them. Errors: InvalidValue naming the option; Other where --bootstrap

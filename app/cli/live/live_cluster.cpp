@@ -1,27 +1,28 @@
 #include "app/cli/live/live_cluster.h"
 
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/live/qt_application.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
 #include "core/base/hex.h"
 #include "core/exchange/exchange.h"
 #include "core/schema/api_keys.h"
+#include "core/security/security_error.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
+#include "core/text/missing_acl.h"
 #include "core/text/text_tree.h"
+#include "core/workbench/client_settings.h"
+#include "core/workbench/connecting/failure_cause.h"
 
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <ostream>
+#include <set>
 
 namespace brokerscope {
 namespace {
-
-// Qt keeps references to both.
-int g_argumentCount = 1;
-char g_programName[] = "bscope";
-char* g_arguments[] = {g_programName, nullptr};
 
 constexpr std::size_t kToldBytes = 256;  // of an answer that cannot be read
 
@@ -33,19 +34,36 @@ std::string withAddress(const Endpoint& endpoint, const std::string& sentence) {
 }  // namespace
 
 LiveCluster::LiveCluster(const ExchangeStoreLimits& kept) {
-    if (QCoreApplication::instance() == nullptr) {
-        m_application = std::make_unique<QCoreApplication>(g_argumentCount, g_arguments);
-    }
+    m_application = qtApplicationUnlessPresent();
     m_workbench = std::make_unique<Workbench>(std::make_shared<ExchangeStore>(kept));
 }
 
 LiveCluster::~LiveCluster() {
+    reportMissingAcls();
     // What is cancelled now is recorded too.
     m_workbench.reset();
     endRecording();
 }
 
+void LiveCluster::reportMissingAcls() const {
+    if (m_context == nullptr) {
+        return;
+    }
+    std::set<std::string> acls;
+    for (const auto& exchange : m_workbench->exchanges()->since({})) {
+        std::ranges::move(missingAcls(m_context->registry(), *exchange, m_context->choice(), m_context->limits),
+                          std::inserter(acls, acls.end()));
+    }
+    for (const std::string& acl : acls) {
+        // Many commands look that topic up in passing, and those that need it report so themselves.
+        if (acl != "Metadata needs DESCRIBE on topic __consumer_offsets") {
+            m_context->remark("bscope: denied by ACLs: " + acl);
+        }
+    }
+}
+
 int LiveCluster::beginRecording(const CommandContext& context, const ClusterSettings& settings) {
+    m_context = &context;
     if (!context.connection.record || m_recording != nullptr) {
         return kDone;
     }
@@ -55,7 +73,6 @@ int LiveCluster::beginRecording(const CommandContext& context, const ClusterSett
         return context.fail(begun.error());
     }
     m_recording = std::move(*begun);
-    m_context = &context;
     return kDone;
 }
 
@@ -77,6 +94,11 @@ int LiveCluster::connect(const CommandContext& context) {
     if (!settings) {
         return context.fail(settings.error());
     }
+    if (const auto& tls = securityOf(*settings).tls; tls && !(tls->verifyCertificate && tls->verifyHostName)) {
+        context.remark(tls->verifyCertificate
+                           ? "warning: host names are not verified (ssl.endpoint.identification.algorithm)"
+                           : "warning: certificates are not verified (enable.ssl.certificate.verification)");
+    }
     if (const int status = beginRecording(context, *settings); status != kDone) {
         return status;
     }
@@ -93,7 +115,7 @@ int LiveCluster::connect(const CommandContext& context) {
         return kDone;
     }
     const std::string sentence = sentenceOf(view.error());
-    if (hasListedVersions()) {
+    if (hasListedVersions() && !isSecurityError(view.error().id)) {
         auto reaching = m_workbench->reachCluster(*clusterSettings(context));
         reaching.waitForFinished();
         if (const Result<ClusterView> reached = reaching.result()) {
@@ -115,9 +137,14 @@ bool LiveCluster::hasListedVersions() const {
 }
 
 int LiveCluster::fail(const CommandContext& context, const Error& error) const {
-    const int status = statusOfError(error) == kDataError ? kDataError : kNoAnswer;
+    const int status = isConfigError(error.id)              ? kUsageError
+                       : statusOfError(error) == kDataError ? kDataError
+                                                            : kNoAnswer;
     context.fail(status, sentenceOf(error));
     const auto failed = failedWith(error);
+    if (const FailureCause cause = failureCause(error, failed); cause.code == kTlsRequired) {
+        context.fail(status, cause.nextStep);
+    }
     if (context.global.format == "json") {
         context.line(unreachedJson(error, failed));
     } else {
@@ -265,6 +292,9 @@ int LiveCluster::readVersions(const CommandContext& context,
 int statusOfError(const Error& error) {
     if (error.id == MessageId::AnswerMalformed) {
         return kDataError;
+    }
+    if (isSecurityError(error.id)) {
+        return isConfigError(error.id) ? kUsageError : kNoAnswer;
     }
     static constexpr std::array kUnreached{
         MessageId::NoBroker,         MessageId::ConnectRefused,    MessageId::HostUnknown,

@@ -58,6 +58,7 @@ public:
 private:
     int beginRecording(const CommandContext& context, const ClusterSettings& settings);
     void endRecording();
+    void reportMissingAcls() const;
     bool hasListedVersions() const;
     // Questions for versions that were not answered before one was (C005), and addresses of no use, on stderr.
     void tellFallbacks(const CommandContext& context) const;
@@ -69,7 +70,7 @@ private:
     ClusterView m_view;
     std::string m_failure;
     std::unique_ptr<RunRecording> m_recording;  // null: none was asked for
-    const CommandContext* m_context = nullptr;  // of the recording
+    const CommandContext* m_context = nullptr;  // null: nothing was connected
 };
 
 // 3 for an error of connecting or waiting, 1 for an answer that does not decode, 2 for wrong usage.

@@ -22,6 +22,9 @@ struct GlobalOptions {
 struct ConnectionOptions {
     std::string bootstrap;
     std::optional<std::string> profile;
+    std::string config;
+    std::vector<std::string> properties;  // KEY=VALUE of -X
+    std::string keyLog;
     std::string timeout = "30s";
     std::optional<std::string> clientId;  // absent: bscope
     std::vector<std::string> resolve;     // HOST:PORT=HOST:PORT

@@ -5,6 +5,7 @@
 #include "app/cli/support/exit_status.h"
 #include "core/base/limits.h"
 #include "core/schema/schema_registry.h"
+#include "core/security/client_config.h"
 #include "core/text/readable_value.h"
 #include "core/text/record_secrets.h"
 #include "core/value/json_writer.h"
@@ -32,6 +33,8 @@ public:
     GlobalOptions global;
     ConnectionOptions connection;
     Limits limits;
+    // Of the profile, --config and -X. An error ends only the commands that connect.
+    Result<ClientConfig> clientConfig;
 
     // Reads the limits and the definitions of --schemas, and checks --release. Errors: as those say.
     Result<void> prepare();

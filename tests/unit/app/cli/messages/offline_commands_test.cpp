@@ -373,10 +373,10 @@ TEST(CommandLine, GlobalOptionsStandOnEitherSide) {
     EXPECT_EQ(runBscope({"--bootstrap", "127.0.0.1:1", "decode", "--frame", kRequestFrame}).status, 0);
 }
 
-TEST(CommandLine, OptionsOfLaterIssuesAreUnknown) {
-    for (const std::vector<std::string>& line : {std::vector<std::string>{"send", "Metadata", "--config", "c"},
-                                                 {"send", "Metadata", "-X", "a=b"},
-                                                 {"send", "Metadata", "--keylog", "k"}}) {
+TEST(CommandLine, UnknownOptionsOfSendAreNamed) {
+    for (const std::vector<std::string>& line : {std::vector<std::string>{"send", "Metadata", "--plugin", "c"},
+                                                 {"send", "Metadata", "-Z", "a=b"},
+                                                 {"send", "Metadata", "--tunnel", "k"}}) {
         const CliRun run = runBscope(line);
         EXPECT_EQ(run.status, 2) << line[2];
         EXPECT_THAT(run.err, HasSubstr(line[2]));
@@ -433,8 +433,8 @@ TEST(Live, CommandsNeedABroker) {
 }
 
 TEST(Live, WrongConnectionOptionsAreNamed) {
-    EXPECT_EQ(runBscope({"versions", "--bootstrap", "nohost"}).err,
-              "bscope: --bootstrap: \"nohost\" is not HOST:PORT[,HOST:PORT]\n");
+    EXPECT_EQ(runBscope({"versions", "--bootstrap", "nohost:x"}).err,
+              "bscope: --bootstrap: \"nohost:x\" is not HOST:PORT[,HOST:PORT]\n");
     EXPECT_EQ(runBscope({"versions", "--bootstrap", "h:1", "--timeout", "soon"}).status, 2);
     EXPECT_EQ(runBscope({"versions", "--bootstrap", "h:1", "--resolve", "h:1"}).status, 2);
     EXPECT_EQ(runBscope({"send", "Metadata", "--bootstrap", "h:1", "--version", "9..3"}).status, 2);

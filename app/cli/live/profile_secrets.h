@@ -1,0 +1,12 @@
+#pragma once
+
+#include "app/cli/support/command_context.h"
+#include "core/workbench/profile.h"
+
+namespace brokerscope {
+
+// Adds the secrets that the profile lists and `config` lacks: from the keychain, else by asking on a terminal, without
+// echo. Errors: BadConfig.
+Result<void> addProfileSecrets(const CommandContext& context, const Profile& profile, ClientConfig& config);
+
+}  // namespace brokerscope

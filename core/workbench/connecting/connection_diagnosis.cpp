@@ -1,0 +1,205 @@
+#include "core/workbench/connecting/connection_diagnosis.h"
+
+#include "core/net/connection_security.h"
+#include "core/security/security_error.h"
+#include "core/workbench/client_settings.h"
+#include "core/workbench/workbench.h"
+
+#include <QElapsedTimer>
+#include <QHostInfo>
+
+#include <fmt/format.h>
+#include <mutex>
+
+namespace brokerscope {
+namespace {
+
+// Collects the steps of the first connection. Later ones, for a probe or to other brokers, repeat them.
+class StepLog {
+public:
+    StepLog() { m_clock.start(); }
+
+    void add(ConnectionStep step, bool ok, StepDetails details) {
+        const std::lock_guard lock(m_mutex);
+        if (m_steps.empty() || (m_steps.back().ok && step > m_steps.back().step)) {
+            const qint64 now = m_clock.nsecsElapsed();
+            m_steps.push_back(
+                {step, ok, static_cast<double>(now - std::exchange(m_lastNs, now)) / 1e6, std::move(details)});
+        } else if (!ok && step == m_steps.back().step) {
+            // In TLS 1.3 a client certificate is refused after the handshake.
+            m_steps.back().ok = false;
+        }
+    }
+
+    ConnectionStep lastStep() {
+        const std::lock_guard lock(m_mutex);
+        return m_steps.back().step;
+    }
+
+    ConnectionDiagnosis finish(std::optional<FailureCause> cause = std::nullopt) {
+        const std::lock_guard lock(m_mutex);
+        return {m_steps, std::move(cause)};
+    }
+
+    // `step` counts unless a step has reported its own failure.
+    ConnectionDiagnosis fail(ConnectionStep step, FailureCause cause, StepDetails details = {}) {
+        add(step, false, std::move(details));
+        return finish(std::move(cause));
+    }
+
+private:
+    std::mutex m_mutex;
+    QElapsedTimer m_clock;
+    qint64 m_lastNs = 0;
+    std::vector<DiagnosisStep> m_steps;
+};
+
+template <typename Value>
+Result<Value> awaitResult(const QFuture<Result<Value>>& future, const CancelToken& cancel) {
+    while (!future.isFinished() && !cancel.isCancelled()) {
+        QThread::msleep(2);
+    }
+    return future.resultCount() > 0 ? future.result() : failure(MessageId::Cancelled);
+}
+
+ConnectionStep stepAfter(ConnectionStep last, const SecuritySettings& security, const FailureCause& cause) {
+    if (last == ConnectionStep::Dns) {
+        return ConnectionStep::Tcp;
+    }
+    if (last == ConnectionStep::Tcp && (security.tls || cause.code == kTlsRequired)) {
+        return ConnectionStep::Tls;
+    }
+    if (last < ConnectionStep::ApiVersions) {
+        return ConnectionStep::ApiVersions;
+    }
+    const bool wantsSasl = security.sasl || cause.code == messageCode(message::kSaslRequired);
+    return last < ConnectionStep::Sasl && wantsSasl ? ConnectionStep::Sasl : ConnectionStep::Metadata;
+}
+
+ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterSnapshot& cluster, StepLog& log,
+                                    const CancelToken& cancel) {
+    std::vector<std::string> lines;
+    std::optional<FailureCause> cause;
+    using AllVersions = std::vector<std::shared_ptr<const BrokerVersions>>;
+    for (const auto& broker : awaitResult(workbench.brokerVersions(), cancel).value_or(AllVersions())) {
+        const std::string address = broker->endpoint.toString();
+        const BrokerInfo* advertised = cluster.broker(broker->brokerId);
+        const bool isFenced = advertised != nullptr && advertised->fenced;
+        const FailureCause own = broker->failure ? failureCause(*broker->failure) : FailureCause{{}, "reachable", {}};
+        lines.push_back(
+            fmt::format("{} at {}{}: {}", broker->brokerId, address, isFenced ? " (fenced)" : "", own.message));
+        if (broker->failure && !isFenced && !cause) {
+            cause = isSecurityError(broker->failure->id)
+                        ? own
+                        : FailureCause{
+                              std::string(messageCode(message::kAdvertisedListenerUnreachable)),
+                              fmt::format("{} is reachable, but broker {} advertises {}: {}",
+                                          cluster.answeredBy.toString(), broker->brokerId, address, own.message),
+                              fmt::format("Correct advertised.listeners, or map the address: --resolve {}=HOST:PORT.",
+                                          address)};
+        }
+    }
+    log.add(ConnectionStep::Brokers, !cause, {{"brokers", std::move(lines)}});
+    return log.finish(std::move(cause));
+}
+
+Result<StepDetails> checkConfig(const ClusterSettings& settings) {
+    const SecuritySettings& security = securityOf(settings);
+    if (settings.security != nullptr && !settings.security->tlsContext()) {
+        return tl::unexpected(settings.security->tlsContext().error());
+    }
+    return StepDetails{{"bootstrap", settings.bootstrap.front().toString()},
+                       {"securityProtocol", std::string(securityProtocolName(security))}};
+}
+
+Result<StepDetails> checkDns(const ClusterSettings& settings) {
+    const auto mapped = settings.resolve.find(settings.bootstrap.front());
+    const std::string& host = (mapped != settings.resolve.end() ? mapped->second : settings.bootstrap.front()).host;
+    const QHostAddress literal(QString::fromStdString(host));
+    const QHostInfo info = literal.isNull() ? QHostInfo::fromName(QString::fromStdString(host)) : QHostInfo();
+    std::vector<std::string> addresses;
+    for (const QHostAddress& address : literal.isNull() ? info.addresses() : QList{literal}) {
+        addresses.push_back(address.toString().toStdString());
+    }
+    if (addresses.empty()) {
+        return failure(MessageId::HostUnknown, {host, info.errorString().toStdString()});
+    }
+    return StepDetails{{"addresses", std::move(addresses)}};
+}
+
+ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const CancelToken& cancel) {
+    StepLog log;
+    for (const auto& [step, check] :
+         {std::pair{ConnectionStep::Config, &checkConfig}, {ConnectionStep::Dns, &checkDns}}) {
+        const auto details = check(settings);
+        if (!details) {
+            return log.fail(step, failureCause(details.error()));
+        }
+        log.add(step, true, *details);
+    }
+    settings.onStep = std::bind_front(&StepLog::add, &log);
+    Workbench workbench;
+    const auto view = awaitResult(workbench.connectToCluster(settings), cancel);
+    if (!view) {
+        const FailureCause cause = failureCause(view.error(), workbench.exchanges()->since({}));
+        return log.fail(stepAfter(log.lastStep(), securityOf(settings), cause), cause);
+    }
+    const ClusterSnapshot& cluster = *view->snapshot;
+    if (cluster.fromController) {
+        return log.fail(
+            ConnectionStep::Metadata,
+            {std::string(messageCode(message::kControllerListener)),
+             cluster.answeredBy.toString() + " is a controller listener: it serves no Metadata, topics or groups",
+             "Use a broker's port, unless you mean to send requests to the controller."});
+    }
+    log.add(ConnectionStep::Metadata, true,
+            {{"clusterId", cluster.clusterId},
+             {"brokers", std::ssize(cluster.brokers)},
+             {"topics", std::ssize(cluster.topics)}});
+    return diagnoseBrokers(workbench, cluster, log, cancel);
+}
+
+}  // namespace
+
+ConnectionDiagnosis diagnoseConnection(const Result<ClusterSettings>& settings, const CancelToken& cancel) {
+    if (!settings || settings->bootstrap.empty()) {
+        const Error error =
+            settings ? Error{MessageId::Other, {"no bootstrap servers"}, std::nullopt, {}} : settings.error();
+        return StepLog().fail(ConnectionStep::Config, failureCause(error));
+    }
+    std::optional<ConnectionDiagnosis> furthest;
+    std::vector<std::string> unusable;
+    for (const Endpoint& address : settings->bootstrap) {
+        ClusterSettings one = *settings;
+        one.bootstrap = {address};
+        one.negotiate = true;
+        ConnectionDiagnosis diagnosis = diagnoseAddress(std::move(one), cancel);
+        if (diagnosis.steps.back().step == ConnectionStep::Brokers || cancel.isCancelled()) {
+            furthest = std::move(diagnosis);
+            break;
+        }
+        unusable.push_back(address.toString() + ": " + diagnosis.cause->code);
+        if (!furthest || diagnosis.steps.back().step > furthest->steps.back().step) {
+            furthest = std::move(diagnosis);
+        }
+    }
+    if (!unusable.empty() && settings->bootstrap.size() > 1) {
+        furthest->steps.front().details.emplace_back("unusable", std::move(unusable));
+    }
+    return *furthest;
+}
+
+std::string_view stepName(ConnectionStep step) {
+    constexpr std::array kNames{"config", "dns", "tcp", "tls", "apiVersions", "token", "sasl", "metadata", "brokers"};
+    return kNames[static_cast<std::size_t>(step)];
+}
+
+std::vector<std::string> stepValueLines(const StepValue& value) {
+    if (const auto* number = std::get_if<std::int64_t>(&value)) {
+        return {std::to_string(*number)};
+    }
+    const auto* text = std::get_if<std::string>(&value);
+    return text != nullptr ? std::vector{*text} : std::get<std::vector<std::string>>(value);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,49 @@
+#include "core/workbench/connecting/failure_cause.h"
+
+#include "core/security/security_error.h"
+
+#include <algorithm>
+#include <array>
+
+namespace brokerscope {
+namespace {
+
+struct TransportCause {
+    MessageId id;
+    const char* code;
+    const char* nextStep;
+};
+
+constexpr const char* kCheckAddresses = "Give the bootstrap servers as host:port, separated by commas.";
+constexpr auto kTransportCauses = std::to_array<TransportCause>({
+    {MessageId::HostUnknown, "UNKNOWN_HOST", "Check the spelling and the VPN, or map the address (--resolve)."},
+    {MessageId::ConnectRefused, "CONNECTION_REFUSED",
+     "Check that the broker runs, and that its listeners setting has this port."},
+    {MessageId::TimedOut, "TIMEOUT", "Check firewalls, security groups and the VPN, or allow more time (--timeout)."},
+    {MessageId::InvalidValue, "BAD_CONFIG", kCheckAddresses},
+    {MessageId::Other, "BAD_CONFIG", kCheckAddresses},
+});
+
+// An alert record: type 21, version 3.x. Its number differs between brokers.
+bool gotTlsAlert(const std::shared_ptr<const Exchange>& exchange) {
+    return exchange->response != nullptr && asText(*exchange->response).starts_with("\x15\x03");
+}
+
+}  // namespace
+
+FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<const Exchange>>& exchanges) {
+    if (isSecurityError(error.id) && error.arguments.size() >= 2) {
+        return {std::string(error.code()), error.arguments[0], error.arguments[1]};
+    }
+    if (const auto known = std::ranges::find(kTransportCauses, error.id, &TransportCause::id);
+        known != kTransportCauses.end()) {
+        return {known->code, error.text(), known->nextStep};
+    }
+    if (std::ranges::any_of(exchanges, gotTlsAlert)) {
+        return {std::string(kTlsRequired), error.text(),
+                "This listener requires TLS: set security.protocol to SSL or SASL_SSL."};
+    }
+    return {"NOT_KAFKA", error.text(), "Check the port, and any proxy or port forward in front of it."};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "core/exchange/exchange.h"
+
+namespace brokerscope {
+
+inline constexpr std::string_view kTlsRequired = "TLS_REQUIRED";
+
+// Why a connection failed, in the terms of `bscope diagnose`.
+struct FailureCause {
+    std::string code;  // "HOSTNAME_MISMATCH"
+    std::string message;
+    std::string nextStep;
+};
+
+// `exchanges`: those of the attempt, for what the peer sent.
+FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<const Exchange>>& exchanges = {});
+
+}  // namespace brokerscope

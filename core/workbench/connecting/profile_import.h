@@ -1,0 +1,22 @@
+#pragma once
+
+#include "core/workbench/profile.h"
+
+namespace brokerscope {
+
+// A profile with a client configuration in place of its security settings, and with its bootstrap servers if it has
+// any.
+struct ImportedProfile {
+    Profile profile;
+    QStringList warnings;
+};
+
+// The profile refers to the file, where the secrets stay. Errors: BadConfig, also for what could not be honoured.
+Result<ImportedProfile> importConfigFile(Profile profile, const QString& path);
+// The settings become the profile's properties, and the secrets its secretValues. Errors: the same.
+Result<ImportedProfile> importConfigText(Profile profile, const QString& text);
+
+// Whether a file is a client configuration and not something that the Files page opens.
+bool isClientConfigFile(const QString& path);
+
+}  // namespace brokerscope

@@ -1,0 +1,40 @@
+#include "core/workbench/client_settings.h"
+
+#include "core/workbench/connecting/profile_import.h"
+
+#include <QFile>
+#include <QTemporaryDir>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+TEST(BootstrapServers, TakePrefixesBlanksAndNoPort) {
+    EXPECT_THAT(parseBootstrapServers("SASL_SSL://a:1, b kafka://[::1]").value(),
+                ::testing::ElementsAre(Endpoint{"a", 1}, Endpoint{"b", 9092}, Endpoint{"::1", 9092}));
+    for (const char* text : {"", " , ", "a:0", "a:", "9092", "::1"}) {
+        EXPECT_FALSE(parseBootstrapServers(text)) << text;
+    }
+}
+
+TEST(ProfileImport, PastedSecretsStayOutOfTheFile) {
+    Profile profile;
+    profile.name = profile.id = QStringLiteral("p");
+    profile = importConfigText(
+                  profile, QStringLiteral("bootstrap.servers=k:1\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n"
+                                          "sasl.jaas.config=M required username=\"u\" password=\"hunter2\";"))
+                  .value()
+                  .profile;
+    EXPECT_EQ(securityOf(profile.clusterSettings().value()).sasl->password, "hunter2");
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(QStringLiteral("profiles.json")));
+    ASSERT_TRUE(saveProfiles(file.fileName(), {profile}) && file.open(QIODevice::ReadOnly));
+    EXPECT_FALSE(file.readAll().contains("hunter2"));
+    EXPECT_EQ(profile.secrets, QStringList{QStringLiteral("sasl.password")});
+    profile.secretValues.clear();
+    EXPECT_EQ(loadProfiles(file.fileName()), QList<Profile>{profile});
+}
+
+}  // namespace
+}  // namespace brokerscope
