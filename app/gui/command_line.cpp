@@ -23,6 +23,7 @@ QString helpText() {
         "\n"
         "  --bootstrap HOST:PORT[,…]    connect to the first of these addresses that answers\n"
         "  --profile NAME               connect as this profile says\n"
+        "  --config FILE                connect with a client configuration of Kafka's tools or kcat\n"
         "  --theme NAME                 colours: light, dark, high-contrast-light, high-contrast-dark or system\n"
         "  --schemas PATH               more message definitions: a folder, a jar or a source checkout (may repeat)\n"
         "  --first-steps                compose Metadata, send it, print what was sent and received, and end\n"
@@ -43,6 +44,7 @@ CommandLine usageError(const QString& sentence) {
 void addOptions(QCommandLineParser& parser) {
     parser.addOptions({{QStringLiteral("bootstrap"), {}, QStringLiteral("addresses")},
                        {QStringLiteral("profile"), {}, QStringLiteral("name")},
+                       {QStringLiteral("config"), {}, QStringLiteral("file")},
                        {QStringLiteral("theme"), {}, QStringLiteral("theme")},
                        {QStringLiteral("schemas"), {}, QStringLiteral("path")},
                        {QStringLiteral("picture"), {}, QStringLiteral("file")},
@@ -59,7 +61,10 @@ QString contradiction(const CommandLine& line) {
     if (!line.profile.isEmpty() && !line.bootstrap.isEmpty()) {
         return text("--profile has its own addresses: leave out --bootstrap.");
     }
-    if (line.isUnattended() && line.bootstrap.isEmpty() && line.profile.isEmpty()) {
+    if (!line.profile.isEmpty() && !line.config.isEmpty()) {
+        return text("--profile has its own settings: leave out --config.");
+    }
+    if (line.isUnattended() && line.bootstrap.isEmpty() && line.profile.isEmpty() && line.config.isEmpty()) {
         return text("--first-steps and --pictures need a broker: name one with --bootstrap HOST:PORT.");
     }
     if (!line.picture.isEmpty() && !line.firstSteps) {
@@ -90,6 +95,7 @@ CommandLine parseCommandLine(const QStringList& arguments) {
     }
     line.bootstrap = parser.value(QStringLiteral("bootstrap"));
     line.profile = parser.value(QStringLiteral("profile"));
+    line.config = parser.value(QStringLiteral("config"));
     line.schemas = parser.values(QStringLiteral("schemas"));
     line.files = parser.positionalArguments();
     line.firstSteps = parser.isSet(QStringLiteral("first-steps"));

@@ -14,6 +14,7 @@ namespace brokerscope {
 struct CommandLine {
     QString bootstrap;
     QString profile;
+    QString config;
     std::optional<Theme> theme;
     QStringList schemas;
     QStringList files;  // and folders to open

@@ -3,6 +3,7 @@
 #include "app/gui/first_paint.h"
 #include "app/gui/platform_remarks.h"
 #include "app/gui/stored_settings.h"
+#include "core/workbench/connecting/profile_import.h"
 #include "ui/shell/first_steps.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/picture_tour.h"
@@ -11,6 +12,7 @@
 
 #include <QApplication>
 #include <QElapsedTimer>
+#include <QFileInfo>
 #include <QStandardPaths>
 #include <QTextStream>
 
@@ -36,6 +38,18 @@ void begin(Run& run, QApplication& application) {
     run.begin();
 }
 
+// --config stands for a profile that is not saved.
+Result<Profile> profileOf(const CommandLine& line) {
+    if (line.config.isEmpty()) {
+        return line.profile.isEmpty() ? Profile() : loadProfile(profilesPath(), line.profile);
+    }
+    return importConfigFile({}, line.config).map([&line](ImportedProfile imported) {
+        imported.profile.name = QFileInfo(line.config).completeBaseName();
+        imported.profile.bootstrap = line.bootstrap.isEmpty() ? imported.profile.bootstrap : line.bootstrap;
+        return imported.profile;
+    });
+}
+
 int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer sinceStart) {
     WindowSettings settings = line.isUnattended() ? WindowSettings{} : readStoredSettings();
     settings.theme = line.theme.value_or(settings.theme);
@@ -47,7 +61,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
         QObject::connect(&windows, &WindowSet::settingsTold, &windows,
                          [&windows](const WindowSettings& told) { windows.setUnsavedSettings(storeSettings(told)); });
     }
-    const auto profile = line.profile.isEmpty() ? Profile() : loadProfile(profilesPath(), line.profile);
+    const auto profile = profileOf(line);
     const auto opened = profile.and_then([&windows](const Profile& chosen) { return windows.open(chosen); });
     if (!opened) {
         QTextStream(stderr) << QStringLiteral("brokerscope: ") << QString::fromStdString(opened.error().text()) << '\n';
@@ -66,7 +80,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
         new FirstPaint(window, sinceStart);
     }
     window.show();
-    if (!line.bootstrap.isEmpty()) {
+    if (!line.bootstrap.isEmpty() && line.config.isEmpty()) {
         window.connectTo(line.bootstrap);
     }
     if (!line.files.isEmpty() && line.pictures.isEmpty()) {

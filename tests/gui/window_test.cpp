@@ -578,7 +578,7 @@ TEST(WindowWithoutCluster, SaysWhatToDoNext) {
     window.compose().send();
     EXPECT_TRUE(window.compose().messages().isVisible());
     EXPECT_FALSE(window.compose().messages().nextStep().isEmpty());
-    window.connectTo(QStringLiteral("nowhere"));
+    window.connectTo(QStringLiteral("nowhere:x"));
     EXPECT_EQ(window.page(), Page::Cluster);
     auto* address = window.cluster().findChild<QLineEdit*>(QStringLiteral("address"));
     EXPECT_EQ(window.focusWidget(), address);

@@ -1,5 +1,6 @@
 #include "ui/shell/connection_bar.h"
 
+#include "core/workbench/client_settings.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/quick_go.h"
 #include "ui/style/icons.h"
@@ -43,6 +44,7 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     : QWidget(parent)
     , m_actions(actions)
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_security(new QToolButton(this))
     , m_lock(new QToolButton(this))
     , m_menu(new QToolButton(this)) {
     setUpChip();
@@ -66,6 +68,7 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     layout->setSpacing(Metrics::Margin);
     layout->addWidget(m_profile);
     layout->addWidget(m_chip);
+    layout->addWidget(m_security);
     layout->addWidget(m_facts, 1);
     layout->addWidget(&quickGo);
     layout->addWidget(m_lock);
@@ -90,6 +93,23 @@ void ConnectionBar::setUpChip() {
     m_chip = new Chip({}, this);
     m_chip->setToolTip(m_actions.withKeys(ActionId::Connect, tr("Connect to another address")));
     connect(m_chip, &Chip::clicked, m_actions.action(ActionId::Connect), &QAction::trigger);
+    m_security->setObjectName(QStringLiteral("security"));
+    m_security->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_security->setAutoRaise(true);
+    connect(m_security, &QToolButton::clicked, m_actions.action(ActionId::EditProfiles), &QAction::trigger);
+}
+
+void ConnectionBar::setSecurity(const SecuritySettings& security) {
+    const QString protocol = QString::fromStdString(std::string(securityProtocolName(security)));
+    const QString warning = !security.tls                      ? QString()
+                            : !security.tls->verifyCertificate ? tr("certificate not verified")
+                            : !security.tls->verifyHostName    ? tr("host name not verified")
+                                                               : QString();
+    m_security->setText(warning.isEmpty() ? protocol : tr("%1, %2").arg(protocol, warning));
+    m_security->setIcon(warning.isEmpty() ? icon(QStringLiteral("key"), IconRole::Muted)
+                                          : icon(QStringLiteral("warning"), IconRole::Warning));
+    m_security->setToolTip(security.sasl ? QString::fromStdString(security.sasl->mechanism) : QString());
+    m_security->setVisible(security.tls || security.sasl);
 }
 
 void ConnectionBar::setState(ClusterState state, const QString& sentence) {
@@ -97,6 +117,7 @@ void ConnectionBar::setState(ClusterState state, const QString& sentence) {
     updateDot();
     if (state == ClusterState::Disconnected) {
         m_chip->setText(tr("not connected"));
+        setSecurity({});
     }
     if (state != ClusterState::Connected) {
         // Why an attempt failed is said where one tries again.

@@ -12,6 +12,7 @@ class Actions;
 class Chip;
 class ElidedLabel;
 class QuickGo;
+struct SecuritySettings;
 
 // The top line: which cluster, where to go, read-only or not. GUI thread.
 class ConnectionBar : public QWidget {
@@ -23,6 +24,8 @@ public:
     void setState(ClusterState state, const QString& sentence);
     // "localhost:9092" and "3 brokers · Kafka 4.4".
     void setCluster(const QString& address, const QString& facts);
+    // Shows the protocol unless it is PLAINTEXT, and a warning where verification is off.
+    void setSecurity(const SecuritySettings& security);
     void setReadOnly(bool readOnly);
     // Before the address, and its tint along the bar; an empty name: none.
     void setProfile(const QString& name, int tint);
@@ -41,6 +44,7 @@ private:
     Chip* m_profile = nullptr;
     Chip* m_chip = nullptr;
     ElidedLabel* m_facts = nullptr;
+    QToolButton* m_security = nullptr;
     QToolButton* m_lock = nullptr;
     QToolButton* m_menu = nullptr;
 };

@@ -1,6 +1,8 @@
 #include "ui/shell/main_window.h"
 
 #include "core/topology/release_guess.h"
+#include "core/workbench/client_settings.h"
+#include "core/workbench/connecting/profile_import.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
@@ -298,11 +300,14 @@ void MainWindow::connectTo(const QString& bootstrap) {
     if (!read) {
         const QString sentence = QString::fromStdString(read.error().text());
         showPage(Page::Cluster);
-        m_cluster->showUnreadableAddress(sentence);
+        m_cluster->showUnreadableAddress(sentence, read.error().id == MessageId::InvalidValue);
         Q_EMIT connectFailed(sentence);
         return;
     }
     m_settings.bootstrap = bootstrap;
+    const SecuritySettings& security = securityOf(*read);
+    const bool skipsLogin = security.skipsLogin;
+    m_bar->setSecurity(security);
     leaveCluster();
     setWindowTitle(profile.name.isEmpty() ? tr("Brokerscope") : tr("%1 – Brokerscope").arg(profile.name));
     m_bar->setProfile(profile.name, profile.colour);
@@ -319,7 +324,9 @@ void MainWindow::connectTo(const QString& bootstrap) {
     m_cluster->beginConnecting(bootstrap);
     m_announcing = true;
     const std::uint64_t attempt = ++m_attempt;
-    const auto connecting = m_workbench.connectToCluster(std::move(settings));
+    // Without the login a SASL listener closes the connection at Metadata.
+    const auto connecting =
+        skipsLogin ? m_workbench.reachCluster(std::move(settings)) : m_workbench.connectToCluster(std::move(settings));
     whenDone(connecting, this, [this, attempt](const Result<ClusterView>& view) {
         if (!view && attempt == m_attempt) {
             m_announcing = false;
@@ -452,6 +459,10 @@ void MainWindow::openInCompose(const std::shared_ptr<const Exchange>& exchange) 
 }
 
 void MainWindow::openFiles(const QStringList& paths) {
+    if (paths.size() == 1 && isClientConfigFile(paths.front())) {
+        Q_EMIT importWanted(paths.front());
+        return;
+    }
     showPage(Page::Files);
     m_files->open(paths);
     for (const QString& path : paths) {

@@ -65,6 +65,7 @@ Q_SIGNALS:
     void connected(const brokerscope::ClusterView& view);
     void connectFailed(const QString& sentence);
     void profilesWanted();
+    void importWanted(const QString& clientConfigFile);
 
 protected:
     void changeEvent(QEvent* event) override;

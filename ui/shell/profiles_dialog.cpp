@@ -1,5 +1,9 @@
 #include "ui/shell/profiles_dialog.h"
 
+#include "core/workbench/connecting/keychain.h"
+#include "ui/pages/cluster/diagnosis_dialog.h"
+#include "ui/shell/secret_prompt.h"
+#include "ui/shell/security_fields.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/first_size.h"
@@ -7,25 +11,49 @@
 #include "ui/widgets/tint_box.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QDialogButtonBox>
+#include <QFileDialog>
 #include <QFormLayout>
+#include <QGuiApplication>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QUuid>
 
 namespace brokerscope {
 namespace {
 
-constexpr QSize kProfilesSize(780, 460);
+constexpr QSize kProfilesSize(860, 700);
 constexpr int kProfileListWidth = 200;
+constexpr int kProfileListEditHeight = 56;
 
 QStringList filledLines(const QPlainTextEdit& edit) {
     QStringList lines = edit.toPlainText().split(u'\n');
     std::ranges::transform(lines, lines.begin(), [](const QString& line) { return line.trimmed(); });
     lines.removeAll(QString());
     return lines;
+}
+
+QList<Profile> withoutSecretValues(QList<Profile> profiles) {
+    for (Profile& profile : profiles) {
+        profile.secretValues.clear();
+    }
+    return profiles;
+}
+
+// Secrets that are not known yet count as given. A missing file must not keep other profiles from being saved.
+Result<ClusterSettings> settingsToCheck(Profile profile, const QList<Profile>& stored) {
+    if (!profile.config.isEmpty() && stored.contains(profile)) {
+        return {};
+    }
+    for (const QString& key : profile.secrets) {
+        profile.secretValues.insert(key, profile.secretValues.value(key, QStringLiteral("?")));
+    }
+    return profile.clusterSettings();
 }
 
 }  // namespace
@@ -52,7 +80,11 @@ ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
     auto* layout = new QGridLayout(this);
     layout->setSpacing(Metrics::Margin);
     layout->addWidget(makeList(), 0, 0);
-    layout->addWidget(makeFields(), 0, 1);
+    auto* scrolled = new QScrollArea(this);
+    scrolled->setFrameShape(QFrame::NoFrame);
+    scrolled->setWidgetResizable(true);
+    scrolled->setWidget(makeFields());
+    layout->addWidget(scrolled, 0, 1);
     layout->addWidget(m_messages, 1, 0, 1, 2);
     layout->addWidget(makeButtons(), 2, 0, 1, 2);
     resize(firstSize(kProfilesSize, *this));
@@ -106,7 +138,10 @@ QWidget* ProfilesDialog::makeFields() {
     };
     m_name = field(new QLineEdit, tr("Name"), tr("such as staging"));
     m_colour = field(makeTintBox(m_fields), tr("Colour"), {});
-    m_bootstrap = field(new QLineEdit, tr("Bootstrap"), tr("HOST:PORT, several with commas"));
+    m_bootstrap = field(new QLineEdit, tr("Bootstrap servers"), tr("host:port, …"));
+    m_readOnly = new QCheckBox(tr("Read-only: refuse what changes the cluster"));
+    form->addRow(QString(), m_readOnly);
+    m_security = new SecurityFields(*form);
     m_clientId = field(new QLineEdit, tr("Client id"), QString::fromStdString(ClusterSettings().clientId));
     m_environment = field(new QLineEdit, tr("Environment"), tr("of collections: NAME of environments/NAME.json"));
     m_resolve = field(new QPlainTextEdit, tr("Address mapping"),
@@ -114,8 +149,9 @@ QWidget* ProfilesDialog::makeFields() {
     m_schemas = field(new QPlainTextEdit, tr("Definitions"), tr("folders, jars or source checkouts, a line each"));
     m_resolve->setTabChangesFocus(true);
     m_schemas->setTabChangesFocus(true);
-    m_readOnly = new QCheckBox(tr("Read-only: refuse what changes the cluster"));
-    form->addRow(QString(), m_readOnly);
+    for (QPlainTextEdit* edit : m_fields->findChildren<QPlainTextEdit*>()) {
+        edit->setFixedHeight(scaledToFont(kProfileListEditHeight));
+    }
     connect(m_name, &QLineEdit::textChanged, this, &ProfilesDialog::takeFields);
     connect(m_colour, &QComboBox::activated, this, &ProfilesDialog::takeFields);
     return m_fields;
@@ -127,6 +163,9 @@ QWidget* ProfilesDialog::makeButtons() {
     m_connect->setDefault(true);
     m_connect->setToolTip(tr("Save, and connect in the profile's own window"));
     m_save = buttons->addButton(tr("Save"), QDialogButtonBox::AcceptRole);
+    buttons->addButton(makeImportButton(), QDialogButtonBox::ResetRole);
+    connect(buttons->addButton(tr("Test Connection"), QDialogButtonBox::ResetRole), &QPushButton::clicked, this,
+            &ProfilesDialog::testConnection);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, [this] {
         if (save()) {
@@ -139,6 +178,94 @@ QWidget* ProfilesDialog::makeButtons() {
         }
     });
     return buttons;
+}
+
+QPushButton* ProfilesDialog::makeImportButton() {
+    auto* button = new QPushButton(tr("Import…"), this);
+    button->setToolTip(tr("Take the settings of a Java client.properties or a kcat configuration"));
+    auto* menu = new QMenu(button);
+    menu->addAction(tr("From a file…"), this, [this] {
+        if (const QString path = QFileDialog::getOpenFileName(this, tr("Import Client Configuration"));
+            !path.isEmpty()) {
+            importFile(path);
+        }
+    });
+    menu->addAction(tr("From the clipboard"), this, [this] { importText(QGuiApplication::clipboard()->text()); });
+    button->setMenu(menu);
+    return button;
+}
+
+void ProfilesDialog::importFileAsNew(const QString& path) {
+    if (m_save->isEnabled() && !m_name->text().isEmpty()) {
+        addNew();
+    }
+    importFile(path);
+}
+
+void ProfilesDialog::importFile(const QString& path) {
+    takeFields();
+    takeImported(importConfigFile(m_profiles.value(m_shown), path));
+}
+
+void ProfilesDialog::importText(const QString& text) {
+    takeFields();
+    takeImported(importConfigText(m_profiles.value(m_shown), text));
+}
+
+void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
+    if (!m_save->isEnabled()) {
+        return;
+    }
+    if (!imported) {
+        m_messages->showMessage(StatusKind::Error, QString::fromStdString(imported.error().text()));
+        return;
+    }
+    Profile profile = imported->profile;
+    if (m_shown < 0) {
+        addNew();
+        profile.id = m_profiles[m_shown].id;
+    }
+    const QString host = profile.bootstrap.section(u',', 0, 0);
+    for (int number = 1; profile.name.isEmpty(); ++number) {
+        const QString name = number == 1 && !host.isEmpty()
+                                 ? host
+                                 : QStringLiteral("%1 (%2)").arg(host, QString::number(number)).trimmed();
+        profile.name = std::ranges::count(m_profiles, name, &Profile::name) == 0 ? name : QString();
+    }
+    const int row = std::exchange(m_shown, -1);
+    m_profiles[row] = profile;
+    showProfile(row);
+    takeFields();
+    m_messages->showMessage(imported->warnings.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
+                            profile.config.isEmpty()
+                                ? tr("Imported. Secrets go to the system keychain.")
+                                : tr("Imported. The file is read at each connect, and its secrets stay in it."),
+                            imported->warnings.join(u'\n'));
+}
+
+void ProfilesDialog::testConnection() {
+    takeFields();
+    if (m_shown >= 0) {
+        withSecrets(*this, m_profiles.at(m_shown),
+                    [this](const Profile& profile) { (new DiagnosisDialog(profile.clusterSettings(), this))->open(); });
+    }
+}
+
+// A secret that the keychain does not take is asked for, with the reason, when it is next needed.
+void ProfilesDialog::updateKeychain() {
+    for (const Profile& before : m_stored) {
+        const auto now = std::ranges::find(m_profiles, before.id, &Profile::id);
+        for (const QString& key : before.secrets) {
+            if (now == m_profiles.end() || !now->secrets.contains(key)) {
+                keychain::remove(before.id, key);
+            }
+        }
+    }
+    for (const Profile& profile : m_profiles) {
+        for (const auto& [key, value] : profile.secretValues.asKeyValueRange()) {
+            keychain::write(profile.id, key, value);
+        }
+    }
 }
 
 void ProfilesDialog::choose(const QString& name) {
@@ -204,6 +331,7 @@ void ProfilesDialog::showProfile(int row) {
     m_resolve->setPlainText(profile.resolve.join(u'\n'));
     m_schemas->setPlainText(profile.schemas.join(u'\n'));
     m_readOnly->setChecked(profile.readOnly);
+    m_security->load(profile);
     m_fields->setEnabled(row >= 0);
     m_connect->setEnabled(row >= 0);
     m_shown = row;
@@ -224,6 +352,7 @@ void ProfilesDialog::takeFields() {
                .environment = m_environment->text().trimmed(),
                .readOnly = m_readOnly->isChecked(),
                .unknownKeys = profile.unknownKeys};
+    m_security->store(profile);
     m_list->item(m_shown)->setText(profile.name);
     m_list->item(m_shown)->setIcon(tintIcon(profile.colour, palette()));
 }
@@ -233,7 +362,7 @@ bool ProfilesDialog::save() {
     for (int row = 0; row < m_list->count(); ++row) {
         const QString& name = m_profiles.at(row).name;
         const bool isNamed = !name.isEmpty() && std::ranges::count(m_profiles, name, &Profile::name) == 1;
-        if (const auto settings = m_profiles.at(row).clusterSettings(); !isNamed || !settings) {
+        if (const auto settings = settingsToCheck(m_profiles.at(row), m_stored); !isNamed || !settings) {
             m_messages->showMessage(StatusKind::Error, isNamed ? QString::fromStdString(settings.error().text())
                                                                : tr("A profile needs a name of its own."));
             m_list->setCurrentRow(row);
@@ -246,12 +375,14 @@ bool ProfilesDialog::save() {
                                 tr("Open this dialog again."));
         return false;
     }
+    const QList<Profile> toSave = withoutSecretValues(m_profiles);
     // A file that somebody wrote by hand keeps its comments while nothing changes.
-    if (const auto written = m_stored == m_profiles ? Result<void>() : saveProfiles(m_path, m_profiles); !written) {
+    if (const auto written = m_stored == toSave ? Result<void>() : saveProfiles(m_path, toSave); !written) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(written.error().text()));
         return false;
     }
-    m_stored = m_profiles;
+    updateKeychain();
+    m_stored = toSave;
     Q_EMIT saved(m_profiles);
     return true;
 }

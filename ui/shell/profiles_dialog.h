@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/profile.h"
+#include "core/workbench/connecting/profile_import.h"
 
 #include <QDialog>
 
@@ -14,6 +14,7 @@ class QPushButton;
 namespace brokerscope {
 
 class MessageBar;
+class SecurityFields;
 
 // The profiles of a file: a list, and the chosen one's fields. Save and Connect write the file once all of them are
 // right; what is not is said in the dialog. A file that cannot be read is not written over. GUI thread.
@@ -25,6 +26,10 @@ public:
     ProfilesDialog(QString path, QString bootstrap, QWidget* parent = nullptr);
 
     void choose(const QString& name);
+    // As a new profile unless the selected one has no name yet.
+    void importFileAsNew(const QString& path);
+    // Into the selected profile.
+    void importText(const QString& text);
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
@@ -35,6 +40,11 @@ private:
     QWidget* makeList();
     QWidget* makeFields();
     QWidget* makeButtons();
+    QPushButton* makeImportButton();
+    void importFile(const QString& path);
+    void takeImported(const Result<ImportedProfile>& imported);
+    void testConnection();
+    void updateKeychain();
     void add(const Profile& profile);
     void addNew();
     void removeChosen();
@@ -57,6 +67,7 @@ private:
     QLineEdit* m_environment = nullptr;
     QPlainTextEdit* m_resolve = nullptr;
     QPlainTextEdit* m_schemas = nullptr;
+    SecurityFields* m_security = nullptr;
     QCheckBox* m_readOnly = nullptr;
     QPushButton* m_connect = nullptr;
     QPushButton* m_save = nullptr;

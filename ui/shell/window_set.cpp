@@ -2,6 +2,7 @@
 
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
+#include "ui/shell/secret_prompt.h"
 #include "ui/shell/status_line.h"
 #include "ui/widgets/message_bar.h"
 
@@ -72,15 +73,19 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
         m_told[window] = window->settings();
         window->installEventFilter(this);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
+        connect(window, &MainWindow::importWanted, this,
+                [this, window](const QString& path) { askForProfile(*window).importFileAsNew(path); });
     }
     if (!profile.name.isEmpty()) {
-        window->connectAs(profile);
-        window->statusLine().setProblem(profileWarnings({profile}));
+        withSecrets(*window, profile, [window](const Profile& complete) {
+            window->connectAs(complete);
+            window->statusLine().setProblem(profileWarnings({complete}));
+        });
     }
     return window;
 }
 
-void WindowSet::askForProfile(MainWindow& window) {
+ProfilesDialog& WindowSet::askForProfile(MainWindow& window) {
     remember(window);
     auto* dialog = new ProfilesDialog(m_profilesFile, window.settings().bootstrap, &window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -105,6 +110,7 @@ void WindowSet::askForProfile(MainWindow& window) {
         }
     });
     dialog->open();
+    return *dialog;
 }
 
 void WindowSet::remember(const MainWindow& window) {

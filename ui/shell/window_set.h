@@ -12,6 +12,7 @@
 namespace brokerscope {
 
 class MainWindow;
+class ProfilesDialog;
 
 // The windows of the program: one for each profile that is connected, and one of nobody's. Each has its own connection,
 // definitions, history and drafts; look and shortcuts are those of all (docs/decisions/0015). GUI thread.
@@ -39,7 +40,7 @@ Q_SIGNALS:
 private:
     MainWindow* windowOf(const Profile& profile) const;  // null: none is open
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
-    void askForProfile(MainWindow& window);
+    ProfilesDialog& askForProfile(MainWindow& window);
     void remember(const MainWindow& window);
     void retire(MainWindow& window);
 

@@ -3,6 +3,7 @@
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/cluster/broker_table_model.h"
 #include "ui/pages/cluster/connection_story.h"
+#include "ui/pages/cluster/diagnosis_dialog.h"
 #include "ui/pages/cluster/matrix_delegate.h"
 #include "ui/pages/parts/titled_panel.h"
 #include "ui/style/icons.h"
@@ -139,6 +140,10 @@ QWidget* ClusterPage::makeAddressBar() {
     layout->addWidget(m_address);
     layout->addWidget(m_connect);
     layout->addWidget(m_disconnect);
+    m_diagnose = new QPushButton(tr("Diagnose…"), bar);
+    m_diagnose->setToolTip(tr("Connect step by step: DNS, TCP, TLS, SASL, Metadata and each broker"));
+    connect(m_diagnose, &QPushButton::clicked, this, &ClusterPage::diagnose);
+    layout->addWidget(m_diagnose);
     auto* profiles = new QPushButton(tr("Profiles…"), bar);
     profiles->setToolTip(tr("Clusters by name, each in a window of its own"));
     connect(profiles, &QPushButton::clicked, this, &ClusterPage::profilesRequested);
@@ -217,6 +222,7 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
     m_stack->setCurrentWidget(known && state != ClusterState::Disconnected ? static_cast<QWidget*>(m_columns)
                                                                            : m_empty);
     m_disconnect->setVisible(state == ClusterState::Connected || state == ClusterState::Connecting);
+    m_diagnose->setVisible(state == ClusterState::Connected || state == ClusterState::Failed);
     m_disconnect->setText(state == ClusterState::Connecting ? tr("Cancel") : tr("Disconnect"));
     state == ClusterState::Connecting ? m_seconds->start() : m_seconds->stop();
     if (state == ClusterState::Failed) {
@@ -224,7 +230,7 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
             m_address->setFocus(Qt::OtherFocusReason);
         }
         m_messages->showMessage(StatusKind::Error, sentence,
-                                tr("Check the address and what listens there, then connect again."));
+                                tr("Diagnose shows which step fails. Set TLS and SASL under Profiles."));
     } else if (state == ClusterState::Connecting) {
         showConnecting();
     } else {
@@ -232,9 +238,14 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
     }
 }
 
-void ClusterPage::showUnreadableAddress(const QString& sentence) {
+void ClusterPage::diagnose() {
+    (new DiagnosisDialog(m_workbench.settings(), this))->open();
+}
+
+void ClusterPage::showUnreadableAddress(const QString& sentence, bool isOfAddress) {
     m_messages->showMessage(StatusKind::Error, sentence,
-                            tr("Write HOST:PORT, such as %1; several with commas.").arg(kUsualAddress));
+                            isOfAddress ? tr("Write HOST:PORT, such as %1; several with commas.").arg(kUsualAddress)
+                                        : QString());
     m_address->setFocus(Qt::OtherFocusReason);
 }
 

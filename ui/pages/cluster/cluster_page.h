@@ -36,8 +36,8 @@ public:
     void focusAddress();
     // What the store has until now is no part of the next connection's story.
     void beginConnecting(const QString& bootstrap);
-    // What was typed is no address: nothing was connected.
-    void showUnreadableAddress(const QString& sentence);
+    // What was typed is no address, or the client configuration is invalid: nothing was connected.
+    void showUnreadableAddress(const QString& sentence, bool isOfAddress = true);
     QSplitter& columns() const { return *m_columns; }
 
 Q_SIGNALS:
@@ -54,6 +54,7 @@ private:
     QWidget* makeMatrix();
     QWidget* makeEmpty();
     void showConnecting();
+    void diagnose();
     void askVersions();
     void showMatrix(VersionMatrixModel::Brokers brokers);
     void showStory();
@@ -74,6 +75,7 @@ private:
     QLineEdit* m_address = nullptr;
     QPushButton* m_connect = nullptr;
     QPushButton* m_disconnect = nullptr;
+    QPushButton* m_diagnose = nullptr;
     MessageBar* m_messages = nullptr;
     QString m_connectingTo;
     QElapsedTimer m_connecting;  // since when

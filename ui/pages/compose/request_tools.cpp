@@ -52,6 +52,10 @@ CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedReque
     for (const auto& [from, to] : settings.resolve) {
         place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
     }
+    // The settings themselves may hold secrets.
+    if (settings.security != nullptr) {
+        place.options.insert(place.options.end(), {"--config", "client.properties"});
+    }
     if (settings.readOnly) {
         place.options.emplace_back("--read-only");
     }

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/response_panel.h"
 
+#include "core/text/missing_acl.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/answer_views.h"
 #include "ui/pages/parts/exchange_documents.h"
@@ -41,6 +42,9 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     }
     m_answered = Request{exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(-1)};
     m_outcome = outcomeText(m_context.registry(), exchange);
+    if (const auto acls = missingAcls(m_context.registry(), exchange); !acls.empty()) {
+        m_outcome += QStringLiteral(" · ") + QString::fromStdString(acls.front());
+    }
     m_outcomeKind = outcomeKind(exchange);
     showTitle();
     m_inspector->titleBar().setFacts(facts);

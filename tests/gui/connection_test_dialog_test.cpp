@@ -1,0 +1,46 @@
+#include "tests/gui/connected_window.h"
+#include "ui/pages/cluster/diagnosis_dialog.h"
+#include "ui/shell/profiles_dialog.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace brokerscope {
+namespace {
+
+using ConnectionTestDialog = ConnectedWindow;
+
+// What the test of the imported settings reports in the end.
+QString outcomeOfImported(ProfilesDialog& dialog, const QString& text) {
+    dialog.importText(text);
+    for (QPushButton* button : dialog.findChildren<QPushButton*>()) {
+        if (button->text() == u"Test Connection") {
+            button->click();
+        }
+    }
+    const std::unique_ptr<DiagnosisDialog> diagnosis(dialog.findChild<DiagnosisDialog*>());
+    const bool hasEnded =
+        diagnosis && QTest::qWaitFor([&] { return diagnosis->messages().kind() != StatusKind::Info; }, 60'000);
+    return hasEnded ? diagnosis->messages().cause() : QString();
+}
+
+TEST_F(ConnectionTestDialog, TestsWhatWasImported) {
+    const QTemporaryDir folder;
+    ProfilesDialog dialog(folder.filePath(QStringLiteral("profiles.json")), {});
+    dialog.show();
+    const QString plain = QStringLiteral("bootstrap.servers=%1\n").arg(m_window.settings().bootstrap);
+    EXPECT_EQ(outcomeOfImported(dialog, plain), QStringLiteral("The connection works."));
+    auto* user = dialog.findChild<QLineEdit*>(QStringLiteral("sasl.username"));
+    EXPECT_FALSE(user->isVisible());
+    const QString sasl =
+        QStringLiteral("security.protocol=sasl_plaintext\nsasl.mechanisms=PLAIN\nsasl.username=u\nsasl.password=p");
+    EXPECT_TRUE(outcomeOfImported(dialog, plain + sasl).contains(u"does not use SASL"));
+    EXPECT_TRUE(user->isVisible());
+    EXPECT_EQ(user->text(), QStringLiteral("u"));
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "core/workbench/profile.h"
+
+#include <QObject>
+
+#include <vector>
+
+class QFormLayout;
+class QLineEdit;
+class QPlainTextEdit;
+
+namespace brokerscope {
+
+// The rows of the profile dialog for TLS and SASL. Only those of the selected protocol and mechanism are shown. An
+// empty field takes its value from the profile's client configuration, and shows that as its placeholder. GUI thread.
+class SecurityFields : public QObject {
+    Q_OBJECT
+
+public:
+    explicit SecurityFields(QFormLayout& form);
+
+    void load(const Profile& profile);
+    // Sets config, properties, secrets and secretValues. A password that is needed and left empty is asked for later.
+    void store(Profile& profile) const;
+
+private:
+    struct Spec;
+    struct Row {
+        const Spec* spec = nullptr;
+        QWidget* editor = nullptr;
+    };
+
+    QLineEdit* addTextRow(const QString& label, bool isPath);
+    void readConfigFile();
+    void updateRows();
+    QString ownValue(const Row& row) const;
+    QString effectiveValue(const QString& key) const;
+    bool applies(const Row& row) const;
+
+    QFormLayout& m_form;
+    QLineEdit* m_config = nullptr;
+    std::vector<Row> m_rows;
+    QPlainTextEdit* m_others = nullptr;
+    QMap<QString, QString> m_fromFile;
+    QStringList m_secrets;                  // of the loaded profile, less those that were cleared
+    QMap<QString, QString> m_otherSecrets;  // imported or typed ones that have no row
+};
+
+}  // namespace brokerscope
