@@ -3,7 +3,7 @@
 # scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
 # scripts/bench.sh offsets [--records N], scripts/bench.sh timeline
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
-#   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio.
+#   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio. --secure: over SASL_SSL.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
 #   capture a loopback capture of N bytes (220000000): tshark and ours in turns, all fields to text and six columns.
 #   ui      ours alone, offscreen: first window, a segment of N bytes (1 GiB), N exchanges (1000000) filtered, a large request and answer.
@@ -25,11 +25,12 @@ case $what in
   '') usage >&2; exit 2 ;;
 esac
 shift
-release=4.4.0 seconds=5 records= bytes=
+release=4.4.0 seconds=5 records= bytes= secure=()
 while [ $# -gt 0 ]; do
   case $1 in
     --release|--seconds|--records|--bytes)
       [ $# -ge 2 ] || { echo "bench.sh: $1 needs a value." >&2; exit 2; } ;;&
+    --secure) secure=(--secure); shift ;;
     --release) release=$2; shift 2 ;;
     --seconds) seconds=$2; shift 2 ;;
     --records) records=$2; shift 2 ;;
@@ -70,20 +71,25 @@ fill_topic() {
 }
 
 bench_fetch() {
-  scripts/install.sh build kafka test >&2
+  scripts/install.sh build kafka secure test >&2
   cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target bscope >&2
   records=${records:-2000000}
-  local bootstrap bscope=build/release/app/cli/bscope got round kcat ours
+  local bootstrap bscope=build/release/app/cli/bscope got round kcat ours broker clients connection
   # shellcheck disable=SC2064  # the name is wanted as it is now
   trap "scripts/kafka.sh stop --name bench-fetch >&2" EXIT
-  bootstrap=$(scripts/kafka.sh start --name bench-fetch --port 0 --version "$release" | sed -n 's/^bootstrap=//p')
+  broker=$(scripts/kafka.sh start --name bench-fetch --port 0 --version "$release" ${secure[@]+"${secure[@]}"})
+  bootstrap=$(sed -n 's/^bootstrap=//p' <<<"$broker")
+  clients=$(sed -n 's/^clients=//p' <<<"$broker")
+  # Both programs take these options.
+  connection=(-b "$bootstrap")
+  [ -z "$clients" ] || connection=(-F "$clients/plain-tls.conf")
   fill_topic "$bootstrap"
-  got=$("$bscope" --bootstrap "$bootstrap" fetch bench | wc -l)
+  got=$("$bscope" "${connection[@]}" fetch bench | wc -l)
   [ "$got" -eq "$records" ] || fail "bscope read $got records of $records"
   for round in 1 2 3 4 5; do
-    kcat=$(seconds_of kcat -C -e -q -o beginning -b "$bootstrap" -t bench)
-    ours=$(seconds_of "$bscope" --bootstrap "$bootstrap" fetch bench)
+    kcat=$(seconds_of kcat -C -e -q -o beginning "${connection[@]}" -t bench)
+    ours=$(seconds_of "$bscope" "${connection[@]}" fetch bench)
     echo "$round $kcat $ours"
   done | awk -v n="$records" '
     { printf "round %d   kcat %.2f s   bscope %.2f s\n", $1, $2, $3

@@ -15,6 +15,7 @@ Usage: scripts/kafka.sh COMMAND [options]
   members  runs one of the programs with members of groups (tests/kafka/members/README.md)
   write-state  lets a new broker write state of every kind into its internal topics (tests/kafka/state/README.md)
   jars     downloads the Kafka jars when missing and prints their folder
+  keylog-agent  downloads a Java agent that writes TLS key logs when missing, and prints its jar
 
 Options
   --version V      Kafka release: 4.4.0 (default) or 3.9.2; others may work
@@ -23,6 +24,8 @@ Options
   --set KEY=VALUE  one more line for server.properties (may repeat)
   --groups-fast    start: heartbeats of 0.1 s and sessions of 1.5 s for groups, one partition for internal topics
   --state-fast     start: what write-state wants: an authorizer; offsets, transactions and compaction that are looked at often
+  --secure         start: more listeners with TLS and SASL, ACLs, a token endpoint and a KDC; prints clients=, a folder of
+                   client files (docs/security.md); Kafka 4 only
   --feature F=N    feature level to format the storage with (may repeat)
   --timeout N      seconds to wait for the broker (default 60)
   --compact        write-state: the internal topics are compacted, too
@@ -44,13 +47,14 @@ readonly cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope
 readonly state=${BROKERSCOPE_KAFKA_STATE:-${XDG_STATE_HOME:-$HOME/.local/state}/brokerscope/kafka}
 readonly peer_sources=$root/tests/kafka/peers/src
 readonly state_sources=$root/tests/kafka/state/src
+readonly secure_setup=$root/scripts/secure_kafka
 readonly members_folder=$root/tests/kafka/members
 # The peer needs the share consumer, which the older client lacks; the newer client speaks to both brokers.
 readonly peer_version=4.4.0
 readonly librdkafka_version=2.16.1
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto)
 
-version=4.4.0 port='' name='' timeout=60 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 compact=() client=java
+version=4.4.0 port='' name='' timeout=60 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 compact=() client=java
 settings=() features=()
 
 say() { echo "kafka.sh: $*" >&2; }
@@ -68,6 +72,7 @@ parse_options() {
         shift 2 ;;
       --keep-data) keep_data=1; shift ;;
       --groups-fast) groups_fast=1; shift ;;
+      --secure) secure=1; shift ;;
       --state-fast) state_fast=1; shift ;;
       --compact) compact=(--compact); shift ;;
       --all) all=1; shift ;;
@@ -135,6 +140,14 @@ XML
 streams_dependencies() {
   cat <<XML
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>$1</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+XML
+}
+
+keylog_dependencies() {
+  cat <<XML
+    <dependency><groupId>name.neykov</groupId><artifactId>extract-tls-secrets</artifactId><version>$1</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
 XML
@@ -379,13 +392,18 @@ launch() {
   local folder=$1 detach=nohup
   ! command -v setsid >/dev/null || detach=setsid
   rm -f "$folder/server.log"
+  # Unquoted JVM options would break at blanks in the folder's name.
+  local options=()
+  [ ! -d "$folder/secure" ] || options=("@$folder/secure/java-options")
   # shellcheck disable=SC2086  # several words, or none
-  $detach java -Xmx512m -XX:+UseSerialGC ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-} \
+  $detach java -Xmx512m -XX:+UseSerialGC ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-} ${options[@]+"${options[@]}"} \
     -Dorg.slf4j.simpleLogger.showDateTime=true \
     "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS" \
     -cp "$(jars_folder kafka "$version")/*" kafka.Kafka "$folder/server.properties" \
     >"$folder/server.log" 2>&1 </dev/null 9>&- &
   echo $! >"$folder/pid"
+  # The token endpoint and the KDC end with the broker.
+  [ ! -d "$folder/secure" ] || $detach python3 "$secure_setup/services.py" "$folder/secure" $! >"$folder/secure/services.log" 2>&1 </dev/null 9>&- &
 }
 
 # The line of a log that most likely says why; Java's stack traces come after it.
@@ -442,11 +460,27 @@ start() {
   print_facts "$folder"
 }
 
+add_security() {
+  local users user
+  users=$(python3 "$secure_setup/prepare.py" "$1" 2>"$1/format.log") ||
+    fail_start "$1" "The secure listeners could not be prepared (scripts/install.sh secure installs the tools): $(tail -n 1 "$1/format.log")"
+  for user in $users; do features+=(--add-scram "$user"); done
+}
+
+add_acls() {
+  java "${quick_java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp "$(jars_folder kafka "$version")/*" \
+    org.apache.kafka.tools.AclCommand --bootstrap-server "$(fact "$1" bootstrap)" --add --allow-principal User:bob \
+    --operation Read --topic orders --group bob- --resource-pattern-type prefixed >"$1/format.log" 2>&1 ||
+    fail_start "$1" "The ACLs could not be added: $(first_reason "$1/format.log")"
+}
+
 create() {
   write_settings "$1"
+  [ $secure = 0 ] || add_security "$1"
   format_storage "$1"
   launch "$1"
   wait_until_ready "$1"
+  [ $secure = 0 ] || add_acls "$1"
 }
 
 resume() {
@@ -631,6 +665,7 @@ main() {
     members) parse_options "$@"; run_members ;;
     write-state) parse_options "$@"; run_state ;;
     jars) parse_options "$@"; require_java; ensure_jars kafka "$version"; jars_folder kafka "$version" ;;
+    keylog-agent) ensure_jars keylog 4.0.0; echo "$(jars_folder keylog 4.0.0)/extract-tls-secrets-4.0.0.jar" ;;
     -h|--help|help) usage ;;
     *) wrong_usage "Unknown command '$command'." ;;
   esac

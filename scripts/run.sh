@@ -11,6 +11,7 @@ Usage: scripts/run.sh [options]
   --bootstrap HOST:PORT  connect to this broker, start none
   --no-kafka             start no broker
   --kafka-version V      Kafka release to start: 4.4.0 (default) or 3.9.2
+  --secure               start a broker with TLS and SASL, and connect over SASL_SSL with SCRAM
   --keep-kafka           leave the broker running when the window closes
   --picture FILE         without a display: where the picture goes (default build/first-steps.png)
   --pictures DIR         no window: save a picture of each page, light and dark, there
@@ -20,7 +21,7 @@ is saved in build/first-steps.txt, and a picture is saved.
 TEXT
 }
 
-bootstrap='' kafka_data='' start_kafka=1 kafka_version=4.4.0 keep_kafka=0 picture=build/first-steps.png pictures=''
+bootstrap='' clients='' kafka_data='' start_kafka=1 kafka_version=4.4.0 keep_kafka=0 secure=() picture=build/first-steps.png pictures=''
 readonly programs=build/release/app
 
 say() { echo "run: $*" >&2; }
@@ -36,13 +37,14 @@ while [ $# -gt 0 ]; do
     --kafka-version) kafka_version=$2; shift 2 ;;
     --picture) picture=$(path_of "$2"); shift 2 ;;
     --pictures) pictures=$(path_of "$2"); shift 2 ;;
+    --secure) secure=(--secure); shift ;;
     --no-kafka) start_kafka=0; shift ;;
     --keep-kafka) keep_kafka=1; shift ;;
     -h|--help) usage; exit 0 ;;
     *) say "Unknown option $1."; usage >&2; exit 2 ;;
   esac
 done
-readonly kafka_name=run-$kafka_version
+readonly kafka_name=run-$kafka_version${secure:+-secure}
 
 has_display() {
   [ -z "$pictures" ] && { [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || [ "$(uname)" = Darwin ]; }
@@ -50,7 +52,7 @@ has_display() {
 
 install_packages() {
   local groups=(build)
-  [ $start_kafka = 0 ] || groups+=(kafka)
+  [ $start_kafka = 0 ] || groups+=(kafka ${secure:+secure})
   bash scripts/install.sh "${groups[@]}"
 }
 
@@ -102,10 +104,12 @@ start_seeded_kafka() {
     keep_kafka=1
   fi
   local facts
-  facts=$(scripts/kafka.sh start --name "$kafka_name" --port 0 --version "$kafka_version" 9>&-) ||
+  facts=$(scripts/kafka.sh start --name "$kafka_name" --port 0 --version "$kafka_version" ${secure[@]+"${secure[@]}"} 9>&-) ||
     fail "No Kafka could be started: the line above says why. --bootstrap HOST:PORT uses one of yours, --no-kafka none."
   bootstrap=$(sed -n 's/^bootstrap=//p' <<<"$facts")
   kafka_data=$(sed -n 's/^data=//p' <<<"$facts")
+  clients=$(sed -n 's/^clients=//p' <<<"$facts")
+  [ -z "$clients" ] || say "client files for every listener are in $clients"
   trap stop_kafka EXIT
   scripts/kafka.sh seed --name "$kafka_name" >&2 9>&- || fail "Kafka could not be filled: the line above says why."
 }
@@ -113,6 +117,10 @@ start_seeded_kafka() {
 open_window() {
   local arguments=()
   [ -z "$bootstrap" ] || arguments=(--bootstrap "$bootstrap")
+  if [ -n "$clients" ]; then
+    arguments=(--config "$clients/scram-512-jks.properties")
+    bootstrap=$(sed -n 's/^bootstrap.servers=//p' "${arguments[1]}")
+  fi
   if has_display; then
     say "opening the window${bootstrap:+, connected to $bootstrap}"
     "$programs/gui/brokerscope" ${arguments[@]+"${arguments[@]}"}

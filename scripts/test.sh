@@ -8,7 +8,7 @@ usage() {
 Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
 
   --quick         the dev build alone, without sanitizers and fuzz corpora
-  --full          also fuzzing, the core's tests without sanitizers, the slow group scenarios on Kafka 3.9.2,
+  --full          also fuzzing, the core's tests without sanitizers, the group scenarios on Kafka 3.9.2,
                   and the build without Qt
   --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
@@ -112,9 +112,9 @@ extra='' left_out=full dev_options=()
 [ "${CI:-}" != true ] && [ -f build/dev/CMakeCache.txt ] || dev_options=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64)
 # In CI nobody starts a debugger; the sanitizers' build keeps its lines.
 [ "${CI:-}" != true ] || dev_options+=(-DBROKERSCOPE_DEBUG_FLAGS=-O1)
-# And nothing would be found in the compiler cache, which costs time to fill.
-[ "${CI:-}" != true ] || export CCACHE_DISABLE=1
-bash scripts/install.sh build kafka test
+# Unity builds rarely hit the compiler cache, which costs time to fill.
+export CCACHE_DISABLE=1
+bash scripts/install.sh build kafka secure test
 fetch_kafka
 fetch_linters
 build_extra

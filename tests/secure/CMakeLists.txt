@@ -1,0 +1,28 @@
+# bscope against a real broker with TLS and SASL, and against scripted peers that misbehave.
+if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
+set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>)
+set(kafka ${CMAKE_SOURCE_DIR}/scripts/kafka.sh)
+
+add_test(NAME ${preset}/secure:scripted-peers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scripted_peers_test.py)
+set_tests_properties(${preset}/secure:scripted-peers PROPERTIES TIMEOUT 300 ENVIRONMENT "${environment}")
+
+add_test(NAME ${preset}/secure:start COMMAND ${kafka} start --name secure --port 0 --secure --groups-fast --timeout 120)
+add_test(NAME ${preset}/secure:seed COMMAND ${kafka} seed --name secure)
+add_test(NAME ${preset}/secure:stop COMMAND ${kafka} stop --name secure)
+set_tests_properties(${preset}/secure:start PROPERTIES FIXTURES_SETUP secure)
+set_tests_properties(${preset}/secure:seed PROPERTIES FIXTURES_SETUP secure DEPENDS ${preset}/secure:start)
+set_tests_properties(${preset}/secure:stop PROPERTIES FIXTURES_CLEANUP secure)
+set(suites Logins Causes Denials Sessions Secrets Captures OtherClients)
+foreach(suite IN LISTS suites)
+  add_test(NAME ${preset}/secure:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/broker_test.py ${suite})
+  set_tests_properties(${preset}/secure:${suite} PROPERTIES FIXTURES_REQUIRED secure)
+endforeach()
+foreach(test start seed stop ${suites})
+  set_tests_properties(${preset}/secure:${test} PROPERTIES TIMEOUT 600 LABELS kafka ENVIRONMENT "${environment}")
+endforeach()
+# It starts a JVM for each client file.
+set_tests_properties(${preset}/secure:OtherClients PROPERTIES LABELS kafka-full)
