@@ -403,7 +403,9 @@ launch() {
     >"$folder/server.log" 2>&1 </dev/null 9>&- &
   echo $! >"$folder/pid"
   # The token endpoint and the KDC end with the broker.
-  [ ! -d "$folder/secure" ] || $detach python3 "$secure_setup/services.py" "$folder/secure" $! >"$folder/secure/services.log" 2>&1 </dev/null 9>&- &
+  if [ -d "$folder/secure" ]; then
+    $detach python3 "$secure_setup/services.py" "$folder/secure" $! >"$folder/secure/services.log" 2>&1 </dev/null 9>&- &
+  fi
 }
 
 # The line of a log that most likely says why; Java's stack traces come after it.
