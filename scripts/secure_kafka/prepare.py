@@ -50,14 +50,20 @@ BROKER_SETTINGS = {
 }
 
 
-def free_ports(names: list[str]) -> dict[str, int]:
-    """Above the ports of scripts/kafka.sh, and below those that systems give to outgoing connections."""
+def free_ports(names: list[str], state: Path) -> dict[str, int]:
+    """A block above the ports of scripts/kafka.sh and below those of outgoing connections. Stopped brokers keep theirs."""
+    reserved = {port for file in state.glob("*/secure/ports.json") for port in json.loads(file.read_text() or "{}").values()}
 
     def is_free(port: int) -> bool:
         with socket.socket() as probe:
-            return probe.connect_ex(("127.0.0.1", port)) != 0
+            return port not in reserved and probe.connect_ex(("127.0.0.1", port)) != 0
 
-    return dict(zip(names, filter(is_free, random.sample(range(30002, 32768), 200)), strict=False))
+    firsts = range(30002, 32768 - len(names), len(names))
+    for first in random.sample(firsts, len(firsts)):
+        ports = {name: first + index for index, name in enumerate(names)}
+        if all(map(is_free, ports.values())):
+            return ports
+    raise OSError("no block of free ports between 30002 and 32767")
 
 
 def secured_settings(plain: dict[str, str], ports: dict[str, int]) -> dict[str, str]:
@@ -76,7 +82,7 @@ def main() -> None:
     broker = Path(sys.argv[1]).resolve()
     folder = broker / "secure"
     folder.mkdir(mode=0o700)
-    ports = free_ports([*LISTENERS, "closed", "token", "kdc"])
+    ports = free_ports([*LISTENERS, "closed", "token", "kdc"], broker.parent)
     (folder / "ports.json").write_text(json.dumps(ports))
     create_certificates(folder)
     create_stores(folder)
