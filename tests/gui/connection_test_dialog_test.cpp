@@ -1,10 +1,13 @@
+#include "core/schema/api_keys.h"
 #include "tests/gui/connected_window.h"
 #include "ui/pages/cluster/diagnosis_dialog.h"
+#include "ui/pages/compose/compose_page.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -40,6 +43,25 @@ TEST_F(ConnectionTestDialog, TestsWhatWasImported) {
     EXPECT_TRUE(outcomeOfImported(dialog, plain + sasl).contains(u"does not use SASL"));
     EXPECT_TRUE(user->isVisible());
     EXPECT_EQ(user->text(), QStringLiteral("u"));
+}
+
+TEST_F(ConnectionTestDialog, WithoutTheLoginComposeSendsTheHandshake) {
+    Profile profile;
+    profile.name = QStringLiteral("by hand");
+    profile.bootstrap = m_window.settings().bootstrap;
+    profile.properties.insert(QStringLiteral("sasl.login.skip"), QStringLiteral("true"));
+    MainWindow window(nullptr, {});
+    window.connectAs(profile);
+    ASSERT_TRUE(waitUntil([&window] { return window.page() == Page::Compose; }));
+    window.compose().chooseApi(api_key::kSaslHandshake);
+    QSignalSpy responded(&window.compose(), &ComposePage::answered);
+    window.compose().send();
+    ASSERT_TRUE(waitUntil([&responded] { return !responded.isEmpty(); }));
+    std::vector<int> sent;
+    for (const auto& exchange : window.workbench().exchanges()->since({})) {
+        sent.push_back(exchange->apiKey.value_or(-1));
+    }
+    EXPECT_EQ(sent, (std::vector<int>{api_key::kApiVersions, api_key::kSaslHandshake}));
 }
 
 }  // namespace

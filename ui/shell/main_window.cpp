@@ -324,14 +324,27 @@ void MainWindow::connectTo(const QString& bootstrap) {
     m_cluster->beginConnecting(bootstrap);
     m_announcing = true;
     const std::uint64_t attempt = ++m_attempt;
-    // Without the login a SASL listener closes the connection at Metadata.
+    // Without the login a SASL listener closes the connection at Metadata. reachCluster() reports no states.
     const auto connecting =
         skipsLogin ? m_workbench.reachCluster(std::move(settings)) : m_workbench.connectToCluster(std::move(settings));
-    whenDone(connecting, this, [this, attempt](const Result<ClusterView>& view) {
-        if (!view && attempt == m_attempt) {
+    if (skipsLogin) {
+        showState(ClusterState::Connecting, tr("connecting"));
+    }
+    whenDone(connecting, this, [this, attempt, skipsLogin](const Result<ClusterView>& view) {
+        if (attempt != m_attempt) {
+            return;
+        }
+        const QString problem = view ? QString() : QString::fromStdString(view.error().text());
+        if (skipsLogin) {
+            showState(view ? ClusterState::Connected : ClusterState::Failed, problem);
+        }
+        if (!view) {
             m_announcing = false;
             showCluster({});
-            Q_EMIT connectFailed(QString::fromStdString(view.error().text()));
+            Q_EMIT connectFailed(problem);
+        } else if (skipsLogin) {
+            m_bar->setCluster(m_settings.bootstrap, tr("login skipped: send SaslHandshake and SaslAuthenticate"));
+            showPage(Page::Compose);
         }
     });
 }

@@ -152,6 +152,8 @@ QWidget* ProfilesDialog::makeFields() {
     for (QPlainTextEdit* edit : m_fields->findChildren<QPlainTextEdit*>()) {
         edit->setFixedHeight(scaledToFont(kProfileListEditHeight));
     }
+    // The last row takes the spare height.
+    m_schemas->setMaximumHeight(QWIDGETSIZE_MAX);
     connect(m_name, &QLineEdit::textChanged, this, &ProfilesDialog::takeFields);
     connect(m_colour, &QComboBox::activated, this, &ProfilesDialog::takeFields);
     return m_fields;
