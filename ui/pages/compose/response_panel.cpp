@@ -42,7 +42,7 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     }
     m_answered = Request{exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(-1)};
     m_outcome = outcomeText(m_context.registry(), exchange);
-    if (const auto acls = missingAcls(m_context.registry(), exchange); !acls.empty()) {
+    if (const auto acls = missingAcls(m_context.registry(), exchange, {}, m_context.limits()); !acls.empty()) {
         m_outcome += QStringLiteral(" · ") + QString::fromStdString(acls.front());
     }
     m_outcomeKind = outcomeKind(exchange);
