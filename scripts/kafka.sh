@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs real single-node Kafka brokers on this machine, for trying things out and for the tests.
+# Runs real Kafka brokers on this machine, for trying things out and for the tests.
 # Messages go to stderr; stdout carries only key=value lines, for scripts to read.
 set -euo pipefail
 
@@ -21,6 +21,8 @@ Options
   --version V      Kafka release: 4.4.0 (default) or 3.9.2; others may work
   --port N         port of the broker listener (default 9092); 0 takes a free one
   --name NAME      name to find this broker by later
+  --brokers N      start: a cluster of N nodes, each a broker and a controller, on every second port from --port.
+                   NAME stands for all of them, NAME-2 for node 2; start --name NAME-2 restarts a node that was killed
   --set KEY=VALUE  one more line for server.properties (may repeat)
   --groups-fast    start: heartbeats of 0.1 s and sessions of 1.5 s for groups, one partition for internal topics
   --state-fast     start: what write-state wants: an authorizer; offsets, transactions and compaction that are looked at often
@@ -34,7 +36,8 @@ Options
   --bootstrap H:P  seed, peer, members: the broker to use instead of one on this machine
   --client C       members: java (default), librdkafka (the newest) or librdkafka-debian (Debian's)
 
-start and status print bootstrap=, controller=, version=, name=, pid=, log= and data= lines.
+start and status print bootstrap=, controller=, version=, name=, pid=, log= and data= lines; starting a cluster
+prints bootstrap=, name= and nodes=.
 BROKERSCOPE_KAFKA_JAVA_OPTIONS has more options for a broker's JVM.
 Jars and librdkafka are kept in $XDG_CACHE_HOME/brokerscope (~/.cache/brokerscope), brokers in
 $BROKERSCOPE_KAFKA_STATE or else $XDG_STATE_HOME/brokerscope/kafka (~/.local/state/brokerscope/kafka).
@@ -54,8 +57,8 @@ readonly peer_version=4.4.0
 readonly librdkafka_version=2.16.1
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto)
 
-version=4.4.0 port='' name='' timeout=60 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 compact=() client=java
-settings=() features=()
+version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 compact=() client=java
+settings=() features=() voters='' cluster_id=''
 
 say() { echo "kafka.sh: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -66,7 +69,7 @@ wrong_usage() { say "$*"; say "see scripts/kafka.sh --help"; exit 2; }
 parse_options() {
   while [ $# -gt 0 ]; do
     case $1 in
-      --version|--port|--name|--set|--feature|--timeout|--bootstrap|--client)
+      --version|--port|--name|--brokers|--set|--feature|--timeout|--bootstrap|--client)
         [ $# -ge 2 ] || wrong_usage "$1 needs a value."
         take_option "$1" "$2"
         shift 2 ;;
@@ -90,6 +93,8 @@ take_option() {
       port=$2 ;;
     --name) [[ $2 =~ ^[A-Za-z0-9._-]+$ ]] || wrong_usage "--name wants letters, digits, dots, dashes and underscores, not '$2'."
       name=$2 ;;
+    --brokers) [[ $2 =~ ^[1-9]$ ]] || wrong_usage "--brokers wants a number from 1 to 9, not '$2'."
+      brokers=$2 ;;
     --set) [[ $2 == *=* ]] || wrong_usage "--set wants KEY=VALUE, not '$2'."
       settings+=("$2") ;;
     --feature) [[ $2 =~ ^[a-z.]+=[0-9]+$ ]] || wrong_usage "--feature wants NAME=LEVEL, not '$2'."
@@ -223,6 +228,14 @@ find_instance() {
   done
 }
 
+# The folders of the nodes of a cluster, one per line; none where the name is empty.
+cluster_nodes() {
+  local folder
+  for folder in "$state"/[0-9]*; do
+    [ -z "$1" ] || [ "$(fact "$folder" cluster)" != "$1" ] || echo "$folder"
+  done
+}
+
 # What --name and --port ask for, in words.
 place() { if [ -n "$name" ]; then echo "runs under the name $name"; else echo "runs on port ${port:-9092}"; fi; }
 
@@ -260,8 +273,8 @@ reserve() {
   remove_leftovers
   folder=$(find_instance)
   if [ -n "$folder" ]; then
-    if [ -e "$folder/kept" ]; then
-      mv "$folder/kept" "$folder/starting"
+    if [ -e "$folder/kept" ] || ! { is_running "$folder" || is_starting "$folder"; }; then
+      rm -f "$folder/kept"
       echo $$ >"$folder/starting"
       echo "resume $folder"
     else
@@ -291,11 +304,20 @@ FACTS
 
 is_starting() { [ -e "$1/starting" ] && kill -0 "$(cat "$1/starting")" 2>/dev/null; }
 
-# Folders of brokers that ended without us, and of starts that were interrupted.
+has_running_peer() {
+  local node
+  while read -r node; do
+    ! is_running "$node" || return 0
+  done < <(cluster_nodes "$(fact "$1" cluster)")
+  return 1
+}
+
+# Folders of brokers that ended without us, and of starts that were interrupted. A cluster's stay while one node runs.
 remove_leftovers() {
   local folder
   for folder in "$state"/[0-9]*; do
-    if [ -d "$folder" ] && [ ! -e "$folder/kept" ] && ! is_running "$folder" && ! is_starting "$folder"; then
+    if [ -d "$folder" ] && [ ! -e "$folder/kept" ] && ! is_running "$folder" && ! is_starting "$folder" &&
+      ! has_running_peer "$folder"; then
       rm -rf "$folder"
     fi
   done
@@ -331,11 +353,27 @@ group.coordinator.rebalance.protocols=$(rebalance_protocols "$version")
 group.initial.rebalance.delay.ms=0
 group.min.session.timeout.ms=1000
 PROPERTIES
+  [ -z "$voters" ] || cluster_settings "$folder"
   [ $groups_fast = 0 ] || fast_groups >>"$folder/server.properties"
   [ $state_fast = 0 ] || fast_state >>"$folder/server.properties"
   for line in ${settings[@]+"${settings[@]}"}; do
     echo "$line" >>"$folder/server.properties"
   done
+}
+
+# Internal topics survive the loss of one node.
+cluster_settings() {
+  local replicas=$((brokers < 3 ? brokers : 3)) own
+  own=$(grep -v '^controller.quorum.bootstrap.servers=' "$1/server.properties")
+  cat >"$1/server.properties" <<PROPERTIES
+$own
+node.id=$(fact "$1" node)
+controller.quorum.voters=$voters
+default.replication.factor=$replicas
+offsets.topic.replication.factor=$replicas
+transaction.state.log.replication.factor=$replicas
+share.coordinator.state.topic.replication.factor=$replicas
+PROPERTIES
 }
 
 # A member that is killed is noticed after 1.5 s: long enough that a busy machine does not lose living ones.
@@ -381,9 +419,10 @@ new_cluster_id() {
 }
 
 format_storage() {
-  local folder=$1
+  local folder=$1 quorum=(--standalone)
+  [ -z "$voters" ] || quorum=()
   java "${quick_java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp "$(jars_folder kafka "$version")/*" \
-    kafka.tools.StorageTool format --standalone --ignore-formatted -t "$(new_cluster_id)" \
+    kafka.tools.StorageTool format ${quorum[@]+"${quorum[@]}"} --ignore-formatted -t "${cluster_id:-$(new_cluster_id)}" \
     -c "$folder/server.properties" ${features[@]+"${features[@]}"} >"$folder/format.log" 2>&1 ||
     fail_start "$folder" "The storage could not be formatted: $(first_reason "$folder/format.log")"
 }
@@ -450,6 +489,7 @@ start() {
   require_java
   ensure_jars kafka "$version"
   mkdir -p "$state"
+  [ "$brokers" = 1 ] || { start_cluster; return; }
   read -r task folder <<<"$(with_lock "$state/lock" reserve)"
   case $task in
     create) create "$folder" ;;
@@ -460,6 +500,36 @@ start() {
   rm -f "$folder/starting"
   say "Kafka $version runs on $(fact "$folder" bootstrap), ready after $((SECONDS - began)) s"
   print_facts "$folder"
+}
+
+# No node is ready before a majority runs: all are launched before the first is waited for.
+start_cluster() {
+  local cluster=${name:-cluster} first=${port:-9092} began=$SECONDS node task folder folders=() created=() servers='' names=''
+  [ $secure = 0 ] || wrong_usage "--secure starts one broker: leave out --brokers."
+  for node in $(seq "$brokers"); do
+    name=$cluster-$node port=$((first == 0 ? 0 : first + 2 * (node - 1)))
+    read -r task folder <<<"$(with_lock "$state/lock" reserve)"
+    case $task in
+      create) printf 'cluster=%s\nnode=%s\n' "$cluster" "$node" >>"$folder/facts"; created+=("$folder") ;;
+      resume) launch "$folder" ;;
+      wait) ;;
+      *) exit 1 ;;
+    esac
+    folders+=("$folder")
+    voters+=${voters:+,}$node@$(fact "$folder" controller) servers+=${servers:+,}$(fact "$folder" bootstrap) names+=${names:+,}$name
+  done
+  cluster_id=$(new_cluster_id)
+  for folder in ${created[@]+"${created[@]}"}; do
+    write_settings "$folder"
+    format_storage "$folder"
+    launch "$folder"
+  done
+  for folder in "${folders[@]}"; do
+    wait_until_ready "$folder"
+    rm -f "$folder/starting"
+  done
+  say "Kafka $version runs on $servers, ready after $((SECONDS - began)) s"
+  printf 'bootstrap=%s\nname=%s\nnodes=%s\n' "$servers" "$cluster" "$names"
 }
 
 add_security() {
@@ -534,20 +604,21 @@ stop_instance() {
 }
 
 stop() {
-  local folder
+  local folder folders
   if [ $all = 1 ]; then
     for folder in "$state"/[0-9]*; do
       [ ! -d "$folder" ] || stop_instance "$folder"
     done
     return
   fi
-  folder=$(find_instance)
-  if [ -n "$folder" ]; then stop_instance "$folder"; else say "nothing to stop: no Kafka of ours $(place)"; fi
+  folders=$(find_instance; cluster_nodes "$name")
+  [ -n "$folders" ] || { say "nothing to stop: no Kafka of ours $(place)"; return; }
+  while read -r folder; do stop_instance "$folder"; done <<<"$folders"
 }
 
 status() {
   local folder found=0
-  if [ -n "$name$port" ]; then
+  if [ -n "$name$port" ] && [ -z "$(cluster_nodes "$name")" ]; then
     folder=$(find_instance)
     { [ -n "$folder" ] && is_running "$folder"; } || fail "No Kafka of ours $(place)."
     print_facts "$folder"
@@ -555,6 +626,7 @@ status() {
   fi
   for folder in "$state"/[0-9]*; do
     is_running "$folder" || continue
+    [ -z "$name" ] || [ "$(fact "$folder" cluster)" = "$name" ] || continue
     [ $found = 0 ] || echo
     print_facts "$folder"
     found=1
@@ -584,7 +656,7 @@ compile() {
 find_bootstrap() {
   local folder
   [ -z "$bootstrap" ] || return 0
-  folder=$(find_instance)
+  folder=$({ find_instance; cluster_nodes "$name"; } | sed -n 1p)
   { [ -n "$folder" ] && is_running "$folder"; } || fail "No Kafka of ours $(place): start one first, or name a broker with --bootstrap."
   bootstrap=$(fact "$folder" bootstrap)
 }
