@@ -3,30 +3,38 @@
 #include "core/base/bytes.h"
 #include "core/base/error.h"
 
+#include <cstdio>
+#include <filesystem>
 #include <fstream>
 #include <iosfwd>
+#include <memory>
 #include <string>
 #include <string_view>
 
 namespace brokerscope {
 
-// Where an export goes: standard output, or a file that has its name once it is whole. Until then it is FILE.part, so
-// that a full disk or Ctrl+C leaves a file that was there before as it was. Not thread safe.
+// The one way to write a whole file, or standard output in its place.
+//
+//   regular or new file   written beside it under an unused name (FILE.part), synced and then renamed, so that a full
+//                         disk, a crash or Ctrl+C leaves the old file as it was. It keeps the old one's permissions
+//   symbolic link         its target is written; the link stays
+//   FIFO, device,         written directly, appending
+//   /dev/fd/N
+//
+// Not thread safe.
 class OutputFile {
 public:
-    // Empty or "-": `out`, which is borrowed. Errors: FileUnwritable.
+    // Empty or "-": `out`, which is borrowed. Errors: as toFile().
     static Result<OutputFile> open(std::string path, std::ostream& out);
-    // A file whatever it is called. Errors: FileUnwritable.
+    // A file whatever it is called. Errors: FileUnwritable, also for one that is marked as read-only.
     static Result<OutputFile> toFile(std::string path);
-    ~OutputFile();  // without finish() the beginning of a file is taken away
+    ~OutputFile();  // without finish() the temporary file is removed
     OutputFile(OutputFile&&) = default;
     OutputFile& operator=(OutputFile&&) = delete;
 
-    // Only its owner can read the file; to be called before anything is written. Standard output stays as it is.
+    // Only its owner can read the file; to be called before anything is written. No effect on what is written directly.
     void makePrivate();
-    // As whoever could read and write the file that is replaced; where there is none, as new files are. To be called
-    // before anything is written.
-    void keepPermissions();
+    void keepPermissions() {}  // they always are; for callers of release 0.1.0
     // Errors: FileUnwritable.
     Result<void> write(ByteView bytes);
     Result<void> write(std::string_view text) { return write(asBytes(text)); }
@@ -34,19 +42,27 @@ public:
     Result<void> finish();
 
 private:
+    struct Closer {
+        void operator()(std::FILE* file) const { std::fclose(file); }
+    };
+
     OutputFile(std::string path, std::ostream* out) : m_path(std::move(path)), m_out(out) {}
 
-    std::string partPath() const { return m_path + ".part"; }
-    Result<void> openPart();
+    Result<void> openTemporary();
     Result<void> refused() const;
 
-    std::string m_path;  // empty: m_out
+    std::string m_path;                 // as given; empty: m_out
+    std::filesystem::path m_target;     // behind its links
+    std::filesystem::path m_temporary;  // empty: written directly
     std::ostream* m_out;
-    std::ofstream m_file;
+    std::unique_ptr<std::FILE, Closer> m_file;
 };
 
+// Errors: FileUnwritable where both paths lead to one file, by whichever name or link.
+Result<void> checkNotInput(const std::string& output, const std::string& input);
+
 // The file has these bytes, or stays as it was. One that is there keeps its permissions, and a link still leads to it.
-// Errors: FileUnwritable, also for what is no plain file, or is marked as read-only.
+// Errors: those of OutputFile, and FileUnwritable for what is no plain file: a FIFO would block.
 Result<void> saveFile(const std::string& path, ByteView bytes);
 
 }  // namespace brokerscope

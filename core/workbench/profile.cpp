@@ -2,6 +2,7 @@
 
 #include "core/base/control_characters.h"
 #include "core/base/nearest_name.h"
+#include "core/base/output_file.h"
 #include "core/collections/commented_json.h"
 #include "core/collections/text_place.h"
 #include "core/security/client_config.h"
@@ -12,7 +13,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 #include <QStandardPaths>
 
 #include <fmt/format.h>
@@ -225,12 +225,7 @@ Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles) {
     }
     const QJsonObject root{{QStringLiteral("version"), kProfilesVersion}, {QStringLiteral("profiles"), all}};
     QDir().mkpath(QFileInfo(path).path());
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(QJsonDocument(root).toJson()) < 0 || !file.flush() ||
-        !file.commit()) {
-        return failure(MessageId::FileUnwritable, {path.toStdString(), file.errorString().toStdString()});
-    }
-    return {};
+    return saveFile(path.toStdString(), asBytes(QJsonDocument(root).toJson().toStdString()));
 }
 
 }  // namespace brokerscope

@@ -87,4 +87,4 @@ memory_resource mutex new numbers numeric optional ostream queue random ranges r
 source_location span sstream stack stdexcept streambuf string string_view system_error thread tuple type_traits typeindex
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
 SYSTEM = {"fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "termios.h", "unistd.h"}
-SYSTEM_FOLDERS = {"app/cli", "core/exchange"}
+SYSTEM_FOLDERS = {"app/cli", "core/base", "core/exchange"}

@@ -14,7 +14,7 @@ CASES = [
     ("includes", "core/unheard/a.h", "\n", None),
     ("includes", "core/base/a.cpp", "#include <boost/asio.hpp>\n", "#include <atomic>\n"),
     ("includes", "core/base/a.cpp", "#include <sys/socket.h>\n", None),
-    ("includes", "core/base/a.cpp", "#include <unistd.h>\n", None),
+    ("includes", "core/codec/a.cpp", "#include <unistd.h>\n", None),
     ("includes", "ui/models/a.cpp", "#include <qwidget.h>\n", None),
     ("includes", "ui/models/base/a.h", '#include "ui/pages/parts/b.h"\n', '#include "core/base/bytes.h"\n'),
     ("subfolders", "order",

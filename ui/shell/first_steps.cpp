@@ -5,6 +5,7 @@
 #include "core/topology/node_values.h"
 #include "core/value/json_writer.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/save_bytes.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -75,7 +76,7 @@ void FirstSteps::savePicture(int exitStatus) {
     disconnect(&m_window.compose(), nullptr, this, nullptr);
     QTimer::singleShot(kSettle, this, [this, exitStatus] {
         int status = exitStatus;
-        if (!m_picture.isEmpty() && !m_window.grab().save(m_picture)) {
+        if (!m_picture.isEmpty() && !brokerscope::savePicture(m_window.grab(), m_picture)) {
             QTextStream(stderr)
                 << tr("brokerscope: The picture %1 could not be saved. Is its folder there and writable?")
                        .arg(m_picture)

@@ -9,6 +9,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/records_pane.h"
+#include "ui/inspector/save_bytes.h"
 #include "ui/models/draft/draft_record_table_model.h"
 #include "ui/models/message/record_table_model.h"
 #include "ui/pages/compose/compose_page.h"
@@ -468,7 +469,7 @@ void PictureTour::next() {
     const QString file = m_steps[m_step].file;
     QWidget* shown = m_steps[m_step].shown != nullptr ? m_steps[m_step].shown : &m_window;
     QTimer::singleShot(file.isEmpty() ? kPause : kRepaint, this, [this, file, shown] {
-        if (!file.isEmpty() && !shown->grab().save(file)) {
+        if (!file.isEmpty() && !savePicture(shown->grab(), file)) {
             fail(tr("The picture %1 could not be saved.").arg(file));
             return;
         }

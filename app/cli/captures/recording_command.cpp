@@ -5,6 +5,7 @@
 #include "app/cli/captures/recording_export.h"
 #include "app/cli/captures/recording_replay_command.h"
 #include "core/base/file_byte_source.h"
+#include "core/base/output_file.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording_blocks.h"
 #include "core/exchange/recording_format.h"
@@ -116,6 +117,9 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     auto file = openRecording(options.file);
     if (!file) {
         return context.fail(file.error());
+    }
+    if (const auto apart = checkNotInput(options.output, options.file); !apart) {
+        return context.fail(apart.error());
     }
     if (!options.to.empty()) {
         return exportRecording(context, std::move(*file), {options.to, options.output, std::move(*filter)});

@@ -3,17 +3,20 @@
 namespace brokerscope {
 
 int JunitFile::open(const CommandContext& context, const std::string& path) {
-    m_path = path;
     if (path.empty()) {
         return kDone;
     }
-    m_file.open(path, std::ios::binary);
-    return m_file ? kDone : context.fail(kUsageError, "cannot write " + path);
+    auto opened = OutputFile::toFile(path);
+    if (!opened) {
+        return context.fail(opened.error());
+    }
+    m_file.emplace(std::move(*opened));
+    return kDone;
 }
 
 int JunitFile::write(const CommandContext& context, const std::string& xml) {
-    const bool isWritten = !m_file.is_open() || (m_file << xml).flush();
-    return isWritten ? kDone : context.fail(kUsageError, "cannot write " + m_path);
+    const auto written = m_file ? m_file->write(xml).and_then([this] { return m_file->finish(); }) : Result<void>();
+    return written ? kDone : context.fail(written.error());
 }
 
 }  // namespace brokerscope

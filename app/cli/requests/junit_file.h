@@ -1,8 +1,9 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
+#include "core/base/output_file.h"
 
-#include <fstream>
+#include <optional>
 #include <string>
 
 namespace brokerscope {
@@ -14,11 +15,10 @@ public:
     // kDone, or kUsageError when it has said that the file cannot be written.
     int open(const CommandContext& context, const std::string& path);
     int write(const CommandContext& context, const std::string& xml);
-    bool isOpen() const { return m_file.is_open(); }
+    bool isOpen() const { return m_file.has_value(); }
 
 private:
-    std::string m_path;
-    std::ofstream m_file;
+    std::optional<OutputFile> m_file;
 };
 
 }  // namespace brokerscope

@@ -6,6 +6,7 @@
 #include "app/cli/requests/run_report.h"
 #include "app/cli/support/counted.h"
 #include "app/cli/support/interruption.h"
+#include "core/base/output_file.h"
 #include "core/collections/collection.h"
 #include "core/collections/environment_file.h"
 #include "core/workbench/collections/collection_preparation.h"
@@ -118,6 +119,9 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
     PreparedRun prepared;
     if (const int status = prepareRun(context, options, prepared); status != kDone) {
         return status;
+    }
+    if (const auto apart = checkNotInput(options.junit, options.path); !apart) {
+        return context.fail(apart.error());
     }
     JunitFile junit;
     if (const int status = junit.open(context, options.junit); status != kDone) {
