@@ -52,14 +52,18 @@ Result<Profile> profileOf(const CommandLine& line) {
 
 int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer sinceStart) {
     WindowSettings settings = line.isUnattended() ? WindowSettings{} : readStoredSettings();
+    WindowSettings stored = settings;
     settings.theme = line.theme.value_or(settings.theme);
     if (!line.isUnattended()) {
         settings.dataFolder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
     }
     WindowSet windows(std::move(settings), line.schemas, profilesPath());
     if (!line.isUnattended()) {
-        QObject::connect(&windows, &WindowSet::settingsTold, &windows,
-                         [&windows](const WindowSettings& told) { windows.setUnsavedSettings(storeSettings(told)); });
+        QObject::connect(&windows, &WindowSet::settingsTold, &windows, [&windows, &stored](const WindowSettings& now) {
+            const QString unwritable = storeChangedSettings(stored, now);
+            stored = unwritable.isEmpty() ? now : stored;
+            windows.setUnsavedSettings(unwritable);
+        });
     }
     const auto profile = profileOf(line);
     const auto opened = profile.and_then([&windows](const Profile& chosen) { return windows.open(chosen); });

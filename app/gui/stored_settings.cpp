@@ -33,13 +33,25 @@ QHash<QString, Value> storedGroup(QSettings& stored, const QString& group) {
 }
 
 template <typename Value>
-void storeGroup(QSettings& stored, const QString& group, const QHash<QString, Value>& values) {
-    if (values != storedGroup<Value>(stored, group)) {
-        stored.remove(group);
-        for (const auto& [name, value] : values.asKeyValueRange()) {
-            stored.setValue(group + u'/' + name, value);
-        }
+void addGroup(QVariantHash& keys, const QString& group, const QHash<QString, Value>& values) {
+    for (const auto& [name, value] : values.asKeyValueRange()) {
+        keys.insert(group + u'/' + name, value);
     }
+}
+
+QVariantHash keysOf(const WindowSettings& settings) {
+    QVariantHash keys{{kGeometry, settings.geometry},
+                      {kPage, settings.page},
+                      {kTheme, static_cast<int>(settings.theme)},
+                      {kBootstrap, settings.bootstrap},
+                      {kCollection, settings.collection},
+                      {kHexColumns, settings.hex.columns},
+                      {kHexDecimal, settings.hex.offsets == HexOffsets::Decimal},
+                      {kFontSize, settings.fontSize}};
+    addGroup(keys, kLimits, changedLimits(settings.limits));
+    addGroup(keys, kLayouts, settings.layouts);
+    addGroup(keys, kShortcuts, settings.shortcuts);
+    return keys;
 }
 
 }  // namespace
@@ -62,25 +74,23 @@ WindowSettings readStoredSettings() {
     return settings;
 }
 
-// QSettings replaces its file whole, and only where something was set.
 QString storeSettings(const WindowSettings& settings) {
+    return storeChangedSettings(readStoredSettings(), settings);
+}
+
+// QSettings locks its file, merges the keys that were set into it and replaces it whole.
+QString storeChangedSettings(const WindowSettings& before, const WindowSettings& settings) {
     QSettings stored;
-    const auto store = [&stored](const QString& key, const QVariant& value) {
-        if (stored.value(key).toByteArray() != value.toByteArray()) {
+    QVariantHash old = keysOf(before);
+    const QVariantHash now = keysOf(settings);
+    for (const auto& [key, value] : now.asKeyValueRange()) {
+        if (old.take(key) != value) {
             stored.setValue(key, value);
         }
-    };
-    store(kGeometry, settings.geometry);
-    store(kPage, settings.page);
-    store(kTheme, static_cast<int>(settings.theme));
-    store(kBootstrap, settings.bootstrap);
-    store(kCollection, settings.collection);
-    store(kHexColumns, settings.hex.columns);
-    store(kHexDecimal, settings.hex.offsets == HexOffsets::Decimal);
-    store(kFontSize, settings.fontSize);
-    storeGroup(stored, kLimits, changedLimits(settings.limits));
-    storeGroup(stored, kLayouts, settings.layouts);
-    storeGroup(stored, kShortcuts, settings.shortcuts);
+    }
+    for (const QString& key : old.keys()) {
+        stored.remove(key);
+    }
     stored.sync();
     return stored.status() == QSettings::AccessError ? stored.fileName() : QString();
 }

@@ -3,6 +3,7 @@
 #include "core/collections/composed_request.h"
 #include "core/schema/schema_registry.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,15 @@ namespace brokerscope {
 // replaced whole or not at all. Errors: FileUnwritable.
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
                         const SchemaRegistry& registry, const std::string& unread = {});
+
+// The lines that one program last read or wrote, by API key.
+using DraftLines = std::map<int, std::string>;
+DraftLines draftLines(const std::vector<ComposedRequest>& drafts, const SchemaRegistry& registry);
+
+// As saveDrafts(), for a file that other programs write too: only the drafts that differ from `base` are written or
+// removed, and `base` becomes `drafts`. Of two changes to one API's draft the later stays. The caller locks the file.
+Result<void> mergeDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
+                         const SchemaRegistry& registry, DraftLines& base);
 
 struct LoadedDrafts {
     std::vector<ComposedRequest> drafts;  // in the file's order

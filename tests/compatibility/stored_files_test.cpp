@@ -81,6 +81,24 @@ TEST_F(ReleasedFiles, Collection) {
     EXPECT_THAT(collection->environments(), ::testing::ElementsAre("local"));
 }
 
+TEST_F(ReleasedFiles, TwoProgramsKeepEachOthersSettings) {
+    const WindowSettings atStart = readStoredSettings();
+    WindowSettings first = atStart;
+    first.fontSize = 20;
+    first.limits = Limits();
+    first.shortcuts.insert(QStringLiteral("Send"), QStringLiteral("F9"));
+    WindowSettings second = atStart;
+    second.theme = Theme::Light;
+    EXPECT_TRUE(storeChangedSettings(atStart, first).isEmpty());
+    EXPECT_TRUE(storeChangedSettings(atStart, second).isEmpty());
+    const WindowSettings stored = readStoredSettings();
+    EXPECT_EQ(stored.fontSize, 20);
+    EXPECT_EQ(stored.limits.frame, Limits().frame);
+    EXPECT_EQ(stored.shortcuts, first.shortcuts);
+    EXPECT_EQ(stored.theme, Theme::Light);
+    EXPECT_EQ(stored.bootstrap, atStart.bootstrap);
+}
+
 TEST_F(ReleasedFiles, Settings) {
     const WindowSettings settings = readStoredSettings();
     EXPECT_EQ(settings.bootstrap, QStringLiteral("127.0.0.1:19092"));

@@ -1,10 +1,10 @@
 #include "ui/pages/compose/kept_drafts.h"
 
-#include "core/collections/draft_file.h"
 #include "ui/models/base/pool_work.h"
 
 #include <QDir>
 #include <QFileInfo>
+#include <QLockFile>
 
 #include <utility>
 
@@ -12,6 +12,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kDraftsSavedAfterMs = 1000;
+constexpr int kDraftsLockTimeoutMs = 2000;
 
 }  // namespace
 
@@ -29,7 +30,8 @@ void KeptDrafts::open(const QString& path) {
     });
     whenDone(loading, this, [this, path](const std::shared_ptr<LoadedDrafts>& loaded) {
         m_path = path;
-        m_unread = loaded->unread;
+        m_writer.waitForDone();
+        m_saved = draftLines(loaded->drafts, m_registry);
         int last = -1;
         for (ComposedRequest& draft : loaded->drafts) {
             last = draft.apiKey;
@@ -82,8 +84,11 @@ void KeptDrafts::save() {
     if (present) {
         all->push_back(std::move(*present));
     }
-    m_writer.start([this, all, path = m_path.toStdString(), unread = m_unread] {
-        const auto saved = saveDrafts(path, *all, m_registry, unread);
+    m_writer.start([this, all, path = m_path] {
+        // Where it cannot be taken the folder is not writable, or another program hangs: saving is tried all the same.
+        QLockFile lock(path + QStringLiteral(".lock"));
+        lock.tryLock(kDraftsLockTimeoutMs);
+        const auto saved = mergeDrafts(path.toStdString(), *all, m_registry, m_saved);
         if (!std::exchange(m_hasFailed, !saved) && !saved) {
             Q_EMIT failed(tr("Drafts are not saved: %1").arg(QString::fromStdString(saved.error().text())));
         }

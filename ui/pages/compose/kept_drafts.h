@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/collections/composed_request.h"
+#include "core/collections/draft_file.h"
 #include "core/schema/schema_registry.h"
 
 #include <QObject>
@@ -13,7 +13,8 @@
 namespace brokerscope {
 
 // The drafts of the APIs that are not in the form now, one for each; and the file in which they and the form's outlive
-// the program (core/collections/draft_file.h), written in the background soon after each change. GUI thread. The
+// the program (core/collections/draft_file.h), written in the background soon after each change; what another
+// running program has saved stays. GUI thread. The
 // registry must outlive it.
 class KeptDrafts : public QObject {
     Q_OBJECT
@@ -40,8 +41,8 @@ private:
     const SchemaRegistry& m_registry;
     Present m_present;
     std::map<int, ComposedRequest> m_drafts;
-    QString m_path;        // empty: none has been read
-    std::string m_unread;  // lines of the file
+    QString m_path;      // empty: none has been read
+    DraftLines m_saved;  // of the writer's thread, once the file has been read
     QTimer m_soon;
     bool m_hasFailed = false;  // of the writer's thread: it is said once
     QThreadPool m_writer;  // one thread, so that the last one written is the newest; the last member, since it waits

@@ -41,6 +41,27 @@ TEST(DraftFile, KeepsWhatWasTouchedButNoSecretAndReadsOnBehindABadLine) {
     EXPECT_THAT(loaded.problems, ::testing::ElementsAre(::testing::StartsWith(path + ":2: ")));
 }
 
+TEST(DraftFile, TwoProgramsKeepEachOthersDrafts) {
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    const std::string path = temporaryPath("shared-drafts.jsonl").string();
+    const auto draftsOf = [](std::initializer_list<std::pair<std::int16_t, const char*>> groups) {
+        std::vector<ComposedRequest> drafts;
+        for (const auto& [apiKey, group] : groups) {
+            drafts.push_back(unfinished(apiKey, std::string(R"({"groupId":")") + group + "\"}"));
+        }
+        return drafts;
+    };
+    const auto old = draftsOf({{11, "old"}, {12, "old"}, {13, "old"}});
+    ASSERT_TRUE(saveDrafts(path, old, registry));
+    DraftLines first = draftLines(old, registry);
+    DraftLines second = first;
+    ASSERT_TRUE(mergeDrafts(path, draftsOf({{12, "old"}, {11, "first"}}), registry, first));
+    ASSERT_TRUE(mergeDrafts(path, draftsOf({{11, "old"}, {12, "old"}, {13, "old"}, {14, "second"}}), registry, second));
+    EXPECT_EQ(draftLines(loadDrafts(path, registry).drafts, registry),
+              draftLines(draftsOf({{11, "first"}, {12, "old"}, {14, "second"}}), registry));
+    std::filesystem::remove(path);
+}
+
 }  // namespace
 
 }  // namespace brokerscope
