@@ -3,6 +3,7 @@
 #include "core/base/bytes.h"
 #include "core/base/utf8.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -17,6 +18,9 @@ constexpr unsigned char kLastC1 = 0x9f;
 }  // namespace
 
 std::string escapedControls(std::string_view text, LineBreaks breaks) {
+    if (std::ranges::all_of(text, [](unsigned char byte) { return byte >= kFirstPrintable && byte < kDelete; })) {
+        return std::string(text);
+    }
     const std::string shown = displayUtf8(asBytes(text));
     std::string escaped;
     for (std::size_t i = 0; i < shown.size(); ++i) {

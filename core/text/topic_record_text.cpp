@@ -1,5 +1,6 @@
 #include "core/text/topic_record_text.h"
 
+#include "core/base/control_characters.h"
 #include "core/base/hex.h"
 #include "core/codec/json_sink.h"
 #include "core/codec/walk.h"
@@ -203,7 +204,7 @@ std::string TopicRecordText::heading(const TopicRecord& record, std::string_view
         return record.isTombstone ? text + ", tombstone: deletes what its key names" : text;
     }
     text += record.isTombstone ? ", tombstone, deleted: " : ": ";
-    return text += subject;
+    return text += escapedControls(subject, LineBreaks::Escaped);
 }
 
 bool TopicRecordText::appendRecord(std::string& out, const InternalTopicFacts& topic, const RecordView& view,

@@ -14,6 +14,10 @@ namespace {
 
 constexpr std::uint64_t kOnes = 0x0101010101010101ULL;
 constexpr std::uint64_t kHighs = 0x8080808080808080ULL;
+// JSON allows DEL and U+0080 to U+009F (this byte, then 0x80 to 0x9f) as they are, but terminals obey them.
+constexpr unsigned char kDeleteByte = 0x7f;
+constexpr unsigned char kC1LeadByte = 0xc2;
+constexpr unsigned char kLastC1Byte = 0x9f;
 
 // Whether one of the eight bytes is below `limit`, which is 128 at most.
 constexpr bool hasBelow(std::uint64_t word, std::uint64_t limit) {
@@ -24,7 +28,8 @@ constexpr bool hasBelow(std::uint64_t word, std::uint64_t limit) {
 bool areEightPlain(const char* text) {
     std::uint64_t word = 0;
     std::memcpy(&word, text, sizeof(word));
-    return !hasBelow(word, 0x20) && !hasBelow(word ^ kOnes * '"', 1) && !hasBelow(word ^ kOnes * '\\', 1);
+    return !hasBelow(word, 0x20) && !hasBelow(word ^ kOnes * '"', 1) && !hasBelow(word ^ kOnes * '\\', 1) &&
+           !hasBelow(word ^ kOnes * kDeleteByte, 1) && !hasBelow(word ^ kOnes * kC1LeadByte, 1);
 }
 
 bool isAscii(std::string_view text) {
@@ -54,10 +59,13 @@ void appendJsonString(std::string& out, std::string_view text) {
             i += 8;
         }
         const char c = text[i];
-        if (static_cast<unsigned char>(c) >= 0x20 && c != '"' && c != '\\') {
+        const auto byte = static_cast<unsigned char>(c);
+        const bool isC1 = byte == kC1LeadByte && static_cast<unsigned char>(text[i + 1]) <= kLastC1Byte;
+        if (byte >= 0x20 && c != '"' && c != '\\' && byte != kDeleteByte && !isC1) {
             continue;
         }
         out.append(text, plain, i - plain);
+        i += isC1 ? 1 : 0;
         plain = i + 1;
         if (c == '"' || c == '\\') {
             out += '\\';
@@ -69,7 +77,7 @@ void appendJsonString(std::string& out, std::string_view text) {
         } else if (c == '\r') {
             out += "\\r";
         } else {
-            fmt::format_to(std::back_inserter(out), "\\u{:04x}", static_cast<unsigned>(c));
+            fmt::format_to(std::back_inserter(out), "\\u{:04x}", static_cast<unsigned char>(text[i]));
         }
     }
     out.append(text, plain);

@@ -29,7 +29,8 @@ bool RebalanceNotifier::notify(const QString& sentence) {
         connect(m_tray, &QSystemTrayIcon::messageClicked, &m_window, &QWidget::activateWindow);
         m_tray->show();
     }
-    m_tray->showMessage(m_window.windowTitle(), sentence);
+    // Some desktops render markup in a notification and others would show its entities.
+    m_tray->showMessage(m_window.windowTitle(), QString(sentence).replace(u'<', u'‹'));
     return true;
 }
 

@@ -4,7 +4,6 @@
 
 #include <QCoreApplication>
 #include <QInputDialog>
-#include <QTextDocument>
 
 namespace brokerscope {
 namespace {
@@ -13,8 +12,7 @@ void askForSecret(QWidget& parent, const QString& label, const std::function<voi
     auto* dialog = new QInputDialog(&parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(QCoreApplication::translate("SecretPrompt", "Enter Secret"));
-    // The label would take a name with markup for rich text.
-    dialog->setLabelText(Qt::convertFromPlainText(label));
+    dialog->setLabelText(label);
     dialog->setTextEchoMode(QLineEdit::Password);
     QObject::connect(dialog, &QInputDialog::textValueSelected, &parent, take);
     dialog->open();

@@ -7,6 +7,7 @@
 
 #include <QAbstractItemView>
 #include <QComboBox>
+#include <QLabel>
 #include <QMap>
 #include <QStyleFactory>
 #include <QStyleOption>
@@ -204,6 +205,10 @@ void FlatStyle::polish(QWidget* widget) {
     // Hover is shown by these, so they need its events.
     if (auto* view = qobject_cast<QAbstractItemView*>(widget)) {
         view->viewport()->setAttribute(Qt::WA_Hover);
+    }
+    // Labels and tooltips, which are labels, show names that peers chose: Qt must not guess that one is HTML.
+    if (auto* label = qobject_cast<QLabel*>(widget); label != nullptr && label->textFormat() == Qt::AutoText) {
+        label->setTextFormat(Qt::PlainText);
     }
 }
 

@@ -38,11 +38,7 @@ bool TimelineView::viewportEvent(QEvent* event) {
 void TimelineView::showToolTip(QPoint point, QPoint globalPoint) {
     const auto hit = hitAt(point);
     const QString text = hit && m_words.toolTip && m_lanes.timeline() != nullptr ? m_words.toolTip(*hit) : QString();
-    // Shown as it is, whatever it looks like.
-    QToolTip::showText(globalPoint,
-                       text.isEmpty() ? text
-                                      : QStringLiteral("<p style='white-space:pre'>%1</p>").arg(text.toHtmlEscaped()),
-                       viewport());
+    QToolTip::showText(globalPoint, text, viewport());
 }
 
 void TimelineView::wheelEvent(QWheelEvent* event) {

@@ -2,6 +2,7 @@
 
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/support/counted.h"
+#include "core/base/control_characters.h"
 #include "core/text/json_object.h"
 
 #include <algorithm>
@@ -31,7 +32,7 @@ std::string connectionLine(const ConnectionSummary& connection) {
                                    connection.content == StreamContent::Other ? std::string_view(connection.says)
                                                                               : contentName(connection.content));
     if (connection.serverName) {
-        line += " (server name " + *connection.serverName + ')';
+        line += " (server name " + escapedControls(*connection.serverName, LineBreaks::Escaped) + ')';
     }
     // A recording has no packets, and does not know how its connections ended.
     const std::string exchanges = counted(connection.exchanges, "exchange", "exchanges");

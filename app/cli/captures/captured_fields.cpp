@@ -1,5 +1,6 @@
 #include "app/cli/captures/captured_fields.h"
 
+#include "core/base/control_characters.h"
 #include "core/base/nearest_name.h"
 #include "core/capture/exchange_fields.h"
 #include "core/query/field_names.h"
@@ -85,12 +86,15 @@ void appendEscaped(std::string& out, std::string_view text) {
     std::size_t plain = 0;  // what needs no escape is appended run by run
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
-        if (isPlain(c)) {
+        const bool mayBeC1 = c == '\xc2' && i + 1 < text.size();
+        if (isPlain(c) && !mayBeC1) {
             continue;
         }
         out.append(text, plain, i - plain);
-        plain = i + 1;
-        if (c == '\\') {
+        plain = i + (mayBeC1 ? 2 : 1);
+        if (mayBeC1) {
+            out += escapedControls(text.substr(i++, 2), LineBreaks::Escaped);
+        } else if (c == '\\') {
             out += "\\\\";
         } else if (c == '\t') {
             out += "\\t";
@@ -150,7 +154,7 @@ void appendText(std::string& out, std::string_view text) {
 void collectParts(const nlohmann::json& at, const std::vector<PathStep>& steps, std::size_t next,
                   std::vector<std::string>& out) {
     if (next == steps.size()) {
-        out.push_back(at.dump());
+        out.push_back(at.dump(-1, ' ', true));
         return;
     }
     const PathStep& step = steps[next];

@@ -2,6 +2,7 @@
 
 #include "app/cli/support/counted.h"
 #include "core/base/ascii.h"
+#include "core/base/control_characters.h"
 #include "core/internal_topics/group_type.h"
 #include "core/records/control_record.h"
 #include "core/text/diagnostic_json.h"
@@ -129,20 +130,20 @@ void OffsetsText::appendLines(const TopicRecord& read, const TopicRecordTrees& t
     appendPlace();
     std::string says = TopicRecordText::heading(read, subject.text);
     const std::string current = read.topic->topic == kOffsetsTopic ? m_current.of(record, m_nameOf) : std::string();
-    says += current.empty() ? "" : ": " + current;
+    says += current.empty() ? "" : ": " + escapedControls(current, LineBreaks::Escaped);
     if (m_reader.header().isTransactional()) {
         says += fmt::format(", pending until the marker of producer {}", m_reader.header().producerId);
     }
     appendRecordLine(*m_out, record, says);
     *m_out += '\n';
     if (const std::string meaning = tombstoneMeaning(read, subject); !meaning.empty()) {
-        *m_out += "  " + meaning + '\n';
+        *m_out += "  " + escapedControls(meaning, LineBreaks::Escaped) + '\n';
     }
     const bool isGood = m_texts.writeTrees(read, record, trees, 1, [this](std::string_view line) {
         if (line.find("TopicId") == std::string_view::npos) {
             *m_out += line;
         } else {
-            *m_out += withTopicNames(line, m_nameOf);
+            *m_out += escapedControls(withTopicNames(line, m_nameOf), LineBreaks::Escaped);
         }
         *m_out += '\n';
     });

@@ -4,6 +4,7 @@
 #include "app/cli/output/tree_output.h"
 #include "app/cli/support/counted.h"
 #include "app/cli/support/data_fault.h"
+#include "core/base/control_characters.h"
 #include "core/base/hex.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
@@ -214,7 +215,7 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
     const std::string id = sent.broker.id >= 0 ? fmt::format("broker {} ", sent.broker.id) : "";
     context.line(exchangeHeading(context, exchange, id + exchange.broker.toString()));
     if (!sent.routing.empty()) {
-        context.line(sent.routing);
+        context.line(escapedControls(sent.routing, LineBreaks::Escaped));
     }
     const bool printsRequest = shown.request && sent.request != nullptr;
     if (printsRequest) {

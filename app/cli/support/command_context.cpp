@@ -98,8 +98,17 @@ Result<std::string> CommandContext::format(std::initializer_list<std::string_vie
     return failure(MessageId::InvalidValue, {"--format", global.format, "one of " + list});
 }
 
+// Whatever a line was made of, only our own colours reach a terminal as commands.
 void CommandContext::line(std::string_view text) const {
-    streams.out << text << '\n';
+    for (std::size_t at = colours() ? text.find("\x1b[") : std::string_view::npos; at != std::string_view::npos;
+         at = text.find("\x1b[")) {
+        const std::size_t end = std::min(text.find_first_not_of("0123456789;", at + 2), text.size() - 1);
+        const std::size_t colour = text[end] == 'm' ? at : end;
+        const std::size_t next = text[end] == 'm' ? end + 1 : end;
+        streams.out << escapedControls(text.substr(0, colour), LineBreaks::Kept) << text.substr(colour, next - colour);
+        text.remove_prefix(next);
+    }
+    streams.out << escapedControls(text, LineBreaks::Kept) << '\n';
 }
 
 void CommandContext::remark(std::string_view text) const {

@@ -1,5 +1,6 @@
 #include "core/workbench/topics/topic_export.h"
 
+#include "core/base/control_characters.h"
 #include "core/base/hex.h"
 #include "core/base/output_file.h"
 #include "core/base/text_scan.h"
@@ -28,9 +29,14 @@ const char* stateWord(TransactionState state) {
     return kStateWords[static_cast<std::size_t>(state)];
 }
 
-// A field in quotes wherever that is needed.
-void appendCsv(std::string& out, std::string_view text) {
-    if (text.find_first_of(",\"\r\n") == std::string_view::npos) {
+// A field in quotes wherever that is needed. An apostrophe keeps a spreadsheet from taking it for a formula.
+void appendCsv(std::string& out, std::string_view field) {
+    std::string text = escapedControls(field, LineBreaks::Kept);
+    const std::size_t first = text.find_first_not_of(" \t\n");
+    if (first != std::string::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos) {
+        text.insert(0, 1, '\'');
+    }
+    if (text.find_first_of(",;\"\t\n") == std::string_view::npos) {
         out += text;
         return;
     }
@@ -176,7 +182,6 @@ Result<ExportedRows> exportRows(const TopicExport& what, const std::string& path
     if (!file) {
         return tl::unexpected(file.error());
     }
-    file->keepPermissions();
     Result<void> written;
     std::string out;
     ExportedRows done;

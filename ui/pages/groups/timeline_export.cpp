@@ -1,8 +1,11 @@
 #include "ui/pages/groups/timeline_export.h"
 
+#include "core/base/control_characters.h"
 #include "core/base/output_file.h"
+#include "core/text/assignment_text.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
+#include "core/text/xml_text.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/timeline/timeline_view.h"
 
@@ -42,11 +45,15 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
     generator.setOutputDevice(&buffer);
     generator.setSize(view.viewport()->size());
     generator.setViewBox(QRect(QPoint(), view.viewport()->size()));
-    generator.setTitle(QString::fromStdString(timeline.group));
+    // Qt escapes a title from 6.5 on only, and in no text removes what XML forbids.
+    generator.setTitle(QStringLiteral("GROUP"));
     QPainter painter(&generator);
     view.paintPicture(painter);
     painter.end();
-    return bytes;
+    bytes.replace("<title>GROUP<",
+                  QByteArray::fromStdString("<title>" + escapedXml(escapedName(timeline.group)) + '<'));
+    bytes.replace("\xef\xbf\xbe", "\xef\xbf\xbd").replace("\xef\xbf\xbf", "\xef\xbf\xbd");
+    return QByteArray::fromStdString(escapedControls(bytes.toStdString(), LineBreaks::Kept));
 }
 
 QByteArray reportOf(const TimelineSnapshot& timeline) {
