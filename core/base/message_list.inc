@@ -356,3 +356,25 @@ BROKERSCOPE_MESSAGE(TokenRejected, "TOKEN_REJECTED", "{0}. {1}")
 BROKERSCOPE_MESSAGE(Kerberos, "KERBEROS", "{0}. {1}")
 BROKERSCOPE_MESSAGE(AdvertisedListenerUnreachable, "ADVERTISED_LISTENER_UNREACHABLE", "{0}. {1}")
 BROKERSCOPE_MESSAGE(ControllerListener, "CONTROLLER_LISTENER", "{0}. {1}")
+
+// Failing and unusual brokers.
+// {0} offset that had been reached, {1} offset where the logs diverge, {2} leader epoch
+BROKERSCOPE_MESSAGE(LogTruncated, "LOG_TRUNCATED",
+                    "the log was truncated from offset {0} to {1} by the leader of epoch {2} (unclean election): "
+                    "the records between are gone. Reading continues at {1}")
+// {0} broker, {1} ms
+BROKERSCOPE_MESSAGE(FetchThrottled, "FETCH_THROTTLED",
+                    "{0} throttles this client and returns no records (throttleTimeMs {1}). Raise the "
+                    "consumer_byte_rate quota of this user or client id")
+// {0} broker, {1} API, {2} error
+BROKERSCOPE_MESSAGE(RequestRefused, "REQUEST_REFUSED", "{0} refused {1}: {2}")
+// {0} why the response did not decode, {1} API, {2} that version, {3} the version in use
+BROKERSCOPE_MESSAGE(VersionFallback, "VERSION_FALLBACK", "{0}. Using {1} v{3} instead of v{2}")
+
+// Structures that other clients write in their own way.
+// {0} definition, {1} declared version, {2} version that fits
+BROKERSCOPE_MESSAGE(OlderLayout, "OLDER_LAYOUT",
+                    "{0} declares v{1} but has the layout of v{2}; brokers accept it, a group leader may not")
+// {0} the usual definition
+BROKERSCOPE_MESSAGE(OtherLayout, "OTHER_LAYOUT",
+                    "not the Java client's layout of {0}; this one fits the bytes exactly (inferred)")

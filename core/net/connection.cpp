@@ -1,6 +1,6 @@
 #include "core/net/connection.h"
 
-#include <QNetworkProxy>
+#include "core/net/dialer.h"
 
 #include <chrono>
 #include <utility>
@@ -64,16 +64,19 @@ void Connection::handle(const ConnectionEvent& event, StreamTime when) {
 }
 
 void Connection::perform(connection_command::OpenSocket&) {
-    m_connected = false;
     m_written = 0;
     m_untold.clear();
-    m_socket = std::make_unique<QTcpSocket>();
-    m_socket->setProxy(QNetworkProxy::NoProxy);
-    connect(m_socket.get(), &QTcpSocket::connected, this, [this] {
-        m_connected = true;
-        m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        handle(connection_event::SocketConnected{});
+    m_dialer = new Dialer(this);
+    connect(m_dialer, &Dialer::connected, this, &Connection::socketConnected);
+    connect(m_dialer, &Dialer::failed, this, [this](QAbstractSocket::SocketError error, const QString& reason) {
+        handle(connection_event::SocketFailed{socketError(error, m_broker, m_address, reason)});
     });
+    m_dialer->dial(QString::fromStdString(m_address.host), m_address.port);
+}
+
+void Connection::socketConnected(QTcpSocket* socket) {
+    m_socket.reset(socket);
+    m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
     connect(m_socket.get(), &QTcpSocket::readyRead, this, &Connection::readAvailable);
     connect(m_socket.get(), &QTcpSocket::bytesWritten, this, [this](qint64 count) {
         m_written += static_cast<std::uint64_t>(count);
@@ -81,7 +84,7 @@ void Connection::perform(connection_command::OpenSocket&) {
         tellWritten();
     });
     connect(m_socket.get(), &QTcpSocket::errorOccurred, this, &Connection::socketFailed);
-    m_socket->connectToHost(QString::fromStdString(m_address.host), m_address.port);
+    handle(connection_event::SocketConnected{});
 }
 
 void Connection::readAvailable() {
@@ -92,34 +95,16 @@ void Connection::readAvailable() {
     }
 }
 
-void Connection::later(void (Connection::*step)(QAbstractSocket::SocketError), QAbstractSocket::SocketError error) {
-    QMetaObject::invokeMethod(
-        this,
-        [this, step, error, failed = m_socket.get()] {
-            if (m_socket.get() == failed) {
-                (this->*step)(error);
-            }
-        },
-        Qt::QueuedConnection);
-}
-
-void Connection::dialAgain(QAbstractSocket::SocketError) {
-    m_socket->abort();
-    m_socket->connectToHost(QString::fromStdString(m_address.host), m_address.port);
-}
-
-void Connection::socketFailed(QAbstractSocket::SocketError error) {
+void Connection::socketFailed() {
     if (m_isWriting) {
-        later(&Connection::socketFailed, error);
-        return;
-    }
-    // Qt ends an attempt after 30 s of its own; how long to wait is for the machine's timer to say.
-    if (!m_connected && error == QAbstractSocket::SocketTimeoutError) {
-        later(&Connection::dialAgain, error);
-        return;
-    }
-    if (!m_connected) {
-        handle(connection_event::SocketFailed{socketError(error, m_broker, m_address, m_socket->errorString())});
+        QMetaObject::invokeMethod(
+            this,
+            [this, failed = m_socket.get()] {
+                if (m_socket.get() == failed) {
+                    socketFailed();
+                }
+            },
+            Qt::QueuedConnection);
         return;
     }
     // Closed or reset: what came before it is read first.
@@ -152,6 +137,10 @@ void Connection::perform(connection_command::Write& command) {
 }
 
 void Connection::perform(connection_command::CloseSocket&) {
+    if (m_dialer != nullptr) {
+        m_dialer->disconnect(this);
+        std::exchange(m_dialer, nullptr)->deleteLater();
+    }
     if (m_socket == nullptr) {
         return;
     }

@@ -12,6 +12,8 @@
 
 namespace brokerscope {
 
+class Dialer;
+
 // Now, on both clocks.
 StreamTime currentTime();
 
@@ -56,10 +58,8 @@ private:
     void perform(connection_command::Ready& command);
     void perform(connection_command::Ended& command);
 
-    void socketFailed(QAbstractSocket::SocketError error);
-    void dialAgain(QAbstractSocket::SocketError error);
-    // From the event loop, unless there is another socket by then.
-    void later(void (Connection::*step)(QAbstractSocket::SocketError), QAbstractSocket::SocketError error);
+    void socketConnected(QTcpSocket* socket);
+    void socketFailed();
     void readAvailable();
     void stopTimer(TimerId id);
 
@@ -67,8 +67,8 @@ private:
     std::unordered_map<std::uint64_t, std::unique_ptr<QTimer>> m_timers;  // by TimerId
     Endpoint m_address;
     Endpoint m_broker;
-    std::unique_ptr<QTcpSocket> m_socket;
-    bool m_connected = false;
+    Dialer* m_dialer = nullptr;            // a child; of the socket that is being opened
+    std::unique_ptr<QTcpSocket> m_socket;  // once it is connected
     struct Written {
         std::uint64_t bytes = 0;  // in all, that the operating system had taken
         StreamTime when;

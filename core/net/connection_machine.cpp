@@ -271,7 +271,14 @@ void ConnectionMachine::stopWaiting(std::uint64_t token) {
 
 void ConnectionMachine::versionsAnswered(const Exchange& exchange) {
     if (const auto failed = failureOf(exchange)) {
-        end(*failed);
+        // librdkafka's mock cluster writes its UNSUPPORTED_VERSION in the form of no version.
+        BrokerVersions refusal;
+        refusal.errorCode = exchange.errors.findings.empty() ? std::int16_t{0} : exchange.errors.findings.front().code;
+        if (m_negotiation.answered(refusal) == VersionNegotiation::Next::Ask) {
+            askVersions();
+        } else {
+            end(*failed);
+        }
         return;
     }
     const auto tree = responseTree(m_registry, exchange, m_settings.schemas, m_settings.limits);
