@@ -6,11 +6,18 @@
 #include "core/schema/own_formats.h"
 #include "core/value/overlay_values.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kOlderLayout;
+extern const MessageId kOtherLayout;
+}  // namespace message
+
 namespace {
 
 constexpr std::size_t kPrefixSize = 2;
@@ -78,6 +85,10 @@ void remark(NestedStructure& structure, Severity severity, MessageId id, std::ve
     structure.remarks.push_back({severity, id, std::move(arguments), where, path});
 }
 
+bool fitsExactly(const std::shared_ptr<const ValueTree>& tree) {
+    return tree != nullptr && tree->unread == 0 && !tree->hasErrors();
+}
+
 }  // namespace
 
 ByteSpan contentSpan(const NodeRef& node) {
@@ -120,15 +131,14 @@ std::optional<NestedStructure> NestedOpener::open(const NodeRef& node, const Nes
                path);
         return structure;
     }
+    if (selector->frame == NestedFrame::None) {
+        structure = readBest(*rule, *selector, facts, {node.tree().bytes, contentSpan(node), path});
+        structure.request = context.request;
+        return structure;
+    }
     structure.group = factsWithin(*selector, facts, path);
     structure.request = context.request;
-    if (selector->frame != NestedFrame::None) {
-        readFrame(structure, *selector, node, context.request);
-    } else if (selector->versionFrom == NestedVersion::Size) {
-        readBySize(structure, *selector, node);
-    } else {
-        read(structure, *selector, {node.tree().bytes, contentSpan(node), path});
-    }
+    readFrame(structure, *selector, node, context.request);
     return structure;
 }
 
@@ -140,15 +150,41 @@ std::optional<NestedStructure> NestedOpener::open(const LooseBytes& loose) const
     const Place place{loose.bytes, {BufferId::Main, 0, loose.bytes->size()}, std::string(loose.path)};
     NestedStructure structure;
     const NestedSelector* selector = rule->choose(loose.facts, loose.path);
-    const bool isKnown =
-        selector != nullptr && selector->frame == NestedFrame::None && selector->versionFrom != NestedVersion::Size;
-    if (!isKnown) {
+    if (selector == nullptr || selector->frame != NestedFrame::None) {
         remark(structure, Severity::Note, MessageId::NestedUnknown, {rule->whyNone(loose.facts, loose.path)},
                place.span, place.path);
         return structure;
     }
-    structure.group = factsWithin(*selector, loose.facts, loose.path);
-    read(structure, *selector, place);
+    return readBest(*rule, *selector, loose.facts, place);
+}
+
+NestedStructure NestedOpener::readBest(const NestedRule& rule, const NestedSelector& first, const FactSources& facts,
+                                       const Place& place) const {
+    NestedStructure usual = readAs(first, facts, place);
+    const auto holds = [&](const NestedCondition& condition) { return condition.holds(facts, place.path); };
+    for (const NestedSelector& selector : rule.selectors) {
+        if (fitsExactly(usual.tree) || &selector == &first || selector.frame != NestedFrame::None ||
+            !std::ranges::all_of(selector.when, holds)) {
+            continue;
+        }
+        if (NestedStructure other = readAs(selector, facts, place); fitsExactly(other.tree)) {
+            remark(other, Severity::Note, message::kOtherLayout, {first.definition}, place.span, place.path);
+            return other;
+        }
+    }
+    return usual;
+}
+
+NestedStructure NestedOpener::readAs(const NestedSelector& selector, const FactSources& facts,
+                                     const Place& place) const {
+    NestedStructure structure;
+    structure.group = factsWithin(selector, facts, place.path);
+    if (selector.versionFrom != NestedVersion::Size) {
+        read(structure, selector, place);
+    } else if (structure.tree = fitting(selector, versionsOf(selector), place); structure.tree == nullptr) {
+        remark(structure, Severity::Warning, MessageId::NestedUnknown,
+               {"no version of " + selector.definition + " takes up the bytes exactly"}, place.span, place.path);
+    }
     return structure;
 }
 
@@ -173,6 +209,17 @@ void NestedOpener::read(NestedStructure& structure, const NestedSelector& select
     }
     if (const Layout chosen = layoutOrRemark(structure, selector, version, whole, path)) {
         structure.tree = decodeWithin(chosen, bytes, span, m_limits);
+    }
+    if (structure.tree == nullptr || !structure.tree->hasErrors() || !selector.readNewerAsNewest) {
+        return;
+    }
+    const auto declared = static_cast<std::int16_t>(structure.tree->layouts.back()->version);
+    const VersionRange older{versionsOf(selector).min, static_cast<std::int16_t>(declared - 1)};
+    if (auto tree = fitting(selector, older, {bytes, span, path})) {
+        remark(structure, Severity::Warning, message::kOlderLayout,
+               {selector.definition, std::to_string(version), std::to_string(tree->layouts.back()->version)}, whole,
+               path);
+        structure.tree = std::move(tree);
     }
 }
 
@@ -209,17 +256,16 @@ void NestedOpener::readFrame(NestedStructure& structure, const NestedSelector& s
     }
 }
 
-void NestedOpener::readBySize(NestedStructure& structure, const NestedSelector& selector, const NodeRef& node) const {
-    const VersionRange versions = versionsOf(selector);
+std::shared_ptr<const ValueTree> NestedOpener::fitting(const NestedSelector& selector, VersionRange versions,
+                                                       const Place& place) const {
     for (int version = versions.max; version >= versions.min; --version) {
-        auto tree = decodeWithin(layout(selector, version), node.tree().bytes, contentSpan(node), m_limits);
-        if (tree->unread == 0 && !tree->hasErrors()) {
-            structure.tree = std::move(tree);
-            return;
+        const Layout candidate = layout(selector, version);
+        auto tree = candidate != nullptr ? decodeWithin(candidate, place.bytes, place.span, m_limits) : nullptr;
+        if (fitsExactly(tree)) {
+            return tree;
         }
     }
-    remark(structure, Severity::Warning, MessageId::NestedUnknown,
-           {"no version of " + selector.definition + " takes up the bytes exactly"}, contentSpan(node), node.path());
+    return nullptr;
 }
 
 NestedOpener::Layout NestedOpener::layout(const NestedSelector& selector, std::int64_t version) const {

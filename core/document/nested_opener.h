@@ -41,8 +41,9 @@ struct LooseBytes {
 };
 
 // Opens bytes fields by the overlays' selectors (schemas/README.md, "nested"). What no selector knows stays raw, never
-// guessed. A version newer than any that is known is read as the newest one only where the overlay says so, with a
-// remark. Borrows the registry. Thread safe.
+// guessed. Where the overlay says that versions only append, a version newer than any that is known is read as the
+// newest one, and one that lacks its last fields as the older one that fits; both with a warning. Borrows the registry.
+// Thread safe.
 class NestedOpener {
 public:
     explicit NestedOpener(const SchemaRegistry& registry, SchemaChoice choice = {}, const Limits& limits = {})
@@ -54,8 +55,7 @@ public:
     bool mayOpen(const NodeRef& node) const;
     // Nothing: no bytes field, one that holds no structure, null, or empty.
     std::optional<NestedStructure> open(const NodeRef& node, const NestedContext& context = {}) const;
-    // The same of loose bytes; spans count from the first of them. Whole messages (frames) and structures that are
-    // chosen by their size are not opened in this way.
+    // The same of loose bytes; spans count from the first of them. Whole messages (frames) are not opened in this way.
     std::optional<NestedStructure> open(const LooseBytes& loose) const;
 
 private:
@@ -68,10 +68,15 @@ private:
         ByteSpan span;
         std::string path;
     };
+    NestedStructure readBest(const NestedRule& rule, const NestedSelector& first, const FactSources& facts,
+                             const Place& place) const;
+    NestedStructure readAs(const NestedSelector& selector, const FactSources& facts, const Place& place) const;
     void read(NestedStructure& structure, const NestedSelector& selector, const Place& place) const;
+    // The newest of these versions that takes up the bytes exactly; null: none does.
+    std::shared_ptr<const ValueTree> fitting(const NestedSelector& selector, VersionRange versions,
+                                             const Place& place) const;
     void readFrame(NestedStructure& structure, const NestedSelector& selector, const NodeRef& node,
                    const NodeRef& request) const;
-    void readBySize(NestedStructure& structure, const NestedSelector& selector, const NodeRef& node) const;
     Layout layout(const NestedSelector& selector, std::int64_t version) const;
     VersionRange versionsOf(const NestedSelector& selector) const;
     Layout layoutOrRemark(NestedStructure& structure, const NestedSelector& selector, std::int64_t version,

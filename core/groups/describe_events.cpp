@@ -47,6 +47,9 @@ struct DescribeEvents::Last {
     ExchangeClock clock;
     GroupListings listings;
     std::optional<std::int64_t> noGroupsMs;
+    bool hadGroupsAtFirst = false;
+    // Who reported on each group last, and when that was requested.
+    std::map<std::string, std::pair<Endpoint, std::int64_t>, std::less<>> reporters;
     std::map<std::string, DescribedGroup, std::less<>> groups;
     // Gone, or of another type, by which broker: its lists will tell.
     std::map<std::string, GroupListings::Broker, std::less<>> doubtful;
@@ -58,6 +61,7 @@ struct DescribeEvents::Last {
         }
         return groups.size() < kMost ? &groups.try_emplace(std::string(id), std::string(id)).first->second : nullptr;
     }
+    bool isStale(const Exchange& exchange, const std::string& id);
     void list(const Exchange& exchange, std::int64_t nowMs, EventList& events);
     void settleDoubts(const Exchange& exchange, std::int64_t nowMs, EventList& events);
     void describe(const Exchange& exchange, std::int64_t nowMs, EventList& events);
@@ -82,6 +86,18 @@ bool DescribeEvents::Last::isOtherType(std::string_view group, GroupType asked) 
     return type != GroupType::Unknown && type != asked;
 }
 
+// A coordinator that hung responds with the state that it had, when another has long taken over.
+bool DescribeEvents::Last::isStale(const Exchange& exchange, const std::string& id) {
+    const std::int64_t sentMs = clock.sentMs(exchange);
+    auto& [broker, lastSentMs] = reporters[id];
+    if (broker != exchange.broker && sentMs < lastSentMs) {
+        return true;
+    }
+    broker = exchange.broker;
+    lastSentMs = sentMs;
+    return false;
+}
+
 void DescribeEvents::Last::list(const Exchange& exchange, std::int64_t nowMs, EventList& events) {
     const auto tree = responseTree(registry, exchange, choice, limits);
     const NodeRef body = bodyOf(tree);
@@ -89,13 +105,15 @@ void DescribeEvents::Last::list(const Exchange& exchange, std::int64_t nowMs, Ev
         return;
     }
     const bool isComplete = !tree->hasErrors() && !hasFilters(bodyOf(requestTree(registry, exchange, choice, limits)));
+    const bool isFirst = listings.saidOf(exchange, {}) == GroupListings::Said::NotListed;
+    hadGroupsAtFirst = hadGroupsAtFirst || (isFirst && noGroupsMs && !elementsField(body, "groups").empty());
     if (isComplete) {
         listings.beginList(exchange);
     }
     for (const NodeRef& entry : elementsField(body, "groups")) {
         const auto id = textField(entry, "groupId");
         DescribedGroup* listed = id ? group(*id) : nullptr;
-        if (listed == nullptr) {
+        if (listed == nullptr || isStale(exchange, *id)) {
             continue;
         }
         const auto type = groupTypeByName(textField(entry, "groupType").value_or("")).value_or(GroupType::Unknown);
@@ -134,8 +152,9 @@ void DescribeEvents::Last::describe(const Exchange& exchange, std::int64_t nowMs
 void DescribeEvents::Last::describeGroup(const Exchange& exchange, std::int64_t nowMs, const NodeRef& node,
                                          bool isWhole, EventList& events) {
     const GroupType type = GroupAnswerReader::describedType(*exchange.apiKey);
-    DescribedGroup* known = group(textField(node, "groupId").value_or(""));
-    if (known == nullptr) {
+    const std::string id = textField(node, "groupId").value_or("");
+    DescribedGroup* known = group(id);
+    if (known == nullptr || isStale(exchange, id)) {
         return;
     }
     if (const std::int64_t tookMs = nowMs - clock.sentMs(exchange); tookMs >= kStallMs) {
@@ -158,7 +177,7 @@ void DescribeEvents::Last::describeGroup(const Exchange& exchange, std::int64_t 
         dead(exchange, nowMs, *known, answer, events);
     } else {
         doubtful.erase(answer.group);
-        if (noGroupsMs) {
+        if (noGroupsMs && !hadGroupsAtFirst) {
             known->wasMissing(*noGroupsMs);
         }
         known->observed(events, nowMs, exchange.brokerId, type, std::move(answer));
@@ -211,6 +230,7 @@ bool DescribeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
     evidence.feed = m_last->feed;
     evidence.exchange = exchange.id;
     EventList list(events, evidence);
+    list.setLateResponse(*nowMs - m_last->clock.sentMs(exchange) >= kStallMs);
     if (isList) {
         m_last->list(exchange, *nowMs, list);
     } else {

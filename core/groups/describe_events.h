@@ -26,7 +26,8 @@ namespace brokerscope {
 //                      since a list tells which; SourceBlind where the next answer is the same and no list has
 //   errors 14, 15, 16  CoordinatorSeen and SourceBlind until an answer comes; others (authorization, 35): SourceBlind
 //                      with the error's name, which ends one of an outage
-//   a late answer      after kStallMs or more: SourceBlind since the answer before
+//   a late answer      after kStallMs or more: SourceBlind since the answer before. Nothing is said of a group that
+//                      another broker described, or listed, in response to a later request: the late one is stale
 //   ListGroups         state and type of each group; Unchanged of those that are listed alone
 //
 // Answers are read by the definitions of `choice` and within `limits`; those whose trees have faults are used up to the
@@ -47,7 +48,8 @@ public:
     void blind(std::string_view group, std::int64_t nowMs, std::string_view why, std::vector<GroupEvent>& events);
     // Another source says that the group was deleted: an answer that is as those before is of a new one.
     void forget(std::string_view group);
-    // The cluster had no __consumer_offsets then (ms since 1970), and so no group.
+    // The cluster had no __consumer_offsets then (ms since 1970), and so no group, unless a broker's first list has
+    // some: other implementations store groups elsewhere.
     void noGroups(std::int64_t thenMs);
     // Unknown: no list named the group yet.
     GroupType typeOf(std::string_view group) const;

@@ -23,6 +23,7 @@ public:
         m_next.type = type;
     }
     void setOfClassicApi(bool isOfClassicApi) { m_next.isOfClassicApi = isOfClassicApi; }
+    void setLateResponse(bool isLate) { m_next.isLateResponse = isLate; }
     // ms since 1970. `earliestMs`: since when it may have been so.
     void at(std::int64_t timeMs, std::int64_t earliestMs) {
         m_next.timeMs = timeMs;

@@ -67,7 +67,8 @@ void EventOrder::noteDistance(const GroupEvent& event, Put& put) {
 }
 
 // Records of one partition have one clock, and so has everything that one feed saw. Exchanges come when they are
-// answered, with steps of long before, and their clock is steady.
+// answered, with steps of long before, and their clock is steady. A late response is evidence of before the responses
+// that overtook it, and says nothing of their clock.
 std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
     const EventEvidence& evidence = event.evidence;
     if (evidence.source == EventSource::Exchange) {
@@ -78,6 +79,9 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
     // clock: what was written meanwhile comes later, with its own times.
     const bool isOfReading = evidence.source == EventSource::Offsets && std::holds_alternative<SourceBlind>(event.said);
     if (isOfReading || (evidence.source == EventSource::Describe && evidence.exchange == ExchangeId::None)) {
+        return event.timeMs + clock.shiftMs;
+    }
+    if (event.isLateResponse) {
         return event.timeMs + clock.shiftMs;
     }
     std::int64_t timeMs = event.timeMs;

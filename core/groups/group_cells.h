@@ -95,6 +95,9 @@ struct OpenRebalance {
     std::int32_t above = -1;     // it ends at a higher epoch than this
     std::int64_t targetMs = -1;  // when its target was computed
     std::int64_t lastJoinMs = -1;
+    // Classic: when its latest round of joins began, or ended; -1: with the rebalance. Cooperative ones have two.
+    std::int64_t roundFromMs = -1;
+    bool isRoundOver = false;
     bool hasSynced = false;
     std::string phaseState;  // classic, by state alone
     std::int64_t phaseFromMs = -1;

@@ -105,6 +105,7 @@ struct GroupEvent {
     // Said by JoinGroup, SyncGroup, Heartbeat or LeaveGroup, which members of consumer groups may use too (KIP-848).
     // `type` is then what the exchanges that were answered before tell, and one that still waits may tell better.
     bool isOfClassicApi = false;
+    bool isLateResponse = false;  // of a list or describe response that took DescribeEvents::kStallMs or more
 };
 
 // The order in which a timeline takes events: by time, then by source, then by evidence. Total; equal means the same

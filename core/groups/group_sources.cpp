@@ -9,6 +9,7 @@
 #include "core/groups/metadata_events.h"
 #include "core/groups/record_clocks.h"
 #include "core/groups/replay_events.h"
+#include "core/groups/undated_time.h"
 #include "core/internal_topics/group_type.h"
 #include "core/records/record_reader.h"
 #include "core/schema/api_keys.h"
@@ -25,6 +26,7 @@ namespace {
 
 // An answer that refuses has no records: longer ones are not looked through for it.
 constexpr std::size_t kLongestRefusal = 65536;
+constexpr double kStaleMetadataMs = 1000;
 
 // Empty: all topics. An empty list asks for none since version 1, where null is all: then the name that no topic has.
 std::set<std::string> askedTopics(const NodeRef& request, const Exchange& exchange) {
@@ -71,7 +73,7 @@ struct GroupSources::Builders {
     std::string refusalOf(std::int16_t code) const;
     void learnTopics(const GroupEvent& event);
     void tellRecords(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs, const SourceBlind& said,
-                     std::vector<GroupEvent>& events);
+                     std::vector<GroupEvent>& events, std::int64_t lastedMs = 0);
 
     const SchemaRegistry& registry;
     GroupSourcesOptions options;
@@ -96,9 +98,10 @@ struct GroupSources::Builders {
     std::map<std::string, GroupType, std::less<>> groups;
     std::map<std::string, Endpoint, std::less<>> coordinators;  // who listed or described each group last
     std::int64_t describedMs = 0;                               // of the last such answer
-    std::set<std::int32_t> refused;                             // partitions that Fetch answers refused last
-    std::set<std::string> blindGroups;                          // told that their records are not read
-    std::vector<GroupEvent>* out = nullptr;                     // during a call
+    std::int64_t metadataSentMs = 0;
+    std::set<std::int32_t> refused;          // partitions that Fetch answers refused last
+    std::set<std::string> blindGroups;       // told that their records are not read
+    std::vector<GroupEvent>* out = nullptr;  // during a call
 };
 
 void GroupSources::Builders::takeExchange(const Exchange& exchange) {
@@ -120,9 +123,13 @@ void GroupSources::Builders::takeExchange(const Exchange& exchange) {
 
 void GroupSources::Builders::takeMetadata(const Exchange& exchange) {
     const auto answer = responseTree(registry, exchange, options.choice, options.limits);
-    if (answer == nullptr || failureOf(exchange, answer.get())) {
+    if (answer == nullptr || failureOf(exchange, answer.get()) || integerField(bodyOf(answer), "errorCode", 0) != 0) {
         return;  // what it lacks was not deleted
     }
+    if (exchange.times.wallMs < metadataSentMs && timingOf(exchange.times).totalMs >= kStaleMetadataMs) {
+        return;  // of a broker that hung, and has been overtaken
+    }
+    metadataSentMs = exchange.times.wallMs;
     const NodeRef body = bodyOf(answer);
     names->learn(body);
     ClusterSnapshot snapshot = snapshotFromMetadata(body);
@@ -252,6 +259,11 @@ void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
             lastMs[partition] = std::max(lastMs[partition], header.maxTimestamp);
         }
     }
+    for (GroupEvent& event : std::span(*out).subspan(first)) {
+        if (event.timeMs < 0) {
+            event.timeMs = event.earliestMs = undatedTime(event.evidence.record.offset);
+        }
+    }
     recordClocks.place(partition, std::span(*out).subspan(first));
 }
 
@@ -299,6 +311,10 @@ void GroupSources::Builders::settle(std::vector<GroupEvent>& events, std::size_t
         learnTopics(events[i]);
         if (events[i].evidence.source == EventSource::Offsets && !std::holds_alternative<SourceBlind>(events[i].said)) {
             blindGroups.erase(events[i].group);
+            metadata.setPartition(events[i].group, events[i].evidence.record.partition);
+        } else if (events[i].evidence.source == EventSource::Describe &&
+                   std::holds_alternative<CoordinatorSeen>(events[i].said)) {
+            metadata.setDescribed(events[i].group);
         }
     }
 }
@@ -306,9 +322,11 @@ void GroupSources::Builders::settle(std::vector<GroupEvent>& events, std::size_t
 // Of all groups that the partition has, or would have; below 0: of all. Each is told once that it is
 // blind: a second time would stand among the records that are read afterwards, as if reading had failed again.
 void GroupSources::Builders::tellRecords(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
-                                         const SourceBlind& said, std::vector<GroupEvent>& events) {
+                                         const SourceBlind& said, std::vector<GroupEvent>& events,
+                                         std::int64_t lastedMs) {
     const auto tell = [&](const std::string& group, GroupType type) {
-        const bool isConcerned = partition < 0 || partitions <= 0 || groupPartition(group, partitions) == partition;
+        const bool isConcerned =
+            partition < 0 || partitions <= 0 || metadata.partitionOf(group, partitions) == partition;
         if (isConcerned && said.isOver) {
             blindGroups.erase(group);
         }
@@ -322,7 +340,7 @@ void GroupSources::Builders::tellRecords(std::int32_t partition, std::int32_t pa
                                     {partition, last},
                                     static_cast<std::uint32_t>(nowMs)});
             list.of(group, type);
-            list.at(nowMs);
+            list.at(nowMs, nowMs - lastedMs);
             list.say(said);
         }
     };
@@ -404,9 +422,13 @@ void GroupSources::describeBlind(const std::vector<std::string>& groups, std::in
 }
 
 void GroupSources::recordsBlind(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
-                                std::string_view why, std::vector<GroupEvent>& events) {
-    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(why), false},
-                            events);
+                                std::string_view why, std::vector<GroupEvent>& events, std::int64_t lastedMs) {
+    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(why), false}, events,
+                            lastedMs);
+}
+
+void GroupSources::recordsTruncated(std::int32_t partition) {
+    m_builders->replays.erase(partition);
 }
 
 void GroupSources::recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,

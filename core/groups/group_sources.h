@@ -48,6 +48,9 @@ public:
     // for the next call. What is below the last offset is passed over.
     void records(std::int32_t partition, ByteView set, std::vector<GroupEvent>& events);
 
+    // The partition's log was truncated: what its records said is forgotten, and the next ones may have lower offsets.
+    void recordsTruncated(std::int32_t partition);
+
     // Records of a partition that no file has: its groups could not be seen from its last record to `untilMs`, when the
     // next one was written.
     void recordsMissing(std::int32_t partition, std::int64_t untilMs, std::string_view why,
@@ -55,11 +58,11 @@ public:
 
     // What could not be seen from now on (ms since 1970) until the source tells again: describe answers of these groups
     // (empty: of all that are known), or their records (partition -1: of all partitions, told to each group once).
-    // Where no record tells, it is said that they are read again.
+    // Where no record tells, it is said that they are read again. `lastedMs`: for so long it has been so already.
     void describeBlind(const std::vector<std::string>& groups, std::int64_t nowMs, std::string_view why,
                        std::vector<GroupEvent>& events);
     void recordsBlind(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs, std::string_view why,
-                      std::vector<GroupEvent>& events);
+                      std::vector<GroupEvent>& events, std::int64_t lastedMs = 0);
     void recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                      std::vector<GroupEvent>& events);
 

@@ -7,6 +7,7 @@
 #include "core/groups/source_views.h"
 #include "core/groups/timeline_state.h"
 #include "core/groups/trigger_finder.h"
+#include "core/groups/undated_time.h"
 
 #include <fmt/format.h>
 
@@ -19,6 +20,9 @@ namespace brokerscope {
 namespace {
 
 std::string clockWords(const EventOrder::Put& put) {
+    if (isUndated(put.timeMs)) {
+        return "these records have no timestamps (magic 0): events are in offset order, times are unknown";
+    }
     if (put.clockSetByMs != 0) {
         return fmt::format("the clock was set by {} ms: later times go on from here", put.clockSetByMs);
     }
@@ -78,6 +82,7 @@ struct GroupTimeline::Fold {
     SharedTimeline published;                                                  // what snapshot() gave last
     std::map<std::int64_t, std::pair<EventEvidence, std::string>> clockJumps;  // by moment, in words
     bool hasMoment = false;
+    bool hasUndated = false;
     bool isFinished = false;
 };
 
@@ -223,7 +228,8 @@ void GroupTimeline::append(std::span<const GroupEvent> events) {
         } else {
             fromMs = std::min(fromMs, put.timeMs);
         }
-        if (put.clockSetByMs != 0 || put.clockBehindMs) {
+        const bool beginsUndated = isUndated(put.timeMs) && !std::exchange(fold.hasUndated, true);
+        if (put.clockSetByMs != 0 || put.clockBehindMs || beginsUndated) {
             fold.clockJumps[put.timeMs] = {event->evidence, clockWords(put)};
         }
     }

@@ -5,7 +5,7 @@
 namespace brokerscope {
 
 std::string_view groupReasonName(GroupReason reason) {
-    static constexpr std::array<std::string_view, 13> kNames = {"unknown",
+    static constexpr std::array<std::string_view, 14> kNames = {"unknown",
                                                                 "joined",
                                                                 "left",
                                                                 "sessionTimeout",
@@ -17,7 +17,8 @@ std::string_view groupReasonName(GroupReason reason) {
                                                                 "configChanged",
                                                                 "assignorChanged",
                                                                 "coordinatorMoved",
-                                                                "migration"};
+                                                                "migration",
+                                                                "leaderRejoined"};
     return kNames.at(static_cast<std::size_t>(reason));
 }
 

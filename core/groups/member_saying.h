@@ -53,7 +53,8 @@ enum class GroupReason : std::uint8_t {
     ConfigChanged,
     AssignorChanged,
     CoordinatorMoved,
-    Migration
+    Migration,
+    LeaderRejoined  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
 };
 std::string_view groupReasonName(GroupReason reason);  // "sessionTimeout"
 

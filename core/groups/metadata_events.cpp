@@ -11,11 +11,7 @@ namespace brokerscope {
 namespace {
 
 // -1: not known, or no leader.
-std::int32_t coordinatorOf(std::string_view group, const TopicInfo* offsets) {
-    if (offsets == nullptr || offsets->partitions.empty()) {
-        return -1;
-    }
-    const std::int32_t partition = groupPartition(group, static_cast<std::int32_t>(offsets->partitions.size()));
+std::int32_t leaderOfPartition(const TopicInfo* offsets, std::int32_t partition) {
     const auto found = std::ranges::find(offsets->partitions, partition, &PartitionInfo::index);
     return found == offsets->partitions.end() ? -1 : found->leader;
 }
@@ -24,6 +20,26 @@ std::int32_t coordinatorOf(std::string_view group, const TopicInfo* offsets) {
 
 void MetadataEvents::follow(std::string_view group, std::set<std::string> topics) {
     m_groups[std::string(group)].topics = std::move(topics);
+}
+
+void MetadataEvents::setPartition(std::string_view group, std::int32_t partition) {
+    if (const auto found = m_groups.find(group); found != m_groups.end()) {
+        found->second.partition = partition;
+    }
+}
+
+void MetadataEvents::setDescribed(std::string_view group) {
+    if (const auto found = m_groups.find(group); found != m_groups.end()) {
+        found->second.isDescribed = true;
+    }
+}
+
+std::int32_t MetadataEvents::partitionOf(std::string_view group, std::int32_t partitions) const {
+    const auto found = m_groups.find(group);
+    if (found != m_groups.end() && found->second.partition >= 0) {
+        return found->second.partition;
+    }
+    return partitions > 0 ? groupPartition(group, partitions) : -1;
 }
 
 void MetadataEvents::forget(std::string_view group) {
@@ -74,10 +90,12 @@ void MetadataEvents::take(const ClusterSnapshot& snapshot, ExchangeId exchange, 
     const TopicInfo* offsets = snapshot.topic(kOffsetsTopic);
     for (auto& [group, followed] : m_groups) {
         list.of(group, GroupType::Unknown);
-        const std::int32_t coordinator = coordinatorOf(group, offsets);
-        if (coordinator != followed.coordinator && offsets != nullptr) {
-            followed.coordinator = coordinator;
-            list.say(CoordinatorSeen{coordinator, 0});
+        if (offsets != nullptr && (followed.partition >= 0 || !followed.isDescribed)) {
+            const auto partitions = static_cast<std::int32_t>(offsets->partitions.size());
+            const std::int32_t coordinator = leaderOfPartition(offsets, partitionOf(group, partitions));
+            if (std::exchange(followed.coordinator, coordinator) != coordinator) {
+                list.say(CoordinatorSeen{coordinator, 0});
+            }
         }
         for (const std::string& topic : followed.topics) {
             auto change = changes.find(topic);

@@ -268,9 +268,15 @@ bool RebalanceTracker::isDone() const {
 }
 
 void RebalanceTracker::end() {
-    if (isOpen() && isDone()) {
-        finish(false);
+    if (!isOpen() || !isDone()) {
+        return;
     }
+    // The last member's leave ends this rebalance: it must not begin another when its epoch is seen.
+    if (m_state.present.empty() && m_triggers.raisesEpoch()) {
+        m_state.group.open.needsTriggers = true;
+        attachTriggers();
+    }
+    finish(false);
 }
 
 void RebalanceTracker::interrupt() {

@@ -6,8 +6,27 @@
 namespace brokerscope {
 namespace {
 
+// Any other trigger replaces these.
 bool isUnknown(const RebalanceTrigger& trigger) {
-    return trigger.reason == GroupReason::Unknown && trigger.member == MemberIndex::None;
+    return (trigger.reason == GroupReason::Unknown && trigger.member == MemberIndex::None) ||
+           trigger.reason == GroupReason::LeaderRejoined;
+}
+
+// Of a rebalance that no hint explains.
+RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& triggers) {
+    if (triggers.asksForSeveralAssignors()) {
+        return {GroupReason::AssignorChanged, MemberIndex::None, state.momentMs,
+                Certainty::Inferred,          EventEvidence(),   "members ask for different assignors"};
+    }
+    TriggerHint hint{GroupReason::Unknown, MemberIndex::None, state.momentMs, Certainty::Observed, {}, {}, false};
+    const auto leader = state.memberIds.find(state.group.now.leader);
+    if (state.isClassic() && leader != state.memberIds.end() && state.joiners == std::set{leader->second} &&
+        state.group.open.lastJoinMs == state.momentMs) {
+        hint.reason = GroupReason::LeaderRejoined;
+        hint.member = leader->second;
+        hint.evidence = state.member(leader->second).assignment.evidence;
+    }
+    return {hint.reason, hint.member, hint.timeMs, hint.certainty, hint.evidence, triggers.words(hint)};
 }
 
 // Of those who are there, or went in this moment.
@@ -107,6 +126,9 @@ void RebalanceTracker::joinSent(MemberIndex member) {
     openPhase(member, RebalancePhaseKind::JoinWait);
     m_state.insert(m_state.joiners, member);
     m_state.group.open.lastJoinMs = m_state.momentMs;
+    if (std::exchange(m_state.group.open.isRoundOver, false)) {
+        m_state.group.open.roundFromMs = m_state.momentMs;
+    }
     m_state.group.open.hasSynced = false;
 }
 
@@ -117,6 +139,8 @@ void RebalanceTracker::joinAnswered(MemberIndex member) {
         closePhase(member);
     }
     if (isOpen() && m_state.joiners.contains(member)) {
+        m_state.group.open.isRoundOver = true;
+        m_state.group.open.roundFromMs = m_state.momentMs;
         openPhase(member, RebalancePhaseKind::Sync);
     }
 }
@@ -138,7 +162,7 @@ void RebalanceTracker::toldToRejoin(MemberIndex member) {
     if (cell.phase == RebalancePhaseKind::JoinWait || cell.phase == RebalancePhaseKind::Rejoin) {
         return;
     }
-    addPhase(RebalancePhaseKind::Notice, member, m_state.rebalances.back().span.fromMs);
+    addPhase(RebalancePhaseKind::Notice, member, m_state.group.open.roundFromMs);
     openPhase(member, RebalancePhaseKind::Rejoin);
 }
 
@@ -273,10 +297,7 @@ void RebalanceTracker::attachTriggers() {
     const bool isFirst = open.needsTriggers && last.triggers.empty();
     open.needsTriggers = false;
     if (found.empty() && isFirst) {
-        const bool several = m_triggers.asksForSeveralAssignors();
-        found.push_back({several ? GroupReason::AssignorChanged : GroupReason::Unknown, MemberIndex::None,
-                         m_state.momentMs, several ? Certainty::Inferred : Certainty::Observed, EventEvidence(),
-                         several ? "members ask for different assignors" : "nothing that was seen tells why"});
+        found.push_back(fallbackTrigger(m_state, m_triggers));
     }
     if (found.empty()) {
         return;

@@ -1,5 +1,7 @@
 #include "core/groups/timeline_state.h"
 
+#include "core/groups/undated_time.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -95,6 +97,9 @@ bool TimelineState::isCooperative() const {
 }
 
 bool TimelineState::isBlindWithin(std::int64_t fromMs, std::int64_t toMs) const {
+    if (isUndated(fromMs)) {
+        return true;
+    }
     for (std::size_t i = lanes.blind.size(); i > 0; --i) {
         const BlindInterval& blind = lanes.blind[i - 1];
         if (blind.isTotal && blind.span.fromMs < toMs && blind.span.toMs > fromMs) {

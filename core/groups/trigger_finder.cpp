@@ -1,5 +1,7 @@
 #include "core/groups/trigger_finder.h"
 
+#include "core/groups/undated_time.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,7 +13,7 @@ namespace brokerscope {
 namespace {
 
 // By GroupReason. {} is the member's name.
-constexpr std::array<std::string_view, 13> kTriggerWords = {
+constexpr std::array<std::string_view, 14> kTriggerWords = {
     "{} left, or its session ended",
     "{} joined",
     "{} left",
@@ -25,6 +27,7 @@ constexpr std::array<std::string_view, 13> kTriggerWords = {
     "the assignor changed",
     "the coordinator was away, or moved",
     "the group changed its protocol",
+    "the leader {} rejoined",
 };
 
 // A member comes or goes.
@@ -93,7 +96,7 @@ TriggerFinder::Guess TriggerFinder::whyGone(const MemberCell& cell, std::int64_t
         return {GroupReason::PollTimeout,
                 fmt::format("it had to give something up for {} ms of at most {} ms", pendingMs, timeoutMs)};
     }
-    if (cell.aliveMs < 0) {
+    if (cell.aliveMs < 0 || isUndated(cell.aliveMs)) {
         return {};
     }
     // Who is heard is heard leaving: it was there as long as it was not found to be gone.

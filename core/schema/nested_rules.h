@@ -79,7 +79,8 @@ struct NestedSelector {
     std::vector<ToldFact> tells;
 };
 
-// Which structure a bytes field holds: the first selector whose conditions all hold; none: nobody knows.
+// Which structure a bytes field holds: of the selectors whose conditions all hold, the first that fits the bytes
+// exactly, else the first; none: nobody knows.
 struct NestedRule {
     std::string message;
     std::string path;  // "protocols[].metadata"

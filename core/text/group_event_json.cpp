@@ -1,7 +1,7 @@
 #include "core/text/group_event_json.h"
 
-#include "core/base/utc_time.h"
 #include "core/text/assignment_text.h"
+#include "core/text/group_event_text.h"
 #include "core/value/json_text.h"
 
 #include <optional>
@@ -76,8 +76,8 @@ public:
     }
     void operator()(const GroupDeleted&) const {}
     void operator()(const BlindPeriod& fact) const {
-        addTextOrNull(m_object, "from", utcTime(fact.fromMs));
-        addTextOrNull(m_object, "to", fact.isOver ? utcTime(fact.toMs) : std::string());
+        addTextOrNull(m_object, "from", eventTime(fact.fromMs));
+        addTextOrNull(m_object, "to", fact.isOver ? eventTime(fact.toMs) : std::string());
         addTextOrNull(m_object, "why", fact.why);
     }
     void operator()(const RuleViolated& fact) const {
@@ -176,7 +176,7 @@ void addRebalanceFields(JsonObject& object, std::string& out, const RebalanceFin
 
 void appendEventJson(std::string& out, const TimelineEvent& event) {
     JsonObject object(out);
-    addTextOrNull(object, "time", utcTime(event.timeMs));
+    addTextOrNull(object, "time", eventTime(event.timeMs));
     object.add("group", shownName(event.group));
     object.add("type", groupTypeName(event.type));
     object.add("event", timelineEventName(event.fact));

@@ -3,6 +3,7 @@
 #include "core/base/saturated.h"
 #include "core/base/utc_time.h"
 #include "core/groups/rebalance.h"
+#include "core/groups/undated_time.h"
 #include "core/text/assignment_text.h"
 
 #include <fmt/format.h>
@@ -202,10 +203,15 @@ std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs) {
     return unownedMs < 0 && atLeastMs >= 0 ? "at least " + millisecondsText(atLeastMs) : millisecondsText(unownedMs);
 }
 
+std::string eventTime(std::int64_t timeMs) {
+    return isUndated(timeMs) ? std::string() : utcTime(timeMs);
+}
+
 std::string clockText(std::int64_t timeMs, const EventTextOptions& options) {
     constexpr std::size_t kTimeAt = 11;  // behind the date and its T
     constexpr std::size_t kTimeSize = 12;
-    const std::string whole = utcTime(options.zone ? saturatedSum(timeMs, options.zone(timeMs)) : timeMs);
+    const std::string whole =
+        eventTime(options.zone && !isUndated(timeMs) ? saturatedSum(timeMs, options.zone(timeMs)) : timeMs);
     return whole.size() < kTimeAt + kTimeSize ? "??:??:??.???" : whole.substr(kTimeAt, kTimeSize);
 }
 

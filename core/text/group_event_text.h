@@ -30,4 +30,7 @@ std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs);
 // "10:41:07.204", in the options' zone.
 std::string clockText(std::int64_t timeMs, const EventTextOptions& options = {});
 
+// As utcTime(); empty for an event of a record without a timestamp.
+std::string eventTime(std::int64_t timeMs);
+
 }  // namespace brokerscope

@@ -178,8 +178,7 @@ void appendBlind(std::string& out, const TimelineSnapshot& facts, const EventTex
     }
     for (const LaneMark& mark : facts.lanes.marks) {
         if (mark.kind == LaneMark::Kind::ClockJump) {
-            out +=
-                fmt::format("  at {} {}: later times go on from there\n", clockText(mark.timeMs, options), mark.words);
+            out += fmt::format("  at {} {}\n", clockText(mark.timeMs, options), mark.words);
         }
     }
 }

@@ -1,8 +1,8 @@
 #include "core/text/group_report_json.h"
 
-#include "core/base/utc_time.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_event_json.h"
+#include "core/text/group_event_text.h"
 #include "core/value/json_text.h"
 
 #include <array>
@@ -16,8 +16,8 @@ std::optional<std::int64_t> numberOrNull(std::int64_t number) {
 }
 
 void addSpan(JsonObject& object, const LaneSpan& span) {
-    addTextOrNull(object, "from", utcTime(span.fromMs));
-    addTextOrNull(object, "to", span.toMs == kStillGoing ? std::string() : utcTime(span.toMs));
+    addTextOrNull(object, "from", eventTime(span.fromMs));
+    addTextOrNull(object, "to", span.toMs == kStillGoing ? std::string() : eventTime(span.toMs));
     object.add("certainty", certaintyName(span.certainty));
 }
 
@@ -51,7 +51,7 @@ void addRebalance(JsonObject& object, std::string& out, const TimelineSnapshot& 
     addObjects(object, out, "triggers", rebalance.triggers, [&](JsonObject& one, const RebalanceTrigger& trigger) {
         one.add("reason", groupReasonName(trigger.reason));
         addTextOrNull(one, "member", memberName(facts.lanes, trigger.member));
-        addTextOrNull(one, "time", utcTime(trigger.timeMs));
+        addTextOrNull(one, "time", eventTime(trigger.timeMs));
         one.add("certainty", certaintyName(trigger.certainty));
         addTextOrNull(one, "words", trigger.words);
         addEvidence(one, out, trigger.evidence);
@@ -129,8 +129,8 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts) {
     JsonObject object(out);
     object.add("group", shownName(facts.group));
     object.add("type", groupTypeName(facts.type));
-    addTextOrNull(object, "from", utcTime(facts.firstMs));
-    addTextOrNull(object, "to", utcTime(facts.lastMs));
+    addTextOrNull(object, "from", eventTime(facts.firstMs));
+    addTextOrNull(object, "to", eventTime(facts.lastMs));
     addStates(object, out, facts.lanes);
     addMembers(object, out, facts.lanes);
     addPartitions(object, out, facts.lanes);
@@ -138,7 +138,7 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts) {
                [&](JsonObject& one, const Rebalance& rebalance) { addRebalance(one, out, facts, rebalance); });
     addObjects(object, out, "violations", facts.violations, [&](JsonObject& one, const Violation& violation) {
         one.add("rule", groupRuleName(violation.rule));
-        addTextOrNull(one, "time", utcTime(violation.timeMs));
+        addTextOrNull(one, "time", eventTime(violation.timeMs));
         one.add("found", shownName(violation.found));
         addObjects(one, out, "evidence", violation.evidence, [&](JsonObject& part, const EventEvidence& evidence) {
             part.add("source", eventSourceName(evidence.source));

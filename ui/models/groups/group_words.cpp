@@ -13,7 +13,7 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kContext = "Groups";
-constexpr std::array<const char*, 13> kReasons = {QT_TRANSLATE_NOOP("Groups", "not known"),
+constexpr std::array<const char*, 14> kReasons = {QT_TRANSLATE_NOOP("Groups", "not known"),
                                                   QT_TRANSLATE_NOOP("Groups", "joined"),
                                                   QT_TRANSLATE_NOOP("Groups", "left"),
                                                   QT_TRANSLATE_NOOP("Groups", "session timed out"),
@@ -25,7 +25,8 @@ constexpr std::array<const char*, 13> kReasons = {QT_TRANSLATE_NOOP("Groups", "n
                                                   QT_TRANSLATE_NOOP("Groups", "configuration changed"),
                                                   QT_TRANSLATE_NOOP("Groups", "assignor changed"),
                                                   QT_TRANSLATE_NOOP("Groups", "coordinator moved"),
-                                                  QT_TRANSLATE_NOOP("Groups", "protocol migration")};
+                                                  QT_TRANSLATE_NOOP("Groups", "protocol migration"),
+                                                  QT_TRANSLATE_NOOP("Groups", "leader rejoined")};
 constexpr std::array<const char*, 9> kPhases = {QT_TRANSLATE_NOOP("Groups", "until it is told"),
                                                 QT_TRANSLATE_NOOP("Groups", "until it rejoins"),
                                                 QT_TRANSLATE_NOOP("Groups", "JoinGroup waits for the others"),
@@ -36,7 +37,7 @@ constexpr std::array<const char*, 9> kPhases = {QT_TRANSLATE_NOOP("Groups", "unt
                                                 QT_TRANSLATE_NOOP("Groups", "until it is told to take"),
                                                 QT_TRANSLATE_NOOP("Groups", "not logged")};
 
-static_assert(kReasons.size() == static_cast<std::size_t>(GroupReason::Migration) + 1);
+static_assert(kReasons.size() == static_cast<std::size_t>(GroupReason::LeaderRejoined) + 1);
 static_assert(kPhases.size() == static_cast<std::size_t>(RebalancePhaseKind::NotLogged) + 1);
 
 template <std::size_t Count>
