@@ -63,7 +63,7 @@ FlowStep BootstrapFlow::askMetadata() {
     m_stage = Stage::Metadata;
     std::int16_t version = kBlindMetadataVersion;
     if (m_versions != nullptr && m_versions->api(api_key::kMetadata) != nullptr) {
-        version = apiUsability(m_registry, *m_versions, api_key::kMetadata, m_choice).highest;
+        version = ownRequestVersion(m_registry, m_versions.get(), api_key::kMetadata, m_choice);
     }
     if (version < 0) {
         return next({{MessageId::NoCommonVersion, {"Metadata", ""}, std::nullopt, {}}, std::nullopt});
@@ -95,6 +95,9 @@ FlowStep BootstrapFlow::askDescribeCluster(Stage stage) {
 }
 
 FlowStep BootstrapFlow::answered(const AnsweredResult& result) {
+    if (m_stage == Stage::Metadata && fallBack(m_registry, m_versions.get(), m_choice, result)) {
+        return askMetadata();
+    }
     // A list that a limit has cut would be taken for the whole one.
     const auto answer = result ? responseTree(m_registry, **result, m_choice, m_limits) : nullptr;
     const auto failed = result ? failureOf(**result, answer.get()) : std::optional(result.error());
@@ -109,6 +112,9 @@ FlowStep BootstrapFlow::answered(const AnsweredResult& result) {
     }
     if (failed) {
         return failed->error.id == MessageId::ConnectionClosed ? probeSasl(*failed) : next(*failed);
+    }
+    if (const auto refused = refusalOf(**result)) {
+        return next(*refused);
     }
     const bool isOfControllers = m_stage == Stage::Controllers;
     m_outcome =

@@ -14,6 +14,7 @@
 namespace brokerscope {
 
 class ConnectionSecurity;
+class VersionFallbacks;
 
 // How to reach a cluster and how to behave there. A value: changing it means connecting anew.
 struct ClusterSettings {
@@ -28,6 +29,7 @@ struct ClusterSettings {
     std::shared_ptr<const SchemaRegistry> registry;     // null: the embedded definitions
     std::shared_ptr<ConnectionSecurity> security = {};  // null: PLAINTEXT
     StepObserver onStep = {};                           // gets the steps of every connection; may be empty
+    std::shared_ptr<VersionFallbacks> fallbacks = {};   // shared by all connections; a workbench makes its own
 };
 
 }  // namespace brokerscope

@@ -62,10 +62,14 @@ ConnectionPool::Entry& ConnectionPool::entryFor(const Endpoint& endpoint) {
 }
 
 void ConnectionPool::follow(const Endpoint& endpoint, Connection* connection) {
-    connect(connection, &Connection::ready, this,
-            [this, endpoint](const std::shared_ptr<const BrokerVersions>& versions) {
-                connectionReady(endpoint, versions);
-            });
+    connect(connection, &Connection::ready, this, [this, endpoint](std::shared_ptr<const BrokerVersions> versions) {
+        if (versions != nullptr) {
+            auto shared = std::make_shared<BrokerVersions>(*versions);
+            shared->fallbacks = m_settings.fallbacks;
+            versions = std::move(shared);
+        }
+        connectionReady(endpoint, versions);
+    });
     connect(connection, &Connection::finished, this, [this, endpoint, connection](const Exchange& exchange) {
         // A broker handles one request of a connection at a time: behind one that it does not answer, none is answered.
         const auto entry = m_entries.find(endpoint);

@@ -15,10 +15,22 @@ std::string topicMadeByLookUp(const ClusterSnapshot* snapshot, const Coordinator
     return isMissing ? coordinator->internalTopic : std::string();
 }
 
-std::string topicMadeBy(const SchemaRegistry& registry, const ClusterSnapshot* snapshot, int apiKey,
-                        const NodeRef& body) {
+std::optional<CoordinatorLookUp> lookUpBy(const SchemaRegistry& registry, int apiKey, const NodeRef& body) {
+    const auto namesTopics = [](const NodeRef& group) { return !elementsField(group, "topics").empty(); };
+    const CoordinatorFacts* share = registry.overlays().coordinator(RouteTarget::ShareCoordinator);
+    if (apiKey == api_key::kDescribeShareGroupOffsets && share != nullptr &&
+        std::ranges::any_of(elementsField(body, "groups"), namesTopics)) {
+        return CoordinatorLookUp{share, {}, "DescribeShareGroupOffsets"};
+    }
     if (apiKey != api_key::kFindCoordinator || !body.isValid()) {
-        return {};
+        return std::nullopt;
+    }
+    std::vector<std::string> keys;
+    if (auto key = textField(body, "key")) {
+        keys.push_back(std::move(*key));
+    }
+    for (const NodeRef& key : elementsField(body, "coordinatorKeys")) {
+        keys.push_back(key.text());
     }
     static constexpr std::array kCoordinators{RouteTarget::GroupCoordinator, RouteTarget::TransactionCoordinator,
                                               RouteTarget::ShareCoordinator};
@@ -27,21 +39,23 @@ std::string topicMadeBy(const SchemaRegistry& registry, const ClusterSnapshot* s
     for (const RouteTarget target : kCoordinators) {
         const CoordinatorFacts* coordinator = registry.overlays().coordinator(target);
         if (coordinator != nullptr && coordinator->keyType == keyType) {
-            return topicMadeByLookUp(snapshot, coordinator);
+            return CoordinatorLookUp{coordinator, std::move(keys)};
         }
     }
-    return {};
+    return std::nullopt;
 }
 
-Error lookUpRefused(const std::string& topic, bool isReadOnly) {
-    return isReadOnly ? Error{MessageId::ReadOnlyRefused,
-                              {fmt::format("FindCoordinator, which would make {},", topic)},
-                              std::nullopt,
-                              {}}
-                      : Error{MessageId::ChangeNotAllowed,
-                              {fmt::format("FindCoordinator would make {}", topic)},
-                              std::nullopt,
-                              {}};
+std::string topicMadeBy(const SchemaRegistry& registry, const ClusterSnapshot* snapshot, int apiKey,
+                        const NodeRef& body) {
+    const auto lookUp = lookUpBy(registry, apiKey, body);
+    return lookUp ? topicMadeByLookUp(snapshot, lookUp->coordinator) : std::string();
+}
+
+Error lookUpRefused(const std::string& topic, bool isReadOnly, const std::string& api, bool mayExist) {
+    const std::string effect =
+        fmt::format("would make {}{}", topic, mayExist ? " unless it exists (this user may not describe it)" : "");
+    return isReadOnly ? failure(MessageId::ReadOnlyRefused, {fmt::format("{}, which {},", api, effect)}).value()
+                      : failure(MessageId::ChangeNotAllowed, {fmt::format("{} {}", api, effect)}).value();
 }
 
 }  // namespace brokerscope

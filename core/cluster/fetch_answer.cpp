@@ -35,6 +35,12 @@ constexpr std::array kNumbers{
               [](FetchAnswer& a, std::int64_t v) { a.errorCode = static_cast<std::int16_t>(v); }},
     NumberRow{Level::Answer, "sessionId",
               [](FetchAnswer& a, std::int64_t v) { a.sessionId = static_cast<std::int32_t>(v); }},
+    NumberRow{Level::Answer, "throttleTimeMs",
+              [](FetchAnswer& a, std::int64_t v) { a.throttleMs = static_cast<std::int32_t>(v); }},
+    NumberRow{Level::Partition, "preferredReadReplica",
+              [](FetchAnswer& a, std::int64_t v) {
+                  a.partitions.back().preferredReadReplica = static_cast<std::int32_t>(v);
+              }},
     NumberRow{Level::Partition, "partitionIndex",
               [](FetchAnswer& a, std::int64_t v) { a.partitions.back().partition = static_cast<std::int32_t>(v); }},
     NumberRow{Level::Partition, "errorCode",

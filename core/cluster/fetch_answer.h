@@ -24,12 +24,14 @@ struct FetchedData {
     std::int64_t logStartOffset = -1;
     std::vector<AbortedTransaction> aborted;
     ByteView records;  // within the answer's frame; empty: none
+    std::int32_t preferredReadReplica = -1;
 };
 
 struct FetchAnswer {
     std::int16_t errorCode = 0;
     std::int32_t sessionId = 0;  // 0: none
     std::vector<FetchedData> partitions;
+    std::int32_t throttleMs = 0;
 };
 
 // Reads the frame of an answer to Fetch v`version` in one walk, without a tree: the records are found, not opened, and

@@ -24,6 +24,7 @@ struct FetchOptions {
     bool follow = false;  // go on after the end as it was at the start, until cancelled
     // Trouble that may pass (a broker that is away, a partition without a leader) is told when it has lasted as long as
     // a request may take, and is no end: reading goes on where it was, as soon as it can. Else it ends the partition.
+    // A fetch that follows is always so.
     bool isPatient = false;
     bool isInternal = false;  // as Exchange::internal: a view reads for itself
     IsolationLevel isolation = IsolationLevel::ReadUncommitted;

@@ -3,6 +3,7 @@
 #include "core/base/bytes.h"
 #include "core/base/error.h"
 #include "core/cluster/fetch_piece.h"
+#include "core/cluster/read_epochs.h"
 #include "core/topology/endpoint.h"
 
 #include <cstdint>
@@ -15,7 +16,8 @@ enum class FetchPhase : std::uint8_t {
     EndWanted,    // ListOffsets is to tell its end,
     StartWanted,  // and where to begin
     Fetching,
-    Over
+    Over,
+    EpochWanted  // a new leader is to tell whether it has all that was read
 };
 
 // What a fetch knows of one partition. Offsets; -1: not known.
@@ -34,15 +36,22 @@ struct FetchPartition {
     std::int64_t lastStableOffset = -1;
     std::int64_t lostAt = -1;  // its position when that fell out of the log
     std::int32_t maxBytes = 0;
-    bool isAdded = false;              // the topic got it while it was read: whatever is in it is new
+    bool isAdded = false;              // whatever is in it is new: the topic got it, or retention overtook it
     std::uint64_t servedAt = 0;        // number of the answer that last brought records of it
     std::int64_t troubleSinceNs = -1;  // steady clock; -1: none
     bool isTroubleTold = false;        // and goes on
+    bool isAtReplica = false;          // `leader` is the replica that the leader prefers for us (KIP-392)
+    std::int64_t movedNs = 0;          // when `leader` was set: earlier requests are not about it
+    ReadEpochs epochs = {};
+    std::int32_t checkedEpoch = -1;  // the leader epoch under which `position` is known to be in the log
 
     // There is nothing to read: it is asked but for where the log ends beyond what is stable.
     bool isOnlyAsked() const { return position >= stopAt; }
     // What to do once it has a leader.
     FetchPhase phaseWithLeader() const {
+        if (position >= 0 && leaderEpoch > checkedEpoch && epochs.last() >= 0) {
+            return FetchPhase::EpochWanted;
+        }
         return position >= 0 ? FetchPhase::Fetching : logEnd >= 0 ? FetchPhase::StartWanted : FetchPhase::EndWanted;
     }
 };

@@ -4,6 +4,7 @@
 #include "core/schema/error_codes.h"
 
 #include <algorithm>
+#include <chrono>
 #include <fmt/format.h>
 #include <utility>
 
@@ -61,21 +62,75 @@ void FetchPartitions::makeOne(std::int32_t index, bool isAdded) {
 }
 
 void FetchPartitions::adopt(const ClusterSnapshot& snapshot, const TopicInfo& topic, std::int64_t sinceNs) {
+    m_brokers = snapshot.brokers;
     for (auto& [index, partition] : m_all) {
-        if (partition.phase != FetchPhase::Leaderless) {
+        auto info = std::ranges::lower_bound(topic.partitions, index, {}, &PartitionInfo::index);
+        info = info != topic.partitions.end() && info->index == index ? info : topic.partitions.end();
+        const BrokerInfo* leader = info != topic.partitions.end() ? snapshot.broker(info->leader) : nullptr;
+        // The old leader may hang, and never say so itself.
+        const bool isReplaced = leader != nullptr && info->leaderEpoch > partition.leaderEpoch &&
+                                leader->endpoint != partition.leader && partition.phase != FetchPhase::Over;
+        if (partition.phase != FetchPhase::Leaderless && !isReplaced) {
             continue;
         }
-        const auto info = std::find_if(topic.partitions.begin(), topic.partitions.end(),
-                                       [wanted = index](const PartitionInfo& p) { return p.index == wanted; });
-        const BrokerInfo* leader = info != topic.partitions.end() ? snapshot.broker(info->leader) : nullptr;
         if (leader == nullptr) {
             trouble(partition, otherProblem("the partition has no leader"), sinceNs);
         } else if (info->leaderEpoch >= 0 && info->leaderEpoch < partition.leaderEpoch) {
             trouble(partition, otherProblem("no broker knows the new leader yet"), sinceNs);
         } else {
-            partition.leader = leader->endpoint;
             partition.leaderEpoch = info->leaderEpoch;
-            partition.phase = partition.phaseWithLeader();
+            move(partition, leader->endpoint, false);
+        }
+    }
+}
+
+void FetchPartitions::move(FetchPartition& partition, const Endpoint& broker, bool isReplica) const {
+    partition.leader = broker;
+    partition.isAtReplica = isReplica;
+    partition.movedNs = m_nowNs;
+    partition.phase = partition.phaseWithLeader();
+}
+
+void FetchPartitions::prefer(FetchPartition& partition, std::int32_t replica, std::int64_t sinceNs) {
+    const auto broker = std::ranges::find(m_brokers, replica, &BrokerInfo::id);
+    if (broker != m_brokers.end() && broker->endpoint != partition.leader && !partition.isAtReplica) {
+        move(partition, broker->endpoint, true);
+        return;
+    }
+    trouble(partition,
+            otherProblem(fmt::format("{} returns no records and names preferredReadReplica {}, which cannot be used",
+                                     partition.leader.toString(), replica)),
+            sinceNs);
+}
+
+void FetchPartitions::epochEndReceived(FetchPartition& partition, const EpochEnd& end) {
+    const std::int64_t reached = partition.position;
+    partition.position = partition.epochs.reconcile(end, reached);
+    partition.checkedEpoch = partition.leaderEpoch;
+    partition.phase = FetchPhase::Fetching;
+    if (partition.position == reached) {
+        return;
+    }
+    reportGap(partition, problemFrom({message::kLogTruncated,
+                                      {std::to_string(reached), std::to_string(partition.position),
+                                       std::to_string(partition.leaderEpoch)},
+                                      std::nullopt,
+                                      {}}));
+    if (!m_options.follow) {
+        fail(partition, otherProblem(fmt::format("the records up to the end at the start, offset {}, are gone",
+                                                 partition.stopAt)));
+    }
+}
+
+void FetchPartitions::throttled(const Endpoint& broker, std::int32_t throttleMs, std::int64_t sinceNs) {
+    ++m_progress.answers;
+    const std::int64_t throttleNs = std::chrono::nanoseconds(std::chrono::milliseconds(throttleMs)).count();
+    for (FetchPartition* partition : at(broker, FetchPhase::Fetching)) {
+        if (isPatienceOver(*partition, sinceNs) || throttleNs >= m_timeoutNs) {
+            reportLasting(
+                *partition,
+                problemFrom(
+                    {message::kFetchThrottled, {broker.toString(), std::to_string(throttleMs)}, std::nullopt, {}}));
         }
     }
 }
@@ -155,6 +210,8 @@ void FetchPartitions::place(FetchPartition& partition) {
         addOffsets(m_progress.offsetsWanted, partition.first, partition.logEnd);
     }
     partition.position = partition.first;
+    partition.checkedEpoch = partition.leaderEpoch;
+    partition.epochs.begin(partition.leaderEpoch);
     partition.stopAt = m_options.follow ? FetchPiece::kNoEnd : partition.logEnd;
     partition.phase = FetchPhase::Fetching;
     // At its last stable offset a committed reader has still to hear whether that is the end of the log.
@@ -164,13 +221,17 @@ void FetchPartitions::place(FetchPartition& partition) {
 }
 
 void FetchPartitions::tellLost(FetchPartition& partition) {
-    FetchProblem lost =
-        problemOf(error_code::kOffsetOutOfRange, fmt::format("offset {} was deleted meanwhile; reading goes on at {}",
-                                                             partition.lostAt, partition.first));
-    lost.isFinal = false;
-    give(partition, std::move(lost));
+    reportGap(partition, problemOf(error_code::kOffsetOutOfRange,
+                                   fmt::format("offset {} was deleted meanwhile; reading goes on at {}",
+                                               partition.lostAt, partition.first)));
     addOffsets(m_progress.offsetsDone, partition.lostAt, std::min(partition.first, partition.logEnd));
     partition.lostAt = -1;
+}
+
+void FetchPartitions::reportGap(FetchPartition& partition, FetchProblem problem) {
+    problem.isFinal = false;
+    problem.isGap = true;
+    give(partition, std::move(problem));
 }
 
 void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
@@ -194,6 +255,7 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
     m_progress.bytes += data.records.size();
     partition.servedAt = m_progress.answers + 1;
     partition.position = next;
+    partition.epochs.add(data.records);
     if (fault) {
         fail(partition, problemFrom(*fault));
     } else if (partition.position >= partition.stopAt) {
@@ -255,9 +317,10 @@ void FetchPartitions::answered(const Endpoint& broker, bool hasRecords, std::int
 }
 
 void FetchPartitions::refuse(FetchPartition& partition, std::int16_t code, std::int64_t sinceNs) {
-    if (code == error_code::kOffsetOutOfRange) {
+    const bool isOutOfRange = code == error_code::kOffsetOutOfRange;
+    if (isOutOfRange && !partition.isAtReplica) {
         outOfRange(partition);
-    } else if (isRetriable(code)) {
+    } else if (isOutOfRange || isRetriable(code)) {
         trouble(partition, problemOf(code), sinceNs);
     } else {
         fail(partition, problemOf(code));
@@ -265,7 +328,8 @@ void FetchPartitions::refuse(FetchPartition& partition, std::int16_t code, std::
 }
 
 void FetchPartitions::outOfRange(FetchPartition& partition) {
-    if (m_options.from == FetchFrom::Beginning && partition.position >= 0) {
+    if ((m_options.from == FetchFrom::Beginning || m_options.follow) && partition.position >= 0) {
+        partition.isAdded = true;
         partition.lostAt = partition.position;
         partition.position = -1;
         partition.phase = FetchPhase::StartWanted;
@@ -283,18 +347,26 @@ bool FetchPartitions::isPatienceOver(FetchPartition& partition, std::int64_t sin
 }
 
 void FetchPartitions::trouble(FetchPartition& partition, const FetchProblem& problem, std::int64_t sinceNs) {
-    const bool isTooLong = isPatienceOver(partition, sinceNs);
-    if (isTooLong && !m_options.isPatient) {
-        fail(partition, problem);
+    if (isPatienceOver(partition, sinceNs) && !reportLasting(partition, problem)) {
         return;
-    }
-    if (isTooLong && !std::exchange(partition.isTroubleTold, true)) {
-        FetchProblem lasting = problem;
-        lasting.isFinal = false;
-        give(partition, std::move(lasting));
     }
     partition.phase = FetchPhase::Leaderless;
     m_isTroubled = true;
+}
+
+bool FetchPartitions::reportLasting(FetchPartition& partition, FetchProblem problem) {
+    if (!m_options.isPatient && !m_options.follow) {
+        fail(partition, std::move(problem));
+        return false;
+    }
+    if (!std::exchange(partition.isTroubleTold, true)) {
+        problem.isFinal = false;
+        problem.lastedMs =
+            std::chrono::floor<std::chrono::milliseconds>(std::chrono::nanoseconds(m_nowNs - partition.troubleSinceNs))
+                .count();
+        give(partition, std::move(problem));
+    }
+    return true;
 }
 
 void FetchPartitions::tellOver(FetchPartition& partition) {

@@ -27,7 +27,7 @@ public:
     void makeAdded(const TopicInfo& topic);
     bool isEmpty() const { return m_all.empty(); }
     const Uuid& topicId() const { return m_topicId; }
-    // Gives leaders to those that have none.
+    // Gives leaders to those that have none, and to those for which another was elected.
     void adopt(const ClusterSnapshot& snapshot, const TopicInfo& topic, std::int64_t sinceNs);
 
     bool isAny(FetchPhase phase) const;
@@ -40,6 +40,12 @@ public:
 
     void endTold(FetchPartition& partition, std::int64_t offset);
     void startTold(FetchPartition& partition, std::int64_t offset);  // -1: no record is that late
+    // Of a new leader; where its log is shorter than what was read, that is reported and reading continues there.
+    void epochEndReceived(FetchPartition& partition, const EpochEnd& end);
+    // The broker sent no records and named this replica instead.
+    void prefer(FetchPartition& partition, std::int32_t replica, std::int64_t sinceNs);
+    // The broker sent no records, and takes no request for so long.
+    void throttled(const Endpoint& broker, std::int32_t throttleMs, std::int64_t sinceNs);
     // Data without an error. Of a committed reader also what says where the log ends, without records: a piece where
     // that is news.
     void take(FetchPartition& partition, const FetchedData& data, const std::shared_ptr<const ByteBuffer>& answer);
@@ -70,7 +76,11 @@ public:
 private:
     void makeOne(std::int32_t index, bool isAdded);
     void place(FetchPartition& partition);
+    void move(FetchPartition& partition, const Endpoint& broker, bool isReplica) const;
     void tellLost(FetchPartition& partition);
+    void reportGap(FetchPartition& partition, FetchProblem problem);
+    // False: it ended the partition.
+    bool reportLasting(FetchPartition& partition, FetchProblem problem);
     void outOfRange(FetchPartition& partition);
     void enlarge(FetchPartition& partition);
     void tellEnds(FetchPartition& partition, const FetchedData& data, const std::shared_ptr<const ByteBuffer>& answer);
@@ -84,6 +94,7 @@ private:
     const std::int32_t m_greatestMaxBytes;
     std::int64_t m_nowNs = 0;
     Uuid m_topicId;
+    std::vector<BrokerInfo> m_brokers;  // of the last metadata
     std::map<std::int32_t, FetchPartition> m_all;
     std::vector<FetchPiece> m_pieces;
     bool m_isTroubled = false;

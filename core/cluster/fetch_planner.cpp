@@ -4,7 +4,6 @@
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
-#include "core/topology/own_versions.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -14,11 +13,13 @@ namespace {
 
 constexpr int kFetchSessionsSince = 7;
 constexpr int kFetchIsolationSince = 4;
+constexpr int kFetchClientThrottlingSince = 8;  // older brokers delay the response themselves
 constexpr std::int64_t kMaxWaitMs = 500;
 constexpr std::int64_t kClosePatienceMs = 1000;
 constexpr std::int64_t kPauseNs = 100'000'000;
 // How old the list of partitions may be while a topic is followed.
 constexpr std::int64_t kPartitionsAgeNs = 3'000'000'000;
+constexpr std::int64_t kStalledMetadataAgeNs = 500'000'000;
 // Brokers may hear of a change one after another: a topic is gone when several answers in a row say so.
 constexpr int kUnknownTopicAnswers = 3;
 constexpr std::int64_t kNsInMs = 1'000'000;
@@ -93,12 +94,26 @@ FetchSteps FetchPlanner::advance() {
 }
 
 void FetchPlanner::finishIfOver() {
-    const bool isBusy =
-        std::any_of(m_links.begin(), m_links.end(), [](const auto& entry) { return entry.second.isBusy; });
-    if (!m_isOver && !isBusy && (m_isStopped || m_partitions.areOver())) {
+    const auto isBusy = [this](const auto& entry) { return entry.second.isBusy && !isStalled(entry.first); };
+    if (!m_isOver && (m_isStopped || m_partitions.areOver()) && std::ranges::none_of(m_links, isBusy)) {
         m_isOver = true;
         m_steps.emplace_back(fetch_step::Done{});
     }
+}
+
+// Where it is not yet, a wake is wanted for then.
+bool FetchPlanner::isStalled(const Endpoint& broker) {
+    const Link& link = m_links[broker];
+    const auto oldest = std::ranges::find(m_asked, broker, [](const auto& entry) { return entry.second.broker; });
+    if (oldest == m_asked.end() && link.state != LinkState::Preparing) {
+        return false;
+    }
+    const std::int64_t atNs =
+        kStalledAfterNs + (oldest != m_asked.end() ? oldest->second.sentNs : link.preparingSinceNs);
+    if (m_nowNs < atNs) {
+        wakeAt(atNs);
+    }
+    return m_nowNs >= atNs;
 }
 
 void FetchPlanner::giveUp(const FetchProblem& problem) {
@@ -113,10 +128,12 @@ bool FetchPlanner::isMetadataWanted() {
     if (m_partitions.isEmpty() || m_partitions.isAny(FetchPhase::Leaderless)) {
         return true;
     }
-    if (!m_options.follow || m_options.partition) {
+    const bool isAnyStalled = std::ranges::any_of(
+        m_links, [this](const auto& entry) { return isStalled(entry.first) && m_partitions.isRead(entry.first); });
+    if (!isAnyStalled && (!m_options.follow || m_options.partition)) {
         return false;
     }
-    const std::int64_t staleNs = m_partitionsKnownNs + kPartitionsAgeNs;
+    const std::int64_t staleNs = m_partitionsKnownNs + (isAnyStalled ? kStalledMetadataAgeNs : kPartitionsAgeNs);
     if (m_nowNs < staleNs) {
         wakeAt(staleNs);
     }
@@ -124,16 +141,27 @@ bool FetchPlanner::isMetadataWanted() {
 }
 
 void FetchPlanner::wantMetadata() {
-    if (m_isAskingMetadata || !isMetadataWanted()) {
+    if (!isMetadataWanted()) {
         return;
     }
     if (m_nowNs < m_metadataNotBeforeNs) {
         wakeAt(m_metadataNotBeforeNs);
         return;
     }
+    // A broker that throttles takes no request meanwhile.
+    const auto isThrottling = [this](const Link& link) {
+        return link.state == LinkState::Ready && m_nowNs < link.notBeforeNs;
+    };
+    for (std::size_t i = 0;
+         i < m_context.brokers.size() && (isStalled(metadataBroker()) || isThrottling(m_links[metadataBroker()]));
+         ++i) {
+        ++m_metadataAt;
+    }
     const Endpoint broker = metadataBroker();
     Link& link = m_links[broker];
-    if (ready(broker, link)) {
+    if (isThrottling(link)) {
+        wakeAt(link.notBeforeNs);
+    } else if (!link.isAskingMetadata && ready(broker, link)) {
         const std::int16_t version = versionOf(link, api_key::kMetadata);
         ask({Question::Metadata, broker, version, m_nowNs, {}}, api_key::kMetadata,
             topicMetadataBody(m_context.registry, version, m_context.choice, {m_options.topic}), 0);
@@ -146,6 +174,7 @@ bool FetchPlanner::ready(const Endpoint& broker, Link& link) {
     } else if (link.state == LinkState::New) {
         link.state = LinkState::Preparing;
         link.preparingSinceNs = m_nowNs;
+        wakeAt(m_nowNs + kStalledAfterNs);
         m_steps.emplace_back(fetch_step::Prepare{broker});
     }
     return link.state == LinkState::Ready;
@@ -164,14 +193,13 @@ void FetchPlanner::drive(const Endpoint& broker, Link& link) {
     } else if (ready(broker, link)) {
         askOffsets(broker, link, Question::End);
         askOffsets(broker, link, Question::Start);
+        askEpochs(broker, link);
         askFetch(broker, link);
     }
 }
 
 std::int16_t FetchPlanner::versionOf(const Link& link, int apiKey) const {
-    std::int16_t version = link.versions != nullptr
-                               ? apiUsability(m_context.registry, *link.versions, apiKey, m_context.choice).highest
-                               : ownVersions(m_context.registry, apiKey, m_context.choice).latestStable;
+    std::int16_t version = ownRequestVersion(m_context.registry, link.versions.get(), apiKey, m_context.choice);
     // Without the topic's id it can but be named.
     if (apiKey == api_key::kFetch && version >= kFetchTopicIdSince && m_partitions.topicId().isZero()) {
         version = kFetchTopicIdSince - 1;
@@ -190,8 +218,9 @@ void FetchPlanner::ask(Asked asked, std::int16_t apiKey, Result<ValueDraft> body
         return;
     }
     const bool isMetadata = asked.question == Question::Metadata;
-    m_isAskingMetadata = m_isAskingMetadata || isMetadata;
     Link& link = m_links[asked.broker];
+    link.isAskingMetadata = link.isAskingMetadata || isMetadata;
+    wakeAt(m_nowNs + kStalledAfterNs);
     link.isBusy = link.isBusy || !isMetadata;
     m_steps.emplace_back(fetch_step::Ask{++m_lastId, asked.broker, apiKey, asked.version, std::move(*body),
                                          patienceMs > 0 ? patienceMs : m_context.timeoutNs / kNsInMs,
@@ -225,6 +254,28 @@ void FetchPlanner::askOffsets(const Endpoint& broker, Link& link, Question quest
         0);
 }
 
+void FetchPlanner::askEpochs(const Endpoint& broker, Link& link) {
+    const std::vector<FetchPartition*> partitions = m_partitions.at(broker, FetchPhase::EpochWanted);
+    if (partitions.empty() || link.isBusy) {
+        return;
+    }
+    const std::int16_t version = versionOf(link, kOffsetForLeaderEpochKey);
+    Asked asked{Question::Epoch, broker, version, m_nowNs, {}};
+    std::vector<EpochWanted> wanted;
+    for (FetchPartition* partition : partitions) {
+        if (version < kEpochEndsForConsumersSince) {
+            m_partitions.epochEndReceived(*partition, {});
+        } else {
+            wanted.push_back({partition->index, partition->leaderEpoch, partition->epochs.last()});
+            asked.partitions.push_back(partition->index);
+        }
+    }
+    if (!wanted.empty()) {
+        ask(std::move(asked), kOffsetForLeaderEpochKey,
+            epochEndsBody(m_context.registry, version, m_context.choice, m_options.topic, wanted), 0);
+    }
+}
+
 void FetchPlanner::askFetch(const Endpoint& broker, Link& link) {
     const std::vector<FetchPartition*> partitions = m_partitions.inTurn(broker);
     if (partitions.empty() || link.isBusy || !m_hasRoom) {
@@ -255,7 +306,7 @@ void FetchPlanner::closeSession(const Endpoint& broker, Link& link) {
         return;
     }
     const OwnFetchSession::Request request = link.session.close();
-    if (link.state == LinkState::Ready) {
+    if (link.state == LinkState::Ready && m_nowNs >= link.notBeforeNs) {
         const std::int16_t version = versionOf(link, api_key::kFetch);
         ask({Question::Close, broker, version, m_nowNs, {}}, api_key::kFetch,
             fetchBody(m_context.registry, version, m_context.choice, m_options, m_partitions.topicId(), request, 0),
@@ -286,10 +337,12 @@ FetchSteps FetchPlanner::answered(std::uint64_t id, const AnsweredResult& result
     m_asked.erase(found);
     Link& link = m_links[asked.broker];
     const bool isMetadata = asked.question == Question::Metadata;
-    m_isAskingMetadata = m_isAskingMetadata && !isMetadata;
+    link.isAskingMetadata = link.isAskingMetadata && !isMetadata;
     link.isBusy = link.isBusy && isMetadata;
     const auto failed = failureOf(result);
-    if (failed && failed->error.id == MessageId::AnswerMalformed) {
+    if (fallBack(m_context.registry, link.versions.get(), m_context.choice, result)) {
+        link.session.lost(false);
+    } else if (failed && isOfResponse(*failed)) {
         answerIsMalformed(asked, problemFrom(failed->error));
     } else if (failed) {
         linkFailed(asked.broker, *failed, asked.sentNs);
@@ -297,6 +350,8 @@ FetchSteps FetchPlanner::answered(std::uint64_t id, const AnsweredResult& result
         metadataAnswered(asked, **result);
     } else if (asked.question == Question::Fetch) {
         fetchAnswered(asked, **result);
+    } else if (asked.question == Question::Epoch) {
+        epochsAnswered(asked, **result);
     } else if (asked.question != Question::Close) {
         offsetsAnswered(asked, **result);
     }
@@ -310,10 +365,13 @@ void FetchPlanner::answerIsMalformed(const Asked& asked, const FetchProblem& pro
             metadataFailed(problem, asked.sentNs);
             break;
         case Question::End:
-        case Question::Start: {
-            const FetchPhase phase = asked.question == Question::End ? FetchPhase::EndWanted : FetchPhase::StartWanted;
+        case Question::Start:
+        case Question::Epoch: {
+            const FetchPhase phase = asked.question == Question::End     ? FetchPhase::EndWanted
+                                     : asked.question == Question::Start ? FetchPhase::StartWanted
+                                                                         : FetchPhase::EpochWanted;
             for (const std::int32_t index : asked.partitions) {
-                if (FetchPartition* const partition = m_partitions.find(index, asked.broker, phase)) {
+                if (FetchPartition* const partition = askedPartition(asked, index, phase)) {
                     m_partitions.fail(*partition, problem);
                 }
             }
@@ -336,7 +394,8 @@ void FetchPlanner::linkFailed(const Endpoint& broker, const TransportError& erro
     link.notBeforeNs = link.backoff.failed(m_nowNs);
     link.session.lost(false);
     const FetchProblem problem = problemFrom(error.error);
-    for (const FetchPhase phase : {FetchPhase::EndWanted, FetchPhase::StartWanted, FetchPhase::Fetching}) {
+    for (const FetchPhase phase :
+         {FetchPhase::EndWanted, FetchPhase::StartWanted, FetchPhase::EpochWanted, FetchPhase::Fetching}) {
         for (FetchPartition* partition : m_partitions.at(broker, phase)) {
             m_partitions.trouble(*partition, problem, sinceNs);
         }
@@ -417,7 +476,7 @@ void FetchPlanner::offsetsAnswered(const Asked& asked, const Exchange& exchange)
     const bool isEnd = asked.question == Question::End;
     for (const std::int32_t index : asked.partitions) {
         FetchPartition* const partition =
-            m_partitions.find(index, asked.broker, isEnd ? FetchPhase::EndWanted : FetchPhase::StartWanted);
+            askedPartition(asked, index, isEnd ? FetchPhase::EndWanted : FetchPhase::StartWanted);
         const auto told = listed.find(index);
         if (partition == nullptr) {
             continue;
@@ -430,6 +489,26 @@ void FetchPlanner::offsetsAnswered(const Asked& asked, const Exchange& exchange)
             m_partitions.endTold(*partition, told->second.offset);
         } else {
             m_partitions.startTold(*partition, told->second.offset);
+        }
+    }
+}
+
+FetchPartition* FetchPlanner::askedPartition(const Asked& asked, std::int32_t index, FetchPhase phase) {
+    FetchPartition* const partition = m_partitions.find(index, asked.broker, phase);
+    return partition != nullptr && partition->movedNs <= asked.sentNs ? partition : nullptr;
+}
+
+// A leader that cannot tell is read unchecked: Fetch reports what is wrong with it.
+void FetchPlanner::epochsAnswered(const Asked& asked, const Exchange& exchange) {
+    auto ends = epochEnds(bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits)),
+                          m_options.topic);
+    for (const std::int32_t index : asked.partitions) {
+        FetchPartition* const partition = askedPartition(asked, index, FetchPhase::EpochWanted);
+        const EpochEnd& end = ends[index];
+        if (partition != nullptr && end.errorCode != 0 && m_partitions.isRetriable(end.errorCode)) {
+            m_partitions.refuse(*partition, end.errorCode, asked.sentNs);
+        } else if (partition != nullptr) {
+            m_partitions.epochEndReceived(*partition, end.errorCode == 0 ? end : EpochEnd{});
         }
     }
 }
@@ -450,18 +529,27 @@ void FetchPlanner::fetchAnswered(const Asked& asked, const Exchange& exchange) {
         const bool isOurs = asked.version >= kFetchTopicIdSince ? data.topicId == m_partitions.topicId()
                                                                 : data.topic == m_options.topic;
         FetchPartition* const partition =
-            isOurs ? m_partitions.find(data.partition, asked.broker, FetchPhase::Fetching) : nullptr;
+            isOurs ? askedPartition(asked, data.partition, FetchPhase::Fetching) : nullptr;
         if (partition == nullptr) {
             continue;
         }
         hasRecords = hasRecords || !data.records.empty();
-        if (data.errorCode == 0) {
+        if (data.errorCode == 0 && data.preferredReadReplica >= 0 && data.records.empty()) {
+            m_partitions.prefer(*partition, data.preferredReadReplica, asked.sentNs);
+        } else if (data.errorCode == 0) {
             m_partitions.take(*partition, data, exchange.response);
         } else {
             m_partitions.refuse(*partition, data.errorCode, asked.sentNs);
         }
     }
-    m_partitions.answered(asked.broker, hasRecords, asked.sentNs);
+    if (answer->throttleMs > 0 && asked.version >= kFetchClientThrottlingSince) {
+        link.notBeforeNs = m_nowNs + answer->throttleMs * kNsInMs;
+    }
+    if (answer->throttleMs > 0 && !hasRecords) {
+        m_partitions.throttled(asked.broker, answer->throttleMs, asked.sentNs);
+    } else {
+        m_partitions.answered(asked.broker, hasRecords, asked.sentNs);
+    }
 }
 
 bool FetchPlanner::sessionAnswered(const Asked& asked, Link& link, const FetchAnswer& answer) {

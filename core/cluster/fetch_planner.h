@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/cluster/fetch_partitions.h"
+#include "core/cluster/fetch_step.h"
 #include "core/cluster/flow.h"
 #include "core/cluster/own_fetch_session.h"
 #include "core/cluster/reconnect_backoff.h"
@@ -14,43 +15,20 @@
 
 namespace brokerscope {
 
-// What a fetch wants done. Several may be under way at once.
-namespace fetch_step {
-struct Prepare {  // a usable connection and what its broker lists
-    Endpoint broker;
-};
-struct Ask {
-    std::uint64_t id = 0;
-    Endpoint broker;
-    std::int16_t apiKey = 0;
-    std::int16_t version = 0;
-    ValueDraft body;
-    std::int64_t patienceMs = 0;  // how long the answer may take
-    bool internal = true;
-};
-struct Wake {  // wake() is wanted then
-    std::int64_t atNs = 0;
-};
-struct Give {
-    FetchPiece piece;
-};
-struct Done {                             // nothing more is wanted
-    std::optional<FetchProblem> problem;  // of the topic as a whole, before any of its partitions was known
-};
-}  // namespace fetch_step
-using FetchStep =
-    std::variant<fetch_step::Prepare, fetch_step::Ask, fetch_step::Wake, fetch_step::Give, fetch_step::Done>;
-using FetchSteps = std::vector<FetchStep>;
-
 // Reads one topic from the leaders of its partitions, as a state machine without sockets and clocks:
 //
 //   Metadata -> of each leader: ListOffsets of the end, of the start -> Fetch, Fetch … -> its session is closed
 //
-// One request a leader is under way at a time (beside Metadata), and none while there is no room for its answer. Only
-// leaders are read, preferred replicas are not (KIP-392). Trouble that passes, by the error table or because a broker
-// is away, is tried again with new metadata until a partition has been without success for the timeout; offsets out of
-// range are told, and only a fetch from the beginning goes on, at the new one. One that follows looks for partitions
-// that the topic has got, and reads them from their beginning. Times are steady-clock ns. Not thread safe.
+// One request a broker is under way at a time (beside Metadata), and none while there is no room for its answer.
+//
+//   trouble that passes   by the error table or because a broker is away: tried again with new metadata until a
+//                         partition has been without success for the timeout; when following, for good
+//   a broker that hangs   metadata is asked of another one, and partitions continue at their new leaders
+//   a new leader          is asked whether it has all that was read (KIP-320)
+//   out of range          is reported; a fetch from the beginning, or one that follows, goes on at the new beginning
+//
+// A preferred replica (KIP-392) and a throttle time (KIP-219) are honoured. One that follows looks for partitions that
+// the topic has got, and reads them from their beginning. Times are steady-clock ns. Not thread safe.
 class FetchPlanner {
 public:
     struct Context {
@@ -81,12 +59,13 @@ private:
         std::shared_ptr<const BrokerVersions> versions;
         OwnFetchSession session;
         bool isBusy = false;
+        bool isAskingMetadata = false;
         std::int64_t preparingSinceNs = 0;
         std::int64_t notBeforeNs = 0;
         ReconnectBackoff backoff;
         int sessionsLost = 0;  // in a row
     };
-    enum class Question : std::uint8_t { Metadata, End, Start, Fetch, Close };
+    enum class Question : std::uint8_t { Metadata, End, Start, Epoch, Fetch, Close };
     struct Asked {
         Question question = Question::Metadata;
         Endpoint broker;
@@ -96,11 +75,13 @@ private:
     };
 
     FetchSteps advance();
+    bool isStalled(const Endpoint& broker);
     bool isMetadataWanted();
     void wantMetadata();
     void drive(const Endpoint& broker, Link& link);
     bool ready(const Endpoint& broker, Link& link);
     void askOffsets(const Endpoint& broker, Link& link, Question question);
+    void askEpochs(const Endpoint& broker, Link& link);
     void askFetch(const Endpoint& broker, Link& link);
     void closeSession(const Endpoint& broker, Link& link);
     void finishIfOver();
@@ -112,6 +93,9 @@ private:
     void topicUnknown(std::int64_t sinceNs);
     void adopt(const ClusterSnapshot& snapshot, const TopicInfo& topic, std::int64_t sinceNs);
     void offsetsAnswered(const Asked& asked, const Exchange& exchange);
+    void epochsAnswered(const Asked& asked, const Exchange& exchange);
+    // Null: the partition has moved on since the request was sent.
+    FetchPartition* askedPartition(const Asked& asked, std::int32_t index, FetchPhase phase);
     void answerIsMalformed(const Asked& asked, const FetchProblem& problem);
     void fetchAnswered(const Asked& asked, const Exchange& exchange);
     bool sessionAnswered(const Asked& asked, Link& link, const FetchAnswer& answer);
@@ -135,7 +119,6 @@ private:
     std::int64_t m_startNs = 0;
     std::int64_t m_wakeNs = 0;  // of the last Wake
     int m_unknownTopic = 0;     // answers in a row
-    bool m_isAskingMetadata = false;
     bool m_hasRoom = true;
     bool m_isStopped = false;
     bool m_isOver = false;

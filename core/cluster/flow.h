@@ -2,6 +2,7 @@
 
 #include "core/exchange/exchange.h"
 #include "core/topology/broker_versions.h"
+#include "core/topology/version_fallbacks.h"
 #include "core/value/value_draft.h"
 
 #include <cstdint>
@@ -9,6 +10,10 @@
 #include <variant>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kRequestRefused;
+}
 
 // What a flow wants next. It wants one thing at a time.
 namespace flow_step {
@@ -46,7 +51,17 @@ public:
 };
 
 // The failure of an answer: not sent, sent and not answered, or answered with what does not decode. Nothing where there
-// is a response to read.
+// is a response to read. One that is a refusal (refusalOf) is a failure too.
 std::optional<TransportError> failureOf(const AnsweredResult& result);
+
+// RequestRefused for a Metadata or DescribeCluster response with a top-level error: its empty lists mean nothing.
+std::optional<TransportError> refusalOf(const Exchange& exchange);
+
+// Whether a response came that is of no use, so that the connection is not at fault.
+bool isOfResponse(const TransportError& failure);
+
+// Whether the response does not decode and the request is to be sent again: ownRequestVersion() is lower then.
+bool fallBack(const SchemaRegistry& registry, const BrokerVersions* versions, const SchemaChoice& choice,
+              const AnsweredResult& result);
 
 }  // namespace brokerscope

@@ -8,7 +8,6 @@
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
-#include "core/topology/own_versions.h"
 
 #include <algorithm>
 #include <array>
@@ -103,9 +102,7 @@ void GroupLagFlow::addAlsoPartitions(GroupOffsets& told) const {
 }
 
 std::int16_t GroupLagFlow::versionOf(std::int16_t apiKey, const BrokerVersions* versions) const {
-    const std::int16_t version = versions != nullptr
-                                     ? apiUsability(m_context.registry, *versions, apiKey, m_context.choice).highest
-                                     : ownVersions(m_context.registry, apiKey, m_context.choice).latestStable;
+    const std::int16_t version = ownRequestVersion(m_context.registry, versions, apiKey, m_context.choice);
     return apiKey == api_key::kOffsetFetch ? std::min(version, kOffsetFetchNamesUntil) : version;
 }
 
@@ -133,6 +130,7 @@ FlowStep GroupLagFlow::prepared(const PreparedResult& result) {
     if (!result) {
         return failed(result.error().error.text());
     }
+    m_versions = *result;
     const std::int16_t apiKey = m_questions.front().apiKey;
     const std::int16_t version = versionOf(apiKey, result->get());
     const bool takesOne = (apiKey == api_key::kFindCoordinator && !asksForManyCoordinators(version)) ||
@@ -261,6 +259,9 @@ FlowStep GroupLagFlow::failed(const std::string& why) {
 }
 
 FlowStep GroupLagFlow::answered(const AnsweredResult& result) {
+    if (fallBack(m_context.registry, m_versions.get(), m_context.choice, result)) {
+        return prepared(m_versions);
+    }
     if (const auto failure = failureOf(result)) {
         return failed(failure->error.text());
     }

@@ -84,6 +84,7 @@ private:
     std::vector<GroupOffsets> m_outcome;
     std::map<std::string, std::size_t> m_places;  // in m_outcome
     std::deque<Question> m_questions;
+    std::shared_ptr<const BrokerVersions> m_versions;             // of the first one's broker
     std::map<Endpoint, std::vector<std::string>> m_coordinators;  // found, and not asked yet
     bool m_isPaused = false;                                      // before the next question
     bool m_areTopicsAsked = false;

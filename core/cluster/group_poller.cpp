@@ -8,7 +8,6 @@
 #include "core/topology/cluster_snapshot.h"
 #include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
-#include "core/topology/own_versions.h"
 
 #include <algorithm>
 #include <array>
@@ -22,12 +21,13 @@ constexpr std::int64_t kTroublePauseMs = 100;
 constexpr std::int64_t kNoTopicMs = 1000;      // __consumer_offsets is made with the first group
 constexpr std::size_t kMostGroupsAsked = 500;  // in one request: answers of large groups stay within the frame limit
 constexpr std::int64_t kLongTroubleMs = 1000;  // of a coordinator: told from then on
+constexpr std::int64_t kStalledBlindMs = 5000;
 constexpr std::array<std::string_view, 4> kCalmStates{"Stable", "Empty", "Dead", ""};
 
 }  // namespace
 
 GroupPoller::GroupPoller(Context context, GroupPollOptions options)
-    : m_context(std::move(context)), m_options(std::move(options)) {
+    : m_context(std::move(context)), m_options(std::move(options)), m_links(m_context.brokers) {
     for (const std::string& group : m_options.groups) {
         m_groups[group];
     }
@@ -90,18 +90,25 @@ PollSteps GroupPoller::answered(std::uint64_t id, const AnsweredResult& result, 
     if (found == m_asked.end()) {
         return {};
     }
-    const Asked asked = std::move(found->second);
+    Asked asked = std::move(found->second);
     m_asked.erase(found);
-    m_links[asked.broker].asking.erase(asked.apiKey);
+    Link& link = m_links[asked.broker];
+    link.asking.erase(asked.apiKey);
+    std::erase_if(asked.groups,
+                  [&](const std::string& group) { return m_groups[group].isStale(asked.broker, asked.sentNs); });
     for (const std::string& group : asked.groups) {
         m_groups[group].isAsking = false;
     }
     const auto failed = failureOf(result);
-    if (failed && failed->error.id == MessageId::AnswerMalformed) {
+    if (fallBack(m_context.registry, link.versions.get(), m_context.choice, result) ||
+        (!failed && asked.apiKey == api_key::kMetadata && asked.sentNs < m_metadataSentNs)) {
+        return advance();
+    }
+    if (failed && isOfResponse(*failed)) {
         answerIsMalformed(asked, failed->error.text());
     } else if (failed) {
         linkFailed(asked.broker, *failed);
-        askAgainSoon(asked, failed->error.text());
+        cannotAsk(asked.groups, failed->error.text(), kTroublePauseMs);
     } else if (asked.apiKey == api_key::kFindCoordinator) {
         coordinatorsAnswered(asked, **result);
     } else {
@@ -113,6 +120,7 @@ PollSteps GroupPoller::answered(std::uint64_t id, const AnsweredResult& result, 
 
 void GroupPoller::takeAnswer(const Asked& asked, const Exchange& exchange) {
     if (asked.apiKey == api_key::kMetadata) {
+        m_metadataSentNs = asked.sentNs;
         metadataAnswered(exchange);
     } else if (asked.apiKey == api_key::kListGroups) {
         listAnswered(asked, exchange);
@@ -131,10 +139,30 @@ void GroupPoller::configsAnswered(const Asked& asked, const Exchange& exchange) 
     });
 }
 
+void GroupPoller::lookAfterStalled() {
+    for (auto& [broker, link] : m_links) {
+        if (!link.isInCluster || !link.isStalled(m_nowNs) || m_nowNs < m_stallLookNs) {
+            continue;
+        }
+        m_stallLookNs = m_nowNs + kLongTroubleMs * kMsInNs;
+        lookAround();
+        const std::int64_t waitedMs = (m_nowNs - link.waitingSinceNs().value_or(m_nowNs)) / kMsInNs;
+        std::vector<std::string> unseen;
+        for (auto& [name, group] : m_groups) {
+            group.isAsking = group.isAsking && group.coordinator;  // another one may name it
+            if (group.coordinator == broker && waitedMs >= kStalledBlindMs && !group.isBlind) {
+                unseen.push_back(name);
+            }
+        }
+        cannotAsk(unseen, broker.toString() + " does not respond", 0);
+    }
+}
+
 PollSteps GroupPoller::advance() {
+    lookAfterStalled();
     wantMetadata();
     findCoordinators();
-    const DueGroups due = dueGroups();
+    const DueGroups due = m_options.isDescribing ? dueGroups(m_groups, m_nowNs, kMostGroupsAsked) : DueGroups();
     for (auto& [broker, link] : m_links) {
         drive(broker, link, due);
     }
@@ -150,6 +178,8 @@ void GroupPoller::wakeWhenDue() {
     for (const auto& [broker, link] : m_links) {
         consider(link.notBeforeNs);
         consider(link.listAtNs);
+        const auto sinceNs = link.waitingSinceNs();
+        consider(sinceNs ? std::max(*sinceNs + kStalledAfterNs, m_stallLookNs) : 0);
     }
     for (const auto& [name, group] : m_groups) {
         consider(group.isAsking ? 0 : group.dueNs);
@@ -164,14 +194,14 @@ void GroupPoller::wakeWhenDue() {
 bool GroupPoller::ready(const Endpoint& broker, Link& link) {
     if (link.state == LinkState::New && m_nowNs >= link.notBeforeNs) {
         link.state = LinkState::Preparing;
+        link.preparingSinceNs = m_nowNs;
         m_steps.emplace_back(poll_step::Prepare{broker});
     }
     return link.state == LinkState::Ready;
 }
 
 std::int16_t GroupPoller::versionOf(const Link& link, std::int16_t apiKey) const {
-    return link.versions != nullptr ? apiUsability(m_context.registry, *link.versions, apiKey, m_context.choice).highest
-                                    : ownVersions(m_context.registry, apiKey, m_context.choice).latestStable;
+    return ownRequestVersion(m_context.registry, link.versions.get(), apiKey, m_context.choice);
 }
 
 std::string GroupPoller::notServed(const Endpoint& broker, std::int16_t apiKey) const {
@@ -190,26 +220,25 @@ std::string GroupPoller::ask(const Endpoint& broker, Link& link, std::int16_t ap
     for (const std::string& group : groups) {
         m_groups[group].isAsking = true;
     }
-    link.asking.insert(apiKey);
+    link.asking[apiKey] = m_nowNs;
     m_steps.emplace_back(
         poll_step::Ask{++m_lastId, broker, apiKey, version, std::move(*body), m_context.timeoutNs / kMsInNs});
-    m_asked.emplace(m_lastId, Asked{apiKey, broker, std::move(groups)});
+    m_asked.emplace(m_lastId, Asked{apiKey, broker, std::move(groups), m_nowNs});
     return {};
 }
 
 void GroupPoller::wantMetadata() {
-    if (m_isAskingMetadata || m_nowNs < m_metadataDueNs) {
+    if (m_nowNs < m_metadataDueNs) {
         return;
     }
-    const Endpoint broker = m_context.brokers[m_metadataAt % m_context.brokers.size()];
+    const Endpoint broker = m_links.metadataBroker(m_nowNs);
     Link& link = m_links[broker];
-    if (ready(broker, link)) {
+    if (!link.asking.contains(api_key::kMetadata) && ready(broker, link)) {
         std::vector<std::string> topics = m_topics;
         topics.emplace_back(kOffsetsTopic);
         const std::int16_t version = versionOf(link, api_key::kMetadata);
         const std::string why = ask(broker, link, api_key::kMetadata, version,
                                     topicMetadataBody(m_context.registry, version, m_context.choice, topics), {});
-        m_isAskingMetadata = why.empty();
         if (!why.empty()) {
             cannotAskMetadata(why);
         }
@@ -218,17 +247,15 @@ void GroupPoller::wantMetadata() {
 
 // Another broker may give it.
 void GroupPoller::cannotAskMetadata(const std::string& why) {
-    m_isAskingMetadata = false;
-    ++m_metadataAt;
-    const bool isEachAsked = ++m_metadataRefusals >= m_context.brokers.size();
+    m_links.skipMetadataBroker();
+    const bool isEachAsked = ++m_metadataRefusals >= m_links.addressCount();
     m_metadataDueNs = m_nowNs + (isEachAsked ? m_options.calmMs : kTroublePauseMs) * kMsInNs;
     if (isEachAsked && !std::exchange(m_isUnserved, true)) {
-        m_steps.emplace_back(poll_step::Blind{{}, why});
+        m_steps.emplace_back(poll_step::Blind{.groups = {}, .why = why, .isLasting = true});
     }
 }
 
 void GroupPoller::metadataAnswered(const Exchange& exchange) {
-    m_isAskingMetadata = false;
     m_isUnserved = false;
     m_metadataRefusals = 0;
     const ClusterSnapshot snapshot =
@@ -238,30 +265,12 @@ void GroupPoller::metadataAnswered(const Exchange& exchange) {
     // One that may not be seen may be there.
     m_isTopicMissing = offsets == nullptr || offsets->errorCode == error_code::kUnknownTopicOrPartition;
     m_metadataDueNs = m_nowNs + (hasOffsets ? m_options.metadataMs : kNoTopicMs) * kMsInNs;
+    m_links.setBrokers(snapshot.brokers);
     for (auto& [broker, link] : m_links) {
-        link.isInCluster = false;
-    }
-    for (const BrokerInfo& broker : snapshot.brokers) {
-        m_links[broker.endpoint].isInCluster = true;
-        if (std::ranges::find(m_context.brokers, broker.endpoint) == m_context.brokers.end()) {
-            m_context.brokers.push_back(broker.endpoint);
+        if (!link.isInCluster && link.isStalled(m_nowNs)) {
+            orphanGroups(m_groups, broker);
         }
     }
-}
-
-// Of each broker, by the API that describes them: one look at every group, whatever the number of brokers.
-GroupPoller::DueGroups GroupPoller::dueGroups() const {
-    DueGroups due;
-    for (const auto& [name, group] : m_groups) {
-        if (m_options.isDescribing && group.coordinator && !group.isAsking && group.dueNs <= m_nowNs) {
-            const GroupType type = group.listed ? group.listed->type : GroupType::Unknown;
-            auto& groups = due[*group.coordinator][describeApiOf(type)];
-            if (groups.size() < kMostGroupsAsked) {
-                groups.push_back(name);
-            }
-        }
-    }
-    return due;
 }
 
 void GroupPoller::drive(const Endpoint& broker, Link& link, const DueGroups& due) {
@@ -285,13 +294,18 @@ void GroupPoller::askList(const Endpoint& broker, Link& link) {
     auto body = newRequestBody(m_context.registry, api_key::kListGroups, version, m_context.choice);
     const std::string why = ask(broker, link, api_key::kListGroups, version, std::move(body), {});
     if (!why.empty()) {
-        cannotList(link, why);
+        cannotList(broker, why);
     }
 }
 
 // Groups that were named are looked for all the same.
-void GroupPoller::cannotList(Link& link, const std::string& why) {
+void GroupPoller::cannotList(const Endpoint& broker, const std::string& why) {
+    Link& link = m_links[broker];
     link.listAtNs = m_nowNs + m_options.listMs * kMsInNs;
+    m_listProblem = why;
+    if (m_options.reportsBrokers) {
+        m_steps.emplace_back(poll_step::Blind{{}, why, 0, broker, true});
+    }
     tellListBlind(link, why);
 }
 
@@ -337,7 +351,7 @@ void GroupPoller::askDescribe(const Endpoint& broker, Link& link, std::int16_t a
         ask(broker, link, apiKey, version,
             describeGroupsBody(m_context.registry, apiKey, version, m_context.choice, groups), groups);
     if (!why.empty()) {
-        cannotAsk(groups, why, m_options.calmMs);
+        cannotAsk(groups, why, m_options.calmMs, error_code::kUnsupportedVersion);
     }
 }
 
@@ -351,14 +365,18 @@ void GroupPoller::findCoordinators() {
     if (lost.empty()) {
         return;
     }
-    if (m_isTopicMissing) {
-        // A broker that is asked for a coordinator makes the topic: a poll only looks.
-        cannotAsk(lost, fmt::format("no group can be there: the cluster has no {} yet", kOffsetsTopic), kNoTopicMs,
-                  error_code::kGroupIdNotFound);
+    // A broker that is asked for a coordinator makes the topic: a poll only looks. Some have groups without it.
+    if (m_isTopicMissing && !m_hasListedAny) {
+        if (m_links.haveAllListed()) {
+            cannotAsk(lost, fmt::format("no broker lists a group, and the cluster has no {}", kOffsetsTopic),
+                      kNoTopicMs, error_code::kGroupIdNotFound);
+        } else if (!m_listProblem.empty()) {
+            cannotAsk(lost, m_listProblem, kNoTopicMs, error_code::kUnsupportedVersion);
+        }
         return;
     }
-    const auto isFree = [](const auto& entry) {
-        return entry.second.isInCluster && entry.second.state == LinkState::Ready &&
+    const auto isFree = [this](const auto& entry) {
+        return entry.second.isInCluster && entry.second.state == LinkState::Ready && !entry.second.isStalled(m_nowNs) &&
                !entry.second.asking.contains(api_key::kFindCoordinator);
     };
     // Or may, once it is known what it lists.
@@ -371,7 +389,8 @@ void GroupPoller::findCoordinators() {
     if (usable == m_links.end()) {
         const auto refusing = std::ranges::find_if(m_links, isFree);
         if (refusing != m_links.end() && std::ranges::none_of(m_links, serves)) {
-            cannotAsk(lost, notServed(refusing->first, api_key::kFindCoordinator), m_options.calmMs);
+            cannotAsk(lost, notServed(refusing->first, api_key::kFindCoordinator), m_options.calmMs,
+                      error_code::kUnsupportedVersion);
         }
         return;
     }
@@ -394,15 +413,15 @@ void GroupPoller::coordinatorsAnswered(const Asked& asked, const Exchange& excha
          foundCoordinators(m_context.registry, exchange, m_context.choice, m_context.limits)) {
         const std::string name = found.key.empty() && asked.groups.size() == 1 ? asked.groups.front() : found.key;
         const auto known = m_groups.find(name);
-        if (known == m_groups.end()) {
+        if (known == m_groups.end() || known->second.isStale(asked.broker, asked.sentNs)) {
             continue;
         }
         Group& group = known->second;
         if (found.errorCode == 0) {
             group.troubleSinceNs = -1;
-            group.coordinator = found.endpoint;
+            group.setCoordinator(found.endpoint, m_nowNs);
             group.dueNs = m_nowNs;
-            m_links.try_emplace(found.endpoint).first->second.isInCluster = true;
+            m_links[found.endpoint].isInCluster = true;
             continue;
         }
         const bool passes = isCoordinatorTrouble(found.errorCode);
@@ -414,10 +433,11 @@ void GroupPoller::coordinatorsAnswered(const Asked& asked, const Exchange& excha
     }
 }
 
-void GroupPoller::listRefused(Link& link, std::int16_t errorCode) {
+void GroupPoller::listRefused(const Endpoint& broker, std::int16_t errorCode) {
+    Link& link = m_links[broker];
     const std::string why = m_context.registry.errorName(errorCode);
     if (!isCoordinatorTrouble(errorCode)) {
-        cannotList(link, why);
+        cannotList(broker, why);
         return;
     }
     link.listAtNs = m_nowNs + kTroublePauseMs * kMsInNs;
@@ -431,12 +451,14 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
     const GroupList list = listedGroups(m_context.registry, exchange, m_context.choice, m_context.limits);
     Link& link = m_links[asked.broker];
     if (list.errorCode != 0) {
-        listRefused(link, list.errorCode);
+        listRefused(asked.broker, list.errorCode);
         return;
     }
     link.listAtNs = m_nowNs + m_options.listMs * kMsInNs;
     link.listTroubleSinceNs = -1;
     link.isListBlind = false;
+    link.hasListed = true;
+    m_hasListedAny = m_hasListedAny || !list.groups.empty();
     std::set<std::string> here;
     for (const ListedGroup& told : list.groups) {
         here.insert(told.group);
@@ -444,11 +466,14 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
             continue;
         }
         Group& group = m_groups[told.group];
+        if (group.isStale(asked.broker, asked.sentNs)) {
+            continue;
+        }
         const bool isOther = !group.listed || group.listed->type != told.type || group.coordinator != asked.broker;
         const bool isNews = isOther || group.listed->state != told.state;
         group.configDueNs = isOther ? m_nowNs : group.configDueNs;
         group.listed = told;
-        group.coordinator = asked.broker;
+        group.setCoordinator(asked.broker, m_nowNs);
         group.dueNs = isNews ? std::min(group.dueNs, m_nowNs) : group.dueNs;
     }
     const auto isMissing = [&](const std::string& name, const Group& group) {
@@ -475,7 +500,7 @@ void GroupPoller::describeAnswered(const Asked& asked, const Exchange& exchange)
     for (const DescribedState& told :
          describedGroups(m_context.registry, exchange, m_context.choice, m_context.limits)) {
         const auto found = m_groups.find(told.group);
-        if (found == m_groups.end()) {
+        if (found == m_groups.end() || found->second.isStale(asked.broker, asked.sentNs)) {
             continue;
         }
         left.erase(told.group);
@@ -519,11 +544,6 @@ void GroupPoller::lookAround() {
     }
 }
 
-void GroupPoller::askAgainSoon(const Asked& asked, const std::string& why) {
-    m_isAskingMetadata = m_isAskingMetadata && asked.apiKey != api_key::kMetadata;
-    cannotAsk(asked.groups, why, kTroublePauseMs);
-}
-
 void GroupPoller::cannotAsk(const std::vector<std::string>& groups, const std::string& why, std::int64_t pauseMs,
                             std::int16_t errorCode) {
     poll_step::Blind blind{{}, why, errorCode};
@@ -544,32 +564,20 @@ void GroupPoller::answerIsMalformed(const Asked& asked, const std::string& why) 
     if (asked.apiKey == api_key::kMetadata) {
         cannotAskMetadata(why);
     } else if (asked.apiKey == api_key::kListGroups) {
-        cannotList(m_links[asked.broker], why);
+        cannotList(asked.broker, why);
     } else {
         cannotAsk(asked.groups, why, m_options.calmMs);
     }
 }
 
 void GroupPoller::linkFailed(const Endpoint& broker, const TransportError& error) {
-    Link& link = m_links[broker];
-    link.state = LinkState::New;
-    link.notBeforeNs = link.backoff.failed(m_nowNs);
-    if (m_context.brokers[m_metadataAt % m_context.brokers.size()] == broker) {
-        ++m_metadataAt;
+    m_links.failed(broker, m_nowNs);
+    if (m_options.reportsBrokers) {
+        m_steps.emplace_back(poll_step::Blind{{}, error.error.text(), 0, broker});
     }
-    Asked lost{0, broker, {}};
-    for (auto& [name, group] : m_groups) {
-        if (group.coordinator == broker) {
-            group.coordinator.reset();
-            group.configDueNs = 0;
-            lost.groups.push_back(name);
-        }
-    }
-    askAgainSoon(lost, error.error.text());
+    cannotAsk(orphanGroups(m_groups, broker), error.error.text(), kTroublePauseMs);
     lookAround();
-    const bool isAlone =
-        std::ranges::none_of(m_links, [](const auto& entry) { return entry.second.state == LinkState::Ready; });
-    if (isAlone && !std::exchange(m_isLost, true)) {
+    if (!m_links.isAnyReady() && !std::exchange(m_isLost, true)) {
         m_steps.emplace_back(poll_step::Blind{{}, error.error.text()});
     }
 }

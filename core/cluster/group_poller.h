@@ -3,8 +3,9 @@
 #include "core/cluster/flow.h"
 #include "core/cluster/group_poll_options.h"
 #include "core/cluster/group_requests.h"
+#include "core/cluster/poll_links.h"
 #include "core/cluster/poll_step.h"
-#include "core/cluster/reconnect_backoff.h"
+#include "core/cluster/polled_group.h"
 
 #include <cstdint>
 #include <map>
@@ -22,14 +23,14 @@ namespace brokerscope {
 //                                          -> DescribeConfigs of those among them whose members' sessions it sets
 //
 // A broker lists the groups that it coordinates, so that a list tells coordinators too; groups that were named and that
-// no list has are looked for with FindCoordinator, once __consumer_offsets is there: a broker that is asked before
-// makes that topic. One request a broker, API and tick: all groups of a type that are due go into one. Trouble (a
-// broker away, NOT_COORDINATOR, a coordinator that loads) is tried again every 100 ms with new metadata and lists, a
-// broker that stays away less often (ReconnectBackoff); what does not decode, is refused or not served at the next
-// regular time. It never ends the poll, and whatever cannot be asked is told as Blind: at once, but a coordinator that
-// is not ready, or does not list for that reason, once that has lasted for a second. Lists are not missed where groups
-// were named, nor are the configurations of groups, which only say how long sessions are. Times are steady-clock ns.
-// Not thread safe.
+// no list has are looked for with FindCoordinator, once __consumer_offsets or any group is there: a broker that is
+// asked before makes that topic. One request a broker, API and tick: all groups of a type that are due go into one.
+// Trouble (a broker away, NOT_COORDINATOR, a coordinator that loads) is tried again every 100 ms with new metadata and
+// lists, a broker that stays away less often (ReconnectBackoff); what does not decode, is refused or not served at the
+// next regular time. While a broker hangs, the others are asked every second who took its groups over. Nothing ends the
+// poll, and whatever cannot be asked is told as Blind: at once, but a coordinator that is not ready, or does not list
+// for that reason, after a second, and one that hangs after five. Lists are not missed where groups were named, nor are
+// the configurations of groups, which only say how long sessions are. Times are steady-clock ns. Not thread safe.
 class GroupPoller {
 public:
     struct Context {
@@ -56,40 +57,19 @@ public:
     std::uint64_t requests() const { return m_lastId; }  // since the start
 
 private:
-    enum class LinkState : std::uint8_t { New, Preparing, Ready };
-    struct Link {
-        LinkState state = LinkState::New;
-        std::shared_ptr<const BrokerVersions> versions;
-        std::set<std::int16_t> asking;  // API keys under way
-        std::int64_t notBeforeNs = 0;
-        ReconnectBackoff backoff;
-        std::int64_t listAtNs = 0;
-        bool isInCluster = false;
-        bool lacksConfigs = false;             // of groups
-        bool isListBlind = false;              // told that it does not list its groups
-        std::int64_t listTroubleSinceNs = -1;  // it is not ready to list them since then; -1: no such trouble
-    };
-    struct Group {
-        std::optional<ListedGroup> listed;
-        std::optional<Endpoint> coordinator;
-        std::int64_t dueNs = 0;
-        std::int64_t configDueNs = 0;
-        bool isAsking = false;
-        bool isDescribedBusy = false;
-        bool isToldBusy = false;
-        bool isBlind = false;
-        std::int64_t troubleSinceNs = -1;  // its coordinator is not ready since then; -1: no such trouble
-    };
+    using Link = PollLink;
+    using LinkState = PollLink::State;
+    using Group = PolledGroup;
     struct Asked {
         std::int16_t apiKey = 0;
         Endpoint broker;
         std::vector<std::string> groups;
+        std::int64_t sentNs = 0;
     };
 
     PollSteps advance();
+    void lookAfterStalled();
     void wantMetadata();
-    using DueGroups = std::map<Endpoint, std::map<std::int16_t, std::vector<std::string>>>;
-    DueGroups dueGroups() const;
     void drive(const Endpoint& broker, Link& link, const DueGroups& due);
     void findCoordinators();
     void askList(const Endpoint& broker, Link& link);
@@ -110,15 +90,14 @@ private:
     void describeAnswered(const Asked& asked, const Exchange& exchange);
     void answerIsMalformed(const Asked& asked, const std::string& why);
     void cannotAskMetadata(const std::string& why);
-    void listRefused(Link& link, std::int16_t errorCode);
-    void cannotList(Link& link, const std::string& why);
+    void listRefused(const Endpoint& broker, std::int16_t errorCode);
+    void cannotList(const Endpoint& broker, const std::string& why);
     void tellListBlind(Link& link, const std::string& why);
     // Asks again after the pause; tells of groups that were not blind before.
     void cannotAsk(const std::vector<std::string>& groups, const std::string& why, std::int64_t pauseMs,
                    std::int16_t errorCode = 0);
     std::string notServed(const Endpoint& broker, std::int16_t apiKey) const;
     void linkFailed(const Endpoint& broker, const TransportError& error);
-    void askAgainSoon(const Asked& asked, const std::string& why);
     void lookAround();
     void wakeWhenDue();
 
@@ -126,19 +105,21 @@ private:
     GroupPollOptions m_options;
     std::int64_t m_nowNs = 0;
     PollSteps m_steps;
-    std::map<Endpoint, Link> m_links;
-    std::map<std::string, Group> m_groups;
+    PollLinks m_links;
+    PolledGroups m_groups;
     std::map<std::uint64_t, Asked> m_asked;
     std::vector<std::string> m_topics;
     std::uint64_t m_lastId = 0;
-    std::size_t m_metadataAt = 0;
     std::size_t m_metadataRefusals = 0;  // in a row
     std::int64_t m_metadataDueNs = 0;
-    std::int64_t m_wakeNs = 0;  // of the last Wake
-    bool m_isAskingMetadata = false;
-    bool m_isTopicMissing = false;  // __consumer_offsets is not there: a look-up would make it
-    bool m_isLost = false;          // told that no broker can be reached
-    bool m_isUnserved = false;      // told that none gives metadata
+    std::int64_t m_wakeNs = 0;          // of the last Wake
+    std::int64_t m_metadataSentNs = 0;  // of the newest response
+    std::int64_t m_stallLookNs = 0;     // when brokers are next asked about one that is stalled
+    bool m_hasListedAny = false;        // a list had a group
+    std::string m_listProblem;          // why a broker will not list; empty: none is known
+    bool m_isTopicMissing = false;      // __consumer_offsets is not there: a look-up would make it
+    bool m_isLost = false;              // told that no broker can be reached
+    bool m_isUnserved = false;          // told that none gives metadata
 };
 
 }  // namespace brokerscope

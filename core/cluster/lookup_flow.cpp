@@ -8,7 +8,6 @@
 #include "core/schema/api_keys.h"
 #include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
-#include "core/topology/own_versions.h"
 
 #include <algorithm>
 #include <array>
@@ -55,6 +54,10 @@ LookupFlow::LookupFlow(Context context, RequestTarget target)
 
 const CoordinatorFacts* LookupFlow::coordinator() const {
     return m_context.registry.overlays().coordinator(routeOf(m_target.kind));
+}
+
+std::optional<CoordinatorLookUp> LookupFlow::coordinatorLookUp() const {
+    return coordinator() != nullptr ? std::optional(CoordinatorLookUp{coordinator(), {m_target.key}}) : std::nullopt;
 }
 
 FlowStep LookupFlow::start() {
@@ -162,8 +165,7 @@ FlowStep LookupFlow::prepared(const PreparedResult& result) {
 }
 
 std::int16_t LookupFlow::versionOf(int apiKey) const {
-    return m_versions != nullptr ? apiUsability(m_context.registry, *m_versions, apiKey, m_context.choice).highest
-                                 : ownVersions(m_context.registry, apiKey, m_context.choice).latestStable;
+    return ownRequestVersion(m_context.registry, m_versions.get(), apiKey, m_context.choice);
 }
 
 FlowStep LookupFlow::askCoordinator() {
@@ -204,6 +206,9 @@ FlowStep LookupFlow::askMetadata() {
 }
 
 FlowStep LookupFlow::answered(const AnsweredResult& result) {
+    if (fallBack(m_context.registry, m_versions.get(), m_context.choice, result)) {
+        return prepared(m_versions);
+    }
     if (const auto failed = failureOf(result)) {
         m_outcome = tl::unexpected(*failed);
         return flow_step::Done{};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/cluster/coordinator_topic.h"
 #include "core/cluster/flow.h"
 #include "core/cluster/request_target.h"
 #include "core/schema/overlays.h"
@@ -42,6 +43,9 @@ public:
     FlowStep prepared(const PreparedResult& result) override;
     FlowStep answered(const AnsweredResult& result) override;
     FlowStep waited() override;
+
+    // The one that start() would make; nothing: the target is no coordinator.
+    std::optional<CoordinatorLookUp> coordinatorLookUp() const;
 
     // After Done. Errors: NoBroker, those of lookUpRefused(), or why the question was not answered.
     const tl::expected<ResolvedTarget, TransportError>& outcome() const { return m_outcome; }

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -35,6 +36,9 @@ struct Blind {                        // cannot be asked about; over with the ne
     std::vector<std::string> groups;  // empty: none can: no broker can be reached, or none tells of groups
     std::string why;
     std::int16_t errorCode = 0;  // that a broker gave; 0: none did
+    // Set: it is about this broker's list alone (GroupPollOptions::reportsBrokers).
+    std::optional<Endpoint> broker = {};
+    bool isLasting = false;  // it is not served, refused or does not decode: asking again will not help
 };
 }  // namespace poll_step
 using PollStep = std::variant<poll_step::Prepare, poll_step::Ask, poll_step::Wake, poll_step::Give, poll_step::Blind>;

@@ -6,6 +6,10 @@
 
 namespace brokerscope {
 
+// A broker that has left a request or a new connection without a response for so long may hang: others are asked
+// whether it was replaced, long before the timeout.
+inline constexpr std::int64_t kStalledAfterNs = 2'000'000'000;
+
 // How long a broker that cannot be reached is left alone: an eighth of the time that it has been away, from 100 ms to
 // 1 s. So its return is not noticed much later than it happens, and a long outage is no storm. Times are ns of the
 // steady clock. A value.

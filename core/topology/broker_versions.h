@@ -4,12 +4,15 @@
 #include "core/topology/cluster_snapshot.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace brokerscope {
+
+class VersionFallbacks;
 
 // One API as a broker lists it.
 struct AdvertisedApi {
@@ -39,6 +42,7 @@ struct BrokerVersions {
     bool featuresComplete = false;             // the answer's version tells all features (v4 and newer)
     // Why there is no answer, or none that was read whole; the rest is empty then and errorCode kNotTold.
     std::optional<Error> failure;
+    std::shared_ptr<VersionFallbacks> fallbacks = {};  // of its cluster; null: none are tried
 
     const AdvertisedApi* api(int key) const;  // null: not listed
     const BrokerFeature* feature(std::string_view name) const;

@@ -48,9 +48,10 @@ struct CheckOutcome {
     std::vector<ErrorFinding> errors;       // of the answer
     std::optional<TransportError> failure;  // for Closed and Timeout; of one that could not be sent, why
     std::uint64_t unread = 0;
-    std::vector<Diagnostic> diagnostics;       // of its decode, and warnings about the pairing
-    std::string note;                          // why skipped; else what the table says about it
-    std::shared_ptr<const Exchange> exchange;  // null when skipped
+    std::vector<Diagnostic> diagnostics;             // of its decode, and warnings about the pairing
+    std::string note;                                // why skipped; else what the table says about it
+    std::shared_ptr<const Exchange> exchange;        // null when skipped
+    std::vector<ExpectedOutcome> expectations = {};  // the `possible` outcomes
 };
 
 }  // namespace brokerscope

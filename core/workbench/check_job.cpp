@@ -267,6 +267,7 @@ void CheckJob::sent(const Item& item, Result<SendResult> result) {
     const bool isRefusal = item.kind == Item::Kind::Unlisted && isRefusalOfUnknown(outcome);
     outcome.expected = result && (isRefusal || isExpected(m_session.registry(), outcome, possible));
     outcome.possible = possible.size();
+    outcome.expectations = possible;
     outcome.note = result && row != nullptr ? row->note : std::string();
     if (mayPass(m_session.registry(), outcome, possible)) {
         m_patience -= std::chrono::milliseconds(m_itemTime.elapsed());

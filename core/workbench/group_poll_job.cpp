@@ -81,7 +81,8 @@ void GroupPollJob::perform(poll_step::Give& step) {
 }
 
 void GroupPollJob::perform(poll_step::Blind& step) {
-    m_stream->push(GroupsNotAsked{std::move(step.groups), std::move(step.why), currentTime().wallMs, step.errorCode});
+    m_stream->push(GroupsNotAsked{std::move(step.groups), std::move(step.why), currentTime().wallMs, step.errorCode,
+                                  step.broker, step.isLasting});
 }
 
 void GroupPollJob::finish(std::optional<Error> problem) {

@@ -19,7 +19,9 @@ struct GroupsNotAsked {
     std::vector<std::string> groups;
     std::string why;
     std::int64_t wallMs = 0;
-    std::int16_t errorCode = 0;  // that a broker gave; 0: none did
+    std::int16_t errorCode = 0;           // that a broker gave; 0: none did
+    std::optional<Endpoint> broker = {};  // as in poll_step::Blind
+    bool isLasting = false;
 };
 
 // An answer to a list, describe or metadata request, or why there is none.

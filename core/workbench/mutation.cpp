@@ -36,6 +36,9 @@ Result<std::optional<std::string>> changeByBody(const SchemaRegistry& registry, 
 }
 
 std::string changeSentence(const std::string& api, const std::string& what) {
+    if (api == "Metadata" && what == "topics") {
+        return "Metadata changes the cluster (it auto-creates missing topics unless allowAutoTopicCreation is false)";
+    }
     return fmt::format("{} changes the cluster (it may create, change or delete {})", api, what);
 }
 

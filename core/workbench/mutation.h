@@ -19,7 +19,7 @@ Result<std::optional<std::string>> changeByBody(const SchemaRegistry& registry, 
                                                 std::string_view json, const SchemaChoice& choice = {},
                                                 const Limits& limits = {});
 
-// "Metadata changes the cluster (it may create, change or delete topics)", of what changesOf() gave.
+// "CreateTopics changes the cluster (it may create, change or delete topics)", of what changesOf() gave.
 std::string changeSentence(const std::string& api, const std::string& what);
 
 // Whether an API is made to change the cluster. Those that do so only with unusual values (Fetch as a replica, Metadata

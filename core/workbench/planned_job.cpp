@@ -4,6 +4,9 @@
 
 #include <QTimer>
 
+#include <algorithm>
+#include <iterator>
+
 namespace brokerscope {
 
 std::int64_t steadyNow() {
@@ -37,8 +40,12 @@ void PlannedJob::run() {
         }
         job->m_pool = job->m_session.newPool();
         std::vector<Endpoint> brokers{*home};
-        for (const Endpoint& address : job->m_session.settings().bootstrap) {
-            if (address != *home) {
+        std::vector<Endpoint> others = job->m_session.settings().bootstrap;
+        if (const auto& snapshot = job->m_session.view().snapshot) {
+            std::ranges::transform(snapshot->brokers, std::back_inserter(others), &BrokerInfo::endpoint);
+        }
+        for (const Endpoint& address : others) {
+            if (std::ranges::find(brokers, address) == brokers.end()) {
                 brokers.push_back(address);
             }
         }

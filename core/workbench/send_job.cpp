@@ -1,7 +1,7 @@
 #include "core/workbench/send_job.h"
 
 #include "core/cluster/auto_target.h"
-#include "core/cluster/coordinator_topic.h"
+#include "core/cluster/coordinator_topic_flow.h"
 #include "core/cluster/flow_runner.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
@@ -187,7 +187,10 @@ Result<std::int16_t> SendJob::chooseVersion(const BrokerVersions* versions) cons
     const ApiUsability usability = apiUsability(
         m_session.registry(), versions != nullptr ? *versions : BrokerVersions(), m_request.apiKey, choice);
     // An API that the broker does not list is sent all the same: its reaction is what one wants to see.
-    const std::int16_t version = usability.highest >= 0 ? usability.highest : own.latestStable;
+    const std::int16_t usable = m_request.isInternal
+                                    ? ownRequestVersion(m_session.registry(), versions, m_request.apiKey, choice)
+                                    : usability.highest;
+    const std::int16_t version = usable >= 0 ? usable : own.latestStable;
     if (version >= 0 || own.range.isEmpty()) {
         return version;
     }
@@ -321,12 +324,6 @@ bool SendJob::mayMakeTopics() const {
 // Judged by what goes out: raw bytes and forced fields may hold several requests.
 Result<void> SendJob::refuseChange() const {
     const ClusterSettings& settings = m_session.settings();
-    const std::string topic = mayMakeTopics() ? std::string()
-                                              : topicMadeBy(m_session.registry(), m_session.view().snapshot.get(),
-                                                            m_request.apiKey, bodyOf(m_tree));
-    if (!topic.empty()) {
-        return tl::unexpected(lookUpRefused(topic, settings.readOnly));
-    }
     if (!settings.readOnly && m_request.mayChange) {
         return {};
     }
@@ -358,20 +355,64 @@ void SendJob::lookUp() {
                                     // Whoever was cancelled or is late asks no more either.
                                     const auto asking = job.lock();
                                     return !asking || !asking->m_done || currentTime().steadyNs >= until;
-                                },
-                                mayMakeTopics(),
-                                m_session.settings().readOnly};
-    const auto flow = std::make_shared<LookupFlow>(std::move(context), std::move(target));
-    runFlow(*m_session.pool(), m_session.registry(), m_session.settings(), flow, [self = shared_from_this(), flow] {
-        if (!self->m_done) {
-            return;
+                                }};
+    const auto routing = std::make_shared<LookupFlow>(std::move(context), std::move(target));
+    checkLookUps(mayMakeTopics() ? std::vector<CoordinatorLookUp>() : doubtfulLookUps(*routing), routing);
+}
+
+// Those of the routing and of every frame, where the topic is not known to exist. Without metadata only read-only mode
+// asks for some: else the request is meant to be the first thing that the cluster hears.
+std::vector<CoordinatorLookUp> SendJob::doubtfulLookUps(const LookupFlow& routing) const {
+    const ClusterSettings& settings = m_session.settings();
+    const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
+    std::vector<CoordinatorLookUp> doubtful;
+    const auto consider = [&](std::optional<CoordinatorLookUp> made) {
+        if (made &&
+            (snapshot != nullptr ? !topicMadeByLookUp(snapshot, made->coordinator).empty() : settings.readOnly)) {
+            doubtful.push_back(std::move(*made));
         }
-        if (!flow->outcome()) {
-            self->fail(flow->outcome().error().error);
-            return;
-        }
-        self->targetFound(*flow->outcome());
-    });
+    };
+    for (ByteBuffer& frame : splitRequests(*m_frame.bytes)) {
+        const int apiKey = frameFacts(frame).apiKey.value_or(-1);
+        const auto tree = decodeRequestFrame(m_session.registry(), std::make_shared<const ByteBuffer>(std::move(frame)),
+                                             settings.schemas, settings.limits);
+        consider(lookUpBy(m_session.registry(), apiKey, bodyOf(tree)));
+    }
+    consider(routing.coordinatorLookUp());
+    return doubtful;
+}
+
+void SendJob::checkLookUps(std::vector<CoordinatorLookUp> lookUps, const std::shared_ptr<LookupFlow>& routing) {
+    const ClusterSettings& settings = m_session.settings();
+    const auto self = shared_from_this();
+    if (lookUps.empty()) {
+        runFlow(*m_session.pool(), m_session.registry(), settings, routing, [self, routing] {
+            if (!routing->outcome()) {
+                self->fail(routing->outcome().error().error);
+            } else if (self->m_done) {
+                self->targetFound(*routing->outcome());
+            }
+        });
+        return;
+    }
+    const auto check = std::make_shared<CoordinatorTopicFlow>(
+        CoordinatorTopicFlow::Context{m_session.registry(), settings.schemas, settings.limits, m_home,
+                                      settings.readOnly},
+        std::move(lookUps.back()));
+    lookUps.pop_back();
+    // Without negotiation the request stays the first on its connection.
+    ConnectionPool* const ownPool = settings.negotiate ? nullptr : m_session.newPool();
+    runFlow(ownPool != nullptr ? *ownPool : *m_session.pool(), m_session.registry(), settings, check,
+            [self, check, ownPool, lookUps, routing] {
+                if (ownPool != nullptr) {
+                    ownPool->deleteLater();
+                }
+                if (!check->outcome()) {
+                    self->fail(check->outcome().error());
+                } else if (self->m_done) {
+                    self->checkLookUps(lookUps, routing);
+                }
+            });
 }
 
 void SendJob::targetFound(const ResolvedTarget& target) {
@@ -387,6 +428,7 @@ void SendJob::targetFound(const ResolvedTarget& target) {
 }
 
 void SendJob::targetPrepared(const PreparedResult& result) {
+    m_targetVersions = *result;
     const bool mayDiffer = !m_request.rawFrame && !m_request.version && m_target.endpoint != m_home;
     if (mayDiffer) {
         if (const auto encoded = encode(result->get()); !encoded) {
@@ -457,6 +499,13 @@ SendResult SendJob::routed() const {
 void SendJob::answered(const AnsweredResult& result) {
     if (!result) {
         fail(result.error().error);
+        return;
+    }
+    const bool isOwnVersion = m_request.isInternal && !m_request.version && !m_request.rawFrame;
+    if (isOwnVersion && fallBack(m_session.registry(), m_targetVersions.get(), m_session.settings().schemas, result) &&
+        encode(m_targetVersions.get())) {
+        m_tokens.clear();
+        sendFrame();
         return;
     }
     SendResult sent = routed();

@@ -41,6 +41,9 @@ private:
     bool mayMakeTopics() const;
     void noteVersion(const BrokerVersions* versions);
     void lookUp();
+    std::vector<CoordinatorLookUp> doubtfulLookUps(const LookupFlow& routing) const;
+    // Runs `routing` once none of the look-ups would create a topic.
+    void checkLookUps(std::vector<CoordinatorLookUp> lookUps, const std::shared_ptr<LookupFlow>& routing);
     void targetFound(const ResolvedTarget& target);
     void targetPrepared(const PreparedResult& result);
     void prepare(const Endpoint& endpoint, void (SendJob::*done)(const PreparedResult&));
@@ -66,6 +69,7 @@ private:
     std::vector<Diagnostic> m_remarks;
     std::shared_ptr<const ValueTree> m_tree;  // over m_frame
     ResolvedTarget m_target;
+    std::shared_ptr<const BrokerVersions> m_targetVersions;
     bool m_endsAtTarget = false;
     bool m_isConnecting = false;            // a connection is opened, which has a deadline of its own
     bool m_isLate = false;                  // the time was over meanwhile

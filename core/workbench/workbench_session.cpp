@@ -3,6 +3,7 @@
 #include "core/cluster/bootstrap_flow.h"
 #include "core/cluster/flow_runner.h"
 #include "core/net/connection_security.h"
+#include "core/topology/version_fallbacks.h"
 #include "core/workbench/check_job.h"
 #include "core/workbench/group_offsets_job.h"
 #include "core/workbench/send_job.h"
@@ -109,7 +110,8 @@ void WorkbenchSession::disconnectFromCluster() {
 void WorkbenchSession::use(const ClusterSettings& settings) {
     drop();
     m_settings = settings;
-    m_pool = std::make_unique<ConnectionPool>(registry(), settings, m_store);
+    m_settings.fallbacks = std::make_shared<VersionFallbacks>();
+    m_pool = std::make_unique<ConnectionPool>(registry(), m_settings, m_store);
     connect(m_pool.get(), &ConnectionPool::stored, this, &WorkbenchSession::noteExchange);
 }
 

@@ -4,7 +4,8 @@ if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
-set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>)
+set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
+  PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
 set(kafka ${CMAKE_SOURCE_DIR}/scripts/kafka.sh)
 
 add_test(NAME ${preset}/secure:scripted-peers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scripted_peers_test.py)

@@ -263,6 +263,12 @@ class Denials(unittest.TestCase):
                 self.assertEqual(result.returncode, 1, result.stderr)
                 self.assertIn(f"needs {acl}\n", result.stderr)
 
+    def test_read_only_mode_routes_for_a_user_who_cannot_see_the_offsets_topic(self):
+        body = '{"groups":[{"groupId":"bob-1","topics":null}]}'
+        result = bscope(*using("restricted.properties"), "--read-only", "send", "OffsetFetch", "--body", body)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("coordinator of group bob-1 is broker 1", result.stdout)
+
 
 class Sessions(WithFolder):
     def test_c069_a_watch_survives_ten_reauthentications(self):

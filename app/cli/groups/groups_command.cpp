@@ -7,6 +7,7 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/interruption.h"
 #include "core/text/assignment_text.h"
+#include "core/workbench/groups/group_location.h"
 #include "core/workbench/groups/group_watch.h"
 
 #include <CLI/CLI.hpp>
@@ -59,6 +60,7 @@ Examples:
 constexpr std::chrono::milliseconds kPatience{100};
 // A group that nothing was heard of for so long is said not to be there yet.
 constexpr std::chrono::milliseconds kSilence{3000};
+constexpr std::chrono::milliseconds kRecordSearchTime{1000};
 constexpr std::size_t kWidestGroup = 32;
 // That a classic group lost a member is in no record before its rebalance ends, and is to be told within a second.
 constexpr std::int64_t kNamedGroupsCalmMs = 750;
@@ -194,6 +196,26 @@ GroupOffsetsOptions offsetsWanted(const SurveyedGroup& group) {
     return wanted;
 }
 
+// Where its records are not found in time, the partition that it hashes to, unless another broker leads that.
+void findRecords(LiveCluster& cluster, const GroupSurveyResult& survey, DescribedForPrint& printed) {
+    const SurveyedGroup& group = printed.group;
+    if (survey.offsetsPartitions <= 0) {
+        return;
+    }
+    const std::int32_t hashed = groupPartition(group.group, survey.offsetsPartitions);
+    const auto until = std::chrono::steady_clock::now() + kRecordSearchTime;
+    GroupSearch search{group.group, hashed, [until] { return std::chrono::steady_clock::now() >= until; }};
+    GroupLocation location = group.isThere ? locateGroup(cluster.workbench(), search) : GroupLocation();
+    if (location.isAbsent) {
+        search.partition.reset();
+        location = locateGroup(cluster.workbench(), search);
+    }
+    const bool mayBeHashed =
+        group.coordinator < 0 || survey.offsetsLeaders.at(static_cast<std::size_t>(hashed)) == group.coordinator;
+    printed.offsetsPartition = location.partition.value_or(mayBeHashed ? hashed : -1);
+    printed.isPartitionInferred = !location.partition;
+}
+
 int describe(const CommandContext& context, const GroupsOptions& options, bool isJson) {
     LiveCluster cluster(kKeptExchanges);
     int status = kDone;
@@ -219,9 +241,8 @@ int describe(const CommandContext& context, const GroupsOptions& options, bool i
     if (offsets && !offsets->problem.empty()) {
         status = std::max(status, context.fail(kDataError, "offsets: " + offsets->problem));
     }
-    const std::int32_t partition =
-        found->offsetsPartitions > 0 ? groupPartition(group.group, found->offsetsPartitions) : -1;
-    const DescribedForPrint printed{group, partition, offsets ? &*offsets : nullptr};
+    DescribedForPrint printed{group, -1, offsets ? &*offsets : nullptr};
+    findRecords(cluster, *found, printed);
     context.streams.out << (isJson ? groupJson(printed) + '\n' : groupText(printed)) << std::flush;
     return status;
 }

@@ -148,7 +148,10 @@ std::string membersText(const SurveyedGroup& group) {
         for (const std::string& topic : member.topics != nullptr ? *member.topics : std::vector<std::string>()) {
             subscription += (subscription.empty() ? "" : ",") + topic;
         }
-        std::string assigned = member.undecoded.empty() ? assignmentText(member.assigned) : member.undecoded;
+        std::string assigned = member.isAssignmentRaw ? std::string() : assignmentText(member.assigned);
+        if (!member.undecoded.empty()) {
+            assigned += (assigned.empty() ? "" : "; ") + escapedName(member.undecoded);
+        }
         if (member.pendingRevocation != nullptr && !member.pendingRevocation->empty()) {
             assigned += fmt::format(" (gives up {})", assignmentText(member.pendingRevocation));
         }
@@ -193,7 +196,7 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
 std::string groupListText(const GroupSurveyResult& survey) {
     const bool hasAny = std::ranges::any_of(survey.groups, &SurveyedGroup::isThere);
     if (!hasAny) {
-        return "no groups\n";
+        return survey.unanswered.empty() ? "no groups\n" : "";
     }
     TextColumns table({"GROUP", "TYPE", "STATE", "PROTOCOL", "ASSIGNOR", "MEMBERS", "COORDINATOR"});
     for (const SurveyedGroup& group : survey.groups) {
@@ -234,7 +237,8 @@ std::string groupText(const DescribedForPrint& described) {
     facts.add({"assignor", orDash(status.assignor) + (status.mode.empty() ? "" : " (" + status.mode + ')')});
     facts.add({"coordinator", group.coordinator >= 0 ? fmt::format("broker {}", group.coordinator) : "-"});
     if (described.offsetsPartition >= 0) {
-        facts.add({"records", fmt::format("__consumer_offsets-{}", described.offsetsPartition)});
+        facts.add({"records", fmt::format("__consumer_offsets-{}{}", described.offsetsPartition,
+                                          described.isPartitionInferred ? " (inferred)" : "")});
     }
     std::string text = facts.text() + '\n' + membersText(group);
     return described.offsets != nullptr ? text + '\n' + offsetsText(*described.offsets, group.type) : text;

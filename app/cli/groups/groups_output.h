@@ -23,6 +23,7 @@ struct DescribedForPrint {
     const SurveyedGroup& group;
     std::int32_t offsetsPartition = -1;  // of __consumer_offsets; -1: not known
     const GroupOffsets* offsets = nullptr;
+    bool isPartitionInferred = false;  // by the hash of its id: no record was found there
 };
 std::string groupText(const DescribedForPrint& described);
 std::string groupJson(const DescribedForPrint& described);

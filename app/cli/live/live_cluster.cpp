@@ -12,6 +12,7 @@
 #include "core/text/diagnostic_json.h"
 #include "core/text/missing_acl.h"
 #include "core/text/text_tree.h"
+#include "core/topology/version_fallbacks.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/failure_cause.h"
 
@@ -22,6 +23,11 @@
 #include <set>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kRequestRefused;
+}
+
 namespace {
 
 constexpr std::size_t kToldBytes = 256;  // of an answer that cannot be read
@@ -40,6 +46,7 @@ LiveCluster::LiveCluster(const ExchangeStoreLimits& kept) {
 
 LiveCluster::~LiveCluster() {
     reportMissingAcls();
+    reportVersionFallbacks();
     // What is cancelled now is recorded too.
     m_workbench.reset();
     endRecording();
@@ -58,6 +65,17 @@ void LiveCluster::reportMissingAcls() const {
         // Many commands look that topic up in passing, and those that need it report so themselves.
         if (acl != "Metadata needs DESCRIBE on topic __consumer_offsets") {
             m_context->remark("bscope: denied by ACLs: " + acl);
+        }
+    }
+}
+
+void LiveCluster::reportVersionFallbacks() {
+    if (m_view.versions == nullptr || m_view.versions->fallbacks == nullptr) {
+        return;
+    }
+    for (const Diagnostic& warning : m_view.versions->fallbacks->warnings()) {
+        if (m_reportedFallbacks.insert(warning.text()).second) {
+            m_context->remark("bscope: warning: " + warning.text());
         }
     }
 }
@@ -112,6 +130,7 @@ int LiveCluster::connect(const CommandContext& context) {
     if (view) {
         m_view = *view;
         tellFallbacks(context);
+        reportVersionFallbacks();
         return kDone;
     }
     const std::string sentence = sentenceOf(view.error());
@@ -185,7 +204,9 @@ void LiveCluster::tellFallbacks(const CommandContext& context) const {
         const auto failed = exchange->apiKey == api_key::kApiVersions && exchange->internal
                                 ? failureOf(*exchange)
                                 : std::optional<TransportError>();
-        if (failed) {
+        if (failed && failed->error.id == MessageId::AnswerMalformed) {
+            tell("warning: " + errorLine(failed->error) + ". Using ApiVersions v0");
+        } else if (failed) {
             tell(withAddress(exchange->broker, errorLine(failed->error)));
         }
     }
@@ -290,7 +311,7 @@ int LiveCluster::readVersions(const CommandContext& context,
 }
 
 int statusOfError(const Error& error) {
-    if (error.id == MessageId::AnswerMalformed) {
+    if (error.id == MessageId::AnswerMalformed || error.id == message::kRequestRefused) {
         return kDataError;
     }
     if (isSecurityError(error.id)) {

@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,7 @@ private:
     int beginRecording(const CommandContext& context, const ClusterSettings& settings);
     void endRecording();
     void reportMissingAcls() const;
+    void reportVersionFallbacks();  // those that were not yet
     bool hasListedVersions() const;
     // Questions for versions that were not answered before one was (C005), and addresses of no use, on stderr.
     void tellFallbacks(const CommandContext& context) const;
@@ -69,6 +71,7 @@ private:
     std::unique_ptr<Workbench> m_workbench;
     ClusterView m_view;
     std::string m_failure;
+    std::set<std::string> m_reportedFallbacks;
     std::unique_ptr<RunRecording> m_recording;  // null: none was asked for
     const CommandContext* m_context = nullptr;  // null: nothing was connected
 };

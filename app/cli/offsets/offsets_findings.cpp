@@ -115,9 +115,7 @@ std::optional<std::vector<ProducerTransaction>> hangingOf(const CommandContext& 
     }
     auto found = search->found();
     if (found && !found->empty()) {
-        context.remark(
-            "bscope: brokers list those transactional ids alone that this user may describe: transactions of "
-            "others look as if they hung");
+        context.remark("bscope: " + std::string(kHangingCaveat));
     }
     return found;
 }
@@ -230,7 +228,7 @@ int printHistoryWith(const TopicNameOf& names, const CommandContext& context, Of
                                                          escapedName(fmt::format("{}", fmt::join(facts, ", "))))));
     } else {
         context.remark(
-            fmt::format("{}: {}", object,
+            fmt::format("{}: {}", escapedName(object),
                         counted(static_cast<std::uint64_t>(std::ranges::count(changes, true, &HistoryChange::isChange)),
                                 "change", "changes")));
     }
@@ -274,6 +272,9 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
         printAnswer(context, answer, printing.isJson);
     }
     context.streams.out.flush();
+    if (const std::string caveat = source.topicsCaveat(); !caveat.empty()) {
+        context.remark("bscope: " + caveat);
+    }
     state.tellCounts();
     return std::max({status, asked, state.status()});
 }

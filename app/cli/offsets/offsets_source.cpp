@@ -2,6 +2,7 @@
 
 #include "app/cli/support/reading_progress.h"
 #include "app/cli/topics/topic_files.h"
+#include "core/workbench/groups/group_location.h"
 #include "core/workbench/state/file_metadata.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
@@ -28,7 +29,7 @@ int OffsetsSource::open(bool isAlsoAsked) {
     return m_cluster->connect(m_context);
 }
 
-// One partition where the groups that are asked for are in one.
+// One partition where the groups that are asked for are found in the one that they hash to.
 void OffsetsSource::choosePartition() {
     const auto& snapshot = m_cluster->view().snapshot;
     const TopicInfo* topic = snapshot == nullptr ? nullptr : snapshot->topic(m_fetch.topic);
@@ -39,7 +40,10 @@ void OffsetsSource::choosePartition() {
     for (const std::string& group : m_options.groups) {
         partitions.insert(groupPartition(group, static_cast<std::int32_t>(topic->partitions.size())));
     }
-    if (partitions.size() == 1 && *partitions.begin() >= 0) {
+    const auto isElsewhere = [&](const std::string& group) {
+        return locateGroup(m_cluster->workbench(), {group, *partitions.begin(), {}}).isAbsent;
+    };
+    if (partitions.size() == 1 && *partitions.begin() >= 0 && std::ranges::none_of(m_options.groups, isElsewhere)) {
         m_fetch.partition = *partitions.begin();
     }
 }
@@ -139,8 +143,10 @@ bool OffsetsSource::knowsTopics() {
 
 bool OffsetsSource::isTopicThere(std::string_view name, const Uuid& id) {
     if (m_cluster) {
-        const TopicInfo* topic = m_cluster->view().snapshot->topic(name);
-        return topic != nullptr && mayBeSameTopic(id, topic->id);
+        if (!m_existence) {
+            m_existence.emplace(m_cluster->workbench(), m_cluster->view().snapshot);
+        }
+        return m_existence->mayExist(name, id);
     }
     const MetadataImage* image = fileMetadata();
     const auto known = image->topicIds.find(name);

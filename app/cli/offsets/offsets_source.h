@@ -5,6 +5,7 @@
 #include "core/internal_topics/metadata_image_replay.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/workbench/state/state_segments.h"
+#include "core/workbench/state/topic_existence.h"
 
 #include <memory>
 #include <mutex>
@@ -39,6 +40,8 @@ public:
     bool knowsTopics();
     // The id is zero where it is not known.
     bool isTopicThere(std::string_view name, const Uuid& id);
+    // As TopicExistence::caveat().
+    std::string topicsCaveat() const { return m_existence ? m_existence->caveat() : std::string(); }
 
 private:
     void choosePartition();
@@ -54,6 +57,7 @@ private:
     const OffsetsOptions& m_options;
     FetchOptions m_fetch;
     std::optional<LiveCluster> m_cluster;
+    std::optional<TopicExistence> m_existence;
     std::once_flag m_isMetadataRead;
     std::optional<TopicRecordReader> m_reader;  // of the copy
     std::unique_ptr<MetadataImageReplay> m_metadata;

@@ -17,6 +17,14 @@ bool isBad(const CheckOutcome& outcome) {
     return !outcome.expected || outcome.result == CheckResult::Undecodable;
 }
 
+std::string expectationText(const CheckOutcome& outcome) {
+    std::string text;
+    for (const ExpectedOutcome& expected : outcome.expectations) {
+        text += (text.empty() ? "" : " or ") + expected.text();
+    }
+    return text;
+}
+
 std::string whatHappened(const CommandContext& context, const CheckOutcome& outcome) {
     std::string text(checkResultName(outcome.result));
     for (std::size_t i = 0; i < outcome.errors.size() && i < 3; ++i) {
@@ -36,6 +44,9 @@ std::string whatHappened(const CommandContext& context, const CheckOutcome& outc
     // What the table says about a version explains an outcome that it expects, and is no plain answer.
     if (!outcome.note.empty() && outcome.result != CheckResult::Answered && !isBad(outcome)) {
         text += " (" + outcome.note + ')';
+    }
+    if (isBad(outcome) && !outcome.expectations.empty()) {
+        text += "; expected: " + expectationText(outcome);
     }
     return text;
 }
@@ -80,6 +91,7 @@ std::string outcomeJson(const CommandContext& context, const CheckOutcome& outco
         object.addKey("diagnostics");
         appendDiagnosticsJson(out, outcome.diagnostics);
         object.add("note", outcome.note);
+        object.add("expectation", expectationText(outcome));
     }
     return out;
 }

@@ -25,7 +25,8 @@ stable offset, and they are left out; where that is not the end of the log, whic
 consumer, and its offset is said.
 
 The status is 1 where an answer held an error (an unknown topic, an offset out of range) or bytes are malformed, 3 where a
-broker could not be reached within --timeout. Ctrl+C ends --follow with 0.
+broker could not be reached within --timeout. Ctrl+C ends --follow with 0. --follow waits for partitions whose leader is
+away and continues at the new one; records that an unclean election or retention removed are reported on stderr.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders

@@ -35,9 +35,13 @@ public:
             auto asking = m_cluster.workbench().send(std::move(*request));
             asking.waitForFinished();
             const auto answer = asking.result();
-            const auto piece = answer ? m_reading.take(*answer) : tl::unexpected<Error>(answer.error());
+            const bool hadOutage = m_reading.outage().has_value();
+            const auto piece = answer ? m_reading.take(*answer) : m_reading.takeFailure(answer.error());
             if (!piece) {
                 return fail(piece.error());
+            }
+            if (m_reading.outage() && !hadOutage) {
+                m_context.remark(fmt::format("bscope: {}: {} (retrying)", kMetadataTopic, m_reading.outage()->text()));
             }
             if (!*piece) {
                 idle();

@@ -10,9 +10,15 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace brokerscope {
+
+// To be shown with any that are found.
+inline constexpr std::string_view kHangingCaveat =
+    "brokers list those transactional ids alone that this user may describe: transactions of others look as if they "
+    "hung";
 
 // Finds transactions that hang (KIP-664): open on a partition, and open for no coordinator, so that nobody will ever
 // end them. Leaders are asked before the coordinators and once more after them, since a transaction that was open both

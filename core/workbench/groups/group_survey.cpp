@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 namespace brokerscope {
 namespace {
@@ -75,8 +76,13 @@ void GroupSurvey::take(const Exchange& exchange) {
 void GroupSurvey::takeMetadata(const Exchange& exchange) {
     const ClusterSnapshot snapshot =
         snapshotFromMetadata(bodyOf(responseTree(m_registry, exchange, m_options.choice, m_limits)));
+    const auto isGone = [&snapshot](const auto& entry) { return snapshot.brokerAt(entry.first) == nullptr; };
+    const bool hasLost = !snapshot.brokers.empty() && std::erase_if(m_brokers, isGone) > 0;
+    m_listedAfterNs = hasLost ? exchange.times.lastByteNs : m_listedAfterNs;
     for (const BrokerInfo& broker : snapshot.brokers) {
-        m_brokers[broker.endpoint].id = broker.id;
+        Broker& known = m_brokers[broker.endpoint];
+        known.id = broker.id;
+        known.hasListed = known.hasListed && !hasLost;
     }
     m_hasMetadata = m_hasMetadata || !snapshot.brokers.empty();
 }
@@ -91,11 +97,14 @@ void GroupSurvey::takeList(const Exchange& exchange) {
         broker->second.why = m_registry.errorName(list.errorCode);
         return;
     }
-    broker->second.hasListed = true;
+    broker->second.hasListed = exchange.times.sentNs >= m_listedAfterNs;
     for (const ListedGroup& listed : list.groups) {
         if (isWanted(listed.group)) {
             Found& found = m_found[listed.group];
             found.as.group = listed.group;
+            // It was not found as the type that it was first asked for as.
+            found.isSettled =
+                found.isSettled && (found.as.isThere || found.as.errorCode != error_code::kGroupIdNotFound);
             found.as.isThere = true;
             found.as.type = listed.type != GroupType::Unknown ? listed.type : found.as.type;
             found.as.coordinator = broker->second.id;
@@ -128,6 +137,7 @@ void GroupSurvey::takeDescribed(const Exchange& exchange, GroupType type) {
         }
         found.as.errorCode = told.errorCode;
         found.isSettled = true;
+        found.describedBy = exchange.broker;
         if (told.errorCode != 0) {
             found.as.problem = sentenceOf(told.errorCode, type);
         } else if (isDead) {
@@ -174,31 +184,77 @@ void GroupSurvey::blind(const std::vector<std::string>& groups, const std::strin
         if (found != m_found.end() && !found->second.isSettled) {
             found->second.as.problem = why;
             // No coordinator is told to who may not know it, and where no group can be none comes by asking again.
-            found->second.isSettled =
-                errorCode == error_code::kGroupAuthorizationFailed || errorCode == error_code::kGroupIdNotFound;
+            found->second.isSettled = errorCode == error_code::kGroupAuthorizationFailed ||
+                                      errorCode == error_code::kGroupIdNotFound ||
+                                      errorCode == error_code::kUnsupportedVersion;
             found->second.as.errorCode = errorCode;
         }
     }
 }
 
+void GroupSurvey::take(const GroupsNotAsked& news) {
+    if (!news.broker) {
+        blind(news.groups, news.why, news.wallMs, news.errorCode);
+        m_isMetadataRefused = m_isMetadataRefused || (news.isLasting && !m_hasMetadata);
+    } else if (const auto broker = m_brokers.find(*news.broker); broker != m_brokers.end()) {
+        broker->second.why = news.why;
+        (news.isLasting ? broker->second.neverLists : broker->second.isDown) = true;
+    }
+}
+
+// A broker that leads no partition of __consumer_offsets coordinates no group.
+bool GroupSurvey::lacksList(const Broker& broker) const {
+    const TopicInfo* topic = m_sources.offsetsTopic();
+    const bool mayCoordinate =
+        topic == nullptr || topic->partitions.empty() ||
+        std::ranges::find(topic->partitions, broker.id, &PartitionInfo::leader) != topic->partitions.end();
+    return !broker.hasListed && (mayCoordinate || !broker.isDown);
+}
+
 bool GroupSurvey::haveAllListed() const {
-    return m_hasMetadata && std::ranges::all_of(m_brokers, [](const auto& entry) { return entry.second.hasListed; });
+    return m_hasMetadata &&
+           std::ranges::none_of(m_brokers, [this](const auto& entry) { return lacksList(entry.second); });
+}
+
+// Of a group's type its coordinator's list alone tells.
+bool GroupSurvey::areNamedSettled() const {
+    return m_options.isDescribing && !m_options.groups.empty() &&
+           std::ranges::all_of(m_found, [this](const auto& entry) {
+               const Found& found = entry.second;
+               const auto broker = found.describedBy ? m_brokers.find(*found.describedBy) : m_brokers.end();
+               return found.isSettled &&
+                      (broker == m_brokers.end() || broker->second.hasListed || broker->second.neverLists);
+           });
 }
 
 bool GroupSurvey::isComplete() const {
-    return haveAllListed() && std::ranges::all_of(m_found, [this](const auto& entry) {
-               return entry.second.isSettled || (!m_options.isDescribing && !entry.second.as.isThere);
-           });
+    const auto isAwaited = [this](const auto& entry) { return lacksList(entry.second) && !entry.second.neverLists; };
+    const auto isSettled = [this](const auto& entry) {
+        return entry.second.isSettled || (!m_options.isDescribing && !entry.second.as.isThere);
+    };
+    return m_isMetadataRefused || (m_hasMetadata && (areNamedSettled() || (std::ranges::none_of(m_brokers, isAwaited) &&
+                                                                           std::ranges::all_of(m_found, isSettled))));
 }
 
 GroupSurveyResult GroupSurvey::result() const {
     GroupSurveyResult result;
     result.events = m_events;
+    if (!m_hasMetadata) {
+        result.problem =
+            failure(MessageId::Other, {m_lost.empty() ? "no Metadata response named a broker" : m_lost}).value();
+    }
     if (const TopicInfo* topic = m_sources.offsetsTopic(); topic != nullptr && !topic->partitions.empty()) {
         result.offsetsPartitions = static_cast<std::int32_t>(topic->partitions.size());
+        std::ranges::transform(topic->partitions, std::back_inserter(result.offsetsLeaders), &PartitionInfo::leader);
     }
+    if (const auto offline = std::ranges::count(result.offsetsLeaders, -1); offline > 0 && m_options.groups.empty()) {
+        result.unanswered.push_back(
+            fmt::format("{} of the {} partitions of {} have no leader: their groups are not listed", offline,
+                        result.offsetsPartitions, kOffsetsTopic));
+    }
+    const bool needsLists = !areNamedSettled();
     for (const auto& [endpoint, broker] : m_brokers) {
-        if (!broker.hasListed) {
+        if (needsLists && lacksList(broker)) {
             const std::string& why = !broker.why.empty() ? broker.why : m_lost;
             result.unanswered.push_back(fmt::format("broker {} ({}) did not list its groups{}", broker.id,
                                                     endpoint.toString(), why.empty() ? "" : ": " + why));
@@ -230,6 +286,7 @@ GroupSurveyResult surveyGroups(Workbench& workbench, const SchemaRegistry& regis
     poll.isDescribing = options.isDescribing;
     poll.calmMs = poll.busyMs = kNever;
     poll.listMs = kListAgainMs;
+    poll.reportsBrokers = true;
     const auto until = std::chrono::steady_clock::now() + options.patience;
     const std::function<bool()> isCancelled = options.isCancelled;
     GroupSurvey survey(registry, std::move(options), limits);
@@ -241,13 +298,13 @@ GroupSurveyResult surveyGroups(Workbench& workbench, const SchemaRegistry& regis
             continue;
         }
         if (const auto* lost = std::get_if<GroupsNotAsked>(&*news)) {
-            survey.blind(lost->groups, lost->why, lost->wallMs, lost->errorCode);
+            survey.take(*lost);
         } else {
             survey.take(*std::get<std::shared_ptr<const Exchange>>(*news));
         }
     }
     GroupSurveyResult result = survey.result();
-    if (stream->hasEnded()) {
+    if (stream->hasEnded() && stream->problem()) {
         result.problem = stream->problem();
     }
     stream->cancel();

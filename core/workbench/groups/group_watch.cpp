@@ -185,15 +185,45 @@ void GroupWatch::endPast() {
 
 // What was written during a long pass is the past as well.
 void GroupWatch::endPass() {
+    if (std::exchange(m_mayUseHash, false) && m_tailPartition && !onlyPartition()) {
+        followRecords();
+        return;
+    }
     if (currentTime().wallMs - m_passBeganMs <= kRecentMs || ++m_passes == kMostPasses) {
         endPast();
     }
     m_options.recordsSinceMs = std::max(*m_options.recordsSinceMs, m_passBeganMs - kClockMarginMs);
-    m_tail->setNotice(nullptr);
     followRecords();
 }
 
-// One partition where all groups that were named are in it; else all of them.
+// The one in which all groups that were named were found. Their ids need not hash to it (group_location.h): that is
+// only tried for the past, where reading all is expensive and nothing is missed by a second pass.
+std::optional<std::int32_t> GroupWatch::onlyPartition() const {
+    std::set<std::int32_t> partitions;
+    for (const std::string& group : m_options.poll.groups) {
+        const auto found = m_groupPartitions.find(group);
+        if (found == m_groupPartitions.end() && !(m_status.isCatchingUp && m_mayUseHash)) {
+            return std::nullopt;
+        }
+        partitions.insert(found != m_groupPartitions.end() ? found->second
+                                                           : groupPartition(group, m_status.offsetsPartitions));
+    }
+    return partitions.size() == 1 ? std::optional(*partitions.begin()) : std::nullopt;
+}
+
+void GroupWatch::narrow() {
+    const auto partition = onlyPartition();
+    const GroupStateReplay* const replay = partition ? m_sources.replay(*partition) : nullptr;
+    if (replay == nullptr || m_tailPartition || m_status.isCatchingUp || m_status.offsetsPartitions == 1 ||
+        m_isResuming || !m_problems.text().empty()) {
+        return;
+    }
+    FetchOptions fetch;
+    fetch.from = FetchFrom::Offset;
+    fetch.value = replay->counts().lastOffset + 1;
+    read(std::move(fetch));
+}
+
 void GroupWatch::followRecords() {
     const TopicInfo* topic = m_sources.offsetsTopic();
     if (topic == nullptr || topic->partitions.empty()) {
@@ -212,15 +242,7 @@ void GroupWatch::followRecords() {
     m_status.isTopicRefused = false;
     m_status.offsetsPartitions = static_cast<std::int32_t>(topic->partitions.size());
     m_status.recordsProblem.clear();
-    std::set<std::int32_t> wanted;
-    for (const std::string& group : m_options.poll.groups) {
-        wanted.insert(groupPartition(group, m_status.offsetsPartitions));
-    }
     FetchOptions fetch;
-    fetch.topic = kOffsetsTopic;
-    fetch.isInternal = true;
-    fetch.follow = !m_status.isCatchingUp;
-    fetch.isPatient = fetch.follow;
     m_passBeganMs = currentTime().wallMs;
     const FetchFrom now = m_isTopicNew ? FetchFrom::Beginning : FetchFrom::End;
     fetch.from = m_options.recordsSinceMs ? FetchFrom::Timestamp : now;
@@ -232,9 +254,18 @@ void GroupWatch::followRecords() {
         const std::int64_t earliest = m_options.recordsSinceMs.value_or(m_beganMs);
         fetch.value = m_status.records == 0 ? earliest : std::max(earliest, *m_lostSinceMs - kClockMarginMs);
     }
-    if (wanted.size() == 1) {
-        fetch.partition = *wanted.begin();
+    read(std::move(fetch));
+}
+
+void GroupWatch::read(FetchOptions fetch) {
+    if (m_tail != nullptr) {
+        m_tail->setNotice(nullptr);
+        m_tail->cancel();
     }
+    fetch.topic = kOffsetsTopic;
+    fetch.isInternal = true;
+    fetch.follow = !m_status.isCatchingUp;
+    fetch.partition = m_tailPartition = onlyPartition();
     const auto tail = m_workbench.fetch(std::move(fetch));
     tail->setNotice([this] { noticed(); });
     const std::lock_guard lock(m_mutex);
@@ -252,6 +283,7 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
     timeFetches();
     if (piece) {
         takePiece(*piece, events);
+        narrow();
         return true;
     }
     const auto end = m_tail->end();
@@ -269,14 +301,24 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
 void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events) {
     if (!piece.records.empty()) {
         const std::uint64_t before = recordsOf(piece.partition);
+        const std::size_t first = events.size();
         m_sources.records(piece.partition, piece.records, events);
+        for (std::size_t i = first; i < events.size() && !m_options.poll.groups.empty(); ++i) {
+            m_groupPartitions[events[i].group] = piece.partition;
+        }
         m_status.records += recordsOf(piece.partition) - before;
     }
     if (m_status.isCatchingUp) {
         m_status.pastProblem = piece.problem ? piece.problem->error.text() : m_status.pastProblem;
-    } else if (piece.problem) {
+        return;
+    }
+    if (piece.problem) {
         recordsLost(piece.partition, *piece.problem, events);
-    } else if (piece.records.empty()) {
+    }
+    if (piece.problem && piece.problem->error.id == message::kLogTruncated) {
+        m_sources.recordsTruncated(piece.partition);
+    }
+    if (piece.problem ? piece.problem->isGap : piece.records.empty()) {
         m_problems.seen(piece.partition);
         if (m_problems.text().empty()) {
             m_lostSinceMs.reset();
@@ -318,8 +360,8 @@ std::uint64_t GroupWatch::recordsOf(std::int32_t partition) const {
 void GroupWatch::recordsLost(std::int32_t partition, const FetchProblem& problem, std::vector<GroupEvent>& events) {
     const std::string why = problem.error.text();
     m_problems.lost(partition, why);
-    m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
-    m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs, why, events);
+    m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs - problem.lastedMs);
+    m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs, why, events, problem.lastedMs);
 }
 
 void GroupWatch::tellTopics() {

@@ -10,6 +10,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -71,6 +72,9 @@ private:
     void endPast();
     void endPass();
     void followRecords();
+    std::optional<std::int32_t> onlyPartition() const;
+    void read(FetchOptions fetch);
+    void narrow();
     bool takeRecords(std::vector<GroupEvent>& events);
     void takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events);
     void endRecords(const FetchStream::End& end, std::vector<GroupEvent>& events);
@@ -94,7 +98,10 @@ private:
     std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
-    ExchangeId m_timed;  // the last one that was looked at for its times
+    ExchangeId m_timed;                                     // the last one that was looked at for its times
+    std::map<std::string, std::int32_t> m_groupPartitions;  // where records of the named groups were found
+    std::optional<std::int32_t> m_tailPartition;            // nothing: the tail reads all
+    bool m_mayUseHash = true;                               // to choose the partition of a pass
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 

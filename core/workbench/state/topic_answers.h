@@ -77,6 +77,7 @@ struct TopicAnswers {
     std::vector<TopicAnswer> answers;  // to those questions that the topic has; none for an ordinary one
     std::uint64_t records = 0;         // that were looked at
     std::uint64_t unread = 0;          // batches whose bytes are gone or broken
+    std::string topicsCaveat = {};     // which topics could not be checked for MissingTopics; empty: all could
 };
 
 }  // namespace brokerscope

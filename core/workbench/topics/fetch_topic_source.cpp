@@ -36,7 +36,9 @@ void FetchTopicSource::note(const FetchPiece& piece) {
     update(known.logStartOffset, piece.logStartOffset);
     update(known.highWatermark, piece.highWatermark);
     update(known.lastStableOffset, piece.lastStableOffset);
-    known.problem = piece.problem;
+    if (piece.problem || !known.problem || !known.problem->isGap) {
+        known.problem = piece.problem;
+    }
 }
 
 void FetchTopicSource::tell(TopicReadingStatus& status) const {

@@ -8,13 +8,17 @@
 #include "core/topology/node_values.h"
 
 #include <algorithm>
+#include <climits>
 #include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::int32_t kFirstEpoch = 1;  // of a quorum
-constexpr int kMostElections = 5;
+constexpr int kMaxLeaderRetries = 40;
+// A leader that hangs is left after so long, at first; a slow one then gets the whole timeout.
+constexpr std::chrono::milliseconds kQuickTimeout{5000};
+constexpr int kQuickRetries = 8;
 constexpr int kMostEmptyAnswers = 20;
 constexpr int kMostUnknownEnds = 20;
 constexpr std::chrono::milliseconds kPauseForEnd{250};
@@ -73,8 +77,17 @@ SendRequest MetadataLogReading::request(std::int16_t apiKey, std::string body) c
     request.isInternal = true;
     request.apiKey = apiKey;
     request.body = JsonBody{std::move(body)};
+    if (m_options.follow && m_hasFetched && m_retries < kQuickRetries) {
+        request.timeout = kQuickTimeout;
+    }
     if (apiKey == api_key::kDescribeQuorum) {
-        request.target.kind = TargetKind::Any;
+        // The voters in turn, then the bootstrap address; the one that was lost last of all.
+        std::vector<Endpoint> voters = m_voters;
+        const bool isEarly = m_retries < kQuickRetries && voters.size() > 1;
+        std::erase_if(voters, [&](const Endpoint& voter) { return isEarly && voter == m_address; });
+        const std::size_t turn = static_cast<std::size_t>(m_retries) % (voters.size() + (isEarly ? 0 : 1));
+        request.target.kind = m_outage && turn < voters.size() ? TargetKind::Address : TargetKind::Any;
+        request.target.address = turn < voters.size() ? voters[turn] : Endpoint();
     } else if (m_address) {
         request.target.kind = TargetKind::Address;
         request.target.address = *m_address;
@@ -118,7 +131,7 @@ std::optional<SendRequest> MetadataLogReading::next() const {
 Result<std::optional<MetadataPiece>> MetadataLogReading::take(const SendResult& result) {
     m_pause = {};
     if (const auto failed = result.exchange != nullptr ? failureOf(*result.exchange) : std::nullopt) {
-        return tl::unexpected<Error>(failed->error);
+        return takeFailure(failed->error);
     }
     const NodeRef body = result.response != nullptr ? bodyOf(result.response) : NodeRef();
     if (!body.isValid()) {
@@ -140,14 +153,29 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::take(const SendResult& 
     return Taken(std::nullopt);
 }
 
-Result<std::optional<MetadataPiece>> MetadataLogReading::refused(std::int64_t errorCode, std::string_view what) {
-    if (isOtherLeader(errorCode) && m_elections < kMostElections) {
-        ++m_elections;
-        m_snapshot.clear();
-        m_step = Step::Quorum;
-        return Taken(std::nullopt);
+MetadataLogReading::Taken MetadataLogReading::takeFailure(const Error& error) {
+    const bool mayPass = error.id != MessageId::AnswerMalformed && error.id != MessageId::Cancelled;
+    return m_hasFetched && mayPass ? findLeaderAgain(error) : tl::unexpected<Error>(error);
+}
+
+MetadataLogReading::Taken MetadataLogReading::findLeaderAgain(const Error& why) {
+    m_retries = std::min(m_retries, INT_MAX - 1) + 1;
+    if (m_retries > kMaxLeaderRetries && !(m_options.follow && m_hasFetched)) {
+        return tl::unexpected<Error>(why);
     }
+    m_outage = m_outage.value_or(why);
+    m_pause = m_retries > 1 ? kPauseForEnd : std::chrono::milliseconds(0);
+    m_snapshot.clear();
+    m_step = Step::Quorum;
+    return Taken(std::nullopt);
+}
+
+Result<std::optional<MetadataPiece>> MetadataLogReading::refused(std::int64_t errorCode, std::string_view what) {
     const std::string name = m_registry.errorName(static_cast<int>(errorCode));
+    const ErrorCodeInfo* info = m_registry.errorCode(static_cast<int>(errorCode));
+    if (isOtherLeader(errorCode) || (m_hasFetched && info != nullptr && info->retriable)) {
+        return findLeaderAgain(otherError(fmt::format("{} is refused: {}", what, name)).value());
+    }
     if (errorCode == error_code::kClusterAuthorizationFailed) {
         return otherError(fmt::format("{}: reading {} needs the operation ClusterAction on the cluster; --file reads a "
                                       "copy of its folder",
@@ -158,11 +186,16 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::refused(std::int64_t er
 
 void MetadataLogReading::setLeader(const NodeRef& body) {
     m_address.reset();
+    m_voters.clear();
     for (const NodeRef& node : elementsField(body, "nodes")) {
         const std::vector<NodeRef> listeners = elementsField(node, "listeners");
-        if (integerField(node, "nodeId", -1) == m_leader && !listeners.empty()) {
-            m_address = Endpoint{textField(listeners.front(), "host").value_or(std::string()),
-                                 static_cast<std::uint16_t>(integerField(listeners.front(), "port", 0))};
+        if (listeners.empty()) {
+            continue;
+        }
+        m_voters.push_back(
+            {textField(listeners.front(), "host").value_or(std::string()), portField(listeners.front())});
+        if (integerField(node, "nodeId", -1) == m_leader) {
+            m_address = m_voters.back();
         }
     }
 }
@@ -178,7 +211,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::takeQuorum(const NodeRe
     m_leader = static_cast<std::int32_t>(integerField(*partition, "leaderId", -1));
     m_leaderEpoch = static_cast<std::int32_t>(integerField(*partition, "leaderEpoch", -1));
     if (m_leader < 0) {
-        return otherError("the quorum has no leader now");
+        return takeFailure(otherError("the quorum has no leader now").value());
     }
     m_end = m_end < 0 ? integerField(*partition, "highWatermark", -1) : m_end;
     if (m_end < 0) {
@@ -213,6 +246,9 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::takeFetched(const SendR
     if (const std::int64_t code = integerField(*partition, "errorCode", 0); code != 0) {
         return refused(code, "Fetch");
     }
+    m_hasFetched = true;
+    m_retries = 0;
+    m_outage.reset();
     const auto snapshot = partition->findField("snapshotId");
     const std::int64_t snapshotEnd = snapshot ? integerField(*snapshot, "endOffset", -1) : -1;
     if (snapshotEnd >= 0 && m_options.wholeLog && !std::exchange(m_hasProbed, true)) {

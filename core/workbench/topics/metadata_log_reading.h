@@ -12,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace brokerscope {
 
@@ -35,7 +36,9 @@ struct MetadataPiece {
 //
 // Fetch is the request of KRaft's observers (KIP-595): with the leader's epoch and that of the last batch, no session.
 // A leader that is new does not know yet how far its log is committed, and says -1: it is asked again, for some
-// seconds. Apart from any connection: requests out, answers in. Not thread safe.
+// seconds. When the leader is lost after it has responded, the other voters are asked in turn for the new one, and
+// reading continues where it was; with `follow`, for as long as that takes. Apart from any connection: requests out,
+// answers in. Not thread safe.
 class MetadataLogReading {
 public:
     struct Options {
@@ -57,6 +60,10 @@ public:
     // AnswerMalformed; Other with a sentence where it refuses; LimitExceeded for a snapshot larger than the limit
     // "frame".
     Result<std::optional<MetadataPiece>> take(const SendResult& result);
+    // In its place where the request was not sent: that error, or nothing where it is retried.
+    Result<std::optional<MetadataPiece>> takeFailure(const Error& error);
+    // Why the leader is being looked for again; nothing: it is not.
+    const std::optional<Error>& outage() const { return m_outage; }
 
     std::int64_t begin() const { return m_begin; }        // the first offset that is handed out
     std::int64_t position() const { return m_position; }  // the next offset
@@ -77,6 +84,7 @@ private:
     Taken startAt(std::int64_t offset, std::int32_t epochBefore);
     Taken refused(std::int64_t errorCode, std::string_view what);
     Taken askQuorumAgain();
+    Taken findLeaderAgain(const Error& why);
     void setLeader(const NodeRef& body);
 
     const SchemaRegistry& m_registry;
@@ -91,7 +99,10 @@ private:
     std::int32_t m_lastEpoch = 0;  // of the last batch
     bool m_hasProbed = false;      // offset 1 was asked for
     std::int64_t m_end = -1;
-    int m_elections = 0;    // times that the leader was another
+    std::vector<Endpoint> m_voters;
+    std::optional<Error> m_outage;
+    bool m_hasFetched = false;
+    int m_retries = 0;      // since the leader last responded
     int m_unknownEnds = 0;  // times that it did not know the end
     std::chrono::milliseconds m_pause{0};
     int m_emptyAnswers = 0;

@@ -85,13 +85,9 @@ TopicSource::Step MetadataTopicSource::read(TopicRowBuilder& builder) {
     if (!answer) {
         return Step::End;
     }
-    if (!*answer) {
-        m_problem = withAdvice(answer->error());
-        return Step::End;
-    }
-    const auto piece = m_reading.take(**answer);
+    const auto piece = *answer ? m_reading.take(**answer) : m_reading.takeFailure(answer->error());
     if (!piece) {
-        m_problem = piece.error().id == MessageId::Other ? piece.error() : withAdvice(piece.error());
+        m_problem = *answer && piece.error().id == MessageId::Other ? piece.error() : withAdvice(piece.error());
         return Step::End;
     }
     if (!*piece) {
@@ -108,6 +104,9 @@ void MetadataTopicSource::tell(TopicReadingStatus& status) const {
     status.problem = m_problem;
     TopicPartitionStatus partition;
     partition.highWatermark = m_reading.end();
+    if (m_reading.outage() && !m_problem) {
+        partition.problem = FetchProblem{*m_reading.outage(), 0, false};
+    }
     status.partitions.push_back(partition);
 }
 

@@ -1,6 +1,7 @@
 #include "ui/pages/cluster/connection_story.h"
 
 #include "core/schema/api_keys.h"
+#include "core/topology/version_fallbacks.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 
@@ -70,6 +71,11 @@ std::vector<StoryStep> connectionStory(const SchemaRegistry& registry, const Exc
             QStringLiteral("%1 v%2").arg(apiText(registry, *exchange)).arg(exchange->apiVersion.value_or(-1));
         steps.push_back({what, resultOf(registry, *exchange, view), millisText(timingOf(exchange->times).totalMs),
                          hasProblem(*exchange), exchange});
+    }
+    if (view.versions != nullptr && view.versions->fallbacks != nullptr) {
+        for (const Diagnostic& warning : view.versions->fallbacks->warnings()) {
+            steps.push_back({Story::tr("Version fallback"), QString::fromStdString(warning.text()), {}, true, nullptr});
+        }
     }
     return steps;
 }

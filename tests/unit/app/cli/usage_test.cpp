@@ -54,7 +54,7 @@ TEST(RawBytes, WhatCannotBeReadMayChangeTheCluster) {
 TEST(Usage, ARequestThatMayCreateTopicsSaysSo) {
     const CliRun run = send({"Metadata", "--version", "0", "--body", R"({"topics":[{"name":"new"}]})"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("it may create, change or delete topics"));
+    EXPECT_THAT(run.err, HasSubstr("it auto-creates missing topics"));
 }
 
 TEST(Usage, ContradictionsAreRefused) {

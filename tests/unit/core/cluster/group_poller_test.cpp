@@ -115,13 +115,11 @@ TEST(GroupPoller, OneWakeIsUnderWayAtATime) {
     ScriptedPoll poll = begunPoll();
     poll.answer("a", 16, list({listed("g1", "classic"), listed("g2", "consumer")}));
     poll.answer("b", 16, list());
-    const std::size_t before = poll.wakes;
     poll.answer("a", 15, classicAnswer("g1", "Stable"));
     poll.answer("a", 69, consumerAnswer("g2", "Stable"));
-    EXPECT_EQ(poll.wakes, before + 1);
     poll.pass(0);
     poll.pass(10);
-    EXPECT_EQ(poll.wakes, before + 1);
+    EXPECT_EQ(poll.wakes, 1U);
 }
 
 TEST(GroupPoller, ANamedGroupThatNoListHasIsLookedFor) {
@@ -257,8 +255,9 @@ TEST(GroupPoller, NoCoordinatorIsLookedForWhileThereIsNoTopicOfGroups) {
                 R"({"brokers":[{"nodeId":1,"host":"a","port":1}],"controllerId":1,
                     "topics":[{"errorCode":3,"name":"__consumer_offsets","partitions":[]}]})");
     EXPECT_THAT(poll.asked(), ElementsAre("a:16"));
-    EXPECT_THAT(poll.whys, ElementsAre("no group can be there: the cluster has no __consumer_offsets yet"));
+    EXPECT_THAT(poll.whys, IsEmpty());
     poll.answer("a", 16, list());
+    EXPECT_THAT(poll.whys, ElementsAre("no broker lists a group, and the cluster has no __consumer_offsets"));
     poll.pass(1000);
     EXPECT_THAT(poll.asked(), ElementsAre("a:3"));
     poll.answer("a", 3, kTwoBrokers);
@@ -341,8 +340,9 @@ TEST(GroupPoller, ListsAloneWhenNothingElseIsWanted) {
     ScriptedPoll poll = begunPoll(std::move(options));
     poll.answer("a", 16, list({listed("g2", "consumer")}));
     poll.answer("b", 16, list());
+    poll.pass(poll.wakeMs());  // the one that would have noticed a stall
     EXPECT_THAT(poll.asked(), IsEmpty());
-    EXPECT_EQ(poll.wakeMs(), 5000);
+    EXPECT_EQ(poll.wakeMs(), 3000);
 }
 
 // A controller listener, for one.

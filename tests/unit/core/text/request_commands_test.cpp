@@ -19,7 +19,7 @@ TEST(RequestCommands, NamesAreQuotedForTheShell) {
               R"(--body '{"topics":[{"name":"a'\''$"}]}')");
     EXPECT_THAT(toolCommands(frame, {"k:9092"}),
                 ::testing::ElementsAre(R"(kafka-topics.sh --bootstrap-server k:9092 --describe --topic 'a'\''$')",
-                                       R"(kcat -b k:9092 -L -t 'a'\''$')"));
+                                       R"(kcat -b k:9092 -L -t 'a'\''$' -X allow.auto.create.topics=false)"));
 }
 
 TEST(RequestCommands, NoToolIsOfferedThatWouldDoSomethingElse) {

@@ -149,6 +149,8 @@ TEST(FetchPrinter, ProblemsOfPartitionsDecideTheStatus) {
     FetchPiece problem = piece({});
     problem.problem = FetchProblem{{MessageId::Other, {"OFFSET_OUT_OF_RANGE (1)"}, std::nullopt, {}}, 1, false};
     EXPECT_EQ(print({problem}).status, 0) << "reading goes on";
+    EXPECT_EQ(print({problem}).err, "bscope: t-3: OFFSET_OUT_OF_RANGE (1) (retrying)\n");
+    problem.problem->isGap = true;
     EXPECT_EQ(print({problem}).err, "bscope: t-3: OFFSET_OUT_OF_RANGE (1)\n");
     problem.problem->isFinal = true;
     EXPECT_EQ(print({problem}).status, 1);

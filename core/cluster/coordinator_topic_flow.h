@@ -1,0 +1,53 @@
+#pragma once
+
+#include "core/cluster/coordinator_topic.h"
+#include "core/cluster/flow.h"
+
+#include <vector>
+
+namespace brokerscope {
+
+// Finds out whether a look-up of a coordinator would create the internal topic behind it, without creating it:
+//
+//   Metadata of the topic at `home`   it exists: no
+//   else at each broker in turn       one that coordinates the key shows that the topic exists, hidden by ACLs, or that
+//   DescribeGroups or                 this implementation needs none. One that denies the only key denies its look-up
+//   DescribeTransactions              too, before anything is created
+class CoordinatorTopicFlow : public Flow {
+public:
+    struct Context {
+        const SchemaRegistry& registry;
+        SchemaChoice choice;
+        Limits limits;
+        Endpoint home;
+        bool isReadOnly = false;  // for the sentence
+    };
+
+    CoordinatorTopicFlow(Context context, CoordinatorLookUp lookUp);
+
+    FlowStep start() override { return flow_step::Prepare{m_context.home}; }
+    FlowStep prepared(const PreparedResult& result) override;
+    FlowStep answered(const AnsweredResult& result) override;
+    FlowStep waited() override { return flow_step::Done{}; }
+
+    // After Done; a value: it creates nothing. Errors: those of lookUpRefused(), or why there is no metadata.
+    const Result<void>& outcome() const { return m_outcome; }
+
+private:
+    FlowStep ask();
+    FlowStep failed(const Error& error);
+    FlowStep metadataReceived(const NodeRef& body);
+    FlowStep nextBroker();
+    bool isOfGroup() const;
+
+    Context m_context;
+    CoordinatorLookUp m_lookUp;
+    std::shared_ptr<const BrokerVersions> m_versions;
+    bool m_hasMetadata = false;
+    bool m_isHidden = false;
+    Endpoint m_broker;  // that is asked
+    std::vector<BrokerInfo> m_unasked;
+    Result<void> m_outcome;
+};
+
+}  // namespace brokerscope

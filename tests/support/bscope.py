@@ -1,0 +1,85 @@
+"""Runs the bscope that $BSCOPE names."""
+
+import json
+import os
+import signal
+import subprocess
+import threading
+import time
+
+
+def command(*arguments, settings=None):
+    overrides = [word for key, value in (settings or {}).items() for word in ("-X", f"{key}={value}")]
+    return [os.environ["BSCOPE"], *overrides, *map(str, arguments)]
+
+
+def bscope(*arguments, settings=None, environment=None):
+    return subprocess.run(
+        command(*arguments, settings=settings),
+        env={**os.environ, **(environment or {})},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        timeout=120,
+        check=False,
+    )
+
+
+def objects(result):
+    return [json.loads(line) for line in result.stdout.splitlines()]
+
+
+def diagnose(*arguments, **options):
+    """The JSON, with the exit status and the steps by name."""
+    result = bscope(*arguments, "diagnose", "--format", "json", **options)
+    diagnosis = json.loads(result.stdout)
+    return diagnosis | {"status": result.returncode, "by_name": {step["step"]: step for step in diagnosis["steps"]}}
+
+
+def wait_until(condition, what, seconds=120):
+    deadline = time.monotonic() + seconds
+    while not (value := condition()):
+        if time.monotonic() > deadline:
+            raise AssertionError(f"timed out waiting for {what() if callable(what) else what}")
+        time.sleep(0.05)
+    return value
+
+
+class Follower:
+    """A bscope that runs until the block ends; its JSON lines and its messages grow meanwhile."""
+
+    def __init__(self, *arguments):
+        self.objects, self.messages = [], []
+        pipe = subprocess.PIPE
+        self.process = subprocess.Popen(
+            command(*arguments, "--format", "json"), stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe, text=True
+        )
+        self.readers = [
+            threading.Thread(target=self.read, args=(self.process.stdout, self.objects, json.loads)),
+            threading.Thread(target=self.read, args=(self.process.stderr, self.messages, str)),
+        ]
+        for reader in self.readers:
+            reader.start()
+
+    @staticmethod
+    def read(stream, into, parse):
+        with stream:
+            for line in stream:
+                into.append(parse(line))
+
+    def wait_until(self, condition, what, seconds=120):
+        ended = lambda: self.process.poll() is not None  # noqa: E731
+        wait_until(lambda: condition() or ended(), lambda: f"{what}: {self.messages}", seconds)
+        assert condition(), f"bscope ended before {what}: {self.messages}"
+
+    def wait_for_message(self, text):
+        self.wait_until(lambda: any(text in message for message in self.messages), text)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *error):
+        self.process.send_signal(signal.SIGINT)
+        self.process.wait()
+        for reader in self.readers:
+            reader.join()
