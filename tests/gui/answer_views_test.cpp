@@ -69,7 +69,7 @@ TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {
 TEST_F(ViewsOfAnAnswer, ARequestWithoutAnAnswerIsTimedToo) {
     compose(api_key::kMetadata, 12);
     chooseEntry(m_window.compose().tools(), "Truncate the body");
-    ASSERT_NE(sendAndWait(), nullptr);
+    ASSERT_NE(sendAndWait("Send Metadata"), nullptr);
     ASSERT_EQ(m_inspector.document(), nullptr);
     m_inspector.setView(m_views.timingView());
     EXPECT_TRUE(std::ranges::any_of(m_inspector.findChildren<QTableView*>(), [](const QTableView* table) {
@@ -77,7 +77,7 @@ TEST_F(ViewsOfAnAnswer, ARequestWithoutAnAnswerIsTimedToo) {
         return table->isVisible() &&
                model->index(0, model->columnCount() - 1).data().toString() == u"CONNECTION_CLOSED";
     }));
-    ASSERT_NE(sendAndWait(), nullptr);
+    ASSERT_NE(sendAndWait("Send Metadata"), nullptr);
     EXPECT_EQ(m_inspector.view(), Inspector::View::TreeAndHex) << "the next failure is explained";
 }
 

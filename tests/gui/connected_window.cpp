@@ -5,6 +5,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QDialog>
@@ -67,7 +68,7 @@ void ConnectedWindow::compose(int apiKey, int version) {
     m_window.compose().setVersion(version);
 }
 
-std::shared_ptr<const Exchange> ConnectedWindow::sendAndWait() {
+std::shared_ptr<const Exchange> ConnectedWindow::sendAndWait(const char* confirmation) {
     std::shared_ptr<const Exchange> exchange;
     bool ended = false;
     QObject context;
@@ -77,6 +78,10 @@ std::shared_ptr<const Exchange> ConnectedWindow::sendAndWait() {
     });
     QObject::connect(&m_window.compose(), &ComposePage::notSent, &context, [&] { ended = true; });
     m_window.compose().send();
+    if (confirmation != nullptr && !clickLast(m_window.compose().messages(), QLatin1String(confirmation))) {
+        ADD_FAILURE() << "the page did not ask";
+        return nullptr;
+    }
     waitUntil([&ended] { return ended; });
     return exchange;
 }

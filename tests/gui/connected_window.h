@@ -20,7 +20,7 @@ protected:
     // Runs the event loop until the condition holds; false after ten seconds.
     static bool waitUntil(const std::function<bool()>& condition);
     // Sends what the Compose page holds and waits for what comes of it; null where nothing was sent.
-    std::shared_ptr<const Exchange> sendAndWait();
+    std::shared_ptr<const Exchange> sendAndWait(const char* confirmation = nullptr);  // the button that says yes
     void compose(int apiKey, int version);
     // Clicks a byte, and types hexadecimal digits there.
     static void clickByte(HexView& view, std::uint64_t offset);

@@ -118,7 +118,7 @@ TEST_F(FrameOfTheWindow, AMalformedRequestComesBackSoAndIsToldWhatToExpect) {
     ComposePage& page = m_window.compose();
     compose(api_key::kMetadata, 12);
     page.tools().malform(FrameFault::CutBody);
-    const auto sent = sendAndWait();
+    const auto sent = sendAndWait("Send Metadata");
     ASSERT_NE(sent, nullptr);
     page.request().dropBytes();
     page.restoreExchange(sent, false);

@@ -55,7 +55,7 @@ protected:
         }
         set("topics[0].name", m_topic);
         set("allowAutoTopicCreation", true);
-        return sendAndWait() != nullptr && answer("topics[0].errorCode") == 0;
+        return sendAndWait("Send Metadata") != nullptr && answer("topics[0].errorCode") == 0;
     }
 
     // A Produce request for the topic, with its records open in the composer.
@@ -79,20 +79,7 @@ protected:
     }
 
     // Producing changes the cluster: the page asks each time.
-    std::shared_ptr<const Exchange> produce() {
-        ComposePage& page = m_window.compose();
-        page.send();
-        std::shared_ptr<const Exchange> exchange;
-        QObject context;
-        QObject::connect(&page, &ComposePage::answered, &context,
-                         [&exchange](const SendResult& result) { exchange = result.exchange; });
-        if (clickLast(page.messages(), QStringLiteral("Send Produce"))) {
-            waitUntil([&exchange] { return exchange != nullptr; });
-            return exchange;
-        }
-        ADD_FAILURE() << "the page did not ask";
-        return nullptr;
-    }
+    std::shared_ptr<const Exchange> produce() { return sendAndWait("Send Produce"); }
 
     std::vector<DraftBatch> fetched() {
         compose(api_key::kFetch, kByName);

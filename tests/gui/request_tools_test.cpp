@@ -149,6 +149,15 @@ TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
     EXPECT_EQ(m_page.messages().cause(), QStringLiteral("LeaveGroup changes the cluster."));
 }
 
+TEST_F(ToolsOfARequest, MetadataThatWouldCreateATopicIsAskedAbout) {
+    m_page.request().editFrame(*fromHex("00000014 0003 0001 00000001 ffff 00000001 0004 7479706f"));
+    m_page.send();
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("This Metadata request would auto-create missing topics."));
+    for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
+        EXPECT_TRUE(exchange->internal);
+    }
+}
+
 TEST_F(ToolsOfARequest, AllVersionsAreSentAndCompared) {
     choose("Send at all versions");
     AllVersionsWindow& window = m_tools.allVersions();
@@ -236,7 +245,7 @@ TEST_F(ToolsOfARequest, AHeaderOfAnotherFormIsAProblemAndIsSent) {
     draft.setData(draft.index(0, TreeColumn::Value), 0);
     EXPECT_FALSE(draft.problems().empty());
     const ByteBuffer shown = m_page.request().frame();
-    const auto sent = sendAndWait();
+    const auto sent = sendAndWait("Send Metadata");
     ASSERT_TRUE(sent && sent->failure);
     EXPECT_EQ(*sent->request, shown);
     draft.undo();
@@ -530,6 +539,7 @@ TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {
 TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
     constexpr int kCreateTopics = 19;
     compose(kCreateTopics, 7);
+    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("validateOnly")), false);
     m_page.send();
     EXPECT_TRUE(waitUntil([&] {
         return m_page.messages().nextStep().contains(QStringLiteral("It goes to ") + fixtureBootstrap());
@@ -540,7 +550,6 @@ TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
     }
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("topics[0].name")),
                            QStringLiteral("made-in-the-window"));
-    m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("validateOnly")), false);
     QSignalSpy refreshed(&m_window.workbench(), &Workbench::clusterChanged);
     m_page.send();
     ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send CreateTopics")));
@@ -553,7 +562,7 @@ TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {
         m_page.request().json().editor().setPlainText(QLatin1String(json));
     };
     typeJson(R"({"topics":[{"name":"led-by-another"}],"allowAutoTopicCreation":true})");
-    ASSERT_TRUE(waitUntil([&] { return sendAndWait()->errors.isEmpty(); }));
+    ASSERT_TRUE(waitUntil([&] { return sendAndWait("Send Metadata")->errors.isEmpty(); }));
     compose(api_key::kListOffsets, 7);
     typeJson(R"({"topics":[{"name":"led-by-another","partitions":[{"currentLeaderEpoch":99,"timestamp":-1}]}]})");
     m_page.target().setValue(QStringLiteral("any"));

@@ -142,6 +142,17 @@ TEST_F(TopicsOfTheWindow, ARecordOfAGroupAndBack) {
     }
 }
 
+TEST_F(TopicsOfTheWindow, AGroupThatIsNotInThePartitionOfItsHashIsLookedForInAll) {
+    ASSERT_TRUE(commit(m_topic + "-group", 42));
+    showTopics();
+    ASSERT_TRUE(
+        waitUntil([&] { return page().picker().model().indexOf(kOffsetsName, TopicOrigin::Cluster).isValid(); }));
+    page().showRecordsOf(QStringLiteral("nowhere"));
+    EXPECT_TRUE(page().bar().start()->partition.has_value());
+    ASSERT_TRUE(waitUntil([&] { return !page().bar().start()->partition.has_value(); }));
+    EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("all partitions are read"));
+}
+
 TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
     const std::string id = m_topic + "-tx";
     const NodeRef producer = [&] {

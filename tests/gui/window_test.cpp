@@ -164,7 +164,7 @@ TEST_F(ConnectedWindow, AllTopicsAreAskedForAsEachVersionSaysIt) {
     draft.addElement(topics());
     draft.setData(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value),
                   QStringLiteral("listed"));
-    ASSERT_TRUE(sendAndWait()) << "the broker makes the topic";
+    ASSERT_TRUE(sendAndWait("Send Metadata")) << "the broker makes the topic";
     const auto chosen = [&](ListChoice choice, int version) {
         compose(kMetadata, version);
         draft.setData(topics().siblingAtColumn(TreeColumn::Value), static_cast<int>(choice));
@@ -201,7 +201,7 @@ TEST_F(ConnectedWindow, AWrongSizePrefixClosesTheConnectionAndIsExplained) {
     typeAt(hexOf(page.request()), 0, "ffffffff");
     ASSERT_EQ(page.request().frame()[0], 0xff);
     ASSERT_EQ(page.request().frame()[3], 0xff);
-    const auto exchange = sendAndWait();
+    const auto exchange = sendAndWait("Send Metadata");
     ASSERT_TRUE(exchange);
     ASSERT_TRUE(exchange->failure);
     EXPECT_EQ(exchange->failure->error.code(), "CONNECTION_CLOSED");
@@ -217,7 +217,7 @@ TEST_F(ConnectedWindow, AVersionThatTheBrokerDoesNotKnowIsSentAndExplained) {
     ComposePage& page = m_window.compose();
     page.setEditingBytes(true);
     typeAt(hexOf(page.request()), kVersionOffset, "0063");
-    const auto exchange = sendAndWait();
+    const auto exchange = sendAndWait("Send Metadata");
     ASSERT_TRUE(exchange);
     EXPECT_EQ(exchange->apiVersion, 99);
     ASSERT_TRUE(exchange->failure);
@@ -267,7 +267,7 @@ TEST_F(ConnectedWindow, AnOpenedRequestKeepsItsValuesWhenTheVersionMoves) {
     ASSERT_TRUE(draft.addElement(draft.indexOfPath(QStringLiteral("topics"))).isValid());
     ASSERT_TRUE(draft.setData(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value),
                               QStringLiteral("kept")));
-    const auto sent = sendAndWait();
+    const auto sent = sendAndWait("Send Metadata");
     ASSERT_TRUE(sent);
     bool opened = false;
     QObject::connect(&m_window.compose(), &ComposePage::exchangeOpened, &m_window, [&opened] { opened = true; });
@@ -411,6 +411,7 @@ TEST_F(ConnectedWindow, TrafficListsInternalExchangesAndFilters) {
 TEST_F(ConnectedWindow, AsksBeforeARequestThatChangesTheCluster) {
     constexpr int kCreateTopics = 19;
     compose(kCreateTopics, 5);
+    m_window.compose().draft().setData(m_window.compose().draft().indexOfPath(QStringLiteral("validateOnly")), false);
     ComposePage& page = m_window.compose();
     bool sent = false;
     QObject::connect(&page, &ComposePage::answered, &m_window, [&sent] { sent = true; });

@@ -59,7 +59,7 @@ void PictureTour::makeToolSteps() {
     addScene(QStringLiteral("compose-malformed"), [&page, &tools] {
         tools.malform(FrameFault::CutBody);
         tools.delivery().showDelivery({{8, std::chrono::milliseconds(10)}, true});
-        page.send();
+        page.sendNow(true);
     });
 }
 

@@ -59,6 +59,7 @@ public:
     std::optional<ComposedRequest> composed() const;  // what is being made, for a request file
 
     void send();
+    void sendNow(bool isConfirmed);                          // without that question
     std::optional<SendRequest> makeRequest();                // nothing: it cannot be sent, and the page says why
     QString whatIsChanged(const QString& where = {}) const;  // empty: as the target is chosen
     TargetBox& target() const;
@@ -103,7 +104,7 @@ private:
     void showVersion();
     void followVersion(int version);
     void updateSendState();
-    void askBeforeChange(int apiKey);
+    void askBeforeChange(const QString& api, const QString& question);
     void nameBrokerInQuestion(QPushButton& sure);
     SendRequest requestTo(RequestTarget target) const;
     void followBytes();
@@ -112,8 +113,7 @@ private:
     void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
     int sentApiKey() const;
     bool isSentAsBytes() const;
-    std::optional<int> changingApi() const;  // of a frame that is to be asked about before it is sent
-    void sendNow();
+    QString apiName(int apiKey) const;
     void start(SendRequest request);
     void finish(const Result<SendResult>& result);
     void showAge();

@@ -1,5 +1,5 @@
-#include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
+#include "core/schema/api_keys.h"
 #include "core/workbench/raw_request.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
@@ -112,33 +112,35 @@ void ComposePage::send() {
     if (m_tools->askAboutVariables()) {
         return;
     }
-    const auto changing = changingApi();
-    if (changing && m_state != ClusterState::Disconnected) {
-        askBeforeChange(*changing);
-    } else {
-        sendNow();
+    // The rule of the command line and of read-only mode, which refuses by itself.
+    const bool mayAsk = m_state != ClusterState::Disconnected && !m_workbench.settings().readOnly;
+    const auto change = mayAsk
+                            ? changeByRawBytes(m_context.registry(), m_request->frame(), {{}, true}, m_context.limits())
+                            : std::nullopt;
+    if (!change) {
+        sendNow(false);
+        return;
     }
+    const QString api = change->what.empty() ? apiName(sentApiKey()) : QString::fromStdString(change->subject);
+    const QString question = change->what.empty() ? tr("%1 cannot be read here and may change the cluster.")
+                             : api == apiName(api_key::kMetadata)
+                                 ? tr("This %1 request would auto-create missing topics.")
+                                 : tr("%1 changes the cluster.");
+    askBeforeChange(api, question.arg(api));
 }
 
-// Edited bytes may be several requests.
-std::optional<int> ComposePage::changingApi() const {
-    std::vector<int> apiKeys{sentApiKey()};
-    for (const ByteBuffer& frame : splitRequests(ownBytes())) {
-        const auto apiKey = frameFacts(frame).apiKey;
-        if (apiKey && frame.size() == kFrameSizeBytes + static_cast<std::size_t>(*frameFacts(frame).sizePrefix)) {
-            apiKeys.push_back(*apiKey);
-        }
-    }
-    const auto changing = std::ranges::find_if(apiKeys, &Workbench::isMutating);
-    return changing == apiKeys.end() || m_workbench.settings().readOnly ? std::nullopt : std::optional(*changing);
+QString ComposePage::apiName(int apiKey) const {
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    return api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
 }
 
-void ComposePage::sendNow() {
+void ComposePage::sendNow(bool isConfirmed) {
     if (!isEditingBytes()) {
         renewAutomatic();
     }
     if (auto request = makeRequest()) {
         m_isIdSpent = true;
+        request->mayMakeTopics = isConfirmed;
         start(std::move(*request));
     }
 }
@@ -156,26 +158,21 @@ int ComposePage::sentApiKey() const {
 }
 
 // A yes holds for what the question was about: other bytes, another target or cluster are another question.
-void ComposePage::askBeforeChange(int apiKey) {
-    const ApiInfo* api = m_context.registry().api(apiKey);
-    const QString name = api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
-    m_messages->showMessage(StatusKind::Warning,
-                            api ? tr("%1 changes the cluster.").arg(name)
-                                : tr("%1 is not known here and may change the cluster.").arg(name),
-                            whatIsChanged());
-    QPushButton* sure = m_messages->addAction(tr("Send %1").arg(name));
+void ComposePage::askBeforeChange(const QString& api, const QString& question) {
+    m_messages->showMessage(StatusKind::Warning, question, whatIsChanged());
+    QPushButton* sure = m_messages->addAction(tr("Send %1").arg(api));
     sure->setDefault(true);
     sure->setFocus(Qt::OtherFocusReason);
     m_header->beginQuestion(sure);
     connect(sure, &QObject::destroyed, m_header, [header = m_header, sure] { header->endQuestion(sure); });
     connect(sure, &QPushButton::clicked, this, [this, frame = m_request->frame(), asked = whatIsChanged()] {
         if (frame == m_request->frame() && asked == whatIsChanged()) {
-            sendNow();
+            sendNow(true);
         } else {
             send();
         }
     });
-    const auto follow = [this, question = m_messages->cause()] {
+    const auto follow = [this, question] {
         if (m_messages->cause() == question) {
             m_messages->setNextStep(whatIsChanged());
         }
@@ -256,6 +253,10 @@ void ComposePage::finish(const Result<SendResult>& result) {
     }
     if (!result) {
         m_response->clear(tr("The request was not sent."));
+        if (result.error().id == MessageId::ChangeNotAllowed) {
+            askBeforeChange(apiName(sentApiKey()), QString::fromStdString(result.error().arguments.front()) + u'.');
+            return;
+        }
         report(QString::fromStdString(result.error().text()));
         if (isAway) {
             m_messages->setNextStep(tr("The request is kept. Send it again when the broker is there, or to another."));

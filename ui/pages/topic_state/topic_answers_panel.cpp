@@ -1,6 +1,8 @@
 #include "ui/pages/topic_state/topic_answers_panel.h"
 
+#include "core/workbench/comparison/hanging_producers.h"
 #include "core/workbench/state/piece_answers.h"
+#include "core/workbench/state/topic_existence.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topic_state/change_delegate.h"
 #include "ui/pages/topic_state/topic_answer_models.h"
@@ -91,7 +93,8 @@ void TopicAnswersPanel::setUpTables() {
     connect(m_answerTable, &QTableView::activated, this, &TopicAnswersPanel::goTo);
 }
 
-void TopicAnswersPanel::setCluster(std::shared_ptr<const ClusterSnapshot> snapshot) {
+void TopicAnswersPanel::setCluster(std::shared_ptr<const ClusterSnapshot> snapshot, Workbench* workbench) {
+    m_workbench = workbench;
     m_snapshot = std::move(snapshot);
 }
 
@@ -131,8 +134,19 @@ void TopicAnswersPanel::work() {
     options.nowMs = m_snapshot != nullptr ? QDateTime::currentMSecsSinceEpoch() : -1;
     m_work.start(
         this,
-        [pieces = m_pieces, context = m_context, options](const CancelToken& cancel) {
-            return answersOf(pieces, context, options, cancel);
+        [pieces = m_pieces, context = m_context, options, workbench = m_workbench,
+         snapshot = m_snapshot](const CancelToken& cancel) {
+            if (workbench == nullptr || snapshot == nullptr) {
+                return answersOf(pieces, context, options, cancel);
+            }
+            TopicExistence existence(*workbench, snapshot);
+            AnswerOptions checked = options;
+            checked.isTopicThere = [&](std::string_view name, const Uuid& id) {
+                return cancel.isCancelled() || existence.mayExist(name, id);
+            };
+            TopicAnswers answers = answersOf(pieces, context, checked, cancel);
+            answers.topicsCaveat = existence.caveat();
+            return answers;
         },
         [this](const TopicAnswers& answers) { take(answers); });
     showFacts();
@@ -202,6 +216,11 @@ void TopicAnswersPanel::showFacts() {
         facts.append(unknownText(*answer));
     } else if (answer->rows.empty()) {
         facts.append(tr("none"));
+    }
+    if (answer->question == TopicQuestion::HangingTransactions && !answer->rows.empty()) {
+        facts.append(QString::fromStdString(std::string(kHangingCaveat)));
+    } else if (answer->question == TopicQuestion::MissingTopics && !m_questions->answers().topicsCaveat.empty()) {
+        facts.append(QString::fromStdString(m_questions->answers().topicsCaveat));
     }
     facts.append(questionMeaning(answer->question));
     if (answer->left > 0) {

@@ -19,6 +19,7 @@ class QTableView;
 namespace brokerscope {
 
 class TitleBar;
+class Workbench;
 class TopicAnswerModel;
 class TopicQuestionModel;
 
@@ -35,7 +36,8 @@ public:
     // anew once it is over, or when they are asked for.
     void setRecords(const TopicRowContext& context, const std::deque<SharedTopicPiece>& pieces, bool isOver);
     // Whose topics are there, where the records are of that cluster now; null: nobody knows.
-    void setCluster(std::shared_ptr<const ClusterSnapshot> snapshot);
+    // Topics that it lacks are requested by name through the workbench, which must outlive the work of the pool.
+    void setCluster(std::shared_ptr<const ClusterSnapshot> snapshot, Workbench* workbench = nullptr);
     // What hangingWanted() asked for.
     void setHanging(const HangingFound& found);
     TitleBar& titleBar() const { return *m_bar; }
@@ -65,6 +67,7 @@ private:
     TopicRowContext m_context;
     std::vector<SharedTopicPiece> m_pieces;
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
+    Workbench* m_workbench = nullptr;
     std::uint64_t m_asked = 0;  // records that the answers are about
     bool m_isDue = false;
     bool m_isHangingAsked = false;

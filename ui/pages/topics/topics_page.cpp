@@ -1,6 +1,7 @@
 #include "ui/pages/topics/topics_page.h"
 
 #include "core/internal_topics/group_type.h"
+#include "core/workbench/groups/group_location.h"
 #include "core/workbench/topics/captured_topics.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/cluster_names.h"
@@ -250,9 +251,10 @@ void TopicsPage::readGroup(const QString& group, TopicOrigin origin, const QStri
     const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
     if (!m_picker->choose(topic, origin, path)) {
         m_messages->showMessage(StatusKind::Warning,
-                                path.isEmpty() ? tr("The cluster has no %1 yet.").arg(topic)
+                                path.isEmpty() ? tr("The cluster has no %1 that this user can see.").arg(topic)
                                                : tr("%1 has no records of %2.").arg(QFileInfo(path).fileName(), topic),
-                                path.isEmpty() ? tr("It is made when the first group comes.") : QString());
+                                path.isEmpty() ? tr("It is created with the first group; reading it needs READ.")
+                                               : QString());
         return;
     }
     ReadingStart start;
@@ -262,6 +264,28 @@ void TopicsPage::readGroup(const QString& group, TopicOrigin origin, const QStri
     m_bar->setStart(start);
     m_rows->setFilterText(QStringLiteral("group:") + quotedForFilter(group));
     read();
+    if (start.partition) {
+        widenUnlessFound(group, *start.partition);
+    }
+}
+
+void TopicsPage::widenUnlessFound(const QString& group, std::int32_t partition) {
+    m_locating.start(
+        this,
+        [&workbench = m_workbench, id = group.toStdString(), partition](const CancelToken& cancel) {
+            return locateGroup(workbench, {id, partition, [&cancel] { return cancel.isCancelled(); }}).isAbsent;
+        },
+        [this, partition](bool isAbsent) {
+            if (isAbsent) {
+                ReadingStart start;
+                start.follow = true;
+                m_bar->setStart(start);
+                read();
+                m_messages->showMessage(
+                    StatusKind::Info,
+                    tr("Partition %1 has no records of this group: all partitions are read.").arg(partition));
+            }
+        });
 }
 
 // What was read of another topic goes with its choice.
@@ -286,12 +310,13 @@ void TopicsPage::read() {
     }
     m_messages->clear();
     m_isOfCluster = m_picker->chosen()->isOfCluster();
-    m_detail->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr);
+    m_detail->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
     begin(topicSource(m_workbench, m_context, *m_picker->chosen(), *start), start->follow);
 }
 
 void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
     const std::string topic = m_picker->chosen()->name.toStdString();
+    m_locating.cancel();
     m_reading.reset();
     TopicRowOptions options;
     options.decodedAs = internalTopicOf(m_context.registry(), topic);
@@ -334,9 +359,16 @@ void TopicsPage::showStatus() {
         stabilityText(status, canAsk ? m_directory->transactionalId(heldBack->open->producerId) : QString()));
     // Said once, so that it can be dismissed, and other news are not lost to it.
     const QString problems = problemsText(status);
-    if (std::exchange(m_toldProblems, problems) != problems && !problems.isEmpty()) {
-        m_messages->showMessage(StatusKind::Error, problems,
-                                tr("What was read stays; read again once the cause is gone."));
+    const QString shown = std::exchange(m_toldProblems, problems);
+    if (shown != problems && !problems.isEmpty()) {
+        const bool isFinal = status.problem || std::ranges::any_of(status.partitions, [](const auto& partition) {
+                                 return partition.problem && partition.problem->isFinal;
+                             });
+        m_messages->showMessage(isFinal ? StatusKind::Error : StatusKind::Warning, problems,
+                                isFinal ? tr("What was read stays; read again once the cause is gone.")
+                                        : tr("Reading continues where it can."));
+    } else if (problems.isEmpty() && !shown.isEmpty() && m_messages->cause() == shown) {
+        m_messages->clear();
     }
 }
 
@@ -367,6 +399,7 @@ void TopicsPage::togglePause() {
 }
 
 void TopicsPage::cancel() {
+    m_locating.cancel();
     if (m_reading != nullptr) {
         m_reading->cancel();
     }

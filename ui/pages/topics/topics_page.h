@@ -2,6 +2,7 @@
 
 #include "core/workbench/topics/topic_reading.h"
 #include "core/workbench/workbench.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/topic_data/topic_list_model.h"
 #include "ui/pages/topic_data/topic_rows_model.h"
@@ -78,6 +79,7 @@ private:
     void connectParts();
     void showTopic();
     void readGroup(const QString& group, TopicOrigin origin, const QString& path);
+    void widenUnlessFound(const QString& group, std::int32_t partition);
     void takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled);
     void begin(std::unique_ptr<TopicSource> source, bool isFollowing);
     void take();
@@ -89,6 +91,7 @@ private:
     ReadingContext m_context;
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
     std::unique_ptr<TopicReading> m_reading;
+    LatestWork m_locating;  // of a group in the partition that is read
     TopicDirectory* m_directory = nullptr;
     TopicExporter* m_exporter = nullptr;
     TopicPicker* m_picker = nullptr;
