@@ -1,0 +1,233 @@
+#!/usr/bin/env python3
+"""bscope follows three real brokers that are killed, frozen and restarted."""
+
+import itertools
+import json
+import os
+import signal
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from bscope import Follower, bscope, objects, wait_until
+
+KAFKA = Path(__file__).resolve().parents[2] / "scripts" / "kafka.sh"
+NAME = "failover"
+NODES = (1, 2, 3)
+SETTINGS = (
+    "broker.session.timeout.ms=4000",
+    "broker.heartbeat.interval.ms=500",
+    "offsets.topic.num.partitions=3",
+    "min.insync.replicas=2",
+    "group.consumer.session.timeout.ms=300000",
+    "group.consumer.max.session.timeout.ms=300000",
+    "group.consumer.min.heartbeat.interval.ms=200",
+    "group.consumer.heartbeat.interval.ms=300",
+    "unclean.leader.election.interval.ms=1000",
+)
+# Clients leave a frozen broker soon, and no member is lost however slow the machine is.
+QUICK = {"request.timeout.ms": "3000", "socket.connection.setup.timeout.ms": "1000", "metadata.max.age.ms": "1000"}
+CLASSIC = QUICK | {"session.timeout.ms": "300000", "heartbeat.interval.ms": "300"}
+
+
+def kafka(*arguments):
+    output = subprocess.run([KAFKA, *arguments], stdout=subprocess.PIPE, text=True, check=True).stdout
+    return dict(line.split("=", 1) for line in output.splitlines() if line)
+
+
+class Peer:
+    """tests/kafka/peers/README.md"""
+
+    def __init__(self, bootstrap):
+        self.process = subprocess.Popen([KAFKA, "peer", "--bootstrap", bootstrap], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+    def do(self, command, **arguments):
+        self.process.stdin.write(json.dumps({"id": 1, "do": command} | arguments).encode() + b"\n")
+        self.process.stdin.flush()
+        return next(line for line in map(json.loads, self.process.stdout) if "id" in line)
+
+    def close(self):
+        self.process.kill()
+        self.process.communicate()
+
+
+class Cluster(unittest.TestCase):
+    """The tests run in the order of their names: the first needs a cluster without internal topics."""
+
+    @classmethod
+    def setUpClass(cls):
+        kafka("stop", "--name", NAME)
+        cls.addClassCleanup(kafka, "stop", "--name", NAME)
+        settings = [word for setting in SETTINGS for word in ("--set", setting)]
+        cls.bootstrap = kafka("start", "--brokers", "3", "--name", NAME, "--port", "0", "--timeout", "240", *settings)[
+            "bootstrap"
+        ]
+        cls.addresses = dict(zip(NODES, cls.bootstrap.split(","), strict=True))
+
+    def send(self, api, body, *options, node=None):
+        at = self.addresses[node] if node else self.bootstrap
+        sent = objects(
+            bscope("-b", at, "--timeout", "10s", *options, "send", api, "--body", json.dumps(body), "--format", "json")
+        )
+        return sent[0].get("response") or {} if sent else {}
+
+    def topics(self, node=None):
+        return {topic["name"]: topic for topic in self.send("Metadata", {"topics": None}, node=node).get("topics", [])}
+
+    def partitions(self, node=None):
+        return [partition for topic in self.topics(node).values() for partition in topic["partitions"]]
+
+    def create(self, name, replicas, **configs):
+        topic = {
+            "name": name,
+            "numPartitions": -1,
+            "replicationFactor": -1,
+            "assignments": [{"partitionIndex": i, "brokerIds": nodes} for i, nodes in enumerate(replicas)],
+            "configs": [{"name": key.replace("_", "."), "value": value} for key, value in configs.items()],
+        }
+        self.send("CreateTopics", {"topics": [topic], "timeoutMs": 30_000}, "--yes")
+        wait_until(lambda: all(name in self.topics(node) for node in NODES), f"topic {name}")
+
+    def signal(self, node, number):
+        os.kill(int(kafka("status", "--name", f"{NAME}-{node}")["pid"]), number)
+
+    def kill(self, node):
+        self.signal(node, signal.SIGKILL)
+        status = [KAFKA, "status", "--name", f"{NAME}-{node}"]
+        wait_until(lambda: subprocess.run(status, capture_output=True).returncode != 0, "the end of the process")
+
+    def restart(self, node):
+        kafka("start", "--name", f"{NAME}-{node}", "--timeout", "240")
+
+    def wait_for_failover(self, lost):
+        def is_done():
+            partitions = self.partitions(lost % 3 + 1)
+            return partitions and all(one["leaderId"] > 0 and lost not in one["isrNodes"] for one in partitions)
+
+        wait_until(is_done, f"the failover from {lost}")
+
+    def wait_for_health(self):
+        def is_healthy(node):
+            partitions = self.partitions(node)
+            return partitions and all(len(one["isrNodes"]) == len(one["replicaNodes"]) for one in partitions)
+
+        wait_until(lambda: all(map(is_healthy, NODES)), "all replicas")
+
+    def balance(self):
+        self.wait_for_health()
+        self.send("ElectLeaders", {"topicPartitions": None, "timeoutMs": 30_000}, "--yes")
+
+    def kcat(self, topic):
+        reading = ["kcat", "-b", self.bootstrap, "-C", "-e", "-q", "-t", topic, "-f", "%p %o\n"]
+        return sorted(tuple(map(int, line.split())) for line in subprocess.check_output(reading, text=True).splitlines())
+
+    def test_1_read_only_mode_creates_no_topic(self):
+        self.create("orders", [[1, 2, 3], [2, 3, 1], [3, 1, 2]])
+        frame = lambda api: bscope("encode", api, "--version", "0", "--frame", "--format", "hex").stdout.strip()  # noqa: E731
+        request = Path(self.enterContext(tempfile.TemporaryDirectory()), "two.request")
+        request.write_text(f"raw: {frame('ApiVersions')}{frame('FindCoordinator')}\n")
+        named = {"groups": [{"groupId": "s", "topics": [{"topicName": "orders", "partitions": [0]}]}]}
+        for arguments, topic in (
+            (["--no-negotiation", "send", "FindCoordinator"], "__consumer_offsets"),
+            (["run", request], "__consumer_offsets"),
+            (["send", "DescribeShareGroupOffsets", "--target", "1", "--body", json.dumps(named)], "__share_group_state"),
+        ):
+            with self.subTest(arguments):
+                result = bscope("-b", self.bootstrap, "--read-only", *arguments)
+                self.assertNotEqual(result.returncode, 0)
+                self.assertIn(f"would make {topic}", result.stdout + result.stderr)
+        self.assertEqual(list(self.topics()), ["orders"])
+
+    def test_2_nothing_is_lost_repeated_or_invented(self):
+        members, producer = Peer(self.bootstrap), Peer(self.bootstrap)
+        self.addCleanup(members.close)
+        self.addCleanup(producer.close)
+        joined = {"classic": [], "consumer": []}
+
+        def join():
+            for protocol, names in joined.items():
+                names.append(f"{protocol}-{len(names)}")
+                config = (CLASSIC if protocol == "classic" else QUICK) | {"enable.auto.commit": "true"}
+                config |= {"auto.commit.interval.ms": "500"}
+                members.do("joinGroup", client=names[-1], group=protocol, protocol=protocol, topics=["orders"], config=config)
+
+        def is_stable(group):
+            described = objects(bscope("-b", self.bootstrap, "groups", "describe", group, "--format", "json"))
+            return described and described[0]["state"] == "Stable" and len(described[0]["members"]) == len(joined[group])
+
+        join()
+        wait_until(lambda: all(map(is_stable, joined)), "stable groups")
+        at = ["-b", self.bootstrap]
+        records = self.enterContext(Follower(*at, "fetch", "orders", "--follow"))
+        offsets = self.enterContext(Follower(*at, "offsets", "--follow"))
+        metadata = self.enterContext(Follower(*at, "offsets", "--topic", "__cluster_metadata", "--follow"))
+        watch = self.enterContext(Follower(*at, "groups", "watch", *joined))
+        events = lambda *names: [event for event in watch.objects if event["event"] in names]  # noqa: E731
+        watch.wait_until(lambda: len({event["group"] for event in events("committed")}) == 2, "commits of both groups")
+
+        def produce():
+            for partition in range(3):
+                self.assertTrue(producer.do("produce", topic="orders", partition=partition, count=5, config=QUICK)["ok"])
+            produced = 15 * next(rounds)
+            records.wait_until(lambda: len(records.objects) >= produced, f"{produced} records")
+
+        rounds = itertools.count(1)
+        for node in NODES:
+            self.balance()
+            produce()
+            self.signal(node, signal.SIGSTOP)
+            self.wait_for_failover(node)
+            produce()
+            join()
+            count = 2 * (len(joined["classic"]) - 1)
+            watch.wait_until(lambda count=count: len(events("rebalanceEnded")) >= count, "the rebalances of a join", 240)
+            self.signal(node, signal.SIGCONT)
+            self.balance()
+            self.kill(node)
+            self.wait_for_failover(node)
+            produce()
+            self.restart(node)
+        self.wait_for_health()
+        produce()
+
+        members.close()
+        for follower, topic in ((records, "orders"), (offsets, "__consumer_offsets")):
+            read = lambda follower=follower: sorted((one["partition"], one["offset"]) for one in follower.objects)  # noqa: E731
+            follower.wait_until(lambda read=read, topic=topic: len(read()) >= len(self.kcat(topic)), f"all of {topic}")
+            self.assertEqual(read(), self.kcat(topic))
+        self.create("last", [[1]])
+        metadata.wait_until(
+            lambda: any((one.get("value") or {}).get("name") == "last" for one in metadata.objects), "the last topic"
+        )
+        places = [one["offset"] for one in metadata.objects]
+        self.assertEqual(places, sorted(set(places)))
+        story = "\n".join(json.dumps(event) for event in watch.objects if event["event"] != "committed")
+        self.assertEqual(events("memberLeft", "violation", "groupDeleted"), [], story)
+        self.assertEqual(len(events("memberJoined")), 6, story)
+        for group in joined:
+            started = {event["number"]: event["why"] for event in events("rebalanceEnded") if event["group"] == group}
+            self.assertEqual(list(started.values()), ["joined"] * 3, story)
+
+    def test_3_an_unclean_election_is_reported(self):
+        self.create("unclean", [[1, 2]], unclean_leader_election_enable="true", min_insync_replicas="1")
+
+        def produce(values, node):
+            subprocess.run(["kcat", "-b", self.addresses[node], "-P", "-t", "unclean"], input=values, check=True)
+
+        produce(b"a\nb\n", 1)
+        with Follower("-b", self.addresses[3], "fetch", "unclean", "--follow") as follower:
+            self.kill(2)
+            self.wait_for_failover(2)
+            produce(b"lost\nlost\n", 1)
+            follower.wait_until(lambda: len(follower.objects) == 4, "the records of the first leader")
+            self.kill(1)
+            self.restart(2)
+            follower.wait_for_message("the log was truncated from offset 4 to 2")
+            produce(b"c\n", 2)
+            follower.wait_until(lambda: len(follower.objects) == 5, "the record of the second leader")
+        self.assertEqual([record["offset"] for record in follower.objects], [0, 1, 2, 3, 2])
+
+
+if __name__ == "__main__":
+    unittest.main()

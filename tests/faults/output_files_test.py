@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+"""What --output does to whatever is at its path."""
+
+import os
+import stat
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from bscope import bscope, command
+from fake_cluster import FakeCluster
+
+
+class OutputFiles(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.recording, self.output = self.folder / "in.bsrec", self.folder / "out.json"
+        with FakeCluster() as cluster:
+            bscope("-b", cluster.address, "--record", self.recording, "versions")
+        self.expected = bscope("recording", self.recording, "--to", "json").stdout
+        self.assertIn("ApiVersions", self.expected)
+
+    def export(self, output, status=0):
+        result = bscope("recording", self.recording, "--to", "json", "--output", output)
+        self.assertEqual(result.returncode, status, result.stderr)
+        return result
+
+    def test_the_input_is_refused_by_any_name(self):
+        before = self.recording.read_bytes()
+        (self.folder / "soft").symlink_to(self.recording)
+        (self.folder / "hard").hardlink_to(self.recording)
+        for name in ("in.bsrec", "soft", "hard"):
+            self.assertIn("it is the input file", self.export(self.folder / name, status=2).stderr)
+        self.assertEqual(self.recording.read_bytes(), before)
+
+    def test_permissions_and_other_files_stay(self):
+        self.output.touch(mode=0o600)
+        part = self.folder / "out.json.part"
+        part.write_text("mine")
+        self.export(self.output)
+        self.assertEqual((self.output.read_text(), stat.S_IMODE(self.output.stat().st_mode)), (self.expected, 0o600))
+        self.assertEqual(part.read_text(), "mine")
+        self.assertEqual(len(list(self.folder.iterdir())), 3)
+
+    def test_a_link_leads_to_its_target(self):
+        link = self.folder / "link"
+        link.symlink_to("out.json")
+        for target in ("missing", "there"):
+            with self.subTest(target):
+                self.export(link)
+                self.assertEqual((link.is_symlink(), self.output.read_text()), (True, self.expected))
+
+    def test_a_fifo_is_written_to(self):
+        os.mkfifo(self.output)
+        reader = os.open(self.output, os.O_RDONLY | os.O_NONBLOCK)
+        self.addCleanup(os.close, reader)
+        self.export(self.output)
+        self.assertEqual((self.output.is_fifo(), os.read(reader, 1 << 16).decode()), (True, self.expected))
+
+    def test_descriptors_are_written_to(self):
+        self.assertEqual(self.export("/dev/fd/1").stdout, self.expected)
+        self.output.write_text("before\n")
+        with self.output.open("a") as appended:
+            subprocess.run(command("recording", self.recording, "--to", "json", "--output", "/dev/fd/1"), stdout=appended)
+        self.assertEqual(self.output.read_text(), "before\n" + self.expected)
+
+
+if __name__ == "__main__":
+    unittest.main()
