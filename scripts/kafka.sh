@@ -11,6 +11,7 @@ Usage: scripts/kafka.sh COMMAND [options]
   stop     stops a broker that this script started and removes its data
   status   prints what runs: one broker with --port or --name, else all
   seed     creates topics, records and consumer groups to look at
+  workload runs a producer and two groups whose members join, leave and crash, until stdin ends (docs/building.md)
   peer     runs the Java client program that obeys JSON lines (tests/kafka/peers/README.md)
   members  runs one of the programs with members of groups (tests/kafka/members/README.md)
   write-state  lets a new broker write state of every kind into its internal topics (tests/kafka/state/README.md)
@@ -58,7 +59,7 @@ readonly librdkafka_version=2.16.1
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto)
 
 version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 compact=() client=java
-settings=() features=() voters='' cluster_id=''
+settings=() features=() voters='' cluster_id='' client_java=(-Xmx256m)
 
 say() { echo "kafka.sh: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -558,7 +559,7 @@ create() {
 resume() {
   local setting
   for setting in ${settings[@]+"${settings[@]}"}; do
-    echo "$setting" >>"$1/server.properties"
+    [ "$(grep "^${setting%%=*}=" "$1/server.properties" | tail -n 1)" = "$setting" ] || echo "$setting" >>"$1/server.properties"
   done
   version=$(fact "$1" version)
   ensure_jars kafka "$version"
@@ -668,7 +669,7 @@ run_java() {
   shift 3
   classes=$cache/$program-$(sources_digest "${sources[@]}")
   with_lock "$cache/$program.lock" compile "$program" "$classes" "$classpath" "${sources[@]}"
-  exec java "${quick_java[@]}" -Xmx256m -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
+  exec java "${quick_java[@]}" "${client_java[@]}" -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
     -cp "$classes:$classpath" "$main" --bootstrap "$bootstrap" "$@"
 }
 
@@ -678,6 +679,14 @@ run_peer() {
   ensure_jars kafka $peer_version
   find_bootstrap
   run_java peer org.brokerscope.peer.Main "$(jars_folder kafka $peer_version)/*" "$@"
+}
+
+run_workload() {
+  local folder
+  [ -z "$bootstrap" ] || wrong_usage "workload runs only on a broker that this script started: use --name or --port."
+  folder=$({ find_instance; cluster_nodes "$name"; } | sed -n 1p)
+  client_java=(-Xms16m -Xmx64m -XX:+ExitOnOutOfMemoryError)
+  run_peer --workload "$folder/workload.lock"
 }
 
 run_members() {
@@ -735,6 +744,7 @@ main() {
   case $command in
     start|stop|status) parse_options "$@"; "$command" ;;
     seed) parse_options "$@"; run_peer --seed ;;
+    workload) parse_options "$@"; run_workload ;;
     peer) parse_options "$@"; run_peer ;;
     members) parse_options "$@"; run_members ;;
     write-state) parse_options "$@"; run_state ;;

@@ -16,12 +16,15 @@ Usage: scripts/run.sh [options]
   --picture FILE         without a display: where the picture goes (default build/first-steps.png)
   --pictures DIR         no window: save a picture of each page, light and dark, there
 
+While the window is open, a producer and two rebalancing consumer groups run on the Kafka that this script started.
+
 Without a display the first steps run offscreen: the start of the request and of the response is printed, all of both
 is saved in build/first-steps.txt, and a picture is saved.
 TEXT
 }
 
 bootstrap='' clients='' kafka_data='' start_kafka=1 kafka_version=4.4.0 keep_kafka=0 secure=() picture=build/first-steps.png pictures=''
+workload_pid=''
 readonly programs=build/release/app
 
 say() { echo "run: $*" >&2; }
@@ -94,6 +97,21 @@ stop_kafka() {
   fi
 }
 
+# The workload ends when its stdin closes. Only this shell holds the pipe, so that happens even if the shell is killed.
+start_workload() {
+  local log=build/run-workload.log
+  say "starting a producer and the groups analytics and recommendations (log: $log)"
+  exec 8> >(exec scripts/kafka.sh workload --name "$kafka_name" >"$log" 2>&1 9>&-)
+  workload_pid=$!
+}
+
+stop_workload() {
+  [ -n "$workload_pid" ] || return 0
+  exec 8>&-
+  # After a fatal signal, `wait` returns at once for a process substitution.
+  while kill -0 "$workload_pid" 2>/dev/null; do sleep 0.05; done
+}
+
 start_seeded_kafka() {
   started_mark=build/run-$kafka_name.started
   exec 9>"build/run-$kafka_name.lock"
@@ -103,14 +121,16 @@ start_seeded_kafka() {
   elif [ ! -e "$started_mark" ]; then
     keep_kafka=1
   fi
-  local facts
-  facts=$(scripts/kafka.sh start --name "$kafka_name" --port 0 --version "$kafka_version" ${secure[@]+"${secure[@]}"} 9>&-) ||
+  # The broker's default minimums would refuse the workload's group configs.
+  local facts limits=(--set group.consumer.min.session.timeout.ms=1000 --set group.consumer.min.heartbeat.interval.ms=1000)
+  facts=$(scripts/kafka.sh start --name "$kafka_name" --port 0 --version "$kafka_version" "${limits[@]}" \
+    ${secure[@]+"${secure[@]}"} 9>&-) ||
     fail "No Kafka could be started: the line above says why. --bootstrap HOST:PORT uses one of yours, --no-kafka none."
   bootstrap=$(sed -n 's/^bootstrap=//p' <<<"$facts")
   kafka_data=$(sed -n 's/^data=//p' <<<"$facts")
   clients=$(sed -n 's/^clients=//p' <<<"$facts")
   [ -z "$clients" ] || say "client files for every listener are in $clients"
-  trap stop_kafka EXIT
+  trap 'stop_workload; stop_kafka' EXIT
   scripts/kafka.sh seed --name "$kafka_name" >&2 9>&- || fail "Kafka could not be filled: the line above says why."
 }
 
@@ -122,8 +142,9 @@ open_window() {
     bootstrap=$(sed -n 's/^bootstrap.servers=//p' "${arguments[1]}")
   fi
   if has_display; then
+    [ $start_kafka = 0 ] || start_workload
     say "opening the window${bootstrap:+, connected to $bootstrap}"
-    "$programs/gui/brokerscope" ${arguments[@]+"${arguments[@]}"}
+    "$programs/gui/brokerscope" ${arguments[@]+"${arguments[@]}"} 8>&-
   elif [ -z "$bootstrap" ]; then
     fail "Without a display the first steps need a broker: leave out --no-kafka or name one with --bootstrap."
   elif [ -n "$pictures" ]; then

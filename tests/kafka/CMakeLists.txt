@@ -107,6 +107,14 @@ add_test(NAME ${preset}/kafka:compatibility COMMAND ${Python3_EXECUTABLE} ${CMAK
 set_tests_properties(${preset}/kafka:compatibility PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED compatibility
                                                               ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 
+# The workload of scripts/run.sh at its real speed, which takes about a minute.
+kafka_fixture(workload 4.4.0 GROUPS_FAST)
+set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
+                PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
+add_test(NAME ${preset}/kafka:workload COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/workload_test.py)
+set_tests_properties(${preset}/kafka:workload PROPERTIES TIMEOUT 600 FIXTURES_REQUIRED workload ENVIRONMENT "${environment}")
+set_tests_properties(${preset}/kafka:workload ${preset}/kafka:start-workload ${preset}/kafka:stop-workload PROPERTIES LABELS kafka-full)
+
 # The program against Kafka's own classes: what is stored and how it is laid out, and fresh random messages both ways. The seed is in
 # the output. They need no broker, but the jars, which scripts/test.sh fetches beforehand.
 add_test(NAME ${preset}/kafka:schemas COMMAND ${CMAKE_SOURCE_DIR}/scripts/check_schemas --bscope $<TARGET_FILE:bscope>)

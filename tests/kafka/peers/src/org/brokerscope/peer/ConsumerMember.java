@@ -4,6 +4,8 @@ import static org.brokerscope.peer.LineWriter.facts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.Closeable;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /** A member of a classic or a consumer group. Rebalance callbacks become events as they happen. */
@@ -89,6 +92,22 @@ final class ConsumerMember implements Member {
         var operation = remain ? CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP
                                : CloseOptions.GroupMembershipOperation.LEAVE_GROUP;
         consumer.close(CloseOptions.groupMembershipOperation(operation).withTimeout(Duration.ofSeconds(10)));
+    }
+
+    /** Stops as a killed process does: heartbeats end, and the coordinator is not notified. */
+    void crash() throws ReflectiveOperationException, IOException {
+        // With the consumer protocol a dynamic member leaves even with REMAIN_IN_GROUP, and no public call avoids that.
+        // Closing its network thread closes its connections; the rest is garbage.
+        if (field(consumer, "delegate") instanceof AsyncKafkaConsumer<?, ?> client)
+            ((Closeable) field(client, "applicationEventHandler")).close();
+        else
+            leave(true);
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        var field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
     }
 
     private final class Listener implements ConsumerRebalanceListener {

@@ -1,6 +1,8 @@
 package org.brokerscope.peer;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
 
 /**
  * Kafka's own clients, told what to do by JSON lines on stdin; answers and events are JSON lines on stdout.
@@ -12,11 +14,14 @@ public final class Main {
     public static void main(String[] arguments) throws Exception {
         String bootstrap = null;
         boolean seed = false;
+        Path workloadLock = null;
         for (int i = 0; i < arguments.length; ++i) {
             if (arguments[i].equals("--bootstrap") && i + 1 < arguments.length) {
                 bootstrap = arguments[++i];
             } else if (arguments[i].equals("--seed")) {
                 seed = true;
+            } else if (arguments[i].equals("--workload") && i + 1 < arguments.length) {
+                workloadLock = Path.of(arguments[++i]);
             } else {
                 endWithUsage("unknown argument " + arguments[i]);
             }
@@ -25,6 +30,8 @@ public final class Main {
             endWithUsage("--bootstrap HOST:PORT is missing");
         if (seed)
             seed(bootstrap);
+        else if (workloadLock != null)
+            runWorkload(bootstrap, workloadLock);
         else
             obey(bootstrap);
     }
@@ -45,8 +52,30 @@ public final class Main {
         }
     }
 
+    private static void runWorkload(String bootstrap, Path lockFile) {
+        var workload = new Workload(new ClientSettings(bootstrap));
+        Runtime.getRuntime().addShutdownHook(new Thread(workload::stop));
+        new Thread(Main::exitAtEndOfInput, "stdin").start();
+        try {
+            workload.run(lockFile);
+        } catch (Throwable error) {
+            System.err.println("workload: " + LineWriter.describe(LineWriter.rootOf(error)));
+            System.exit(1);
+        }
+    }
+
+    // A pipe closes however its writer ends, SIGKILL included.
+    private static void exitAtEndOfInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException error) {
+            System.exit(1);
+        }
+        System.exit(0);
+    }
+
     private static void endWithUsage(String reason) {
-        System.err.println("peer: " + reason + "; usage: Main --bootstrap HOST:PORT [--seed]");
+        System.err.println("peer: " + reason + "; usage: Main --bootstrap HOST:PORT [--seed | --workload LOCK_FILE]");
         System.exit(2);
     }
 }
