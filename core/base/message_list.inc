@@ -365,7 +365,7 @@ BROKERSCOPE_MESSAGE(LogTruncated, "LOG_TRUNCATED",
 // {0} broker, {1} ms
 BROKERSCOPE_MESSAGE(FetchThrottled, "FETCH_THROTTLED",
                     "{0} throttles this client and returns no records (throttleTimeMs {1}). Raise the "
-                    "consumer_byte_rate quota of this user or client id")
+                    "consumer_byte_rate quota of this user or client id, or the timeout")
 // {0} broker, {1} API, {2} error
 BROKERSCOPE_MESSAGE(RequestRefused, "REQUEST_REFUSED", "{0} refused {1}: {2}")
 // {0} why the response did not decode, {1} API, {2} that version, {3} the version in use

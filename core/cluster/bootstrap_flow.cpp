@@ -41,6 +41,7 @@ FlowStep BootstrapFlow::start() {
 }
 
 FlowStep BootstrapFlow::next(const TransportError& error) {
+    m_isConnecting = true;
     m_failures.push_back({m_addresses[m_at], error});
     m_outcome = tl::unexpected(bootstrapFailure(m_failures));
     if (++m_at >= m_addresses.size()) {
@@ -49,10 +50,23 @@ FlowStep BootstrapFlow::next(const TransportError& error) {
     return flow_step::Prepare{m_addresses[m_at]};
 }
 
+// Only while connecting: Metadata of a large cluster takes long at every address.
+bool BootstrapFlow::hasAlternative() const {
+    return m_isConnecting && m_at + 1 < m_addresses.size() && m_at + m_postponed < m_addresses.size();
+}
+
+FlowStep BootstrapFlow::stalled() {
+    const auto at = m_addresses.begin() + static_cast<std::ptrdiff_t>(m_at);
+    std::rotate(at, at + 1, m_addresses.end());
+    ++m_postponed;
+    return flow_step::Prepare{m_addresses[m_at]};
+}
+
 FlowStep BootstrapFlow::prepared(const PreparedResult& result) {
     if (!result) {
         return next(result.error());
     }
+    m_isConnecting = false;
     m_versions = *result;
     const bool isController = m_versions != nullptr && m_versions->api(api_key::kMetadata) == nullptr &&
                               m_versions->api(api_key::kDescribeCluster) != nullptr;

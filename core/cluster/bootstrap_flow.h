@@ -23,6 +23,9 @@ public:
     FlowStep prepared(const PreparedResult& result) override;
     FlowStep answered(const AnsweredResult& result) override;
     FlowStep waited() override { return flow_step::Done{}; }
+    // An address that hangs is put off until the others have been tried, once.
+    bool hasAlternative() const override;
+    FlowStep stalled() override;
 
     // After Done. The error is that of bootstrapFailure().
     struct Found {
@@ -48,6 +51,8 @@ private:
     Limits m_limits;
     std::vector<Endpoint> m_addresses;
     std::size_t m_at = 0;
+    bool m_isConnecting = true;
+    std::size_t m_postponed = 0;             // how many of the last addresses were
     std::vector<AddressFailure> m_failures;  // of the addresses before m_at
     bool m_mayProbeSasl = true;
     bool m_usesTls = false;

@@ -48,6 +48,10 @@ public:
     virtual FlowStep prepared(const PreparedResult& result) = 0;
     virtual FlowStep answered(const AnsweredResult& result) = 0;
     virtual FlowStep waited() = 0;
+    // A flow that has another broker to turn to need not wait for the timeout. If it says so of the Prepare or Ask that
+    // it has just given, and no result comes within kStalledAfterNs, stalled() is called in place of the result.
+    virtual bool hasAlternative() const { return false; }
+    virtual FlowStep stalled() { return flow_step::Done{}; }
 };
 
 // The failure of an answer: not sent, sent and not answered, or answered with what does not decode. Nothing where there

@@ -1,5 +1,6 @@
 #include "core/cluster/flow_runner.h"
 
+#include "core/cluster/reconnect_backoff.h"
 #include "core/exchange/request_frame.h"
 
 #include <QTimer>
@@ -14,14 +15,18 @@ public:
         : m_pool(pool), m_registry(registry), m_settings(settings), m_flow(std::move(flow)), m_done(std::move(done)) {}
 
     void take(FlowStep step) {
+        ++m_step;
         std::visit([this](auto& wanted) { perform(wanted); }, step);
     }
     Flow& flow() { return *m_flow; }
 
 private:
     void perform(flow_step::Prepare& wanted) {
-        m_pool.prepare(wanted.endpoint, [self = shared_from_this()](const PreparedResult& result) {
-            self->take(self->flow().prepared(result));
+        watchForStall();
+        m_pool.prepare(wanted.endpoint, [self = shared_from_this(), step = m_step](const PreparedResult& result) {
+            if (step == self->m_step) {
+                self->take(self->flow().prepared(result));
+            }
         });
     }
 
@@ -39,8 +44,24 @@ private:
         request.internal = true;
         request.deadlineNs = currentTime().steadyNs + std::chrono::nanoseconds(m_settings.timeout).count();
         request.patienceMs = m_settings.timeout.count();
-        m_pool.send(wanted.endpoint, std::move(request), [self = shared_from_this()](const AnsweredResult& result) {
-            self->take(self->flow().answered(result));
+        watchForStall();
+        m_pool.send(wanted.endpoint, std::move(request),
+                    [self = shared_from_this(), step = m_step](const AnsweredResult& result) {
+                        if (step == self->m_step) {
+                            self->take(self->flow().answered(result));
+                        }
+                    });
+    }
+
+    void watchForStall() {
+        if (!m_flow->hasAlternative()) {
+            return;
+        }
+        const auto after = std::chrono::ceil<std::chrono::milliseconds>(std::chrono::nanoseconds(kStalledAfterNs));
+        QTimer::singleShot(after, &m_pool, [run = weak_from_this(), step = m_step] {
+            if (const auto self = run.lock(); self && step == self->m_step) {
+                self->take(self->flow().stalled());
+            }
         });
     }
 
@@ -56,6 +77,7 @@ private:
     const ClusterSettings m_settings;
     std::shared_ptr<Flow> m_flow;
     std::function<void()> m_done;
+    std::uint64_t m_step = 0;  // the result of an earlier one is not wanted any more
 };
 
 }  // namespace

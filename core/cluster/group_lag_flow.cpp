@@ -55,7 +55,44 @@ FlowStep GroupLagFlow::next() {
     if (m_questions.empty()) {
         return flow_step::Done{};
     }
-    return flow_step::Prepare{m_questions.front().broker};
+    const auto failure = m_failedBrokers.find(m_questions.front().broker);
+    return failure != m_failedBrokers.end() ? FlowStep(flow_step::Wait{0})
+                                            : flow_step::Prepare{m_questions.front().broker};
+}
+
+FlowStep GroupLagFlow::waited() {
+    const auto failure = m_questions.empty() ? m_failedBrokers.end() : m_failedBrokers.find(m_questions.front().broker);
+    return failure != m_failedBrokers.end() ? failed(failure->second) : next();
+}
+
+FlowStep GroupLagFlow::restart() {
+    const std::vector<Endpoint>& brokers = m_context.brokers;
+    if (m_questions.front().broker == m_context.home) {
+        const auto at = static_cast<std::size_t>(std::ranges::find(brokers, m_context.home) - brokers.begin());
+        for (std::size_t step = brokers.size(); step > 0; --step) {
+            const Endpoint& other = brokers[(at + step) % brokers.size()];
+            m_context.home = m_failedBrokers.contains(other) ? m_context.home : other;
+        }
+    }
+    for (GroupOffsets& offsets : m_outcome) {
+        offsets = {offsets.group, 0, {}, {}};
+    }
+    m_questions.clear();
+    m_coordinators.clear();
+    m_areTopicsAsked = false;
+    return start();
+}
+
+FlowStep GroupLagFlow::stalled() {
+    return restart();
+}
+
+FlowStep GroupLagFlow::brokerFailed(const TransportError& error) {
+    if (m_context.brokers.size() < 2 || isOfResponse(error) || error.error.id == MessageId::Cancelled) {
+        return failed(error.error.text());
+    }
+    m_failedBrokers.emplace(m_questions.front().broker, error.error.text());
+    return restart();
 }
 
 void GroupLagFlow::planNext() {
@@ -128,7 +165,7 @@ void GroupLagFlow::keepOneGroup() {
 
 FlowStep GroupLagFlow::prepared(const PreparedResult& result) {
     if (!result) {
-        return failed(result.error().error.text());
+        return brokerFailed(result.error());
     }
     m_versions = *result;
     const std::int16_t apiKey = m_questions.front().apiKey;
@@ -251,10 +288,14 @@ FlowStep GroupLagFlow::failed(const std::string& why) {
         for (GroupOffsets& told : m_outcome) {
             for (PartitionOffsets& partition : told.partitions) {
                 partition.endProblem = why;
+                partition.isEndUnanswered = true;
             }
         }
     }
-    tellPartitions(question.partitions, [&why](PartitionOffsets& partition) { partition.endProblem = why; });
+    tellPartitions(question.partitions, [&why](PartitionOffsets& partition) {
+        partition.endProblem = why;
+        partition.isEndUnanswered = true;
+    });
     return next();
 }
 
@@ -263,7 +304,7 @@ FlowStep GroupLagFlow::answered(const AnsweredResult& result) {
         return prepared(m_versions);
     }
     if (const auto failure = failureOf(result)) {
-        return failed(failure->error.text());
+        return brokerFailed(*failure);
     }
     const Question question = std::move(m_questions.front());
     m_questions.pop_front();

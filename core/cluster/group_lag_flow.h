@@ -22,6 +22,9 @@ namespace brokerscope {
 // One request a broker and step, as far as the versions take several groups. A coordinator that is moving or loading
 // (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. Whatever fails concerns the groups or
 // partitions that were asked about, and is told with them: the flow as a whole has no failure.
+//
+// Where the cluster has other brokers, they stand in for a `home` that fails, and the flow starts again when a broker
+// hangs: commits and log ends that were read far apart would give a false lag.
 class GroupLagFlow : public Flow {
 public:
     struct Context {
@@ -31,6 +34,7 @@ public:
         Endpoint home;
         std::int64_t timeoutMs = 0;  // that brokers are told in ListOffsets
         std::function<bool()> isLate;
+        std::vector<Endpoint> brokers = {};  // of the cluster
     };
 
     GroupLagFlow(Context context, GroupOffsetsOptions options);
@@ -38,7 +42,9 @@ public:
     FlowStep start() override;
     FlowStep prepared(const PreparedResult& result) override;
     FlowStep answered(const AnsweredResult& result) override;
-    FlowStep waited() override { return next(); }
+    FlowStep waited() override;
+    bool hasAlternative() const override { return m_context.brokers.size() > 1 && !m_context.isLate(); }
+    FlowStep stalled() override;
 
     // After Done: each group of the options once, in their order.
     const std::vector<GroupOffsets>& outcome() const { return m_outcome; }
@@ -67,6 +73,8 @@ private:
     Result<ValueDraft> bodyFor(const Question& question, std::int16_t version) const;
     Result<ValueDraft> topicsBody(std::int16_t version) const;
     FlowStep failed(const std::string& why);
+    FlowStep brokerFailed(const TransportError& error);
+    FlowStep restart();
     std::string apiNameOf(std::int16_t apiKey) const;
 
     void coordinatorsAnswered(const Question& question, const Exchange& exchange);
@@ -86,6 +94,7 @@ private:
     std::deque<Question> m_questions;
     std::shared_ptr<const BrokerVersions> m_versions;             // of the first one's broker
     std::map<Endpoint, std::vector<std::string>> m_coordinators;  // found, and not asked yet
+    std::map<Endpoint, std::string> m_failedBrokers;              // are not asked again; with the reason
     bool m_isPaused = false;                                      // before the next question
     bool m_areTopicsAsked = false;
 };

@@ -32,6 +32,7 @@ struct PartitionOffsets {
     std::int64_t lastStable = -1;  // asked for with isReadingCommitted
     std::int16_t errorCode = 0;    // of the committed offset, or the start offset
     std::string endProblem;        // why the end is not known: the name of an error code, or a sentence
+    bool isEndUnanswered = false;  // the problem is that a broker gave no response
 
     // End minus committed; below zero where the group is beyond the end, as after a topic was made anew. Of share
     // groups what the broker says, or end minus start offset. Nothing where one of them is not known.

@@ -36,6 +36,11 @@ void GroupOffsetsJob::ask(const Endpoint& home) {
                                       const auto asking = job.lock();
                                       return !asking || !asking->m_done || currentTime().steadyNs >= untilNs;
                                   }};
+    if (const auto& snapshot = m_session.view().snapshot) {
+        for (const BrokerInfo& broker : snapshot->brokers) {
+            context.brokers.push_back(broker.endpoint);
+        }
+    }
     const auto flow = std::make_shared<GroupLagFlow>(std::move(context), std::move(m_options));
     runFlow(*m_session.pool(), m_session.registry(), settings, flow,
             [self = shared_from_this(), flow] { self->finish(flow->outcome()); });

@@ -137,6 +137,34 @@ class DeadBrokers(WithCluster):
         self.cluster.frozen.add(3)
         self.assertEqual(len(self.run_json("groups", "describe", "g")[0]["members"]), 2)
 
+    def test_a_bootstrap_address_that_hangs_is_tried_last(self):
+        self.cluster.frozen.add(3)
+        self.at = ["-b", f"127.0.0.1:{self.cluster.port(3)},{self.cluster.address}", "--timeout", "1h"]
+        self.assertEqual(len(self.run_json("groups", "describe", "g")[0]["members"]), 2)
+
+    def test_lag_is_read_again_from_the_successor_of_a_leader_that_hangs(self):
+        self.cluster.topics["t"] = [Partition(3, batches=[logs.batch(0)])] * 2
+        self.cluster.frozen.add(3)
+        with Follower(*self.at, "--timeout", "1h", "groups", "describe", "g") as describing:
+            describing.wait_until(lambda: self.cluster.count("OffsetFetch") > 1, "the commits again")
+            self.cluster.topics["t"][0].leader = 2
+            describing.process.wait()
+        self.assertEqual(describing.process.returncode, 0, describing.messages)
+        self.assertEqual(describing.objects[0]["offsets"][0]["lag"], 1)
+
+    def test_a_missing_log_end_is_a_failure(self):
+        self.cluster.topics["t"] = [Partition(3)] * 2
+        self.cluster.kill(3)
+        result = bscope(*self.at, "groups", "describe", "g")
+        self.assertEqual(result.returncode, 3)
+        self.assertIn("log end offsets are missing: cannot connect", result.stderr)
+
+    def test_a_listed_group_that_its_coordinator_does_not_know_stays_in_the_list(self):
+        self.cluster.described = lambda node, group: {"groupId": group, "errorCode": 69}
+        result = bscope(*self.at, "groups", "list")
+        self.assertNotIn("no groups", result.stdout)
+        self.assertIn("group h: broker 2 lists it, but its coordinator does not know it", result.stderr)
+
     def fail_over(self):
         self.cluster.groups["h"] = (3, {"a": [0, 1]})
         self.cluster.topics[OFFSETS][1] = Partition(3, 1)

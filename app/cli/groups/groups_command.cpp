@@ -241,6 +241,13 @@ int describe(const CommandContext& context, const GroupsOptions& options, bool i
     if (offsets && !offsets->problem.empty()) {
         status = std::max(status, context.fail(kDataError, "offsets: " + offsets->problem));
     }
+    if (offsets) {
+        const auto unanswered = std::ranges::find_if(offsets->partitions, &PartitionOffsets::isEndUnanswered);
+        if (unanswered != offsets->partitions.end()) {
+            status =
+                std::max(status, context.fail(kNoAnswer, "log end offsets are missing: " + unanswered->endProblem));
+        }
+    }
     DescribedForPrint printed{group, -1, offsets ? &*offsets : nullptr};
     findRecords(cluster, *found, printed);
     context.streams.out << (isJson ? groupJson(printed) + '\n' : groupText(printed)) << std::flush;

@@ -186,7 +186,8 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
         table.add({escapedName(partition.topic), std::to_string(partition.partition),
                    numberText(isShare ? partition.shareStart : partition.committed), numberText(partition.logEnd),
                    lag ? std::to_string(*lag) : "-",
-                   partition.endProblem.empty() ? escapedName(partition.metadata) : partition.endProblem});
+                   partition.endProblem.empty() ? escapedName(partition.metadata)
+                                                : "(no log end: " + partition.endProblem + ')'});
     }
     return table.text() + heldBack;
 }

@@ -211,7 +211,7 @@ void compareGroup(const GroupStateReplay& replay, const GroupState* logged, cons
     // aborted. Coordinators have such a group in memory; 3.9.2 deletes it at its next look for expired ones.
     const bool isNamed = logged != nullptr && !logged->isGone;
     const bool isLogged = isNamed && !logged->isEmpty();
-    if (!told.problem.empty() && told.errorCode != error_code::kGroupIdNotFound) {
+    if (!told.problem.empty() && (told.isThere || told.errorCode != error_code::kGroupIdNotFound)) {
         comparison.unanswered.push_back(fmt::format("group {}: {}", told.group, told.problem));
         return;
     }

@@ -106,6 +106,7 @@ void GroupSurvey::takeList(const Exchange& exchange) {
             found.isSettled =
                 found.isSettled && (found.as.isThere || found.as.errorCode != error_code::kGroupIdNotFound);
             found.as.isThere = true;
+            found.isListed = true;
             found.as.type = listed.type != GroupType::Unknown ? listed.type : found.as.type;
             found.as.coordinator = broker->second.id;
             found.as.status.state = found.as.status.state.empty() ? listed.state : found.as.status.state;
@@ -151,7 +152,13 @@ void GroupSurvey::takeDescribed(const Exchange& exchange, GroupType type) {
             found.as.coordinator = broker != m_brokers.end() ? broker->second.id : found.as.coordinator;
         }
         const bool isGone = told.errorCode == error_code::kGroupIdNotFound || isDead;
-        found.as.isThere = found.as.isThere && !isGone;
+        found.as.isThere = found.as.isThere && (!isGone || found.isListed);
+        if (isGone && found.isListed) {
+            found.as.problem =
+                fmt::format("broker {} lists it, but its coordinator does not know it: it was just deleted, "
+                            "or {} has got more partitions",
+                            found.as.coordinator, kOffsetsTopic);
+        }
     }
 }
 

@@ -89,6 +89,7 @@ private:
         SurveyedGroup as;
         std::map<std::string, MemberStatus> members;
         bool isSettled = false;  // nothing more is to be waited for
+        bool isListed = false;
         std::optional<Endpoint> describedBy;
     };
 
