@@ -34,6 +34,12 @@ class OutputFiles(unittest.TestCase):
             self.assertIn("it is the input file", self.export(self.folder / name, status=2).stderr)
         self.assertEqual(self.recording.read_bytes(), before)
 
+    def test_a_report_does_not_replace_the_configuration(self):
+        self.output.write_text("client.id=c\n")
+        result = bscope("-b", "127.0.0.1:1", "--config", self.output, "check", "--junit", self.output)
+        self.assertIn("it is the input file", result.stderr)
+        self.assertEqual(self.output.read_text(), "client.id=c\n")
+
     def test_permissions_and_other_files_stay(self):
         self.output.touch(mode=0o600)
         part = self.folder / "out.json.part"

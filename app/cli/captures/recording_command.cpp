@@ -118,7 +118,7 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (!file) {
         return context.fail(file.error());
     }
-    if (const auto apart = checkNotInput(options.output, options.file); !apart) {
+    if (const auto apart = context.checkOutput(options.output, options.file); !apart) {
         return context.fail(apart.error());
     }
     if (!options.to.empty()) {

@@ -1,6 +1,7 @@
 #include "app/cli/support/command_context.h"
 
 #include "core/base/control_characters.h"
+#include "core/base/output_file.h"
 #include "core/schema/message_name.h"
 #include "core/text/diagnostic_json.h"
 
@@ -99,6 +100,15 @@ Result<std::string> CommandContext::format(std::initializer_list<std::string_vie
 }
 
 // Whatever a line was made of, only our own colours reach a terminal as commands.
+Result<void> CommandContext::checkOutput(const std::string& output, const std::string& input) const {
+    for (const std::string& other : {input, connection.config, connection.keyLog, connection.record.value_or("")}) {
+        if (auto apart = checkNotInput(output, other); !apart) {
+            return apart;
+        }
+    }
+    return {};
+}
+
 void CommandContext::line(std::string_view text) const {
     for (std::size_t at = colours() ? text.find("\x1b[") : std::string_view::npos; at != std::string_view::npos;
          at = text.find("\x1b[")) {

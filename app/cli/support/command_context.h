@@ -53,6 +53,9 @@ public:
     // The chosen output format: the first of `known` where none was asked for. Errors: InvalidValue.
     Result<std::string> format(std::initializer_list<std::string_view> known) const;
 
+    // Errors: FileUnwritable where writing `output` would destroy `input` or a file of the connection options.
+    Result<void> checkOutput(const std::string& output, const std::string& input = {}) const;
+
     void line(std::string_view text) const;    // to stdout
     void remark(std::string_view text) const;  // to stderr, unless --quiet
     // Says "bscope: …" on stderr and returns `status`.
