@@ -33,6 +33,7 @@ namespace {
 
 constexpr int kAddressWidth = 320;
 const QString kUsualAddress = QStringLiteral("localhost:9092");
+constexpr int kApiNameWidth = 230;
 constexpr int kApiFilterWidth = 220;
 constexpr int kFactsWidth = 530;
 constexpr int kMatrixWidth = 590;
@@ -40,7 +41,7 @@ constexpr int kFeatureNameWidth = 220;
 constexpr int kFeatureNumberWidth = 92;
 constexpr int kStoryStepWidth = 210;
 constexpr int kStoryTimeWidth = 84;
-constexpr int kFewBrokers = 2;
+constexpr int kFewBrokers = 1;
 constexpr int kBrokerVersionsWidth = 170;  // "0-13, refused below 3"
 constexpr int kMostRows = 9;               // of a table that is as high as its rows
 
@@ -189,18 +190,20 @@ QWidget* ClusterPage::makeMatrix() {
     QTableView* table = makePlainTable(*m_matrixFilter, tr("API versions by broker"), this);
     table->setItemDelegate(new MatrixDelegate(table));
     table->setColumnWidth(VersionMatrixModel::KeyColumn, 48);
-    table->setColumnWidth(VersionMatrixModel::NameColumn, 230);
+    table->setColumnWidth(VersionMatrixModel::NameColumn, kApiNameWidth);
     table->setColumnWidth(VersionMatrixModel::OursColumn, 96);
     table->horizontalHeader()->setStretchLastSection(false);
     connect(m_matrix, &QAbstractItemModel::modelReset, table, [table, this] {
         for (int column = VersionMatrixModel::FirstBrokerColumn; column < m_matrix->columnCount(); ++column) {
             table->setColumnWidth(column, kBrokerVersionsWidth);
         }
-        // Few brokers leave the names the rest; many are scrolled to.
+        // One broker leaves the names the rest; more are scrolled to.
         table->horizontalHeader()->setSectionResizeMode(
             VersionMatrixModel::NameColumn,
             m_matrix->columnCount() - VersionMatrixModel::FirstBrokerColumn <= kFewBrokers ? QHeaderView::Stretch
                                                                                            : QHeaderView::Interactive);
+        table->setColumnWidth(VersionMatrixModel::NameColumn,
+                              std::max(kApiNameWidth, table->columnWidth(VersionMatrixModel::NameColumn)));
     });
     connect(table, &QTableView::activated, this, [this](const QModelIndex& index) {
         Q_EMIT composeWanted(index.data(VersionMatrixModel::ApiKeyRole).toInt());
