@@ -84,8 +84,9 @@ struct TriggerHint {
     std::int64_t timeMs = 0;
     Certainty certainty = Certainty::Observed;
     EventEvidence evidence;
-    std::string words;    // what is known beyond the reason and the member
-    bool isWeak = false;  // it may as well follow from the others: it counts where there is no other
+    std::string words;              // what is known beyond the reason and the member
+    bool isWeak = false;            // it may as well follow from the others: it counts where there is no other
+    std::int64_t lastAliveMs = -1;  // as in RebalanceTrigger
 };
 
 // A rebalance that goes on, beside what is told of it.

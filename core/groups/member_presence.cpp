@@ -209,7 +209,8 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     m_state.group.isRecounted = true;
     if (why.reason != GroupReason::StaticReplaced) {
         noteLook(event);
-        m_triggers.hint({why.reason, index, event.timeMs, certainty, event.evidence, why.words, false});
+        const std::int64_t aliveMs = why.reason == GroupReason::SessionTimeout ? cell.aliveMs : -1;
+        m_triggers.hint({why.reason, index, event.timeMs, certainty, event.evidence, why.words, false, aliveMs});
     }
     m_tracker.memberGone(index);
 }

@@ -383,6 +383,7 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     if (!rebalance.triggers.empty()) {
         fact.why = rebalance.triggers.front().reason;
         fact.words = rebalance.triggers.front().words;
+        fact.memberId = m_state.memberName(rebalance.triggers.front().member);
         fact.words += rebalance.triggers.front().certainty == Certainty::Inferred ? " (inferred)" : "";
     }
     fact.durationMs = rebalance.durationMs();

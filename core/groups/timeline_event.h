@@ -60,6 +60,7 @@ struct RebalanceFinished {
     std::string mode;
     bool hasRawAssignments = false;  // see Rebalance
     std::int64_t doubtMs = 0;        // it may have begun so much earlier: see LaneSpan
+    std::string memberId = {};       // whom `words` is about; empty: no member
 };
 struct TargetComputed {
     std::vector<std::pair<std::string, SharedAssignment>> targets;  // by member id: those that changed

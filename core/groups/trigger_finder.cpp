@@ -182,7 +182,8 @@ std::vector<RebalanceTrigger> TriggerFinder::take() {
     std::vector<RebalanceTrigger> triggers;
     for (const TriggerHint& hint : hints) {
         if (!hint.isWeak || !hasStrong) {
-            triggers.push_back({hint.reason, hint.member, hint.timeMs, hint.certainty, hint.evidence, words(hint)});
+            triggers.push_back(
+                {hint.reason, hint.member, hint.timeMs, hint.certainty, hint.evidence, words(hint), hint.lastAliveMs});
         }
     }
     hints.clear();

@@ -38,16 +38,7 @@ std::string partitionLabel(const NamedPartition& partition) {
     return fmt::format("{}-{}", escapedName(partition.topic), partition.partition);
 }
 
-// "c-3 (client c at /10.0.0.9)"
-std::string memberLabel(const std::string& id, const std::string& clientId, const std::string& host) {
-    std::string text = escapedName(id);
-    if (!clientId.empty() || !host.empty()) {
-        text += fmt::format(" ({}{}{})", escapedName(clientId), host.empty() ? "" : " at ", escapedName(host));
-    }
-    return text;
-}
-
-std::string slowestText(const RebalanceFinished& fact) {
+std::string slowestText(const RebalanceFinished& fact, const std::string& name) {
     if (fact.slowestMember.empty()) {
         return {};
     }
@@ -59,7 +50,7 @@ std::string slowestText(const RebalanceFinished& fact) {
             longest = &phase;
         }
     }
-    return fmt::format("; waited longest for {}{}", escapedName(fact.slowestMember),
+    return fmt::format("; waited longest for {}{}", name,
                        longest == nullptr ? std::string()
                                           : fmt::format(" ({} {})", longest->phase, millisecondsText(longest->ms)));
 }
@@ -78,7 +69,7 @@ std::string movedText(const RebalanceFinished& fact) {
 // The words of each kind of fact.
 class FactWords {
 public:
-    explicit FactWords(const EventTextOptions& options) : m_options(options) {}
+    FactWords(const EventTextOptions& options, const std::string& group) : m_options(options), m_group(group) {}
 
     std::string operator()(const StateChanged& fact) const {
         return fmt::format("state {} -> {}", fact.from.empty() ? "?" : escapedName(fact.from),
@@ -107,23 +98,23 @@ public:
         std::string text = isUnknown ? member + " is gone: left, or its session ended"
                                      : fmt::format("{} is gone: {}", member, goneWords(fact.member.reason));
         text += fact.member.words.empty() ? "" : fmt::format(" ({})", escapedName(fact.member.words));
-        text += fact.member.replacedBy.empty() ? "" : ", replaced by " + escapedName(fact.member.replacedBy);
+        text += fact.member.replacedBy.empty() ? "" : ", replaced by " + name(fact.member.replacedBy);
         return text;
     }
     std::string operator()(const MemberChanged& fact) const {
         const MemberStatus& member = fact.member;
         if (member.isAway == true) {
-            return fmt::format("{} static leave (instance {})", escapedName(member.memberId),
+            return fmt::format("{} static leave (instance {})", name(member.memberId),
                                escapedName(member.instanceId.value_or("?")));
         }
-        std::string text = fmt::format("{} changes {}", escapedName(member.memberId), fmt::join(fact.what, ", "));
+        std::string text = fmt::format("{} changes {}", name(member.memberId), fmt::join(fact.what, ", "));
         text += member.epoch >= 0 ? fmt::format(", at epoch {}", member.epoch) : "";
         return text;
     }
     std::string operator()(const RebalanceBegan& fact) const {
-        std::string text = fmt::format("rebalance {} starts: {}", fact.number, reasonWords(fact.why, fact.words));
+        std::string text = fmt::format("rebalance {} starts: {}", fact.number, reason(fact));
         const bool isNamed = fact.memberId.empty() || fact.words.find(fact.memberId) != std::string::npos;
-        return isNamed ? text : text + " by " + escapedName(fact.memberId);
+        return isNamed ? text : text + " by " + name(fact.memberId);
     }
     std::string operator()(const RebalanceFinished& fact) const {
         const bool isNotLogged = std::ranges::any_of(fact.phases, [](const auto& phase) {
@@ -133,18 +124,18 @@ public:
                                       ? fmt::format(" (or up to {} more)", millisecondsText(fact.doubtMs))
                                       : std::string();
         return fmt::format("rebalance {} ended after {}{}: {}{}{}{}", fact.number, millisecondsText(fact.durationMs),
-                           doubt, reasonWords(fact.why, fact.words), movedText(fact), slowestText(fact),
+                           doubt, reason(fact), movedText(fact), slowestText(fact, name(fact.slowestMember)),
                            isNotLogged ? "; when it really began was not seen" : "");
     }
     std::string operator()(const TargetComputed& fact) const {
         std::string text = "target";
         for (const auto& [member, target] : fact.targets) {
-            text += fmt::format("{} {}: {}", text.size() > 6 ? ";" : "", escapedName(member), partitions(target));
+            text += fmt::format("{} {}: {}", text.size() > 6 ? ";" : "", name(member), partitions(target));
         }
         return text;
     }
     std::string operator()(const AssignmentChanged& fact) const {
-        std::string text = escapedName(fact.memberId);
+        std::string text = name(fact.memberId);
         for (const auto& [word, change] : {std::pair("gets", fact.added), std::pair("gives up", fact.removed),
                                            std::pair("must give up", fact.pending)}) {
             if (change != nullptr && !change->empty()) {
@@ -161,7 +152,7 @@ public:
         const OffsetsCommitted& commit = fact.commit;
         return fmt::format("{}offsets {}: {}{}", commit.isTransactional ? "transactional " : "",
                            commit.errorCode == 0 ? "committed" : "not committed", partitions(commit.partitions),
-                           (commit.memberId.empty() ? "" : " by " + escapedName(commit.memberId)) +
+                           (commit.memberId.empty() ? "" : " by " + name(commit.memberId)) +
                                (commit.errorCode == 0 ? "" : fmt::format(" (error {})", commit.errorCode)));
     }
     std::string operator()(const GroupDeleted&) const { return "group deleted"; }
@@ -177,14 +168,40 @@ public:
     }
 
 private:
+    std::string rawName(const std::string& id) const {
+        return m_options.memberName && !id.empty() ? m_options.memberName(m_group, id) : id;
+    }
+    std::string name(const std::string& id) const { return escapedName(rawName(id)); }
+    // "c·49a5 (c-49a5… at /10.0.0.9)": with the id that its name does not show.
+    std::string memberLabel(const std::string& id, const std::string& clientId, const std::string& host) const {
+        const std::string& other = rawName(id) == id ? clientId : id;
+        if (other.empty() && host.empty()) {
+            return name(id);
+        }
+        return fmt::format("{} ({}{}{})", name(id), escapedName(other), host.empty() ? "" : " at ", escapedName(host));
+    }
+    std::string reason(const auto& fact) const {
+        return reasonWords(fact.why, withMemberName(fact.words, fact.memberId, rawName(fact.memberId)));
+    }
     std::string partitions(const SharedAssignment& assignment) const {
         return assignmentText(assignment, m_options.mostPartitions);
     }
 
     const EventTextOptions& m_options;
+    const std::string& m_group;
 };
 
 }  // namespace
+
+std::string withMemberName(std::string text, const std::string& memberId, const std::string& name) {
+    // "client (id)", where the id does not hold the client id.
+    if (const std::size_t at = text.find(" (" + memberId + ')'); at != std::string::npos && name != memberId) {
+        return text.replace(at, memberId.size() + 3, name.substr(std::min(name.rfind("·"), name.size())));
+    }
+    // As a word of its own: a short id may be a part of another one.
+    const std::size_t at = memberId.empty() ? std::string::npos : (' ' + text + ' ').find(' ' + memberId + ' ');
+    return at == std::string::npos ? text : text.replace(at, memberId.size(), name);
+}
 
 std::string millisecondsText(std::int64_t ms) {
     if (ms < 0) {
@@ -221,7 +238,7 @@ void appendEventLine(std::string& out, const TimelineEvent& event, const EventTe
     if (options.groupWidth > 0) {
         out += fmt::format("{:<{}} ", escapedName(event.group), options.groupWidth);
     }
-    out += std::visit(FactWords(options), event.fact);
+    out += std::visit(FactWords(options, event.group), event.fact);
     if (event.certainty != Certainty::Observed) {
         out += fmt::format(" ({})", certaintyName(event.certainty));
     }

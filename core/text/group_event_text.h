@@ -15,7 +15,12 @@ struct EventTextOptions {
     std::size_t mostPartitions = 8;  // then "and 12 more"; 0: all
     // ms to add to UTC at a moment, for the reader's own time zone. Empty: UTC.
     std::function<std::int64_t(std::int64_t timeMs)> zone;
+    // What a member is called, by group and member id. Empty: by its member id.
+    std::function<std::string(const std::string& group, const std::string& memberId)> memberName = {};
 };
+
+// `text` with `name` in place of the member id.
+std::string withMemberName(std::string text, const std::string& memberId, const std::string& name);
 
 // "10:41:07.204 payments  rebalance 3 ended after 1 916 ms: c-3 joined; 4 moved, longest unowned orders-0 1 916 ms;
 // waited longest for c-1 (revoke 1 604 ms)". The columns of time and group keep their width. What is not observed is

@@ -1,5 +1,6 @@
 #include "core/text/group_report.h"
 
+#include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
 
 #include <fmt/format.h>
@@ -17,7 +18,7 @@ std::string epochText(std::int32_t epoch) {
 }
 
 std::string nameOrNobody(const GroupLanes& lanes, MemberIndex member) {
-    const std::string name = memberName(lanes, member);
+    const std::string name = shortMemberName(lanes, member);
     return name.empty() ? "nobody" : escapedName(name);
 }
 
@@ -43,11 +44,12 @@ std::string withEvidence(std::string line, const EventEvidence& evidence) {
 void appendTriggers(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance,
                     const EventTextOptions& options) {
     for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        const std::string who = memberName(facts.lanes, trigger.member);
+        const std::string who = shortMemberName(facts.lanes, trigger.member);
         std::string line =
             fmt::format("  why: {} {}", clockText(trigger.timeMs, options), groupReasonName(trigger.reason));
         if (!trigger.words.empty()) {
-            line += fmt::format(": {}", escapedName(trigger.words));
+            line += fmt::format(
+                ": {}", escapedName(withMemberName(trigger.words, memberName(facts.lanes, trigger.member), who)));
         } else if (!who.empty()) {
             line += fmt::format(" {}", escapedName(who));
         }
@@ -82,7 +84,7 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
 
 void appendPhases(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance) {
     for (const RebalancePhase& phase : rebalance.phases) {
-        const std::string who = memberName(facts.lanes, phase.member);
+        const std::string who = shortMemberName(facts.lanes, phase.member);
         const bool isOpen = phase.span.toMs == kStillGoing;
         out += fmt::format("  phase {}{}: {}{}\n", rebalancePhaseName(phase.kind),
                            who.empty() ? "" : " of " + escapedName(who),
@@ -137,14 +139,15 @@ std::vector<std::pair<std::int64_t, PartitionIndex>> unownedTimes(const Timeline
 
 void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventTextOptions& options) {
     out += fmt::format("\nMembers: {}\n", facts.lanes.members.size());
-    for (const MemberLane& lane : facts.lanes.members) {
+    for (std::size_t i = 0; i < facts.lanes.members.size(); ++i) {
+        const MemberLane& lane = facts.lanes.members[i];
         const std::string presence = lane.intervals.empty()
                                          ? "not known any more"
                                          : spanText({lane.intervals.front().span.fromMs,
                                                      lane.intervals.back().span.toMs, 0, Certainty::Observed},
                                                     options);
-        out += fmt::format("  {} {} {}{}: {}\n", escapedName(lane.memberId), escapedName(lane.clientId),
-                           escapedName(lane.host),
+        out += fmt::format("  {} {} {}{}: {}\n", escapedName(lane.memberId),
+                           nameOrNobody(facts.lanes, static_cast<MemberIndex>(i)), escapedName(lane.host),
                            lane.instanceId.empty() ? "" : " instance " + escapedName(lane.instanceId), presence);
         if (!lane.undecoded.empty()) {
             out += fmt::format("    {}\n", escapedName(lane.undecoded));
@@ -230,6 +233,7 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
     if (!rebalance.triggers.empty()) {
         finished.why = rebalance.triggers.front().reason;
         finished.words = rebalance.triggers.front().words;
+        finished.memberId = memberName(facts.lanes, rebalance.triggers.front().member);
     }
     finished.durationMs = rebalance.durationMs();
     for (const RebalancePhase& phase : rebalance.phases) {

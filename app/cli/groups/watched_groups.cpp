@@ -1,6 +1,7 @@
 #include "app/cli/groups/watched_groups.h"
 
 #include "app/cli/support/counted.h"
+#include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_event_json.h"
 #include "core/text/group_event_text.h"
@@ -12,6 +13,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iterator>
+#include <map>
 #include <ostream>
 
 namespace brokerscope {
@@ -67,6 +69,17 @@ void WatchedGroups::print() {
     }
     EventTextOptions text;
     text.groupWidth = m_printing.groupWidth;
+    // Once for each batch of lines: a name costs a pass over the group's members.
+    std::map<std::pair<std::string, std::string>, std::string> names;
+    text.memberName = [&](const std::string& group, const std::string& memberId) {
+        const auto [entry, isNew] = names.try_emplace({group, memberId}, memberId);
+        if (isNew) {
+            const GroupLanes& lanes = m_timelines.timelines().at(group).lanes();
+            const MemberIndex member = findMember(lanes, memberId);
+            entry->second = member == MemberIndex::None ? memberId : shortMemberName(lanes, member);
+        }
+        return entry->second;
+    };
     std::string out;
     for (const TimelineEvent& event : concluded) {
         if (m_printing.isJson) {
@@ -88,9 +101,11 @@ std::string WatchedGroups::sightOf(const std::string& group, bool isEnough) cons
     const GroupLanes& lanes = found->second.lanes();
     const std::string& state = lanes.states.back().state;
     std::vector<std::string> members;
-    for (const MemberLane& lane : lanes.members) {
+    for (std::size_t i = 0; i < lanes.members.size(); ++i) {
+        const MemberLane& lane = lanes.members[i];
         if (!lane.intervals.empty() && lane.intervals.back().span.toMs == kStillGoing) {
-            members.push_back(escapedName(lane.instanceId.empty() ? lane.memberId : lane.instanceId));
+            const bool isNamed = members.size() < kMostNamed;
+            members.push_back(isNamed ? escapedName(shortMemberName(lanes, static_cast<MemberIndex>(i))) : "");
         }
     }
     const bool isTold = !state.empty() && (!members.empty() || state == "Empty");

@@ -75,6 +75,32 @@ void GroupWatch::cancel() {
     noticed();
 }
 
+std::vector<GroupEvent> GroupWatch::suspend() {
+    cancel();
+    m_poll->setNotice(nullptr);
+    std::vector<GroupEvent> events;
+    const Error why{MessageId::Other, {"the watch was stopped"}, std::nullopt, {}};
+    if (m_tail != nullptr) {
+        m_tail->setNotice(nullptr);
+        m_tail.reset();
+    }
+    if (!m_status.isCatchingUp) {
+        m_sources.describeBlind({}, currentTime().wallMs, why.text(), events);
+        for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
+            recordsLost(partition, {why, 0, false}, events);
+        }
+    }
+    return events;
+}
+
+void GroupWatch::resume() {
+    m_isCancelled = false;
+    m_topics.clear();
+    m_options.poll.calmMs = m_calmMs;
+    m_poll = m_workbench.pollGroups(watchedPoll(m_options));
+    m_poll->setNotice([this] { noticed(); });
+}
+
 void GroupWatch::noticed() {
     {
         const std::lock_guard lock(m_mutex);

@@ -62,6 +62,11 @@ public:
     void setPace(std::int64_t calmMs) { m_poll->askAnew(m_calmMs = calmMs); }  // from any thread
     // From any thread: nothing more is wanted, and a next() that waits comes back at once.
     void cancel();
+    // In the workbench's thread, while no next() runs. suspend() stops asking and returns the events that begin the
+    // gap. resume() goes on with the workbench's present cluster, which must be the same: the records that were written
+    // meanwhile come first.
+    std::vector<GroupEvent> suspend();
+    void resume();
 
 private:
     void noticed();

@@ -83,6 +83,7 @@ TEST(Trigger, SilenceIsASessionTimeout) {
     EXPECT_EQ(lastTrigger(timeline).reason, GroupReason::SessionTimeout) << dump(timeline);
     EXPECT_EQ(lastTrigger(timeline).certainty, Certainty::Inferred);
     EXPECT_EQ(nameOf(timeline, lastTrigger(timeline).member), "B");
+    EXPECT_EQ(lastTrigger(timeline).lastAliveMs, 5'000);
 }
 
 TEST(Trigger, AliveUntilItWentIsNoSessionTimeout) {

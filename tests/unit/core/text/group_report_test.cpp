@@ -100,10 +100,10 @@ TEST(GroupReport, TheStoryOfARebalance) {
     const Sample sample;
     EXPECT_EQ(rebalanceText(sample.facts(), sample.rebalances[0]),
               "Rebalance 1: 10:41:07.200 to 10:41:09.216, epoch 2 -> 3, 2 016 ms\n"
-              "  why: 10:41:07.200 joined: b joined from /10.0.0.2 [offsets record 32:5]\n"
-              "  orders-3: a -> b, unowned 1 916 ms (inferred)\n"
-              "  phase revoke of a: 1 700 ms\n"
-              "  waited longest for a\n");
+              "  why: 10:41:07.200 joined: i-1 joined from /10.0.0.2 [offsets record 32:5]\n"
+              "  orders-3: c-a -> i-1, unowned 1 916 ms (inferred)\n"
+              "  phase revoke of c-a: 1 700 ms\n"
+              "  waited longest for c-a\n");
 }
 
 TEST(GroupReport, ARebalanceThatGoesOn) {
@@ -112,7 +112,7 @@ TEST(GroupReport, ARebalanceThatGoesOn) {
               "Rebalance 2: 10:41:10.000 to now, generation ? -> ?, eager\n"
               "  why: 10:41:10.000 unknown\n"
               "  nothing moved\n"
-              "  still missing: b\n"
+              "  still missing: i-1\n"
               "  waits at most until 10:41:13.000\n");
 }
 
@@ -132,7 +132,7 @@ TEST(GroupReport, TheWholeTimeline) {
     EXPECT_EQ(report.substr(0, report.find("\nRebalances")), "Group g (consumer), 10:41:07.000 to 10:41:14.000\n"
                                                              "\nMembers: 2\n"
                                                              "  a c-a /10.0.0.1: 10:41:07.000 to now\n"
-                                                             "  b c-b /10.0.0.2 instance i-1: not known any more\n");
+                                                             "  b i-1 /10.0.0.2 instance i-1: not known any more\n");
     EXPECT_EQ(report.substr(report.find("\nPartitions")),
               "\nPartitions unowned for a time: 1 of 1\n"
               "        1 916 ms  orders-3\n"
@@ -254,7 +254,8 @@ TEST(GroupReport, BesideAssignmentsThatCannotBeReadMoreMayHaveMoved) {
     Sample sample;
     sample.rebalances.change(0).hasRawAssignments = true;
     const std::string text = rebalanceText(sample.facts(), sample.rebalances[0]);
-    EXPECT_NE(text.find("more may have moved: some assignments cannot be read\n  orders-3: a -> b"), std::string::npos);
+    EXPECT_NE(text.find("more may have moved: some assignments cannot be read\n  orders-3: c-a -> i-1"),
+              std::string::npos);
     EXPECT_NE(timelineJson(sample.facts()).find(R"("undecoded":)"), std::string::npos);
 }
 

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "core/groups/group_lanes.h"
+
+#include <string>
+
+namespace brokerscope {
+
+// A short name that no other member of the group has: the instance id, else the client id, and where several members
+// share that, the first characters in which their member ids differ: "rdkafka·49a5". A static member keeps its name
+// through restarts. Without either id it is the member id. Empty for None. Costs a pass over the members.
+std::string shortMemberName(const GroupLanes& lanes, MemberIndex member);
+
+// The lane of a member id; None where there is none.
+MemberIndex findMember(const GroupLanes& lanes, std::string_view memberId);
+
+}  // namespace brokerscope
