@@ -108,7 +108,12 @@ protected:
         };
         EXPECT_TRUE(m_lateWatch->waitUntil(isOver, 10'000)) << life.group;
         const std::vector<Json> own = ownOf(m_lateWatch->events(), life, 0);
-        const std::vector<Json> left = namedFrom(own, 0, "memberLeft");
+        std::vector<Json> left = namedFrom(own, 0, "memberLeft");
+        // A record that comes after the describe response corrects the event: it adds the generation.
+        const auto isCorrected = [](const Json& first, const Json& second) {
+            return second.contains("correction") && first.at("member") == second.at("member");
+        };
+        left.erase(std::unique(left.begin(), left.end(), isCorrected), left.end());
         ASSERT_EQ(left.size(), 1U) << GroupLives::linesOf(own);
         EXPECT_THAT(left[0].at("clientId").get<std::string>(), ::testing::StartsWith(client(life, "c")));
         EXPECT_THAT(namedFrom(own, 0, "memberJoined"), ::testing::IsEmpty());
