@@ -12,7 +12,9 @@
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QDateTime>
 #include <QDeadlineTimer>
+#include <QSignalSpy>
 
 #include <QTest>
 #include <algorithm>
@@ -83,8 +85,49 @@ TEST_F(GroupsOfTheWindow, NothingIsAskedBeforeThePageIsSeen) {
     EXPECT_TRUE(waitUntil([&] { return asks(); }));
 }
 
+TEST_F(GroupsOfTheWindow, ATimelineGoesOnAfterAStopAndAfterConnectingAgain) {
+    ASSERT_TRUE(join());
+    const std::string group = "kept-" + std::to_string(QDateTime::currentMSecsSinceEpoch());
+    const auto enter = [&](const std::string& member) {
+        SendRequest request;
+        request.apiKey = api_key::kConsumerGroupHeartbeat;
+        request.body = JsonBody{R"({"rebalanceTimeoutMs":1000,"subscribedTopicNames":["t"],"topicPartitions":[],
+            "memberEpoch":0,"groupId":")" +
+                                group + R"(","memberId":")" + member + R"("})"};
+        const auto sent = m_window.workbench().send(std::move(request));
+        return waitUntil([&] { return sent.isFinished(); });
+    };
+    const auto timeline = [&] { return m_window.groups().timelines().timeline(group); };
+    const auto hasMembers = [&](std::size_t count) {
+        return waitUntil([&] {
+            return timeline() != nullptr && timeline()->lanes.members.size() == count &&
+                   std::ranges::none_of(timeline()->lanes.blind,
+                                        [](auto& gap) { return gap.span.toMs == kStillGoing; });
+        });
+    };
+    m_window.showPage(Page::Groups);
+    chooseEntry(m_window.groups(), "History: none");
+    ASSERT_TRUE(enter("first") && hasMembers(1));
+    const std::int64_t beganMs = timeline()->firstMs;
+
+    m_window.groupsLink().setWatching(false);
+    ASSERT_TRUE(waitUntil([&] { return !timeline()->lanes.blind.empty(); }));
+    ASSERT_TRUE(enter("second"));
+    m_window.groupsLink().setWatching(true);
+    ASSERT_TRUE(hasMembers(2));
+
+    m_window.workbench().disconnectFromCluster();
+    EXPECT_NE(timeline(), nullptr);
+    QSignalSpy connected(&m_window, &MainWindow::connected);
+    m_window.connectTo(fixtureBootstrap());
+    ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty(); }));
+    ASSERT_TRUE(enter("third") && hasMembers(3));
+    EXPECT_LE(timeline()->firstMs, beganMs);
+}
+
 TEST_F(GroupsOfTheWindow, AWatchIsRecordedAndOpenedAgain) {
     m_window.showPage(Page::Groups);
+    chooseEntry(m_window.groups(), "History: none");
     GroupsPage& page = m_window.groups();
     GroupsLink& link = m_window.groupsLink();
     const std::string path = temporaryPath("watched.bsrec").string();
@@ -132,9 +175,12 @@ TEST_F(GroupsOfTheWindow, AWatchFromEarlierHasWhatWasOverBefore) {
     }
     m_window.showPage(Page::Groups);
     const auto timeline = [&] { return m_window.groups().timelines().timeline("over"); };
+    ASSERT_TRUE(waitUntil([&] { return timeline() != nullptr && !timeline()->lanes.members.empty(); }));
+    EXPECT_FALSE(m_window.groups().group().isEmpty());
+    chooseEntry(m_window.groups(), "History: none");
     ASSERT_TRUE(waitUntil([&] { return timeline() != nullptr; }));
     EXPECT_TRUE(timeline()->lanes.members.empty());
-    chooseEntry(m_window.groups(), "From an hour ago");
+    chooseEntry(m_window.groups(), "History: 10 min");
     ASSERT_TRUE(waitUntil([&] { return timeline() != nullptr && !timeline()->lanes.members.empty(); }));
     EXPECT_EQ(timeline()->lanes.members[0].memberId, "came-and-went");
 

@@ -10,7 +10,7 @@ namespace brokerscope {
 namespace {
 
 QString recordTitle(const RecordPlace& place) {
-    return EvidenceFinder::tr("record %1 of %2-%3")
+    return EvidenceFinder::tr("%2-%3 @ %1")
         .arg(place.offset)
         .arg(QString::fromLatin1(kOffsetsTopic.data()))
         .arg(place.partition);

@@ -11,6 +11,7 @@
 
 #include <QDateTime>
 #include <QFileDialog>
+#include <QPointer>
 #include <QPushButton>
 
 #include <algorithm>
@@ -22,7 +23,8 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Grou
     , m_workbench(workbench)
     , m_context(context)
     , m_page(page)
-    , m_evidence(new EvidenceFinder(workbench, context, this)) {
+    , m_evidence(new EvidenceFinder(workbench, context, this))
+    , m_past(GroupsSourceBar::kDefaultPast) {
     m_page.setIdleText(
         tr("Connect to a cluster to see its groups live: who owns what, when, and why it moved. Or open a "
            "recording, a capture or a segment of __consumer_offsets."),
@@ -38,6 +40,7 @@ void GroupsLink::connectSourceBar() {
     connect(&bar, &GroupsSourceBar::folderWanted, this, &GroupsLink::askForFolder);
     connect(&bar, &GroupsSourceBar::liveWanted, this, &GroupsLink::showLive);
     connect(&bar, &GroupsSourceBar::recordWanted, this, &GroupsLink::toggleRecording);
+    connect(&bar, &GroupsSourceBar::watchingWanted, this, &GroupsLink::setWatching);
     connect(&bar, &GroupsSourceBar::pastWanted, this, &GroupsLink::watchFrom);
     connect(&bar, &GroupsSourceBar::paceWanted, this, [this](std::chrono::seconds pace) {
         m_pace = pace;
@@ -56,19 +59,45 @@ GroupsLink::~GroupsLink() {
     m_page.setFeed(nullptr);
 }
 
-void GroupsLink::setCluster(const QString& cluster) {
+void GroupsLink::setCluster(const QString& cluster, const std::string& clusterId) {
     if (cluster == m_cluster) {
         return;
     }
     m_cluster = cluster;
     stopRecording();
+    m_page.sourceBar().setLive(!cluster.isEmpty());
+    setWatching(false);
+    if (!cluster.isEmpty()) {
+        if (clusterId != std::exchange(m_clusterId, clusterId) || clusterId.empty()) {
+            forgetCluster();
+        }
+        setWatching(true);
+        start();
+    }
+}
+
+void GroupsLink::forgetCluster() {
     if (m_file == nullptr) {
         m_evidence->cancel();
         m_page.setFeed(nullptr);
     }
     m_feed.reset();
-    m_page.sourceBar().setLive(!cluster.isEmpty());
-    start();
+}
+
+void GroupsLink::setWatching(bool isWatching) {
+    m_page.sourceBar().setWatching(isWatching);
+    if (m_feed != nullptr) {
+        m_feed->setRunning(isWatching);
+    }
+}
+
+// An hour of a busy cluster's commits would keep the present waiting.
+void GroupsLink::shortenPast() {
+    using namespace std::chrono_literals;
+    if (!m_isPastChosen && m_file == nullptr) {
+        m_page.sourceBar().choosePast(m_past > 10min ? 10min : 0min);
+        m_isPastChosen = false;
+    }
 }
 
 void GroupsLink::pageShown(const QString& capture) {
@@ -84,9 +113,19 @@ void GroupsLink::start() {
         GroupWatchOptions options;
         options.poll.calmMs = m_pace ? m_pace->count() : options.poll.calmMs;
         if (m_past.count() > 0) {
-            options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - m_past.count();
+            options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(m_past).count();
         }
         m_feed = std::make_unique<LiveGroupsFeed>(m_workbench, m_context, m_cluster, std::move(options));
+        // Queued, since the feed is replaced; for as long as this one is the feed.
+        connect(
+            m_feed.get(), &LiveGroupsFeed::pastIsLarge, this,
+            [this, feed = QPointer(m_feed.get())] {
+                if (feed) {
+                    shortenPast();
+                }
+            },
+            Qt::QueuedConnection);
+        m_page.sourceBar().setWatching(true);
         if (m_file == nullptr) {
             m_page.setFeed(m_feed.get());
         }
@@ -130,6 +169,7 @@ void GroupsLink::showLive() {
 }
 
 void GroupsLink::watchFrom(std::chrono::seconds past) {
+    m_isPastChosen = true;
     if (std::exchange(m_past, past) != past || past.count() > 0) {
         showLive();
     }
@@ -205,6 +245,8 @@ void GroupsLink::stopRecording() {
 void GroupsLink::showEvidence(const EventEvidence& evidence) {
     if (m_file != nullptr) {
         m_evidence->findKept(m_file->kept(), evidence);
+    } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {
+        m_page.showEvidence(tr("Connect to read this record"), nullptr);
     } else {
         m_evidence->find(evidence);
     }

@@ -30,8 +30,11 @@ public:
     GroupsLink(Workbench& workbench, const ReadingContext& context, GroupsPage& page, QObject* parent = nullptr);
     ~GroupsLink() override;
 
-    // `cluster` as it is called in the window; empty: none is connected.
-    void setCluster(const QString& cluster);
+    // `cluster` as it is called in the window; empty: none is connected. The timelines then stay, and go on when the
+    // cluster with that id is connected again.
+    void setCluster(const QString& cluster, const std::string& clusterId = {});
+    void forgetCluster();  // its timelines go
+    void setWatching(bool isWatching);
     // The page is shown now. `capture`, which may be empty, is open elsewhere: it is read where there is nothing else
     // to show.
     void pageShown(const QString& capture = {});
@@ -51,6 +54,7 @@ public:
 private:
     void connectSourceBar();
     void start();
+    void shortenPast();
     void closeFile();
     void stopRecording();
     void showEvidence(const EventEvidence& evidence);
@@ -61,7 +65,9 @@ private:
     EvidenceFinder* m_evidence;
     QString m_cluster;
     bool m_wasSeen = false;
-    std::chrono::milliseconds m_past{0};
+    std::string m_clusterId;  // of the feed; empty: not known
+    std::chrono::seconds m_past;
+    bool m_isPastChosen = false;                      // by the user: it is read however large it is
     std::optional<std::chrono::milliseconds> m_pace;  // nothing: the usual one
     std::unique_ptr<LiveGroupsFeed> m_feed;
     std::unique_ptr<FileGroupsFeed> m_file;

@@ -319,6 +319,7 @@ void MainWindow::connectTo(const QString& bootstrap) {
     m_groupsLink->setCluster({});
     // Of another cluster nothing may stand under this one's name.
     if (settings.bootstrap != m_workbench.settings().bootstrap) {
+        m_groupsLink->forgetCluster();
         showCluster({});
     }
     m_cluster->beginConnecting(bootstrap);
@@ -442,7 +443,7 @@ void MainWindow::showCluster(const ClusterView& view) {
     if (m_announcing || answering.isEmpty() || m_clusterName.isEmpty()) {
         m_clusterName = answering;
     }
-    m_groupsLink->setCluster(m_clusterName);
+    m_groupsLink->setCluster(m_clusterName, view.snapshot ? view.snapshot->clusterId : std::string());
     if (m_replay != nullptr) {
         m_replay->setCluster(m_clusterName);
     }

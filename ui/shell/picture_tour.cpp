@@ -234,7 +234,6 @@ void PictureTour::makeInspectorSteps() {
 // The first group of the list, with what its records tell.
 void PictureTour::makeGroupSteps() {
     addStep([this] { m_window.showPage(Page::Groups); });
-    addStep([this] { m_window.groups().sourceBar().choosePast(std::chrono::hours(1)); });
     addStep([this] { chooseFirstGroup(); });
     addScene(QStringLiteral("groups"), [this] { m_window.groups().timeline().showAll(); });
 }

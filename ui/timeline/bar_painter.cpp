@@ -11,7 +11,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr qreal kInferredStrength = 0.45;
+constexpr qreal kInferredStrength = 0.7;
 constexpr int kDash = 4;
 
 }  // namespace
@@ -20,7 +20,8 @@ void paintHatch(QPainter& painter, const QRect& rect, const QColor& colour, int 
     const int height = rect.height() - 1;
     QVarLengthArray<QLine, 256> lines;
     // Upwards to the right, cut at both sides.
-    for (int x = rect.left() - height; x <= rect.right(); x += distance) {
+    const int first = rect.left() - height;
+    for (int x = first - ((first + rect.bottom()) % distance + distance) % distance; x <= rect.right(); x += distance) {
         const int from = std::max(x, rect.left());
         const int to = std::min(x + height, rect.right());
         if (from < to) {
@@ -29,6 +30,22 @@ void paintHatch(QPainter& painter, const QRect& rect, const QColor& colour, int 
     }
     painter.setPen(colour);
     painter.drawLines(lines.data(), static_cast<int>(lines.size()));
+}
+
+void paintSilence(QPainter& painter, const QRect& rect, const QColor& colour, const Palette& palette) {
+    painter.fillRect(rect, palette.blend(colour, 0.25));
+    paintHatch(painter, rect, colour, 4);
+}
+
+void paintIdleBar(QPainter& painter, const QRect& rect, const QColor& colour, const Palette& palette) {
+    painter.fillRect(rect, palette.blend(colour, 0.3));
+}
+
+QRect paintChip(QPainter& painter, const QRect& line, const QColor& colour) {
+    constexpr int kChip = 10;
+    const QRect chip(line.left(), line.top() + (line.height() - kChip) / 2, kChip, kChip);
+    painter.fillRect(chip, colour);
+    return chip;
 }
 
 void paintGap(QPainter& painter, const QRect& rect, const QColor& colour) {
@@ -49,18 +66,12 @@ void paintBar(QPainter& painter, const QRect& rect, const QColor& colour, Certai
             return;
         case Certainty::Inferred:
             painter.fillRect(rect, palette.blend(colour, kInferredStrength));
-            paintHatch(painter, rect, colour);
             return;
         case Certainty::Thinned:
             painter.fillRect(rect.adjusted(0, rect.height() / 4, 0, -rect.height() / 4), colour);
             return;
         case Certainty::Blind:
             paintHatch(painter, rect, palette.frame);
-            for (const int y : {rect.top(), rect.bottom()}) {
-                for (int x = rect.left(); x <= rect.right(); x += 4) {
-                    painter.fillRect(x, y, 2, 1, palette.muted);
-                }
-            }
             return;
     }
 }

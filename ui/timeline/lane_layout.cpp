@@ -7,8 +7,25 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFirstMember = 2;  // after the state and the heading
+constexpr int kMinBandRow = 3;
+constexpr int kGoodBandRow = 6;
 
 }  // namespace
+
+LaneSizes fittingLaneSizes(int height, int members, int partitions, int text, bool mayBeBand) {
+    LaneSizes sizes{text + 12, text + 7, text + 13, text + 6};
+    const int room = height - sizes.state - 2 * sizes.heading;
+    const int minRow = text + 2;
+    const auto share = [room](std::int64_t taken, int rows) {
+        return static_cast<int>((room - taken) / std::max(1, rows));
+    };
+    sizes.isBand = mayBeBand && partitions > 1 && share(0, members + partitions) < minRow;
+    const std::int64_t wanted = std::int64_t{partitions} * (sizes.isBand ? kGoodBandRow : minRow);
+    sizes.member = std::clamp(share(wanted, members), minRow, sizes.member);
+    sizes.partition = std::clamp(share(std::int64_t{members} * sizes.member, partitions),
+                                 sizes.isBand ? kMinBandRow : minRow, sizes.isBand ? minRow - 1 : sizes.partition);
+    return sizes;
+}
 
 void LaneLayout::Section::set(std::vector<std::uint32_t> newOrder) {
     order = std::move(newOrder);

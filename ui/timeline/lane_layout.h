@@ -22,9 +22,14 @@ struct LaneSizes {
     int heading = 26;
     int member = 26;
     int partition = 20;
+    bool isBand = false;  // partitions are too low for names of their own, and are drawn as one band for each topic
 
     bool operator==(const LaneSizes&) const = default;
 };
+
+// The heights at which so many members and partitions fill no more than `height`, where legible ones do. `text`: the
+// height of a line of small text. Partitions become a band before members shrink, unless `mayBeBand` is false.
+LaneSizes fittingLaneSizes(int height, int members, int partitions, int text, bool mayBeBand);
 
 // Where each row is, without making any: state, heading, members, heading, partitions. Members and partitions of a
 // section that is closed take no room. Every question is answered by arithmetic. y counts from the top of the first

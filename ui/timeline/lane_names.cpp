@@ -4,34 +4,28 @@
 #include "ui/timeline/timeline_scene.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 namespace brokerscope {
 namespace {
 
-QString hostOf(const MemberLane& lane) {
-    QString host = QString::fromStdString(lane.host);
-    return host.startsWith(QLatin1Char('/')) ? host.mid(1) : host;
+// The lanes of a file end just behind its last event.
+bool hasLeft(const MemberLane& lane, const TimelineSnapshot& timeline) {
+    return lane.intervals.empty() || lane.intervals.back().span.toMs <= timeline.lastMs;
 }
 
-LaneName memberName(const MemberLane& lane, const TimelineWords& words) {
-    LaneName name{words.member ? words.member(lane) : QString::fromStdString(lane.memberId), hostOf(lane), true};
-    // What all members of Kafka Streams end with would be left of a name that is cut in the middle.
-    static const QRegularExpression kStreamThread(QStringLiteral("-StreamThread-(\\d+)-consumer$"));
-    if (const auto thread = kStreamThread.match(name.main); thread.hasMatch()) {
-        name.main = name.main.first(thread.capturedStart()) + QStringLiteral(" #") + thread.captured(1);
-    }
-    if (!lane.instanceId.empty()) {
-        const QString instance =
-            QCoreApplication::translate("Timeline", "static %1").arg(QString::fromStdString(lane.instanceId));
-        name.beside = name.beside.isEmpty() ? instance : name.beside + QStringLiteral(" · ") + instance;
-    }
-    name.isPast = lane.intervals.empty() || lane.intervals.back().span.toMs != kStillGoing;
-    return name;
+QString membersHeading(const TimelineSnapshot& timeline) {
+    const GroupLanes& lanes = timeline.lanes;
+    const auto gone = std::ranges::count_if(lanes.members, [&](const auto& lane) { return hasLeft(lane, timeline); });
+    const auto active = static_cast<std::ptrdiff_t>(lanes.members.size()) - gone;
+    return gone == 0 ? QCoreApplication::translate("Timeline", "Members (%1)").arg(active)
+                     : QCoreApplication::translate("Timeline", "Members (%1 active, %2 gone)").arg(active).arg(gone);
 }
 
-QString partitionName(const PartitionLane& lane, const TimelineWords& words) {
-    return words.partition ? words.partition(lane) : QString::number(lane.partition);
+QString partitionsHeading(const TimelineScene& scene) {
+    return (scene.lanes.timeline()->type == GroupType::Streams
+                ? QCoreApplication::translate("Timeline", "Tasks (%1)")
+                : QCoreApplication::translate("Timeline", "Partitions (%1)"))
+        .arg(scene.layout.partitions().size());
 }
 
 }  // namespace
@@ -39,28 +33,23 @@ QString partitionName(const PartitionLane& lane, const TimelineWords& words) {
 LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
     const GroupLanes& lanes = scene.lanes.timeline()->lanes;
     switch (row.kind) {
-        case LaneKind::Member:
-            return memberName(lanes.members[row.index], scene.words);
-        case LaneKind::Partition:
-            return {partitionName(lanes.partitions[row.index], scene.words), {}, false};
-        default:
-            return {laneName(row, scene), {}, false};
-    }
-}
-
-QString laneName(LaneRow row, const TimelineScene& scene) {
-    switch (row.kind) {
         case LaneKind::State:
-            return QCoreApplication::translate("Timeline", "State");
+            return {QCoreApplication::translate("Timeline", "State"), {}, true};
         case LaneKind::MembersHeading:
-            return QCoreApplication::translate("Timeline", "Members");
+            return {membersHeading(*scene.lanes.timeline()), {}, false};
         case LaneKind::PartitionsHeading:
-            return scene.lanes.timeline()->type == GroupType::Streams
-                       ? QCoreApplication::translate("Timeline", "Tasks")
-                       : QCoreApplication::translate("Timeline", "Partitions");
-        default:
-            return laneNameParts(row, scene).main;
+            return {partitionsHeading(scene), {}, false};
+        case LaneKind::Member: {
+            const MemberLane& lane = lanes.members[row.index];
+            const QString host = QString::fromStdString(lane.host);
+            return {scene.lanes.memberName(MemberIndex{row.index}), host.startsWith(u'/') ? host.mid(1) : host,
+                    hasLeft(lane, *scene.lanes.timeline())};
+        }
+        case LaneKind::Partition:
+            break;
     }
+    const PartitionLane& lane = lanes.partitions[row.index];
+    return {scene.words.partition ? scene.words.partition(lane) : QString::number(lane.partition), {}, false};
 }
 
 }  // namespace brokerscope

@@ -10,13 +10,11 @@ struct TimelineScene;
 
 // What stands before a row.
 struct LaneName {
-    QString main;         // "c-1", "orders-0", "State"
-    QString beside;       // "host4 · static app-1"
-    bool isPast = false;  // a member that left
+    QString main;    // "c-1", "orders-0", "State"
+    QString beside;  // "10.0.4.11"
+    bool isMuted = false;
 };
 
-// Names of members and partitions are the words' (TimelineWords); without them, ids.
 LaneName laneNameParts(LaneRow row, const TimelineScene& scene);
-QString laneName(LaneRow row, const TimelineScene& scene);
 
 }  // namespace brokerscope

@@ -17,40 +17,36 @@ namespace {
 
 constexpr int kNameInset = 12;
 constexpr int kRowInset = 22;
-constexpr int kLabelRoom = 8;
-constexpr int kStateHeight = 20;
-constexpr int kMemberHeight = 16;
-constexpr int kShortBar = 100;
-constexpr int kPartitionHeight = 10;
+constexpr int kLabelRoom = 5;
 constexpr int kStripe = 3;  // at the bottom of a member's bar: it must give something up
 constexpr int kSignWidth = 2;
 
-QString countOf(const MemberInterval& interval) {
-    return interval.assigned ? QString::number(partitionCount(*interval.assigned)) : QString();
-}
-
-// How much a member has; what it had where that differs. `before` null: nothing was before, or it is out of view.
-QString memberLabel(const MemberInterval& interval, const MemberInterval* before, bool isShort, GroupType type) {
+// What a member has, the longest text first.
+QStringList memberLabels(const MemberInterval& interval, const TimelineScene& scene) {
     if (interval.isAway) {
-        return QCoreApplication::translate("Timeline", "away, its place is kept");
+        return {QCoreApplication::translate("Timeline", "away (static membership)")};
     }
-    const QString count = countOf(interval);
-    const QString earlier = before != nullptr ? countOf(*before) : QString();
-    if (count.isEmpty()) {
+    if (!interval.assigned || interval.assigned->empty()) {
         return {};
     }
-    if (!earlier.isEmpty() && earlier != count) {
-        return QStringLiteral("%1 → %2").arg(earlier, count);
+    const std::size_t count = partitionCount(*interval.assigned);
+    const QString counted = scene.lanes.timeline()->type == GroupType::Streams
+                                ? (count == 1 ? QCoreApplication::translate("Timeline", "%1 task")
+                                              : QCoreApplication::translate("Timeline", "%1 tasks"))
+                                : (count == 1 ? QCoreApplication::translate("Timeline", "%1 partition")
+                                              : QCoreApplication::translate("Timeline", "%1 partitions"));
+    if (!scene.words.assignment) {
+        return {counted.arg(count)};
     }
-    if (isShort) {
-        return earlier.isEmpty() ? count : QString();
-    }
-    if (type == GroupType::Streams) {
-        return count == QLatin1String("1") ? QCoreApplication::translate("Timeline", "1 task")
-                                           : QCoreApplication::translate("Timeline", "%1 tasks").arg(count);
-    }
-    return count == QLatin1String("1") ? QCoreApplication::translate("Timeline", "1 partition")
-                                       : QCoreApplication::translate("Timeline", "%1 partitions").arg(count);
+    const QString all = scene.words.assignment(interval.assigned);
+    const QString topic = QString::fromStdString(interval.assigned->front().name) + u' ';
+    const bool isOneTopic = interval.assigned->size() == 1 && all.startsWith(topic);
+    return {all, isOneTopic ? all.mid(topic.size()) : all, counted.arg(count)};
+}
+
+// With a gap to the next row that grows with the row.
+int barHeight(const QRect& row) {
+    return row.height() - std::max(2, row.height() / 4 - 1);
 }
 
 bool isFollowedBy(const LaneSpan& earlier, const LaneSpan& later) {
@@ -59,7 +55,8 @@ bool isFollowedBy(const LaneSpan& earlier, const LaneSpan& later) {
 
 }  // namespace
 
-LanePainter::LanePainter(QPainter& painter, const TimelineScene& scene) : m_painter(painter), m_scene(scene) {}
+LanePainter::LanePainter(QPainter& painter, const TimelineScene& scene)
+    : m_painter(painter), m_scene(scene), m_band(scene) {}
 
 int LanePainter::rightEdge() const {
     return std::min(m_scene.frame.timeWidth(), m_scene.scale.pixelOf(m_scene.nowMs) + 1);
@@ -95,16 +92,19 @@ void LanePainter::paintRow(int number) {
             break;
     }
     paintSigns(row, rect);
-    paintName(row, rect);
+    if (row.kind == LaneKind::Partition && m_scene.layout.sizes().isBand) {
+        m_band.addRow(m_scene.lanes.timeline()->lanes.partitions[row.index], rect);
+    } else {
+        paintName(row, rect);
+    }
 }
 
 void LanePainter::paintHeading(LaneRow row, const QRect& rect) {
     const bool members = row.kind == LaneKind::MembersHeading;
-    const bool isOpen = members ? m_scene.layout.areMembersOpen() : m_scene.layout.arePartitionsOpen();
-    const std::size_t count = members ? m_scene.layout.members().size() : m_scene.layout.partitions().size();
-    const QString text = QStringLiteral("%1  %2  %3")
-                             .arg(isOpen ? QStringLiteral("\u25be") : QStringLiteral("\u25b8"), laneName(row, m_scene))
-                             .arg(count);
+    const bool isOpen = members ? m_scene.layout.areMembersOpen()
+                                : m_scene.layout.arePartitionsOpen() && !m_scene.layout.sizes().isBand;
+    const QString text =
+        (isOpen ? QStringLiteral("\u25be ") : QStringLiteral("\u25b8 ")) + laneNameParts(row, m_scene).main;
     m_painter.setFont(m_scene.smallFont);
     m_painter.setPen(m_scene.palette.muted);
     m_painter.drawText(rect.adjusted(kNameInset, 0, 0, -2), Qt::AlignLeft | Qt::AlignBottom, text);
@@ -113,37 +113,64 @@ void LanePainter::paintHeading(LaneRow row, const QRect& rect) {
 void LanePainter::paintName(LaneRow row, const QRect& rect) {
     const LaneName name = laneNameParts(row, m_scene);
     const int left = row.kind == LaneKind::State ? kNameInset : kRowInset;
-    const QRect room(rect.left() + left, rect.top(), m_scene.frame.gutter - left - kLabelRoom, rect.height());
-    m_painter.setFont(row.kind == LaneKind::Partition ? m_scene.smallFont : m_scene.font);
-    const QFontMetrics metrics(m_painter.font());
-    const QString main = metrics.elidedText(name.main, Qt::ElideMiddle, room.width());
-    m_painter.setPen(name.isPast ? m_scene.palette.muted : m_scene.palette.text);
-    m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, main);
-    const int used = metrics.horizontalAdvance(main) + kLabelRoom;
-    if (name.beside.isEmpty() || used + 2 * kLabelRoom > room.width()) {
-        return;
+    QRect room(rect.left() + left, rect.top(), m_scene.frame.gutter - left - kLabelRoom, rect.height());
+    if (row.kind == LaneKind::Member) {
+        const int tint = memberTint(m_scene.lanes.timeline()->lanes.members, MemberIndex{row.index});
+        room.setLeft(paintChip(m_painter, room, memberColour(tint)).right() + kLabelRoom + 1);
     }
     m_painter.setFont(m_scene.smallFont);
-    m_painter.setPen(m_scene.palette.muted);
-    m_painter.drawText(room.adjusted(used, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                       QFontMetrics(m_scene.smallFont).elidedText(name.beside, Qt::ElideRight, room.width() - used));
-}
-
-void LanePainter::paintLabel(const QRect& bar, const QString& text, const QColor& ground) {
     const QFontMetrics metrics(m_scene.smallFont);
-    if (text.isEmpty() || metrics.horizontalAdvance(text) + 2 * kLabelRoom > bar.width()) {
-        return;
+    const QString main = metrics.elidedText(name.main, Qt::ElideMiddle, room.width());
+    m_painter.setPen(name.isMuted ? m_scene.palette.muted : m_scene.palette.text);
+    m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, main);
+    if (metrics.horizontalAdvance(main + name.beside) + 2 * kLabelRoom <= room.width()) {
+        m_painter.setPen(m_scene.palette.muted);
+        m_painter.drawText(room, Qt::AlignRight | Qt::AlignVCenter, name.beside);
     }
-    m_painter.setFont(m_scene.smallFont);
-    m_painter.setPen(textOn(m_scene.palette, ground));
-    m_painter.drawText(bar.adjusted(kLabelRoom, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
 }
 
-// It may have begun earlier, as far back as nobody looked.
-void LanePainter::paintDoubt(const QRect& bar, const LaneSpan& span, const QColor& colour) {
-    const int from = std::max(0, m_scene.scale.pixelOf(span.fromMs - span.doubtMs)) + m_scene.frame.gutter;
-    if (span.doubtMs > 0 && bar.left() - from > 2) {
-        paintHatch(m_painter, QRect(from, bar.top(), bar.left() - from, bar.height()), colour, 3);
+void LanePainter::paintLabel(const QRect& bar, const QStringList& texts, const QColor& ground) {
+    const QFontMetrics metrics(m_scene.smallFont);
+    const auto text = std::ranges::find_if(
+        texts, [&](const QString& one) { return metrics.horizontalAdvance(one) + 2 * kLabelRoom <= bar.width(); });
+    if (text != texts.end() && bar.height() >= metrics.ascent()) {
+        m_painter.setFont(m_scene.smallFont);
+        m_painter.setPen(textOn(m_scene.palette, ground));
+        m_painter.drawText(bar.adjusted(kLabelRoom, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, *text);
+    }
+}
+
+QRect LanePainter::stretchOf(const LaneSpan& span, const QRect& line) const {
+    const int from = std::clamp(m_scene.scale.pixelOf(span.fromMs), 0, rightEdge());
+    const int to = std::clamp(m_scene.scale.pixelOf(span.toMs), 0, rightEdge());
+    return {m_scene.frame.gutter + from, line.top(), to - from, line.height()};
+}
+
+QRect LanePainter::paintSilent(const QRect& bar, MemberIndex member, const QColor& colour) {
+    QRect before = bar;
+    for (const LaneSpan& silence : m_scene.lanes.silences(member)) {
+        if (const QRect part = stretchOf(silence, bar) & bar; !part.isEmpty()) {
+            paintSilence(m_painter, part, colour, m_scene.palette);
+            before.setRight(std::min(before.right(), part.left() - 1));
+        }
+    }
+    return before;
+}
+
+void LanePainter::paintSilenceLabels(LaneRow row, const QRect& rect) {
+    const QFontMetrics metrics(m_scene.smallFont);
+    for (const LaneSpan& silence : m_scene.lanes.silences(MemberIndex{row.index})) {
+        const QString length =
+            m_scene.words.duration ? m_scene.words.duration(silence.toMs - silence.fromMs) : QString();
+        const QString text = QCoreApplication::translate("Timeline", "silent for %1").arg(length);
+        const QRect room = stretchOf(silence, rect);
+        QRect label(0, 0, metrics.horizontalAdvance(text) + 2 * kLabelRoom,
+                    std::min(metrics.height(), barHeight(rect)));
+        label.moveCenter(room.center());
+        if (label.width() + 2 * kLabelRoom <= room.width()) {
+            m_painter.fillRect(label, m_scene.palette.surface);
+            paintLabel(label, {text}, m_scene.palette.surface);
+        }
     }
 }
 
@@ -156,16 +183,16 @@ void LanePainter::paintStates(const QRect& rect) {
     tracks.runs(0, m_scene.scale, 0, rightEdge(), m_runs);
     for (const PixelRun& run : m_runs) {
         const StateInterval& state = states[run.first];
-        const QRect bar = barOf(run, rect, kStateHeight);
+        const QRect bar = barOf(run, rect, barHeight(rect) - 2);
         const QColor colour = stateColour(m_scene.palette, states[run.last].state);
-        paintDoubt(bar, state.span, colour);
         paintBar(m_painter, bar, colour, state.state.empty() ? Certainty::Blind : state.span.certainty,
                  m_scene.palette);
         if (run.first == run.last) {
             const QString word = QString::fromStdString(state.state);
-            const QString full = state.epoch < 0 ? word : QStringLiteral("%1 · %2").arg(word).arg(state.epoch);
-            const bool fits = QFontMetrics(m_scene.smallFont).horizontalAdvance(full) + 2 * kLabelRoom <= bar.width();
-            paintLabel(bar, fits ? full : word, colour);
+            const QString full = state.type == GroupType::Classic
+                                     ? QCoreApplication::translate("Timeline", "%1 · generation %2")
+                                     : QCoreApplication::translate("Timeline", "%1 · epoch %2");
+            paintLabel(bar, {state.epoch < 0 ? word : full.arg(word, QString::number(state.epoch)), word}, colour);
         }
     }
 }
@@ -175,9 +202,10 @@ void LanePainter::paintMember(LaneRow row, const QRect& rect) {
     for (std::size_t track = 0; track < tracks.count(); ++track) {
         tracks.runs(track, m_scene.scale, 0, rightEdge(), m_runs);
         for (const PixelRun& run : m_runs) {
-            paintMemberRun(row, run, barOf(run, rect, kMemberHeight));
+            paintMemberRun(row, run, barOf(run, rect, barHeight(rect)));
         }
     }
+    paintSilenceLabels(row, rect);
     paintEnds(row, rect);
 }
 
@@ -185,16 +213,14 @@ void LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& 
     const auto& members = m_scene.lanes.timeline()->lanes.members;
     const auto& intervals = members[row.index].intervals;
     const MemberInterval& interval = intervals[run.first];
-    const QColor colour = memberColour(m_scene.palette, memberTint(members, MemberIndex{row.index}));
-    paintDoubt(bar, interval.span, colour);
-    if (interval.isAway || (interval.assigned && interval.assigned->empty())) {
-        // Here, and with nothing in its hands.
-        m_painter.fillRect(bar, m_scene.palette.blend(colour, interval.isAway ? 0.1 : 0.3));
-        m_painter.fillRect(bar.left(), bar.bottom(), bar.width(), 1, colour);
-        m_painter.fillRect(bar.left(), bar.top(), bar.width(), 1, colour);
+    const QColor colour = memberColour(memberTint(members, MemberIndex{row.index}));
+    const bool isIdle = interval.isAway || (interval.assigned && interval.assigned->empty());
+    if (isIdle) {
+        paintIdleBar(m_painter, bar, colour, m_scene.palette);
     } else {
         paintBar(m_painter, bar, colour, interval.span.certainty, m_scene.palette);
     }
+    const QRect alive = paintSilent(bar, MemberIndex{row.index}, colour);
     if (interval.pendingRevocation && !interval.pendingRevocation->empty()) {
         m_painter.fillRect(bar.left(), bar.bottom() - kStripe + 1, bar.width(), kStripe, m_scene.palette.warning);
     }
@@ -202,13 +228,9 @@ void LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& 
     if (follows && bar.width() > 3) {
         m_painter.fillRect(bar.left(), bar.top(), 1, bar.height(), m_scene.palette.surface);
     }
-    if (run.first != run.last) {
-        return;
+    if (run.first == run.last && alive.width() > 2 * kLabelRoom) {
+        paintLabel(alive, memberLabels(interval, m_scene), isIdle ? m_scene.palette.surface : colour);
     }
-    const bool isPale = interval.isAway || (interval.assigned && interval.assigned->empty());
-    const QString text = memberLabel(interval, follows && run.left > 0 ? &intervals[run.first - 1] : nullptr,
-                                     bar.width() < kShortBar, m_scene.lanes.timeline()->type);
-    paintLabel(bar, text, isPale ? m_scene.palette.surface : colour);
 }
 
 // Where it came and went.
@@ -223,18 +245,19 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
         const bool begins = at == 0 || !isFollowedBy(intervals[at - 1].span, span);
         if (begins && !intervals[at].wasThere && span.fromMs > timeline.firstMs && scale.shows(span.fromMs)) {
             const int room = at == 0 ? 0 : std::max(0, scale.pixelOf(intervals[at - 1].span.toMs));
-            paintEnd(rect, scale.pixelOf(span.fromMs), QCoreApplication::translate("Timeline", "joined"), false, room);
+            paintEnd(rect, scale.pixelOf(span.fromMs), QCoreApplication::translate("Timeline", "joined"),
+                     m_scene.palette.muted, room);
         }
         const bool ends = at + 1 == intervals.size() || !isFollowedBy(span, intervals[at + 1].span);
         if (ends && span.toMs <= timeline.lastMs && scale.shows(span.toMs)) {
             const GroupReason reason = departureReason(timeline.rebalances, MemberIndex{row.index}, span.toMs);
-            const QString text = reason == GroupReason::Unknown || !m_scene.words.reason
-                                     ? QCoreApplication::translate("Timeline", "gone")
-                                     : m_scene.words.reason(reason);
+            const bool isFailure = reason == GroupReason::SessionTimeout || reason == GroupReason::PollTimeout ||
+                                   reason == GroupReason::Fenced;
             const int room = at + 1 == intervals.size()
                                  ? m_scene.frame.timeWidth()
                                  : std::min(m_scene.frame.timeWidth(), scale.pixelOf(intervals[at + 1].span.fromMs));
-            paintEnd(rect, scale.pixelOf(span.toMs), text, true, room);
+            paintEnd(rect, scale.pixelOf(span.toMs), m_scene.words.reason ? m_scene.words.reason(reason) : QString(),
+                     isFailure ? m_scene.palette.error : m_scene.palette.muted, room);
         }
         // At most one look a pixel.
         lastPixel = std::max(lastPixel + 1, scale.pixelOf(span.toMs));
@@ -242,17 +265,19 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
     }
 }
 
-void LanePainter::paintEnd(const QRect& rect, int x, const QString& text, bool isDeparture, int roomTo) {
-    const QColor colour = isDeparture ? m_scene.palette.error : m_scene.palette.ok;
+void LanePainter::paintEnd(const QRect& rect, int x, const QString& text, const QColor& colour, int roomTo) {
+    const bool isDeparture = roomTo > x;
     const int at = m_scene.frame.gutter + x;
-    m_painter.fillRect(at - (isDeparture ? 1 : 0), rect.top() + 2, kSignWidth, rect.height() - 4, colour);
+    if (colour == m_scene.palette.error) {
+        m_painter.fillRect(at, rect.top(), kSignWidth, rect.height(), colour);
+    }
     const int width = QFontMetrics(m_scene.smallFont).horizontalAdvance(text) + kLabelRoom;
     if (width > (isDeparture ? roomTo - x : x - roomTo)) {
         return;
     }
     m_painter.setFont(m_scene.smallFont);
     m_painter.setPen(colour);
-    const QRect room = isDeparture ? QRect(at + kLabelRoom - 2, rect.top(), width, rect.height())
+    const QRect room = isDeparture ? QRect(at + kLabelRoom, rect.top(), width, rect.height())
                                    : QRect(at - width - 2, rect.top(), width, rect.height());
     m_painter.drawText(room, (isDeparture ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter, text);
 }
@@ -264,13 +289,14 @@ void LanePainter::paintPartition(LaneRow row, const QRect& rect) {
         return;
     }
     // Several owners share the height.
-    const int height = count == 1 ? kPartitionHeight : std::max(3, (rect.height() - 3) / count);
+    const int whole = m_scene.layout.sizes().isBand ? rect.height() : barHeight(rect);
+    const int height = std::max(1, whole / count);
     const int top = rect.top() + (rect.height() - height * count) / 2;
     for (int track = 0; track < count; ++track) {
         tracks.runs(static_cast<std::size_t>(track), m_scene.scale, 0, rightEdge(), m_runs);
         const QRect line(rect.left(), top + track * height, rect.width(), height);
         for (const PixelRun& run : m_runs) {
-            paintOwnership(row, run, barOf(run, line, count == 1 ? height : height - 1));
+            paintOwnership(row, run, barOf(run, line, height));
         }
     }
 }
@@ -278,23 +304,31 @@ void LanePainter::paintPartition(LaneRow row, const QRect& rect) {
 void LanePainter::paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar) {
     const GroupLanes& lanes = m_scene.lanes.timeline()->lanes;
     const OwnershipInterval& interval = lanes.partitions[row.index].intervals[run.first];
-    const QColor owner = memberColour(m_scene.palette, memberTint(lanes.members, interval.owner));
+    const QColor owner = memberColour(memberTint(lanes.members, interval.owner));
     if (run.isUrgent && (run.first != run.last || interval.ownership == Ownership::Unowned)) {
         if (run.first != run.last) {
-            m_painter.fillRect(bar.adjusted(0, -1, 0, 1), m_scene.palette.error);
+            m_painter.fillRect(bar, m_scene.palette.error);
         } else {
-            if (interval.span.certainty == Certainty::Inferred) {
-                paintHatch(m_painter, bar, m_scene.palette.blend(m_scene.palette.error, 0.4), 4);
-            }
             paintGap(m_painter, bar, m_scene.palette.error);
         }
         return;
     }
     switch (interval.ownership) {
-        case Ownership::Owned:
-            paintDoubt(bar, interval.span, owner);
+        case Ownership::Owned: {
             paintBar(m_painter, bar, owner, interval.span.certainty, m_scene.palette);
+            const QRect alive = paintSilent(bar, interval.owner, owner);
+            if (alive.width() < 4 * kLabelRoom) {
+                return;
+            }
+            if (m_scene.layout.sizes().isBand) {
+                m_band.addBar(interval.owner, alive);
+            } else {
+                paintLabel(alive,
+                           {m_scene.lanes.memberName(interval.owner), m_scene.lanes.memberSuffix(interval.owner)},
+                           owner);
+            }
             return;
+        }
         case Ownership::PendingRevocation:
             m_painter.fillRect(bar, m_scene.palette.blend(owner, 0.55));
             m_painter.fillRect(bar.left(), bar.bottom() - kStripe + 1, bar.width(), kStripe, m_scene.palette.warning);
@@ -315,7 +349,7 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
         const bool isCommit = marks[sign.position].kind == LaneMark::Kind::Committed;
         const int x = m_scene.frame.gutter + pixel;
         if (isCommit) {
-            m_painter.fillRect(x, rect.bottom() - 4, 1, 4, m_scene.palette.muted);
+            m_painter.fillRect(x, rect.bottom() - 2, 1, 2, m_scene.palette.muted);
         } else {
             m_painter.fillRect(x, rect.top(), kSignWidth, rect.height(), m_scene.palette.accent);
         }

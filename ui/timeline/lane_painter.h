@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/timeline/band_labels.h"
 #include "ui/timeline/timeline_scene.h"
 
 #include <vector>
@@ -15,6 +16,7 @@ public:
 
     // `number` of the layout; a row out of view costs nothing to leave out and is the caller's to leave out.
     void paintRow(int number);
+    void finish() { m_band.paint(m_painter); }  // after the last row
 
 private:
     void paintName(LaneRow row, const QRect& rect);
@@ -23,12 +25,15 @@ private:
     void paintMember(LaneRow row, const QRect& rect);
     void paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar);
     void paintEnds(LaneRow row, const QRect& rect);
-    void paintEnd(const QRect& rect, int x, const QString& text, bool isDeparture, int roomTo);
+    // The text stands between `x` and `roomTo`, on either side.
+    void paintEnd(const QRect& rect, int x, const QString& text, const QColor& colour, int roomTo);
     void paintPartition(LaneRow row, const QRect& rect);
     void paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar);
     void paintSigns(LaneRow row, const QRect& rect);
-    void paintDoubt(const QRect& bar, const LaneSpan& span, const QColor& colour);
-    void paintLabel(const QRect& bar, const QString& text, const QColor& ground);
+    QRect paintSilent(const QRect& bar, MemberIndex member, const QColor& colour);  // returns the part before
+    void paintSilenceLabels(LaneRow row, const QRect& rect);
+    void paintLabel(const QRect& bar, const QStringList& texts, const QColor& ground);  // the first that fits
+    QRect stretchOf(const LaneSpan& span, const QRect& line) const;
     // Pixels [left, right) of the widget as a bar of `height` in the middle of `row`.
     QRect barOf(const PixelRun& run, const QRect& row, int height) const;
     int rightEdge() const;  // of what there is to show, in the scale's pixels
@@ -36,6 +41,7 @@ private:
     QPainter& m_painter;
     const TimelineScene& m_scene;
     std::vector<PixelRun> m_runs;
+    BandLabels m_band;
 };
 
 }  // namespace brokerscope

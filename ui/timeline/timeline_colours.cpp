@@ -22,9 +22,6 @@ constexpr std::array<std::pair<std::string_view, Mood>, 10> kMoods = {{{"Stable"
                                                                        {"Initializing", Mood::Waiting},
                                                                        {"Unknown", Mood::Idle}}};
 constexpr int kMovingTint = 0;
-constexpr qreal kStateStrength = 0.5;
-constexpr qreal kIdleStrength = 0.25;
-constexpr qreal kBarStrength = 0.92;
 
 Mood moodOf(std::string_view state) {
     const auto* found = std::ranges::find(kMoods, state, &std::pair<std::string_view, Mood>::first);
@@ -50,18 +47,8 @@ QColor stateAccent(const Palette& palette, std::string_view state) {
 }
 
 QColor stateColour(const Palette& palette, std::string_view state) {
-    switch (moodOf(state)) {
-        case Mood::Settled:
-            return palette.blend(palette.ok, kStateStrength);
-        case Mood::Idle:
-            return palette.blend(palette.muted, kIdleStrength);
-        default:
-            return palette.blend(stateAccent(palette, state), kBarStrength);
-    }
-}
-
-QColor memberColour(const Palette& palette, int tint) {
-    return palette.blend(palette.tintFor(tint), kBarStrength);
+    constexpr std::array<qreal, 5> kStrengths = {0.13, 0.85, 0.6, 0.05, 0.35};  // by Mood
+    return palette.blend(palette.text, kStrengths.at(static_cast<std::size_t>(moodOf(state))));
 }
 
 QColor textOn(const Palette& palette, const QColor& fill) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/style/member_colours.h"
+
 #include <QColor>
 #include <QString>
 
@@ -11,13 +13,11 @@ struct Palette;
 
 // What the colours of a timeline mean; each is one of the palette's.
 
-// A group's state by the protocol's own word: settled, waiting for members or for a target, moving, empty, gone. A word
-// that is not known is drawn like a state without news.
+// A group's state by the protocol's own word, in greys, since hues stand for members: faint while it is stable or
+// empty, strong while it rebalances. An unknown word is drawn like Empty.
 QColor stateColour(const Palette& palette, std::string_view state);
-// The same for small dots and text, as strong as the palette has it.
+// The same as a status colour, for dots and text outside the chart.
 QColor stateAccent(const Palette& palette, std::string_view state);
-// A member's own colour as a bar.
-QColor memberColour(const Palette& palette, int tint);
 // Text that can be read upon a fill: the palette's text or surface, whichever stands out more.
 QColor textOn(const Palette& palette, const QColor& fill);
 

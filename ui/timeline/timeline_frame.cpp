@@ -43,7 +43,7 @@ int signAt(std::span<const LaneSign> signs, int x, const TimeScale& scale) {
 
 std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, const LaneLayout& layout,
                                    const TimeScale& scale, TimelineLanes& lanes) {
-    if (!QRect(QPoint(), frame.size).contains(point)) {
+    if (!QRect(QPoint(), frame.size).contains(point) || frame.legend().contains(point)) {
         return std::nullopt;
     }
     TimelineHit hit;
@@ -53,12 +53,13 @@ std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, con
         const auto tolerance = static_cast<std::int64_t>(std::ceil(kNear * scale.msPerPixel()));
         hit.rebalance = rebalanceAt(lanes.timeline()->rebalances, hit.timeMs, tolerance);
     }
-    if (point.y() < TimelineFrame::RulerHeight) {
+    if (point.y() < frame.rowsTop()) {
         hit.part = TimelineHit::Part::Ruler;
         return hit;
     }
     hit.part = x < 0 ? TimelineHit::Part::Names : TimelineHit::Part::Bars;
-    const auto number = layout.rowAt(point.y() - TimelineFrame::RulerHeight + frame.scroll);
+    const int y = point.y() - frame.rowsTop();
+    const auto number = layout.rowAt(y < layout.height(0) ? y : y + frame.scroll);
     if (!number) {
         return hit;
     }

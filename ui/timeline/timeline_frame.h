@@ -17,23 +17,29 @@ class TimelineLanes;
 // Where the parts of a timeline are in its widget, in device-independent pixels:
 //
 //   day      | ruler
-//   names of | bars of rows, from `scroll` on
+//            | flags of rebalances
+//   State    | the first row, which does not scroll
+//   names of | bars of the other rows, from `scroll` on
 //   rows     |
+//   legend
 struct TimelineFrame {
-    static constexpr int RulerHeight = 30;
     static constexpr int RightRoom = 10;
 
     QSize size;
     int gutter = 150;
-    int scroll = 0;  // y of the first row that is at the top
+    int scroll = 0;  // of the rows below the first
+    int line = 26;   // height of the ruler, the flags and the legend
 
-    QRect ruler() const { return {gutter, 0, timeWidth(), RulerHeight}; }
-    QRect rows() const { return {0, RulerHeight, size.width(), std::max(0, size.height() - RulerHeight)}; }
-    QRect timeArea() const { return {gutter, RulerHeight, timeWidth(), rows().height()}; }
+    int rowsTop() const { return 2 * line; }
+    QRect ruler() const { return {gutter, 0, timeWidth(), line}; }
+    QRect flags() const { return {gutter, line, timeWidth(), line}; }
+    QRect rows() const { return {0, rowsTop(), size.width(), std::max(0, size.height() - rowsTop() - line)}; }
+    QRect legend() const { return {0, rowsTop() + rows().height(), size.width(), line}; }
+    QRect timeArea() const { return {gutter, rowsTop(), timeWidth(), rows().height()}; }
     int timeWidth() const { return std::max(1, size.width() - gutter - RightRoom); }
     // A whole row, gutter included.
     QRect rowRect(const LaneLayout& layout, int number) const {
-        return {0, RulerHeight + layout.top(number) - scroll, size.width(), layout.height(number)};
+        return {0, rowsTop() + layout.top(number) - (number == 0 ? 0 : scroll), size.width(), layout.height(number)};
     }
 };
 
@@ -53,7 +59,7 @@ struct TimelineHit {
     bool operator==(const TimelineHit&) const = default;
 };
 
-// Nothing outside of the widget.
+// Nothing outside of the widget and on the legend. The flags count as the ruler.
 std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, const LaneLayout& layout,
                                    const TimeScale& scale, TimelineLanes& lanes);
 

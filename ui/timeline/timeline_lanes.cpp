@@ -1,5 +1,6 @@
 #include "ui/timeline/timeline_lanes.h"
 
+#include "core/groups/member_names.h"
 #include "core/groups/partition_order.h"
 
 #include <algorithm>
@@ -17,18 +18,10 @@ bool isErrorMark(const LaneMark& mark) {
     return mark.kind == LaneMark::Kind::Refused || mark.kind == LaneMark::Kind::StaleCommit;
 }
 
-bool isHere(const MemberLane& lane) {
-    return !lane.intervals.empty() && lane.intervals.back().span.toMs == kStillGoing;
-}
-
 // Entries are added, and taken back, at the end alone: where the last one is shared, all are.
 template <class List>
 bool isSameTail(const List& now, const List& then) {
     return now.size() == then.size() && (now.empty() || &now.back() == &then.back());
-}
-
-std::int64_t lastMsOf(const MemberLane& lane) {
-    return lane.intervals.empty() ? 0 : lane.intervals.back().span.toMs;
 }
 
 }  // namespace
@@ -39,6 +32,8 @@ void TimelineLanes::setTimeline(SharedTimeline timeline) {
     m_signs.clear();
     m_hasSigns = false;
     m_partitionOrder.clear();
+    m_names.clear();
+    m_silences.reset();
 }
 
 bool TimelineLanes::update(SharedTimeline timeline) {
@@ -57,6 +52,8 @@ bool TimelineLanes::update(SharedTimeline timeline) {
         m_signs.clear();
         m_hasSigns = false;
     }
+    m_names.clear();
+    m_silences.reset();
     m_timeline = std::move(timeline);
     return true;
 }
@@ -155,20 +152,50 @@ void TimelineLanes::makeSigns() {
     }
 }
 
-TimelineLanes::Rows TimelineLanes::memberOrder() const {
+TimelineLanes::Rows TimelineLanes::memberOrder(std::int64_t fromMs, std::int64_t toMs) const {
     if (m_timeline == nullptr) {
         return {};
     }
     const auto& members = m_timeline->lanes.members;
     Rows order(members.size());
     std::iota(order.begin(), order.end(), 0U);
-    std::erase_if(order, [&](std::uint32_t index) { return members[index].intervals.empty(); });
-    const auto gone =
-        std::stable_partition(order.begin(), order.end(), [&](std::uint32_t index) { return isHere(members[index]); });
-    std::stable_sort(gone, order.end(), [&](std::uint32_t left, std::uint32_t right) {
-        return lastMsOf(members[left]) > lastMsOf(members[right]);
+    std::erase_if(order, [&](std::uint32_t index) {
+        const auto& intervals = members[index].intervals;
+        return intervals.empty() || intervals.front().span.fromMs > toMs || intervals.back().span.toMs < fromMs;
     });
     return order;
+}
+
+const QString& TimelineLanes::memberName(MemberIndex member) {
+    const auto [entry, isNew] = m_names.try_emplace(member);
+    if (isNew && m_timeline != nullptr) {
+        entry->second = QString::fromStdString(shortMemberName(m_timeline->lanes, member));
+    }
+    return entry->second;
+}
+
+QString TimelineLanes::memberSuffix(MemberIndex member) {
+    const QString& name = memberName(member);
+    return name.mid(std::max<qsizetype>(0, name.lastIndexOf(u'·')));
+}
+
+std::span<const LaneSpan> TimelineLanes::silences(MemberIndex member) {
+    if (m_timeline == nullptr) {
+        return {};
+    }
+    if (!m_silences) {
+        m_silences.emplace();
+        for (const Rebalance& rebalance : m_timeline->rebalances) {
+            for (const RebalanceTrigger& trigger : rebalance.triggers) {
+                if (trigger.reason == GroupReason::SessionTimeout && trigger.lastAliveMs >= 0) {
+                    (*m_silences)[trigger.member].push_back(
+                        {trigger.lastAliveMs, trigger.timeMs, 0, trigger.certainty});
+                }
+            }
+        }
+    }
+    const auto found = m_silences->find(member);
+    return found == m_silences->end() ? std::span<const LaneSpan>() : found->second;
 }
 
 const TimelineLanes::Rows& TimelineLanes::partitionOrder() {
@@ -178,15 +205,15 @@ const TimelineLanes::Rows& TimelineLanes::partitionOrder() {
     return m_partitionOrder;
 }
 
+int rebalanceBefore(const RebalanceList& rebalances, std::int64_t ms) {
+    const auto after =
+        std::ranges::upper_bound(rebalances, ms, {}, [](const Rebalance& one) { return one.span.fromMs; });
+    return static_cast<int>(after - rebalances.begin()) - 1;
+}
+
 int rebalanceAt(const RebalanceList& rebalances, std::int64_t ms, std::int64_t toleranceMs) {
-    const auto after = std::ranges::upper_bound(rebalances, ms + toleranceMs, {},
-                                                [](const Rebalance& one) { return one.span.fromMs; });
-    if (after == rebalances.begin()) {
-        return -1;
-    }
-    const auto last = after - 1;
-    const bool contains = last->span.toMs == kStillGoing || last->span.toMs + toleranceMs > ms;
-    return contains ? static_cast<int>(last - rebalances.begin()) : -1;
+    const int last = rebalanceBefore(rebalances, ms + toleranceMs);
+    return last >= 0 && rebalances[static_cast<std::size_t>(last)].span.toMs > ms - toleranceMs ? last : -1;
 }
 
 int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number) {
@@ -212,7 +239,7 @@ int memberTint(const SharedList<MemberLane>& members, MemberIndex member) {
            members[static_cast<std::size_t>(member)].replaces != MemberIndex::None) {
         member = members[static_cast<std::size_t>(member)].replaces;
     }
-    return static_cast<int>(static_cast<std::uint32_t>(member) % 8U);
+    return static_cast<int>(member);
 }
 
 }  // namespace brokerscope

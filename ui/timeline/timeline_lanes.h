@@ -4,8 +4,11 @@
 #include "ui/timeline/lane_layout.h"
 #include "ui/timeline/lane_tracks.h"
 
+#include <QString>
+
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <unordered_map>
 #include <vector>
@@ -37,8 +40,12 @@ public:
     std::span<const LaneSign> errors(LaneRow row);
     std::span<const LaneSign> signs(LaneRow row);
 
-    // Members that are in the group, in the order of their lanes, then those that left, the last one first.
-    Rows memberOrder() const;
+    // Members in the order of their appearance: those that were in the group at some time of [fromMs, toMs].
+    Rows memberOrder(std::int64_t fromMs = 0, std::int64_t toMs = kStillGoing) const;
+    const QString& memberName(MemberIndex member);  // shortMemberName()
+    QString memberSuffix(MemberIndex member);       // "·49a5"; the whole name where it has none
+    // From a member's last heartbeat or commit to the timeout of its session, ascending.
+    std::span<const LaneSpan> silences(MemberIndex member);
     // By topic, role and partition; kept while it stays right.
     const Rows& partitionOrder();
 
@@ -60,18 +67,22 @@ private:
     Rows m_partitionOrder;
     std::unordered_map<std::uint64_t, LaneTracks> m_tracks;
     std::unordered_map<std::uint64_t, Signs> m_signs;
+    std::unordered_map<MemberIndex, QString> m_names;
+    std::optional<std::unordered_map<MemberIndex, std::vector<LaneSpan>>> m_silences;
 };
 
 // The rebalance that was going on at the moment; of several the last one that began. Nothing is found within
 // `toleranceMs` around it either: -1. A position in the list.
 int rebalanceAt(const RebalanceList& rebalances, std::int64_t ms, std::int64_t toleranceMs = 0);
+// The last one that began at the moment or before; -1: none did.
+int rebalanceBefore(const RebalanceList& rebalances, std::int64_t ms);
 // The position of the rebalance with a number; -1: it is not kept (any more).
 int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number);
 
 // Why a member's presence ended at that moment, as the rebalance that it caused says. Unknown where none does.
 GroupReason departureReason(const RebalanceList& rebalances, MemberIndex member, std::int64_t endMs);
 
-// Which of the eight tints a member wears, on all rows: by lane; a static member that came back keeps its own.
+// The number of the colour that a member wears, on all rows: by lane; a static member that came back keeps its own.
 int memberTint(const SharedList<MemberLane>& members, MemberIndex member);
 
 }  // namespace brokerscope

@@ -3,9 +3,12 @@
 #include "ui/style/palette.h"
 #include "ui/timeline/bar_painter.h"
 #include "ui/timeline/lane_painter.h"
+#include "ui/timeline/rebalance_flags.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
+#include "ui/timeline/timeline_legend.h"
 
+#include <QCoreApplication>
 #include <QFontMetrics>
 #include <QPainter>
 
@@ -17,7 +20,6 @@ namespace brokerscope {
 namespace {
 
 constexpr int kTickRoom = 28;
-constexpr int kFlagHeight = 4;
 constexpr int kPartialBlindHeight = 3;
 constexpr qreal kBandStrength = 0.13;
 constexpr qreal kGridStrength = 0.6;
@@ -41,13 +43,14 @@ public:
     }
 
     void paintRuler() {
-        const QRect ruler(0, 0, m_scene.frame.size.width(), TimelineFrame::RulerHeight);
-        m_painter.fillRect(ruler, m_scene.palette.surface);
+        const QRect ruler(0, 0, m_scene.frame.size.width(), m_scene.frame.line);
         m_painter.fillRect(ruler.left(), ruler.bottom(), ruler.width(), 1, m_scene.palette.border);
         m_painter.setFont(m_scene.smallFont);
         m_painter.setPen(m_scene.palette.muted);
         m_painter.drawText(QRect(12, 0, m_scene.frame.gutter - 12, ruler.height() - 4),
                            Qt::AlignLeft | Qt::AlignVCenter, dayText(m_scene.scale.fromMs(), m_scene.zone));
+        m_painter.drawText(QRect(12, ruler.height(), m_scene.frame.gutter - 12, ruler.height()),
+                           Qt::AlignLeft | Qt::AlignVCenter, QCoreApplication::translate("Timeline", "Rebalances"));
         m_painter.save();
         m_painter.setClipRect(m_scene.frame.ruler(), Qt::IntersectClip);
         for (const TimeTick& tick : m_ticks) {
@@ -58,7 +61,6 @@ public:
                                    tick.label);
             }
         }
-        paintFlags();
         m_painter.restore();
     }
 
@@ -120,19 +122,6 @@ private:
         m_painter.fillRect(band, m_scene.palette.warning);
     }
 
-    void paintFlags() {
-        const auto& rebalances = m_scene.lanes.timeline()->rebalances;
-        const auto timeOf = [](const Rebalance& one) { return one.span.fromMs; };
-        const int top = TimelineFrame::RulerHeight - 1 - kFlagHeight;
-        onePerPixel(rebalances, m_scene.scale, -2, m_area.width(), timeOf, [&](std::size_t at, int pixel) {
-            const Rebalance& one = rebalances[at];
-            const int width = std::max(3, bandOf(one.span).right() - m_area.left() - pixel + 1);
-            const bool isChosen = one.number == m_scene.selection.rebalance;
-            m_painter.fillRect(m_area.left() + pixel, top, width, kFlagHeight,
-                               isChosen ? m_scene.palette.accent : m_scene.palette.warning);
-        });
-    }
-
     QPainter& m_painter;
     const TimelineScene& m_scene;
     QRect m_area;
@@ -152,16 +141,25 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     painter.setClipRect(rows, Qt::IntersectClip);
     ground.paintUnder();
     LanePainter lanes(painter, scene);
-    const auto first = scene.layout.rowAt(scene.frame.scroll);
+    lanes.paintRow(0);
+    const QRect scrolled = rows.adjusted(0, scene.layout.height(0), 0, 0);
+    painter.fillRect(scrolled.left(), scrolled.top() - 1, scrolled.width(), 1, scene.palette.border);
+    painter.save();
+    painter.setClipRect(scrolled, Qt::IntersectClip);
+    const auto first = scene.layout.rowAt(scene.layout.height(0) + scene.frame.scroll);
     for (int number = first.value_or(scene.layout.rowCount()); number < scene.layout.rowCount(); ++number) {
         if (scene.frame.rowRect(scene.layout, number).top() > rows.bottom()) {
             break;
         }
         lanes.paintRow(number);
     }
+    lanes.finish();
+    painter.restore();
     ground.paintOver();
     painter.restore();
     ground.paintRuler();
+    paintFlags(painter, scene);
+    paintLegend(painter, scene);
 }
 
 }  // namespace brokerscope

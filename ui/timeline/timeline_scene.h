@@ -4,7 +4,7 @@
 #include "ui/timeline/timeline_frame.h"
 
 #include <QFont>
-#include <QString>
+#include <QStringList>
 #include <QTimeZone>
 
 #include <cstdint>
@@ -29,11 +29,13 @@ struct TimelineSelection {
 
 // Sentences that the timeline shows and does not make itself.
 struct TimelineWords {
-    // "session timed out"; empty: nothing is known.
+    // What a member did: "timed out".
     std::function<QString(GroupReason)> reason;
-    // "c-1", "orders-0".
-    std::function<QString(const MemberLane&)> member;
-    std::function<QString(const PartitionLane&)> partition;
+    std::function<QString(const PartitionLane&)> partition;      // "orders-0"
+    std::function<QString(const SharedAssignment&)> assignment;  // "orders 0-3"
+    std::function<QString(std::int64_t ms)> duration;            // "4.2 s"
+    // For the flag of the rebalances at these positions, the longest text first.
+    std::function<QStringList(std::size_t first, std::size_t last)> flag;
     // Of an interval, a mark or a rebalance; plain text, several lines; empty: none.
     std::function<QString(const TimelineHit&)> toolTip;
 };
@@ -46,7 +48,6 @@ struct TimelineScene {
     const TimelineFrame& frame;
     const Palette& palette;
     const TimelineWords& words;
-    QFont font;
     QFont smallFont;
     QTimeZone zone;
     TimelineSelection selection;

@@ -18,12 +18,13 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kFewPartitions = 40;  // no more are opened unasked
+constexpr std::size_t kFewPartitions = 256;  // no more are opened unasked
+constexpr std::size_t kFewMembers = 12;      // of more, only those of the time in view have lanes
 // A live view shows all that there is, within these, until somebody chooses another span.
 constexpr std::int64_t kFirstSpanMs = 60'000;
-constexpr std::int64_t kGrownSpanMs = 5 * 60'000;
+constexpr std::int64_t kGrownSpanMs = 66 * 60'000;
 constexpr double kRoomAround = 0.04;  // of the time that is shown whole, on both sides
-constexpr int kNarrowGutter = 130;
+constexpr int kNarrowGutter = 150;
 constexpr int kWideGutter = 210;
 
 }  // namespace
@@ -70,9 +71,7 @@ void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs) {
         }
         Q_EMIT rangeChanged();
     }
-    if (changed) {
-        updateLayout();
-    }
+    changed ? updateLayout() : updateMembers();
     viewport()->update();
 }
 
@@ -87,32 +86,50 @@ void TimelineView::setZone(const QTimeZone& zone) {
 }
 
 void TimelineView::updateLayout() {
-    m_layout.setMembers(m_lanes.memberOrder());
     m_layout.setPartitions(m_lanes.partitionOrder());
     if (!m_partitionsTouched) {
         m_layout.setPartitionsOpen(m_layout.partitions().size() <= kFewPartitions);
     }
-    updateScrollBar();
-    viewport()->update();
+    updateMembers();
+}
+
+void TimelineView::updateMembers() {
+    const bool areMany = m_lanes.timeline() != nullptr && m_lanes.timeline()->lanes.members.size() > kFewMembers;
+    m_layout.setMembers(areMany ? m_lanes.memberOrder(m_scale.fromMs(), m_scale.toMs()) : m_lanes.memberOrder());
+    updateSizes();
 }
 
 void TimelineView::updateSizes() {
-    const int row = rowHeight();
-    m_layout.setSizes({row + 8, row + 2, row + 2, row - 4});
-    updateScrollBar();
+    const int height = frame().rows().height() - Metrics::Spacing / 2;
+    const auto shown = [](bool isOpen, const auto& rows) { return isOpen ? static_cast<int>(rows.size()) : 0; };
+    m_layout.setSizes(fittingLaneSizes(height, shown(m_layout.areMembersOpen(), m_layout.members()),
+                                       shown(m_layout.arePartitionsOpen(), m_layout.partitions()),
+                                       QFontMetrics(smallFont()).height(), !m_partitionsTouched));
+    verticalScrollBar()->setRange(0, std::max(0, m_layout.contentHeight() - height));
+    verticalScrollBar()->setPageStep(std::max(0, height - m_layout.height(0)));
+    verticalScrollBar()->setSingleStep(m_layout.sizes().member);
+    viewport()->update();
 }
 
-void TimelineView::updateScrollBar() {
-    const int height = std::max(0, viewport()->height() - TimelineFrame::RulerHeight);
-    verticalScrollBar()->setRange(0, std::max(0, m_layout.contentHeight() + Metrics::Spacing - height));
-    verticalScrollBar()->setPageStep(height);
-    verticalScrollBar()->setSingleStep(m_layout.sizes().member);
+// Commits from before anything was known of the group itself give nothing to draw.
+std::int64_t TimelineView::dataBeginMs() const {
+    if (m_lanes.timeline() == nullptr) {
+        return m_nowMs;
+    }
+    const auto& states = m_lanes.timeline()->lanes.states;
+    const auto known = std::ranges::find_if(states, [](const StateInterval& one) { return !one.state.empty(); });
+    const auto& members = m_lanes.timeline()->lanes.members;
+    const bool hasMember = !members.empty() && !members.front().intervals.empty();
+    const std::int64_t begin = std::min(known != states.end() ? known->span.fromMs : kStillGoing,
+                                        hasMember ? members.front().intervals.front().span.fromMs : kStillGoing);
+    return begin == kStillGoing ? m_lanes.timeline()->firstMs : begin;
 }
 
 TimelineFrame TimelineView::frame() const {
     TimelineFrame frame;
     frame.size = viewport()->size();
-    frame.gutter = std::clamp(frame.size.width() / 6, kNarrowGutter, kWideGutter);
+    frame.gutter = std::clamp(frame.size.width() / 5, kNarrowGutter, kWideGutter);
+    frame.line = rowHeight() + 2;
     frame.scroll = verticalScrollBar()->value();
     return frame;
 }
@@ -122,7 +139,7 @@ std::optional<TimelineHit> TimelineView::hitAt(QPoint point) {
 }
 
 void TimelineView::scaleChanged() {
-    viewport()->update();
+    updateMembers();
     Q_EMIT rangeChanged();
     if (m_scale.isFollowing() != std::exchange(m_saidFollowing, m_scale.isFollowing())) {
         Q_EMIT followingChanged(m_saidFollowing);
@@ -135,7 +152,7 @@ void TimelineView::setFollowing(bool following) {
 }
 
 void TimelineView::growSpan() {
-    const std::int64_t seenMs = m_lanes.timeline() != nullptr ? m_nowMs - m_lanes.timeline()->firstMs : 0;
+    const std::int64_t seenMs = m_nowMs - dataBeginMs();
     // By whole minutes, so that what is shown stands still between.
     m_scale.setSpan(
         std::clamp((seenMs + seenMs / 10) / kFirstSpanMs * kFirstSpanMs + kFirstSpanMs, kFirstSpanMs, kGrownSpanMs));
@@ -149,7 +166,7 @@ void TimelineView::showSpan(std::int64_t ms) {
 }
 
 void TimelineView::showAll() {
-    const std::int64_t first = m_lanes.timeline() != nullptr ? m_lanes.timeline()->firstMs : 0;
+    const std::int64_t first = dataBeginMs();
     const auto room = static_cast<std::int64_t>(static_cast<double>(m_nowMs - first) * kRoomAround);
     m_scale.show(first - room, m_nowMs + room);
     scaleChanged();
@@ -158,8 +175,7 @@ void TimelineView::showAll() {
 void TimelineView::setPartitionsOpen(bool open) {
     m_partitionsTouched = true;
     m_layout.setPartitionsOpen(open);
-    updateScrollBar();
-    viewport()->update();
+    updateSizes();
 }
 
 void TimelineView::select(const TimelineSelection& selection) {
@@ -261,9 +277,9 @@ int TimelineView::xOf(std::int64_t ms) const {
 
 void TimelineView::ensureVisible(int row) {
     QScrollBar& bar = *verticalScrollBar();
-    const int top = m_layout.top(row);
+    const int top = m_layout.top(row) - m_layout.height(0);
     if (top < bar.value()) {
-        bar.setValue(row == 0 ? 0 : top);
+        bar.setValue(top);
     } else if (top + m_layout.height(row) > bar.value() + bar.pageStep()) {
         bar.setValue(top + m_layout.height(row) - bar.pageStep());
     }
@@ -280,21 +296,24 @@ void TimelineView::updateAccessibleText() {
     setAccessibleDescription(m_words.toolTip ? m_words.toolTip(hit) : QString());
 }
 
+TimelineScene TimelineView::scene(const TimelineFrame& frame) {
+    return {.lanes = m_lanes,
+            .layout = m_layout,
+            .scale = m_scale,
+            .frame = frame,
+            .palette = Palette::of(palette()),
+            .words = m_words,
+            .smallFont = smallFont(),
+            .zone = m_zone,
+            .selection = m_selection,
+            .nowMs = m_nowMs,
+            .hoveredMs = m_hoveredMs,
+            .hasFocus = hasFocus()};
+}
+
 void TimelineView::paintPicture(QPainter& painter) {
     const TimelineFrame now = frame();
-    paintTimeline(painter, TimelineScene{.lanes = m_lanes,
-                                         .layout = m_layout,
-                                         .scale = m_scale,
-                                         .frame = now,
-                                         .palette = Palette::of(palette()),
-                                         .words = m_words,
-                                         .font = font(),
-                                         .smallFont = smallFont(),
-                                         .zone = m_zone,
-                                         .selection = m_selection,
-                                         .nowMs = m_nowMs,
-                                         .hoveredMs = m_hoveredMs,
-                                         .hasFocus = hasFocus()});
+    paintTimeline(painter, scene(now));
 }
 
 void TimelineView::paintEvent(QPaintEvent* /*event*/) {
@@ -316,7 +335,7 @@ void TimelineView::resizeEvent(QResizeEvent* event) {
     } else {
         m_scale.show(from, from + span);
     }
-    updateScrollBar();
+    updateMembers();
     Q_EMIT rangeChanged();
 }
 
@@ -328,7 +347,7 @@ void TimelineView::changeEvent(QEvent* event) {
 }
 
 QSize TimelineView::sizeHint() const {
-    return {900, TimelineFrame::RulerHeight + 14 * m_layout.sizes().member};
+    return {900, 18 * rowHeight()};
 }
 
 }  // namespace brokerscope

@@ -13,9 +13,9 @@ namespace brokerscope {
 
 // One group's life on a time axis: rows for state, members and partitions. Only what is in view is looked at.
 //
-//   mouse   wheel over the bars: zoom about the pointer; over the names, or with Alt: rows; with Shift: time. Drag:
-//   pan.
-//           Click: choose a row with the moment and the rebalance under the pointer; a heading opens and closes
+//   mouse   wheel over the bars: zoom about the pointer; over the names, or with Alt: rows; with Shift: time.
+//           Drag: pan. Click: select a row, a moment and the rebalance that led to it; a flag of several rebalances
+//           zooms in on them; a heading opens and closes
 //   keys    Left and Right pan, + and - zoom, Up, Down, PgUp and PgDn choose a row, Home and End its first and last
 //           moment, n and p (Shift+n) the next and previous rebalance, l follows, a shows all, Enter opens the
 //           evidence, Space opens a heading
@@ -35,6 +35,7 @@ public:
     // Of the labels; the system's at first.
     void setZone(const QTimeZone& zone);
 
+    const SharedTimeline& shown() const { return m_lanes.timeline(); }
     const TimeScale& scale() const { return m_scale; }
     const LaneLayout& rows() const { return m_layout; }
     const TimelineSelection& selection() const { return m_selection; }
@@ -82,11 +83,14 @@ protected:
 
 private:
     TimelineFrame frame() const;
+    TimelineScene scene(const TimelineFrame& frame);
+    std::int64_t dataBeginMs() const;
+    bool chooseFlag(QPoint point);
+    void updateMembers();
     std::optional<TimelineHit> hitAt(QPoint point);
     void updateLayout();
     void growSpan();
     void updateSizes();
-    void updateScrollBar();
     void scaleChanged();
     void select(const TimelineSelection& selection);
     void choose(const TimelineHit& hit);
@@ -111,7 +115,7 @@ private:
     int m_draggedX = 0;
     bool m_isDragging = false;
     bool m_saidFollowing = false;      // what followingChanged() said last
-    bool m_partitionsTouched = false;  // opened or closed by hand
+    bool m_partitionsTouched = false;  // opened or closed by hand; then they are no band
 };
 
 }  // namespace brokerscope

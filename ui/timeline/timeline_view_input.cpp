@@ -1,6 +1,8 @@
 // Mouse and keyboard of TimelineView.
 #include "ui/timeline/timeline_view.h"
 
+#include "ui/timeline/rebalance_flags.h"
+
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QScrollBar>
@@ -51,6 +53,10 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
         QScrollBar& bar = *verticalScrollBar();
         bar.setValue(bar.value() - static_cast<int>((delta.y() + delta.x()) / kNotch * 3 * bar.singleStep()));
     } else {
+        // At the present moment the view goes on following; anywhere else what is under the pointer stays.
+        if (event->position().x() < xOf(m_nowMs) - TimeScale::kFollowRoom) {
+            m_scale.setFollowing(false, m_nowMs);
+        }
         m_scale.zoom(std::pow(kZoomPerNotch, delta.y() / kNotch), event->position().x() - frame().gutter);
     }
     event->accept();
@@ -95,9 +101,26 @@ void TimelineView::mouseReleaseEvent(QMouseEvent* event) {
         m_isDragging = false;
         return;
     }
-    if (const auto hit = hitAt(event->pos()); hit && m_lanes.timeline() != nullptr) {
+    if (const auto hit = hitAt(event->pos()); hit && m_lanes.timeline() != nullptr && !chooseFlag(event->pos())) {
         choose(*hit);
     }
+}
+
+bool TimelineView::chooseFlag(QPoint point) {
+    const TimelineFrame now = frame();
+    const std::vector<RebalanceFlag> flags = layoutFlags(scene(now));
+    const auto flag = std::ranges::find_if(flags, [point](const auto& one) { return one.rect.contains(point); });
+    if (flag == flags.end()) {
+        return false;
+    }
+    const Rebalance& first = m_lanes.timeline()->rebalances[flag->first];
+    if (flag->last > flag->first) {
+        const std::int64_t lastMs = m_lanes.timeline()->rebalances[flag->last].span.fromMs;
+        const std::int64_t room = (lastMs - first.span.fromMs) / 2;
+        m_scale.show(first.span.fromMs - room, lastMs + 2 * room);
+    }
+    selectRebalance(first.number);
+    return true;
 }
 
 void TimelineView::choose(const TimelineHit& hit) {
@@ -112,20 +135,27 @@ void TimelineView::choose(const TimelineHit& hit) {
     if (hit.part != TimelineHit::Part::Names) {
         selection.timeMs = hit.timeMs;
         selection.interval = hit.interval;
-        selection.rebalance =
-            hit.rebalance < 0 ? 0 : m_lanes.timeline()->rebalances[static_cast<std::size_t>(hit.rebalance)].number;
+        const RebalanceList& all = m_lanes.timeline()->rebalances;
+        const int at = hit.rebalance >= 0 ? hit.rebalance : rebalanceBefore(all, hit.timeMs);
+        selection.rebalance = at < 0 ? 0 : all[static_cast<std::size_t>(at)].number;
     }
     select(selection);
 }
 
 void TimelineView::toggle(LaneRow heading) {
-    if (heading.kind == LaneKind::PartitionsHeading || heading.kind == LaneKind::Partition) {
-        setPartitionsOpen(!m_layout.arePartitionsOpen());
-        return;
+    if (heading.kind != LaneKind::PartitionsHeading && heading.kind != LaneKind::Partition) {
+        m_layout.setMembersOpen(!m_layout.areMembersOpen());
+        updateSizes();
+    } else if (!m_layout.arePartitionsOpen() || m_layout.sizes().isBand) {
+        setPartitionsOpen(true);
+    } else {
+        // Back to the band, where there was one.
+        m_partitionsTouched = false;
+        updateLayout();
+        if (!m_layout.sizes().isBand) {
+            setPartitionsOpen(false);
+        }
     }
-    m_layout.setMembersOpen(!m_layout.areMembersOpen());
-    updateScrollBar();
-    viewport()->update();
 }
 
 void TimelineView::moveRow(int rows) {

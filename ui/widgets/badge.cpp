@@ -12,12 +12,12 @@ namespace {
 
 constexpr int kBadgeRoom = 7;
 
-QSize sizeOf(const QString& text) {
+}  // namespace
+
+QSize Badge::sizeFor(const QString& text) {
     const QFontMetrics metrics(smallFont());
     return {metrics.horizontalAdvance(text) + 2 * kBadgeRoom, metrics.height() + 3};
 }
-
-}  // namespace
 
 Badge::Badge(const QString& text, StatusKind kind, QWidget* parent) : QWidget(parent), m_text(text), m_kind(kind) {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -43,7 +43,7 @@ void Badge::updateAccessibleText() {
 }
 
 QSize Badge::sizeHint() const {
-    return sizeOf(m_text);
+    return sizeFor(m_text);
 }
 
 void Badge::paintEvent(QPaintEvent* /*event*/) {
@@ -52,7 +52,7 @@ void Badge::paintEvent(QPaintEvent* /*event*/) {
 }
 
 QRect Badge::paint(QPainter& painter, const QRect& area, const QString& text, StatusKind kind, const Palette& palette) {
-    const QSize size = sizeOf(text);
+    const QSize size = sizeFor(text);
     const QRect box(area.left(), area.top() + (area.height() - size.height()) / 2, size.width(), size.height());
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);

@@ -21,6 +21,7 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
+    static QSize sizeFor(const QString& text);
     // The same for delegates, left in `area` and centred in its height; gives the rectangle that was used.
     static QRect paint(QPainter& painter, const QRect& area, const QString& text, StatusKind kind,
                        const Palette& palette);

@@ -196,7 +196,7 @@ QString GroupListModel::toolTip(const Entry& entry) const {
     if (entry.story.rebalances >= 0) {
         lines.append(
             countText(static_cast<std::uint64_t>(entry.story.rebalances), tr("rebalance seen"), tr("rebalances seen")) +
-            (entry.story.isFlapping ? tr(", again and again in the last ten minutes") : QString()));
+            (entry.story.isFlapping ? tr("; at least one every 2 min for the last 10 min") : QString()));
     }
     if (!listing.row.problem.empty()) {
         lines.append(QString::fromStdString(listing.row.problem));

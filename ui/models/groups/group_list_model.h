@@ -31,7 +31,7 @@ public:
         GroupRole = Qt::UserRole + 1,  // QString: the group's id; invalid for a heading
         StateRole,                     // QString: the protocol's word; empty: not known
         SummaryRole,                   // QString: "Stable · 3 members · lag 1 204"
-        FlappingRole,                  // bool: it rebalances again and again
+        FlappingRole,                  // bool: GroupTimelines::isFlapping()
         ProblemRole                    // QString: why no more is known; empty: none
     };
     // What timelines know of a group beyond the list.

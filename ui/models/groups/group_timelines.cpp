@@ -1,6 +1,7 @@
 #include "ui/models/groups/group_timelines.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
 
@@ -34,8 +35,24 @@ int GroupTimelines::rebalances(const std::string& group, std::int64_t fromMs) co
     return static_cast<int>(all.end() - first);
 }
 
+std::string GroupTimelines::mostActive(const std::vector<GroupListing>& groups) const {
+    const auto found = std::ranges::max_element(groups, {}, [this](const GroupListing& listing) {
+        const SharedTimeline known = timeline(listing.group);
+        const bool hasRebalanced = known != nullptr && !known->rebalances.empty();
+        return std::pair(hasRebalanced ? known->rebalances.back().span.fromMs : 0, listing.row.members);
+    });
+    return found == groups.end() ? std::string() : found->group;
+}
+
 bool GroupTimelines::isFlapping(const std::string& group, std::int64_t nowMs) const {
-    return rebalances(group, nowMs - kFlappingMs) >= kFlapping;
+    int later = 0;
+    for (int period = 1; period <= kFlappingPeriods; ++period) {
+        const int since = rebalances(group, nowMs - period * kFlappingPeriodMs);
+        if (since == std::exchange(later, since)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/timeline_set.h"
+#include "ui/models/groups/groups_feed.h"
 
 #include <QObject>
 
@@ -17,9 +18,9 @@ class GroupTimelines : public QObject {
     Q_OBJECT
 
 public:
-    // Rebalances within kFlappingMs that make a group one that flaps.
-    static constexpr int kFlapping = 4;
-    static constexpr std::int64_t kFlappingMs = 10 * 60'000;
+    // A group flaps while it has rebalanced in each of so many last periods: a rolling restart is over sooner.
+    static constexpr int kFlappingPeriods = 5;
+    static constexpr std::int64_t kFlappingPeriodMs = 2 * 60'000;
 
     using QObject::QObject;
 
@@ -32,6 +33,8 @@ public:
     const std::map<std::string, SharedTimeline, std::less<>>& all() const { return m_timelines; }
     // How many rebalances were seen, and how many of them began at `fromMs` or later. 0: none, or no timeline.
     int rebalances(const std::string& group, std::int64_t fromMs = 0) const;
+    // The group that rebalanced last, else the largest; empty for an empty list.
+    std::string mostActive(const std::vector<GroupListing>& groups) const;
     bool isFlapping(const std::string& group, std::int64_t nowMs) const;
 
 Q_SIGNALS:

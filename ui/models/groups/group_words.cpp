@@ -1,5 +1,6 @@
 #include "ui/models/groups/group_words.h"
 
+#include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_report.h"
 
@@ -13,10 +14,10 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kContext = "Groups";
-constexpr std::array<const char*, 14> kReasons = {QT_TRANSLATE_NOOP("Groups", "not known"),
+constexpr std::array<const char*, 14> kReasons = {QT_TRANSLATE_NOOP("Groups", "unknown"),
                                                   QT_TRANSLATE_NOOP("Groups", "joined"),
                                                   QT_TRANSLATE_NOOP("Groups", "left"),
-                                                  QT_TRANSLATE_NOOP("Groups", "session timed out"),
+                                                  QT_TRANSLATE_NOOP("Groups", "timed out"),
                                                   QT_TRANSLATE_NOOP("Groups", "stopped polling"),
                                                   QT_TRANSLATE_NOOP("Groups", "fenced"),
                                                   QT_TRANSLATE_NOOP("Groups", "static member replaced"),
@@ -27,14 +28,14 @@ constexpr std::array<const char*, 14> kReasons = {QT_TRANSLATE_NOOP("Groups", "n
                                                   QT_TRANSLATE_NOOP("Groups", "coordinator moved"),
                                                   QT_TRANSLATE_NOOP("Groups", "protocol migration"),
                                                   QT_TRANSLATE_NOOP("Groups", "leader rejoined")};
-constexpr std::array<const char*, 9> kPhases = {QT_TRANSLATE_NOOP("Groups", "until it is told"),
-                                                QT_TRANSLATE_NOOP("Groups", "until it rejoins"),
-                                                QT_TRANSLATE_NOOP("Groups", "JoinGroup waits for the others"),
+constexpr std::array<const char*, 9> kPhases = {QT_TRANSLATE_NOOP("Groups", "awaiting notice (next heartbeat)"),
+                                                QT_TRANSLATE_NOOP("Groups", "rejoin"),
+                                                QT_TRANSLATE_NOOP("Groups", "join phase"),
                                                 QT_TRANSLATE_NOOP("Groups", "SyncGroup"),
-                                                QT_TRANSLATE_NOOP("Groups", "until a target is computed"),
-                                                QT_TRANSLATE_NOOP("Groups", "until it is told to revoke"),
-                                                QT_TRANSLATE_NOOP("Groups", "revokes"),
-                                                QT_TRANSLATE_NOOP("Groups", "until it is told to take"),
+                                                QT_TRANSLATE_NOOP("Groups", "target assignment"),
+                                                QT_TRANSLATE_NOOP("Groups", "awaiting revocation"),
+                                                QT_TRANSLATE_NOOP("Groups", "revocation"),
+                                                QT_TRANSLATE_NOOP("Groups", "awaiting assignment"),
                                                 QT_TRANSLATE_NOOP("Groups", "not logged")};
 
 static_assert(kReasons.size() == static_cast<std::size_t>(GroupReason::LeaderRejoined) + 1);
@@ -57,6 +58,17 @@ QString reasonText(GroupReason reason) {
     return wordOf(kReasons, static_cast<std::size_t>(reason));
 }
 
+QString memberReasonText(GroupReason reason) {
+    return reason == GroupReason::Unknown ? QCoreApplication::translate(kContext, "left or timed out")
+                                          : reasonText(reason);
+}
+
+QString triggerText(const GroupLanes& lanes, const RebalanceTrigger& trigger) {
+    return trigger.member == MemberIndex::None
+               ? reasonText(trigger.reason)
+               : memberText(lanes, trigger.member) + u' ' + memberReasonText(trigger.reason);
+}
+
 QString phaseText(RebalancePhaseKind phase) {
     return wordOf(kPhases, static_cast<std::size_t>(phase));
 }
@@ -66,11 +78,14 @@ QString epochText(GroupType type, std::int32_t epoch) {
         return {};
     }
     return (type == GroupType::Classic ? QCoreApplication::translate(kContext, "generation %1")
-                                       : QCoreApplication::translate(kContext, "group epoch %1"))
+                                       : QCoreApplication::translate(kContext, "epoch %1"))
         .arg(epoch);
 }
 
 QString evidenceShown(const EventEvidence& evidence) {
+    if (evidence.source == EventSource::Offsets && evidence.record.partition >= 0) {
+        return QStringLiteral("__consumer_offsets-%1 @ %2").arg(evidence.record.partition).arg(evidence.record.offset);
+    }
     return QString::fromStdString(evidenceText(evidence));
 }
 
@@ -84,7 +99,7 @@ QString unownedShown(const MovedPartition& moved) {
 
 QString spanText(std::int64_t ms) {
     if (ms < 0) {
-        return QCoreApplication::translate(kContext, "not known");
+        return QCoreApplication::translate(kContext, "unknown");
     }
     if (ms < 1000) {
         return QStringLiteral("%1 ms").arg(ms);
@@ -110,14 +125,10 @@ QString spanText(std::int64_t ms) {
     return {};
 }
 
-QString memberText(const MemberLane& lane) {
-    return QString::fromStdString(lane.clientId.empty() ? lane.memberId : lane.clientId);
-}
-
 QString memberText(const GroupLanes& lanes, MemberIndex member) {
     return static_cast<std::size_t>(member) < lanes.members.size()
-               ? memberText(lanes.members[static_cast<std::size_t>(member)])
-               : QCoreApplication::translate(kContext, "nobody");
+               ? QString::fromStdString(shortMemberName(lanes, member))
+               : QCoreApplication::translate(kContext, "unassigned");
 }
 
 QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& members) {

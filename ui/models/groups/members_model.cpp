@@ -99,9 +99,8 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
     const MemberInterval& as = intervalOf(row);
     switch (column) {
         case MemberColumn:
-            return lane.instanceId.empty()
-                       ? memberText(lane)
-                       : tr("%1 · static %2").arg(memberText(lane), QString::fromStdString(lane.instanceId));
+            return lane.instanceId.empty() ? memberText(m_timeline->lanes, row.member)
+                                           : tr("%1 (static)").arg(memberText(m_timeline->lanes, row.member));
         case HostColumn: {
             const QString host = QString::fromStdString(lane.host);
             return host.startsWith(QLatin1Char('/')) ? host.mid(1) : host;
@@ -151,6 +150,8 @@ QVariant MembersModel::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return QVariant::fromValue((isMemberNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) |
                                        Qt::AlignVCenter);
+        case kNamedMemberRole:
+            return index.column() == MemberColumn ? QVariant(static_cast<uint>(row.member)) : QVariant();
         case MemberRole:
             return static_cast<uint>(row.member);
         case BusyRole: {

@@ -109,12 +109,7 @@ int RebalanceModel::columnCount(const QModelIndex& parent) const {
 QString RebalanceModel::why(const Rebalance& rebalance) const {
     QStringList parts;
     for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        // Of a member that is gone, and of which nothing tells how.
-        const bool isGone = trigger.reason == GroupReason::Unknown && trigger.member != MemberIndex::None;
-        const QString reason = isGone ? tr("left, or its session ended") : reasonText(trigger.reason);
-        parts.append(trigger.member == MemberIndex::None
-                         ? reason
-                         : memberText(m_timeline->lanes, trigger.member) + QLatin1Char(' ') + reason);
+        parts.append(triggerText(m_timeline->lanes, trigger));
     }
     parts.removeDuplicates();
     return parts.join(QStringLiteral(", "));
@@ -128,7 +123,7 @@ QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
             return QDateTime::fromMSecsSinceEpoch(rebalance.span.fromMs, m_zone)
                 .toString(QStringLiteral("HH:mm:ss.zzz"));
         case TookColumn:
-            return rebalance.span.toMs == kStillGoing ? tr("goes on") : tookText(rebalance);
+            return rebalance.span.toMs == kStillGoing ? tr("in progress") : tookText(rebalance);
         case WhyColumn:
             return why(rebalance);
         case MovedColumn:
@@ -164,6 +159,10 @@ QVariant RebalanceModel::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return QVariant::fromValue((isRebalanceNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) |
                                        Qt::AlignVCenter);
+        case kNamedMemberRole:
+            return index.column() == WhyColumn && one->triggers.size() == 1
+                       ? QVariant(static_cast<uint>(one->triggers.front().member))
+                       : QVariant();
         case NumberRole:
             return one->number;
         case RunningRole:

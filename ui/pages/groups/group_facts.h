@@ -3,15 +3,14 @@
 #include "core/groups/timeline_snapshot.h"
 #include "ui/models/groups/groups_feed.h"
 
-#include <QString>
+#include <QStringList>
 
 namespace brokerscope {
 
-// What a group is and how it is now, in one line: "consumer · Stable · group epoch 17 · assignment epoch 17 · uniform ·
-// coordinator broker 2 · lag 1 204 · 3 rebalances in 12 min". Either may be null; what neither tells is left out.
-QString groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline, std::int64_t nowMs);
+// The chips beside a group's name: "Stable", "consumer", "epoch 17", "lag 14". Either argument may be null.
+QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline);
 
-// What the sources of a feed are, and what is not seen because of them; empty: there are none.
-QString sourcesText(const std::vector<FeedSource>& sources);
+// That part of each source which has it, one per line.
+QString sourcesText(const std::vector<FeedSource>& sources, QString FeedSource::*part);
 
 }  // namespace brokerscope

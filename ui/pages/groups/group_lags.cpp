@@ -48,7 +48,7 @@ void GroupLags::take(const std::vector<GroupLag>& lags) {
         }
         if (lag.group == m_shown) {
             m_chart.append(lag.timeMs, lag.lag);
-            m_chart.setVisible(true);
+            m_chart.setVisible(!m_chart.isHidden() || lag.lag > 0);
         }
     }
 }
@@ -57,7 +57,8 @@ void GroupLags::show(const std::string& group) {
     m_shown = group;
     m_chart.clear();
     const auto found = m_lags.find(group);
-    m_chart.setVisible(found != m_lags.end());
+    const auto isBehind = [](const GroupLag& lag) { return lag.lag > 0; };
+    m_chart.setVisible(found != m_lags.end() && std::ranges::any_of(found->second, isBehind));
     if (found != m_lags.end()) {
         for (const GroupLag& lag : found->second) {
             m_chart.append(lag.timeMs, lag.lag);

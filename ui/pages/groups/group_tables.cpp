@@ -6,8 +6,10 @@
 #include "ui/models/groups/assignment_model.h"
 #include "ui/models/groups/lag_model.h"
 #include "ui/models/groups/members_model.h"
+#include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/groups/member_chip_delegate.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
@@ -29,17 +31,21 @@ namespace brokerscope {
 GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     : QFrame(parent)
     , m_zone(QTimeZone::systemTimeZone())
+    , m_moves(new MovesModel(this))
     , m_members(new MembersModel(this))
     , m_assignment(new AssignmentModel(this))
     , m_rebalances(new RebalanceModel(this))
     , m_lag(new LagModel(this))
     , m_title(new TitleBar({}, TitleBar::Height::Panel, this))
-    , m_choice(
-          new SegmentedControl({tr("Members"), tr("Assignment"), tr("Rebalances"), tr("Lag"), tr("Evidence")}, this))
+    , m_choice(new SegmentedControl(
+          {tr("Moves"), tr("Members"), tr("Assignment"), tr("Rebalances"), tr("Lag"), tr("Evidence")}, this))
     , m_stack(new QStackedWidget(this)) {
     setFrameShape(QFrame::StyledPanel);
     m_choice->setAccessibleName(tr("Table"));
     m_title->addBefore(m_choice);
+    m_moveTable = makeTable(*m_moves, tr("Partitions that the rebalance moved"));
+    new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
+    m_stack->addWidget(m_moveTable);
     m_memberTable = makeTable(*m_members, tr("Members"));
     // States are long words, and mostly the same.
     m_memberTable->horizontalHeader()->moveSection(MembersModel::StateColumn, MembersModel::CurrentColumn);
@@ -72,6 +78,7 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
 QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name) {
     QTableView* table = makePlainTable(model, name, this);
     table->setFrameShape(QFrame::NoFrame);
+    table->setItemDelegate(new MemberChipDelegate(m_timeline, table));
     growColumns(*table);
     return table;
 }
@@ -119,6 +126,7 @@ void GroupTables::setUpChoices() {
                     }
                 });
     };
+    choose(m_moveTable, MovesModel::PartitionRole, &GroupTables::partitionChosen);
     choose(m_memberTable, MembersModel::MemberRole, &GroupTables::memberChosen);
     choose(m_assignmentTable, AssignmentModel::PartitionRole, &GroupTables::partitionChosen);
     choose(m_rebalanceTable, RebalanceModel::NumberRole, &GroupTables::rebalanceChosen);
@@ -133,6 +141,10 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
     m_inspector->clear();
     m_inspector->titleBar().setHeading({});
     m_lag->clear();
+    // Without a rebalance there are no moves to look at.
+    if (timeline != nullptr && (table() == Table::Moves || table() == Table::Members)) {
+        setTable(timeline->rebalances.empty() ? Table::Members : Table::Moves);
+    }
     show(timeline, timeline != nullptr ? timeline->lastMs : 0, 0);
 }
 
@@ -146,6 +158,9 @@ void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std:
 void GroupTables::refreshTable() {
     m_isShowing = true;
     switch (table()) {
+        case Table::Moves:
+            m_moves->show(m_timeline, shownRebalance());
+            break;
         case Table::Members:
             m_members->show(m_timeline, m_timeMs);
             break;
@@ -166,6 +181,11 @@ void GroupTables::refreshTable() {
 void GroupTables::takeLag(const GroupLag& lag) {
     m_lag->take(lag);
     updateRemark();
+}
+
+const Rebalance* GroupTables::shownRebalance() const {
+    const int at = m_timeline != nullptr ? rebalanceWithNumber(m_timeline->rebalances, m_rebalance) : -1;
+    return at < 0 ? nullptr : &m_timeline->rebalances[static_cast<std::size_t>(at)];
 }
 
 void GroupTables::showRebalances() {
@@ -199,17 +219,16 @@ void GroupTables::pinMoment() {
 void GroupTables::showTable() {
     m_stack->setCurrentIndex(m_choice->currentIndex());
     refreshTable();
+    Q_EMIT tableChanged();
 }
 
 void GroupTables::showAssignment() {
-    static const RebalanceList kNone;
-    const RebalanceList& rebalances = m_timeline != nullptr ? m_timeline->rebalances : kNone;
-    const int at = rebalanceWithNumber(rebalances, m_rebalance);
-    m_comparison->setItemEnabled(static_cast<int>(Comparison::Before), at >= 0);
+    const Rebalance* rebalance = shownRebalance();
+    m_comparison->setItemEnabled(static_cast<int>(Comparison::Before), rebalance != nullptr);
     m_comparison->setItemEnabled(static_cast<int>(Comparison::Moment), m_pinnedMs >= 0);
     auto comparison = static_cast<Comparison>(m_comparison->currentIndex());
-    if (comparison == Comparison::Before && at >= 0) {
-        const LaneSpan& span = rebalances[static_cast<std::size_t>(at)].span;
+    if (comparison == Comparison::Before && rebalance != nullptr) {
+        const LaneSpan& span = rebalance->span;
         const std::int64_t after = span.toMs == kStillGoing ? m_timeline->lastMs : span.toMs;
         m_assignment->showComparison(m_timeline, span.fromMs - 1, after);
     } else if (comparison == Comparison::Moment && m_pinnedMs >= 0) {
@@ -223,6 +242,9 @@ void GroupTables::updateRemark() {
     QString remark;
     const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
     switch (table()) {
+        case Table::Moves:
+            remark = m_moves->summary();
+            break;
         case Table::Members:
             if (m_timeline != nullptr) {
                 remark =

@@ -22,19 +22,20 @@ class AssignmentModel;
 class Inspector;
 class LagModel;
 class MembersModel;
+class MovesModel;
 class OpenDocument;
 class RebalanceModel;
 class SchemaRegistry;
 class SegmentedControl;
 class TitleBar;
 
-// The tables below a timeline: members, who has what, rebalances, lag, and the raw thing behind an event. Only the
-// table that is seen is made up to date; another one is when it is chosen. GUI thread.
+// The tables below a timeline: moves, members, who has what, rebalances, lag, and the raw thing behind an event. Only
+// the table that is seen is made up to date; another one is when it is chosen. GUI thread.
 class GroupTables : public QFrame {
     Q_OBJECT
 
 public:
-    enum class Table : int { Members, Owners, Rebalances, Lag, Evidence };
+    enum class Table : int { Moves, Members, Owners, Rebalances, Lag, Evidence };
     // What the assignment is compared with.
     enum class Comparison : int { Target, Before, Moment };  // Before: the rebalance that is told of
 
@@ -55,6 +56,7 @@ public:
     // The raw exchange or record, with what it is; null: it cannot be shown, and the title says why.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
 
+    MovesModel& moves() const { return *m_moves; }
     MembersModel& members() const { return *m_members; }
     AssignmentModel& assignment() const { return *m_assignment; }
     RebalanceModel& rebalances() const { return *m_rebalances; }
@@ -62,6 +64,7 @@ public:
     Inspector& inspector() const { return *m_inspector; }
 
 Q_SIGNALS:
+    void tableChanged();
     void memberChosen(std::uint32_t member);
     void partitionChosen(std::uint32_t partition);
     void rebalanceChosen(std::uint32_t number);
@@ -73,6 +76,7 @@ private:
     void setUpChoices();
     void showTable();
     void refreshTable();
+    const Rebalance* shownRebalance() const;  // null: none
     void showRebalances();
     void showAssignment();
     void updateRemark();
@@ -83,6 +87,7 @@ private:
     std::uint32_t m_rebalance = 0;
     bool m_isShowing = false;  // choices that come from within are no choices
     QTimeZone m_zone;
+    MovesModel* m_moves = nullptr;
     MembersModel* m_members = nullptr;
     AssignmentModel* m_assignment = nullptr;
     RebalanceModel* m_rebalances = nullptr;
@@ -94,6 +99,7 @@ private:
     QLabel* m_lagProblem = nullptr;
     QCheckBox* m_onlyDifferences = nullptr;
     QStackedWidget* m_stack = nullptr;
+    QTableView* m_moveTable = nullptr;
     QTableView* m_memberTable = nullptr;
     QTableView* m_assignmentTable = nullptr;
     QTableView* m_rebalanceTable = nullptr;

@@ -1,11 +1,16 @@
 #include "ui/pages/groups/groups_page.h"
 
+#include "core/groups/member_names.h"
+#include "core/text/group_report.h"
 #include "ui/charts/line_chart.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
 #include "ui/models/groups/group_words.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/groups/evidence_field.h"
 #include "ui/pages/groups/group_facts.h"
 #include "ui/pages/groups/group_lags.h"
 #include "ui/pages/groups/group_picker.h"
@@ -33,12 +38,13 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kGroupListWidth = 250;
+constexpr int kGroupListWidth = 220;
 constexpr int kLeastListWidth = 200;
 constexpr int kGroupWidth = 1000;
-constexpr int kTimelineShare = 560;
-constexpr int kTablesShare = 320;
-constexpr int kWhyShare = 460;
+constexpr int kTimelineShare = 640;
+constexpr int kTablesShare = 240;
+constexpr int kWhyShare = 420;
+constexpr int kEvidenceSearchMs = 1500;
 constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
 constexpr std::int64_t kNewsMs = 60'000;  // what is older is told by a watch of the past
@@ -147,16 +153,18 @@ QWidget* GroupsPage::makeGroupSide() {
 }
 
 void GroupsPage::setUpTimeline() {
-    m_view->setWords({.reason = [](GroupReason reason) { return reasonText(reason); },
-                      .member = [](const MemberLane& lane) { return memberText(lane); },
-                      .partition = [](const PartitionLane& lane) { return partitionText(lane); },
-                      .toolTip =
-                          [this](const TimelineHit& hit) {
-                              const SharedTimeline timeline = current();
-                              return timeline != nullptr
-                                         ? timelineTip(timeline, hit, nowMs(), QTimeZone::systemTimeZone())
-                                         : QString();
-                          }});
+    m_view->setWords(
+        {.reason = memberReasonText,
+         .partition = partitionText,
+         .assignment = [this](const SharedAssignment& held) { return assignmentShown(held, m_view->shown()->type); },
+         .duration = [](std::int64_t ms) { return spanText(ms); },
+         .flag = [this](std::size_t first, std::size_t last) { return flagTexts(*m_view->shown(), first, last); },
+         .toolTip =
+             [this](const TimelineHit& hit) {
+                 const SharedTimeline timeline = current();
+                 return timeline != nullptr ? timelineTip(timeline, hit, nowMs(), QTimeZone::systemTimeZone())
+                                            : QString();
+             }});
     connect(m_bar, &TimelineBar::followWanted, m_view, &TimelineView::setFollowing);
     connect(m_view, &TimelineView::followingChanged, m_bar, &TimelineBar::setFollowing);
     connect(m_view, &TimelineView::rangeChanged, m_lag, [this] {
@@ -175,20 +183,25 @@ void GroupsPage::setUpTimeline() {
         const auto evidence = m_view->evidence();
         const auto told = m_why->firstEvidence();
         if (evidence || told) {
-            Q_EMIT evidenceWanted(evidence ? *evidence : *told);
+            askForEvidence(evidence ? *evidence : *told);
         }
     });
 }
 
 void GroupsPage::setUpTables() {
-    connect(m_why, &WhyPanel::evidenceWanted, this, &GroupsPage::evidenceWanted);
+    connect(m_why, &WhyPanel::evidenceWanted, this, &GroupsPage::askForEvidence);
     connect(m_why, &WhyPanel::stepWanted, m_view, &TimelineView::goToRebalance);
+    // The inspector needs the whole width.
+    connect(m_tables, &GroupTables::tableChanged, m_why,
+            [this] { m_why->setVisible(m_tables->table() != GroupTables::Table::Evidence); });
     connect(m_tables, &GroupTables::rebalanceChosen, m_view, &TimelineView::selectRebalance);
     connect(m_tables, &GroupTables::memberChosen, m_view, [this](std::uint32_t member) {
         m_view->selectRow({LaneKind::Member, member});
     });
     connect(m_tables, &GroupTables::partitionChosen, m_view, [this](std::uint32_t partition) {
-        m_view->setPartitionsOpen(true);
+        if (!m_view->rows().arePartitionsOpen()) {
+            m_view->setPartitionsOpen(true);
+        }
         m_view->selectRow({LaneKind::Partition, partition});
     });
     connect(m_tables, &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
@@ -215,7 +228,7 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     m_refreshedMs = 0;
     m_feed = feed;
     m_messages->clear();
-    m_sources->setText({});
+    m_sources->hide();
     if (m_feed) {
         connectFeed();
         m_feed->start();
@@ -229,8 +242,12 @@ void GroupsPage::connectFeed() {
             [this](const SharedTimelineNews& news) { m_timelines->take(*news); });
     connect(m_feed, &GroupsFeed::lagsCame, this, &GroupsPage::takeLags);
     // Of this page, all of them: a feed that another one took the place of may go on.
-    connect(m_feed, &GroupsFeed::sourcesChanged, this,
-            [this](const std::vector<FeedSource>& sources) { m_sources->setText(sourcesText(sources)); });
+    connect(m_feed, &GroupsFeed::sourcesChanged, this, [this](const std::vector<FeedSource>& sources) {
+        m_bar->setSources(sourcesText(sources, &FeedSource::text));
+        const QString files = m_feed->isLive() ? QString() : sourcesText(sources, &FeedSource::text);
+        m_sources->setText((files + u' ' + sourcesText(sources, &FeedSource::missing)).simplified());
+        m_sources->setVisible(!m_sources->text().isEmpty());
+    });
     connect(m_feed, &GroupsFeed::finished, this, [this] { m_view->showAll(); });
     connect(m_feed, &GroupsFeed::failed, this, [this](const QString& sentence) {
         if (sentence.isEmpty()) {
@@ -249,6 +266,9 @@ void GroupsPage::takeListings(const SharedListings& groups) {
     m_picker->expand();
     if (m_group.empty() || !m_wanted.isEmpty()) {
         chooseGroup(m_wanted);
+    }
+    if (m_group.empty() && m_wanted.isEmpty()) {
+        m_picker->choose(QString::fromStdString(m_timelines->mostActive(*groups)));
     }
     refreshFacts();
     updateShown();
@@ -339,13 +359,15 @@ void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
 void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
     for (const TimelineEvent& event : events) {
         const auto* began = std::get_if<RebalanceBegan>(&event.fact);
-        if (began != nullptr && !event.isCorrection && m_feed && m_feed->isLive() &&
-            m_feed->nowMs() - event.timeMs < kNewsMs) {
-            const QString words = QString::fromStdString(began->words);
+        if (began != nullptr && m_timelines->timeline(event.group) != nullptr && !event.isCorrection && m_feed &&
+            m_feed->isLive() && m_feed->nowMs() - event.timeMs < kNewsMs) {
+            const SharedTimeline timeline = m_timelines->timeline(event.group);
+            const GroupLanes& lanes = timeline->lanes;
+            const QString words = triggerText(lanes, {began->why, findMember(lanes, began->memberId), 0, {}, {}, {}});
             const QString group = QString::fromStdString(event.group);
             const QString sentence =
                 event.certainty == Certainty::Inferred ? tr("%1 rebalances: %2 (inferred)") : tr("%1 rebalances: %2");
-            Q_EMIT rebalanceBegan(group, sentence.arg(group, words.isEmpty() ? reasonText(began->why) : words));
+            Q_EMIT rebalanceBegan(group, sentence.arg(group, words));
         }
     }
 }
@@ -391,17 +413,15 @@ void GroupsPage::refreshAll() {
 void GroupsPage::refreshStory() {
     const Rebalance* told = toldRebalance();
     if (told == nullptr) {
-        m_why->setEmptyText(m_group.empty() ? tr("Choose a group at the left.")
-                                            : tr("No rebalance was seen. The next one is told here while it goes on: "
-                                                 "who, why, what moved, and who is still missing."));
+        m_why->setEmptyText(m_group.empty() ? tr("Select a group.") : tr("No rebalances so far."));
         return;
     }
-    m_why->setStory(storyOf(*current(), *told, nowMs(), QTimeZone::systemTimeZone()));
+    m_why->setStory(storyOf(*current(), *told, nowMs(), QTimeZone::systemTimeZone()), current());
 }
 
 void GroupsPage::refreshFacts() {
     const GroupListing* listing = model().listing(model().indexOf(m_group));
-    m_bar->setGroup(QString::fromStdString(m_group), groupFacts(listing, current().get(), nowMs()));
+    m_bar->setGroup(QString::fromStdString(m_group), groupFacts(listing, current().get()));
     const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
     if (m_problem.empty()) {
         m_problemBar->clear();
@@ -425,9 +445,8 @@ void GroupsPage::updateShown() {
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);
     m_noNews->setVisible(!hasNews);
-    m_noNews->setNextStep(m_group.empty() ? tr("Choose a group at the left to see its life on a time axis.")
-                                          : tr("Nothing was said about this group yet. Its timeline begins with the "
-                                               "first answer or record."));
+    m_noNews->setNextStep(m_group.empty() ? tr("Select a group to see its timeline.")
+                                          : tr("No data for this group yet."));
 }
 
 void GroupsPage::setIdleText(const QString& nextStep, const QString& action) {
@@ -442,6 +461,36 @@ void GroupsPage::focusFilter() {
 
 void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
     m_tables->showEvidence(title, document);
+    if (document == nullptr) {
+        return;
+    }
+    // Once for all the parts that open together.
+    auto* search = new QTimer(document.get());
+    search->setSingleShot(true);
+    connect(document.get(), &OpenDocument::opened, search, [search] { search->start(); });
+    connect(search, &QTimer::timeout, this, [this] {
+        FieldTree& tree = m_tables->inspector().fieldTree();
+        if (const QModelIndex field = findEvidenceField(*tree.model(), group(), m_evidenceMember); field.isValid()) {
+            tree.setCurrentIndex(field);
+            tree.scrollTo(field, QAbstractItemView::PositionAtCenter);
+        }
+    });
+    search->start();
+    // What the user opens afterwards must not move the selection.
+    QTimer::singleShot(kEvidenceSearchMs, search, &QObject::deleteLater);
+}
+
+void GroupsPage::askForEvidence(const EventEvidence& evidence) {
+    MemberIndex member = MemberIndex::None;
+    if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
+        member = MemberIndex{row->index};
+    }
+    if (const Rebalance* rebalance = toldRebalance()) {
+        const auto trigger = std::ranges::find(rebalance->triggers, evidence, &RebalanceTrigger::evidence);
+        member = trigger != rebalance->triggers.end() ? trigger->member : member;
+    }
+    m_evidenceMember = QString::fromStdString(memberName(current()->lanes, member));
+    Q_EMIT evidenceWanted(evidence);
 }
 
 bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {

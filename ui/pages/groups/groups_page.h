@@ -100,6 +100,7 @@ private:
     void updateShown();
     void askForExport(TimelineBar::Export kind);
     void refreshStories();
+    void askForEvidence(const EventEvidence& evidence);
     SharedTimeline current() const;
     const Rebalance* toldRebalance() const;
     std::int64_t shownMoment() const;
@@ -108,7 +109,8 @@ private:
     QPointer<GroupsFeed> m_feed;
     std::string m_group;
     QString m_wanted;
-    bool m_hasList = false;  // the feed has said which groups there are
+    QString m_evidenceMember;  // id of the member that the evidence last asked for is about
+    bool m_hasList = false;    // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
     GroupTimelines* m_timelines = nullptr;
     GroupPicker* m_picker = nullptr;

@@ -40,7 +40,13 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(makeReading());
-    layout->addWidget(makeWatch());
+    auto* watch = new QHBoxLayout;
+    watch->addWidget(makeWatch(), 1);
+    m_stop = new QPushButton(this);
+    connect(m_stop, &QPushButton::clicked, this, [this] { Q_EMIT watchingWanted(!m_isWatching); });
+    watch->addWidget(m_stop);
+    layout->addLayout(watch);
+    setWatching(true);
     layout->addLayout(buttons);
     setRecording(false);
     setProgress(100);
@@ -49,9 +55,8 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
 
 QPushButton* GroupsSourceBar::makeWatch() {
     using namespace std::chrono_literals;
-    m_watch = new QPushButton(icon(QStringLiteral("history")), tr("From now on"), this);
-    m_watch->setToolTip(
-        tr("Begin the watch anew with what __consumer_offsets still has of the past, or change its pace"));
+    m_watch = new QPushButton(icon(QStringLiteral("history")), {}, this);
+    m_watch->setToolTip(tr("How far back the timelines are rebuilt from __consumer_offsets, and the polling interval"));
     auto* menu = new QMenu(m_watch);
     const auto add = [this, menu](QActionGroup* among, const QString& text, bool isChosen, auto handler) {
         QAction* action = among->addAction(menu->addAction(text, this, handler));
@@ -60,19 +65,20 @@ QPushButton* GroupsSourceBar::makeWatch() {
         return action;
     };
     auto* pasts = new QActionGroup(menu);
-    for (const auto& [past, text] : {std::pair{0s, m_watch->text()},
-                                     {10min, tr("From 10 minutes ago")},
-                                     {1h, tr("From an hour ago")},
-                                     {24h, tr("From a day ago")}}) {
-        m_pasts[past] = add(pasts, text, past == 0s, [this, past = past, text = text] {
+    for (const auto& [past, text] : {std::pair{0s, tr("History: none")},
+                                     {10min, tr("History: 10 min")},
+                                     {1h, tr("History: 1 h")},
+                                     {24h, tr("History: 24 h")}}) {
+        m_pasts[past] = add(pasts, text, past == kDefaultPast, [this, past = past, text = text] {
             m_watch->setText(text);
             Q_EMIT pastWanted(past);
         });
     }
+    m_watch->setText(m_pasts.at(kDefaultPast)->text());
     menu->addSeparator();
     auto* paces = new QActionGroup(menu);
     for (const std::chrono::seconds pace : {1s, 2s, 10s, 60s}) {
-        add(paces, tr("Describe calm groups every %1 s").arg(pace.count()),
+        add(paces, tr("Poll stable groups every %1 s").arg(pace.count()),
             pace == std::chrono::milliseconds(GroupPollOptions().calmMs), [this, pace] { Q_EMIT paceWanted(pace); });
     }
     m_watch->setMenu(menu);
@@ -116,6 +122,14 @@ void GroupsSourceBar::showButtons() {
     m_live->setVisible(m_isFile && m_isLiveThere);
     m_record->setVisible(m_isLiveThere && !m_isFile);
     m_watch->setVisible(m_isLiveThere && !m_isFile);
+    m_stop->setVisible(m_isLiveThere && !m_isFile);
+}
+
+void GroupsSourceBar::setWatching(bool isWatching) {
+    m_isWatching = isWatching;
+    m_stop->setIcon(icon(isWatching ? QStringLiteral("stop") : QStringLiteral("play")));
+    m_stop->setToolTip(isWatching ? tr("Stop watching") : tr("Resume watching"));
+    m_stop->setAccessibleName(m_stop->toolTip());
 }
 
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {

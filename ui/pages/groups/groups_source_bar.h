@@ -26,6 +26,8 @@ public:
     // Whether there is a cluster to be live with, and to record.
     void setLive(bool isThere);
     void setRecording(bool isRecording, const QString& tip = {});
+    void setWatching(bool isWatching);
+    static constexpr std::chrono::hours kDefaultPast{1};
     void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
 
 Q_SIGNALS:
@@ -33,6 +35,7 @@ Q_SIGNALS:
     void folderWanted();
     void liveWanted();
     void cancelWanted();
+    void watchingWanted(bool isWanted);
     void recordWanted(bool isWanted);
     void pastWanted(std::chrono::seconds past);  // how far back a watch begins
     void paceWanted(std::chrono::seconds pace);  // of questions about calm groups
@@ -46,9 +49,11 @@ private:
     QPushButton* m_record = nullptr;
     QPushButton* m_live = nullptr;
     QPushButton* m_watch = nullptr;
+    QPushButton* m_stop = nullptr;
     std::map<std::chrono::seconds, QAction*> m_pasts;
     QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;
+    bool m_isWatching = true;
     bool m_isFile = false;
     bool m_isLiveThere = false;
 };

@@ -20,6 +20,7 @@ constexpr int kLagMs = 5000;
 constexpr std::size_t kLagTurn = 20;  // groups beside the watched one
 constexpr std::int64_t kRateMs = 2000;
 constexpr std::size_t kDeletedGroupsListed = 20;
+constexpr std::uint64_t kLargePastRecords = 500'000;
 
 }  // namespace
 
@@ -29,12 +30,17 @@ LiveGroupsFeed::LiveGroupsFeed(Workbench& workbench, const ReadingContext& conte
     , m_workbench(workbench)
     , m_context(context)
     , m_cluster(std::move(cluster))
-    , m_options(std::move(options)) {
+    , m_options(std::move(options))
+    , m_rows(kDeletedGroupsListed) {
     m_lagTimer.setInterval(kLagMs);
     connect(&m_lagTimer, &QTimer::timeout, this, &LiveGroupsFeed::askLag);
 }
 
 LiveGroupsFeed::~LiveGroupsFeed() {
+    stopListening();
+}
+
+void LiveGroupsFeed::stopListening() {
     m_isEnding = true;
     if (m_watch != nullptr) {
         m_watch->cancel();  // so that the thread does not wait for news
@@ -60,6 +66,29 @@ void LiveGroupsFeed::start() {
     }
 }
 
+void LiveGroupsFeed::setRunning(bool isRunning) {
+    if (m_watch == nullptr || isRunning == m_thread.joinable()) {
+        return;
+    }
+    if (!isRunning) {
+        m_lagTimer.stop();
+        stopListening();
+        fold(m_watch->suspend());
+        std::vector<GroupOffsets> unknown;
+        for (const auto& [group, lag] : m_lags) {
+            unknown.push_back({group, 0, tr("The watch is stopped.").toStdString(), {}});
+        }
+        takeOffsets(unknown);
+        return;
+    }
+    m_isEnding = false;
+    m_requests = 0;
+    m_watch->resume();
+    m_thread = std::thread([this] { listen(); });
+    m_lagTimer.start();
+    watch(std::exchange(m_watched, {}));
+}
+
 void LiveGroupsFeed::watch(const std::string& group) {
     if (m_watch == nullptr || group == m_watched) {
         return;
@@ -82,25 +111,25 @@ void LiveGroupsFeed::setPace(std::chrono::milliseconds calm) {
 }
 
 void LiveGroupsFeed::listen() {
-    GroupRows rows(kDeletedGroupsListed);
-    TimelineSet timelines;
-    bool isListed = false;
     while (!m_isEnding && !m_watch->problem()) {
-        const std::vector<GroupEvent> events = m_watch->next(kListenMs);
-        News news;
-        news.status = m_watch->status();
-        const bool isFirstList = news.status.isListed && !std::exchange(isListed, true);
-        news.rows = rows.take(events) || isFirstList ? listingsOf(rows.rows()) : nullptr;
-        timelines.append(events);
-        news.timelines = std::make_shared<const TimelineNews>(timelines.takeNews());
-        if (const auto problem = m_watch->problem()) {
-            news.problem = QString::fromStdString(problem->text());
-        }
-        // Queued calls of an object that is gone are dropped; the destructor waits for this thread.
-        QMetaObject::invokeMethod(
-            this, [this, news] { take(news); }, Qt::QueuedConnection);
+        fold(m_watch->next(kListenMs));
         std::this_thread::sleep_for(kBatchMs);
     }
+}
+
+void LiveGroupsFeed::fold(const std::vector<GroupEvent>& events) {
+    News news;
+    news.status = m_watch->status();
+    const bool isFirstList = news.status.isListed && !std::exchange(m_isListed, true);
+    news.rows = m_rows.take(events) || isFirstList ? listingsOf(m_rows.rows()) : nullptr;
+    m_timelines.append(events);
+    news.timelines = std::make_shared<const TimelineNews>(m_timelines.takeNews());
+    if (const auto problem = m_watch->problem(); problem && !m_isEnding) {
+        news.problem = QString::fromStdString(problem->text());
+    }
+    // Queued calls of an object that is gone are dropped; the destructor waits for the thread.
+    QMetaObject::invokeMethod(
+        this, [this, news] { take(news); }, Qt::QueuedConnection);
 }
 
 void LiveGroupsFeed::take(const News& news) {
@@ -121,6 +150,9 @@ void LiveGroupsFeed::take(const News& news) {
         m_problem = news.problem;
         Q_EMIT failed(m_problem);
     }
+    if (news.status.isCatchingUp && news.status.records > kLargePastRecords) {
+        Q_EMIT pastIsLarge();
+    }
 }
 
 void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
@@ -131,26 +163,28 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
         m_requests = status.requests;
         m_countedMs = now;
     }
-    std::vector<FeedSource> sources;
-    sources.push_back({tr("list and describe %1/s").arg(m_rate, 0, 'f', 1),
-                       status.lost == 0 ? QString()
-                                        : tr("Answers came faster than they could be read; %1 were dropped.")
-                                              .arg(static_cast<qulonglong>(status.lost))});
-    sources.push_back({tr("offsets every %1 s").arg(kLagMs / 1000), {}});
-    const QString why = QString::fromStdString(status.recordsProblem);
-    if (status.isCatchingUp) {
-        sources.push_back({tr("reading earlier records: %1").arg(static_cast<qulonglong>(status.records)), {}});
-    } else if (why.isEmpty() && status.offsetsPartitions > 0) {
-        sources.push_back({tr("__consumer_offsets, records: %1").arg(static_cast<qulonglong>(status.records)), {}});
-    } else {
-        sources.push_back(
-            {tr("describe alone"), why.isEmpty() ? tr("__consumer_offsets is not read yet.")
-                                                 : tr("__consumer_offsets cannot be read (%1): what happens between "
-                                                      "two answers, and when, is not seen.")
-                                                       .arg(why)});
+    if (m_isEnding) {
+        Q_EMIT sourcesChanged({{{}, tr("The watch is stopped.")}});
+        return;
     }
-    if (!status.pastProblem.empty()) {
-        sources.push_back({tr("earlier records are missing"), QString::fromStdString(status.pastProblem)});
+    std::vector<FeedSource> sources;
+    sources.push_back({tr("List and describe: %1 requests/s").arg(m_rate, 0, 'f', 1),
+                       status.lost == 0 ? QString()
+                                        : tr("%1 responses came faster than they could be read and were dropped.")
+                                              .arg(static_cast<qulonglong>(status.lost))});
+    sources.push_back({tr("Lag: every %1 s").arg(kLagMs / 1000), {}});
+    const QString records = tr("__consumer_offsets: %1 records").arg(static_cast<qulonglong>(status.records));
+    if (status.isCatchingUp) {
+        sources.push_back({records, tr("Reading the history…")});
+    } else if (status.recordsProblem.empty()) {
+        sources.push_back({records, {}});
+    } else {
+        sources.push_back({{},
+                           tr("__consumer_offsets cannot be read (%1): changes between two polls are missed.")
+                               .arg(QString::fromStdString(status.recordsProblem))});
+    }
+    if (!status.pastProblem.empty() && status.pastProblem != status.recordsProblem && !status.isTopicRefused) {
+        sources.push_back({{}, tr("The history is incomplete: %1").arg(QString::fromStdString(status.pastProblem))});
     }
     Q_EMIT sourcesChanged(sources);
 }
@@ -172,7 +206,7 @@ std::vector<std::string> LiveGroupsFeed::groupsToAsk() {
 
 void LiveGroupsFeed::askLag() {
     GroupOffsetsOptions options;
-    options.groups = m_isAskingLag ? std::vector<std::string>() : groupsToAsk();
+    options.groups = m_isAskingLag || m_isEnding ? std::vector<std::string>() : groupsToAsk();
     if (options.groups.empty()) {
         return;
     }

@@ -34,6 +34,12 @@ public:
     void setPace(std::chrono::milliseconds calm);
     // Asks at once for what is asked only now and then, such as the lengths of sessions.
     void askAnew() { setPace(std::chrono::milliseconds(m_options.poll.calmMs)); }
+    // Stops asking the cluster, or goes on; the timelines stay and show the gap.
+    void setRunning(bool isRunning);
+
+Q_SIGNALS:
+    // The past that it was asked to read has more records than are worth waiting for.
+    void pastIsLarge();
 
 private:
     // What the thread hands over, a batch at a time.
@@ -45,6 +51,8 @@ private:
     };
 
     void listen();
+    void stopListening();
+    void fold(const std::vector<GroupEvent>& events);
     void take(const News& news);
     void askLag();
     std::vector<std::string> groupsToAsk();
@@ -57,6 +65,9 @@ private:
     GroupWatchOptions m_options;
     std::unique_ptr<GroupWatch> m_watch;
     std::thread m_thread;
+    GroupRows m_rows;  // these three belong to the thread while it runs
+    TimelineSet m_timelines;
+    bool m_isListed = false;
     std::atomic<bool> m_isEnding = false;
     std::string m_watched;
     QTimer m_lagTimer;

@@ -2,6 +2,7 @@
 
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/shortcut_tip.h"
 
@@ -16,9 +17,7 @@
 namespace brokerscope {
 
 TimelineBar::TimelineBar(QWidget* parent)
-    : QWidget(parent)
-    , m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
-    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
+    : QWidget(parent), m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this)), m_facts(new ChipRow(this)) {
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -34,15 +33,15 @@ void TimelineBar::addSpans() {
     auto* layout = static_cast<QHBoxLayout*>(this->layout());
     m_live = new QPushButton(icon(QStringLiteral("play")), tr("Live"), this);
     m_live->setCheckable(true);
-    m_live->setToolTip(tr("Follow the present moment (l)"));
+    setSources({});
     connect(m_live, &QPushButton::clicked, this, &TimelineBar::followWanted);
     layout->addWidget(m_live);
     constexpr std::int64_t kMinute = 60'000;
     const std::array<std::tuple<QString, std::int64_t, QString>, 4> spans = {
-        {{tr("1 m"), kMinute, tr("Show a minute")},
-         {tr("5 m"), 5 * kMinute, tr("Show five minutes")},
-         {tr("1 h"), 60 * kMinute, tr("Show an hour")},
-         {tr("All"), 0, tr("Show all that was seen (a)")}}};
+        {{tr("Fit"), 0, tr("Show all data (a)")},
+         {tr("1 min"), kMinute, tr("Show one minute")},
+         {tr("5 min"), 5 * kMinute, tr("Show five minutes")},
+         {tr("1 h"), 60 * kMinute, tr("Show one hour")}}};
     for (const auto& [text, ms, tip] : spans) {
         auto* button = new QToolButton(this);
         button->setText(text);
@@ -55,15 +54,15 @@ void TimelineBar::addSpans() {
 }
 
 void TimelineBar::addExport() {
-    m_records = new QPushButton(icon(QStringLiteral("topics")), tr("Records"), this);
-    m_records->setToolTip(tr("What the group's coordinator wrote about it"));
+    m_records = new QPushButton(icon(QStringLiteral("topics")), tr("Offsets topic"), this);
+    m_records->setToolTip(tr("View this group in __consumer_offsets"));
     addShortcutToTip(*m_records, "Ctrl+Shift+G");
     connect(m_records, &QPushButton::clicked, this, &TimelineBar::recordsWanted);
     layout()->addWidget(m_records);
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);
     auto* menu = new QMenu(m_export);
-    const std::array<std::pair<QString, Export>, 4> kinds = {{{tr("Picture (PNG)…"), Export::Png},
-                                                              {tr("Drawing (SVG)…"), Export::Svg},
+    const std::array<std::pair<QString, Export>, 4> kinds = {{{tr("PNG image…"), Export::Png},
+                                                              {tr("SVG image…"), Export::Svg},
                                                               {tr("Timeline (JSON)…"), Export::Json},
                                                               {tr("Report (plain text)…"), Export::Report}}};
     for (const auto& [text, kind] : kinds) {
@@ -74,9 +73,9 @@ void TimelineBar::addExport() {
     layout()->addWidget(m_export);
 }
 
-void TimelineBar::setGroup(const QString& name, const QString& facts) {
+void TimelineBar::setGroup(const QString& name, const QStringList& facts) {
     m_name->setText(name);
-    m_facts->setText(facts);
+    m_facts->setChips(facts);
     m_export->setEnabled(!name.isEmpty());
     m_records->setEnabled(!name.isEmpty());
 }
@@ -89,8 +88,12 @@ void TimelineBar::setFollowing(bool following) {
     m_live->setChecked(following);
 }
 
-const QString& TimelineBar::facts() const {
-    return m_facts->text();
+void TimelineBar::setSources(const QString& text) {
+    m_live->setToolTip((tr("Follow the present moment (l)") + u'\n' + text).trimmed());
+}
+
+const QStringList& TimelineBar::facts() const {
+    return m_facts->chips();
 }
 
 }  // namespace brokerscope

@@ -10,6 +10,7 @@ class QToolButton;
 
 namespace brokerscope {
 
+class ChipRow;
 class ElidedLabel;
 
 // The line above a group's timeline: its name, what it is and how it is, how much time is shown, export. GUI thread.
@@ -21,10 +22,11 @@ public:
 
     explicit TimelineBar(QWidget* parent = nullptr);
 
-    void setGroup(const QString& name, const QString& facts);
-    void setLive(bool isLive);  // false: there is no present moment to follow
+    void setGroup(const QString& name, const QStringList& facts);
+    void setSources(const QString& text);  // where the live data comes from: a tooltip
+    void setLive(bool isLive);             // false: there is no present moment to follow
     void setFollowing(bool following);
-    const QString& facts() const;
+    const QStringList& facts() const;
 
 Q_SIGNALS:
     void followWanted(bool following);
@@ -37,7 +39,7 @@ private:
     void addExport();
 
     ElidedLabel* m_name = nullptr;
-    ElidedLabel* m_facts = nullptr;
+    ChipRow* m_facts = nullptr;
     QPushButton* m_live = nullptr;
     QPushButton* m_records = nullptr;
     QPushButton* m_export = nullptr;

@@ -49,7 +49,7 @@ private:
                 writeInterval(m_lanes.states, [this](const StateInterval& state) { writeState(state); });
                 return;
             case LaneKind::Member:
-                writeName(m_lanes.members[row.index]);
+                writeName(MemberIndex{row.index});
                 writeInterval(m_lanes.members[row.index].intervals,
                               [this](const MemberInterval& interval) { writeMember(interval); });
                 return;
@@ -117,8 +117,9 @@ private:
         }
     }
 
-    void writeName(const MemberLane& lane) {
-        QStringList parts{memberText(lane), QString::fromStdString(lane.host)};
+    void writeName(MemberIndex member) {
+        const MemberLane& lane = m_lanes.members[static_cast<std::size_t>(member)];
+        QStringList parts{memberText(m_lanes, member), QString::fromStdString(lane.host)};
         if (!lane.instanceId.empty()) {
             parts.append(
                 QCoreApplication::translate("TimelineTips", "static %1").arg(QString::fromStdString(lane.instanceId)));
@@ -214,11 +215,9 @@ private:
             return;
         }
         const Rebalance& one = m_timeline.rebalances[static_cast<std::size_t>(m_hit.rebalance)];
-        const RebalanceStory story = storyOf(m_timeline, one, m_nowMs, m_zone);
-        m_lines.append(QStringLiteral("%1 · %2").arg(story.title, story.facts));
-        if (!story.lines.empty()) {
-            m_lines.append(QStringLiteral("%1: %2").arg(story.lines.front().label, story.lines.front().text));
-        }
+        const auto at = static_cast<std::size_t>(m_hit.rebalance);
+        m_lines.append(QCoreApplication::translate("TimelineTips", "Rebalance %1: %2")
+                           .arg(QString::number(one.number), flagTexts(m_timeline, at, at).front()));
     }
 
     const SharedTimeline& m_shared;

@@ -4,6 +4,8 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/timeline/timeline_colours.h"
+#include "ui/timeline/timeline_lanes.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QEvent>
@@ -21,16 +23,16 @@ namespace brokerscope {
 WhyPanel::WhyPanel(QWidget* parent)
     : QFrame(parent), m_title(new TitleBar({}, TitleBar::Height::Panel, this)), m_text(new QTextBrowser(this)) {
     setFrameShape(QFrame::StyledPanel);
-    constexpr int kLeastWidth = 220;  // a long heading must not widen the window
+    constexpr int kLeastWidth = 180;  // a long heading must not widen the window
     setMinimumWidth(kLeastWidth);
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setOpenLinks(false);
-    m_text->setAccessibleName(tr("Why the group rebalanced"));
-    m_text->document()->setDocumentMargin(Metrics::Margin);
+    m_text->setAccessibleName(tr("Rebalance details"));
+    m_text->document()->setDocumentMargin(Metrics::Spacing);
     connect(m_text, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) { follow(link.toString()); });
     for (const auto& [step, iconName, tip] :
-         {std::tuple(-1, QStringLiteral("chevron-left"), tr("The rebalance before (p)")),
-          std::tuple(1, QStringLiteral("chevron-right"), tr("The next rebalance (n)"))}) {
+         {std::tuple(-1, QStringLiteral("chevron-left"), tr("Previous rebalance (p)")),
+          std::tuple(1, QStringLiteral("chevron-right"), tr("Next rebalance (n)"))}) {
         auto* button = new QToolButton(this);
         button->setIcon(icon(iconName));
         button->setToolTip(tip);
@@ -47,12 +49,12 @@ WhyPanel::WhyPanel(QWidget* parent)
     setEmptyText({});
 }
 
-void WhyPanel::setStory(RebalanceStory story) {
+void WhyPanel::setStory(RebalanceStory story, SharedTimeline timeline) {
+    m_timeline = std::move(timeline);
     m_story = std::move(story);
     m_emptyText.clear();
     m_title->setHeading(m_story.title);
-    m_title->setStatus(m_story.isRunning ? tr("goes on") : QString(), StatusKind::Warning);
-    m_title->setFacts(m_story.facts);
+    m_title->setStatus(m_story.isRunning ? tr("in progress") : QString(), StatusKind::Warning);
     showHtml();
 }
 
@@ -61,29 +63,30 @@ void WhyPanel::setEmptyText(const QString& sentence) {
     m_emptyText = sentence;
     m_title->setHeading(tr("Rebalances"));
     m_title->setStatus({});
-    m_title->setFacts({});
     showHtml();
 }
 
 QString WhyPanel::htmlOf(const RebalanceStory& story) const {
     const Palette& colours = Palette::of(palette());
-    QString html;
+    const auto coloured = [](const QColor& colour, const QString& html) {
+        return QStringLiteral("<span style='color:%1'>%2</span>").arg(colour.name(), html);
+    };
+    QString html = QStringLiteral("<table cellspacing='0' cellpadding='2'>");
     for (std::size_t i = 0; i < story.lines.size(); ++i) {
         const StoryLine& line = story.lines[i];
-        html += QStringLiteral("<p style='margin:0 0 7px 0'><b>%1:</b> %2")
-                    .arg(line.label.toHtmlEscaped(), line.isPressing
-                                                         ? QStringLiteral("<span style='color:%1'>%2</span>")
-                                                               .arg(colours.warning.name(), line.text.toHtmlEscaped())
-                                                         : line.text.toHtmlEscaped());
+        QString value = coloured(line.isPressing ? colours.warning : colours.text, line.text.toHtmlEscaped());
         if (line.evidence) {
-            html += QStringLiteral(" &nbsp;<a style='color:%1;text-decoration:none' href='evidence:%2'>%3</a>")
-                        .arg(colours.accent.name())
-                        .arg(i)
-                        .arg(evidenceShown(*line.evidence).toHtmlEscaped());
+            value = QStringLiteral("<a style='color:%1;text-decoration:none' href='evidence:%2'>%3</a>")
+                        .arg(colours.accent.name(), QString::number(i), line.text.toHtmlEscaped());
+        } else if (line.member != MemberIndex::None) {
+            const QColor chip = memberColour(memberTint(m_timeline->lanes.members, line.member));
+            value.prepend(coloured(chip, QStringLiteral("\u25a0 ")));
         }
-        html += QStringLiteral("</p>");
+        html += QStringLiteral("<tr><td style='white-space:pre;padding-right:14px'>%1</td>"
+                               "<td><span title=\"%2\">%3</span></td></tr>")
+                    .arg(coloured(colours.muted, line.label.toHtmlEscaped()), line.toolTip.toHtmlEscaped(), value);
     }
-    return html;
+    return html + QStringLiteral("</table>");
 }
 
 void WhyPanel::showHtml() {

@@ -10,14 +10,14 @@ namespace brokerscope {
 
 class TitleBar;
 
-// Why a group rebalances: the story of one rebalance with links to the raw things that tell it. GUI thread.
+// The details of one rebalance as rows of label and value, with links to its evidence. GUI thread.
 class WhyPanel : public QFrame {
     Q_OBJECT
 
 public:
     explicit WhyPanel(QWidget* parent = nullptr);
 
-    void setStory(RebalanceStory story);
+    void setStory(RebalanceStory story, SharedTimeline timeline);  // the timeline that it is of
     // There is no rebalance to tell of; the sentence says what that means.
     void setEmptyText(const QString& sentence);
     QString plainText() const;
@@ -39,6 +39,7 @@ private:
     TitleBar* m_title = nullptr;
     QTextBrowser* m_text = nullptr;
     RebalanceStory m_story;
+    SharedTimeline m_timeline;
     QString m_emptyText;
     QString m_shown;
 };

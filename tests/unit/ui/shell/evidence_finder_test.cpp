@@ -52,7 +52,7 @@ protected:
 TEST_F(EvidenceFinderTest, ARecordThatCannotBeFetchedIsSaid) {
     finder.find(record(4));
     ASSERT_TRUE(QTest::qWaitFor([this] { return !titles.empty(); }));
-    EXPECT_THAT(titles, ::testing::ElementsAre("record 4 of __consumer_offsets-18 is not there any more"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("__consumer_offsets-18 @ 4 is not there any more"));
 }
 
 TEST_F(EvidenceFinderTest, WhatIsConcludedHasNothingBehindIt) {
@@ -72,7 +72,7 @@ TEST_F(EvidenceFinderTest, ARecordIsNeverToldUnderTheTitleOfAnother) {
     ask(record(4));
     finder.find(record(9));
     settle();
-    EXPECT_THAT(titles, ::testing::ElementsAre("record 9 of __consumer_offsets-18 is not there any more"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("__consumer_offsets-18 @ 9 is not there any more"));
 }
 
 TEST_F(EvidenceFinderTest, WhatWasCancelledIsNotTold) {

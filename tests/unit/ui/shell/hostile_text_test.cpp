@@ -4,6 +4,7 @@
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/topic_data/topic_rows_model.h"
 #include "ui/pages/topics/topic_rows_view.h"
@@ -113,8 +114,9 @@ TEST_F(HostileText, GroupsAndSvg) {
     m_window.showPage(Page::Groups);
     m_window.groupsLink().open({m_partition});
     m_window.groups().chooseGroup(QString::fromStdString(kHostile));
-    ASSERT_TRUE(QTest::qWaitFor([this] { return !m_window.groupsLink().file()->isReading() && hoverAll() > 1; },
-                                kHostileWaitMs));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return !m_window.groupsLink().file()->isReading(); }, kHostileWaitMs));
+    m_window.groups().tables().setTable(GroupTables::Table::Members);
+    EXPECT_GT(hoverAll(), 1);
     const QString path = m_folder.filePath(QStringLiteral("group.svg"));
     ASSERT_TRUE(m_window.groups().saveAs(TimelineBar::Export::Svg, path));
     QXmlStreamReader svg(contentOf(path));

@@ -72,6 +72,17 @@ TEST(LaneLayout, findsTheNumberOfARow) {
     EXPECT_FALSE(layout.numberOf({LaneKind::Member, 2}));
 }
 
+TEST(LaneLayout, partitionsBecomeABandWhereTheirRowsWouldNotFit) {
+    EXPECT_FALSE(fittingLaneSizes(420, 4, 8, 13, true).isBand);
+    EXPECT_FALSE(fittingLaneSizes(420, 10, 24, 13, false).isBand);
+    for (const int height : {300, 420}) {
+        const LaneSizes sizes = fittingLaneSizes(height, 10, 24, 13, true);
+        EXPECT_TRUE(sizes.isBand);
+        EXPECT_GT(sizes.member, 13);
+        EXPECT_LE(sizes.state + 2 * sizes.heading + 10 * sizes.member + 24 * sizes.partition, height);
+    }
+}
+
 TEST(LaneLayout, aMillionPartitionsAreRowsLikeAnyOther) {
     std::vector<std::uint32_t> order(1'000'000);
     std::iota(order.begin(), order.end(), 0U);

@@ -81,7 +81,7 @@ TEST_F(TimelineFrameTest, namesRulerAndOutside) {
 
     EXPECT_FALSE(hitTest({-1, 5}, frame, layout, scale, lanes));
     EXPECT_FALSE(hitTest({5, 600}, frame, layout, scale, lanes));
-    const auto below = hitTest({xOf(0), 590}, frame, layout, scale, lanes);
+    const auto below = hitTest({xOf(0), 560}, frame, layout, scale, lanes);
     ASSERT_TRUE(below);
     EXPECT_FALSE(below->row);
 }
@@ -137,7 +137,7 @@ TEST(TimelineLanes, lanesThatChangedAreLaidOutAnew) {
     EXPECT_EQ(lanes.timeline(), nullptr);
 }
 
-TEST(TimelineLanes, membersThatLeftComeAfterThoseThatAreThere) {
+TEST(TimelineLanes, membersKeepTheirOrderWhenOneLeaves) {
     GroupStory story(GroupType::Consumer);
     for (const auto& [ms, id] : {std::pair(0, "A"), std::pair(10, "B"), std::pair(20, "C"), std::pair(30, "D")}) {
         MemberStatus status;
@@ -154,7 +154,8 @@ TEST(TimelineLanes, membersThatLeftComeAfterThoseThatAreThere) {
     for (const std::uint32_t index : lanes.memberOrder()) {
         order.push_back(nameOf(timeline, MemberIndex{index}));
     }
-    EXPECT_THAT(order, ::testing::ElementsAre("C", "D", "A", "B"));
+    EXPECT_THAT(order, ::testing::ElementsAre("A", "B", "C", "D"));
+    EXPECT_EQ(lanes.memberOrder(kZero + 1500, kZero + 3000), (TimelineLanes::Rows{0, 2, 3}));
 }
 
 TEST(TimelineLanes, whyAMemberWentIsWhatTheRebalanceSays) {

@@ -13,6 +13,7 @@
 #include <QWheelEvent>
 
 #include <gmock/gmock.h>
+#include <set>
 
 #include <cstdio>
 
@@ -61,8 +62,8 @@ TEST_F(TimelineViewTest, showsAllOfWhatHappened) {
 
 TEST_F(TimelineViewTest, barsWearTheOwnersColour) {
     const Palette& palette = Palette::of(view.palette());
-    const QColor first = memberColour(palette, 0);
-    const QColor second = memberColour(palette, 1);
+    const QColor first = memberColour(0);
+    const QColor second = memberColour(1);
     EXPECT_EQ(pixel(at(partition(4), 10'000)), first);
     EXPECT_EQ(pixel(at(partition(4), 33'000)), second);
     EXPECT_EQ(pixel(at(partition(0), 33'000)), first);
@@ -72,7 +73,7 @@ TEST_F(TimelineViewTest, barsWearTheOwnersColour) {
 
 TEST_F(TimelineViewTest, aShortBlindTimeDoesNotHideALongOne) {
     const auto shown = std::make_shared<TimelineSnapshot>(*timeline.snapshot());
-    const QPoint below(view.xOf(kZero + 12'345), view.viewport()->height() - 10);
+    const QPoint below(view.xOf(kZero + 12'345), view.viewport()->height() - 40);
     const QColor seen = pixel(below);
     for (const std::int64_t toMs : {5'100, 15'000}) {
         BlindInterval blind;
@@ -117,8 +118,55 @@ TEST_F(TimelineViewTest, clickChoosesRowMomentIntervalAndRebalance) {
     ASSERT_TRUE(view.evidence());
     EXPECT_EQ(view.evidence()->source, EventSource::Offsets);
     EXPECT_EQ(view.evidence()->record.partition, 18);
+    const std::uint32_t join = view.selection().rebalance;
     click(at(partition(4), 10'000));
-    EXPECT_EQ(view.selection().rebalance, 0U);
+    EXPECT_LT(view.selection().rebalance, join);
+    click(at(partition(4), 33'000));
+    EXPECT_EQ(view.selection().rebalance, join) << "the one that led to this moment";
+}
+
+TEST_F(TimelineViewTest, aFlagOfSeveralRebalancesZoomsInOnThem) {
+    std::set<std::pair<std::size_t, std::size_t>> asked;
+    TimelineWords words;
+    words.flag = [&](std::size_t first, std::size_t last) {
+        asked.emplace(first, last);
+        return QStringList{QStringLiteral("a flag")};
+    };
+    view.setWords(words);
+    view.showSpan(3'600'000);
+    click({view.xOf(timeline.rebalances().front().span.fromMs) + 8, view.rowRect(kState).top() - 12});
+    const std::size_t last = timeline.rebalances().size() - 1;
+    EXPECT_TRUE(asked.contains({0, last}));
+    EXPECT_EQ(view.selection().rebalance, timeline.rebalances().front().number);
+    view.viewport()->grab();
+    EXPECT_TRUE(asked.contains({0, 0}));
+}
+
+TEST_F(TimelineViewTest, aMemberIsHatchedFromItsLastSignToItsTimeout) {
+    const auto shown = std::make_shared<TimelineSnapshot>(*timeline.snapshot());
+    shown->rebalances.changeBack().triggers = {
+        {GroupReason::SessionTimeout, MemberIndex{1}, kZero + 40'000, Certainty::Inferred, {}, {}, kZero + 34'000}};
+    view.setTimeline(shown, false);
+    const auto isSolid = [&](std::int64_t ms) {
+        const QPoint point = at(partition(4), ms);
+        return pixel(point) == memberColour(1) && pixel(point + QPoint(1, 0)) == memberColour(1);
+    };
+    EXPECT_TRUE(isSolid(33'000));
+    EXPECT_FALSE(isSolid(36'000));
+}
+
+TEST_F(TimelineViewTest, theStateStaysWhileLanesScrollAndTheWheelZoomsAtThePointerInLive) {
+    view.resize(1000, 200);
+    view.setTimeline(timeline.snapshot(), true);
+    view.setPartitionsOpen(true);
+    const QRect state = view.rowRect(kState);
+    const QRect lane = view.rowRect(partition(0));
+    view.verticalScrollBar()->setValue(view.verticalScrollBar()->maximum());
+    EXPECT_EQ(view.rowRect(kState), state);
+    EXPECT_LT(view.rowRect(partition(0)).top(), lane.top());
+    const QPoint point = at(kState, 20'000);
+    wheel(point, 3);
+    EXPECT_NEAR(view.xOf(kZero + 20'000), point.x(), 2);
 }
 
 TEST_F(TimelineViewTest, clickOnAHeadingClosesItsRows) {
@@ -139,6 +187,7 @@ TEST_F(TimelineViewTest, wheelZoomsAboutThePointerAndScrollsOverNames) {
     EXPECT_LT(view.scale().msPerPixel(), before);
     EXPECT_NEAR(view.xOf(kZero + 30'000), point.x(), 1);
     view.resize(1000, 200);
+    view.setPartitionsOpen(true);
     const double zoomed = view.scale().msPerPixel();
     wheel({20, 100}, -1);
     EXPECT_DOUBLE_EQ(view.scale().msPerPixel(), zoomed);
@@ -264,7 +313,7 @@ TEST_F(TimelineViewTest, aClassicGroupIsDrawnAsWell) {
     const GroupTimeline classic = timelineOf(classicOnTheWire());
     view.setTimeline(classic.snapshot(), false);
     view.setPartitionsOpen(true);
-    EXPECT_EQ(pixel(at(partition(0), 6'000)), memberColour(Palette::of(view.palette()), 0));
+    EXPECT_EQ(pixel(at(partition(0), 6'000)), memberColour(0));
     view.setTimeline(nullptr, false);
 }
 
@@ -335,7 +384,8 @@ TEST_F(TimelineViewTest, aLiveViewGrowsWithWhatWasSeenUntilASpanIsChosen) {
     view.setTimeline(young, true);
     EXPECT_EQ(minutesAfter(20'000), 1);
     EXPECT_EQ(minutesAfter(130'000), 3);
-    EXPECT_EQ(minutesAfter(3'000'000), 5);
+    EXPECT_EQ(minutesAfter(3'000'000), 56);
+    EXPECT_EQ(minutesAfter(3'900'000), 66);
     view.showSpan(60'000);
     EXPECT_EQ(minutesAfter(4'000'000), 1);
 }

@@ -7,6 +7,7 @@
 #include "ui/models/groups/group_timelines.h"
 #include "ui/models/groups/group_words.h"
 #include "ui/models/groups/members_model.h"
+#include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/groups/rebalance_story.h"
 
@@ -91,7 +92,8 @@ TEST_F(GroupListModelTest, saysLagRebalancesAndFlapping) {
     const QModelIndex index = model.indexOf("a");
     EXPECT_EQ(index.data(GroupListModel::SummaryRole).toString(), QStringLiteral("Stable · 1 member · lag 1\u202f204"));
     EXPECT_TRUE(index.data(GroupListModel::FlappingRole).toBool());
-    EXPECT_THAT(index.data(Qt::ToolTipRole).toString().toStdString(), HasSubstr("5 rebalances seen, again and again"));
+    EXPECT_THAT(index.data(Qt::ToolTipRole).toString().toStdString(),
+                HasSubstr("5 rebalances seen; at least one every 2 min"));
 }
 
 TEST_F(GroupListModelTest, saysWhyNothingIsKnown) {
@@ -156,10 +158,10 @@ TEST(GroupTimelines, keepsTheLatestOfEachGroup) {
     EXPECT_EQ(timelines.timeline("g"), nullptr);
 }
 
-TEST(GroupTimelines, aGroupThatRebalancesAgainAndAgainFlaps) {
+TEST(GroupTimelines, aFewRebalancesAreNoFlapping) {
     GroupStory story(GroupType::Consumer);
     story.at(kZero).group("Stable", 1, 1);
-    for (int i = 1; i <= GroupTimelines::kFlapping; ++i) {
+    for (int i = 1; i <= 4; ++i) {
         MemberStatus status;
         status.memberId = "m" + std::to_string(i);
         status.epoch = i + 1;
@@ -171,9 +173,22 @@ TEST(GroupTimelines, aGroupThatRebalancesAgainAndAgainFlaps) {
     TimelineSet set;
     set.append(story.events());
     timelines.take(set.takeNews());
-    ASSERT_GE(timelines.rebalances("g"), GroupTimelines::kFlapping);
-    EXPECT_TRUE(timelines.isFlapping("g", kZero + 300'000));
-    EXPECT_FALSE(timelines.isFlapping("g", kZero + 300'000 + GroupTimelines::kFlappingMs));
+    ASSERT_GE(timelines.rebalances("g"), 4);
+    EXPECT_FALSE(timelines.isFlapping("g", kZero + 300'000)) << "a few minutes of rebalances are a rolling restart";
+}
+
+TEST(GroupTimelines, flappingIsASustainedRateAndExpires) {
+    const auto timeline = std::make_shared<TimelineSnapshot>();
+    timeline->group = "g";
+    for (std::int64_t minute = 0; minute <= 10; ++minute) {
+        Rebalance one;
+        one.span.fromMs = kZero + minute * 60'000;
+        timeline->rebalances.push_back(one);
+    }
+    GroupTimelines timelines;
+    timelines.take({{timeline}, {}});
+    EXPECT_TRUE(timelines.isFlapping("g", kZero + 11 * 60'000));
+    EXPECT_FALSE(timelines.isFlapping("g", kZero + 13 * 60'000));
 }
 
 class GroupTablesTest : public ::testing::Test {
@@ -225,7 +240,7 @@ TEST_F(GroupTablesTest, assignmentStandsAgainstItsTarget) {
     model.setOnlyDifferences(true);
     EXPECT_EQ(model.rowCount(), 3);
     model.showTarget(timeline, kZero + 26'600);
-    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-4 | nobody | h-consumer-B | is given\n"));
+    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-4 | unassigned | h-consumer-B | is given\n"));
     model.showTarget(timeline, kZero + 30'000);
     EXPECT_EQ(model.rowCount(), 0);
     model.setOnlyDifferences(false);
@@ -289,12 +304,11 @@ TEST_F(GroupTablesTest, aMemberThatIsGoneIsNamedWithWhatMayBe) {
     story.at(kZero + 60'500).group("Stable", 3, 3).member(has("A", 3, {0, 1}));
     RebalanceModel model;
     model.setTimeline(timelineOf(story.events()).snapshot());
-    EXPECT_EQ(model.index(0, RebalanceModel::WhyColumn).data().toString().toStdString(),
-              "B left, or its session ended");
+    EXPECT_EQ(model.index(0, RebalanceModel::WhyColumn).data().toString().toStdString(), "B left or timed out");
 }
 
 std::string told(const RebalanceStory& story) {
-    std::string text = story.title.toStdString() + " | " + story.facts.toStdString() + '\n';
+    std::string text = story.title.toStdString() + '\n';
     for (const StoryLine& line : story.lines) {
         text += line.label.toStdString() + ": " + line.text.toStdString() + (line.isPressing ? " !" : "") + '\n';
     }
@@ -308,13 +322,17 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     const RebalanceStory story = storyOf(*timeline, *joined, kZero + 60'000, QTimeZone("UTC"));
     const std::string text = told(story);
     EXPECT_FALSE(story.isRunning);
-    EXPECT_THAT(text, HasSubstr("→ group epoch 3 | "));
-    EXPECT_THAT(text, HasSubstr(" · 6.6 s\nWhy: "));
-    EXPECT_THAT(text, HasSubstr("Moved 3 of 6: orders-3, orders-4, orders-5  h-consumer-A → h-consumer-B\n"));
-    EXPECT_THAT(text, HasSubstr("Unowned: orders-3, orders-4, orders-5 184 ms\n"));
-    EXPECT_THAT(text, HasSubstr("Waited longest for: "));
-    ASSERT_TRUE(story.lines.front().evidence);
-    EXPECT_EQ(story.lines.front().evidence->source, EventSource::Offsets);
+    EXPECT_THAT(text, HasSubstr("\nTrigger: h-consumer-B joined\nStarted: "));
+    EXPECT_THAT(text, HasSubstr("\nDuration: 6.6 s\nEpoch: 2 → 3\nSlowest member: "));
+    EXPECT_THAT(text, HasSubstr("\nEvidence: __consumer_offsets-18 @ "));
+    MovesModel moves;
+    const QAbstractItemModelTester tester(&moves, brokerscope::testing::kFatal);
+    moves.show(timeline, &*joined);
+    EXPECT_EQ(moves.summary(), QStringLiteral("3 of 6 moved"));
+    EXPECT_THAT(testing::modelText(moves), ::testing::StartsWith("orders-3 | h-consumer-A | h-consumer-B | 184 ms\n"));
+    const auto at = static_cast<std::size_t>(joined - timeline->rebalances.begin());
+    EXPECT_EQ(flagTexts(*timeline, at, at).front().toStdString(), "h-consumer-B joined · 3 moved · 6.6 s");
+    EXPECT_EQ(flagTexts(*timeline, at, at + 1).front().toStdString(), "1 joined, 1 gone · 6 moved");
 }
 
 TEST_F(GroupTablesTest, storySaysHowLongAtLeast) {
@@ -327,10 +345,11 @@ TEST_F(GroupTablesTest, storySaysHowLongAtLeast) {
     bounded.moved[0].atLeastMs = 1'916;
     bounded.moved[0].certainty = Certainty::Inferred;
     bounded.moved[1].certainty = Certainty::Inferred;
-    const std::string text = told(storyOf(*timeline, bounded, kZero + 60'000, QTimeZone("UTC")));
-    EXPECT_THAT(text, HasSubstr("Unowned: orders-3 at least 1.9 s · orders-4 ~184 ms · orders-5 184 ms\n"));
+    EXPECT_EQ(unownedShown(bounded.moved[0]).toStdString(), "at least 1.9 s");
+    EXPECT_EQ(unownedShown(bounded.moved[1]).toStdString(), "~184 ms");
+    EXPECT_EQ(unownedShown(bounded.moved[2]).toStdString(), "184 ms");
     bounded.moved[0].atLeastMs = -1;
-    EXPECT_THAT(told(storyOf(*timeline, bounded, kZero + 60'000, QTimeZone("UTC"))), HasSubstr("orders-3 not known"));
+    EXPECT_EQ(unownedShown(bounded.moved[0]).toStdString(), "unknown");
 }
 
 TEST_F(GroupTablesTest, storyOfARunningOneSaysWhoIsMissing) {
@@ -344,10 +363,10 @@ TEST_F(GroupTablesTest, storyOfARunningOneSaysWhoIsMissing) {
     running.waitsAtMostUntilMs = kZero + 20'000;
     const RebalanceStory story = storyOf(*going, running, kZero + 11'500, QTimeZone("UTC"));
     EXPECT_TRUE(story.isRunning);
-    EXPECT_THAT(told(story), HasSubstr("Still missing: h-consumer-A !\n"));
-    EXPECT_THAT(told(story), HasSubstr("Waits at most: 8.5 s more !\n"));
-    EXPECT_THAT(told(story), HasSubstr("Moved: nothing yet\n"));
-    EXPECT_THAT(told(storyOf(*going, running, kZero + 20'000, QTimeZone("UTC"))), HasSubstr("Waits at most: is over"));
+    EXPECT_THAT(told(story), HasSubstr("Pending members: h-consumer-A !\n"));
+    EXPECT_THAT(told(story), HasSubstr("Rebalance timeout: in 8.5 s !\n"));
+    EXPECT_THAT(told(storyOf(*going, running, kZero + 20'000, QTimeZone("UTC"))),
+                HasSubstr("Rebalance timeout: expired"));
 }
 
 TEST(GroupWords, aRebalanceThatWasNotLoggedHasABound) {
@@ -359,7 +378,7 @@ TEST(GroupWords, aRebalanceThatWasNotLoggedHasABound) {
 }
 
 TEST(GroupWords, spansReadWell) {
-    EXPECT_EQ(spanText(-1).toStdString(), "not known");
+    EXPECT_EQ(spanText(-1).toStdString(), "unknown");
     EXPECT_EQ(spanText(184).toStdString(), "184 ms");
     EXPECT_EQ(spanText(1'916).toStdString(), "1.9 s");
     EXPECT_EQ(spanText(59'999).toStdString(), "59.9 s");
@@ -373,7 +392,7 @@ TEST(GroupWords, evidenceIsNamed) {
     EventEvidence evidence;
     evidence.source = EventSource::Offsets;
     evidence.record = {18, 4211};
-    EXPECT_EQ(evidenceShown(evidence).toStdString(), "offsets record 18:4211");
+    EXPECT_EQ(evidenceShown(evidence).toStdString(), "__consumer_offsets-18 @ 4211");
     EXPECT_TRUE(evidenceShown({}).isEmpty());
 }
 

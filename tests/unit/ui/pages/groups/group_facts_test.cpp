@@ -12,7 +12,7 @@ TEST(FactsOfAGroup, SayDeletedOfOneThatIsAndNotAtTheEndOfAFile) {
     const auto facts = [&records] {
         GroupTimeline timeline = stories::timelineOf(records.events());
         timeline.finish();
-        return groupFacts(nullptr, timeline.snapshot().get(), 0);
+        return groupFacts(nullptr, timeline.snapshot().get());
     };
     records.at(1'000).group("Empty", 2);
     EXPECT_TRUE(facts().contains(u"Empty"));

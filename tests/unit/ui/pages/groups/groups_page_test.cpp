@@ -3,19 +3,25 @@
 #include "story_feed.h"
 
 #include "core/exchange/recording_writer.h"
+#include "core/workbench/groups/kept_groups.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/internal_topics/group_values.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/charts/line_chart.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
+#include "ui/models/base/roles.h"
 #include "ui/models/groups/assignment_model.h"
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
 #include "ui/models/groups/group_words.h"
 #include "ui/models/groups/lag_model.h"
 #include "ui/models/groups/members_model.h"
+#include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
+#include "ui/models/message/open_document.h"
 #include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/timeline_export.h"
@@ -101,10 +107,10 @@ TEST_F(GroupsPageTest, saysWhatItWaitsFor) {
     feed.list({});
     EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("No broker of the test has listed a group"));
     listAll(feed);
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Choose a group"));
+    EXPECT_EQ(page.group(), QStringLiteral("search-index")) << "the largest";
     page.chooseGroup(QStringLiteral("billing"));
-    EXPECT_THAT(feed.watched, ElementsAre("billing"));
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Nothing was said about this group yet"));
+    EXPECT_THAT(feed.watched, ElementsAre("search-index", "billing"));
+    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("No data for this group yet"));
     feed.tell("billing", classicOnTheWire());
     EXPECT_EQ(emptyPage(), nullptr);
     EXPECT_TRUE(page.timeline().isVisible());
@@ -124,14 +130,12 @@ TEST_F(GroupsPageTest, aGroupThatIsWantedIsChosenWhenItIsListed) {
 TEST_F(GroupsPageTest, tellsTheLatestRebalanceAndTheGroupsFacts) {
     StoryFeed feed;
     showPayments(feed, paymentsStory());
-    EXPECT_THAT(
-        page.bar().facts().toStdString(),
-        HasSubstr("consumer · Stable · group epoch 17 · assignment epoch 17 · uniform · coordinator broker 2 · lag 1"));
-    EXPECT_THAT(page.bar().facts().toStdString(), HasSubstr("2 rebalances in 4 min"));
-    const std::string why = page.why().plainText().toStdString();
-    EXPECT_THAT(why, HasSubstr("c-3"));
-    EXPECT_THAT(why, HasSubstr("Moved 4 of 12:"));
-    EXPECT_THAT(why, HasSubstr("c-1 → c-3"));
+    EXPECT_THAT(page.bar().facts().join(u'|').toStdString(),
+                HasSubstr("Stable|consumer|epoch 17|uniform|coordinator: broker 2|lag 1"));
+    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("c-3 joined"));
+    EXPECT_EQ(page.tables().table(), GroupTables::Table::Moves);
+    EXPECT_EQ(page.tables().moves().summary(), QStringLiteral("4 of 12 moved"));
+    page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 3);
     page.tables().setTable(GroupTables::Table::Rebalances);
     EXPECT_EQ(page.tables().rebalances().rowCount(), 2);
@@ -144,7 +148,8 @@ TEST_F(GroupsPageTest, aRunningRebalanceIsToldWhileItGoesOn) {
     showPayments(feed, paymentsGoing());
     feed.now = kZero + 198'000;
     const std::string why = page.why().plainText().toStdString();
-    EXPECT_THAT(why, HasSubstr("Still missing: c-1, c-3"));
+    EXPECT_THAT(why, HasSubstr("Pending members\nc-1, c-3"));
+    page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 3);
     page.tables().setTable(GroupTables::Table::Owners);
     EXPECT_EQ(page.tables().assignment().differenceCount(), 4);
@@ -155,7 +160,7 @@ TEST_F(GroupsPageTest, stepsGoThroughRebalancesAndTables) {
     showPayments(feed, paymentsStory());
     page.timeline().goToRebalance(-1);
     page.timeline().selectRebalance(1);
-    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("c-4"));
+    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("app-4 timed out"));
     page.tables().setTable(GroupTables::Table::Owners);
     page.tables().setComparison(GroupTables::Comparison::Before);
     EXPECT_TRUE(page.tables().assignment().isComparison());
@@ -193,6 +198,8 @@ TEST_F(GroupsPageTest, lagIsToldOfEachPartitionOfTheGroupThatIsShown) {
     other.group = "billing";
     other.partitions = std::make_shared<const std::vector<PartitionLag>>(
         std::vector<PartitionLag>{{"bills", 0, 1, 3, 3, 2, {}}, {"bills", 1, 1, 1, 1, 0, {}}});
+    feed.lag({"payments-app", kZero, 0, nullptr, {}});
+    EXPECT_FALSE(page.lag().isVisible()) << "without lag the chart takes no room";
     feed.lag(lag);
     feed.lag(other);
     ASSERT_EQ(page.tables().lag().rowCount(), 1);
@@ -246,14 +253,16 @@ TEST_F(GroupsPageTest, exportsPicturesAndTexts) {
     StoryFeed feed;
     showPayments(feed, paymentsStory());
     page.timeline().showAll();
+    page.timeline().setPartitionsOpen(true);
     const QString folder = QString::fromStdString(temporaryPath("groups_page_export").string());
     const auto save = [&](TimelineBar::Export kind) {
         const QString path = folder + exportName(kind, page.group());
         EXPECT_TRUE(page.saveAs(kind, path)) << path.toStdString();
         return path;
     };
+    const int width = page.timeline().viewport()->width();
     const QImage png(save(TimelineBar::Export::Png));
-    EXPECT_EQ(png.width(), 2 * page.timeline().viewport()->width());
+    EXPECT_EQ(png.width(), 2 * width);
     EXPECT_TRUE(contentOf(save(TimelineBar::Export::Svg)).contains(QLatin1String(">orders-9</text>")));
     EXPECT_THAT(contentOf(save(TimelineBar::Export::Json)).toStdString(), HasSubstr("\"group\":\"payments-app\""));
     EXPECT_THAT(contentOf(save(TimelineBar::Export::Report)).toStdString(), HasSubstr("payments-app"));
@@ -279,12 +288,12 @@ TEST_F(GroupsPageTest, tipsTellWhatIsThere) {
     hit.interval = 0;
     const std::string member = timelineTip(timeline, hit, kZero + 60'000, QTimeZone("UTC")).toStdString();
     EXPECT_THAT(member, HasSubstr("h-consumer-A\nmember id: A\nmember epoch 2\nSTABLE\nhas orders 0-5\n"));
-    EXPECT_THAT(member, HasSubstr("observed · offsets record 18:1"));
+    EXPECT_THAT(member, HasSubstr("observed · __consumer_offsets-18 @ 1"));
     hit.row = LaneRow{LaneKind::State, 0};
     hit.rebalance = 0;
     hit.intervals = 3;
     const std::string state = timelineTip(timeline, hit, kZero + 60'000, QTimeZone("UTC")).toStdString();
-    EXPECT_THAT(state, HasSubstr("Stable · group epoch 2 · assignment epoch 2"));
+    EXPECT_THAT(state, HasSubstr("Stable · epoch 2 · assignment epoch 2"));
     EXPECT_THAT(state, HasSubstr("3 intervals in this pixel"));
     EXPECT_THAT(state, HasSubstr("Rebalance 1"));
 }
@@ -344,6 +353,22 @@ TEST_F(GroupsOfFiles, theirLivesAreTold) {
     page.setFeed(nullptr);
 }
 
+TEST_F(GroupsOfFiles, evidenceOpensAtTheMembersId) {
+    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
+    page.setFeed(&feed);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
+    QObject::connect(&page, &GroupsPage::evidenceWanted, &page, [&](const EventEvidence& evidence) {
+        DocumentContext context = testing::reading().document();
+        context.topic = "__consumer_offsets";
+        page.showEvidence({}, std::make_shared<OpenDocument>(feed.kept()->batchOf(evidence.record), context));
+    });
+    QTest::keyClick(&page.timeline(), Qt::Key_Return);
+    const FieldTree& tree = page.tables().inspector().fieldTree();
+    EXPECT_TRUE(QTest::qWaitFor([&tree] { return tree.currentIndex().data(RawValueRole).toString() == u"a"; }));
+    EXPECT_EQ(tree.currentIndex().data().toString().toStdString(), "MemberId");
+    page.setFeed(nullptr);
+}
+
 TEST_F(GroupsOfFiles, aGroupIsShownAsItWasLastThoughTheFileGoesOn) {
     testing::WrittenBatch batch;
     batch.timestamp = kZero + 70'000;
@@ -356,6 +381,7 @@ TEST_F(GroupsOfFiles, aGroupIsShownAsItWasLastThoughTheFileGoesOn) {
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     page.chooseGroup(QStringLiteral("g"));
+    page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 1);
     page.setFeed(nullptr);
 }

@@ -1,0 +1,24 @@
+#include "ui/pages/groups/member_chip_delegate.h"
+
+#include "ui/models/groups/group_words.h"
+#include "ui/style/member_colours.h"
+#include "ui/timeline/timeline_lanes.h"
+
+namespace brokerscope {
+
+void MemberChipDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
+    constexpr QSize kChip(10, 10);
+    QStyledItemDelegate::initStyleOption(option, index);
+    const QVariant named = index.data(kNamedMemberRole);
+    if (m_timeline == nullptr || !named.isValid() || MemberIndex{named.toUInt()} == MemberIndex::None) {
+        return;
+    }
+    QPixmap chip(kChip);
+    chip.fill(memberColour(memberTint(m_timeline->lanes.members, MemberIndex{named.toUInt()})));
+    option->icon = QIcon(chip);
+    option->icon.addPixmap(chip, QIcon::Selected);
+    option->decorationSize = kChip;
+    option->features |= QStyleOptionViewItem::HasDecoration;
+}
+
+}  // namespace brokerscope
