@@ -52,7 +52,7 @@ private:
     std::vector<Endpoint> m_addresses;
     std::size_t m_at = 0;
     bool m_isConnecting = true;
-    std::size_t m_postponed = 0;             // how many of the last addresses were
+    std::size_t m_postponed = 0;             // addresses that hung and were moved to the end
     std::vector<AddressFailure> m_failures;  // of the addresses before m_at
     bool m_mayProbeSasl = true;
     bool m_usesTls = false;

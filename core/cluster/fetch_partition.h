@@ -17,7 +17,7 @@ enum class FetchPhase : std::uint8_t {
     StartWanted,  // and where to begin
     Fetching,
     Over,
-    EpochWanted  // a new leader is to tell whether it has all that was read
+    EpochWanted  // a new leader must confirm that it has all that was read
 };
 
 // What a fetch knows of one partition. Offsets; -1: not known.

@@ -23,7 +23,7 @@ struct FetchProblem {
     Error error;
     std::int16_t errorCode = 0;  // Kafka's; 0: none, the fault is of the connection or of the bytes
     bool isFinal = true;         // nothing more comes of the partition
-    // Of one that is not final. A gap: records are gone, and reading continues from the piece's first offset. Else it
+    // Of one that is not final. A gap: records are gone, and reading continues from the chunk's first offset. Else it
     // is retried, has lasted so long, and a piece without a problem follows when it is over.
     bool isGap = false;
     std::int64_t lastedMs = 0;

@@ -55,6 +55,7 @@ FlowStep GroupLagFlow::next() {
     if (m_questions.empty()) {
         return flow_step::Done{};
     }
+    // waited() fails it: doing so here would recurse once for each question.
     const auto failure = m_failedBrokers.find(m_questions.front().broker);
     return failure != m_failedBrokers.end() ? FlowStep(flow_step::Wait{0})
                                             : flow_step::Prepare{m_questions.front().broker};
