@@ -19,7 +19,7 @@ Result<WritePace> WritePace::parse(std::string_view text, const std::string& nam
     if (!isWellFormed || pace.pieceBytes == 0 || pace.pieceBytes > kLargestPiece || pace.pause > kLongestPause) {
         return failure(MessageId::InvalidValue,
                        {name, std::string(text),
-                        fmt::format("like \"8\" or \"8 every 10ms\": 1 to {} bytes, up to {}ms", kLargestPiece,
+                        fmt::format("a value like \"8\" or \"8 every 10ms\" (1 to {} bytes, up to {}ms)", kLargestPiece,
                                     kLongestPause.count())});
     }
     return pace;

@@ -13,7 +13,7 @@ Result<std::unique_ptr<FileByteSource>> FileByteSource::open(const std::string& 
         return failure(MessageId::FileUnreadable, {path, "it is a folder"});
     }
     if (kind != std::filesystem::file_type::regular && std::filesystem::exists(path, code)) {
-        return failure(MessageId::FileUnreadable, {path, "it is no regular file"});
+        return failure(MessageId::FileUnreadable, {path, "not a regular file"});
     }
     std::unique_ptr<FileByteSource> source(new FileByteSource(path));
     source->m_file.rdbuf()->pubsetbuf(nullptr, 0);

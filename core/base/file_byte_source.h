@@ -22,7 +22,7 @@ public:
 
 private:
     explicit FileByteSource(std::string path) : m_path(std::move(path)) {}
-    Error broken() const { return {MessageId::FileUnreadable, {m_path, "reading failed"}, std::nullopt, {}}; }
+    Error broken() const { return {MessageId::FileUnreadable, {m_path, "read error"}, std::nullopt, {}}; }
 
     std::string m_path;
     mutable std::mutex m_mutex;  // the stream has one place to read at

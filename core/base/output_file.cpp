@@ -127,7 +127,7 @@ void OutputFile::makePrivate() {
 
 Result<void> OutputFile::refused() const {
     return failure(MessageId::FileUnwritable, {m_out != nullptr ? std::string("standard output") : m_path,
-                                               errno != 0 ? std::strerror(errno) : "writing failed"});
+                                               errno != 0 ? std::strerror(errno) : "write error"});
 }
 
 Result<void> OutputFile::write(ByteView bytes) {
@@ -174,7 +174,7 @@ Result<void> checkNotInput(const std::string& output, const std::string& input) 
 Result<void> saveFile(const std::string& path, ByteView bytes) {
     std::error_code code;
     if (std::filesystem::exists(path, code) && !std::filesystem::is_regular_file(path, code)) {
-        return failure(MessageId::FileUnwritable, {path, "it is no plain file"});
+        return failure(MessageId::FileUnwritable, {path, "not a regular file"});
     }
     auto output = OutputFile::toFile(path);
     if (!output) {

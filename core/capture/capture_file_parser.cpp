@@ -164,7 +164,7 @@ void CaptureFileParser::sayFault(std::uint64_t size) {
 void CaptureFileParser::sayDamage(std::uint64_t position, std::uint64_t size, const std::string& reason) {
     if (++m_damages > kMostDamages) {
         if (m_damages == kMostDamages + 1) {
-            remark(MessageId::Other, {"more damage is found and not told"});
+            remark(MessageId::Other, {"further corruption is not reported"});
         }
         return;
     }
@@ -245,7 +245,7 @@ std::optional<CapturedPacket> CaptureFileParser::nextRecord() {
     const EndianReader header(bytes, m_isBig);
     const std::uint32_t captured = header.u32(8);
     if (captured > m_limits.block) {
-        return unreadable("a packet of " + std::to_string(captured) + " bytes is more than the limit of " +
+        return unreadable("a packet of " + std::to_string(captured) + " bytes exceeds the limit of " +
                           std::to_string(m_limits.block));
     }
     if (bytes.size() < kRecordHeader + captured) {
@@ -274,16 +274,16 @@ std::optional<CapturedPacket> CaptureFileParser::nextBlock() {
         const EndianReader head(bytes, m_isBig);
         const std::uint32_t size = head.u32(4);
         if (size < kLeastBlock || size % 4 != 0) {
-            damaged("a block says that it has " + std::to_string(size) + " bytes");
+            damaged("invalid block length of " + std::to_string(size) + " bytes");
         } else if (size > m_limits.block) {
-            damaged("a block of " + std::to_string(size) + " bytes is more than the limit of " +
+            damaged("a block of " + std::to_string(size) + " bytes exceeds the limit of " +
                     std::to_string(m_limits.block));
         } else if (bytes.size() < size && !m_isWhole) {
             return std::nullopt;
         } else if (bytes.size() < size) {
-            damaged("a block of " + std::to_string(size) + " bytes is not whole", true);
+            damaged("a block of " + std::to_string(size) + " bytes is truncated", true);
         } else if (head.u32(size - 4) != size) {
-            damaged("a block of " + std::to_string(size) + " bytes ends with the size " +
+            damaged("a block of " + std::to_string(size) + " bytes has the trailing length " +
                     std::to_string(head.u32(size - 4)));
         } else {
             auto found = readBlock(head.u32(0), bytes.subspan(kBlockHead, size - kLeastBlock));
@@ -344,7 +344,7 @@ bool CaptureFileParser::beginSection() {
     const std::uint32_t magic = EndianReader(bytes, true).u32(8);
     const bool isLittle = EndianReader(bytes, false).u32(8) == kByteOrderMagic;
     if (magic != kByteOrderMagic && !isLittle) {
-        const char* const reason = "a section without a byte order";
+        const char* const reason = "a section has no byte-order magic";
         // Without a first one it is no capture.
         if (m_position == 0) {
             unreadable(reason);
@@ -413,8 +413,8 @@ void CaptureFileParser::readInterfaceOption(CaptureInterface& interface, std::ui
     } else if (code == kTimeResolution && !value.empty()) {
         const std::uint64_t ticks = ticksOf(value[0]);
         if (ticks == 0) {
-            remark(MessageId::Other, {"an interface's time resolution " + std::to_string(value[0]) +
-                                      " is no clock's; microseconds are taken"});
+            remark(MessageId::Other, {"interface timestamp resolution " + std::to_string(value[0]) +
+                                      " is invalid; assuming microseconds"});
         }
         interface.ticksPerSecond = ticks == 0 ? interface.ticksPerSecond : ticks;
     } else if (code == kTimeOffset && value.size() >= 8) {
@@ -459,7 +459,7 @@ std::optional<CapturedPacket> CaptureFileParser::readSimplePacket(ByteView body)
 std::optional<CapturedPacket> CaptureFileParser::packet(std::uint32_t interface, std::uint64_t ticks, ByteView body,
                                                         std::uint64_t captured, std::uint64_t original) {
     if (interface >= m_interfaces.size()) {
-        return unreadablePacket("a packet of interface " + std::to_string(interface) + ", which is not described");
+        return unreadablePacket("a packet refers to interface " + std::to_string(interface) + ", which is not defined");
     }
     if (captured > body.size()) {
         return unreadablePacket("a packet is longer than its block");
@@ -476,8 +476,8 @@ std::optional<CapturedPacket> CaptureFileParser::packet(std::uint32_t interface,
 bool CaptureFileParser::mayKeep(std::uint64_t bytes) {
     if (m_kept + bytes > m_limits.keptBlocks) {
         if (!std::exchange(m_saidTooMuch, true)) {
-            remark(MessageId::Other, {"interfaces, names and secrets of the capture beyond " +
-                                      std::to_string(m_limits.keptBlocks) + " bytes are not kept"});
+            remark(MessageId::Other, {"interface, name and secrets blocks beyond " +
+                                      std::to_string(m_limits.keptBlocks) + " bytes are dropped"});
         }
         return false;
     }

@@ -103,10 +103,10 @@ void CaptureReader::packet(const CapturedPacket& packet) {
             ++m_statistics.otherPackets;
             break;
         case LinkContent::TooShort:
-            unreadable(stamp, "the link header", "it is cut off");
+            unreadable(stamp, "the link header", "truncated");
             break;
         case LinkContent::UnknownLink:
-            unreadable(stamp, "the link header", "link type " + std::to_string(packet.linkType) + " is not known");
+            unreadable(stamp, "the link header", "link type " + std::to_string(packet.linkType) + " is not supported");
             break;
     }
 }
@@ -136,15 +136,14 @@ void CaptureReader::network(const LinkPayload& payload, PacketStamp stamp) {
 void CaptureReader::sayFragments() {
     const std::uint64_t lost = m_fragments.dropped() + m_fragments.waiting();
     if (lost > 0) {
-        m_output.diagnostics.push_back(
-            {{Severity::Warning,
-              MessageId::PacketUnreadable,
-              {"what came in IP fragments", "datagrams that are not whole: " + std::to_string(lost)},
-              {},
-              {}},
-             m_statistics.last.number,
-             ConnectionId::None,
-             false});
+        m_output.diagnostics.push_back({{Severity::Warning,
+                                         MessageId::PacketUnreadable,
+                                         {"fragmented IP traffic", "incomplete datagrams: " + std::to_string(lost)},
+                                         {},
+                                         {}},
+                                        m_statistics.last.number,
+                                        ConnectionId::None,
+                                        false});
     }
 }
 
@@ -155,7 +154,7 @@ void CaptureReader::transport(const IpPacket& packet, PacketStamp stamp) {
     }
     const auto segment = readTcp(packet);
     if (!segment) {
-        unreadable(stamp, "the TCP header", packet.missing > 0 ? "it is cut off" : "it is none");
+        unreadable(stamp, "the TCP header", packet.missing > 0 ? "truncated" : "invalid");
         return;
     }
     ++m_statistics.tcpSegments;

@@ -233,11 +233,11 @@ void CapturedConnection::beginKafka(std::size_t client, StreamRecognizer& recogn
 void CapturedConnection::remarkOnContent() {
     std::vector<std::string> arguments;
     if (m_tls && m_summary.content != StreamContent::Other) {
-        arguments = {"TLS", (m_kafka ? " to its end: " : ": ") +
+        arguments = {"TLS", (m_kafka ? " to the end: " : ": ") +
                                 (m_tls->problem().empty() ? "no Kafka request was decrypted" : m_tls->problem())};
     } else if (m_summary.content == StreamContent::Tls) {
         arguments = {"TLS", m_summary.serverName ? " without keys; server name " + *m_summary.serverName
-                                                 : " without keys; no server name is seen"};
+                                                 : " without keys; no server name (SNI)"};
     } else if (m_summary.content == StreamContent::Other) {
         arguments = {m_summary.says, ""};
     } else {

@@ -88,38 +88,38 @@ using Visitor = const FieldVisitor&;
 constexpr std::string_view kClientId = "clientId";
 
 constexpr std::array kColumns{
-    ColumnRow{"api", Api, "API of the request, by name or key", visitApi},
-    ColumnRow{"version", Integer, "version of the request", visitOptional<&Exchange::apiVersion>},
-    ColumnRow{"error", ErrorCode, "error codes in the response; NONE without one", visitErrors},
-    ColumnRow{"time", Time, "when the request was seen, or the answer that has none",
+    ColumnRow{"api", Api, "request API, by name or key", visitApi},
+    ColumnRow{"version", Integer, "request version", visitOptional<&Exchange::apiVersion>},
+    ColumnRow{"error", ErrorCode, "error codes in the response; NONE if there are none", visitErrors},
+    ColumnRow{"time", Time, "time of the request, or of the response if the request is missing",
               [](Captured c, Registry, Visitor visit) {
                   if (c.exchange.times.wallMs > 0) {
                       visit({c.exchange.times.wallMs, {}});
                   }
               }},
-    ColumnRow{"topic", Text, "topics that the request names", nullptr},
-    ColumnRow{"latency", Duration, "from the request to the last byte of the response", visitLatency},
-    ColumnRow{"throttle", Duration, "quota wait that the response tells", visitOptional<&Exchange::throttleMs>},
+    ColumnRow{"topic", Text, "topics in the request", nullptr},
+    ColumnRow{"latency", Duration, "time from the request to the last byte of the response", visitLatency},
+    ColumnRow{"throttle", Duration, "throttle time in the response", visitOptional<&Exchange::throttleMs>},
     ColumnRow{"correlationId", Integer, "correlation id", visitOptional<&Exchange::correlationId>},
-    ColumnRow{kClientId.data(), Text, "client id in the header of the request", nullptr},
-    ColumnRow{"client", Text, "address and port of the client",
+    ColumnRow{kClientId.data(), Text, "client id in the request header", nullptr},
+    ColumnRow{"client", Text, "client address and port",
               [](Captured c, Registry, Visitor visit) { visitText(visit, c.client.toString()); }},
-    ColumnRow{"broker", Text, "address and port of the broker",
+    ColumnRow{"broker", Text, "broker address and port",
               [](Captured c, Registry, Visitor visit) { visitText(visit, c.exchange.broker.toString()); }},
     ColumnRow{
         "connection", Text, "client and broker, as in the list: 10.0.0.1:40112-10.0.0.2:9092",
         [](Captured c, Registry, Visitor visit) { visitText(visit, connectionName(c.client, c.exchange.broker)); }},
-    ColumnRow{"frame", Integer, "number of the packet that the exchange begins with",
+    ColumnRow{"frame", Integer, "number of the exchange's first packet",
               [](Captured c, Registry, Visitor visit) { visitNumber(visit, c.packet()); }},
-    ColumnRow{"bytes", Size, "bytes of request and response",
+    ColumnRow{"bytes", Size, "total size of request and response",
               [](Captured c, Registry, Visitor visit) {
                   visitNumber(visit, c.exchange.requestBytes() + c.exchange.responseBytes());
               }},
-    ColumnRow{"requestBytes", Size, "bytes of the request",
+    ColumnRow{"requestBytes", Size, "request size",
               [](Captured c, Registry, Visitor visit) { visitNumber(visit, c.exchange.requestBytes()); }},
-    ColumnRow{"responseBytes", Size, "bytes of the response",
+    ColumnRow{"responseBytes", Size, "response size",
               [](Captured c, Registry, Visitor visit) { visitNumber(visit, c.exchange.responseBytes()); }},
-    ColumnRow{"answered", Flag, "request and response are both there",
+    ColumnRow{"answered", Flag, "both request and response are present",
               [](Captured c, Registry, Visitor visit) {
                   visit({c.exchange.request != nullptr && c.exchange.response != nullptr, {}});
               }},
@@ -129,7 +129,7 @@ constexpr std::array kColumns{
                       visitText(visit, *c.exchange.saslMechanism);
                   }
               }},
-    ColumnRow{"note", Text, "remarks on the exchange, and why there is no response", visitNotes}};
+    ColumnRow{"note", Text, "diagnostics, and the reason for a missing response", visitNotes}};
 
 }  // namespace
 

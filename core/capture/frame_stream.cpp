@@ -16,13 +16,13 @@ constexpr std::size_t kMostRepeats = 100;
 std::string_view gapWords(GapReason reason) {
     switch (reason) {
         case GapReason::NotCaptured:
-            return "lost by the capture";
+            return "dropped during capture";
         case GapReason::SnapLength:
-            return "cut off by the snap length";
+            return "truncated by the snap length";
         case GapReason::Limit:
             break;
     }
-    return "given up by the limit \"outOfOrder\"";
+    return "\"outOfOrder\" limit reached";
 }
 
 void FrameStream::setTokensLegal(bool legal) {

@@ -29,13 +29,13 @@ void takePayload(IpPacket& packet, ByteView bytes, std::size_t begin, std::uint6
 
 IpReading readIpv4(ByteView bytes, std::uint64_t original) {
     if (bytes.size() < kIpv4Header) {
-        return {std::nullopt, "its header is cut off"};
+        return {std::nullopt, "truncated header"};
     }
     const EndianReader header(bytes);
     const std::size_t begin = std::size_t{header.u8(0)} % 16 * 4;
     const std::uint16_t total = header.u16(2);
     if (begin < kIpv4Header || begin > bytes.size() || (total != 0 && total < begin)) {
-        return {std::nullopt, "its lengths do not fit together"};
+        return {std::nullopt, "inconsistent lengths"};
     }
     IpPacket packet;
     packet.source = IpAddress::fromBytes(bytes.subspan(12, 4));
@@ -63,7 +63,7 @@ std::size_t extensionSize(std::uint8_t type, std::uint8_t length) {
     return type == kAuthentication ? (std::size_t{length} + 2) * 4 : (std::size_t{length} + 1) * 8;
 }
 
-constexpr std::string_view kExtensionsCut = "its extension headers are cut off";
+constexpr std::string_view kExtensionsCut = "truncated extension headers";
 
 // A part of a datagram: what follows its fragment header begins, or goes on, with the headers of the whole.
 bool isPart(const IpPacket& packet) {
@@ -90,7 +90,7 @@ bool passExtensions(IpPacket& packet, ByteView bytes, std::size_t& begin) {
 
 IpReading readIpv6(ByteView bytes, std::uint64_t original) {
     if (bytes.size() < kIpv6Header) {
-        return {std::nullopt, "its header is cut off"};
+        return {std::nullopt, "truncated header"};
     }
     const EndianReader header(bytes);
     IpPacket packet;
@@ -120,7 +120,7 @@ IpReading readIp(ByteView bytes, std::uint64_t original) {
     if (version == 6) {
         return readIpv6(bytes, original);
     }
-    return {std::nullopt, "its version is neither 4 nor 6"};
+    return {std::nullopt, "the IP version is neither 4 nor 6"};
 }
 
 IpReading readWhole(IpPacket datagram) {
@@ -132,7 +132,7 @@ IpReading readWhole(IpPacket datagram) {
         return {std::nullopt, kExtensionsCut};
     }
     if (datagram.fragment) {
-        return {std::nullopt, "it has a fragment within fragments"};
+        return {std::nullopt, "nested fragmentation"};
     }
     datagram.payload = datagram.payload.subspan(begin);
     return {std::move(datagram), {}};

@@ -258,7 +258,7 @@ void KafkaConversation::limitPending() {
     }
     if (m_pending.size() + m_givenUp > m_limits.inFlight || m_pendingBytes > m_limits.inFlightBytes) {
         const char* why =
-            m_serverSeen ? "too many requests wait (limit \"inFlight\")" : "only requests were captured so far";
+            m_serverSeen ? "too many requests in flight (limit \"inFlight\")" : "only requests were captured so far";
         renewDecoder(transportError(MessageId::AnswerNotCaptured, {why}));
         noteLoss(StreamSide::Client);
     }
@@ -278,7 +278,7 @@ void KafkaConversation::answer(CapturedFrame frame) {
     }
     const auto found = findPending(static_cast<std::int32_t>(EndianReader(*frame.bytes).u32(kFrameSizeBytes)));
     if (found != m_pending.end()) {
-        giveUpBefore(found, "bytes of the answers are missing");
+        giveUpBefore(found, "response bytes are missing");
         decodeAnswer(frame);
     } else if (!m_pending.empty() && m_pending.front().token == 0) {
         // Brokers answer in order, so it is this one's turn; what was asked cannot be proved.
@@ -420,20 +420,21 @@ void KafkaConversation::emit(Exchange exchange, std::vector<std::uint64_t> reque
 
 void KafkaConversation::end(ConnectionEnd end, bool isClosedByClient) {
     const bool isOver = end == ConnectionEnd::Closed || end == ConnectionEnd::Reset;
-    const char* cut = isOver ? "the connection ended before" : "the capture ended before";
+    const char* cut = isOver ? "the connection ended early" : "the capture ended early";
     m_answers.end(cut);
     m_requests.end(cut);
-    TransportError error = transportError(MessageId::AnswerNotCaptured, {"the capture ends before it"});
+    TransportError error = transportError(MessageId::AnswerNotCaptured, {"the capture ended first"});
     if (!m_serverSeen) {
-        error.error.arguments = {"only the requests were captured"};
+        error.error.arguments = {"only requests were captured"};
     } else if (m_answersLost) {
-        error.error.arguments = {"bytes of the answers are missing"};
+        error.error.arguments = {"response bytes are missing"};
     } else if (isOver && isClosedByClient) {
-        giveUpAll({MessageId::ConnectionClosed, {m_client.toString(), "it did not wait for one"}, std::nullopt, {}});
+        giveUpAll(
+            {MessageId::ConnectionClosed, {m_client.toString(), "the client did not wait for one"}, std::nullopt, {}});
     } else if (isOver) {
         error.error = Error{MessageId::ConnectionClosed, {m_facts.broker.toString(), {}}, std::nullopt, {}};
     } else if (end != ConnectionEnd::Open) {
-        error.error.arguments = {"the connection was not followed to its end"};
+        error.error.arguments = {"the connection was not tracked to its end"};
     }
     m_decoder->end(error, nullptr);
     collect(nullptr);

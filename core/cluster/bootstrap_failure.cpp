@@ -22,7 +22,7 @@ TransportError bootstrapFailure(const std::vector<AddressFailure>& failures) {
         reasons += (reasons.empty() ? "" : "; ") + (saysAddress ? text : address.toString() + ": " + text);
     }
     return {{MessageId::NoBroker,
-             {failures.empty() ? "an empty list of addresses" : "the cluster (" + reasons + ')'},
+             {failures.empty() ? "an empty address list" : "the cluster (" + reasons + ')'},
              std::nullopt,
              {}},
             std::nullopt};

@@ -163,7 +163,7 @@ TransportError BootstrapFlow::afterSaslProbe(const NodeRef& body) const {
     }
     return {securityError(message::kSaslRequired,
                           m_addresses[m_at].toString() + " closed the connection: this listener requires SASL",
-                          fmt::format("Set security.protocol={}, and sasl.mechanism to one that it offers: {}.",
+                          fmt::format("Set security.protocol={}, and sasl.mechanism to one of: {}.",
                                       m_usesTls ? "SASL_SSL" : "SASL_PLAINTEXT", fmt::join(offered, ", ")))
                 .value(),
             std::nullopt};

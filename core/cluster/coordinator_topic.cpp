@@ -52,8 +52,8 @@ std::string topicMadeBy(const SchemaRegistry& registry, const ClusterSnapshot* s
 }
 
 Error lookUpRefused(const std::string& topic, bool isReadOnly, const std::string& api, bool mayExist) {
-    const std::string effect =
-        fmt::format("would make {}{}", topic, mayExist ? " unless it exists (this user may not describe it)" : "");
+    const std::string effect = fmt::format(
+        "would create {}{}", topic, mayExist ? " unless it exists (this user is not authorised to describe it)" : "");
     return isReadOnly ? failure(MessageId::ReadOnlyRefused, {fmt::format("{}, which {},", api, effect)}).value()
                       : failure(MessageId::ChangeNotAllowed, {fmt::format("{} {}", api, effect)}).value();
 }

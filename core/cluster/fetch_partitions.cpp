@@ -117,8 +117,8 @@ void FetchPartitions::epochEndReceived(FetchPartition& partition, const EpochEnd
                                       std::nullopt,
                                       {}}));
     if (!m_options.follow) {
-        fail(partition, otherProblem(fmt::format("the records up to the end at the start, offset {}, are gone",
-                                                 partition.stopAt)));
+        fail(partition,
+             otherProblem(fmt::format("the records up to the initial end offset {} are lost", partition.stopAt)));
     }
 }
 
@@ -199,7 +199,7 @@ void FetchPartitions::place(FetchPartition& partition) {
     const bool isCutAtItsEnd = partition.lostAt >= 0 && partition.first <= partition.lostAt;
     if (isOutside || isCutAtItsEnd) {
         fail(partition,
-             problemOf(error_code::kOffsetOutOfRange, fmt::format("offset {} is not within the log, which has {} to {}",
+             problemOf(error_code::kOffsetOutOfRange, fmt::format("offset {} is out of range: the log spans {} to {}",
                                                                   isOutside ? partition.first : partition.lostAt,
                                                                   partition.logStart, partition.logEnd)));
         return;
@@ -222,8 +222,8 @@ void FetchPartitions::place(FetchPartition& partition) {
 
 void FetchPartitions::tellLost(FetchPartition& partition) {
     reportGap(partition, problemOf(error_code::kOffsetOutOfRange,
-                                   fmt::format("offset {} was deleted meanwhile; reading goes on at {}",
-                                               partition.lostAt, partition.first)));
+                                   fmt::format("offset {} was deleted while reading; resuming at {}", partition.lostAt,
+                                               partition.first)));
     addOffsets(m_progress.offsetsDone, partition.lostAt, std::min(partition.first, partition.logEnd));
     partition.lostAt = -1;
 }
@@ -310,8 +310,9 @@ void FetchPartitions::answered(const Endpoint& broker, bool hasRecords, std::int
         } else if (partition->isOnlyAsked()) {
             finish(*partition);  // the answer says nothing of it
         } else if (isPatienceOver(*partition, sinceNs)) {
-            fail(*partition, otherProblem(fmt::format("no records came from offset {} on, though the log ended at {}",
-                                                      partition->position, partition->logEnd)));
+            fail(*partition,
+                 otherProblem(fmt::format("no records were returned from offset {}, although the log end offset was {}",
+                                          partition->position, partition->logEnd)));
         }
     }
 }
@@ -336,7 +337,7 @@ void FetchPartitions::outOfRange(FetchPartition& partition) {
         return;
     }
     fail(partition,
-         problemOf(error_code::kOffsetOutOfRange, fmt::format("offset {} is not within the log", partition.position)));
+         problemOf(error_code::kOffsetOutOfRange, fmt::format("offset {} is out of range", partition.position)));
 }
 
 bool FetchPartitions::isPatienceOver(FetchPartition& partition, std::int64_t sinceNs) const {
@@ -428,7 +429,7 @@ FetchProblem FetchPartitions::problemOf(std::int16_t code, const std::string& de
     sentence += detail.empty() ? std::string() : ": " + detail;
     // What tells where the records are wants DESCRIBE, which READ brings with it.
     if (code == error_code::kTopicAuthorizationFailed) {
-        sentence += fmt::format(": the operation READ on topic {} is not allowed", m_options.topic);
+        sentence += fmt::format(": not authorised to READ topic {}", m_options.topic);
     }
     FetchProblem problem = otherProblem(std::move(sentence));
     problem.errorCode = code;

@@ -210,7 +210,7 @@ std::int16_t FetchPlanner::versionOf(const Link& link, int apiKey) const {
 void FetchPlanner::ask(Asked asked, std::int16_t apiKey, Result<ValueDraft> body, std::int64_t patienceMs) {
     if (asked.version < 0) {
         giveUp(otherProblem(
-            fmt::format("{} does not serve {}", asked.broker.toString(), m_context.registry.api(apiKey)->name)));
+            fmt::format("{} does not support {}", asked.broker.toString(), m_context.registry.api(apiKey)->name)));
         return;
     }
     if (!body) {
@@ -283,7 +283,7 @@ void FetchPlanner::askFetch(const Endpoint& broker, Link& link) {
     }
     const std::int16_t version = versionOf(link, api_key::kFetch);
     if (version < kFetchIsolationSince && m_options.isolation == IsolationLevel::ReadCommitted) {
-        giveUp(otherProblem(fmt::format("{} serves Fetch up to v{}, which reads uncommitted records only",
+        giveUp(otherProblem(fmt::format("{} supports Fetch only up to v{}, which has no read_committed isolation",
                                         broker.toString(), version)));
         return;
     }
@@ -435,9 +435,9 @@ void FetchPlanner::metadataAnswered(const Asked& asked, const Exchange& exchange
 
 void FetchPlanner::topicUnknown(std::int64_t sinceNs) {
     if (m_partitions.isEmpty()) {
-        giveUp(m_partitions.problemOf(error_code::kUnknownTopicOrPartition, "there is no such topic"));
+        giveUp(m_partitions.problemOf(error_code::kUnknownTopicOrPartition, "the topic does not exist"));
     } else if (++m_unknownTopic >= kUnknownTopicAnswers) {
-        giveUp(m_partitions.problemOf(error_code::kUnknownTopicOrPartition, "the topic was deleted meanwhile"));
+        giveUp(m_partitions.problemOf(error_code::kUnknownTopicOrPartition, "the topic was deleted while reading"));
     } else {
         metadataFailed(m_partitions.problemOf(error_code::kUnknownTopicOrPartition), sinceNs);
     }
@@ -453,7 +453,7 @@ void FetchPlanner::adopt(const ClusterSnapshot& snapshot, const TopicInfo& topic
     }
     if (!m_partitions.isEmpty() && !mayBeSameTopic(topic.id, m_partitions.topicId())) {
         giveUp(m_partitions.problemOf(error_code::kUnknownTopicOrPartition,
-                                      fmt::format("the topic was deleted and made anew, with id {} instead of {}",
+                                      fmt::format("the topic was deleted and recreated, with id {} instead of {}",
                                                   topic.id.toString(), m_partitions.topicId().toString())));
         return;
     }
@@ -482,7 +482,7 @@ void FetchPlanner::offsetsAnswered(const Asked& asked, const Exchange& exchange)
             continue;
         }
         if (told == listed.end()) {
-            m_partitions.fail(*partition, otherProblem("the answer to ListOffsets leaves the partition out"));
+            m_partitions.fail(*partition, otherProblem("the ListOffsets response omits the partition"));
         } else if (told->second.errorCode != 0) {
             m_partitions.refuse(*partition, told->second.errorCode, asked.sentNs);
         } else if (isEnd) {

@@ -146,10 +146,10 @@ std::int16_t GroupLagFlow::versionOf(std::int16_t apiKey, const BrokerVersions* 
 
 std::string GroupLagFlow::whyNotAsked(std::int16_t apiKey, std::int16_t version) const {
     if (version < 0) {
-        return apiNameOf(apiKey) + " is not served here";
+        return apiNameOf(apiKey) + " is not supported by the broker";
     }
     if (apiKey == api_key::kOffsetFetch && version < kOffsetFetchAllSince) {
-        return fmt::format("OffsetFetch tells all offsets of a group from {} on, and {} is the newest here",
+        return fmt::format("fetching all offsets of a group requires OffsetFetch v{}+; the highest available is v{}",
                            kOffsetFetchAllSince, version);
     }
     return {};
@@ -339,7 +339,7 @@ void GroupLagFlow::coordinatorsAnswered(const Question& question, const Exchange
         }
     }
     for (const std::string& name : left) {
-        group(name).problem = "FindCoordinator did not answer about it";
+        group(name).problem = "missing from the FindCoordinator response";
     }
 }
 
@@ -358,7 +358,7 @@ void GroupLagFlow::offsetsAnswered(const Question& question, std::vector<GroupOf
         }
     }
     for (const std::string& name : left) {
-        group(name).problem = apiNameOf(question.apiKey) + " did not answer about it";
+        group(name).problem = apiNameOf(question.apiKey) + " returned no result for it";
     }
 }
 
@@ -378,7 +378,7 @@ void GroupLagFlow::planEnds(const ClusterSnapshot& snapshot) {
             } else {
                 offsets.endProblem = partition != known.end()
                                          ? m_context.registry.errorName(error_code::kLeaderNotAvailable)
-                                         : "there is no such partition";
+                                         : "the partition does not exist";
             }
         }
     }
@@ -404,7 +404,7 @@ void GroupLagFlow::endsAnswered(const Question& question, const Exchange& exchan
         const auto& topic = listed[partition.topic];
         const auto told = topic.find(partition.partition);
         if (told == topic.end()) {
-            partition.endProblem = "ListOffsets did not answer about it";
+            partition.endProblem = "missing from the ListOffsets response";
         } else if (told->second.errorCode != 0) {
             partition.endProblem = m_context.registry.errorName(told->second.errorCode);
         } else {

@@ -154,7 +154,7 @@ void GroupPoller::lookAfterStalled() {
                 unseen.push_back(name);
             }
         }
-        cannotAsk(unseen, broker.toString() + " does not respond", 0);
+        cannotAsk(unseen, broker.toString() + " is not responding", 0);
     }
 }
 
@@ -206,7 +206,8 @@ std::int16_t GroupPoller::versionOf(const Link& link, std::int16_t apiKey) const
 
 std::string GroupPoller::notServed(const Endpoint& broker, std::int16_t apiKey) const {
     const ApiInfo* api = m_context.registry.api(apiKey);
-    return fmt::format("{} does not serve {}", broker.toString(), api != nullptr ? api->name : std::to_string(apiKey));
+    return fmt::format("{} does not support {}", broker.toString(),
+                       api != nullptr ? api->name : std::to_string(apiKey));
 }
 
 std::string GroupPoller::ask(const Endpoint& broker, Link& link, std::int16_t apiKey, std::int16_t version,

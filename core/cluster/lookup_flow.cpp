@@ -121,11 +121,11 @@ FlowStep LookupFlow::brokerWithId(std::int32_t id, std::string sentence) {
 std::string LookupFlow::whyNoBroker() const {
     const ClusterSnapshot* snapshot = m_context.snapshot.get();
     if (snapshot == nullptr || snapshot->brokers.empty()) {
-        return "the metadata has no such broker";
+        return "no such broker in the metadata";
     }
     std::vector<std::int32_t> ids;
     std::ranges::transform(snapshot->brokers, std::back_inserter(ids), &BrokerInfo::id);
-    return fmt::format("the metadata has {}", fmt::join(ids, ", "));
+    return fmt::format("the metadata lists {}", fmt::join(ids, ", "));
 }
 
 const PartitionInfo* LookupFlow::partition(const ClusterSnapshot& snapshot) const {
@@ -146,7 +146,7 @@ FlowStep LookupFlow::leader() {
     const PartitionInfo* known = m_context.snapshot != nullptr ? partition(*m_context.snapshot) : nullptr;
     // Brokers fail with an exception when they are asked for it.
     if (Uuid::fromString(m_target.topic) == Uuid()) {
-        return unknown("no topic has the id zero");
+        return unknown("the topic id is zero");
     }
     if (known == nullptr) {
         return flow_step::Prepare{m_context.home};
@@ -171,7 +171,7 @@ std::int16_t LookupFlow::versionOf(int apiKey) const {
 FlowStep LookupFlow::askCoordinator() {
     const std::int16_t version = versionOf(api_key::kFindCoordinator);
     if (version < 0) {
-        return unknown("FindCoordinator is not served here");
+        return unknown("FindCoordinator is not supported by the broker");
     }
     auto body =
         findCoordinatorBody(m_context.registry, version, m_context.choice, coordinator()->keyType, {m_target.key});
@@ -185,10 +185,10 @@ FlowStep LookupFlow::askMetadata() {
     const std::int16_t version = versionOf(api_key::kMetadata);
     const auto id = Uuid::fromString(m_target.topic);
     if (version < 0) {
-        return unknown("Metadata is not served here");
+        return unknown("Metadata is not supported by the broker");
     }
     if (id && version < kTopicIdSince) {
-        return unknown(fmt::format("topics are asked for by id from Metadata {} on, and {} is the newest here",
+        return unknown(fmt::format("lookup by topic id requires Metadata v{}+; the highest available is v{}",
                                    kTopicIdSince, version));
     }
     const auto topics = m_target.kind == TargetKind::Broker ? std::vector<std::string>() : std::vector{m_target.topic};
@@ -222,14 +222,14 @@ FlowStep LookupFlow::answered(const AnsweredResult& result) {
 FlowStep LookupFlow::coordinatorAnswered(const Exchange& exchange) {
     const auto told = foundCoordinators(m_context.registry, exchange, m_context.choice, m_context.limits);
     if (told.empty()) {
-        return unknown("FindCoordinator of " + exchange.broker.toString() + " named none");
+        return unknown("FindCoordinator on " + exchange.broker.toString() + " returned no coordinator");
     }
     const FoundCoordinator& answer = told.front();
     if (isCoordinatorTrouble(answer.errorCode) && !m_context.isLate()) {
         return flow_step::Wait{kRetryMs};
     }
     if (answer.errorCode != 0) {
-        return unknown("FindCoordinator answered " + m_context.registry.errorName(answer.errorCode));
+        return unknown("FindCoordinator returned " + m_context.registry.errorName(answer.errorCode));
     }
     const BrokerInfo* known = m_context.snapshot != nullptr ? m_context.snapshot->broker(answer.brokerId) : nullptr;
     return found(known != nullptr ? known->endpoint : answer.endpoint, answer.brokerId,
@@ -245,7 +245,7 @@ FlowStep LookupFlow::metadataAnswered(const NodeRef& body) {
     const PartitionInfo* known = partition(snapshot);
     const BrokerInfo* broker = known != nullptr ? snapshot.broker(known->leader) : nullptr;
     if (broker == nullptr) {
-        return unknown("the metadata has no leader for it");
+        return unknown("no leader in the metadata");
     }
     return found(broker->endpoint, broker->id,
                  withTopicName(m_target, snapshot).describe() + " is broker " + std::to_string(broker->id));

@@ -31,8 +31,8 @@ std::string shownText(std::string_view text) {
 
 // What a value is, for a person.
 std::string kindOf(const DraftValue& value) {
-    static constexpr std::array<std::string_view, 9> kNames{
-        "nothing", "null", "a whole number", "a number", "a string", "bytes", "a uuid", "an array", "a structure"};
+    static constexpr std::array<std::string_view, 9> kNames{"nothing", "null",   "an integer", "a number", "a string",
+                                                            "bytes",   "a uuid", "an array",   "a struct"};
     static_assert(kNames.size() == std::variant_size_v<DraftValue>);
     return std::string(kNames[value.index()]);
 }
@@ -49,9 +49,9 @@ std::string expectedKind(FieldType type) {
         case FieldType::Records:
             return "bytes";
         case FieldType::Struct:
-            return "a structure";
+            return "a struct";
         default:
-            return "a whole number";
+            return "an integer";
     }
 }
 

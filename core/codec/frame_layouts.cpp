@@ -23,7 +23,7 @@ std::string offeredRange(ByteView body) {
             return fmt::format("it supports {}-{}", number(at + 2), number(at + 4));
         }
     }
-    return "it offers no range";
+    return "it reports no version range";
 }
 
 bool holdsSecrets(const SchemaRegistry& registry, const Result<std::shared_ptr<const MessageLayout>>& layout,

@@ -80,7 +80,7 @@ bool ChainRun::plan(const ChainTime& now) {
     verdict.outcome = RequestVerdict::Outcome::NotSent;
     if (!m_plan->hasErrors()) {
         const VariableValue* value = m_scope.find(m_plan->pending);
-        verdict.problems.push_back(fmt::format("the variable \"{}\" has no value: {} did not set it", m_plan->pending,
+        verdict.problems.push_back(fmt::format("variable \"{}\" has no value: {} did not set it", m_plan->pending,
                                                value != nullptr ? value->setBy : std::string("nobody")));
     }
     declareVariables(m_scope, *m_plan, request().path);
@@ -136,7 +136,7 @@ bool ChainRun::retries(const ChainAnswer& answer, const ChainTime& now, RequestV
         m_waitUntilNs = nextNs;
         return true;
     }
-    verdict.problems.push_back(fmt::format("after {} ms and {} attempts still {}: it is {}", rule.forMs, m_attempts,
+    verdict.problems.push_back(fmt::format("after {} ms and {} attempts, still {} (actual: {})", rule.forMs, m_attempts,
                                            result.condition(), result.masked));
     return false;
 }
@@ -152,7 +152,7 @@ void ChainRun::setVariables(const AnsweredRequest& messages, RequestVerdict& ver
             m_scope.set(VariableLayer::Answer, variable.name, {std::move(value)});
         } else if (messages.response.isValid() || variable.path.scope != PathScope::Response) {
             verdict.problems.push_back(
-                fmt::format("the variable \"{}\" is not set: there is no {}", variable.name, variable.path.toString()));
+                fmt::format("variable \"{}\" is not set: {} not found", variable.name, variable.path.toString()));
         }
     }
 }
@@ -173,9 +173,8 @@ void ChainRun::stop() {
     if (m_plan && (m_isAsked || m_attempts > 0)) {
         RequestVerdict verdict;
         verdict.outcome = m_isAsked ? RequestVerdict::Outcome::NoAnswer : RequestVerdict::Outcome::Failed;
-        verdict.problems.push_back(m_isAsked
-                                       ? "stopped before its answer came: it may have been sent"
-                                       : fmt::format("stopped before it was sent again (attempts: {})", m_attempts));
+        verdict.problems.push_back(m_isAsked ? "stopped before the response arrived: the request may have been sent"
+                                             : fmt::format("stopped before the next retry (attempts: {})", m_attempts));
         m_attempts += m_isAsked ? 1 : 0;
         declareVariables(m_scope, *m_plan, request().path);
         conclude(std::move(verdict));

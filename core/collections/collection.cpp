@@ -25,7 +25,7 @@ Result<std::string> readText(const std::string& path, std::uint64_t most) {
     }
     if (*size > most) {
         return failure(MessageId::Other,
-                       {fmt::format("{} bytes are more than a file of a collection may have ({})", *size, most)});
+                       {fmt::format("{} bytes exceeds the maximum size of a collection file ({})", *size, most)});
     }
     return (*source)->bytes(0, *size).map([](const ByteBuffer& bytes) { return std::string(asText(bytes)); });
 }
@@ -83,11 +83,9 @@ public:
         }
         for (const std::string& name : folders) {
             if (depth == m_limits.depth) {
-                complain((full / name).string(),
-                         {MessageId::Other,
-                          {fmt::format("more than {} folders within each other", m_limits.depth)},
-                          {},
-                          {}});
+                complain(
+                    (full / name).string(),
+                    {MessageId::Other, {fmt::format("folders are nested more than {} deep", m_limits.depth)}, {}, {}});
             } else if (!m_isFull) {
                 readFolder(joinedPath(folder, name), depth + 1);
             }
@@ -172,7 +170,7 @@ Result<Collection> Collection::open(const std::string& path, const CollectionLim
     std::error_code error;
     const fs::file_status status = fs::status(path, error);
     if (!fs::exists(status)) {
-        return failure(MessageId::FileUnreadable, {path, "there is no such file or folder"});
+        return failure(MessageId::FileUnreadable, {path, "no such file or folder"});
     }
     Collection made;
     made.m_mostBytes = limits.fileBytes;
@@ -202,7 +200,7 @@ tl::expected<std::string, FileRemark> Collection::addEnvironment(const std::stri
         const std::string nearest = nearestName(name, m_environments);
         const Error unknown{
             MessageId::Other,
-            {fmt::format("no environment is called \"{}\"{}", name, nearest.empty() ? "" : "; nearest: " + nearest)},
+            {fmt::format("unknown environment \"{}\"{}", name, nearest.empty() ? "" : "; nearest: " + nearest)},
             {},
             {}};
         return tl::unexpected(remarkOn(m_environmentFolder.empty() ? m_root : m_environmentFolder, {}, unknown));

@@ -33,7 +33,7 @@ Result<std::string> writeTemplate(const CollectionTemplate& chain, const std::st
     const std::string folder = collection + '/' + chain.name;
     std::error_code code;
     if (!std::filesystem::create_directories(folder, code)) {
-        return failure(MessageId::FileUnwritable, {folder, code ? code.message() : "it is there already"});
+        return failure(MessageId::FileUnwritable, {folder, code ? code.message() : "it already exists"});
     }
     for (const auto& [name, text] : chain.files) {
         if (const auto saved = saveRequestFile(folder + '/' + name, *RequestFile::parse(text)); !saved) {

@@ -131,7 +131,7 @@ Result<std::string> withoutComments(std::string_view text) {
         if (two == "/*" && found == std::string_view::npos) {
             const TextPlace place = placeOf(text, begin);
             return errorAt(begin, begin + 2, MessageId::JsonSyntax,
-                           {"a comment that is not closed", std::to_string(place.line), std::to_string(place.column)});
+                           {"unterminated comment", std::to_string(place.line), std::to_string(place.column)});
         }
         at = two == "//" ? std::min(found, text.size()) : found + 2;
         // Line ends stay, for whoever counts lines.

@@ -18,16 +18,16 @@ Result<std::vector<std::pair<std::string, VariableValue>>> readEnvironment(const
     const JsonPart& root = json->root();
     if (root.kind != JsonPart::Kind::Object) {
         return errorAt(root.begin, root.end, MessageId::JsonWrongType,
-                       {"environment", "an object of names and values", "something else"});
+                       {"environment", "an object of names and values", "another type"});
     }
     std::vector<std::pair<std::string, VariableValue>> variables;
     std::set<std::string_view> names;
     for (const JsonPart& member : root.children) {
         const bool isTwice = !names.insert(member.name).second;
         if (!isVariableName(member.name) || isTwice) {
-            return errorAt(member.nameBegin, member.nameEnd, MessageId::InvalidValue,
-                           {"environment", member.name,
-                            isTwice ? "allowed twice" : "a name of letters, digits, \"_\", \"-\" and \".\""});
+            return errorAt(
+                member.nameBegin, member.nameEnd, MessageId::InvalidValue,
+                {"environment", member.name, isTwice ? "unique" : "a name of letters, digits, \"_\", \"-\" and \".\""});
         }
         VariableValue value;
         value.json = json->plain().substr(member.begin, member.end - member.begin);

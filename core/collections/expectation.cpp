@@ -225,7 +225,7 @@ void Expectation::tell(ConditionResult& result, const std::vector<MetValue>& val
     result.actual = isList ? list(all) : all.empty() ? "null" : all.front();
     result.masked = isList ? list(masked) : masked.empty() ? "null" : masked.front();
     if (!result.ok) {
-        result.sentence = values.empty() ? "there is no such value" : fmt::format("{}", fmt::join(sentences, ", "));
+        result.sentence = values.empty() ? "no such value" : fmt::format("{}", fmt::join(sentences, ", "));
     }
 }
 

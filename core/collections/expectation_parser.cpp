@@ -27,8 +27,7 @@ constexpr std::array kRelations{
     Relation{"=", FilterOperator::Equal},        Relation{"<", FilterOperator::Less},
     Relation{">", FilterOperator::Greater},      Relation{"~", FilterOperator::Contains}};
 
-constexpr std::string_view kSubjectWanted =
-    "latency, failure, or a path that begins with response., request. or header.";
+constexpr std::string_view kSubjectWanted = "latency, failure, or a path starting with response., request. or header.";
 constexpr std::string_view kOperatorWanted = "an operator: == != < <= > >= ~ in exists absent count";
 
 bool isOrder(FilterOperator op) {
@@ -232,7 +231,7 @@ Result<void> ExpectationParser::readCount() {
         m_made.m_subject != Subject::Path ? Result<const FieldSpec*>(nullptr) : checkedField(m_made.m_path, m_context);
     const bool endsAtElement = !m_made.m_path.steps.empty() && m_made.m_path.steps.back().isElement;
     if (m_made.m_subject != Subject::Path || (known && *known != nullptr && !endsAtElement && !(*known)->isArray)) {
-        return errorAt(0, m_text.size(), MessageId::Other, {"only lists and the values of a path with [] are counted"});
+        return errorAt(0, m_text.size(), MessageId::Other, {"count applies only to arrays and to paths with []"});
     }
     m_made.m_operatorText += ' ';
     const std::size_t begin = m_at;
@@ -247,7 +246,7 @@ Result<void> ExpectationParser::readCount() {
     }
     const FilterLiteral& literal = m_made.m_literals.front();
     if (!literal.integer || *literal.integer < 0 || literal.unit != FilterLiteral::Unit::None) {
-        return expectedAt(m_text, begin, "a number of values");
+        return expectedAt(m_text, begin, "a count");
     }
     return {};
 }
@@ -353,7 +352,7 @@ Result<FilterLiteral> ExpectationParser::checkedName(FilterLiteral literal) cons
     }
     const std::string nearest = nearestName(literal.text, names);
     return failure(MessageId::InvalidValue, {m_made.subjectText(), literal.text,
-                                             std::string(names.empty() ? "a number" : "a number or a name of one") +
+                                             std::string(names.empty() ? "a number" : "a number or a named value") +
                                                  (nearest.empty() ? "" : "; nearest: " + nearest)});
 }
 

@@ -42,7 +42,7 @@ bool FileChange::hasReplaced() const {
 
 Result<void> FileChange::undo() const {
     if (const auto now = read(); !m_after || !now || now->text != m_after->text) {
-        return failure(MessageId::FileUnwritable, {m_path, "it has been changed since"});
+        return failure(MessageId::FileUnwritable, {m_path, "it has changed on disk"});
     }
     if (!m_before->text) {
         return deleteRequestFile(m_path);

@@ -122,7 +122,7 @@ Result<ByteBuffer> readHexDump(const std::vector<std::string_view>& lines, const
         };
         auto line = readDumpLine(lines[i]);
         if (!line || line->isSwapped) {
-            return refuse(line ? "in a known byte order; use hexdump -C" : "an offset with bytes behind it");
+            return refuse(line ? "in a recognised byte order; use hexdump -C" : "an offset followed by bytes");
         }
         const std::uint64_t at = line->offset - origin;
         if (repeats && at > limits.frame) {
@@ -132,7 +132,7 @@ Result<ByteBuffer> readHexDump(const std::vector<std::string_view>& lines, const
             bytes.insert(bytes.end(), last.begin(), last.end());
         }
         if (at != bytes.size()) {
-            return refuse(fmt::format("at offset {:x}, where the line before ends", origin + bytes.size()));
+            return refuse(fmt::format("at offset {:x}, where the previous line ends", origin + bytes.size()));
         }
         repeats = false;
         last = std::move(line->bytes);
@@ -197,7 +197,7 @@ Result<ByteBuffer> readEscapedBytes(std::string_view text) {
             const auto byte = takeQuotedByte(text);
             if (!byte) {
                 return notPartOfDump(fmt::format("byte {}", bytes.size()), text,
-                                     "a letter, an escape or the closing quote");
+                                     "a character, an escape or the closing quote");
             }
             bytes.push_back(*byte);
         }

@@ -43,9 +43,9 @@ Result<PastedRequest> requestOfDump(const SchemaRegistry& registry, std::string_
     fitFrameSize(dump->bytes);
     if (isWholeRequest(registry, dump->bytes, limits)) {
         pasted.request.raw = std::move(dump->bytes);
-        pasted.remarks.emplace_back("the bytes had no size prefix: one was put in front");
+        pasted.remarks.emplace_back("added the missing size prefix");
     } else {
-        pasted.remarks.emplace_back("the bytes are not one whole request: they stand as they came");
+        pasted.remarks.emplace_back("the bytes are not exactly one request: left unchanged");
     }
     return pasted;
 }
@@ -112,7 +112,7 @@ private:
         if (spec == nullptr || part.children.empty()) {
             std::string value = m_json.plain().substr(part.begin, part.end - part.begin);
             if (value == R"("***")" || value == R"("REDACTED")") {
-                m_remarks.insert(path + ": the text has a mask in place of the secret");
+                m_remarks.insert(path + ": the secret is masked in the text");
             }
             return value;
         }
@@ -154,7 +154,7 @@ private:
             return fmt::format("\"{}\":{}", part.name, rewritten(nullptr, part, path));
         }
         if (!m_taken.contains(&part)) {
-            m_remarks.insert(path + ": no field is called so, it was left out");
+            m_remarks.insert(path + ": unknown field, ignored");
         }
         return {};
     }
@@ -177,7 +177,7 @@ struct PastedParts {
 PastedParts pastedPartsOf(const JsonPart& root) {
     const JsonPart* request = memberCalled(&root, "request");
     if (const JsonPart* header = memberCalled(&root, "requestHeader")) {
-        return {"a line of a broker's request log", request, memberCalled(header, "requestApiKey"),
+        return {"a broker request log line", request, memberCalled(header, "requestApiKey"),
                 memberCalled(header, "requestApiVersion"), memberCalled(header, "clientId")};
     }
     if (const JsonPart* api = memberCalled(&root, "api")) {
@@ -204,7 +204,7 @@ Result<PastedRequest> requestOfJson(const SchemaRegistry& registry, const Commen
     }
     const PastedParts parts = pastedPartsOf(json.root());
     if (parts.body == nullptr || parts.body->kind != JsonPart::Kind::Object) {
-        return failure(MessageId::Other, {fmt::format("the text is {} without the body of its request", parts.what)});
+        return failure(MessageId::Other, {fmt::format("the text is {} without a request body", parts.what)});
     }
     ForeignJson foreign(json);
     PastedRequest pasted{{}, parts.what, {}};
@@ -218,12 +218,12 @@ Result<PastedRequest> requestOfJson(const SchemaRegistry& registry, const Commen
     }
     if (foreign.isAllForeign()) {
         return failure(MessageId::Other,
-                       {fmt::format("no name in the JSON is a field of {}: choose its API first", body->spec->name)});
+                       {fmt::format("the JSON has no field of {}: select its API first", body->spec->name)});
     }
     pasted.remarks = foreign.remarks();
     if (parts.apiKey == nullptr) {
         pasted.remarks.push_back(
-            fmt::format("the text names no API: it was read as {} v{}", body->spec->name, pasted.request.version));
+            fmt::format("the text specifies no API: parsed as {} v{}", body->spec->name, pasted.request.version));
     }
     if (parts.clientId != nullptr) {
         pasted.request.header = headerWithClientId(registry, json.textOf(*parts.clientId));
@@ -254,8 +254,8 @@ Result<PastedRequest> readPastedRequest(const SchemaRegistry& registry, std::str
     // Bytes first: the text column of a dump shows the JSON that records hold.
     auto dumped = requestOfDump(registry, text, limits);
     if (!dumped && text.find("RequestData(") != std::string_view::npos && !object) {
-        return failure(MessageId::Other, {"this is how Java prints a request, which leaves open where values end; the "
-                                          "broker's request log (kafka.request.logger) has it as JSON"});
+        return failure(MessageId::Other, {"Java's toString() output is ambiguous and cannot be parsed; paste the JSON "
+                                          "from the broker's request log (kafka.request.logger)"});
     }
     if (dumped || !object) {
         return dumped;

@@ -17,7 +17,7 @@ tl::unexpected<Error> unwritable(const std::string& path, std::string reason) {
 Result<std::string> requestFileName(const std::string& name) {
     const bool isEmpty = name.empty() || name == kRequestSuffix;
     if (isEmpty || name.starts_with('.') || name.find_first_of("/\\") != std::string::npos) {
-        return failure(MessageId::InvalidValue, {"name", name, "a name without \"/\" that begins with no dot"});
+        return failure(MessageId::InvalidValue, {"name", name, "a valid name (no \"/\", no leading dot)"});
     }
     return name.ends_with(kRequestSuffix) ? name : name + std::string(kRequestSuffix);
 }
@@ -29,7 +29,7 @@ Result<void> saveRequestFile(const std::string& path, const RequestFile& file) {
 Result<void> renameRequestFile(const std::string& from, const std::string& to) {
     std::error_code code;
     if (std::filesystem::exists(to, code)) {
-        return unwritable(to, "it is there already");
+        return unwritable(to, "it already exists");
     }
     std::filesystem::rename(from, to, code);
     return code ? Result<void>(unwritable(to, code.message())) : Result<void>();

@@ -140,7 +140,7 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
     std::string key = isKnown ? std::string(row->key) : std::string(line.key);
     const bool isRepeated = !m_seen.insert(key).second;
     if (isRepeated && !(isKnown && row->repeats)) {
-        remark(line.keyAt, line.key.size(), {MessageId::Other, {fmt::format("\"{}\" is there twice", key)}, {}, {}});
+        remark(line.keyAt, line.key.size(), {MessageId::Other, {fmt::format("duplicate key \"{}\"", key)}, {}, {}});
         return;
     }
     const auto expanded = expandText(line.value, lookUpIn(m_scope));
@@ -166,19 +166,19 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
 
 void RequestHeaders::noteUnknownKey(const HeaderLine& line) {
     const std::string nearest = nearestName(line.key, requestKeys());
-    m_plan.remarks.push_back({Severity::Note,
-                              MessageId::Other,
-                              {fmt::format("\"{}\" means nothing here and is kept as it is{}", line.key,
-                                           nearest.empty() ? "" : "; nearest: " + nearest)},
-                              ByteSpan{BufferId::Main, line.keyAt, line.key.size()},
-                              {}});
+    m_plan.remarks.push_back(
+        {Severity::Note,
+         MessageId::Other,
+         {fmt::format("unknown key \"{}\" has no effect{}", line.key, nearest.empty() ? "" : "; nearest: " + nearest)},
+         ByteSpan{BufferId::Main, line.keyAt, line.key.size()},
+         {}});
 }
 
 // Raw bytes say everything themselves.
 void RequestHeaders::checkTogether() {
     const HeaderLine* raw = line("raw");
     if (raw == nullptr && line("api") == nullptr) {
-        remark(0, 0, {MessageId::Other, {"which request? \"api\" names it, \"raw\" gives its bytes"}, {}, {}});
+        remark(0, 0, {MessageId::Other, {"no request specified: set \"api\" or \"raw\""}, {}, {}});
     }
     if (raw == nullptr) {
         return;
@@ -186,9 +186,8 @@ void RequestHeaders::checkTogether() {
     for (const HeaderLine& other : m_lines) {
         const std::string key = asciiLowered(other.key);
         if (key == "api" || key == "version" || key == "client-id" || key.starts_with(kHeaderFieldKeys)) {
-            remark(
-                other.keyAt, other.key.size(),
-                {MessageId::Other, {fmt::format("\"raw\" says everything itself: it takes no \"{}\"", key)}, {}, {}});
+            remark(other.keyAt, other.key.size(),
+                   {MessageId::Other, {fmt::format("\"raw\" cannot be combined with \"{}\"", key)}, {}, {}});
         }
     }
 }
@@ -324,7 +323,7 @@ Result<void> RequestHeaders::readVariable(const std::string& value) {
     const std::string text = trimmed(std::string_view(value).substr(pathAt));
     auto path = FilterPath::parse(text);
     if (!path || path->scope == PathScope::Message) {
-        return expectedAt(value, pathAt, "a path that begins with response., request. or header.");
+        return expectedAt(value, pathAt, "a path starting with response., request. or header.");
     }
     if (const auto known = checkedField(*path, m_conditions); !known) {
         return tl::unexpected(movedBy(known.error(), pathAt, text.size()));
@@ -337,7 +336,7 @@ Result<std::int64_t> RequestHeaders::duration(const std::string& text) const {
     const FilterLiteral literal = FilterLiteral::make(text, false);
     const bool isTime = literal.number && literal.unit == FilterLiteral::Unit::Duration;
     if (!isTime || *literal.number < 1 || *literal.number > static_cast<double>(RetryRule::kLongestMs)) {
-        return failure(MessageId::InvalidValue, {"retry", text, "a time such as 500ms or 30s, at most a day"});
+        return failure(MessageId::InvalidValue, {"retry", text, "a duration such as 500ms or 30s, up to one day"});
     }
     return static_cast<std::int64_t>(*literal.number);
 }

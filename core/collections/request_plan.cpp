@@ -40,7 +40,7 @@ void planBody(const RequestFile& file, const VariableScope& scope, const PlanCon
         return;
     }
     if (plan.raw) {
-        tell({MessageId::Other, {"\"raw\" says everything itself: it takes no body"}, {}, {}});
+        tell({MessageId::Other, {"\"raw\" cannot be combined with a body"}, {}, {}});
         return;
     }
     const auto json = CommentedJson::parse(std::string(file.body()), context.limits);
@@ -48,7 +48,7 @@ void planBody(const RequestFile& file, const VariableScope& scope, const PlanCon
         // Its line and column are those of the body; the place says those of the file.
         Error error = json.error();
         if (error.id == MessageId::JsonSyntax && !error.arguments.empty()) {
-            error = {MessageId::Other, {"not valid JSON: " + error.arguments.front()}, error.where, {}};
+            error = {MessageId::Other, {"invalid JSON: " + error.arguments.front()}, error.where, {}};
         }
         tell(error);
         return;

@@ -22,7 +22,7 @@ public:
             return value;
         }
         if (!m_open.insert(name).second) {
-            return failure(MessageId::Other, {"the variable \"" + name + "\" needs itself"});
+            return failure(MessageId::Other, {"variable \"" + name + "\" refers to itself"});
         }
         auto expanded = m_open.size() <= m_limits.depth ? expandedValue(*value) : exceeded("depth", m_open.size());
         if (!expanded) {

@@ -16,8 +16,7 @@ constexpr std::string_view kEscapedOpen = "{{{{";
 constexpr std::string_view kClose = "}}";
 
 tl::unexpected<Error> tooLong() {
-    return failure(MessageId::Other,
-                   {fmt::format("with its variables put in this is longer than {} bytes", kLongestExpansion)});
+    return failure(MessageId::Other, {fmt::format("longer than {} bytes after variable expansion", kLongestExpansion)});
 }
 
 std::size_t skipBlanks(std::string_view text, std::size_t at) {
@@ -32,11 +31,11 @@ Result<VariableUse> readUse(std::string_view text, std::size_t begin) {
         ++nameEnd;
     }
     if (nameEnd == nameBegin) {
-        return expectedAt(text, nameBegin, "the name of a variable ({{{{ stands for {{)");
+        return expectedAt(text, nameBegin, "a variable name (write {{{{ for a literal {{)");
     }
     const std::size_t close = skipBlanks(text, nameEnd);
     if (text.substr(close, kClose.size()) != kClose) {
-        return expectedAt(text, close, "}} after the name of a variable");
+        return expectedAt(text, close, "}} after the variable name");
     }
     return VariableUse{std::string(text.substr(nameBegin, nameEnd - nameBegin)), begin, close + kClose.size()};
 }
@@ -178,7 +177,7 @@ Result<std::vector<VariableUse>> variablesIn(std::string_view text) {
 Error unknownVariable(const std::string& name, const std::vector<std::string>& known) {
     const std::string nearest = nearestName(name, known);
     return {MessageId::Other,
-            {fmt::format("no variable is called \"{}\"{}", name, nearest.empty() ? "" : "; nearest: " + nearest)},
+            {fmt::format("unknown variable \"{}\"{}", name, nearest.empty() ? "" : "; nearest: " + nearest)},
             std::nullopt,
             {}};
 }

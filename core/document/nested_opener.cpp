@@ -183,7 +183,7 @@ NestedStructure NestedOpener::readAs(const NestedSelector& selector, const FactS
         read(structure, selector, place);
     } else if (structure.tree = fitting(selector, versionsOf(selector), place); structure.tree == nullptr) {
         remark(structure, Severity::Warning, MessageId::NestedUnknown,
-               {"no version of " + selector.definition + " takes up the bytes exactly"}, place.span, place.path);
+               {"no version of " + selector.definition + " matches the bytes exactly"}, place.span, place.path);
     }
     return structure;
 }
@@ -239,7 +239,7 @@ void NestedOpener::readFrame(NestedStructure& structure, const NestedSelector& s
                 : nullptr;
         const auto api = inner != nullptr ? askedIn(inner) : std::nullopt;
         if (!api) {
-            remark(structure, Severity::Note, MessageId::NestedUnknown, {"the request that it answers is not known"},
+            remark(structure, Severity::Note, MessageId::NestedUnknown, {"the matching request is unknown"},
                    contentSpan(node), node.path());
             return;
         }

@@ -24,7 +24,7 @@ CloseCause badSize(std::int32_t size) {
                 fmt::format("Invalid receive (size = {})", size)};
     }
     return {CloseReason::BadSize,
-            fmt::format("the size prefix {} is above the broker's socket.request.max.bytes ({} by default)", size,
+            fmt::format("the size prefix {} exceeds the broker's socket.request.max.bytes ({} by default)", size,
                         kKafkaFrameLimit),
             fmt::format("Invalid receive (size = {} larger than {})", size, kKafkaFrameLimit)};
 }
@@ -92,11 +92,11 @@ public:
         if (!headerIsReadable()) {
             return unreadableHeader(CloseReason::UnreadableHeader, m_message.size() < 8
                                                                        ? "the frame is too short for a request header"
-                                                                       : "the request header is cut off");
+                                                                       : "the request header is truncated");
         }
         const bool asked = m_peer.versions != nullptr && !m_peer.versions->apis.empty();
         if (m_generation == BrokerGeneration::From4 && m_own.range.isEmpty() && !isListed()) {
-            return {CloseReason::RemovedApi, fmt::format("{} was removed and has no versions left", m_api->name),
+            return {CloseReason::RemovedApi, fmt::format("{} was removed and has no supported versions", m_api->name),
                     line(LogLine::RemovedApi)};
         }
         return asked ? causeByItsList() : causeByOurVersions();
@@ -148,13 +148,14 @@ private:
         const int key = guessedKey(m_message);
         return unreadableHeader(CloseReason::UnknownApi,
                                 m_api == nullptr
-                                    ? fmt::format("no API has key {}", key)
+                                    ? fmt::format("unknown API key {}", key)
                                     : fmt::format("{} (key {}) is newer than this broker", m_api->name, key));
     }
 
     CloseCause causeByItsList() const {
         if (m_api == nullptr) {
-            return {CloseReason::UnexpectedClose, "the broker lists this API, which no loaded definition has", {}};
+            return {
+                CloseReason::UnexpectedClose, "the broker advertises this API, but no definition is loaded for it", {}};
         }
         const ApiUsability usability = apiUsability(m_registry, *m_peer.versions, m_api->key);
         const bool serves = usability.advertised.contains(version()) ||
@@ -164,7 +165,7 @@ private:
         }
         if (serves) {
             return {CloseReason::RefusedVersion,
-                    fmt::format("{} v{} is listed for old clients and not served; v{} is the first that is",
+                    fmt::format("{} v{} is advertised for old clients but not supported; the minimum is v{}",
                                 m_api->name, version(), usability.servedFrom),
                     line(m_own.range.contains(version()) ? LogLine::UnreadableBody : LogLine::UnsupportedVersion)};
         }
@@ -172,9 +173,10 @@ private:
             return notServed(usability);
         }
         return {CloseReason::UnsupportedVersion,
-                usability.advertised.isEmpty() ? fmt::format("the broker does not know {} v{}", m_api->name, version())
-                                               : fmt::format("the broker does not know {} v{} (it knows {})",
-                                                             m_api->name, version(), usability.advertised.toString()),
+                usability.advertised.isEmpty()
+                    ? fmt::format("the broker does not support {} v{}", m_api->name, version())
+                    : fmt::format("the broker does not support {} v{} (it supports {})", m_api->name, version(),
+                                  usability.advertised.toString()),
                 line(LogLine::UnsupportedVersion)};
     }
 
@@ -189,8 +191,8 @@ private:
             return {CloseReason::DisabledApi, fmt::format("{} is not enabled on this listener", m_api->name), which};
         }
         return {CloseReason::UnsupportedVersion,
-                fmt::format("{} v{} is not enabled (the broker lists {}); it may be unstable", m_api->name, version(),
-                            usability.advertised.toString()),
+                fmt::format("{} v{} is not enabled (the broker advertises {}); it may be unstable", m_api->name,
+                            version(), usability.advertised.toString()),
                 which};
     }
 
@@ -201,20 +203,19 @@ private:
         if (m_own.range.contains(version()) && (!isForBrokers || version() > m_own.latestStable)) {
             return {CloseReason::DisabledApi,
                     isForBrokers ? fmt::format("{} v{} is unstable and not enabled by default", m_api->name, version())
-                                 : fmt::format("{} is not served on broker listeners", m_api->name),
+                                 : fmt::format("{} is not available on broker listeners", m_api->name),
                     line(LogLine::DisabledApi)};
         }
         if (m_own.range.contains(version())) {
             return unreadableBody();
         }
-        return {
-            CloseReason::UnsupportedVersion,
-            m_api->request.contains(version())
-                ? fmt::format("{} v{} is not served by every release; what the broker knows was not asked", m_api->name,
-                              version())
-                : fmt::format("{} v{} is in no loaded definition (they have {}); what the broker knows was not asked",
-                              m_api->name, version(), m_api->request.toString()),
-            line(LogLine::UnsupportedVersion)};
+        return {CloseReason::UnsupportedVersion,
+                m_api->request.contains(version())
+                    ? fmt::format("{} v{} is not supported by every release; ApiVersions was not sent", m_api->name,
+                                  version())
+                    : fmt::format("no definition is loaded for {} v{} (known versions: {}); ApiVersions was not sent",
+                                  m_api->name, version(), m_api->request.toString()),
+                line(LogLine::UnsupportedVersion)};
     }
 
     // What our own decoder cannot read either. Brokers ignore bytes behind a body.
@@ -228,11 +229,10 @@ private:
     }
 
     CloseCause unreadableBody() const {
-        const std::string tls = m_peer.versions == nullptr && !m_peer.hasAnswered ? ", or this port wants TLS" : "";
+        const std::string tls = m_peer.versions == nullptr && !m_peer.hasAnswered ? ", or this port requires TLS" : "";
         if (m_api->key == api_key::kApiVersions && m_peer.versions == nullptr) {
             return {CloseReason::UnexpectedClose,
-                    fmt::format("peer closed without reply to ApiVersions v{}; some close when they do not know the "
-                                "version{}",
+                    fmt::format("no response to ApiVersions v{}; some peers close on an unsupported version{}",
                                 version(), tls),
                     line(LogLine::UnreadableBody)};
         }
@@ -243,11 +243,11 @@ private:
                                 fault->span.offset, where, fault->text()),
                     line(LogLine::UnreadableBody)};
         }
-        return {CloseReason::UnexpectedClose,
-                fmt::format("the broker could not read the body of {} v{}, or was stopped, or closed an idle "
-                            "connection{}",
-                            m_api->name, version(), tls),
-                line(LogLine::UnreadableBody)};
+        return {
+            CloseReason::UnexpectedClose,
+            fmt::format("the broker could not parse the body of {} v{}, was stopped, or closed an idle connection{}",
+                        m_api->name, version(), tls),
+            line(LogLine::UnreadableBody)};
     }
 
     const SchemaRegistry& m_registry;
@@ -269,7 +269,7 @@ std::string missingBytes(ByteView frame) {
     if (size <= 0 || size > kKafkaFrameLimit || frame.size() - kFrameSizeBytes >= static_cast<std::size_t>(size)) {
         return {};
     }
-    return fmt::format("the size prefix says {} bytes and {} were sent: a broker waits for the rest", size,
+    return fmt::format("the size prefix declares {} bytes but {} were sent: the broker waits for the rest", size,
                        frame.size() - kFrameSizeBytes);
 }
 

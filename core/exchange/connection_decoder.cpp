@@ -249,7 +249,7 @@ void ConnectionDecoder::noteServerToken(Exchange& exchange) {
     exchange.notes.push_back(
         pairingNote(Severity::Note, MessageId::SaslTokenAnswer,
                     {messageSize(*exchange.response),
-                     m_sasl.tokensFlow() ? "the authentication goes on" : "success, what follows has headers again"}));
+                     m_sasl.tokensFlow() ? "authentication continues" : "success, subsequent frames have headers"}));
 }
 
 void ConnectionDecoder::tokenWithoutRequest(const TimedFrame& frame) {
@@ -294,7 +294,7 @@ void ConnectionDecoder::answerWithoutRequest(const TimedFrame& frame, std::int32
         Severity::Error, MessageId::CorrelationUnexpected,
         someoneWaits
             ? std::vector<std::string>{got, "correlation id " + std::to_string(*oldest->exchange.correlationId)}
-            : std::vector<std::string>{"one with correlation id " + got, "no answer"});
+            : std::vector<std::string>{"one with correlation id " + got, "no response"});
     note.span = {BufferId::Main, kFrameSizeBytes, std::min(frame.bytes->size() - kFrameSizeBytes, kFrameSizeBytes)};
     note.path = "header.correlationId";
     if (someoneWaits && m_waiting.size() == 1 && !oldest->watched) {

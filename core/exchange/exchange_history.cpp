@@ -58,7 +58,7 @@ Result<T> ExchangeHistory::noted(Result<T> result) {
 
 Result<void> ExchangeHistory::append(RecordingKind kind, ByteView payload) {
     if (!m_file) {
-        return failure(MessageId::FileUnwritable, {m_path, "it is not open any more"});
+        return failure(MessageId::FileUnwritable, {m_path, "it is no longer open"});
     }
     return m_file->append(makeBlock(m_file->marker(), kind, presentVersion(kind), payload));
 }
@@ -121,7 +121,7 @@ Result<RecordedExchange> ExchangeHistory::load(HistoryId id) const {
         std::lower_bound(m_entries.begin(), m_entries.end(), id,
                          [](const HistoryEntry& entry, HistoryId wanted) { return entry.summary.id < wanted; });
     if (found == m_entries.end() || found->summary.id != id) {
-        return failure(MessageId::Other, {"the history does not have that exchange any more"});
+        return failure(MessageId::Other, {"the exchange is no longer in the history"});
     }
     auto source = FileByteSource::open(m_path);
     if (!source) {
@@ -149,7 +149,7 @@ Result<void> ExchangeHistory::writeAnewIfMuchIsGone() {
 
 Result<void> ExchangeHistory::writeAnew(std::deque<HistoryEntry> kept) {
     if (!m_file) {
-        return failure(MessageId::FileUnwritable, {m_path, "it is not open any more"});
+        return failure(MessageId::FileUnwritable, {m_path, "it is no longer open"});
     }
     std::error_code ignored;
     std::filesystem::remove(newPath(), ignored);

@@ -45,15 +45,15 @@ std::string FetchSessionState::describe() const {
         case FetchKind::Closed:
             return "closed";
         case FetchKind::Lost:
-            return "the broker does not know it any more, or not at this epoch";
+            return "not found on the broker, or wrong epoch";
         case FetchKind::Full:
             return fmt::format("opened with {}", partitionCount(partitions));
         case FetchKind::Incremental:
             break;
     }
     if (!isAnswered) {
-        return forgotten == 0 ? fmt::format("asks for {}, {} named anew", cached, named)
-                              : fmt::format("asks for {}, {} named anew, {} forgotten", cached, named, forgotten);
+        return forgotten == 0 ? fmt::format("requests {}, {} added or updated", cached, named)
+                              : fmt::format("requests {}, {} added or updated, {} forgotten", cached, named, forgotten);
     }
     return named == 0 ? fmt::format("no changes ({} cached)", cached) : fmt::format("{} of {} changed", named, cached);
 }

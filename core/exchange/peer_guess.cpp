@@ -17,13 +17,13 @@ struct Greeting {
 
 // Read as a size, every one of these is above 512 MiB: no greeting is mistaken for a frame by the usual limits.
 constexpr std::array kGreetings{
-    Greeting{"HTTP", "it answers with HTTP"},
+    Greeting{"HTTP", "it responds with HTTP"},
     Greeting{"GET ", "it sends an HTTP request"},
     Greeting{"POST", "it sends an HTTP request"},
     Greeting{"SSH-", "it is an SSH server"},
-    Greeting{"AMQP", "it speaks AMQP"},
-    Greeting{"-ERR", "it is a text protocol's error (Redis or POP3)"},
-    Greeting{"220 ", "it greets like a mail or FTP server"},
+    Greeting{"AMQP", "it uses AMQP"},
+    Greeting{"-ERR", "it sends a text protocol error (Redis or POP3)"},
+    Greeting{"220 ", "it sends a mail or FTP server greeting"},
 };
 
 // RFC 8446, 5.1: content type 20-23, then the legacy version 3.x.
@@ -32,8 +32,8 @@ bool isTlsRecord(ByteView bytes) {
 }
 
 std::string tlsSentence(ByteView bytes) {
-    return bytes[0] == 21 ? "it answers with a TLS alert: this port wants TLS"
-                          : "it sends a TLS record: this port wants TLS";
+    return bytes[0] == 21 ? "it responds with a TLS alert: this port requires TLS"
+                          : "it sends a TLS record: this port requires TLS";
 }
 
 bool isPrintable(std::uint8_t byte) {
@@ -48,7 +48,7 @@ std::string quoted(ByteView bytes) {
         }
         text += static_cast<char>(byte);
     }
-    return "it sends text that begins with \"" + text.substr(0, 40) + '"';
+    return "it sends text starting with \"" + text.substr(0, 40) + '"';
 }
 
 }  // namespace

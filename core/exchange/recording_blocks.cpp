@@ -52,8 +52,8 @@ Result<void> RecordingBlocks::readFileHead() {
     if (isGood) {
         const auto format = static_cast<std::uint16_t>((*read)[8] << 8 | (*read)[9]);
         if (format != kRecordingFormat) {
-            return failure(MessageId::Other, {"a recording of format " + std::to_string(format) +
-                                              "; this program reads format " + std::to_string(kRecordingFormat)});
+            return failure(MessageId::Other, {"unsupported recording format " + std::to_string(format) +
+                                              "; this version reads format " + std::to_string(kRecordingFormat)});
         }
         return {};
     }
@@ -66,8 +66,8 @@ Result<void> RecordingBlocks::readFileHead() {
     m_damagedBytes += m_position;
     m_diagnostics.push_back({Severity::Error,
                              MessageId::RecordingDamaged,
-                             {std::to_string(m_position), "the head of the file is cut off or its checksum is wrong",
-                              "the blocks are read all the same"},
+                             {std::to_string(m_position), "the file header is truncated or has a bad checksum",
+                              "reading the blocks anyway"},
                              {BufferId::Main, 0, m_position},
                              {}});
     return {};
@@ -138,7 +138,7 @@ std::optional<RecordingBlock> RecordingBlocks::next(Reading reading) {
         if (!whole) {
             return std::nullopt;
         }
-        tellDamage(*whole, fmt::format("the next whole block begins at byte {}", *whole));
+        tellDamage(*whole, fmt::format("the next valid block starts at byte {}", *whole));
     }
 }
 
@@ -178,13 +178,12 @@ std::optional<std::uint64_t> RecordingBlocks::findIn(ByteView bytes, std::uint64
 void RecordingBlocks::tellDamage(std::uint64_t end, std::string_view goesOn) {
     const std::uint64_t bytes = end - m_position;
     const bool isBlock = headAt(m_position, m_marker).has_value();
-    m_diagnostics.push_back({Severity::Error,
-                             MessageId::RecordingDamaged,
-                             {std::to_string(bytes),
-                              isBlock ? "a block that is cut off or whose checksum is wrong" : "no block begins there",
-                              std::string(goesOn)},
-                             {BufferId::Main, m_position, bytes},
-                             {}});
+    m_diagnostics.push_back(
+        {Severity::Error,
+         MessageId::RecordingDamaged,
+         {std::to_string(bytes), isBlock ? "truncated block or bad checksum" : "no block header", std::string(goesOn)},
+         {BufferId::Main, m_position, bytes},
+         {}});
     m_damagedBytes += bytes;
     m_position = end;
 }
@@ -201,7 +200,7 @@ void RecordingBlocks::tellTooLarge(std::uint64_t size) {
 void RecordingBlocks::finish() {
     const std::uint64_t size = m_source->size().value_or(m_position);
     if (size > m_position) {
-        tellDamage(size, "the recording ends there");
+        tellDamage(size, "end of the recording");
     }
 }
 
@@ -213,8 +212,8 @@ Result<RecordingBlock> RecordingBlocks::at(std::uint64_t offset) const {
     if (blockAt(offset, Reading::Whole, block) != Found::Block) {
         const auto head = headAt(offset, m_marker);
         return failure(MessageId::RecordingDamaged,
-                       {std::to_string(head ? head->blockBytes() : kBlockHeadBytes), "no whole block is there any more",
-                        fmt::format("it began at byte {}", offset)});
+                       {std::to_string(head ? head->blockBytes() : kBlockHeadBytes), "the block is no longer intact",
+                        fmt::format("it started at byte {}", offset)});
     }
     return block;
 }

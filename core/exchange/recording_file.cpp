@@ -108,10 +108,10 @@ RecordingFile::~RecordingFile() {
 Result<void> RecordingFile::begin() {
     const std::int64_t size = sizeOfFile(m_file);
     if (size < 0) {
-        return refused("it is no regular file");
+        return refused("not a regular file");
     }
     if (!isLocked(m_file)) {
-        return refused("another program records into it");
+        return refused("another process is recording to it");
     }
     if (size == 0) {
         m_marker = newMarker();
@@ -121,15 +121,15 @@ Result<void> RecordingFile::begin() {
     const auto read = readFile(m_file, head.data(), head.size());
     const std::size_t covered = kRecordingHeadBytes - 4;
     if (read != static_cast<std::int64_t>(head.size()) || !isRecording(head)) {
-        return refused("it is there already, and is no recording");
+        return refused("it already exists and is not a recording");
     }
     RecordingFields fields(ByteView(head).subspan(kRecordingMagic.size()));
     const auto format = fields.number(2);
     if (RecordingFields(ByteView(head).subspan(covered)).number(4) != crc32c(ByteView(head).first(covered))) {
-        return refused("it is a recording whose head is damaged");
+        return refused("the recording's header is corrupt");
     }
     if (format != kRecordingFormat) {
-        return refused("it is a recording of another format, " + std::to_string(format));
+        return refused("the recording has a different format version, " + std::to_string(format));
     }
     std::copy_n(head.begin() + 12, m_marker.size(), m_marker.begin());
     m_size = static_cast<std::uint64_t>(size);

@@ -77,12 +77,11 @@ std::optional<RecordingBlock> RecordingReader::known(RecordingBlock block) {
 
 void RecordingReader::noteUnfit(const RecordingBlock& block) {
     m_statistics.damagedBytes += block.size;
-    m_diagnostics.push_back(
-        {Severity::Error,
-         MessageId::RecordingDamaged,
-         {std::to_string(block.size), "a block whose fields do not fit its length", "it is skipped"},
-         {BufferId::Main, block.offset, block.size},
-         {}});
+    m_diagnostics.push_back({Severity::Error,
+                             MessageId::RecordingDamaged,
+                             {std::to_string(block.size), "block fields do not match the block length", "skipped"},
+                             {BufferId::Main, block.offset, block.size},
+                             {}});
 }
 
 void RecordingReader::noteLoss(const RecordingBlock& block, const RecordingLoss& loss) {
@@ -154,8 +153,8 @@ Result<RecordedExchange> RecordingReader::at(const RecordingEntry& entry) const 
     const auto block = isExchange ? migrations.toPresent(std::move(*found)) : std::nullopt;
     auto recorded = block ? readExchange(block->payload) : std::nullopt;
     if (!recorded) {
-        return failure(MessageId::RecordingDamaged, {std::to_string(entry.size), "no exchange is there",
-                                                     fmt::format("it began at byte {}", entry.offset)});
+        return failure(MessageId::RecordingDamaged, {std::to_string(entry.size), "not an exchange block",
+                                                     fmt::format("it started at byte {}", entry.offset)});
     }
     ExchangeSummarizer summarizer(*m_registry, choice(entry.run), m_options.limits, nullptr);
     conclude(recorded->exchange, summarizer);

@@ -108,7 +108,7 @@ void RecordingWriter::writeLoss() {
     }
     if (const auto appended =
             append(RecordingKind::Lost,
-                   lossPayload({untold, "they came faster than they could be written, or were too large"}));
+                   lossPayload({untold, "they arrived faster than they could be written, or were too large"}));
         !appended) {
         failed(appended.error());
     }

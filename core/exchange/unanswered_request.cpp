@@ -11,13 +11,14 @@ TransportError whyUnanswered(const SchemaRegistry& registry, const TransportErro
     if (exchange.response) {
         closed.cause =
             CloseCause{CloseReason::UnexpectedClose,
-                       "it stopped after " + std::to_string(exchange.response->size()) + " bytes of the answer",
+                       "it stopped after " + std::to_string(exchange.response->size()) + " bytes of the response",
                        {}};
     } else if (exchange.saslMechanism) {
-        closed.cause = CloseCause{CloseReason::UnexpectedClose, "a broker closes when it refuses a SASL token", {}};
+        closed.cause =
+            CloseCause{CloseReason::UnexpectedClose, "brokers close the connection when they reject a SASL token", {}};
     } else if (!isOldest) {
         closed.cause =
-            CloseCause{CloseReason::UnexpectedClose, "an earlier request on this connection was refused", {}};
+            CloseCause{CloseReason::UnexpectedClose, "an earlier request on this connection was rejected", {}};
     } else {
         closed.cause = closeCause(registry, *exchange.request, peer);
     }

@@ -131,7 +131,7 @@ void DescribeEvents::Last::settleDoubts(const Exchange& exchange, std::int64_t n
         const auto& [id, broker] = doubt;
         if (broker == GroupListings::brokerOf(exchange) &&
             listings.saidOf(exchange, id) == GroupListings::Said::Missing) {
-            group(id)->gone(events, nowMs, "no group with this id");
+            group(id)->gone(events, nowMs, "group not found");
             return true;
         }
         return isOtherType(id, GroupType::Classic);
@@ -158,7 +158,7 @@ void DescribeEvents::Last::describeGroup(const Exchange& exchange, std::int64_t 
         return;
     }
     if (const std::int64_t tookMs = nowMs - clock.sentMs(exchange); tookMs >= kStallMs) {
-        known->blind(events, nowMs, fmt::format("{} took {} ms to answer", exchange.broker.toString(), tookMs));
+        known->blind(events, nowMs, fmt::format("{} took {} ms to respond", exchange.broker.toString(), tookMs));
     }
     const ByteSpan span = node.span();
     const ByteView entry = ByteView(*exchange.response).subspan(span.offset, span.length);
@@ -191,7 +191,7 @@ void DescribeEvents::Last::dead(const Exchange& exchange, std::int64_t nowMs, De
         return;
     }
     if (listings.saidOf(exchange, answer.group) == GroupListings::Said::Missing) {
-        group.gone(events, nowMs, "no classic group with this id, and no list names one of another type");
+        group.gone(events, nowMs, "no classic group with this id, and none of another type is listed");
         return;
     }
     doubtful.insert_or_assign(answer.group, GroupListings::brokerOf(exchange));

@@ -11,15 +11,15 @@ struct RuleWords {
     std::string_view sentence;
 };
 constexpr std::array<RuleWords, 9> kRuleWords = {{
-    {"oneOwner", "A partition has one owner at any time."},
-    {"stateTransition", "A group goes from one state to another only as its protocol allows."},
-    {"memberTransition", "A member that waits for others turns to revoking only after a new target."},
-    {"epochBackwards", "Epochs and generations never go backwards."},
-    {"assignmentAhead", "The assignment epoch is not above the group epoch."},
-    {"memberAhead", "A member epoch is not above the group epoch."},
-    {"revokedNotOwned", "A member revokes only what it has."},
-    {"unrevokedAdvanced", "A member that still has to revoke stays at its epoch."},
-    {"assignedNotInTarget", "A stable member at the assignment epoch has nothing that its target lacks."},
+    {"oneOwner", "A partition has at most one owner at a time."},
+    {"stateTransition", "A group makes only the state transitions that its protocol allows."},
+    {"memberTransition", "A member awaiting unreleased partitions starts revoking only after a new target assignment."},
+    {"epochBackwards", "Epochs and generations never decrease."},
+    {"assignmentAhead", "The assignment epoch never exceeds the group epoch."},
+    {"memberAhead", "A member epoch never exceeds the group epoch."},
+    {"revokedNotOwned", "A member revokes only partitions that it owns."},
+    {"unrevokedAdvanced", "A member with unrevoked partitions stays at its epoch."},
+    {"assignedNotInTarget", "A stable member at the assignment epoch owns nothing outside its target assignment."},
 }};
 
 struct Transition {

@@ -216,9 +216,8 @@ void GroupSources::Builders::noteCoordinator(const Endpoint& broker, std::span<c
 
 std::string GroupSources::Builders::refusalOf(std::int16_t code) const {
     const std::string name = registry.errorName(code);
-    return code == error_code::kTopicAuthorizationFailed
-               ? name + ": the operation READ on topic __consumer_offsets is not allowed"
-               : name;
+    return code == error_code::kTopicAuthorizationFailed ? name + ": not authorised to READ topic __consumer_offsets"
+                                                         : name;
 }
 
 // Whoever read the records was blind where its answers say so.

@@ -24,16 +24,16 @@ std::string clockWords(const EventOrder::Put& put) {
         return "these records have no timestamps (magic 0): events are in offset order, times are unknown";
     }
     if (put.clockSetByMs != 0) {
-        return fmt::format("the clock was set by {} ms: later times go on from here", put.clockSetByMs);
+        return fmt::format("the clock jumped by {} ms: later times continue from here", put.clockSetByMs);
     }
     if (*put.clockBehindMs == 0) {
-        return "records come at their own times again";
+        return "record timestamps are back in sync";
     }
     const std::string why =
         *put.clockBehindMs > 0
-            ? fmt::format("the coordinator's clock is {} ms behind, or replication took as long", *put.clockBehindMs)
+            ? fmt::format("the coordinator's clock or replication is {} ms behind", *put.clockBehindMs)
             : fmt::format("the coordinator's clock is at least {} ms ahead", -*put.clockBehindMs);
-    return why + ": records are told as they arrived";
+    return why + ": using the arrival time of records";
 }
 
 }  // namespace

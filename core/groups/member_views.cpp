@@ -131,7 +131,7 @@ void SourceViews::takeSign(const GroupEvent& event, const MemberStatus& status, 
                            m_state.group.open.isOpen && cell.now.epoch < kFirstGeneration;
     if (isFounder) {
         m_triggers.hint({GroupReason::Joined, index, event.timeMs, Certainty::Inferred, event.evidence,
-                         "it is in the first generation", false});
+                         "member of the first generation", false});
     }
     const bool isOwnRecord = isRecord && status.stateCode.has_value() && !m_state.group.isMigrating;
     const bool isRejoin =
@@ -242,7 +242,7 @@ void SourceViews::checkMember(const GroupEvent& event, const MemberStatus& statu
         std::erase_if(missing, isRecent);
         if (!missing.empty()) {
             violate(GroupRule::RevokedNotOwned,
-                    fmt::format("told to revoke {} partitions that it did not have", partitionCount(missing)));
+                    fmt::format("asked to revoke {} partitions that it did not own", partitionCount(missing)));
         }
     }
     if (status.stateCode.has_value() && cell.now.stateCode.has_value()) {

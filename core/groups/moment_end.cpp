@@ -90,7 +90,7 @@ void MomentEnd::raiseEpochs() {
                              PartitionIndex::None,
                              index,
                              MemberIndex::None,
-                             fmt::format("{} at epoch {}, the group at {}", m_state.memberName(index), cell.now.epoch,
+                             fmt::format("{} at epoch {}, group epoch {}", m_state.memberName(index), cell.now.epoch,
                                          group.now.epoch),
                              {group.epochTold.evidence, cell.assignment.evidence}});
             continue;

@@ -114,13 +114,14 @@ void MomentEnd::checkTarget(MemberIndex index) {
     }
     const std::size_t extra = partitionCount(assignmentMinus(*cell.now.assigned, *cell.now.target));
     if (extra > 0) {
-        m_state.violate({GroupRule::AssignedNotInTarget,
-                         0,
-                         PartitionIndex::None,
-                         index,
-                         MemberIndex::None,
-                         fmt::format("{}: {} partitions that its target lacks", m_state.memberName(index), extra),
-                         {cell.targetTold.evidence, cell.assignment.evidence}});
+        m_state.violate(
+            {GroupRule::AssignedNotInTarget,
+             0,
+             PartitionIndex::None,
+             index,
+             MemberIndex::None,
+             fmt::format("{}: {} partitions outside its target assignment", m_state.memberName(index), extra),
+             {cell.targetTold.evidence, cell.assignment.evidence}});
     }
 }
 

@@ -46,14 +46,14 @@ std::string reason(std::string_view assignor, RebalanceMode mode, bool byAll) {
     std::string text(assignor);
     switch (mode) {
         case RebalanceMode::Eager:
-            text += byAll ? " supports EAGER alone, and all members list it"
-                          : " supports EAGER alone, and some members list it";
+            text += byAll ? " supports only EAGER, and all members list it"
+                          : " supports only EAGER, and some members list it";
             break;
         case RebalanceMode::Cooperative:
-            text += " supports COOPERATIVE, and no member lists one that does not";
+            text += " supports COOPERATIVE, and no member lists an eager-only assignor";
             break;
         case RebalanceMode::Unknown:
-            text += " is not known";
+            text += " is an unknown assignor";
             break;
     }
     return text;

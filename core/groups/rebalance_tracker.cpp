@@ -16,7 +16,7 @@ bool isUnknown(const RebalanceTrigger& trigger) {
 RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& triggers) {
     if (triggers.asksForSeveralAssignors()) {
         return {GroupReason::AssignorChanged, MemberIndex::None, state.momentMs,
-                Certainty::Inferred,          EventEvidence(),   "members ask for different assignors"};
+                Certainty::Inferred,          EventEvidence(),   "members request different assignors"};
     }
     TriggerHint hint{GroupReason::Unknown, MemberIndex::None, state.momentMs, Certainty::Observed, {}, {}, false};
     const auto leader = state.memberIds.find(state.group.now.leader);

@@ -231,7 +231,7 @@ void ReplayEvents::take(const GroupOperation& operation, std::vector<GroupEvent>
 void ReplayEvents::sayChange(const GroupOperation& operation, const GroupStateChange& change, EventList& events) const {
     const std::string member(change.key.member);
     if (isCut(change.after)) {
-        events.say(SourceBlind{"record " + placeText(change.record) + " could not be read to its end", false});
+        events.say(SourceBlind{"record " + placeText(change.record) + " could not be fully decoded", false});
     } else if (change.isTombstone) {
         if (isMemberMetadata(change.key.type)) {
             sayGone(operation, change, events);

@@ -320,7 +320,8 @@ void SourceViews::noteJump(const GroupEvent& event, const std::string& word) {
         return;
     }
     const std::int64_t fromMs = std::max(told.timeMs, std::min(event.earliestMs, event.timeMs));
-    const std::string why = fmt::format("{} cannot follow {}: what was between was not seen", word, group.now.state);
+    const std::string why =
+        fmt::format("{} cannot follow {}: intermediate states were not observed", word, group.now.state);
     BlindInterval interval;
     interval.span = {fromMs, event.timeMs, 0, Certainty::Blind};
     interval.source = event.evidence.source;
@@ -460,8 +461,8 @@ void SourceViews::takeSaid(const GroupEvent& event, const CoordinatorSeen& seen)
     if (seen.brokerId < 0) {
         // Members are told so as well, and join again.
         hint(event, GroupReason::CoordinatorMoved, MemberIndex::None,
-             seen.errorCode == 0 ? "its partition of __consumer_offsets had no leader"
-                                 : fmt::format("it did not answer for the group (error {})", seen.errorCode),
+             seen.errorCode == 0 ? "its __consumer_offsets partition had no leader"
+                                 : fmt::format("the coordinator returned error {} for the group", seen.errorCode),
              true);
         return;
     }
@@ -486,9 +487,9 @@ void SourceViews::takeSaid(const GroupEvent& event, const TopicsChanged& topics)
     if (topics.partitions == 0) {
         words = fmt::format("{} was deleted", topics.topic);
     } else if (topics.partitionsBefore > 0) {
-        words += fmt::format(", {} before", topics.partitionsBefore);
+        words += fmt::format(", previously {}", topics.partitionsBefore);
     } else if (topics.partitionsBefore == 0) {
-        words = fmt::format("{} was made", topics.topic);
+        words = fmt::format("{} was created", topics.topic);
     }
     hint(event, GroupReason::MetadataChanged, MemberIndex::None, words);
     if (topics.partitions == 0) {

@@ -14,19 +14,19 @@ namespace {
 
 // By GroupReason. {} is the member's name.
 constexpr std::array<std::string_view, 14> kTriggerWords = {
-    "{} left, or its session ended",
+    "{} left or timed out",
     "{} joined",
-    "{} left",
-    "{} was silent until its session ended",
-    "{} did not poll in time",
+    "{} left the group",
+    "{} timed out",
+    "{} exceeded max.poll.interval.ms",
     "{} was fenced",
-    "{} took the place of its static member",
-    "{} subscribed to something else",
-    "topics or partitions changed",
-    "the group's configuration changed",
+    "{} rejoined as a static member",
+    "{} changed its subscription",
+    "topic metadata changed",
+    "the group configuration changed",
     "the assignor changed",
-    "the coordinator was away, or moved",
-    "the group changed its protocol",
+    "the coordinator moved or was unavailable",
+    "the group protocol changed",
     "the leader {} rejoined",
 };
 
@@ -58,7 +58,7 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
         }
     }
     if (hint.reason == GroupReason::Unknown && name.empty()) {
-        return "nothing that was seen tells why";
+        return "unknown trigger";
     }
     const std::string_view known = kTriggerWords.at(static_cast<std::size_t>(hint.reason));
     const std::string sentence = fmt::format(fmt::runtime(known), name);
@@ -94,7 +94,7 @@ TriggerFinder::Guess TriggerFinder::whyGone(const MemberCell& cell, std::int64_t
     const std::int64_t pendingMs = cell.pendingSinceMs >= 0 ? toMs - cell.pendingSinceMs : -1;
     if (timeoutMs > 0 && pendingMs >= timeoutMs * 9 / 10) {
         return {GroupReason::PollTimeout,
-                fmt::format("it had to give something up for {} ms of at most {} ms", pendingMs, timeoutMs)};
+                fmt::format("revocation pending for {} ms, rebalance timeout {} ms", pendingMs, timeoutMs)};
     }
     if (cell.aliveMs < 0 || isUndated(cell.aliveMs)) {
         return {};
@@ -105,9 +105,8 @@ TriggerFinder::Guess TriggerFinder::whyGone(const MemberCell& cell, std::int64_t
         return whyGoneWithin(cell, session, silence);
     }
     return cell.signs >= kFewSigns && isLongSilence(cell, silence.leastMs)
-               ? Guess{GroupReason::SessionTimeout,
-                       fmt::format("{} ms without a sign of it, where its longest pause had been {} ms",
-                                   silence.leastMs, cell.longestSilenceMs)}
+               ? Guess{GroupReason::SessionTimeout, fmt::format("no activity for {} ms, longest earlier gap {} ms",
+                                                                silence.leastMs, cell.longestSilenceMs)}
                : Guess();
 }
 
@@ -133,7 +132,7 @@ TriggerFinder::Guess TriggerFinder::whyGoneWithin(const MemberCell& cell, const 
     const std::int64_t endsMs =
         std::min(sessionMs * 8 / 10, sessionMs - 2 * std::max<std::int64_t>(session.heartbeatMs, 0));
     if (silence.leastMs >= endsMs && isMissed(cell, session, silence.leastMs)) {
-        return {GroupReason::SessionTimeout, fmt::format("{} ms without a sign of it, its session lasts {} ms",
+        return {GroupReason::SessionTimeout, fmt::format("no activity for {} ms, session timeout {} ms",
                                                          silence.leastMs == silence.mostMs
                                                              ? std::to_string(silence.leastMs)
                                                              : fmt::format("{} to {}", silence.leastMs, silence.mostMs),
@@ -143,7 +142,7 @@ TriggerFinder::Guess TriggerFinder::whyGoneWithin(const MemberCell& cell, const 
         return {};
     }
     return {GroupReason::Left,
-            fmt::format("it was still there {} ms before, its session lasts {} ms", silence.mostMs, sessionMs)};
+            fmt::format("last seen {} ms earlier, session timeout {} ms", silence.mostMs, sessionMs)};
 }
 
 // It gave signs until about a session before. Of members of which records alone tell: who died would have been missed

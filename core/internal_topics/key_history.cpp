@@ -258,7 +258,7 @@ std::vector<std::int64_t> KeyHistory::needed(std::int64_t moment, std::span<cons
 Error KeyHistory::notIndexed() const {
     const bool isFull = *m_end <= kMostOffset;
     return {MessageId::LimitExceeded,
-            {isFull ? "state" : "offset of history", std::to_string(isFull ? bytes() : *m_end),
+            {isFull ? "state" : "history offset", std::to_string(isFull ? bytes() : *m_end),
              std::to_string(isFull ? m_limits.state : kMostOffset)},
             std::nullopt,
             {}};

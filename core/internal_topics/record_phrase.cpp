@@ -128,7 +128,7 @@ std::string tombstoneMeaning(const TopicRecord& record, const RecordPhrase& phra
     switch (static_cast<GroupRecordType>(record.type.value_or(-1))) {
         case GroupRecordType::LegacyOffsetCommit:
         case GroupRecordType::OffsetCommit:
-            return "on request, with its topic, or expired (offsets.retention.minutes)";
+            return "explicitly, with its topic, or by expiry (offsets.retention.minutes)";
         case GroupRecordType::RegularExpression:
         case GroupRecordType::ConsumerTopics:
             return {};

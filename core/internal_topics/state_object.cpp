@@ -98,9 +98,9 @@ std::string DoubtfulFact::sentence() const {
         case Reason::Missing:
             return "records " + place() + " are missing";
         case Reason::Damaged:
-            return "the batch of records " + place() + " is damaged";
+            return "the batch with records " + place() + " is corrupt";
         default:
-            return "record " + place() + " could not be read to its end";
+            return "record " + place() + " could not be fully decoded";
     }
 }
 

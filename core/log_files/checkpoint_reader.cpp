@@ -60,7 +60,7 @@ std::optional<std::int64_t> CheckpointReader::readHead(std::string_view name, Te
     if (number) {
         m_facts.push_back({name, *number});
     } else {
-        addRemark(line.fault(0, isThere ? fmt::format("\"{}\" is no {}", line.text, name)
+        addRemark(line.fault(0, isThere ? fmt::format("\"{}\" is not a valid {}", line.text, name)
                                         : fmt::format("the {} is missing", name)));
     }
     return number;
@@ -90,7 +90,7 @@ bool CheckpointReader::readLine(LogFileEntry& entry, const TextLine& line) {
     const std::size_t count = splitWords(line.text, words);
     if (count != m_columns.size()) {
         const std::size_t at = count > m_columns.size() ? words[m_columns.size()].at : line.text.size();
-        addRemark(line.fault(at, fmt::format("{} values are expected, {} found", m_columns.size(), count)));
+        addRemark(line.fault(at, fmt::format("expected {} values, found {}", m_columns.size(), count)));
         return false;
     }
     entry.position = line.position;
@@ -101,7 +101,7 @@ bool CheckpointReader::readLine(LogFileEntry& entry, const TextLine& line) {
         const Column& column = m_columns[i];
         const auto number = wholeNumber(words[i].text);
         if (column.isNumber && !number) {
-            addRemark(line.fault(words[i].at, fmt::format("{} \"{}\" is no number", column.name, words[i].text)));
+            addRemark(line.fault(words[i].at, fmt::format("{} \"{}\" is not a number", column.name, words[i].text)));
             return false;
         }
         entry.fields.push_back(

@@ -206,7 +206,7 @@ void FixedEntryReader::checkValues(LogFileEntry& entry) const {
     if (m_format.isRelative) {
         for (const char* field : {"relativeOffset", "position"}) {
             if (const auto value = entry.number(field); value && *value < 0) {
-                invalid(field, *value, "it is negative");
+                invalid(field, *value, "must not be negative");
             }
         }
         return;
@@ -223,10 +223,10 @@ void FixedEntryReader::checkValues(LogFileEntry& entry) const {
             return;
         }
         if (const std::int64_t first = entry.number("firstOffset").value_or(0); first > last) {
-            invalid("firstOffset", first, fmt::format("it is beyond lastOffset {}", last));
+            invalid("firstOffset", first, fmt::format("greater than lastOffset {}", last));
         }
     } else if (m_name.offset && last >= *m_name.offset) {
-        invalid("lastOffset", last, fmt::format("a snapshot of offset {} knows nothing from there on", *m_name.offset));
+        invalid("lastOffset", last, fmt::format("must be below the snapshot offset {}", *m_name.offset));
     }
 }
 

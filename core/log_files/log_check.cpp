@@ -14,9 +14,8 @@ std::string offsetsOf(const OutlinedBatch& batch) {
 }
 
 std::string standingAt(const OutlinedBatch& batch) {
-    return batch.isEntry()
-               ? fmt::format("it is within the batch of {} at byte {}", offsetsOf(batch), batch.position)
-               : fmt::format("it is within {} bytes from byte {} on that are no batch", batch.size, batch.position);
+    return batch.isEntry() ? fmt::format("inside the batch with {} at byte {}", offsetsOf(batch), batch.position)
+                           : fmt::format("inside {} unreadable bytes starting at byte {}", batch.size, batch.position);
 }
 
 }  // namespace
@@ -115,21 +114,22 @@ void LogCheck::checkTime(LogFileEntry& entry) {
         return;
     }
     if (m_batch.baseOffset > offset) {
-        entry.remark(Severity::Warning, MessageId::LogOffsetDiffers,
-                     {std::to_string(offset), fmt::format("no batch has it; the next one has {}", offsetsOf(m_batch))},
-                     "offset");
+        entry.remark(
+            Severity::Warning, MessageId::LogOffsetDiffers,
+            {std::to_string(offset), fmt::format("no batch contains it; the next batch has {}", offsetsOf(m_batch))},
+            "offset");
         return;
     }
     if (m_maxTimestamp > timestamp) {
-        entry.remark(
-            Severity::Error, MessageId::LogTimestampDiffers,
-            {std::to_string(timestamp),
-             fmt::format("a batch up to offset {} has {}: a search by time misses it", offset, m_maxTimestamp)},
-            "timestamp");
+        entry.remark(Severity::Error, MessageId::LogTimestampDiffers,
+                     {std::to_string(timestamp),
+                      fmt::format("a batch at or before offset {} has {}: a lookup by timestamp would miss it", offset,
+                                  m_maxTimestamp)},
+                     "timestamp");
     } else if (m_batch.maxTimestamp != timestamp) {
         entry.remark(Severity::Warning, MessageId::LogTimestampDiffers,
                      {std::to_string(timestamp),
-                      fmt::format("the batch of {} has at most {}", offsetsOf(m_batch), m_batch.maxTimestamp)},
+                      fmt::format("the batch with {} has max timestamp {}", offsetsOf(m_batch), m_batch.maxTimestamp)},
                      "timestamp");
     }
 }
@@ -145,7 +145,7 @@ void LogCheck::checkTransaction(LogFileEntry& entry) {
         entry.remark(Severity::Error, MessageId::LogEndExceeded,
                      {fmt::format("lastOffset {}", last), fmt::format("next offset {}", m_endOffset)}, "lastOffset");
     } else if (m_batch.baseOffset > last) {
-        missing(Severity::Note, "no batch has that offset any more");
+        missing(Severity::Note, "no batch contains that offset any more");
     } else if (std::string what = markerAt(m_batch, producer); !what.empty()) {
         const bool isRemoved = m_batch.isControl && m_batch.producerId == producer && m_batch.records == 0;
         missing(isRemoved ? Severity::Note : Severity::Error, std::move(what));
@@ -155,8 +155,8 @@ void LogCheck::checkTransaction(LogFileEntry& entry) {
 // Empty where the batch is an ABORT marker of that producer, else what it is.
 std::string LogCheck::markerAt(const OutlinedBatch& batch, std::int64_t producerId) const {
     if (!batch.isControl || batch.producerId != producerId) {
-        return fmt::format("the batch of {} is {} of producer {}", offsetsOf(batch),
-                           batch.isControl ? "a control batch" : "no control batch, but", batch.producerId);
+        return fmt::format("the batch with {} is {} from producer {}", offsetsOf(batch),
+                           batch.isControl ? "a control batch" : "a data batch", batch.producerId);
     }
     const auto bytes = m_log.bytes(batch.position, batch.size);
     BatchEntry entry;
@@ -165,7 +165,7 @@ std::string LogCheck::markerAt(const OutlinedBatch& batch, std::int64_t producer
     }
     RecordReader reader(m_limits);
     if (!reader.open(entry) || !reader.next()) {
-        return "its control batch holds no record";
+        return "the control batch is empty";
     }
     const auto control = readControlRecord(reader.record());
     if (!control) {

@@ -138,12 +138,12 @@ std::optional<Diagnostic> firstOffsetRemark(const LogFileName& name, std::int64_
     if (!name.offset || firstOffset >= *name.offset) {
         return std::nullopt;
     }
-    return Diagnostic{Severity::Warning,
-                      MessageId::EntryInvalid,
-                      {"baseOffset", std::to_string(firstOffset),
-                       fmt::format("the file's name says that it begins at {}", *name.offset)},
-                      {BufferId::Main, 0, 8},
-                      "baseOffset"};
+    return Diagnostic{
+        Severity::Warning,
+        MessageId::EntryInvalid,
+        {"baseOffset", std::to_string(firstOffset), fmt::format("the file name gives base offset {}", *name.offset)},
+        {BufferId::Main, 0, 8},
+        "baseOffset"};
 }
 
 Result<std::unique_ptr<EntryReader>> openEntryReader(LogFileKind kind, const LogFileName& name,

@@ -16,7 +16,7 @@ struct KindRow {
 using enum LogFileKind;
 
 constexpr std::array kKinds{
-    KindRow{Unknown, "unknown", "nothing known"},
+    KindRow{Unknown, "unknown", "an unknown file type"},
     KindRow{Log, "log", "a log segment"},
     KindRow{OffsetIndex, "index", "an offset index"},
     KindRow{TimeIndex, "timeindex", "a time index"},
@@ -25,11 +25,11 @@ constexpr std::array kKinds{
     KindRow{MetadataSnapshot, "checkpoint", "a metadata snapshot"},
     KindRow{LeaderEpochCheckpoint, "leader-epoch-checkpoint", "a leader epoch checkpoint"},
     KindRow{OffsetCheckpoint, "offset-checkpoint", "an offset checkpoint"},
-    KindRow{PartitionMetadata, "partition.metadata", "a partition's metadata"},
-    KindRow{MetaProperties, "meta.properties", "properties of a log directory"},
-    KindRow{QuorumState, "quorum-state", "the state of a quorum"},
-    KindRow{CleanShutdown, "clean-shutdown", "the mark of a clean shutdown"},
-    KindRow{Lock, "lock", "the lock of a log directory"},
+    KindRow{PartitionMetadata, "partition.metadata", "partition metadata"},
+    KindRow{MetaProperties, "meta.properties", "log directory properties"},
+    KindRow{QuorumState, "quorum-state", "a quorum state file"},
+    KindRow{CleanShutdown, "clean-shutdown", "a clean shutdown marker"},
+    KindRow{Lock, "lock", "a log directory lock"},
 };
 
 const KindRow& row(LogFileKind kind) {

@@ -46,7 +46,7 @@ Result<std::optional<Diagnostic>> OutlineCheck::check(const OutlinedBatch& batch
     BatchEntry entry;
     BatchIterator(*bytes).next(entry);
     if (entry.kind != batch.kind || entry.wholeSize != batch.size || entry.offset != batch.baseOffset) {
-        return warning(batch, MessageId::Other, {"the file was written anew meanwhile: other bytes stand here now"});
+        return warning(batch, MessageId::Other, {"the file was rewritten: the bytes at this position have changed"});
     }
     const auto crc = checkCrc(entry);
     return crc ? crc->remark(batch.position) : std::nullopt;

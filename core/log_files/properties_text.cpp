@@ -127,7 +127,7 @@ private:
              const std::string& value) {
         if (has(key)) {
             m_out.remark(
-                line.fault(keyAt, fmt::format("{} is there twice; the last value is used", key), Severity::Warning));
+                line.fault(keyAt, fmt::format("duplicate key {}; the last value is used", key), Severity::Warning));
         }
         const auto rule = std::find_if(m_rules.begin(), m_rules.end(), [&](const KeyRule& r) { return r.key == key; });
         const Shape shape = rule == m_rules.end() ? Shape::Text : rule->shape;
@@ -135,9 +135,9 @@ private:
         if (const auto number = wholeNumber(value); shape == Shape::Number && number) {
             kept = *number;
         } else if (shape == Shape::Number) {
-            m_out.remark(line.fault(valueAt, fmt::format("{} \"{}\" is no number", key, value)));
+            m_out.remark(line.fault(valueAt, fmt::format("{} \"{}\" is not a number", key, value)));
         } else if (shape == Shape::Uuid && !Uuid::fromString(value)) {
-            m_out.remark(line.fault(valueAt, fmt::format("{} \"{}\" is no id", key, value)));
+            m_out.remark(line.fault(valueAt, fmt::format("{} \"{}\" is not a valid id", key, value)));
         }
         const std::string_view name = m_out.keep(key);
         m_keys.insert(name);

@@ -23,10 +23,10 @@ std::vector<Diagnostic> SnapshotFrame::finish(std::uint64_t size) const {
         remarks.push_back({Severity::Error, MessageId::SnapshotIncomplete, {what}, {BufferId::Main, at, 0}, {}});
     };
     if (!m_hasHeader) {
-        say("it does not begin with a snapshot header", 0);
+        say("the snapshot header is missing", 0);
     }
     if (!m_hasFooter) {
-        say("it does not end with a snapshot footer", size);
+        say("the snapshot footer is missing", size);
     }
     return remarks;
 }

@@ -93,7 +93,7 @@ void checkNames(LogFileEntry& entry, LogFileKind kind, const Limits& limits) {
     const char* const key = kind == LogFileKind::CleanShutdown ? kShutdownVersion : kQuorumVersion;
     const auto version = entry.number(key);
     if (!version) {
-        entry.remark(Severity::Error, MessageId::EntryMissing, {key, ", or no number"}, key);
+        entry.remark(Severity::Error, MessageId::EntryMissing, {key, " or not a number"}, key);
         return;
     }
     std::string known;

@@ -67,7 +67,7 @@ std::vector<ConnectionCommand> ConnectionMachine::handle(const ConnectionEvent& 
     } else if (const auto* send = std::get_if<connection_event::Send>(&event)) {
         m_commands.emplace_back(connection_command::NotSent{
             send->request.token,
-            {{MessageId::ConnectionClosed, {m_settings.broker.toString(), "it was closed before"}, std::nullopt, {}},
+            {{MessageId::ConnectionClosed, {m_settings.broker.toString(), "it was already closed"}, std::nullopt, {}},
              std::nullopt}});
     }
     return std::exchange(m_commands, {});
@@ -445,7 +445,7 @@ void ConnectionMachine::on(const connection_event::PeerClosed&) {
         return;
     }
     const TransportError closed{
-        {MessageId::ConnectionClosed, {m_settings.broker.toString(), "no request was waiting"}, std::nullopt, {}},
+        {MessageId::ConnectionClosed, {m_settings.broker.toString(), "no request was in flight"}, std::nullopt, {}},
         std::nullopt};
     if (m_state == State::Negotiating && m_negotiation.closed() == VersionNegotiation::Next::Reconnect) {
         m_decoder->end(closed, nullptr);

@@ -65,7 +65,8 @@ Result<std::unique_ptr<SaslMechanism>> ConnectionSecurity::createMechanism(const
     if (sasl.kind != SaslKind::OAuthBearer) {
         const std::string nonce = toHex(secureRandomBytes(18));
         if (nonce.empty()) {
-            return securityError(message::kBadConfig, "OpenSSL has no random numbers for SCRAM", "Check openssl.cnf.");
+            return securityError(message::kBadConfig, "OpenSSL cannot generate random numbers for SCRAM",
+                                 "Check openssl.cnf.");
         }
         return scramMechanism(sasl, nonce);
     }

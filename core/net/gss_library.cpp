@@ -25,7 +25,7 @@ Result<Library> loadGssLibrary() {
             return library;
         }
     }
-    return securityError(message::kKerberos, "There is no GSS-API library on this system",
+    return securityError(message::kKerberos, "No GSS-API library is installed",
                          "Install MIT Kerberos (Debian: libgssapi-krb5-2).");
 }
 

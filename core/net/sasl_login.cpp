@@ -135,7 +135,7 @@ Result<SaslLogin::Step> SaslLogin::takeHandshake(const NodeRef& body) {
         return securityError(message::kMechanismNotEnabled,
                              fmt::format("{} does not offer {} (UNSUPPORTED_SASL_MECHANISM)", address,
                                          m_settings.security->settings().sasl->mechanism),
-                             fmt::format("Set sasl.mechanism to one that it offers: {}.", fmt::join(m_offered, ", ")));
+                             fmt::format("Set sasl.mechanism to one of: {}.", fmt::join(m_offered, ", ")));
     }
     if (code != 0) {
         return securityError(message::kSaslProtocol,
@@ -161,7 +161,7 @@ Result<SaslLogin::Step> SaslLogin::takeChallenge(std::string_view challenge) {
     if (m_rounds.size() >= kMaxSaslMessages || challenge.size() > kMaxChallengeBytes) {
         return securityError(message::kSaslProtocol,
                              m_settings.broker.toString() + " sends more SASL data than any mechanism needs",
-                             "Check that this address leads to the intended broker.");
+                             "Check that this address points to the intended broker.");
     }
     m_rounds.push_back(challenge.starts_with("v=") ? "< v=***" : roundText("<", challenge));
     return m_mechanism->respond(challenge).and_then([this](const std::optional<SaslToken>& token) {

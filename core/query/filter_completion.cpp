@@ -61,9 +61,9 @@ void offerNames(Offers& offers, std::string_view typed, const FilterVocabulary& 
     if (!vocabulary.hasExchangePaths) {
         return;
     }
-    offers.add("request.", "a field of the request");
-    offers.add("response.", "a field of the response");
-    offers.add("header.", "a field of the request header");
+    offers.add("request.", "request field");
+    offers.add("response.", "response field");
+    offers.add("header.", "request header field");
     if (vocabulary.registry != nullptr && typed.find('.') != std::string_view::npos) {
         offerFields(offers, typed, *vocabulary.registry);
     }
@@ -72,10 +72,10 @@ void offerNames(Offers& offers, std::string_view typed, const FilterVocabulary& 
 void offerOperators(Offers& offers, std::string_view name, const FilterVocabulary& vocabulary) {
     offers.add(":", "is");
     offers.add("!=", "is not");
-    offers.add("~", "has the part");
+    offers.add("~", "contains");
     const auto column = vocabulary.columnIndex(name);
     if (!column || isOrdered(vocabulary.columns[*column].kind)) {
-        offers.add(">", "is more than");
+        offers.add(">", "is greater than");
         offers.add(">=", "is at least");
         offers.add("<", "is less than");
         offers.add("<=", "is at most");

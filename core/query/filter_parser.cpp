@@ -149,7 +149,7 @@ Result<FilterNode> FilterParser::readUnary() {
     skipSpaces();
     m_slot = {FilterSlot::Kind::Name, m_at, {}};
     if (m_depth == Filter::kDeepest) {
-        return expectedAt(m_text, m_at, "at most 64 parentheses and negations within each other");
+        return expectedAt(m_text, m_at, "at most 64 nested parentheses and negations");
     }
     if (is('-') && m_at + 1 < m_text.size() && !isFilterSpace(m_text[m_at + 1])) {
         return readNegation(1);
@@ -180,7 +180,7 @@ Result<FilterNode> FilterParser::readParentheses() {
     auto inner = readOr();
     --m_depth;
     if (inner && !is(')')) {
-        return expectedAt(m_text, m_at, fmt::format(") for the ( at {}", opened));
+        return expectedAt(m_text, m_at, fmt::format(") to close the ( at {}", opened));
     }
     m_at += inner ? 1 : 0;
     return inner;
@@ -362,7 +362,7 @@ Result<std::string> FilterParser::readQuoted() {
         text += m_text[m_at++];
     }
     if (isAtEnd()) {
-        return expectedAt(m_text, m_text.size(), fmt::format("{} for the one at {}", quote, opened));
+        return expectedAt(m_text, m_text.size(), fmt::format("{} to close the quote at {}", quote, opened));
     }
     ++m_at;
     return text;

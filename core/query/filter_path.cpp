@@ -30,7 +30,7 @@ public:
             ++m_at;
         }
         if (m_at == begin) {
-            return wanted("the name of a field");
+            return wanted("a field name");
         }
         return PathStep{std::string(m_text.substr(begin, m_at - begin)), PathStep::kAny, false};
     }
@@ -42,7 +42,7 @@ public:
             const char* begin = m_text.data() + m_at;
             const auto [end, error] = std::from_chars(begin, m_text.data() + m_text.size(), step.element);
             if (error != std::errc() || *begin == '-') {
-                return wanted("the number of an element, or ]");
+                return wanted("an array index or ]");
             }
             m_at += static_cast<std::size_t>(end - begin);
         }
@@ -87,10 +87,10 @@ Result<FilterPath> FilterPath::parse(std::string_view text) {
     bool wantsName = true;
     while (wantsName || !reader.isAtEnd()) {
         if (!wantsName && !reader.is('.') && !reader.is('[')) {
-            return reader.wanted("a dot or [ after the name of a field");
+            return reader.wanted("a dot or [ after the field name");
         }
         if (path.steps.size() == kMostSteps) {
-            return reader.wanted("at most 64 steps");
+            return reader.wanted("at most 64 path segments");
         }
         if (reader.is('.') && !wantsName) {
             reader.skip();

@@ -22,7 +22,7 @@ tl::unexpected<Error> expectedAt(std::string_view text, std::size_t at, std::str
     // Blank where something was expected: the blank itself is shown.
     length = rest.empty() ? 0 : std::max<std::size_t>(length, 1);
     const std::string found =
-        rest.empty() ? std::string("the end") : '"' + displayUtf8(asBytes(rest.substr(0, length))) + '"';
+        rest.empty() ? std::string("end of input") : '"' + displayUtf8(asBytes(rest.substr(0, length))) + '"';
     return tl::unexpected(
         Error{MessageId::FilterExpected, {std::string(what), found}, ByteSpan{BufferId::Main, at, length}, {}});
 }

@@ -12,8 +12,8 @@ std::string_view filterKindSays(FilterKind kind) {
                                                     "a number",
                                                     "a duration such as 100ms or 1.5s",
                                                     "a size such as 1024, 10kB or 4MiB",
-                                                    "the name or key of an API",
-                                                    "the name or number of an error code",
+                                                    "an API name or key",
+                                                    "an error code name or number",
                                                     "true or false",
                                                     "a time such as 2026-11-30T10:41, 10:41:07 or ms since 1970"};
     return kSays[static_cast<std::size_t>(kind)];

@@ -33,9 +33,8 @@ std::int16_t shortAt(ByteView bytes, std::size_t at) {
 Result<ControlRecord> readControlRecord(const RecordView& record) {
     if (record.key.isNull || record.key.bytes.size() < kKeySize) {
         return failure(MessageId::ControlRecordInvalid,
-                       {record.key.isNull
-                            ? "its key is null"
-                            : std::to_string(record.key.bytes.size()) + " of the 4 bytes of its key are there"});
+                       {record.key.isNull ? "the key is null"
+                                          : std::to_string(record.key.bytes.size()) + " of 4 key bytes present"});
     }
     ControlRecord control;
     control.keyVersion = shortAt(record.key.bytes, 0);
@@ -67,7 +66,7 @@ Result<std::shared_ptr<const ValueTree>> openControlValue(const SchemaRegistry& 
         return failure(MessageId::ControlTypeUnknown, {std::to_string(control.type)});
     }
     if (value.length < kVersionSize) {
-        return failure(MessageId::ControlRecordInvalid, {"its value has no version"});
+        return failure(MessageId::ControlRecordInvalid, {"the value has no version"});
     }
     const auto layout = registry.layout(control.definition, control.valueVersion);
     if (!layout) {

@@ -43,7 +43,7 @@ CodecStep GzipCodec::begin(CodecRun& run) {
     }
     z_stream& z = m_stream->z;
     if (!m_stream->reset()) {
-        return run.failed("no memory for zlib", 0);
+        return run.failed("out of memory (zlib)", 0);
     }
     z.next_in = const_cast<Bytef*>(run.input.data());
     z.avail_in = static_cast<uInt>(run.input.size());
@@ -71,7 +71,7 @@ CodecStep GzipCodec::step(CodecRun& run) {
         }
         inflateReset(&z);
     } else if (status == Z_BUF_ERROR || (status == Z_OK && z.avail_in == 0 && z.avail_out > 0)) {
-        return run.failed("the data ends within a member", at);
+        return run.failed("truncated gzip member", at);
     } else if (status != Z_OK) {
         return run.failed(z.msg != nullptr ? z.msg : zError(status), at);
     }

@@ -84,7 +84,7 @@ CodecStep Lz4Codec::begin(CodecRun& run, int magic) {
     m_skipsChecksums = false;
     if (m_context == nullptr && !makeContext()) {
         m_context.reset();
-        return run.failed("no memory for lz4", 0);
+        return run.failed("out of memory (lz4)", 0);
     }
     return CodecStep::More;
 }
@@ -174,8 +174,7 @@ CodecStep Lz4Codec::stepFrame(CodecRun& run) {
         m_isWithin = false;
         return m_skipsChecksums ? CodecStep::Failed : CodecStep::More;
     }
-    return m_at == run.input.size() && written < room.size() ? run.failed("the data ends within a frame", m_at)
-                                                             : CodecStep::More;
+    return m_at == run.input.size() && written < room.size() ? run.failed("truncated frame", m_at) : CodecStep::More;
 }
 
 ByteBuffer Lz4Codec::compress(ByteView bytes, bool oldHeaderChecksum) {

@@ -26,13 +26,12 @@ std::string whyNoEntry(const BatchEntry& partial) {
         return {};
     }
     if (!isKnownMagic(partial.magic)) {
-        return fmt::format("magic {} is not known", partial.magic);
+        return fmt::format("unknown magic {}", partial.magic);
     }
     BatchEntry entry = partial;
     entry.kind = partial.magic == kGreatestMagic ? EntryKind::Batch : EntryKind::Message;
     const std::size_t head = entry.kind == EntryKind::Batch ? BatchHeader::kSize : kMessageMagicAt + 2;
-    return entry.bytes.size() < head || isPlausibleEntry(entry) ? std::string()
-                                                                : "its header has numbers that no writer writes";
+    return entry.bytes.size() < head || isPlausibleEntry(entry) ? std::string() : "implausible header values";
 }
 
 }  // namespace
@@ -83,13 +82,13 @@ bool SegmentReader::read(SegmentPart& part) {
     BatchEntry entry;
     BatchIterator(rest()).next(entry);
     if (entry.wholeSize > m_limit + BatchHeader::kLengthEnd) {
-        return startSearch(part, fmt::format("length {} is above the limit frame of {}", entry.length, m_limit));
+        return startSearch(part, fmt::format("length {} exceeds the \"frame\" limit of {}", entry.length, m_limit));
     }
     if (entry.kind == EntryKind::Partial) {
         return readPartial(part, entry);
     }
     if (entry.kind == EntryKind::Invalid) {
-        return startSearch(part, fmt::format("length {} is none", entry.length));
+        return startSearch(part, fmt::format("invalid length {}", entry.length));
     }
     const auto crc = checkCrc(entry);
     if (crc && crc->isGood()) {
@@ -102,8 +101,8 @@ bool SegmentReader::read(SegmentPart& part) {
     if (follows == Verdict::Good) {
         return hand(part, entry, crc);
     }
-    return startSearch(part, crc ? "the checksum is wrong, and nothing begins where its length ends"
-                                 : fmt::format("magic {} is not known", entry.magic));
+    return startSearch(part, crc ? "bad checksum, and no batch follows at the declared length"
+                                 : fmt::format("unknown magic {}", entry.magic));
 }
 
 bool SegmentReader::readPartial(SegmentPart& part, const BatchEntry& entry) {
@@ -117,7 +116,7 @@ bool SegmentReader::readPartial(SegmentPart& part, const BatchEntry& entry) {
     // A length that is wrong may reach beyond the end too: then good entries follow within.
     for (std::size_t at = 1; at + kHead <= rest().size(); ++at) {
         if (entryAt(rest().subspan(at)) == Verdict::Good) {
-            return startSearch(part, fmt::format("length {} reaches beyond the end", entry.length));
+            return startSearch(part, fmt::format("length {} extends past the end of the file", entry.length));
         }
     }
     return hand(part, entry, std::nullopt);
@@ -218,8 +217,7 @@ bool SegmentReader::endSearch(SegmentPart& part, std::size_t at, bool isFound) {
         part.remark = Diagnostic{Severity::Note, MessageId::SpaceUnused, {size}, span, {}};
         return true;
     }
-    std::string next =
-        isFound ? fmt::format("the next one begins at byte {}", position()) : "none begins before the end";
+    std::string next = isFound ? fmt::format("the next batch starts at byte {}", position()) : "no further batch found";
     part.remark =
         Diagnostic{Severity::Error, MessageId::SegmentSkipped, {size, std::move(m_why), std::move(next)}, span, {}};
     return true;

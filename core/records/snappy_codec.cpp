@@ -62,9 +62,9 @@ CodecStep SnappyCodec::step(CodecRun& run) {
         case SnappyPieceKind::Block:
             return beginBlock(run);
         case SnappyPieceKind::CutHeader:
-            return run.failed("the data ends within the xerial header", m_piece.at);
+            return run.failed("truncated xerial header", m_piece.at);
         case SnappyPieceKind::LongBlock:
-            return run.failed("a block is longer than the data", m_piece.at - kXerialSize);
+            return run.failed("a block extends past the end of the data", m_piece.at - kXerialSize);
         case SnappyPieceKind::Trailing:
             run.trailing(m_piece.at);
             break;
@@ -78,7 +78,7 @@ CodecStep SnappyCodec::beginBlock(CodecRun& run) {
         return run.failed("the block has no length", m_piece.at);
     }
     if (*claimed / kGreatestRatio > m_piece.bytes.size()) {
-        return run.failed("the block claims more than it can hold", m_piece.at);
+        return run.failed("the block declares an impossible length", m_piece.at);
     }
     if (*claimed <= kMostHeld) {
         return readWhole(run, *claimed);
@@ -98,7 +98,7 @@ CodecStep SnappyCodec::readWhole(CodecRun& run, std::uint64_t claimed) const {
     snappy::ByteArraySource source(bytes, m_piece.bytes.size());
     PartSink sink(run.output);
     snappy::UncompressAsMuchAsPossible(&source, &sink);
-    return run.output.exceeded() ? run.limited() : run.failed("the block is damaged", m_piece.at);
+    return run.output.exceeded() ? run.limited() : run.failed("corrupt block", m_piece.at);
 }
 
 CodecStep SnappyCodec::stepLong(CodecRun& run) {
@@ -113,7 +113,7 @@ CodecStep SnappyCodec::stepLong(CodecRun& run) {
             m_long.reset();
             break;
         case SnappyStream::Step::Damaged:
-            return run.failed("the block is damaged", m_piece.at);
+            return run.failed("corrupt block", m_piece.at);
         case SnappyStream::Step::TooFar:
             m_long.reset();
             run.output.rewind(m_gained);

@@ -34,7 +34,7 @@ CodecStep ZstdCodec::begin(CodecRun& run) {
         m_context = std::make_unique<Context>();
     }
     if (m_context->zstd == nullptr) {
-        return run.failed("no memory for zstd", 0);
+        return run.failed("out of memory (zstd)", 0);
     }
     ZSTD_DCtx_reset(m_context->zstd.get(), ZSTD_reset_session_only);
     m_at = 0;
@@ -69,7 +69,7 @@ CodecStep ZstdCodec::step(CodecRun& run, std::uint64_t mostWindow) {
             return CodecStep::Whole;
         }
     } else if (in.pos == in.size && out.pos < out.size) {
-        return run.failed("the data ends within a frame", in.pos);
+        return run.failed("truncated frame", in.pos);
     }
     return CodecStep::More;
 }

@@ -18,10 +18,10 @@ constexpr IntegerLimits limitsOf() {
 std::optional<std::string> whyIntegerDoesNotFit(const FieldSpec& field, const IntegerLimits& limits) {
     const auto number = parseInteger(field.defaultText);
     if (!number) {
-        return "is not a whole number";
+        return "is not an integer";
     }
     if (*number < limits.least || *number > limits.greatest) {
-        return fmt::format("is outside of {} to {} ({})", limits.least, limits.greatest, fieldTypeName(field.type));
+        return fmt::format("is out of range {} to {} ({})", limits.least, limits.greatest, fieldTypeName(field.type));
     }
     return std::nullopt;
 }

@@ -24,7 +24,7 @@ void readType(const SchemaObject& object, FieldSpec& field, const FindStruct& fi
         type.remove_prefix(2);
     }
     if (type.starts_with("[]")) {
-        object.refuse("type", fmt::format("\"{}\": arrays of arrays do not exist", written));
+        object.refuse("type", fmt::format("\"{}\": arrays of arrays are not supported", written));
     }
     if (const auto primitive = fieldTypeByName(type)) {
         field.type = *primitive;
@@ -34,10 +34,10 @@ void readType(const SchemaObject& object, FieldSpec& field, const FindStruct& fi
         object.refuse("type", fmt::format("\"{}\" is neither a type nor a declared struct", written));
     }
     if (field.isArray && field.type == FieldType::Records) {
-        object.refuse("type", fmt::format("\"{}\": arrays of records do not exist", written));
+        object.refuse("type", fmt::format("\"{}\": arrays of records are not supported", written));
     }
     if (object.has("fields") && field.type != FieldType::Struct) {
-        object.refuse("fields", fmt::format("a field of type \"{}\" has no fields", written));
+        object.refuse("fields", fmt::format("a field of type \"{}\" cannot have fields", written));
     }
 }
 
@@ -50,7 +50,7 @@ void readVersions(const SchemaObject& object, FieldSpec& field) {
     field.versions = declaredVersions(object);
     field.nullableVersions = object.versions("nullableVersions", VersionRange::none());
     if (!field.nullableVersions.isEmpty() && !hasNull(field)) {
-        object.refuse("nullableVersions", fmt::format("\"{}\": type \"{}\" has no null",
+        object.refuse("nullableVersions", fmt::format("\"{}\": type \"{}\" cannot be nullable",
                                                       field.nullableVersions.toString(), fieldTypeName(field.type)));
     }
     if (!object.has("flexibleVersions")) {
@@ -58,8 +58,9 @@ void readVersions(const SchemaObject& object, FieldSpec& field) {
     }
     field.flexibleVersions = object.versions("flexibleVersions");
     if (field.isArray || (field.type != FieldType::String && field.type != FieldType::Bytes)) {
-        object.refuse("flexibleVersions", fmt::format("\"{}\": only strings and bytes differ from their message",
-                                                      field.flexibleVersions->toString()));
+        object.refuse("flexibleVersions",
+                      fmt::format("\"{}\": only string and bytes fields can override the message's value",
+                                  field.flexibleVersions->toString()));
     }
 }
 
@@ -83,7 +84,7 @@ void readEntity(const SchemaObject& object, FieldSpec& field) {
         for (const EntityForm& entity : kEntities) {
             names += fmt::format("{}{}", names.empty() ? "" : ", ", entity.name);
         }
-        object.refuse("entityType", fmt::format("\"{}\" is none of {}", field.entityType, names));
+        object.refuse("entityType", fmt::format("\"{}\" is not one of {}", field.entityType, names));
     }
     if (field.type != known->type) {
         object.refuse("entityType", fmt::format("\"{}\" is of type \"{}\", not \"{}\"", field.entityType,
@@ -94,7 +95,7 @@ void readEntity(const SchemaObject& object, FieldSpec& field) {
 // It says how Java holds the bytes, and has no meaning on the wire.
 void checkZeroCopy(const SchemaObject& object, const FieldSpec& field) {
     if (object.flag("zeroCopy") && (field.isArray || field.type != FieldType::Bytes)) {
-        object.refuse("zeroCopy", fmt::format("type \"{}\" has none: only bytes do", fieldTypeName(field.type)));
+        object.refuse("zeroCopy", fmt::format("not valid for type \"{}\", only for bytes", fieldTypeName(field.type)));
     }
 }
 
@@ -113,7 +114,7 @@ void readEncoding(const SchemaObject& object, FieldSpec& field, const MessageSpe
     } else if (encoding == "rest") {
         field.encoding = FieldEncoding::Rest;
         if (field.isArray || !isBytes || !field.nullableVersions.isEmpty()) {
-            object.refuse("encoding", "only bytes and records that are never null may fill the rest");
+            object.refuse("encoding", "only non-nullable bytes and records may use rest");
         }
     } else if (!encoding.empty()) {
         object.refuse("encoding", fmt::format("\"{}\" is neither varint nor rest", encoding));
@@ -136,7 +137,7 @@ void readTag(const SchemaObject& object, FieldSpec& field, const MessageSpec& me
         field.tag = static_cast<std::uint32_t>(*tag);
     }
     if (field.tag.has_value() == field.taggedVersions.isEmpty()) {
-        object.refuse(field.tag ? "taggedVersions" : "tag", "tag and taggedVersions stand together");
+        object.refuse(field.tag ? "taggedVersions" : "tag", "tag and taggedVersions must be set together");
     }
     const VersionRange tagged = field.taggedVersions.intersect(message.validVersions);
     if (!field.taggedVersions.isWithin(field.versions)) {
@@ -195,7 +196,7 @@ FieldSpec readField(const SchemaObject& object, const MessageSpec& message, cons
     FieldSpec field;
     field.name = object.text("name");
     if (!isDefinitionName(field.name)) {
-        object.refuse("name", fmt::format("\"{}\" is not a name", field.name));
+        object.refuse("name", fmt::format("\"{}\" is not a valid name", field.name));
     }
     field.jsonName = field.name;
     if (field.jsonName.front() >= 'A' && field.jsonName.front() <= 'Z') {

@@ -58,11 +58,11 @@ void readEnums(const SchemaObject& file, MeaningTables& tables) {
             }
             const VersionRange versions = object.versions("versions", VersionRange::all());
             if (versions.isEmpty()) {
-                object.refuse("versions", "is no version");
+                object.refuse("versions", "is not a valid version");
             }
             EnumTable::Value read{readOverlayValue(object, "value", *value, true), object.text("name"), versions};
             if (isListed(*table, read)) {
-                object.refuse("value", value->dump() + " is there twice");
+                object.refuse("value", value->dump() + " is duplicated");
             }
             table->values.push_back(std::move(read));
         }
@@ -93,7 +93,7 @@ const Table* findTable(const SchemaObject& rule, std::string_view key,
     const std::string name = rule.text(key);
     const auto found = tables.find(name);
     if (found == tables.end()) {
-        rule.refuse(key, fmt::format("no list is called \"{}\"", name));
+        rule.refuse(key, fmt::format("unknown list \"{}\"", name));
     }
     return found->second.get();
 }
@@ -121,7 +121,7 @@ std::bitset<256> readCharacters(const SchemaObject& rule, std::string_view key) 
         const bool isRange = i + 2 < text.size() && text[i + 1] == '-';
         const auto last = isRange ? static_cast<unsigned char>(text[i + 2]) : first;
         if (last < first) {
-            rule.refuse(key, fmt::format("\"{}\" has a range that runs backwards", text));
+            rule.refuse(key, fmt::format("\"{}\" has a reversed range", text));
         }
         for (unsigned int c = first; c <= last; ++c) {
             set.set(c);
@@ -134,7 +134,7 @@ std::bitset<256> readCharacters(const SchemaObject& rule, std::string_view key) 
 TextForm readForm(const SchemaObject& rule) {
     TextForm form{readCharacters(rule, "characters"), readCharacters(rule, "ends"), rule.text("says")};
     if ((form.ends & ~form.characters).any()) {
-        rule.refuse("ends", "has characters that \"characters\" lacks");
+        rule.refuse("ends", "has characters that are not in \"characters\"");
     }
     return form;
 }
@@ -199,12 +199,12 @@ FieldRule readRule(const SchemaObject& object, const MeaningTables& tables, Fiel
     for (const nlohmann::json& kind : object.array("kinds")) {
         const auto known = kind.is_string() ? messageTypeByName(kind.get<std::string>()) : std::nullopt;
         if (!known) {
-            object.refuse("kinds", kind.dump() + " is not a type of message");
+            object.refuse("kinds", kind.dump() + " is not a message type");
         }
         rule.kinds.push_back(*known);
     }
     if (object.has("versions") && !addsUp(aspect)) {
-        object.refuse("versions", "is not for rules of this overlay");
+        object.refuse("versions", "is not allowed in this overlay");
     }
     readMeaning(object, tables, aspect, rule.says);
     return rule;

@@ -44,7 +44,7 @@ Result<std::string> definitionNamed(const SchemaRegistry& registry, const Schema
     std::ranges::copy_if(registry.releases(), std::back_inserter(having),
                          [&](const std::string& each) { return isOfRelease(registry, *definition, each); });
     const std::string others =
-        having.empty() ? std::string("none has it") : fmt::format("it is in {}", fmt::join(having, ", "));
+        having.empty() ? std::string("no release has it") : fmt::format("it is in {}", fmt::join(having, ", "));
     return failure(MessageId::NotInRelease, {*definition, release, others});
 }
 

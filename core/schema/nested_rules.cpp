@@ -26,7 +26,7 @@ std::string inWords(const OverlayValue& value) {
 
 std::string inWords(const std::string& path, const std::vector<OverlayValue>& values) {
     if (values.empty()) {
-        return path + " is not known";
+        return path + " is unknown";
     }
     return fmt::format("{} is {}", path, inWords(values.front()));
 }

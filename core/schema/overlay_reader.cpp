@@ -35,7 +35,7 @@ void checkValues(const SchemaObject& object, std::string_view word, OverlayCondi
                           : condition.test == Test::ContainsAny ? text != nullptr
                                                                 : true;
         if (!fits) {
-            object.refuse(word, wantsFlag ? "expected true or false" : "expected texts");
+            object.refuse(word, wantsFlag ? "expected true or false" : "expected strings");
         }
         // Texts are compared ignoring case, so they are kept in one case.
         if (condition.test == Test::ContainsAny) {
@@ -69,7 +69,7 @@ OverlayValue readOverlayValue(const SchemaObject& rule, std::string_view key, co
         return json.get<std::int64_t>();
     }
     if (!json.is_string()) {
-        rule.refuse(key, "expected a number, a text, true, false or null, found " + std::string(json.type_name()));
+        rule.refuse(key, "expected a number, a string, true, false or null, found " + std::string(json.type_name()));
     }
     return json.get<std::string>();
 }
@@ -77,7 +77,7 @@ OverlayValue readOverlayValue(const SchemaObject& rule, std::string_view key, co
 std::int64_t readOverlayNumber(const SchemaObject& rule, std::string_view key) {
     const nlohmann::json* json = rule.find(key);
     if (json == nullptr || !json->is_number_integer()) {
-        rule.refuse(key, "expected a whole number");
+        rule.refuse(key, "expected an integer");
     }
     return json->get<std::int64_t>();
 }
@@ -104,7 +104,7 @@ OverlayCondition readOverlayCondition(const SchemaObject& object) {
         checkValues(object, entry.word, condition);
     }
     if (tests != 1) {
-        object.refuse("path", fmt::format("a condition has one test, this one has {}", tests));
+        object.refuse("path", fmt::format("a condition needs exactly one test, found {}", tests));
     }
     return condition;
 }

@@ -32,14 +32,14 @@ std::size_t wordIndex(const SchemaObject& object, std::string_view key, const st
                       std::string_view word) {
     const auto found = std::find(words.begin(), words.end(), word);
     if (found == words.end()) {
-        object.refuse(key, fmt::format("\"{}\" is none of {}", word, fmt::join(words, ", ")));
+        object.refuse(key, fmt::format("\"{}\" is not one of {}", word, fmt::join(words, ", ")));
     }
     return static_cast<std::size_t>(found - words.begin());
 }
 
 FactSource sourceOf(const SchemaObject& object, const nlohmann::json& json) {
     if (!json.is_string()) {
-        object.refuse("from", "expected texts");
+        object.refuse("from", "expected strings");
     }
     return static_cast<FactSource>(wordIndex(object, "from", kSources, json.get<std::string>()));
 }
@@ -76,7 +76,7 @@ void checkFact(const SchemaObject& object, const std::vector<FactSource>& source
         return source == FactSource::Connection || source == FactSource::Group;
     });
     if (isFact && std::find(facts.begin(), facts.end(), name) == facts.end()) {
-        object.refuse("path", fmt::format("\"{}\" is no fact that the file lists", name));
+        object.refuse("path", fmt::format("\"{}\" is not listed in \"facts\"", name));
     }
 }
 
@@ -95,7 +95,7 @@ ToldFact readTold(const SchemaObject& object, const std::vector<std::string>& fa
 void readVersion(const SchemaObject& object, NestedSelector& selector) {
     const bool isFixed = object.has("version");
     if (isFixed == object.has("versionFrom")) {
-        object.refuse("version", "either version or versionFrom");
+        object.refuse("version", "set either version or versionFrom");
     }
     if (isFixed) {
         selector.versionFrom = NestedVersion::Fixed;
@@ -117,7 +117,7 @@ void readStructure(const SchemaObject& object, NestedSelector& selector) {
     }
     for (const std::string_view key : {"as", "version", "versionFrom", "readNewerAs"}) {
         if (object.has(key)) {
-            object.refuse(key, "a frame says what it is");
+            object.refuse(key, "is not allowed for a frame");
         }
     }
     constexpr std::array<NestedFrame, 2> kKinds{NestedFrame::Request, NestedFrame::Response};
@@ -125,7 +125,7 @@ void readStructure(const SchemaObject& object, NestedSelector& selector) {
     if (selector.frame == NestedFrame::Response) {
         selector.answers = object.text("answers");
     } else if (object.has("answers")) {
-        object.refuse("answers", "a request answers nothing");
+        object.refuse("answers", "is not allowed for a request");
     }
 }
 
@@ -149,7 +149,7 @@ std::vector<std::string> texts(const SchemaObject& object, std::string_view key)
     std::vector<std::string> result;
     for (const nlohmann::json& json : object.array(key)) {
         if (!json.is_string()) {
-            object.refuse(key, "expected texts");
+            object.refuse(key, "expected strings");
         }
         result.push_back(json.get<std::string>());
     }
@@ -165,7 +165,7 @@ RecordTypeFacts readRecordType(const SchemaObject& object) {
     facts.readNewerAsNewest = readsNewer(object);
     auto subject = parseSubject(object.text("subject", {}));
     if (!subject) {
-        object.refuse("subject", "braces stand around the path of a field");
+        object.refuse("subject", "braces must enclose a field path");
     }
     facts.subject = std::move(*subject);
     for (const nlohmann::json& json : object.array("variants")) {
@@ -191,7 +191,7 @@ InternalTopicFacts readTopic(const SchemaObject& object) {
         const SchemaObject type(json, object.file(), place, kTypeKeys);
         RecordTypeFacts read = readRecordType(type);
         if (facts.find(read.type) != nullptr) {
-            type.refuse("type", fmt::format("{} is there twice", read.type));
+            type.refuse("type", fmt::format("{} is duplicated", read.type));
         }
         facts.types.push_back(std::move(read));
     }
@@ -249,7 +249,7 @@ void readNestedRules(const SchemaObject& file, OverlayTables& tables) {
             rule.selectors.push_back(readSelector(SchemaObject(selector, file.file(), place, kSelectorKeys), facts));
         }
         if (rule.selectors.empty()) {
-            object.refuse("selectors", "at least one");
+            object.refuse("selectors", "must not be empty");
         }
         tables.nested.add(std::move(rule));
     }

@@ -91,7 +91,7 @@ private:
     Result<void> checkStructure(const NestedSelector& selector) const {
         const Specs structures = specsOf(m_registry, selector.definition);
         if (structures.empty()) {
-            return refuse(fmt::format("no definition is called \"{}\"", selector.definition));
+            return refuse(fmt::format("unknown definition \"{}\"", selector.definition));
         }
         const MessageSpec& structure = *structures.front();
         const std::vector<FieldSpec>& fields = structure.root.fields;

@@ -68,7 +68,7 @@ private:
                 return head;
             }
         }
-        rule.refuse("message", fmt::format("no request is called \"{}\"", name));
+        rule.refuse("message", fmt::format("unknown request \"{}\"", name));
     }
 
     static RouteTarget target(const SchemaObject& rule) {
@@ -132,7 +132,7 @@ private:
         forEach(file, "readOnly", kReadOnlyKeys, [&](const SchemaObject& rule) {
             const std::int16_t key = *request(rule).apiKey;
             if (!m_tables.apis[key].mutations.empty()) {
-                rule.refuse("message", "has a rule that says what it changes");
+                rule.refuse("message", "is also listed as a mutating request");
             }
             known.insert(key);
         });
@@ -150,7 +150,7 @@ private:
                 const std::int16_t key = apiKey(rule, name);
                 std::string& known = m_tables.apis[key].family;
                 if (!known.empty() && known != family.name) {
-                    rule.refuse("apis", fmt::format("{} is in \"{}\" already", name.dump(), known));
+                    rule.refuse("apis", fmt::format("{} is already in \"{}\"", name.dump(), known));
                 }
                 // An API that was renamed stands here under each name.
                 if (known.empty()) {

@@ -66,7 +66,7 @@ Result<void> ReleaseFacts::addErrorCodes(std::string_view text, const std::strin
                              [](const ErrorCodeInfo& info, std::int16_t wanted) { return info.code < wanted; });
         ErrorCodeInfo info{code, object.text("name"), object.flag("retriable")};
         if (!ofFile.insert(code).second) {
-            object.refuse("code", fmt::format("{} stands there twice ({})", code, info.name));
+            object.refuse("code", fmt::format("{} is duplicated ({})", code, info.name));
         }
         if (place == m_errorCodes.end() || place->code != code) {
             m_errorCodes.insert(place, std::move(info));

@@ -16,7 +16,7 @@ struct SchemaFault {
 // `field` is the place within the file: "validVersions", "Topics.Partitions.Offset", which the sentence says, so that
 // the error has no path of its own; empty for the file as a whole. `reason` holds the value.
 [[noreturn]] inline void refuseDefinition(const std::string& file, const std::string& field, std::string reason) {
-    const std::string place = field.empty() ? "the whole file" : field;
+    const std::string place = field.empty() ? "top level" : field;
     throw SchemaFault{Error{MessageId::SchemaInvalid, {file, place, std::move(reason)}, std::nullopt, {}}};
 }
 

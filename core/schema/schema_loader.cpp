@@ -33,13 +33,13 @@ bool needsApiKey(MessageType type) {
 void readIdentity(const SchemaObject& object, MessageSpec& spec) {
     spec.name = object.text("name");
     if (!isDefinitionName(spec.name)) {
-        object.refuse("name", fmt::format("\"{}\" is not a name", spec.name));
+        object.refuse("name", fmt::format("\"{}\" is not a valid name", spec.name));
     }
     spec.root.name = spec.name;
     const std::string type = object.text("type");
     const auto known = messageTypeByName(type);
     if (!known) {
-        object.refuse("type", fmt::format("\"{}\" is not a type of message", type));
+        object.refuse("type", fmt::format("\"{}\" is not a message type", type));
     }
     spec.type = *known;
     if (const auto apiKey = object.number("apiKey", VersionRange::kOpenEnd)) {
@@ -53,7 +53,7 @@ void readIdentity(const SchemaObject& object, MessageSpec& spec) {
 void readMessageVersions(const SchemaObject& object, MessageSpec& spec) {
     spec.validVersions = object.versions("validVersions");
     if (spec.validVersions.max == VersionRange::kOpenEnd) {
-        object.refuse("validVersions", fmt::format("\"{}\" has no end", spec.validVersions.toString()));
+        object.refuse("validVersions", fmt::format("\"{}\" must not be open-ended", spec.validVersions.toString()));
     }
     spec.root.versions = spec.validVersions;
     spec.deprecatedVersions = object.versions("deprecatedVersions", VersionRange::none());
@@ -107,7 +107,7 @@ void readHeaderVersions(const SchemaObject& object, MessageSpec& spec) {
     }
     if (!map->is_object() || !(spec.type == MessageType::Request || spec.type == MessageType::Response)) {
         object.refuse("headerVersions",
-                      "is a map from version ranges to header versions, for requests and responses only");
+                      "must be a map from version ranges to header versions, in requests and responses only");
     }
     for (const auto& [versions, target] : map->items()) {
         const std::string written = target.is_string() ? target.get<std::string>() : target.dump();

@@ -50,10 +50,10 @@ nlohmann::json parseDefinitionText(std::string_view text, const std::string& fil
     try {
         return nlohmann::json::parse(text, refuseDepth, true, true);
     } catch (const nlohmann::json::parse_error& fault) {
-        refuseDefinition(file, linePlace(text, fault.byte), "not valid JSON: " + jsonFaultReason(fault.what()));
+        refuseDefinition(file, linePlace(text, fault.byte), "invalid JSON: " + jsonFaultReason(fault.what()));
     } catch (const nlohmann::json::exception&) {
         // A number that nothing can hold (1e999); its place is not told.
-        refuseDefinition(file, {}, "not valid JSON: a number is out of range");
+        refuseDefinition(file, {}, "invalid JSON: a number is out of range");
     }
 }
 

@@ -114,7 +114,7 @@ Result<SchemaFiles> readSchemaSource(const std::string& path, const Limits& limi
     }
     auto files = fs::is_directory(kind) ? readFolder(path, limits) : readSchemaJar(path, limits);
     if (files && files->definitions.empty()) {
-        return schemaUnreadable(path, "no message definitions in it");
+        return schemaUnreadable(path, "no message definitions found");
     }
     return files;
 }

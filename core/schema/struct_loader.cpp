@@ -45,7 +45,7 @@ public:
 private:
     void declare(const std::string& name, VersionRange versions, const std::string& place) {
         if (!isDefinitionName(name) || fieldTypeByName(name)) {
-            refuseDefinition(m_definition.file(), place, fmt::format("\"{}\" is not a name for a struct", name));
+            refuseDefinition(m_definition.file(), place, fmt::format("\"{}\" is not a valid struct name", name));
         }
         auto structure = std::make_unique<StructSpec>();
         structure->name = name;
@@ -97,8 +97,9 @@ private:
         std::sort(tags.begin(), tags.end());
         for (std::uint32_t wanted = 0; wanted < tags.size(); ++wanted) {
             if (tags[wanted] != wanted) {
-                refuseDefinition(m_definition.file(), place.empty() ? structure.name : place,
-                                 fmt::format("tag {} is used, and {} is not: tags count from 0", tags[wanted], wanted));
+                refuseDefinition(
+                    m_definition.file(), place.empty() ? structure.name : place,
+                    fmt::format("tag {} is used but {} is not: tags must be contiguous from 0", tags[wanted], wanted));
             }
         }
     }
@@ -114,7 +115,7 @@ private:
                 object.refuse("name", fmt::format("\"{}\" is used twice in {}", field.name, structure.name));
             }
             if (field.tag && other.tag == field.tag) {
-                object.refuse("tag", fmt::format("{} is used by {} already", *field.tag, other.name));
+                object.refuse("tag", fmt::format("{} is already used by {}", *field.tag, other.name));
             }
         }
     }
@@ -139,7 +140,7 @@ private:
         open.pop_back();
         if (size > kMaxUnfolded) {
             refuseDefinition(m_definition.file(), structure.name,
-                             fmt::format("unfolds to more than {} fields", kMaxUnfolded));
+                             fmt::format("expands to more than {} fields", kMaxUnfolded));
         }
         return m_sizes[&structure] = size;
     }

@@ -47,7 +47,7 @@ Result<AwsCredentials> localAwsCredentials(const std::string& profile) {
         credentials.source = fmt::format("profile {} of {}", name, path);
     }
     if (credentials.keyId.empty() || credentials.secret.empty()) {
-        return securityError(message::kBadConfig, "There are no AWS credentials in " + credentials.source,
+        return securityError(message::kBadConfig, "No AWS credentials found in " + credentials.source,
                              "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For SSO and roles, set "
                              "sasl.aws.credentials.command to \"aws configure export-credentials\".");
     }
@@ -62,7 +62,7 @@ Result<AwsCredentials> awsCredentialsOfJson(std::string_view json, const std::st
     };
     AwsCredentials credentials{text("AccessKeyId"), text("SecretAccessKey"), text("SessionToken"), source};
     if (credentials.keyId.empty() || credentials.secret.empty()) {
-        return securityError(message::kTokenEndpoint, "There are no AWS credentials in the output of " + source,
+        return securityError(message::kTokenEndpoint, "No AWS credentials found in the output of " + source,
                              "It must print JSON with AccessKeyId and SecretAccessKey.");
     }
     return credentials;
@@ -76,7 +76,7 @@ Result<std::string> awsRegion(const std::string& configured, const std::string& 
                                    ? *(domain - 1)
                                    : environmentOr("AWS_REGION", environmentOr("AWS_DEFAULT_REGION"));
     if (region.empty()) {
-        return securityError(message::kBadConfig, "The AWS region is not part of the name " + host,
+        return securityError(message::kBadConfig, "Cannot derive the AWS region from the host name " + host,
                              "Set sasl.aws.region or AWS_REGION.");
     }
     return region;

@@ -59,12 +59,11 @@ Result<ClientConfig> ClientConfig::parse(std::string_view bytes, const std::stri
                 fmt::format("{}: {} is ignored; if it belongs to sasl.jaas.config, end the line before it with \\",
                             place, property.key));
         } else if (property.key.ends_with(".security.protocol")) {
-            config.m_warnings.push_back(
-                fmt::format("{}: {} is ignored; remove the prefix of the keys", place, property.key));
+            config.m_warnings.push_back(fmt::format("{}: {} is ignored; remove the key prefix", place, property.key));
         } else if (hasProviders && (key != nullptr || property.key == kJaasKey) &&
                    property.value.find("${") != std::string::npos) {
             return securityError(message::kBadConfig, fmt::format("{}: {} uses config.providers", place, property.key),
-                                 "They are not supported: write the value itself.");
+                                 "Config providers are not supported: enter the value directly.");
         } else if (const auto set = config.set(property.key, property.value, place); !set) {
             return tl::unexpected(set.error());
         }

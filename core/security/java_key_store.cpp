@@ -73,7 +73,7 @@ Result<JavaKeyStore> parseJavaKeyStore(ByteView bytes, const std::string& passwo
     if (!cursor.ok() || !isKnown) {
         return securityError(
             message::kBadConfig,
-            fmt::format("{} is damaged, or has an unsupported entry, near byte {}", name, content.size()),
+            fmt::format("{} is corrupt, or has an unsupported entry, near byte {}", name, content.size()),
             "Check it with keytool -list.");
     }
     const ByteBuffer prefix = concatenated(javaPasswordBytes(password), asBytes("Mighty Aphrodite"));
@@ -89,7 +89,7 @@ Result<ByteBuffer> recoverJavaKey(ByteView protectedKey, const std::string& pass
     ByteCursor algorithm(takeDer(info));
     const ByteView data = takeDer(info);
     if (!std::ranges::equal(takeDer(algorithm), kJksKeyProtector) || data.size() <= 2 * kSha1Bytes) {
-        return securityError(message::kBadConfig, "The key in " + name + " has an unsupported protection",
+        return securityError(message::kBadConfig, "The key in " + name + " uses an unsupported protection algorithm",
                              "Convert the store: keytool -importkeystore -deststoretype PKCS12.");
     }
     // data = salt:20 body check:20; the key stream is a chain of SHA-1(password + previous block), from the salt on.

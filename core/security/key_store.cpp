@@ -22,7 +22,7 @@ struct StoreRequest {
 
 tl::unexpected<Error> unreadableStore(const StoreRequest& request, const std::string& why) {
     return securityError(message::kBadConfig, "Cannot read " + request.name + ": " + why,
-                         "Supported are PEM, DER, PKCS#12 and JKS.");
+                         "Supported formats: PEM, DER, PKCS#12 and JKS.");
 }
 
 // A properties file joins continued lines, and JSON leaves "\n" as two characters; OpenSSL wants real line ends.
@@ -170,7 +170,7 @@ Result<void> addStoreFile(const std::string& content, const StoreRequest& reques
     }
     const bool isCertificate = addDerCertificate(bytes, store);
     ERR_clear_error();
-    return isCertificate ? Result<void>() : unreadableStore(request, "it is no certificate or key store");
+    return isCertificate ? Result<void>() : unreadableStore(request, "not a certificate or keystore");
 }
 
 // Like OpenSSL, it passes over what is no certificate; unlike it, it needs no hashed names.
@@ -189,7 +189,7 @@ void addCertificateFolder(const std::string& folder, KeyStore& store) {
 Result<KeyStore> loadKeyStore(const StoreSource& source, const std::optional<std::string>& keyPassword) {
     ERR_clear_error();
     if (source.location.find("-----BEGIN") != std::string::npos) {
-        return securityError(message::kBadConfig, "A location holds PEM text instead of a path",
+        return securityError(message::kBadConfig, "A location setting contains PEM text instead of a path",
                              "Inline PEM goes into ssl.ca.pem, ssl.certificate.pem or ssl.key.pem.");
     }
     KeyStore store;

@@ -62,14 +62,14 @@ public:
                    message::kTokenRejected,
                    fmt::format("The token from {} was rejected: {}{}. {}", m_token.source, refusal,
                                isQuoted ? "" : ", " + *m_challenge,
-                               m_token.claims.empty() ? "It is no JWT" : "It has " + m_token.claims),
+                               m_token.claims.empty() ? "It is not a JWT" : "It has " + m_token.claims),
                    "Compare it with the broker's sasl.oauthbearer.expected.audience, expected.issuer and JWKS; "
                    "the broker's log has the reason.")
             .value();
     }
 
     StepDetails tokenDetails() const override {
-        return {{"source", m_token.source}, {"claims", m_token.claims.empty() ? "none (no JWT)" : m_token.claims}};
+        return {{"source", m_token.source}, {"claims", m_token.claims.empty() ? "none (not a JWT)" : m_token.claims}};
     }
 
 private:
@@ -84,8 +84,8 @@ Result<BearerToken> BearerToken::of(std::string_view text, std::string source, s
     BearerToken token{std::string(trimBlanks(text)), std::move(source), std::nullopt, {}};
     if (token.value.empty() || token.value.size() > kMaxTokenBytes ||
         !std::ranges::all_of(token.value, [](char c) { return c > ' ' && c <= '~'; })) {
-        return securityError(message::kTokenEndpoint, "There is no token in what came from " + token.source,
-                             "It must give the token alone, as one word of at most 64 KiB.");
+        return securityError(message::kTokenEndpoint, "No token was returned by " + token.source,
+                             "It must return only the token, without whitespace and at most 64 KiB.");
     }
     const nlohmann::json claims = jwtClaims(token.value);
     std::vector<std::string> shown;

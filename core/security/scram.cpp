@@ -82,8 +82,8 @@ private:
 
     tl::unexpected<Error> violation(const std::string& what) const {
         return securityError(message::kSaslProtocol,
-                             fmt::format("The server's {} message is refused: {}", m_settings.mechanism, what),
-                             "Check that this address leads to the intended broker.");
+                             fmt::format("The server's {} message is invalid: {}", m_settings.mechanism, what),
+                             "Check that this address points to the intended broker.");
     }
 
     Result<std::optional<SaslToken>> clientFinal(std::string_view serverFirst) {
@@ -94,7 +94,7 @@ private:
         const bool isNumber =
             std::from_chars(count.data(), count.data() + count.size(), iterations).ptr == count.data() + count.size();
         if (!nonce.starts_with(m_nonce) || nonce.size() == m_nonce.size()) {
-            return violation("its nonce does not extend ours");
+            return violation("its nonce does not start with the client nonce");
         }
         if (!salt || salt->empty() || !isNumber || count.empty() || serverFirst.starts_with("m=")) {
             return violation("it is not r=NONCE,s=SALT,i=ITERATIONS");

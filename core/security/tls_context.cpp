@@ -85,7 +85,7 @@ Result<void> TlsContext::loadTrust() {
     }
     return loadKeyStore(m_settings.trust).and_then([this](const KeyStore& store) -> Result<void> {
         if (store.certificates.empty()) {
-            return securityError(message::kBadConfig, "There is no certificate in " + storeName(m_settings.trust),
+            return securityError(message::kBadConfig, "No certificate found in " + storeName(m_settings.trust),
                                  "The truststore needs the certificate of the brokers' CA.");
         }
         for (const Certificate& certificate : store.certificates) {
@@ -108,8 +108,7 @@ Result<void> TlsContext::loadIdentity() {
     }
     if (keyStore->key == nullptr) {
         return securityError(message::kBadConfig,
-                             "There is no private key in " +
-                                 storeName(isKeyApart ? m_settings.key : m_settings.identity),
+                             "No private key found in " + storeName(isKeyApart ? m_settings.key : m_settings.identity),
                              "Use a keystore with a key, or set ssl.key.location.");
     }
     m_clientChain = identity->certificates;
@@ -119,7 +118,7 @@ Result<void> TlsContext::loadIdentity() {
     ERR_clear_error();
     if (leaf == m_clientChain.end()) {
         return securityError(
-            message::kBadConfig, "No client certificate belongs to the private key",
+            message::kBadConfig, "No client certificate matches the private key",
             "Check ssl.keystore.location (librdkafka: ssl.certificate.location) and ssl.key.location.");
     }
     std::rotate(m_clientChain.begin(), leaf, leaf + 1);
@@ -128,7 +127,7 @@ Result<void> TlsContext::loadIdentity() {
         isTaken = isTaken && SSL_CTX_add1_chain_cert(get(), m_clientChain[i].get()) == 1;
     }
     if (!isTaken) {
-        return securityError(message::kBadConfig, "OpenSSL refuses the client certificate: " + takeOpenSslReason(),
+        return securityError(message::kBadConfig, "OpenSSL rejected the client certificate: " + takeOpenSslReason(),
                              "Use a certificate with a stronger key or signature.");
     }
     return {};

@@ -16,7 +16,7 @@ constexpr int kMaxHandshakeRecords = 16;
 constexpr std::size_t kMaxTriedSecrets = 10'000;
 constexpr const char* kNoSecret = "the key log has no secret for it";
 constexpr const char* kNoHandshake = "its handshake is not in the capture";
-constexpr const char* kNotAuthentic = "a record does not decrypt";
+constexpr const char* kNotAuthentic = "a record cannot be decrypted";
 
 }  // namespace
 

@@ -42,13 +42,13 @@ tl::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, cons
             "Renew it, or check this machine's clock.");
     }
     const std::string anchors = !settings.trust.location.empty() ? settings.trust.location
-                                : settings.trust.pem.empty()     ? "the system's roots"
+                                : settings.trust.pem.empty()     ? "the system truststore"
                                                                  : "the inline PEM text";
-    return securityError(message::kUntrustedCertificate,
-                         fmt::format("The certificate of {} leads to the issuer {}, and {} cannot vouch for it ({})",
-                                     evidence.address, evidence.chain.back().issuer(), anchors,
-                                     X509_verify_cert_error_string(result)),
-                         "Set ssl.truststore.location (librdkafka: ssl.ca.location) to that CA's certificate.");
+    return securityError(
+        message::kUntrustedCertificate,
+        fmt::format("The certificate of {} chains to the issuer {} and cannot be verified against {} ({})",
+                    evidence.address, evidence.chain.back().issuer(), anchors, X509_verify_cert_error_string(result)),
+        "Set ssl.truststore.location (librdkafka: ssl.ca.location) to that CA's certificate.");
 }
 
 tl::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, const std::vector<Certificate>& chain) {
@@ -79,7 +79,7 @@ tl::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, cons
     if (!isIssuerNamed && !issuers.empty()) {
         return securityError(
             message::kClientCertificateRejected,
-            fmt::format("{}: the broker does not name its issuer {}", refused, chain.back().issuer()),
+            fmt::format("{}: the broker does not list its issuer {}", refused, chain.back().issuer()),
             "Add the intermediate certificates to the keystore, or use a certificate of an accepted CA." + issuers);
     }
     return securityError(message::kClientCertificateRejected, refused,

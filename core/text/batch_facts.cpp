@@ -163,7 +163,7 @@ std::string batchLine(const BatchFacts& facts) {
     std::string line = facts.lastOffset
                            ? fmt::format("offsets {} to {}", facts.baseOffset.value_or(0), *facts.lastOffset)
                        : facts.baseOffset ? fmt::format("offset {}", *facts.baseOffset)
-                                          : std::string("offset cut off");
+                                          : std::string("offset truncated");
     line += fmt::format(" at byte {}, {} byte{}", facts.position, facts.size, facts.size == 1 ? "" : "s");
     if (facts.count) {
         line += fmt::format(", {} record{}", *facts.count, *facts.count == 1 ? "" : "s");
@@ -187,12 +187,13 @@ std::string batchLine(const BatchFacts& facts) {
     appendProducer(line, facts);
     line += facts.transactional.value_or(false) ? ", transactional" : "";
     line += facts.control.value_or(false) ? ", control" : "";
-    line += facts.isAborted ? ", aborted: not for committed readers" : "";
+    line += facts.isAborted ? ", aborted (hidden from read_committed consumers)" : "";
     if (facts.deleteHorizonMs) {
         line += fmt::format(", delete horizon {}", *facts.deleteHorizonMs);
     }
     if (facts.crc) {
-        line += fmt::format(", {} {:08x}{}", facts.crc->kind, facts.crc->stored, facts.crc->isGood() ? "" : " (wrong)");
+        line +=
+            fmt::format(", {} {:08x}{}", facts.crc->kind, facts.crc->stored, facts.crc->isGood() ? "" : " (mismatch)");
     }
     return line;
 }

@@ -53,7 +53,7 @@ void addIntegers(std::vector<ByteReading>& readings, ByteView bytes) {
         readings.push_back({"float64, big-endian", fmt::format("{}", std::bit_cast<double>(value))});
         const auto time = static_cast<std::int64_t>(value);
         if (time >= kYear1990 && time < kYear2100) {
-            readings.push_back({"time in ms", utcTime(time)});
+            readings.push_back({"timestamp (ms)", utcTime(time)});
         }
     }
 }

@@ -27,7 +27,7 @@ public:
         if (m_options.mask && isHidden(m_annotation)) {
             m_lines.push_back({{BufferId::Main, m_annotation.offset, m_bytes.size()},
                                "***",
-                               fmt::format("{} bytes that are hidden", m_bytes.size())});
+                               fmt::format("{} bytes, masked", m_bytes.size())});
             return std::move(m_lines);
         }
         switch (m_annotation.part) {
@@ -45,7 +45,7 @@ public:
                 tagPrefix();
                 break;
             case AnnotationPart::Gap:
-                add(m_bytes, fmt::format("{} bytes that nobody decoded", m_bytes.size()));
+                add(m_bytes, fmt::format("{} bytes, not decoded", m_bytes.size()));
                 break;
             case AnnotationPart::Value:
                 value();
@@ -118,11 +118,11 @@ private:
         // The one byte of a structure that is a tagged field counts as Kafka's generated code has it: 0 is null.
         if (m_node.field != nullptr && m_node.field->tag >= 0) {
             const std::uint32_t number = ByteReader(m_bytes).peekVarint().value;
-            addVarint(m_bytes, number, fmt::format("the structure is {}; {} would mean {}", is, isNull ? 1 : 0, other));
+            addVarint(m_bytes, number, fmt::format("the struct is {}; {} would mean {}", is, isNull ? 1 : 0, other));
             return;
         }
         add(m_bytes,
-            fmt::format("int8 {}: the structure is {}; {} would mean {}", bigEndian(), is, isNull ? 1 : -1, other));
+            fmt::format("int8 {}: the struct is {}; {} would mean {}", bigEndian(), is, isNull ? 1 : -1, other));
     }
 
     void tagCount() {
@@ -133,7 +133,7 @@ private:
 
     void tagPrefix() {
         const Varint tag = ByteReader(m_bytes).peekVarint();
-        addVarint(m_bytes.first(tag.size), tag.value, "the tag's number");
+        addVarint(m_bytes.first(tag.size), tag.value, "tag number");
         const ByteView rest = m_bytes.subspan(tag.size);
         const std::uint32_t size = ByteReader(rest).peekVarint().value;
         addVarint(rest, size, fmt::format("{} bytes of the tag follow (a plain size, not length + 1)", size));
@@ -153,8 +153,7 @@ private:
                 text();
                 break;
             case NodeKind::UnknownTag:
-                add(m_bytes, fmt::format("{} bytes of tag {}, which the definition does not list; kept as they are",
-                                         m_bytes.size(), m_node.integer));
+                add(m_bytes, fmt::format("{} bytes of unknown tag {}, preserved", m_bytes.size(), m_node.integer));
                 break;
             default:
                 add(m_bytes, fmt::format("{} {}{}", m_bytes.size(), m_bytes.size() == 1 ? "byte" : "bytes",

@@ -157,7 +157,7 @@ void addRebalanceFields(JsonObject& object, std::string& out, const RebalanceFin
     }
     addTextOrNull(object, "slowestMember", rebalance.slowestMember);
     if (rebalance.hasRawAssignments) {
-        object.add("undecoded", std::string_view("assignments cannot be read: more may have moved"));
+        object.add("undecoded", std::string_view("assignments cannot be decoded: more partitions may have moved"));
     }
     object.addKey("moved");
     JsonArray moved(out);

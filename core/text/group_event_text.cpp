@@ -22,13 +22,13 @@ std::string_view goneWords(GroupReason reason) {
         case GroupReason::Left:
             return "left";
         case GroupReason::SessionTimeout:
-            return "its session ended";
+            return "timed out";
         case GroupReason::PollTimeout:
-            return "it did not poll in time";
+            return "exceeded max.poll.interval.ms";
         case GroupReason::Fenced:
-            return "it was fenced";
+            return "was fenced";
         case GroupReason::StaticReplaced:
-            return "its static member came back";
+            return "rejoined as a static member";
         default:
             return groupReasonName(reason);
     }
@@ -50,18 +50,18 @@ std::string slowestText(const RebalanceFinished& fact, const std::string& name) 
             longest = &phase;
         }
     }
-    return fmt::format("; waited longest for {}{}", name,
+    return fmt::format("; slowest member {}{}", name,
                        longest == nullptr ? std::string()
                                           : fmt::format(" ({} {})", longest->phase, millisecondsText(longest->ms)));
 }
 
 std::string movedText(const RebalanceFinished& fact) {
     if (fact.moved.empty()) {
-        return fact.hasRawAssignments ? "; what moved is not known: assignments cannot be read" : "; nothing moved";
+        return fact.hasRawAssignments ? "; moves unknown: assignments cannot be decoded" : "; no partitions moved";
     }
     const auto length = [](const PartitionMove& move) { return std::pair(move.unownedMs, move.atLeastMs); };
     const auto longest = std::ranges::max_element(fact.moved, {}, length);
-    return fmt::format("; {}{} moved, longest unowned {} {}", fact.hasRawAssignments ? "at least " : "",
+    return fmt::format("; {}{} moved, longest unassigned {} {}", fact.hasRawAssignments ? "at least " : "",
                        fact.moved.size(), partitionLabel(longest->partition),
                        unownedText(longest->unownedMs, longest->atLeastMs));
 }
@@ -77,7 +77,7 @@ public:
     }
     std::string operator()(const MemberArrived& fact) const {
         const MemberStatus& member = fact.member;
-        std::string text = memberLabel(member.memberId, member.clientId, member.host) + " joins";
+        std::string text = memberLabel(member.memberId, member.clientId, member.host) + " joined";
         if (member.instanceId) {
             text += fmt::format(", instance {}", escapedName(*member.instanceId));
         }
@@ -85,7 +85,7 @@ public:
             text += fmt::format(", subscribed to {}", escapedName(fmt::format("{}", fmt::join(*member.topics, " "))));
         }
         if (member.regularExpression && !member.regularExpression->empty()) {
-            text += fmt::format(", subscribed to expression {}", escapedName(*member.regularExpression));
+            text += fmt::format(", subscribed to regex {}", escapedName(*member.regularExpression));
         }
         if (!member.undecoded.empty()) {
             text += "; " + escapedName(member.undecoded);
@@ -95,8 +95,8 @@ public:
     std::string operator()(const MemberDeparted& fact) const {
         const std::string member = memberLabel(fact.member.memberId, fact.clientId, fact.host);
         const bool isUnknown = fact.member.reason == GroupReason::Unknown;
-        std::string text = isUnknown ? member + " is gone: left, or its session ended"
-                                     : fmt::format("{} is gone: {}", member, goneWords(fact.member.reason));
+        std::string text =
+            isUnknown ? member + " left or timed out" : fmt::format("{} {}", member, goneWords(fact.member.reason));
         text += fact.member.words.empty() ? "" : fmt::format(" ({})", escapedName(fact.member.words));
         text += fact.member.replacedBy.empty() ? "" : ", replaced by " + name(fact.member.replacedBy);
         return text;
@@ -104,15 +104,15 @@ public:
     std::string operator()(const MemberChanged& fact) const {
         const MemberStatus& member = fact.member;
         if (member.isAway == true) {
-            return fmt::format("{} static leave (instance {})", name(member.memberId),
+            return fmt::format("{} left temporarily (static member, instance {})", name(member.memberId),
                                escapedName(member.instanceId.value_or("?")));
         }
-        std::string text = fmt::format("{} changes {}", name(member.memberId), fmt::join(fact.what, ", "));
+        std::string text = fmt::format("{} changed {}", name(member.memberId), fmt::join(fact.what, ", "));
         text += member.epoch >= 0 ? fmt::format(", at epoch {}", member.epoch) : "";
         return text;
     }
     std::string operator()(const RebalanceBegan& fact) const {
-        std::string text = fmt::format("rebalance {} starts: {}", fact.number, reason(fact));
+        std::string text = fmt::format("rebalance {} started: {}", fact.number, reason(fact));
         const bool isNamed = fact.memberId.empty() || fact.words.find(fact.memberId) != std::string::npos;
         return isNamed ? text : text + " by " + name(fact.memberId);
     }
@@ -125,7 +125,7 @@ public:
                                       : std::string();
         return fmt::format("rebalance {} ended after {}{}: {}{}{}{}", fact.number, millisecondsText(fact.durationMs),
                            doubt, reason(fact), movedText(fact), slowestText(fact, name(fact.slowestMember)),
-                           isNotLogged ? "; when it really began was not seen" : "");
+                           isNotLogged ? "; actual start not observed" : "");
     }
     std::string operator()(const TargetComputed& fact) const {
         std::string text = "target";
@@ -136,8 +136,8 @@ public:
     }
     std::string operator()(const AssignmentChanged& fact) const {
         std::string text = name(fact.memberId);
-        for (const auto& [word, change] : {std::pair("gets", fact.added), std::pair("gives up", fact.removed),
-                                           std::pair("must give up", fact.pending)}) {
+        for (const auto& [word, change] : {std::pair("assigned", fact.added), std::pair("revoked", fact.removed),
+                                           std::pair("must revoke", fact.pending)}) {
             if (change != nullptr && !change->empty()) {
                 text += fmt::format(" {} {}", word, partitions(change));
             }
@@ -160,8 +160,8 @@ public:
         if (fact.isOver && fact.fromMs == fact.toMs) {
             return escapedName(fact.why);
         }
-        return fmt::format("not seen from {}{}: {}", clockText(fact.fromMs, m_options),
-                           fact.isOver ? " to " + clockText(fact.toMs, m_options) : " on", escapedName(fact.why));
+        return fmt::format("no data from {}{}: {}", clockText(fact.fromMs, m_options),
+                           fact.isOver ? " to " + clockText(fact.toMs, m_options) : " onwards", escapedName(fact.why));
     }
     std::string operator()(const RuleViolated& fact) const {
         return fmt::format("violation {}: {}", fact.rule, escapedName(fact.found));

@@ -46,7 +46,7 @@ void appendTriggers(std::string& out, const TimelineSnapshot& facts, const Rebal
     for (const RebalanceTrigger& trigger : rebalance.triggers) {
         const std::string who = shortMemberName(facts.lanes, trigger.member);
         std::string line =
-            fmt::format("  why: {} {}", clockText(trigger.timeMs, options), groupReasonName(trigger.reason));
+            fmt::format("  trigger: {} {}", clockText(trigger.timeMs, options), groupReasonName(trigger.reason));
         if (!trigger.words.empty()) {
             line += fmt::format(
                 ": {}", escapedName(withMemberName(trigger.words, memberName(facts.lanes, trigger.member), who)));
@@ -61,14 +61,14 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
                  const EventTextOptions& options) {
     const std::size_t most = options.mostPartitions == 0 ? rebalance.moved.size() : options.mostPartitions;
     if (rebalance.hasRawAssignments) {
-        out += rebalance.moved.empty() ? "  what moved is not known: assignments cannot be read\n"
-                                       : "  more may have moved: some assignments cannot be read\n";
+        out += rebalance.moved.empty() ? "  moves unknown: assignments cannot be decoded\n"
+                                       : "  more partitions may have moved: some assignments cannot be decoded\n";
     } else if (rebalance.moved.empty()) {
-        out += "  nothing moved\n";
+        out += "  no partitions moved\n";
     }
     for (std::size_t i = 0; i < std::min(most, rebalance.moved.size()); ++i) {
         const MovedPartition& move = rebalance.moved[i];
-        out += fmt::format("  {}: {} -> {}, unowned {}{}\n", shownPartition(facts.lanes, move.partition),
+        out += fmt::format("  {}: {} -> {}, unassigned for {}{}\n", shownPartition(facts.lanes, move.partition),
                            nameOrNobody(facts.lanes, move.from), nameOrNobody(facts.lanes, move.to),
                            unownedText(move.unownedMs, move.atLeastMs), certaintyNote(move.certainty));
     }
@@ -77,7 +77,7 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
     }
     if (!rebalance.returned.empty()) {
         const auto longest = std::ranges::max_element(rebalance.returned, {}, &MovedPartition::unownedMs);
-        out += fmt::format("  {} came back to their owners, unowned at most {}\n", rebalance.returned.size(),
+        out += fmt::format("  {} returned to the same owner, unassigned for at most {}\n", rebalance.returned.size(),
                            millisecondsText(longest->unownedMs));
     }
 }
@@ -88,7 +88,7 @@ void appendPhases(std::string& out, const TimelineSnapshot& facts, const Rebalan
         const bool isOpen = phase.span.toMs == kStillGoing;
         out += fmt::format("  phase {}{}: {}{}\n", rebalancePhaseName(phase.kind),
                            who.empty() ? "" : " of " + escapedName(who),
-                           isOpen ? "going on" : millisecondsText(phase.span.toMs - phase.span.fromMs),
+                           isOpen ? "in progress" : millisecondsText(phase.span.toMs - phase.span.fromMs),
                            certaintyNote(phase.span.certainty));
     }
 }
@@ -96,13 +96,13 @@ void appendPhases(std::string& out, const TimelineSnapshot& facts, const Rebalan
 void appendWaiting(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance,
                    const EventTextOptions& options) {
     if (rebalance.slowest != MemberIndex::None) {
-        out += fmt::format("  waited longest for {}\n", nameOrNobody(facts.lanes, rebalance.slowest));
+        out += fmt::format("  slowest member: {}\n", nameOrNobody(facts.lanes, rebalance.slowest));
     }
     for (const MemberIndex member : rebalance.waitingFor) {
-        out += fmt::format("  still missing: {}\n", nameOrNobody(facts.lanes, member));
+        out += fmt::format("  pending member: {}\n", nameOrNobody(facts.lanes, member));
     }
     if (!rebalance.waitingFor.empty() && rebalance.waitsAtMostUntilMs >= 0) {
-        out += fmt::format("  waits at most until {}\n", clockText(rebalance.waitsAtMostUntilMs, options));
+        out += fmt::format("  rebalance timeout at {}\n", clockText(rebalance.waitsAtMostUntilMs, options));
     }
 }
 
@@ -142,7 +142,7 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
     for (std::size_t i = 0; i < facts.lanes.members.size(); ++i) {
         const MemberLane& lane = facts.lanes.members[i];
         const std::string presence = lane.intervals.empty()
-                                         ? "not known any more"
+                                         ? "history dropped"
                                          : spanText({lane.intervals.front().span.fromMs,
                                                      lane.intervals.back().span.toMs, 0, Certainty::Observed},
                                                     options);
@@ -157,7 +157,7 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
 
 void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
     const auto times = unownedTimes(facts);
-    out += fmt::format("\nPartitions unowned for a time: {} of {}\n", times.size(), facts.lanes.partitions.size());
+    out += fmt::format("\nPartitions temporarily unassigned: {} of {}\n", times.size(), facts.lanes.partitions.size());
     std::ptrdiff_t unmeasured = 0;
     for (const Rebalance& rebalance : facts.rebalances) {
         unmeasured += std::ranges::count_if(rebalance.moved, [](const MovedPartition& moved) {
@@ -165,7 +165,7 @@ void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
         });
     }
     if (unmeasured > 0) {
-        out += fmt::format("  moves whose time without an owner no source showed: {}\n", unmeasured);
+        out += fmt::format("  moves with unknown unassigned time: {}\n", unmeasured);
     }
     for (std::size_t i = 0; i < std::min(times.size(), kMostUnowned); ++i) {
         out += fmt::format("  {:>14}  {}\n", millisecondsText(times[i].first),
@@ -174,10 +174,10 @@ void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
 }
 
 void appendBlind(std::string& out, const TimelineSnapshot& facts, const EventTextOptions& options) {
-    out += fmt::format("\nNot seen: {}\n", facts.lanes.blind.size());
+    out += fmt::format("\nObservation gaps: {}\n", facts.lanes.blind.size());
     for (const BlindInterval& blind : facts.lanes.blind) {
-        out += fmt::format("  {} by {}{}: {}\n", spanText(blind.span, options), eventSourceName(blind.source),
-                           blind.isTotal ? ", nor by any other" : "", escapedName(blind.why));
+        out += fmt::format("  {}, source {}{}: {}\n", spanText(blind.span, options), eventSourceName(blind.source),
+                           blind.isTotal ? " and all others" : "", escapedName(blind.why));
     }
     for (const LaneMark& mark : facts.lanes.marks) {
         if (mark.kind == LaneMark::Kind::ClockJump) {
@@ -195,10 +195,10 @@ void appendViolations(std::string& out, const TimelineSnapshot& facts, const Eve
 }
 
 void appendLeftOut(std::string& out, const TimelineStatus& status) {
-    out += fmt::format("\nEvents: {}, {} repeated, {} too late, {} stale\n", status.events, status.duplicates,
+    out += fmt::format("\nEvents: {}, {} duplicate, {} late, {} stale\n", status.events, status.duplicates,
                        status.tooLate, status.stale);
     if (status.thinnedIntervals > 0 || status.droppedRebalances > 0 || status.limitMet) {
-        out += fmt::format("Left out for memory: {} intervals, {} rebalances{}\n", status.thinnedIntervals,
+        out += fmt::format("Dropped to save memory: {} intervals, {} rebalances{}\n", status.thinnedIntervals,
                            status.droppedRebalances, status.limitMet ? ", members or partitions beyond the limit" : "");
     }
 }
@@ -221,7 +221,7 @@ NamedPartition partitionName(const GroupLanes& lanes, PartitionIndex partition) 
 
 std::string evidenceText(const EventEvidence& evidence) {
     if (evidence.source == EventSource::Offsets && evidence.record.partition >= 0) {
-        return fmt::format("offsets record {}:{}", evidence.record.partition, evidence.record.offset);
+        return fmt::format("__consumer_offsets-{} @ {}", evidence.record.partition, evidence.record.offset);
     }
     return evidence.exchange == ExchangeId::None ? std::string()
                                                  : fmt::format("exchange {}", exchangeNumber(evidence.exchange));
@@ -263,9 +263,9 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
     appendPhases(out, facts, rebalance);
     appendWaiting(out, facts, rebalance, options);
     if (rebalance.foldedEpochs > 0) {
-        out += fmt::format("  {} epochs in which nothing moved\n", rebalance.foldedEpochs);
+        out += fmt::format("  {} epochs without partition moves\n", rebalance.foldedEpochs);
     }
-    out += rebalance.isInterrupted ? "  the next one began before it ended\n" : "";
+    out += rebalance.isInterrupted ? "  interrupted by the next rebalance\n" : "";
     return out;
 }
 

@@ -49,7 +49,7 @@ Result<std::string> numberJson(std::string_view text) {
     if (const auto number = parseInteger(trimmed(text))) {
         return std::to_string(*number);
     }
-    return notA("a whole number, decimal or with 0x", text);
+    return notA("an integer, decimal or 0x hexadecimal", text);
 }
 
 Result<std::string> realJson(std::string_view text) {
@@ -168,7 +168,7 @@ PrimitiveReading readingOf(const std::shared_ptr<const ValueTree>& tree) {
 Result<PrimitiveReading> encodeUnsignedVarint(std::string_view text) {
     const auto number = parseInteger(trimmed(text));
     if (!number) {
-        return notA("a whole number, decimal or with 0x", text);
+        return notA("an integer, decimal or 0x hexadecimal", text);
     }
     constexpr std::int64_t kGreatest = std::numeric_limits<std::uint32_t>::max();
     if (*number < 0 || *number > kGreatest) {

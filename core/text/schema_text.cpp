@@ -89,7 +89,7 @@ std::string schemaText(const MessageLayout& layout, int headerVersion, const Fie
     }
     out += "\n\n";
     if (layout.unknownBody) {
-        return out + "The body of this version is not known.\n";
+        return out + "No definition for the body of this version.\n";
     }
     appendFields(out, spec, *layout.root, help, 0);
     return out;

@@ -56,7 +56,7 @@ public:
         m_take(m_line);
         diagnostics(ref, depth + 1);
         if (const auto opened = nested.open(ref, m_options.mask)) {
-            structure(*opened, "holds ", depth + 1, nested);
+            structure(*opened, "contains ", depth + 1, nested);
         }
         const std::size_t count = ref.childCount();
         for (std::size_t i = 0; i < count; ++i) {
@@ -141,7 +141,7 @@ private:
         std::string text = inFrame ? ref.name() + ": " : std::string();
         text += layout.spec->name;
         if (layout.versionUnknown) {
-            return text + fmt::format(", the {} that are the same in every version", sizeText(self.size));
+            return text + fmt::format(", the {} common to all versions", sizeText(self.size));
         }
         text += " v" + std::to_string(layout.version);
         const bool hasBody = isHeader && layouts.size() > 1;

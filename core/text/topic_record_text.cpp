@@ -201,7 +201,7 @@ std::string TopicRecordText::heading(const TopicRecord& record, std::string_view
         text += fmt::format(", {}", recordTypeStatusName(record.status));
     }
     if (subject.empty()) {
-        return record.isTombstone ? text + ", tombstone: deletes what its key names" : text;
+        return record.isTombstone ? text + ", tombstone: deletes its key" : text;
     }
     text += record.isTombstone ? ", tombstone, deleted: " : ": ";
     return text += escapedControls(subject, LineBreaks::Escaped);

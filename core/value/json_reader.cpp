@@ -135,7 +135,7 @@ private:
             return {};
         }
         if (isRecordsSize(spec, member.name)) {
-            note("the text gives only the size of the records, not their bytes: the field keeps its default");
+            note("the text has only the size of the records, not their bytes: using the default value");
             return {};
         }
         return unknownField(spec, member.name, m_path, isTop);
@@ -152,7 +152,7 @@ private:
     void remarkEmptyRecords(const FieldSpec& field, const JsonValue& json) {
         const auto* text = json.as<std::string>();
         if (field.type == FieldType::Records && text != nullptr && text->empty()) {
-            note("no record bytes; a broker's log prints records so even where there were some");
+            note("no record bytes; broker request logs omit them even when present");
         }
     }
 
@@ -169,7 +169,7 @@ private:
 
     tl::unexpected<Error> repeated(const std::string& name) const {
         return tl::unexpected<Error>(
-            Error{MessageId::InvalidValue, {m_path, name, "allowed twice in one object"}, std::nullopt, m_path});
+            Error{MessageId::InvalidValue, {m_path, name, "unique in its object"}, std::nullopt, m_path});
     }
 
     std::string m_path;

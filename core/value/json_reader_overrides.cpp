@@ -24,11 +24,11 @@ std::string knownNames(const std::string& name, std::vector<std::string> known) 
     }
     std::erase_if(known, [](const std::string& each) { return each.starts_with('_'); });
     if (known.empty()) {
-        return "; there are none here";
+        return "; none available here";
     }
     const std::size_t all = known.size();
     known.resize(std::min(all, kListed));
-    return fmt::format("; there are {}{}", fmt::join(known, ", "),
+    return fmt::format("; available: {}{}", fmt::join(known, ", "),
                        all > kListed ? fmt::format(" and {} more", all - kListed) : std::string());
 }
 
@@ -93,7 +93,7 @@ Result<void> checkPart(const std::string& name, const FieldSpec* field, const st
         const std::string what = field == nullptr ? "the tag section"
                                  : field->isArray ? "an array"
                                                   : "a field of type " + std::string(fieldTypeName(field->type));
-        std::string expected = "something that " + what + " has; it takes " + known.front();
+        std::string expected = "an override for " + what + "; valid keys are " + known.front();
         for (std::size_t i = 1; i < known.size(); ++i) {
             expected += (i + 1 == known.size() ? " and " : ", ") + known[i];
         }
@@ -199,10 +199,8 @@ Result<void> readOverrides(const JsonValue& json, DraftStruct& made, const std::
         const bool isRepeated = std::any_of(made.overrides.begin(), made.overrides.end(),
                                             [index](const auto& entry) { return entry.first == index; });
         if (isRepeated) {
-            return tl::unexpected<Error>(Error{MessageId::InvalidValue,
-                                               {memberPath, member.name, "allowed twice in one object"},
-                                               std::nullopt,
-                                               memberPath});
+            return tl::unexpected<Error>(Error{
+                MessageId::InvalidValue, {memberPath, member.name, "unique in its object"}, std::nullopt, memberPath});
         }
         made.overrides.emplace_back(index, std::move(*told));
     }

@@ -70,17 +70,16 @@ Result<DraftValue> textualFromJson(FieldType type, const JsonValue& json, const 
     }
     if (type == FieldType::Uuid) {
         if (text == nullptr) {
-            return wrongType(path, "a uuid in quotes", json);
+            return wrongType(path, "a uuid string", json);
         }
         if (const auto id = Uuid::fromString(*text)) {
             return *id;
         }
-        return failureAt(
-            path, MessageId::InvalidValue,
-            {path, shortened(*text), "a uuid (22 characters of base64, or hyphenated hexadecimal digits)"});
+        return failureAt(path, MessageId::InvalidValue,
+                         {path, shortened(*text), "a uuid (22 base64 characters, or hyphenated hexadecimal)"});
     }
     if (text == nullptr) {
-        return wrongType(path, "bytes as base64 in quotes", json);
+        return wrongType(path, "a base64 string", json);
     }
     if (auto bytes = fromBase64(*text)) {
         return std::move(*bytes);
@@ -105,10 +104,9 @@ Result<std::int64_t> integerFromJson(const JsonValue& json, std::int64_t least, 
     } else if (const auto* big = json.as<JsonBigInteger>()) {
         digits = shortened(big->digits);
     } else if (json.as<double>() != nullptr) {
-        return failureAt(path, MessageId::JsonWrongType,
-                         {path, "a whole number", "a number with fraction or exponent"});
+        return failureAt(path, MessageId::JsonWrongType, {path, "an integer", "a number with a fraction or exponent"});
     } else {
-        return wrongType(path, "a whole number", json);
+        return wrongType(path, "an integer", json);
     }
     return failureAt(path, MessageId::ValueOutOfRange, {path, digits, std::to_string(least), std::to_string(greatest)});
 }
@@ -116,7 +114,7 @@ Result<std::int64_t> integerFromJson(const JsonValue& json, std::int64_t least, 
 Result<ByteBuffer> hexFromJson(const JsonValue& json, const std::string& path) {
     const auto* text = json.as<std::string>();
     if (text == nullptr) {
-        return wrongType(path, "hexadecimal digits in quotes", json);
+        return wrongType(path, "a hexadecimal string", json);
     }
     return fromHex(*text).map_error([&path](Error error) {
         error.path = path;

@@ -32,10 +32,10 @@ struct CheckOptions {
 
 // Notes of versions that were not sent because the options leave them out.
 inline constexpr std::string_view kSkippedMutating = "changes the cluster";
-inline constexpr std::string_view kSkippedReadOnly = "changes the cluster, which read-only mode refuses";
+inline constexpr std::string_view kSkippedReadOnly = "changes the cluster; blocked in read-only mode";
 inline constexpr std::string_view kSkippedThrowaway = "acts on the broker itself";
-inline constexpr std::string_view kSkippedTopic = "makes an internal topic that is not there yet";
-inline constexpr std::string_view kSkippedUnlisted = "the broker does not list this API";
+inline constexpr std::string_view kSkippedTopic = "would create an internal topic";
+inline constexpr std::string_view kSkippedUnlisted = "the broker does not advertise this API";
 
 // What one version of one API did.
 struct CheckOutcome {

@@ -78,7 +78,7 @@ void CheckJob::prepared(const PreparedResult& result) {
         return;
     }
     if (*result == nullptr) {
-        fail(nothingToCheck("a check needs to know what the broker lists: ApiVersions was not asked"));
+        fail(nothingToCheck("a check needs the broker's API versions, but ApiVersions was not sent"));
         return;
     }
     makeItems(**result);
@@ -100,7 +100,7 @@ Error CheckJob::whyNothing(const BrokerVersions& versions) const {
         return {MessageId::ApiVersionsRefused, {m_session.registry().errorName(versions.errorCode)}, std::nullopt, {}};
     }
     return versions.apis.empty() ? Error{MessageId::NoApisListed, {}, std::nullopt, {}}
-                                 : nothingToCheck("the broker lists none of these APIs");
+                                 : nothingToCheck("the broker advertises none of these APIs");
 }
 
 void CheckJob::fail(Error error) {
@@ -177,7 +177,7 @@ std::string CheckJob::reasonToSkip(const Item& item, const MinimalRequest* row) 
     }
     const OwnVersions own = ownVersions(m_session.registry(), item.apiKey, m_session.settings().schemas);
     if (!own.range.contains(item.version)) {
-        return "no loaded definition has this version";
+        return "no definition is loaded for this version";
     }
     if (row != nullptr && row->throwaway && !m_options.throwaway) {
         return std::string(kSkippedThrowaway);

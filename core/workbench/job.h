@@ -15,7 +15,7 @@ public:
 
 // Why a job of a session without a cluster cannot be done.
 inline Error notConnected() {
-    return {MessageId::NoBroker, {"a cluster that is not connected"}, std::nullopt, {}};
+    return {MessageId::NoBroker, {"a disconnected cluster"}, std::nullopt, {}};
 }
 
 }  // namespace brokerscope

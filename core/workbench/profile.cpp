@@ -87,7 +87,7 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
     }
     const QJsonValue all = document[u"profiles"];
     if (!all.isArray()) {
-        return refuse("profiles", "is no list");
+        return refuse("profiles", "is not an array");
     }
     const QJsonObject pattern = objectOfProfile({});
     QList<Profile> profiles;
@@ -100,7 +100,7 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
                 profile.unknownKeys.insert(key, object[key]);
             } else if (pattern[key].type() != object[key].type()) {
                 return refuse(path + '.' + key.toStdString(),
-                              pattern.contains(key) ? "has a value of another type" : "must be spelled \"readOnly\"");
+                              pattern.contains(key) ? "has the wrong type" : "must be spelled \"readOnly\"");
             }
         }
         for (const QString& key : profile.properties.keys()) {
@@ -111,7 +111,7 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
             }
         }
         if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
-            return refuse(path, "needs a \"name\" of its own");
+            return refuse(path, "needs a unique \"name\"");
         }
         profiles.append(profile);
     }
@@ -196,7 +196,7 @@ Result<QList<Profile>> loadProfiles(const QString& path) {
     if (!file.open(QIODevice::ReadOnly) || file.size() > kLargestProfilesFile) {
         return failure(
             MessageId::FileUnreadable,
-            {path.toStdString(), file.isOpen() ? "it has more than 1 MiB" : file.errorString().toStdString()});
+            {path.toStdString(), file.isOpen() ? "it is larger than 1 MiB" : file.errorString().toStdString()});
     }
     auto profiles =
         CommentedJson::parse(QString::fromUtf8(file.read(kLargestProfilesFile)).toStdString()).and_then(profilesOfJson);
@@ -213,7 +213,7 @@ Result<Profile> loadProfile(const QString& path, const QString& name) {
             names.push_back(profile.name.toStdString());
         }
         return failure(MessageId::Other,
-                       {fmt::format("no profile is called \"{}\"; {} has {}{}", name.toStdString(), path.toStdString(),
+                       {fmt::format("unknown profile \"{}\"; {} has {}{}", name.toStdString(), path.toStdString(),
                                     fmt::join(names, ", "), names.empty() ? "none" : "")});
     });
 }

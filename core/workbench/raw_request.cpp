@@ -25,7 +25,7 @@ std::optional<RawChange> changeByFrame(const SchemaRegistry& registry, const Byt
                                        const SchemaChoice& choice, const Limits& limits) {
     const FrameFacts facts = frameFacts(frame);
     if (!facts.apiKey) {
-        return RawChange{fmt::format("what begins at byte {} (no request header)", at), {}};
+        return RawChange{fmt::format("the data at byte {} (no request header)", at), {}};
     }
     const NodeRef body =
         bodyOf(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(frame), choice, limits));
@@ -43,7 +43,7 @@ std::optional<RawChange> changeByFrame(const SchemaRegistry& registry, const Byt
 }  // namespace
 
 std::string RawChange::sentence() const {
-    return what.empty() ? subject + " cannot be read here and may change the cluster" : changeSentence(subject, what);
+    return what.empty() ? subject + " cannot be decoded and may change the cluster" : changeSentence(subject, what);
 }
 
 std::vector<ByteBuffer> splitRequests(ByteView bytes) {

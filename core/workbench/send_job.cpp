@@ -31,8 +31,8 @@ template <class... Alternatives>
 Overloaded(Alternatives...) -> Overloaded<Alternatives...>;
 
 std::string listedText(const ApiUsability& api) {
-    return api.advertised.isEmpty() ? std::string("the broker does not list the API")
-                                    : "the broker lists " + api.advertised.toString();
+    return api.advertised.isEmpty() ? std::string("the broker does not advertise the API")
+                                    : "the broker advertises " + api.advertised.toString();
 }
 
 std::shared_ptr<const ExchangeAnnotation> annotationOf(const SendRequest& request) {
@@ -227,7 +227,7 @@ void SendJob::noteVersion(const BrokerVersions* versions) {
     if (usability.highest < 0) {
         warn(MessageId::NoCommonVersion,
              {m_session.registry().api(m_request.apiKey)->name,
-              fmt::format(" ({}): sent as version {}, our newest", listedText(usability), m_version)});
+              fmt::format(" ({}): sent as version {}, the latest client version", listedText(usability), m_version)});
     }
 }
 
@@ -335,7 +335,7 @@ Result<void> SendJob::refuseChange() const {
         return failure(MessageId::ChangeNotAllowed, {change->sentence()});
     }
     return change->what.empty()
-               ? failure(MessageId::Other, {fmt::format("{}: it is refused in read-only mode", change->sentence())})
+               ? failure(MessageId::Other, {fmt::format("{}: blocked in read-only mode", change->sentence())})
                : failure(MessageId::ReadOnlyRefused, {change->subject});
 }
 

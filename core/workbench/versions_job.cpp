@@ -50,7 +50,7 @@ void VersionsJob::answered(std::size_t index, const BrokerInfo& broker, const Pr
     if (!result) {
         versions->failure = result.error().error;
     } else if (*result == nullptr) {
-        versions->failure = Error{MessageId::Other, {"ApiVersions was not asked"}, std::nullopt, {}};
+        versions->failure = Error{MessageId::Other, {"ApiVersions was not sent"}, std::nullopt, {}};
     } else {
         *versions = **result;
     }

@@ -27,14 +27,14 @@ struct RouteText {
 };
 constexpr std::array kRouteTexts{
     RouteText{RouteTarget::Any, "any broker"},
-    RouteText{RouteTarget::ThisBroker, "any broker (it answers for itself)"},
-    RouteText{RouteTarget::Broker, "the broker that it names"},
+    RouteText{RouteTarget::ThisBroker, "any broker (responds for itself)"},
+    RouteText{RouteTarget::Broker, "the broker named in the request"},
     RouteText{RouteTarget::Controller, "controller"},
     RouteText{RouteTarget::AnyController, "any controller"},
-    RouteText{RouteTarget::GroupCoordinator, "coordinator of the group"},
-    RouteText{RouteTarget::TransactionCoordinator, "coordinator of the transaction"},
-    RouteText{RouteTarget::ShareCoordinator, "coordinator of the share partition"},
-    RouteText{RouteTarget::PartitionLeader, "leader of the partition"},
+    RouteText{RouteTarget::GroupCoordinator, "group coordinator"},
+    RouteText{RouteTarget::TransactionCoordinator, "transaction coordinator"},
+    RouteText{RouteTarget::ShareCoordinator, "share coordinator"},
+    RouteText{RouteTarget::PartitionLeader, "partition leader"},
 };
 
 }  // namespace

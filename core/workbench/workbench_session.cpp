@@ -56,9 +56,11 @@ public:
         const auto addresses = static_cast<std::int64_t>(m_session.settings().bootstrap.size());
         const std::chrono::milliseconds patience = m_session.settings().timeout * (addresses + 1);
         QTimer::singleShot(patience, m_session.pool(), [self = shared_from_this(), patience] {
-            self->finish(tl::unexpected(TransportError{
-                {MessageId::TimedOut, {"looking for the cluster", std::to_string(patience.count())}, std::nullopt, {}},
-                std::nullopt}));
+            self->finish(tl::unexpected(TransportError{{MessageId::TimedOut,
+                                                        {"connecting to the cluster", std::to_string(patience.count())},
+                                                        std::nullopt,
+                                                        {}},
+                                                       std::nullopt}));
         });
     }
     void cancel() override {

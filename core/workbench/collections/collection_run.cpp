@@ -27,7 +27,7 @@ std::string causeOf(const TransportError& failure) {
     std::string text = failure.text();
     if (failure.cause) {
         text += text.find(failure.cause->sentence) == std::string::npos ? " (" + failure.cause->sentence + ')' : "";
-        text += fmt::format("; if that is meant, add \"expect: failure == {}\"", failure.error.code());
+        text += fmt::format("; if this is expected, add \"expect: failure == {}\"", failure.error.code());
     }
     return text;
 }
@@ -50,10 +50,10 @@ ChainAnswer chainAnswer(const SendResult& sent, const SchemaRegistry& registry) 
         answer.errors.push_back(fmt::format("response.{} is {}", finding.path, registry.errorName(finding.code)));
     }
     if (sent.response != nullptr && sent.response->hasErrors()) {
-        answer.faults.push_back("the answer is malformed" +
+        answer.faults.push_back("malformed response" +
                                 (exchange.malformed ? ": " + diagnosticLine(*exchange.malformed) : std::string()));
     } else if (exchange.unread > 0) {
-        answer.faults.push_back(fmt::format("{} bytes of the answer were not decoded", exchange.unread));
+        answer.faults.push_back(fmt::format("{} bytes of the response were not decoded", exchange.unread));
     }
     answer.remarks = sent.remarks;
     return answer;

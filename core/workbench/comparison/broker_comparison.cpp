@@ -123,7 +123,7 @@ Result<TopicComparison> lookAtTopic(const BrokerAsking& asking, const std::strin
     const InternalTopicFacts* topic = reader.topic(decodedAs);
     if (topic == nullptr || makeTopicState(reader, *topic, 0, asking.limits) == nullptr) {
         source.cancel();
-        return failure(MessageId::Other, {"the records of this topic make no state"});
+        return failure(MessageId::Other, {"state cannot be reconstructed for this topic"});
     }
     TopicStateFold fold(
         [&](std::int32_t partition) { return makeTopicState(reader, *topic, partition, asking.limits); }, {},
@@ -159,7 +159,7 @@ Result<StateComparison> compareWithBrokers(const BrokerAsking& asking, const Int
     }
     ToldState told;
     if (asking.snapshot == nullptr) {
-        told.unanswered("which brokers there are is not known");
+        told.unanswered("the broker list is unknown");
     } else {
         for (StateQuestion& question : stateQuestions(topic.word, states, *asking.snapshot)) {
             if (isGivenUp(asking)) {
@@ -169,7 +169,7 @@ Result<StateComparison> compareWithBrokers(const BrokerAsking& asking, const Int
                        told);
         }
         if (asking.snapshot->fromController) {
-            told.unanswered("controllers answer for a part of it alone: connect to a broker to ask for all");
+            told.unanswered("controllers report only part of the state: connect to a broker to compare all of it");
         }
     }
     StateComparison found;

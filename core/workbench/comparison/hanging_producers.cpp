@@ -91,7 +91,7 @@ std::vector<StateQuestion> HangingProducers::leaderQuestions(const ClusterSnapsh
     for (const auto& [leader, requests] : partitionsByLeader(cluster)) {
         for (const PartitionsByTopic& topics : requests) {
             questions.push_back(askedOf(
-                brokerTarget(leader), fmt::format("DescribeProducers of broker {}", leader),
+                brokerTarget(leader), fmt::format("DescribeProducers on broker {}", leader),
                 api_key::kDescribeProducers, producersBody(topics),
                 [search, round](const NodeRef& body, ToldState&) { return search->takeProducers(round, body); }));
         }
@@ -107,7 +107,7 @@ std::vector<StateQuestion> HangingProducers::listQuestions(const ClusterSnapshot
         if (broker.fenced) {
             continue;
         }
-        questions.push_back(askedOf(brokerTarget(broker.id), fmt::format("ListTransactions of broker {}", broker.id),
+        questions.push_back(askedOf(brokerTarget(broker.id), fmt::format("ListTransactions on broker {}", broker.id),
                                     api_key::kListTransactions, R"({"stateFilters":[],"producerIdFilters":[]})",
                                     [search, also, id = broker.id](const NodeRef& body, ToldState& told) {
                                         const std::int64_t code = search->takeList(id, body);
@@ -131,8 +131,8 @@ std::vector<StateQuestion> HangingProducers::questions(const ClusterSnapshot& cl
 
 void HangingProducers::tellMissingCoordinators(ToldState& told) const {
     if (m_lacksCoordinator) {
-        told.unanswered(fmt::format("partitions of {} have no leader: nobody lists their transactions, and what hangs "
-                                    "is not known",
+        told.unanswered(fmt::format("partitions of {} have no leader: their transactions cannot be listed, so hanging "
+                                    "transactions cannot be detected",
                                     kTransactionsTopic));
     }
 }

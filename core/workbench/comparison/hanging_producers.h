@@ -17,8 +17,7 @@ namespace brokerscope {
 
 // To be shown with any that are found.
 inline constexpr std::string_view kHangingCaveat =
-    "brokers list those transactional ids alone that this user may describe: transactions of others look as if they "
-    "hung";
+    "brokers list only the transactional ids that this user may describe: other transactions may appear to be hanging";
 
 // Finds transactions that hang (KIP-664): open on a partition, and open for no coordinator, so that nobody will ever
 // end them. Leaders are asked before the coordinators and once more after them, since a transaction that was open both

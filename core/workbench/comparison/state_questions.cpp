@@ -67,7 +67,7 @@ void takeAnswer(const SchemaRegistry& registry, const StateQuestion& question, c
     }
     const NodeRef body = result->response != nullptr ? bodyOf(result->response) : NodeRef();
     if (!body.isValid()) {
-        refuse("the answer cannot be read");
+        refuse("the response cannot be decoded");
         return;
     }
     const std::int64_t code = question.take(body, told);

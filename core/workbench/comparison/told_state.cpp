@@ -125,9 +125,9 @@ void ToldState::compare(const States& states, const std::function<bool(const Sta
     }
     for (const auto& [kind, count] : hidden) {
         if (count > 0) {
-            comparison.unanswered.push_back(fmt::format("{}: the list lacks {} of the log ({}), which may be hidden "
-                                                        "from who asks",
-                                                        m_visible.at(kind), count, objectKindName(kind)));
+            comparison.unanswered.push_back(
+                fmt::format("{}: the list omits {} found in the log ({}), possibly hidden from this user",
+                            m_visible.at(kind), count, objectKindName(kind)));
         }
     }
     for (const auto& [name, conclude] : m_conclusions) {

@@ -14,11 +14,11 @@ struct TransportCause {
     const char* nextStep;
 };
 
-constexpr const char* kCheckAddresses = "Give the bootstrap servers as host:port, separated by commas.";
+constexpr const char* kCheckAddresses = "Enter the bootstrap servers as host:port, separated by commas.";
 constexpr auto kTransportCauses = std::to_array<TransportCause>({
     {MessageId::HostUnknown, "UNKNOWN_HOST", "Check the spelling and the VPN, or map the address (--resolve)."},
     {MessageId::ConnectRefused, "CONNECTION_REFUSED",
-     "Check that the broker runs, and that its listeners setting has this port."},
+     "Check that the broker is running and that its listeners setting includes this port."},
     {MessageId::TimedOut, "TIMEOUT", "Check firewalls, security groups and the VPN, or allow more time (--timeout)."},
     {MessageId::InvalidValue, "BAD_CONFIG", kCheckAddresses},
     {MessageId::Other, "BAD_CONFIG", kCheckAddresses},

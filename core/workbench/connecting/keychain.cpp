@@ -19,7 +19,7 @@ QString keychainProblem(const QKeychain::Job& job) {
         return {};
     }
     return job.error() == QKeychain::EntryNotFound
-               ? QObject::tr("it is not in the keychain")
+               ? QObject::tr("not found in the keychain")
                : QObject::tr("the keychain is not available (%1)").arg(job.errorString());
 }
 

@@ -11,7 +11,7 @@ namespace {
 Result<ImportedProfile> withoutOwnSecurity(Profile profile, const ClientConfig& config, const std::string& name) {
     if (config.entries().empty()) {
         return securityError(message::kBadConfig, name + " has no connection settings",
-                             "Use a client configuration of Kafka's tools or of kcat.");
+                             "Use a client configuration file for the Kafka tools or kcat.");
     }
     // A missing value can be typed afterwards; what is written and cannot be honoured must not be dropped silently.
     if (const auto settings = securitySettings(config); !settings && settings.error().text().starts_with(name)) {

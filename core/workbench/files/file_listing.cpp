@@ -79,7 +79,7 @@ std::string FileEntry::phrase() const {
     if (content == FileContent::Capture) {
         return isRecording(first) ? "a recording" : "a packet capture";
     }
-    return kind == LogFileKind::Unknown ? "nothing that is known" : std::string(logFileKindPhrase(kind));
+    return kind == LogFileKind::Unknown ? "an unknown file type" : std::string(logFileKindPhrase(kind));
 }
 
 Result<std::vector<FileEntry>> listFiles(const std::string& path, const CancelToken& cancel) {

@@ -54,7 +54,7 @@ Result<Topics> segmentAlone(const std::string& path) {
                          : tl::unexpected<Error>(isSegment.error());
     }
     if (!*isSegment) {
-        return failure(MessageId::FileUnreadable, {path, "neither its content nor its name is that of a segment"});
+        return failure(MessageId::FileUnreadable, {path, "not a log segment, by name or by content"});
     }
     const std::filesystem::path file = std::filesystem::absolute(path, code);
     const auto folder = readPartitionName(file.parent_path().filename().string());
@@ -100,7 +100,7 @@ Result<std::vector<FileTopic>> listFileTopics(const std::string& path, const Can
         return tl::unexpected<Error>(topics.error());
     }
     if (topics->empty()) {
-        return failure(MessageId::FileUnreadable, {path, "the folder has no segments of a topic"});
+        return failure(MessageId::FileUnreadable, {path, "the folder contains no log segments"});
     }
     std::vector<FileTopic> listed;
     for (auto& [name, files] : *topics) {

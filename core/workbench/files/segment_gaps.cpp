@@ -38,7 +38,7 @@ bool isOf(const LogFileEntry& entry, const PartitionName& partition) {
 }  // namespace
 
 std::string missingText(const MissingRecords& missing) {
-    return fmt::format("the records {} to {} are missing: no segment has them", missing.first, missing.last);
+    return fmt::format("records {} to {} are missing from the segments", missing.first, missing.last);
 }
 
 std::optional<MissingRecords> SegmentGaps::take(const TopicSegment& segment, const BatchEntry& entry) {

@@ -117,8 +117,7 @@ void GroupSurvey::takeList(const Exchange& exchange) {
 }
 
 std::string GroupSurvey::sentenceOf(std::int16_t errorCode, GroupType type) const {
-    return errorCode == error_code::kGroupIdNotFound ? "there is no such group"
-                                                     : refusalText(m_registry, errorCode, type);
+    return errorCode == error_code::kGroupIdNotFound ? "group not found" : refusalText(m_registry, errorCode, type);
 }
 
 void GroupSurvey::takeDescribed(const Exchange& exchange, GroupType type) {
@@ -154,10 +153,9 @@ void GroupSurvey::takeDescribed(const Exchange& exchange, GroupType type) {
         const bool isGone = told.errorCode == error_code::kGroupIdNotFound || isDead;
         found.as.isThere = found.as.isThere && (!isGone || found.isListed);
         if (isGone && found.isListed) {
-            found.as.problem =
-                fmt::format("broker {} lists it, but its coordinator does not know it: it was just deleted, "
-                            "or {} has got more partitions",
-                            found.as.coordinator, kOffsetsTopic);
+            found.as.problem = fmt::format("listed by broker {} but unknown to its coordinator: it was just deleted, "
+                                           "or partitions were added to {}",
+                                           found.as.coordinator, kOffsetsTopic);
         }
     }
 }
@@ -248,7 +246,7 @@ GroupSurveyResult GroupSurvey::result() const {
     result.events = m_events;
     if (!m_hasMetadata) {
         result.problem =
-            failure(MessageId::Other, {m_lost.empty() ? "no Metadata response named a broker" : m_lost}).value();
+            failure(MessageId::Other, {m_lost.empty() ? "no Metadata response listed a broker" : m_lost}).value();
     }
     if (const TopicInfo* topic = m_sources.offsetsTopic(); topic != nullptr && !topic->partitions.empty()) {
         result.offsetsPartitions = static_cast<std::int32_t>(topic->partitions.size());
@@ -280,7 +278,7 @@ GroupSurveyResult GroupSurvey::result() const {
             group.errorCode = error_code::kGroupIdNotFound;
         } else {
             group.outcome = SurveyOutcome::Unanswered;
-            group.problem = "not answered in time" + (group.problem.empty() ? "" : ": " + group.problem);
+            group.problem = "timed out" + (group.problem.empty() ? "" : ": " + group.problem);
         }
     }
     return result;

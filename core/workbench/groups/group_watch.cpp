@@ -255,12 +255,11 @@ void GroupWatch::followRecords() {
     if (topic == nullptr || topic->partitions.empty()) {
         // It is made with the first group: what is in it then was written since.
         m_isTopicNew = m_isTopicNew || (topic != nullptr && topic->errorCode == error_code::kUnknownTopicOrPartition);
-        m_status.recordsProblem = topic != nullptr && topic->errorCode != 0
-                                      ? m_registry.errorName(topic->errorCode)
-                                      : "there is no topic __consumer_offsets yet";
+        m_status.recordsProblem = topic != nullptr && topic->errorCode != 0 ? m_registry.errorName(topic->errorCode)
+                                                                            : "__consumer_offsets does not exist yet";
         m_status.isTopicRefused = topic != nullptr && topic->errorCode == error_code::kTopicAuthorizationFailed;
         if (m_status.isTopicRefused) {
-            m_status.recordsProblem += ": the operation READ on topic __consumer_offsets is not allowed";
+            m_status.recordsProblem += ": not authorised to READ topic __consumer_offsets";
             m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
         }
         return;
@@ -355,7 +354,7 @@ void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& eve
 
 // Partitions that have a problem of their own keep it.
 void GroupWatch::endRecords(const FetchStream::End& end, std::vector<GroupEvent>& events) {
-    const FetchProblem ended{{MessageId::Other, {"reading has ended"}, std::nullopt, {}}, 0, true};
+    const FetchProblem ended{{MessageId::Other, {"reading has stopped"}, std::nullopt, {}}, 0, true};
     for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
         if (!m_problems.has(partition)) {
             recordsLost(partition, end.problem.value_or(ended), events);

@@ -98,7 +98,7 @@ std::string RecordingReplay::whyNotSent(const Exchange& exchange, const Recorded
         return "the recording has no request";
     }
     if (exchange.saslMechanism) {
-        return "a SASL token belongs to another login";
+        return "SASL tokens cannot be replayed";
     }
     return place.isRequestMasked ? "its secrets are masked in the recording" : std::string();
 }

@@ -63,8 +63,7 @@ Result<std::shared_ptr<PartitionHistory>> PartitionHistory::read(const std::vect
     const TopicRecordReader reader(*context.registry);
     const InternalTopicFacts* topic = reader.topic(context.decodedAs);
     if (topic == nullptr || makeTopicState(reader, *topic, partition, context.limits) == nullptr) {
-        return failure(MessageId::Other,
-                       {fmt::format("the records of {} make no state that is known here", context.topic)});
+        return failure(MessageId::Other, {fmt::format("state cannot be reconstructed for {}", context.topic)});
     }
     std::shared_ptr<PartitionHistory> history(new PartitionHistory(context, partition));
     for (const SharedTopicPiece& piece : pieces) {
@@ -77,7 +76,7 @@ Result<std::shared_ptr<PartitionHistory>> PartitionHistory::read(const std::vect
         }
     }
     if (history->m_batches.all.empty()) {
-        return failure(MessageId::Other, {fmt::format("nothing of {}-{} was read", context.topic, partition)});
+        return failure(MessageId::Other, {fmt::format("no records were read from {}-{}", context.topic, partition)});
     }
     return history->index(cancel) ? Result<std::shared_ptr<PartitionHistory>>(std::move(history))
                                   : failure(MessageId::Cancelled);
@@ -139,7 +138,7 @@ bool PartitionHistory::indexBatch(std::size_t number, BatchBytes& bytes, RecordR
         return false;
     }
     if (!BatchIterator(*stored).next(entry)) {
-        m_faults.note(m_partition, batch.baseOffset, Error{MessageId::Other, {"no batch is there"}, {}, {}});
+        m_faults.note(m_partition, batch.baseOffset, Error{MessageId::Other, {"no batch at this position"}, {}, {}});
         return false;
     }
     if (batch.place.path != nullptr && batch.place.origin == BatchOrigin::Log) {

@@ -55,7 +55,7 @@ std::string TopicExistence::caveat() const {
         return {};
     }
     const auto others = std::ranges::count_if(m_lookups, isUnknown) - 1;
-    return fmt::format("whether topic {}{} is not known: {}", first->first,
+    return fmt::format("cannot determine whether topic {}{}: {}", first->first,
                        others == 0 ? " exists" : fmt::format(" and {} more exist", others), first->second.problem);
 }
 

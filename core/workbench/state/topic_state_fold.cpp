@@ -125,7 +125,7 @@ bool TopicStateFold::isFullBefore(const TopicEntry& entry) {
         }
         m_isFull = held > m_limits.state;
         if (m_isFull) {
-            const std::string what = "nothing is folded from here on: a state of " + std::to_string(held) + " bytes";
+            const std::string what = "state reconstruction stopped: a state of " + std::to_string(held) + " bytes";
             m_faults.note(entry.partition, entry.entry.offset,
                           failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_limits.state)}).value());
         }

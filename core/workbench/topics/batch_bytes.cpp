@@ -20,7 +20,7 @@ Result<ByteView> BatchBytes::open(const TopicBatch& batch) {
         return tl::unexpected<Error>(bytes.error());
     }
     if (bytes->size() < batch.size) {
-        return failure(MessageId::FileUnreadable, {path, "the batch is no longer in it"});
+        return failure(MessageId::FileUnreadable, {path, "the batch is no longer in the file"});
     }
     m_read = std::move(*bytes);
     return ByteView(m_read);

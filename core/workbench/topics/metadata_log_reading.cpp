@@ -135,7 +135,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::take(const SendResult& 
     }
     const NodeRef body = result.response != nullptr ? bodyOf(result.response) : NodeRef();
     if (!body.isValid()) {
-        return otherError("the answer cannot be read");
+        return otherError("the response cannot be decoded");
     }
     if (const std::int64_t code = integerField(body, "errorCode", 0); code != 0) {
         return refused(code, apiOf(m_step));
@@ -174,14 +174,14 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::refused(std::int64_t er
     const std::string name = m_registry.errorName(static_cast<int>(errorCode));
     const ErrorCodeInfo* info = m_registry.errorCode(static_cast<int>(errorCode));
     if (isOtherLeader(errorCode) || (m_hasFetched && info != nullptr && info->retriable)) {
-        return findLeaderAgain(otherError(fmt::format("{} is refused: {}", what, name)).value());
+        return findLeaderAgain(otherError(fmt::format("{} failed: {}", what, name)).value());
     }
     if (errorCode == error_code::kClusterAuthorizationFailed) {
-        return otherError(fmt::format("{}: reading {} needs the operation ClusterAction on the cluster; --file reads a "
-                                      "copy of its folder",
-                                      name, kMetadataTopic));
+        return otherError(
+            fmt::format("{}: reading {} requires ClusterAction on the cluster; use --file to read a copy of its folder",
+                        name, kMetadataTopic));
     }
-    return otherError(fmt::format("{} is refused: {}", what, name));
+    return otherError(fmt::format("{} failed: {}", what, name));
 }
 
 void MetadataLogReading::setLeader(const NodeRef& body) {
@@ -203,7 +203,7 @@ void MetadataLogReading::setLeader(const NodeRef& body) {
 Result<std::optional<MetadataPiece>> MetadataLogReading::takeQuorum(const NodeRef& body) {
     const auto partition = onlyPartition(body, "topics");
     if (!partition) {
-        return otherError(fmt::format("DescribeQuorum says nothing of {}", kMetadataTopic));
+        return otherError(fmt::format("the DescribeQuorum response omits {}", kMetadataTopic));
     }
     if (const std::int64_t code = integerField(*partition, "errorCode", 0); code != 0) {
         return refused(code, "DescribeQuorum");
@@ -211,7 +211,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::takeQuorum(const NodeRe
     m_leader = static_cast<std::int32_t>(integerField(*partition, "leaderId", -1));
     m_leaderEpoch = static_cast<std::int32_t>(integerField(*partition, "leaderEpoch", -1));
     if (m_leader < 0) {
-        return takeFailure(otherError("the quorum has no leader now").value());
+        return takeFailure(otherError("the quorum has no leader").value());
     }
     m_end = m_end < 0 ? integerField(*partition, "highWatermark", -1) : m_end;
     if (m_end < 0) {
@@ -224,7 +224,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::takeQuorum(const NodeRe
 
 MetadataLogReading::Taken MetadataLogReading::askQuorumAgain() {
     if (m_unknownEnds++ >= kMostUnknownEnds) {
-        return otherError("the leader of the quorum does not know how far its log is committed: read it again");
+        return otherError("the quorum leader has no high watermark yet: try again");
     }
     m_pause = kPauseForEnd;
     m_step = Step::Quorum;
@@ -241,7 +241,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::startAt(std::int64_t of
 Result<std::optional<MetadataPiece>> MetadataLogReading::takeFetched(const SendResult& result, const NodeRef& body) {
     const auto partition = onlyPartition(body, "responses");
     if (!partition) {
-        return otherError(fmt::format("Fetch says nothing of {}", kMetadataTopic));
+        return otherError(fmt::format("the Fetch response omits {}", kMetadataTopic));
     }
     if (const std::int64_t code = integerField(*partition, "errorCode", 0); code != 0) {
         return refused(code, "Fetch");
@@ -268,7 +268,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::takeFetched(const SendR
         return startAt(0, 0);
     }
     if (isDiverging) {
-        return otherError(fmt::format("the log was cut off at offset {} meanwhile: read it again",
+        return otherError(fmt::format("the log was truncated at offset {} while reading: try again",
                                       integerField(*diverging, "endOffset", -1)));
     }
     return logPiece(result, recordsField(*partition, "records"), integerField(*partition, "highWatermark", -1));
@@ -292,8 +292,8 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::logPiece(const SendResu
     if (!m_options.follow && m_position >= m_end) {
         m_step = Step::Done;
     } else if (!m_options.follow && m_emptyAnswers > kMostEmptyAnswers) {
-        return otherError(fmt::format("the controller hands out nothing from offset {} on, and its log goes on to {}",
-                                      m_position, m_end));
+        return otherError(fmt::format(
+            "the controller returns no records from offset {}, although its log extends to {}", m_position, m_end));
     }
     if (m_position == before) {
         return Taken(std::nullopt);
@@ -304,7 +304,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::logPiece(const SendResu
 Result<std::optional<MetadataPiece>> MetadataLogReading::takeSnapshot(const NodeRef& body) {
     const auto partition = onlyPartition(body, "topics");
     if (!partition) {
-        return otherError(fmt::format("FetchSnapshot says nothing of {}", kMetadataTopic));
+        return otherError(fmt::format("the FetchSnapshot response omits {}", kMetadataTopic));
     }
     if (const std::int64_t code = integerField(*partition, "errorCode", 0); code != 0) {
         return refused(code, "FetchSnapshot");

@@ -14,8 +14,8 @@ constexpr std::chrono::milliseconds kLookAtAnswer{10};
 
 Error withAdvice(const Error& error) {
     return {MessageId::Other,
-            {fmt::format("{} ({} is read from the controller that leads the quorum, which has to be within reach)",
-                         error.text(), kMetadataTopic)},
+            {fmt::format("{} ({} is read from the active controller, which must be reachable)", error.text(),
+                         kMetadataTopic)},
             std::nullopt,
             {}};
 }

@@ -180,10 +180,10 @@ void TopicRowBuilder::describeControl(TopicRow& row, TopicBatch& batch, const Re
     }
     const auto transaction = ended(batch, control->type);
     if (!transaction) {
-        row.about = keep(fmt::format("producer {}: nothing of its transaction was read", batch.producerId));
+        row.about = keep(fmt::format("producer {}: no records of its transaction were read", batch.producerId));
         return;
     }
-    row.about = keep(fmt::format("producer {}: {} {} from offset {} on", batch.producerId,
+    row.about = keep(fmt::format("producer {}: {} {} from offset {}", batch.producerId,
                                  control->type == ControlRecord::kCommit ? "commits" : "aborts",
                                  transaction->records == 1 ? std::string("1 record")
                                                            : fmt::format("{} records", transaction->records),

@@ -62,15 +62,15 @@ const TopicBatch& batchOf(Fields fields) {
 }
 
 constexpr std::array kRowColumns{
-    RowColumn{"partition", FilterKind::Integer, "number of the partition",
+    RowColumn{"partition", FilterKind::Integer, "partition number",
               [](Fields f, Visitor v) {
                   v({std::int64_t{batchOf(f).partition}, {}});
               }},
-    RowColumn{"offset", FilterKind::Integer, "offset of the record",
+    RowColumn{"offset", FilterKind::Integer, "record offset",
               [](Fields f, Visitor v) {
                   v({f.row().offset, {}});
               }},
-    RowColumn{"time", FilterKind::Time, "timestamp of the record",
+    RowColumn{"time", FilterKind::Time, "record timestamp",
               [](Fields f, Visitor v) {
                   if (f.row().timestamp >= 0) {
                       v({f.row().timestamp, {}});
@@ -83,16 +83,17 @@ constexpr std::array kRowColumns{
                       v({std::string_view(number), {}});
                   }
               }},
-    RowColumn{"group", FilterKind::Text, "group that the record is about",
+    RowColumn{"group", FilterKind::Text, "group that the record refers to",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().group, v); }},
-    RowColumn{"topic", FilterKind::Text, "topic that the record names", [](Fields f, Visitor v) { f.visitTopics(v); }},
-    RowColumn{"member", FilterKind::Text, "member that the record is about",
+    RowColumn{"topic", FilterKind::Text, "topic that the record refers to",
+              [](Fields f, Visitor v) { f.visitTopics(v); }},
+    RowColumn{"member", FilterKind::Text, "member that the record refers to",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().member, v); }},
-    RowColumn{"about", FilterKind::Text, "what the record is about",
+    RowColumn{"about", FilterKind::Text, "summary of the key",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().about, v); }},
-    RowColumn{"says", FilterKind::Text, "the beginning of the value",
+    RowColumn{"says", FilterKind::Text, "start of the value",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().says, v); }},
-    RowColumn{"tombstone", FilterKind::Flag, "it deletes what its key names",
+    RowColumn{"tombstone", FilterKind::Flag, "the record deletes its key",
               [](Fields f, Visitor v) {
                   v({f.row().isTombstone, {}});
               }},
@@ -110,16 +111,16 @@ constexpr std::array kRowColumns{
                       v({batchOf(f).producerId, {}});
                   }
               }},
-    RowColumn{"faulty", FilterKind::Flag, "its bytes do not fit, or its batch is broken",
+    RowColumn{"faulty", FilterKind::Flag, "the record is malformed or its batch is corrupt",
               [](Fields f, Visitor v) {
                   v({f.row().isFaulty || batchOf(f).isFaulty, {}});
               }},
-    RowColumn{"size", FilterKind::Size, "bytes of key and value",
+    RowColumn{"size", FilterKind::Size, "total size of key and value",
               [](Fields f, Visitor v) {
                   v({std::int64_t{std::max(f.row().keySize, 0)} + std::max(f.row().valueSize, 0), {}});
               }},
-    RowColumn{"key", FilterKind::Text, "the key's bytes as text", [](Fields f, Visitor v) { visitKey(f, v); }},
-    RowColumn{"value", FilterKind::Text, "the value's bytes as text", [](Fields f, Visitor v) { visitValue(f, v); }},
+    RowColumn{"key", FilterKind::Text, "key as text", [](Fields f, Visitor v) { visitKey(f, v); }},
+    RowColumn{"value", FilterKind::Text, "value as text", [](Fields f, Visitor v) { visitValue(f, v); }},
     RowColumn{"header", FilterKind::Text, "record headers, as name:value",
               [](Fields f, Visitor v) { visitHeaders(f, v); }},
     RowColumn{"text", FilterKind::Text, "key, value and headers", [](Fields f, Visitor v) {
