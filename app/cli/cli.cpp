@@ -19,26 +19,25 @@ constexpr const char* kVersion = "--version";
 
 void addGlobalOptions(CLI::App& app, GlobalOptions& options) {
     const char* group = "Global options";
-    app.add_option("--format", options.format, "Form of the output: text or json; some commands know more")
+    app.add_option("--format", options.format, "Output format: text or json; some commands support more")
         ->group(group)
         ->type_name("FORMAT");
-    app.add_option("--schemas", options.schemas, "Folder, jar or source checkout with message definitions; may repeat")
+    app.add_option("--schemas", options.schemas, "Folder, jar or source checkout with message definitions (repeatable)")
         ->group(group)
         ->type_name("PATH")
         ->allow_extra_args(false);
-    app.add_option("--release", options.release, "Take definitions from this Kafka release alone")
+    app.add_option("--release", options.release, "Use only the definitions of this Kafka release")
         ->group(group)
         ->type_name("R");
-    app.add_flag("--preview", options.preview, "Also know versions that no release has yet")->group(group);
+    app.add_flag("--preview", options.preview, "Include unreleased API versions")->group(group);
     app.add_option("--color", options.color,
-                   "Colours in the output: auto (on a terminal, unless NO_COLOR is set), always or never")
+                   "Colour the output: auto (on a terminal, unless NO_COLOR is set), always or never")
         ->group(group)
         ->type_name("WHEN")
         ->check(CLI::IsMember({"auto", "always", "never"}));
-    app.add_flag("--quiet", options.quiet, "No remarks on stderr; errors are still said")->group(group);
+    app.add_flag("--quiet", options.quiet, "Print only errors on stderr")->group(group);
     app.add_flag("--unmask", options.unmask, "Show secrets instead of ***")->group(group);
-    app.add_option("--limit", options.limits,
-                   "Raise or lower a limit on foreign input, such as frame=1000000; may repeat")
+    app.add_option("--limit", options.limits, "Change a limit on untrusted input, such as frame=1000000 (repeatable)")
         ->group(group)
         ->type_name("NAME=VALUE")
         ->allow_extra_args(false);
@@ -46,14 +45,14 @@ void addGlobalOptions(CLI::App& app, GlobalOptions& options) {
 
 void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
     app.add_option("-b,--bootstrap,--bootstrap-server", options.bootstrap,
-                   "Brokers to begin with: HOST[:PORT][,HOST[:PORT]]")
+                   "Bootstrap servers: HOST[:PORT][,HOST[:PORT]]")
         ->group(kConnection)
         ->type_name("HOST:PORT");
     app.add_option("-F,--config,--command-config", options.config,
-                   "Client configuration of Kafka's tools or kcat: TLS, SASL, bootstrap servers")
+                   "Client configuration file for Kafka's tools or kcat: TLS, SASL, bootstrap servers")
         ->group(kConnection)
         ->type_name("FILE");
-    app.add_option("-X", options.properties, "One client setting; overrides --config, may repeat")
+    app.add_option("-X", options.properties, "Set a client property; overrides --config (repeatable)")
         ->group(kConnection)
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
@@ -62,32 +61,33 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
         ->type_name("FILE");
     app.add_option_function<std::string>(
            "--profile", [&options](const std::string& name) { options.profile = name; },
-           "Connect as a profile of the window does; other options go before it")
+           "Use a connection profile saved in Brokerscope; other options override it")
         ->group(kConnection)
         ->type_name("NAME");
-    app.add_option("--timeout", options.timeout, "How long to wait for each answer: 500ms, 30s, 2m (default 30s)")
+    app.add_option("--timeout", options.timeout, "Timeout for each response: 500ms, 30s, 2m (default 30s)")
         ->group(kConnection)
         ->type_name("TIME");
     app.add_option_function<std::string>(
            "--client-id", [&options](const std::string& id) { options.clientId = id; },
-           "ClientId in request headers (default bscope)")
+           "Client ID in request headers (default bscope)")
         ->group(kConnection)
         ->type_name("ID");
-    app.add_option("--resolve", options.resolve, "Connect to the second address instead of the first; may repeat")
+    app.add_option("--resolve", options.resolve, "Connect to the second address instead of the first (repeatable)")
         ->group(kConnection)
         ->type_name("HOST:PORT=HOST:PORT")
         ->allow_extra_args(false);
     app.add_flag(
            "--read-only", options.readOnly,
-           "Refuse requests that change the cluster, and look-ups of a coordinator that would make its internal topic")
+           "Refuse requests that change the cluster, including coordinator lookups that would create an internal topic")
         ->group(kConnection);
-    app.add_flag("--yes", options.yes, "Do not ask before requests that change the cluster")->group(kConnection);
+    app.add_flag("--yes", options.yes, "Send requests that change the cluster without confirmation")
+        ->group(kConnection);
     app.add_option_function<std::string>(
            "--record", [&options](const std::string& file) { options.record = file; },
-           "Keep every exchange in this file, made or added to; secrets are masked unless --unmask is given")
+           "Record every exchange to this file (created or appended to); secrets are masked unless --unmask is given")
         ->group(kConnection)
         ->type_name("FILE");
-    app.add_flag("--no-negotiation", options.noNegotiation, "Do not ask ApiVersions first")->group(kConnection);
+    app.add_flag("--no-negotiation", options.noNegotiation, "Skip the initial ApiVersions request")->group(kConnection);
 }
 
 // The first argument that looks like a command, for the sentence about an unknown one.
@@ -138,8 +138,7 @@ std::string unknownOption(const CLI::App& app, const CLI::App* command, const st
                              app.get_option_no_throw(name.substr(0, 2)) == nullptr;
         if (looksSo && std::find(known.begin(), known.end(), name) == known.end()) {
             const std::string nearest = nearestOption(name, known);
-            return "no option is called \"" + name + '"' +
-                   (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?");
+            return "unknown option \"" + name + '"' + (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?");
         }
     }
     return {};
@@ -166,15 +165,14 @@ std::string sentenceOfValue(const std::string& text) {
     for (std::size_t at = allowed.find(','); at != std::string::npos; at = allowed.find(',', at + 2)) {
         allowed.replace(at, 1, ", ");
     }
-    return fmt::format("{}: \"{}\" is not {}{}", text.substr(0, colon), value, isRange ? "within " : "one of ",
+    return fmt::format("{}: \"{}\" is not {}{}", text.substr(0, colon), value, isRange ? "in the range " : "one of ",
                        allowed);
 }
 
 // The sentence about arguments that no command takes.
 std::string sentenceOfExtras(const std::string& text) {
     const std::size_t colon = text.find(": ");
-    return colon == std::string::npos ? text
-                                      : fmt::format("\"{}\" is more than is wanted here", text.substr(colon + 2));
+    return colon == std::string::npos ? text : fmt::format("unexpected argument \"{}\"", text.substr(colon + 2));
 }
 
 // CLI11's own sentences, and ours where those are hard to read.
@@ -186,7 +184,7 @@ std::string sentenceOf(const CLI::App& app, const CLI::App* command, const CLI::
         const std::string unknown = unknownOption(app, command, arguments);
         // What is left over may be a part of a password.
         if (unknown.empty() && app.get_option("-X")->count() > 0) {
-            return "there are surplus arguments; quote each -X KEY=VALUE as one";
+            return "unexpected arguments; quote each -X KEY=VALUE as one argument";
         }
         return unknown.empty() ? sentenceOfExtras(text) : unknown;
     }
@@ -199,7 +197,7 @@ std::string sentenceOf(const CLI::App& app, const CLI::App* command, const CLI::
         const std::string value = text.substr(equals + 3);
         const bool isNumber = value.find_first_not_of("0123456789", value.starts_with('-') ? 1 : 0) == value.npos;
         return fmt::format("{}: \"{}\" is {}", text.substr(kCannotConvert.size(), equals - kCannotConvert.size()),
-                           value, isNumber ? "too large" : "not a whole number");
+                           value, isNumber ? "too large" : "not an integer");
     }
     if (const std::size_t most = text.find(": At Most 1 required"); most != std::string::npos) {
         return text.substr(0, most) + " is given more than once";
@@ -230,8 +228,7 @@ std::string optionBeforeCommand(const CLI::App& app, const CLI::App& command,
 }
 
 std::string sentenceOfEarly(const std::string& option, const CLI::App& command) {
-    return fmt::format("{} of {} stands behind it (see bscope help {})", option, command.get_name(),
-                       command.get_name());
+    return fmt::format("{} must come after {} (see bscope help {})", option, command.get_name(), command.get_name());
 }
 
 // A command that has a --version of its own was given it in the wrong place; any other takes none.
@@ -239,7 +236,7 @@ std::string sentenceOfVersion(const CLI::App& command) {
     const std::string& name = command.get_name();
     return command.get_option_no_throw(kVersion) != nullptr
                ? sentenceOfEarly(kVersion, command)
-               : fmt::format("{} takes no --version (see bscope help {})", name, name);
+               : fmt::format("{} has no --version option (see bscope help {})", name, name);
 }
 
 int failParsing(const CLI::App& app, const CommandContext& context, const CLI::ParseError& error,
@@ -257,8 +254,8 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
         }
         const std::string nearest = nearestName(unknown, names);
         return context.fail(kUsageError,
-                            "no command is called \"" + unknown + '"' +
-                                (nearest.empty() ? "; bscope help lists them" : "; did you mean \"" + nearest + "\"?"));
+                            "unknown command \"" + unknown + '"' +
+                                (nearest.empty() ? " (see bscope help)" : "; did you mean \"" + nearest + "\"?"));
     }
     const auto parsed = app.get_subcommands();
     const CLI::App* const command = parsed.empty() ? nullptr : parsed.front();
@@ -274,12 +271,13 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
 
 void setUpCommandLine(CLI::App& app, CommandContext& context, CommandAction& action) {
     app.name("bscope");
-    app.description("Explores the Apache Kafka wire protocol: message definitions, bytes, and live brokers.");
+    app.description("Explore the Apache Kafka wire protocol: message definitions, bytes and live brokers.");
     app.footer(
-        "bscope help COMMAND explains a command and has examples. Global and connection options may stand before or\n"
-        "after the command.\n\n"
-        "Exit status: 0 done; 1 done, and the data or answer holds an error; 2 wrong usage or unreadable input;\n"
-        "3 could not connect, authenticate or get an answer.");
+        "Run bscope help COMMAND for details and examples. Global and connection options can come before or after\n"
+        "the command.\n"
+        "\n"
+        "Exit status: 0 success; 1 the data or response contains an error; 2 invalid usage or unreadable input;\n"
+        "3 could not connect, authenticate or get a response.");
     app.add_flag(kVersion)->description("Display program version information and exit");
     app.require_subcommand(0, 1);
     addGlobalOptions(app, context.global);
@@ -326,7 +324,7 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     const int status = action();
     streams.out.flush();
     // Whoever reads it has not got all of it.
-    return streams.out ? status : context.fail(kUsageError, "the output could not be written");
+    return streams.out ? status : context.fail(kUsageError, "cannot write the output");
 }
 
 }  // namespace brokerscope

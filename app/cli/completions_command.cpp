@@ -29,7 +29,7 @@ int runCompletions(const CommandContext& context, const CLI::App& app, const std
 
 void addCompletionsCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto shell = std::make_shared<std::string>();
-    CLI::App* command = app.add_subcommand("completions", "A script that completes command lines of bscope");
+    CLI::App* command = app.add_subcommand("completions", "Print a shell completion script");
     command->footer(
         "Examples:\n  source <(bscope completions bash)\n  bscope completions zsh > ~/.zsh/completions/_bscope");
     command->add_option("SHELL", *shell, "bash or zsh")->required()->check(CLI::IsMember({"bash", "zsh"}));

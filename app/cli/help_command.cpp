@@ -20,16 +20,16 @@ int runHelp(const CommandContext& context, const CLI::App& app, const std::strin
         context.streams.out << command->help("bscope");
         return kDone;
     }
-    return context.fail(kUsageError, "no command is called \"" + name + "\"; bscope help lists them");
+    return context.fail(kUsageError, "unknown command \"" + name + "\" (see bscope help)");
 }
 
 }  // namespace
 
 void addHelpCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto name = std::make_shared<std::string>();
-    CLI::App* command = app.add_subcommand("help", "Explain the program, or one command with examples");
+    CLI::App* command = app.add_subcommand("help", "Show help, or a command's options and examples");
     command->footer("Examples:\n  bscope help\n  bscope help decode");
-    command->add_option("COMMAND", *name, "The command to explain");
+    command->add_option("COMMAND", *name, "Command to show help for");
     command->callback(
         [&app, &context, &action, name] { action = [&app, &context, name] { return runHelp(context, app, *name); }; });
 }

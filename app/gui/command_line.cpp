@@ -21,16 +21,16 @@ QString helpText() {
         "\n"
         "Opens segments, indexes, snapshots, checkpoints, log directories and packet captures.\n"
         "\n"
-        "  --bootstrap HOST:PORT[,…]    connect to the first of these addresses that answers\n"
-        "  --profile NAME               connect as this profile says\n"
-        "  --config FILE                connect with a client configuration of Kafka's tools or kcat\n"
-        "  --theme NAME                 colours: light, dark, high-contrast-light, high-contrast-dark or system\n"
-        "  --schemas PATH               more message definitions: a folder, a jar or a source checkout (may repeat)\n"
-        "  --first-steps                compose Metadata, send it, print what was sent and received, and end\n"
-        "  --picture FILE               with --first-steps: save a picture of the answer there\n"
-        "  --pictures DIR               save pictures of every page, light and dark, and end\n"
-        "  --size WIDTHxHEIGHT          with --pictures: size of the window (default 1440x900)\n"
-        "  --timing                     print how long the first window took\n"
+        "  --bootstrap HOST:PORT[,…]    bootstrap servers; connects to the first that responds\n"
+        "  --profile NAME               connect with a saved profile\n"
+        "  --config FILE                connect with a client configuration file for Kafka's tools or kcat\n"
+        "  --theme NAME                 colour theme: light, dark, high-contrast-light, high-contrast-dark or system\n"
+        "  --schemas PATH               additional message definitions: a folder, jar or source checkout (repeatable)\n"
+        "  --first-steps                send a Metadata request, print the request and response, and exit\n"
+        "  --picture FILE               with --first-steps: save a screenshot of the response\n"
+        "  --pictures DIR               save screenshots of every page, light and dark, and exit\n"
+        "  --size WIDTHxHEIGHT          with --pictures: window size (default 1440x900)\n"
+        "  --timing                     print the time taken to show the first window\n"
         "  --help, --version\n");
 }
 
@@ -59,22 +59,22 @@ void addOptions(QCommandLineParser& parser) {
 // What cannot be together, as a sentence; empty where all is well.
 QString contradiction(const CommandLine& line) {
     if (!line.profile.isEmpty() && !line.bootstrap.isEmpty()) {
-        return text("--profile has its own addresses: leave out --bootstrap.");
+        return text("--profile cannot be used with --bootstrap: a profile has its own addresses.");
     }
     if (!line.profile.isEmpty() && !line.config.isEmpty()) {
-        return text("--profile has its own settings: leave out --config.");
+        return text("--profile cannot be used with --config: a profile has its own settings.");
     }
     if (line.isUnattended() && line.bootstrap.isEmpty() && line.profile.isEmpty() && line.config.isEmpty()) {
-        return text("--first-steps and --pictures need a broker: name one with --bootstrap HOST:PORT.");
+        return text("--first-steps and --pictures require a broker: use --bootstrap HOST:PORT.");
     }
     if (!line.picture.isEmpty() && !line.firstSteps) {
-        return text("--picture belongs to --first-steps.");
+        return text("--picture requires --first-steps.");
     }
     if (line.firstSteps && !line.files.isEmpty()) {
-        return text("--first-steps opens no files: leave out \"%1\".").arg(line.files.front());
+        return text("--first-steps does not open files: remove \"%1\".").arg(line.files.front());
     }
     if (line.firstSteps && !line.pictures.isEmpty()) {
-        return text("--first-steps and --pictures are two different runs.");
+        return text("--first-steps cannot be used with --pictures.");
     }
     return {};
 }
@@ -106,7 +106,7 @@ CommandLine parseCommandLine(const QStringList& arguments) {
         const QString size = parser.value(QStringLiteral("size"));
         const auto match = QRegularExpression(QStringLiteral("^([0-9]{3,5})x([0-9]{3,5})$")).match(size);
         if (!match.hasMatch() || line.pictures.isEmpty()) {
-            return usageError(text("--size wants WIDTHxHEIGHT, such as 1280x800, and belongs to --pictures."));
+            return usageError(text("--size takes WIDTHxHEIGHT, such as 1280x800, and requires --pictures."));
         }
         line.pictureSize = QSize(match.captured(1).toInt(), match.captured(2).toInt());
     }
@@ -118,9 +118,9 @@ CommandLine parseCommandLine(const QStringList& arguments) {
                                            {QStringLiteral("system"), Theme::System}};
         const QString name = parser.value(QStringLiteral("theme"));
         if (!themes.contains(name)) {
-            return usageError(text("There is no theme \"%1\"; there are light, dark, high-contrast-light, "
-                                   "high-contrast-dark and system.")
-                                  .arg(name));
+            return usageError(
+                text("Unknown theme \"%1\". Use light, dark, high-contrast-light, high-contrast-dark or system.")
+                    .arg(name));
         }
         line.theme = themes.value(name);
     }

@@ -16,20 +16,20 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kCaptureFooter =
-    R"(Reads pcap and pcapng files; - is standard input, so that a running capture can be piped in. Kafka is recognised on
-any port from the bytes; --port says where it is. One line an exchange, as its answer comes; what could not be read
-is said on stderr, and with --format json as an object of the list. Recordings made by --record are read too: "frame"
-is then the number of the exchange, and "connection:3" stands for the client of the third connection.
+    R"(Reads pcap and pcapng files, or standard input (-) so that a live capture can be piped in. Kafka traffic is detected on
+any port; --port specifies the broker's. Prints one line per exchange when its response arrives. Unreadable data is
+reported on stderr, or as an object in the output with --format json. Recordings made with --record can be read too:
+"frame" is then the exchange number, and "connection:3" stands for the client of the third connection.
 
---filter takes tests side by side: api:Fetch version>=12 error!=NONE latency>100ms topic:orders, negation -( ... ),
-and paths such as response.topics[].errorCode:3. --fields takes keys of the JSON object (frame, time, connection,
-api, api.version, correlationId, requestBytes, errors ...), columns of filters (latency, topic ...) and paths: one
-line an exchange, values with tabs between, several of one field with commas.
+--filter takes space-separated conditions: api:Fetch version>=12 error!=NONE latency>100ms topic:orders, negation
+-( ... ), and paths such as response.topics[].errorCode:3. --fields takes keys of the JSON object (frame, time,
+connection, api, api.version, correlationId, requestBytes, errors ...), filter columns (latency, topic ...) and paths.
+It prints one line per exchange, with tabs between fields and commas between the values of one field.
 
-Formats: text; json (one object an exchange).
-The status is 1 where a response holds an error code, bytes are malformed, or could not be read: lost by the capture on
-either side, or of a link type that is not known. Records and structures within bytes fields are looked at too, but by
---summary, and by --fields without diagnostics, which print nothing of them. --follow ends with 0 by Ctrl+C.
+Formats: text; json (one object per exchange).
+The exit status is 1 if a response contains an error code, or bytes are malformed or unreadable (dropped by the capture
+in either direction, or of an unknown link type). Records and structures inside bytes fields are checked too, except
+with --summary, or with --fields that omit diagnostics. Ctrl+C ends --follow with status 0.
 
 Examples:
   bscope capture kafka.pcap
@@ -103,7 +103,7 @@ Result<std::unique_ptr<ExchangeSource>> openSource(const CommandContext& context
             });
     }
     if (!pieces.mayGrow()) {
-        return failure(MessageId::Other, {"a recording is read from a file, not from standard input"});
+        return failure(MessageId::Other, {"a recording cannot be read from standard input; pass its file name"});
     }
     auto file = FileByteSource::open(options.file);
     if (!file) {
@@ -157,13 +157,14 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
     printer.flush();
     const std::string name = options.file == "-" ? "standard input" : options.file;
     if (pieces->hasFailed()) {
-        return context.fail({MessageId::FileUnreadable, {name, "reading failed"}, std::nullopt, {}});
+        return context.fail({MessageId::FileUnreadable, {name, "read error"}, std::nullopt, {}});
     }
     if (isUnknown(**source)) {
         return context.fail({MessageId::FileUnreadable, {name, (*source)->error()->text()}, std::nullopt, {}});
     }
     if ((*source)->statistics().bytes == 0) {
-        return context.fail({MessageId::FileUnreadable, {name, "it is empty or ends in its header"}, std::nullopt, {}});
+        return context.fail(
+            {MessageId::FileUnreadable, {name, "the file is empty or its header is truncated"}, std::nullopt, {}});
     }
     printer.print((*source)->take());
     printer.finish((*source)->statistics());
@@ -174,19 +175,20 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
 
 void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<CaptureCommandOptions>();
-    CLI::App* command = app.add_subcommand("capture", "A packet capture or recording to exchanges");
+    CLI::App* command = app.add_subcommand("capture", "List the Kafka exchanges in a packet capture or recording");
     command->footer(kCaptureFooter);
     command->add_option("FILE", options->file, "pcap or pcapng file, - for standard input, or a recording")->required();
-    command->add_option("--filter", options->filter, "Only the exchanges that pass these tests")->type_name("FILTER");
-    auto* fields = command->add_option("--fields", options->fields, "Only these fields: names and paths with commas")
-                       ->type_name("NAME,PATH");
+    command->add_option("--filter", options->filter, "Show only exchanges that match the filter")->type_name("FILTER");
+    auto* fields =
+        command->add_option("--fields", options->fields, "Print only these fields (comma-separated names or paths)")
+            ->type_name("NAME,PATH");
     auto* summary =
-        command->add_flag("--summary", options->summary, "Counts of the whole capture in place of exchanges");
-    auto* verbose = command->add_flag("--verbose", options->verbose, "The whole messages as trees, and their records");
-    command->add_option("--port", options->port, "Only connections with this port; it is the broker's")
+        command->add_flag("--summary", options->summary, "Print statistics for the capture instead of the exchanges");
+    auto* verbose = command->add_flag("--verbose", options->verbose, "Print full message trees, including records");
+    command->add_option("--port", options->port, "Read only connections to this broker port")
         ->check(CLI::Range(1, 65535))
         ->type_name("N");
-    command->add_flag("--follow", options->follow, "Wait for what is added to the file, until Ctrl+C");
+    command->add_flag("--follow", options->follow, "Keep reading as the file grows, until Ctrl+C");
     fields->excludes(summary);
     fields->excludes(verbose);
     summary->excludes(verbose);

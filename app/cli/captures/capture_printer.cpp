@@ -91,9 +91,9 @@ void CapturePrinter::finish(const CaptureStatistics& statistics) {
     flush();
     if (!m_hasKafka && statistics.recordedRuns == 0) {
         m_context.remark(
-            fmt::format("no Kafka was found in {} and {}{}", counted(statistics.packets, "packet", "packets"),
+            fmt::format("no Kafka traffic found in {} and {}{}", counted(statistics.packets, "packet", "packets"),
                         counted(statistics.connections, "TCP connection", "TCP connections"),
-                        m_printing.port ? fmt::format(" of port {}; --port leaves all others out", *m_printing.port)
+                        m_printing.port ? fmt::format(" on port {}; --port excludes all other ports", *m_printing.port)
                                         : std::string()));
     }
     if (m_printing.isSummary && m_printing.isJson) {

@@ -40,7 +40,7 @@ std::string connectionLine(const ConnectionSummary& connection) {
                                                  exchanges, endName(connection.end))
                                    : ", " + exchanges;
     if (!connection.isFromStart) {
-        line += ", its start was not captured";
+        line += ", start not captured";
     }
     return connection.skipped > 0 ? line + fmt::format(", {} bytes skipped", connection.skipped) : line;
 }
@@ -51,16 +51,16 @@ void addTimes(JsonObject& object, const PacketStamp& first, const PacketStamp& l
 }
 
 void printPackets(const CommandContext& context, const CaptureStatistics& statistics) {
-    context.line(fmt::format("{} TCP segments, {} other packets, {} unreadable, {} cut by the snap length",
+    context.line(fmt::format("{} TCP segments, {} other packets, {} unreadable, {} truncated by the snap length",
                              statistics.tcpSegments, statistics.otherPackets, statistics.unreadablePackets,
                              statistics.cutPackets));
     if (statistics.droppedFragments > 0) {
         context.line(
-            fmt::format("{} of IP fragments not whole", counted(statistics.droppedFragments, "datagram", "datagrams")));
+            fmt::format("{} with missing IP fragments", counted(statistics.droppedFragments, "datagram", "datagrams")));
     }
     if (statistics.namedAddresses > 0) {
         context.line(
-            fmt::format("names of {} in the file", counted(statistics.namedAddresses, "address", "addresses")));
+            fmt::format("host names for {} in the file", counted(statistics.namedAddresses, "address", "addresses")));
     }
     if (statistics.secrets > 0) {
         context.line(
@@ -111,7 +111,7 @@ std::string CaptureSummary::apiLine(const CommandContext& context, ApiVersion ap
                             counts.totalMs / static_cast<double>(counts.answered));
     }
     if (counts.answered < counts.exchanges) {
-        line += fmt::format(", {} without answer", counts.exchanges - counts.answered);
+        line += fmt::format(", {} without a response", counts.exchanges - counts.answered);
     }
     for (const auto& [code, count] : counts.errors) {
         line += fmt::format(", {} {}", count, errorName(context, code));
@@ -134,8 +134,7 @@ void CaptureSummary::print(const CommandContext& context, const CaptureStatistic
     if (m_moreConnections > 0) {
         context.line(fmt::format("  and {} more", m_moreConnections));
     }
-    context.line(
-        fmt::format("{}, {} of them without a known API", counted(m_exchanges, "exchange", "exchanges"), m_unpaired));
+    context.line(fmt::format("{}, {} with an unknown API", counted(m_exchanges, "exchange", "exchanges"), m_unpaired));
     for (const auto& [api, counts] : m_apis) {
         context.line(apiLine(context, api, counts));
     }

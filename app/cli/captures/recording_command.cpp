@@ -16,25 +16,25 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kRecordingFooter =
-    R"(A recording is the file that --record makes. Without other options its exchanges are listed, one line each; --filter,
---fields, --summary and --verbose are those of capture, and a filter chooses for export, diff and replay too.
+    R"(A recording is a file written by --record. By default its exchanges are listed, one per line. --filter, --fields,
+--summary and --verbose work as in capture, and the filter also applies to export, diff and replay.
 
---to json: one object an exchange, as capture has it, with "run", "internal", "masked", "requestHex" and "responseHex".
---to pcapng: a packet capture for Wireshark; TCP and IP around the frames are made up. --to hex: dumps with remarks behind #.
---to vectors: a line of batch for each message, with its answer as "expect". Secrets are masked, byte by byte, unless
---unmask is given and the recording has them.
+--to json: one object per exchange, as in capture, plus "run", "internal", "masked", "requestHex" and "responseHex".
+--to pcapng: a packet capture for Wireshark, with generated TCP and IP headers. --to hex: hex dumps with # comments.
+--to vectors: one batch input line per message, with its result as "expect". Secrets are masked byte by byte, unless
+--unmask is given and the recording contains them.
 
---diff OTHER compares the n-th exchange of an API here with the n-th of it there, by path. What differs each time (throttle
-time, correlation ids, moments, ids that clusters make up) is volatile: it is no difference, and shown with --verbose.
+--diff OTHER compares the n-th exchange of each API in the two recordings, path by path. Volatile values (throttle time,
+correlation IDs, timestamps, cluster-generated IDs) do not count as differences, and are shown with --verbose.
 
---replay sends the requests to --bootstrap in their order and compares the answers. Topic ids, producer ids and epochs,
-members, generations and fetch sessions are replaced by what the new cluster answered; --verbatim sends the bytes as they
-were. Requests that change the cluster ask first on a terminal, and need --yes elsewhere. What the program had sent for
-itself is left out of diff and replay, unless --internal is given.
+--replay sends the requests to --bootstrap in order and compares the responses. Topic IDs, producer IDs and epochs,
+members, generations and fetch sessions are remapped to the values that the new cluster returns; --verbatim sends the
+recorded bytes unchanged. Requests that change the cluster need confirmation on a terminal, and --yes elsewhere.
+Background requests are excluded from diff and replay unless --internal is given.
 
-Formats: text; json (one object an exchange).
-The status is 1 where the recording is damaged, an exchange of a list holds an error, or something differs; 3 where a
-replayed request got no answer.
+Formats: text; json (one object per exchange).
+The exit status is 1 if the recording is damaged, a listed exchange contains an error, or a difference is found; 3 if a
+replayed request gets no response.
 
 Examples:
   bscope recording run.bsrec
@@ -66,7 +66,7 @@ Result<std::shared_ptr<const ByteSource>> openRecording(const std::string& path)
     }
     const auto first = (*file)->bytes(0, kRecordingMagic.size());
     if (first && !isRecording(*first)) {
-        return failure(MessageId::FileUnreadable, {path, "it is no recording; captures are read by capture"});
+        return failure(MessageId::FileUnreadable, {path, "not a recording; use bscope capture for packet captures"});
     }
     std::shared_ptr<const ByteSource> source = std::move(*file);
     // A format of another program is said with the file's name.
@@ -143,31 +143,32 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
 
 void addRecordingCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<RecordingCommandOptions>();
-    CLI::App* command = app.add_subcommand("recording", "List, export, compare and replay what --record kept");
+    CLI::App* command =
+        app.add_subcommand("recording", "List, export, compare or replay a recording made with --record");
     command->footer(kRecordingFooter);
-    command->add_option("FILE", options->file, "The recording")->required();
-    command->add_option("--filter", options->filter, "Only the exchanges that pass these tests")->type_name("FILTER");
-    auto* fields = command->add_option("--fields", options->fields, "Only these fields: names and paths with commas")
-                       ->type_name("NAME,PATH");
+    command->add_option("FILE", options->file, "Recording file")->required();
+    command->add_option("--filter", options->filter, "Use only exchanges that match the filter")->type_name("FILTER");
+    auto* fields =
+        command->add_option("--fields", options->fields, "Print only these fields (comma-separated names or paths)")
+            ->type_name("NAME,PATH");
     auto* summary =
-        command->add_flag("--summary", options->summary, "Counts of the whole recording in place of exchanges");
+        command->add_flag("--summary", options->summary, "Print statistics for the recording instead of the exchanges");
     auto* verbose = command->add_flag("--verbose", options->verbose,
-                                      "The whole messages as trees; with --diff and --replay volatile differences too");
-    auto* to = command->add_option("--to", options->to, "Export to another form")
+                                      "Print full message trees; with --diff or --replay, also volatile differences");
+    auto* to = command->add_option("--to", options->to, "Export to another format")
                    ->check(CLI::IsMember(recordingExportForms()))
-                   ->type_name("FORM");
-    command->add_option("--output", options->output, "File of the export; - or nothing: standard output")
+                   ->type_name("FORMAT");
+    command->add_option("--output", options->output, "Export file (default or -: standard output)")
         ->needs(to)
         ->type_name("FILE");
     auto* diff = command->add_option("--diff", options->other, "Compare with another recording")->type_name("OTHER");
-    auto* replay = command->add_flag("--replay", options->replay, "Send the requests again, and compare the answers");
-    command->add_flag("--verbatim", options->verbatim, "Replay the bytes as they were, without mapping ids")
+    auto* replay = command->add_flag("--replay", options->replay, "Resend the requests and compare the responses");
+    command->add_flag("--verbatim", options->verbatim, "Replay the recorded bytes unchanged, without remapping IDs")
         ->needs(replay);
-    command
-        ->add_option("--target", options->target, "Who gets replayed requests: auto, any, controller, an id, HOST:PORT")
+    command->add_option("--target", options->target, "Replay target: auto, any, controller, a broker ID or HOST:PORT")
         ->needs(replay)
         ->type_name("TARGET");
-    command->add_flag("--internal", options->internal, "Compare and replay also what the program sent for itself");
+    command->add_flag("--internal", options->internal, "Also compare and replay background requests");
     fields->excludes(summary)->excludes(verbose);
     summary->excludes(verbose);
     for (CLI::Option* alone : {to, diff, replay}) {

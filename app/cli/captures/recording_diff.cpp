@@ -47,9 +47,8 @@ public:
     }
 
     int finish() const {
-        m_context.remark(fmt::format("{} the same, {} different, {} only in the first, {} only in the second",
-                                     counted(m_same, "exchange is", "exchanges are"), m_different, m_onlyFirst,
-                                     m_onlySecond));
+        m_context.remark(fmt::format("{} identical, {} different, {} only in the first, {} only in the second",
+                                     counted(m_same, "exchange", "exchanges"), m_different, m_onlyFirst, m_onlySecond));
         return m_different + m_onlyFirst + m_onlySecond > 0 || m_isUnreadable ? kDataError : kDone;
     }
 
@@ -113,7 +112,7 @@ private:
         };
         const std::string name = shown.apiKey ? requestName(m_context.registry(), *shown.apiKey, shown.apiVersion)
                                               : std::string("unknown API");
-        const std::string_view verdict = isSame              ? "the same"
+        const std::string_view verdict = isSame              ? "identical"
                                          : before == nullptr ? "only in the second"
                                          : after == nullptr  ? "only in the first"
                                                              : "different";

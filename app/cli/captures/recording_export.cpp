@@ -60,15 +60,14 @@ Result<std::vector<CaptureDiagnostic>> exportPackets(const CommandContext& conte
         return tl::unexpected<Error>(done.error());
     }
     if (done->leftOutAnswers > 0) {
-        context.remark(
-            "bscope: " + counted(done->leftOutAnswers, "beginning of an answer is", "beginnings of answers are") +
-            " left out: more came after the request was given up");
+        context.remark("bscope: " + counted(done->leftOutAnswers, "partial response", "partial responses") +
+                       " omitted: more bytes arrived after the request was abandoned");
     }
     std::vector<CaptureDiagnostic> remarks = selection->diagnostics();
     if (done->unreadable > 0) {
         remarks.push_back({{Severity::Error,
                             MessageId::Other,
-                            {counted(done->unreadable, "exchange", "exchanges") + " could not be read again"},
+                            {counted(done->unreadable, "exchange", "exchanges") + " could not be read back"},
                             {},
                             {}},
                            0,
@@ -109,7 +108,7 @@ int exportRecording(const CommandContext& context, std::shared_ptr<const ByteSou
     const bool isPackets = what.form == "pcapng";
     const bool isToStdout = what.output.empty() || what.output == "-";
     if (isPackets && isToStdout && context.streams.outIsTerminal) {
-        return context.fail(kUsageError, "pcapng is no text for a terminal: give --output FILE");
+        return context.fail(kUsageError, "pcapng is binary and cannot be written to a terminal; use --output FILE");
     }
     auto output = OutputFile::open(what.output, context.streams.out);
     if (!output) {

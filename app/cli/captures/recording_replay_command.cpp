@@ -42,7 +42,7 @@ public:
     }
 
     int finish() const {
-        m_context.remark(fmt::format("{} the same answer, {} another one, {} none, {} not sent",
+        m_context.remark(fmt::format("{} the same response, {} a different one, {} none, {} not sent",
                                      counted(count(ReplayVerdict::Same), "request got", "requests got"),
                                      count(ReplayVerdict::Different), count(ReplayVerdict::Failed),
                                      count(ReplayVerdict::NotSent)));
@@ -102,8 +102,8 @@ private:
         for (const ReplacedValue& value : outcome.replaced) {
             m_context.line(
                 value.to.empty()
-                    ? fmt::format("     {}: {} was sent as it was: it is not known what it is here ({})", value.path,
-                                  value.from, value.entity)
+                    ? fmt::format("     {}: {} was sent unchanged: no equivalent is known in this cluster ({})",
+                                  value.path, value.from, value.entity)
                     : fmt::format("     {}: {} was sent as {} ({})", value.path, value.from, value.to, value.entity));
         }
         printDifferences(m_context, outcome.differences, "     ", m_what.isVerbose);
@@ -121,10 +121,11 @@ int consentToReplay(const CommandContext& context, const std::vector<ReplayChang
     }
     std::string sentence = fmt::format("exchange {}: {}", changes.front().number, changes.front().sentence);
     if (changes.size() > 1) {
-        sentence += fmt::format("; {} may too", counted(changes.size() - 1, "other request", "other requests"));
+        sentence += fmt::format("; {} may also change the cluster",
+                                counted(changes.size() - 1, "other request", "other requests"));
     }
     if (context.connection.readOnly) {
-        return context.fail(kUsageError, sentence + ": it is refused in read-only mode");
+        return context.fail(kUsageError, sentence + ": refused in read-only mode");
     }
     return mayChangeCluster(context, sentence) ? kDone : kUsageError;
 }
@@ -167,7 +168,7 @@ int replayRecording(const CommandContext& context, ReplayCommand what) {
         printer.add(*outcome);
     }
     if (interruption.isAsked()) {
-        return context.fail(kNoAnswer, "stopped; what was not sent is skipped");
+        return context.fail(kNoAnswer, "interrupted; the remaining requests were skipped");
     }
     const int status = printer.finish();
     return status == kDone && isDamaged ? kDataError : status;

@@ -10,21 +10,21 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kDumpFooter =
-    R"(Reads what a broker or controller keeps on disk, told by name and content; - is standard input (batches):
-  .log, .checkpoint       batches and records; records of control batches are named
-  .index, .timeindex      entries, checked against the log beside them
-  .txnindex               aborted transactions, checked against the log beside it
+    R"(Reads the files of a broker or controller, detected by name and content; - reads batches from standard input:
+  .log, .checkpoint       batches and records; control records are named
+  .index, .timeindex      entries, checked against the matching log
+  .txnindex               aborted transactions, checked against the matching log
   .snapshot               producers, with version and checksum
   leader-epoch-checkpoint, *-offset-checkpoint, partition.metadata, meta.properties, quorum-state,
   .kafka_cleanshutdown    their lines or properties
-A folder is listed: partitions and files with sizes and numbers of batches, records and entries; --batches-only adds
-the batches of its logs. Checksums are computed (not in a list), damage is said with its position and passed over, a
-last batch that is cut off is shown as such. A file may grow or be cut off meanwhile, and be larger than the memory.
---from and --to choose offsets of batches, records and index entries.
-Records of internal topics are decoded, told by the name of the folder, by a .checkpoint's own, or by --decode; "decoded"
-is as in records.
+For a folder, lists partitions and files with their sizes and batch, record and entry counts; --batches-only adds the
+batches of its logs. Checksums are verified (except in a folder listing), damage is reported with its position and
+skipped, and a truncated last batch is marked. A file may grow or be truncated while it is read, and may be larger than
+memory. --from and --to select batches, records and index entries by offset.
+Records of internal topics are decoded; the topic comes from the folder name, a .checkpoint file's name, or --decode.
+See bscope help records for "decoded".
 
-Formats: text; json, one object a batch, or one an entry: "file", "kind", "entry" (its number) and
+Formats: text; json, one object per batch, or one per entry with "file", "kind", "entry" (its number) and
   index      "offset", "relativeOffset", "position"
   timeindex  "timestamp", "offset", "relativeOffset"
   txnindex   "version", "producerId", "firstOffset", "lastOffset", "lastStableOffset"
@@ -32,11 +32,11 @@ Formats: text; json, one object a batch, or one an entry: "file", "kind", "entry
              "currentTxnFirstOffset"
   leader-epoch-checkpoint  "epoch", "startOffset"
   offset-checkpoint        "topic", "partition", "offset"
-  others                   the keys that stand in the file
-and "diagnostics". An object without "entry" speaks of the file: "version", "crc", "count" and "diagnostics". In a list
-an object a file: "file", "topic", "partition", "kind", "size", "batches", "records", "baseOffset", "lastOffset",
-"maxTimestamp", "entries", "diagnostics".
-The status is 1 where bytes are malformed, a checksum is wrong or an index leads to a wrong place.
+  others                   the keys in the file
+and "diagnostics". An object without "entry" describes the file: "version", "crc", "count" and "diagnostics". A folder
+listing has one object per file: "file", "topic", "partition", "kind", "size", "batches", "records", "baseOffset",
+"lastOffset", "maxTimestamp", "entries", "diagnostics".
+The exit status is 1 if bytes are malformed, a checksum is wrong or an index entry points to the wrong position.
 
 Examples:
   bscope dump /var/lib/kafka/orders-0/00000000000000000000.log
@@ -114,9 +114,9 @@ int runDumpCommand(const CommandContext& context, const DumpOptions& options) {
 
 void addDumpCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<DumpOptions>();
-    CLI::App* command = app.add_subcommand("dump", "Segments, indexes, snapshots and checkpoints of a broker");
+    CLI::App* command = app.add_subcommand("dump", "Print a broker's log segments, indexes, snapshots and checkpoints");
     command->footer(kDumpFooter);
-    command->add_option("FILE", options->files, "Files of a log directory, folders, or - for standard input")
+    command->add_option("FILE", options->files, "Files from a log directory, folders, or - for standard input")
         ->required();
     addSegmentOptions(*command, options->segment);
     command->callback(

@@ -121,7 +121,7 @@ FileOutcome FileDump::dumpStream(const std::string& path) {
     const bool isMore = drain();
     const std::string name = path == "-" ? "standard input" : path;
     if (pieces->hasFailed()) {
-        return unreadable({MessageId::FileUnreadable, {name, "reading failed"}, std::nullopt, {}});
+        return unreadable({MessageId::FileUnreadable, {name, "read error"}, std::nullopt, {}});
     }
     if (output.isUnknown()) {
         return notKnown(name, MessageId::SegmentNotKnown, first);
@@ -184,7 +184,7 @@ FileOutcome FileDump::dumpEntries(const PrintedFile& printed, const RecognizedFi
     if (log) {
         check.emplace(file.kind, **log, m_context.limits);
     } else {
-        const std::string reason = fmt::format("{} is not there", std::filesystem::path(beside).filename().string());
+        const std::string reason = fmt::format("{} is missing", std::filesystem::path(beside).filename().string());
         m_entries.printFile(printed, {}, {{Severity::Note, MessageId::LogNotChecked, {reason}, {}, {}}});
     }
     const bool isMore = m_entries.print(printed, **reader, check ? &*check : nullptr);

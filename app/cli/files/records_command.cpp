@@ -13,23 +13,23 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kRecordsFooter =
-    R"(The bytes of a records field, of a segment, or of one batch: as hexadecimal digits, in a file, or on standard input
-(-). With --hex the arguments are digits even where a file is called so, and a file holds digits.
+    R"(Reads the bytes of a records field, a segment or a single batch: in hex, from a file, or from standard input (-).
+With --hex the arguments are treated as hex even if a file has that name, and a file is read as hex text.
 
---decode reads keys and values as records of an internal topic. Without it (auto) the name of the folder that the file
-is in says which, such as __consumer_offsets-7; digits and standard input have none and stay bytes. In JSON:
+--decode decodes keys and values as records of an internal topic. By default (auto) the topic comes from the name of the
+file's folder, such as __consumer_offsets-7; hex arguments and standard input are not decoded. In JSON:
   "decoded":{"type":"OffsetCommit","typeId":1,"version":3,"key":{...},"value":{...},"tombstone":false}
-"type" is null for a number that nobody knows, "status" stands beside names that are retired or reserved; a key or value of
-unknown layout is {"_raw":"<hex>"}. A structure within bytes stands in their place, with what it is before its fields:
+"type" is null for an unknown type ID, and "status" is added for retired or reserved types. A key or value with an
+unknown layout is {"_raw":"<hex>"}. A structure embedded in bytes replaces them, and starts with its type and version:
   "subscription":{"_type":"ConsumerProtocolSubscription","_version":3,"topics":[...]}
 
-In text keys and values are shown as text where they are UTF-8 without control characters but tab, line feed and carriage
-return, else as 0x and digits. What was not reached in a damaged batch is "not read"; in JSON it is null, and "notRead"
-names it. "gap 300-302; continue at 308" tells offsets that compaction left without a record.
+Text output shows keys and values as text if they are UTF-8 with no control characters other than tab, line feed and
+carriage return, and otherwise as hex with 0x. Parts of a damaged batch that were not reached are "not read"; in JSON
+they are null and listed in "notRead". "gap 300-302; continue at 308" marks offsets whose records compaction removed.
 
-Formats: text; json (one object a batch).
-A file is read as dump reads it. The status is 1 where bytes are malformed or a checksum is wrong, 2 where a file is
-nothing that is known.
+Formats: text; json (one object per batch).
+Files are read as in dump. The exit status is 1 if bytes are malformed or a checksum is wrong, and 2 if the file type is
+not recognised.
 
 Examples:
   bscope records 0000000000000000 0000003a 00000000 02 e99b8dd8 ...
@@ -67,7 +67,7 @@ Result<ByteBuffer> readDigits(const CommandContext& context, const RecordsOption
     }
     // A word that is no number may be a file that is not there.
     if (options.words.size() == 1 && !first.starts_with("0x") && !areDigits(first)) {
-        return failure(MessageId::FileUnreadable, {first, "it is no file, and no hexadecimal digits either"});
+        return failure(MessageId::FileUnreadable, {first, "neither a file nor hexadecimal digits"});
     }
     std::string digits;
     for (const std::string& word : options.words) {
@@ -109,11 +109,11 @@ int runRecords(const CommandContext& context, const RecordsOptions& options) {
 
 void addRecordsCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<RecordsOptions>();
-    CLI::App* command = app.add_subcommand("records", "Batches and records of a record set");
+    CLI::App* command = app.add_subcommand("records", "Print the batches and records of a record set");
     command->footer(kRecordsFooter);
-    command->add_option("HEX", options->words, "The bytes as hexadecimal digits, or a file that holds them")
-        ->required();
-    command->add_flag("--hex", options->hex, "Digits, even where a file is called so; a file holds digits");
+    command->add_option("HEX", options->words, "The bytes in hex, or a file that contains them")->required();
+    command->add_flag("--hex", options->hex,
+                      "Treat the arguments as hex even if a file has that name; read a file as hex text");
     addSegmentOptions(*command, options->segment);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runRecords(context, *options); }; });

@@ -33,7 +33,7 @@ Result<void> SegmentListing::list(const std::string& path) {
         return partition && partition->isKnown();
     };
     if (!folder->isKnown() && std::none_of(folder->partitions.begin(), folder->partitions.end(), isPartition)) {
-        return failure(MessageId::FileUnreadable, {path, "no file of a broker and no partition is in it"});
+        return failure(MessageId::FileUnreadable, {path, "it contains no broker files and no partitions"});
     }
     if (!folder->files.empty()) {
         listFolder(*folder);

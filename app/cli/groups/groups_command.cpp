@@ -20,34 +20,35 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kGroupsFooter =
-    R"(Groups of all types: classic, consumer (KIP-848), share (KIP-932) and streams (KIP-1071).
+    R"(Supports all group types: classic, consumer (KIP-848), share (KIP-932) and streams (KIP-1071).
 
-list      every group of the cluster, as its coordinator describes it
-describe  one group: members, what they have and what they are to have, committed offsets and lag (log end minus
-          committed). Share groups commit none: the offset before which all is done with, and the lag that the
-          coordinator tells
-watch     what happens in the groups named, or in all, one line an event, until Ctrl+C or for the time of --for: who
-          joined and left and why, rebalances with their length and what moved from whom to whom, how long partitions
-          were unowned, commits, and what could not be seen. Times are UTC
+list      every group in the cluster, as described by its coordinator
+describe  one group: members, current and target assignments, committed offsets and lag (log end offset minus
+          committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
+          coordinator reports
+watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
+          joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
+          unassigned, commits, and observation gaps. Times are UTC
 
-watch takes what coordinators answer (describe) and what they write to __consumer_offsets (offsets); --source chooses
-one of them. Without permission to read the topic describe goes on alone, and it is said; reading begins again when it
-is allowed, with what was written meanwhile. --report adds the story of the whole as its end. --file takes a recording
-(--record), a capture or segments in place of a broker; then the requests of members that are in it are a source too
-(exchange), and it ends with the file. Where a segment is missing, nothing was seen. --since begins with what the
-topic still has of that time; compaction takes old rebalances away.
+watch polls the coordinators (describe) and reads __consumer_offsets (offsets); --source selects one of the two. Without
+permission to read the topic, it prints a warning and continues with describe; once access is granted, it catches up on
+the records written meanwhile. --report prints a report at the end. --file reads a recording (--record), a capture or
+segments instead of a broker: members' requests in the file are then a third source (exchange), and the watch stops at
+the end of the file. A missing segment is an observation gap. --since starts with the records that the topic still has
+for that period; compaction removes old rebalances.
 
-Only a member's own requests tell why it went. By the other sources it left, or its session ended; what can be inferred
-(who committed until a session before it was missed did not leave; how long sessions are the broker is asked) is marked
-so, with its grounds. Records of classic groups hide when partitions were given up: how long they were unowned is
-then not known (null), but for the time that the record bounds (unownedAtLeastMs).
+Only a member's own requests show why it left. The other sources cannot distinguish leaving from a session timeout, so
+a reason derived from them (from the member's last commit and the session timeout, which is read from the broker) is
+marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked: the
+unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
 
-JSON: list is an array, describe an object, and watch an object a line:
+JSON: list prints an array, describe an object, and watch one object per line:
   {"time":"...","group":"orders","type":"consumer","event":"memberLeft","source":"offsets","epoch":17,...}
 Events: state, memberJoined, memberLeft, memberChanged, rebalanceStarted, rebalanceEnded, targetAssignment, assignment,
-coordinatorChanged, committed, groupDeleted, blind, violation. Classic groups have generationId in place of epoch.
+coordinatorChanged, committed, groupDeleted, blind, violation. Classic groups have generationId instead of epoch.
 
-The status is 1 where a group does not exist or may not be described, 3 where a broker did not answer within --timeout.
+The exit status is 1 if a group does not exist or access to it is denied, and 3 if a broker does not respond within
+--timeout.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 groups list
@@ -112,22 +113,23 @@ Result<std::set<EventSource>> readSources(const GroupsOptions& options) {
 std::string groupsMisuse(const GroupsOptions& options) {
     if (options.action != "watch" &&
         (!options.files.empty() || !options.source.empty() || !options.duration.empty() || options.report)) {
-        return "--source, --for, --report and --file belong to groups watch";
+        return "--source, --for, --report and --file apply only to groups watch";
     }
     if ((options.action != "watch" || !options.files.empty()) && (!options.since.empty() || !options.pace.empty())) {
-        return "--since and --pace belong to groups watch with a broker";
+        return "--since and --pace apply only to groups watch on a live cluster";
     }
     if (!options.since.empty() && options.source == "describe") {
-        return "--since needs the source offsets: answers tell the present alone";
+        return "--since requires the offsets source: describe shows only the current state";
     }
     if (options.action == "list" && !options.groups.empty()) {
-        return "groups list takes no GROUP; groups describe does";
+        return "groups list takes no GROUP; use groups describe";
     }
     if (options.action == "describe" && options.groups.size() != 1) {
-        return "groups describe takes one GROUP";
+        return "groups describe takes exactly one GROUP";
     }
-    return !options.files.empty() && !options.duration.empty() ? "--for is for a broker: a file ends by itself"
-                                                               : std::string();
+    return !options.files.empty() && !options.duration.empty()
+               ? "--for cannot be used with --file: the watch stops at the end of the file"
+               : std::string();
 }
 
 // Surveys; `status` is what the command ends with where that is no data.
@@ -270,8 +272,8 @@ int watchFiles(const CommandContext& context, const GroupsOptions& options, Watc
     watched.print();
     for (const std::string& group : options.groups) {
         if (!watched.hasSeen(group)) {
-            status = std::max(status, context.fail(kDataError, fmt::format("group {}: nothing is said about it",
-                                                                           escapedName(group))));
+            status =
+                std::max(status, context.fail(kDataError, fmt::format("group {}: no data found", escapedName(group))));
         }
     }
     if (options.report) {
@@ -340,8 +342,8 @@ private:
         const std::string why = m_watch.status().recordsProblem;
         const bool isSure = isLong || m_watch.status().isTopicRefused;
         if (!why.empty() && isSure && why != m_recordsProblem) {
-            m_context.remark("bscope: __consumer_offsets is not read (" + why +
-                             "): what happens between two answers of the coordinator is not seen");
+            m_context.remark("bscope: cannot read __consumer_offsets (" + why +
+                             "): changes between two polls of the coordinator will be missed");
             m_recordsProblem = why;
         }
         if (!isLong || std::exchange(m_isSilenceTold, true)) {
@@ -349,7 +351,7 @@ private:
         }
         for (const std::string& group : m_options.groups) {
             if (m_watched.isAbsent(group)) {
-                m_context.remark(fmt::format("bscope: no broker knows group {} yet", escapedName(group)));
+                m_context.remark(fmt::format("bscope: group {} does not exist yet", escapedName(group)));
             }
         }
     }
@@ -434,23 +436,27 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
 
 void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<GroupsOptions>();
-    CLI::App* command = app.add_subcommand("groups", "Groups of a cluster: list, describe GROUP, watch GROUP...");
+    CLI::App* command = app.add_subcommand("groups", "List, describe or watch the groups of a cluster");
     command->footer(kGroupsFooter);
     command->add_option("ACTION", options->action, "list, describe or watch")
         ->required()
         ->check(CLI::IsMember({"list", "describe", "watch"}));
-    command->add_option("GROUP", options->groups, "The group to describe, or the groups to watch (none: all)");
-    command->add_option("--source", options->source, "Watch by describe, offsets, or both with a comma (default both)")
+    command->add_option("GROUP", options->groups, "Group to describe, or groups to watch (default: all)");
+    command
+        ->add_option("--source", options->source,
+                     "Event sources: describe, offsets or describe,offsets (default: both)")
         ->type_name("SOURCE");
-    command->add_option("--for", options->duration, "Watch for so long: 500ms, 30s, 2m")->type_name("TIME");
-    command->add_option("--since", options->since, "Begin with the records of so long before now, at most 24h")
+    command->add_option("--for", options->duration, "Stop watching after this time: 500ms, 30s, 2m")->type_name("TIME");
+    command->add_option("--since", options->since, "Start with the records from this long ago (max 24h)")
         ->type_name("TIME");
-    command->add_option("--pace", options->pace, "Describe calm groups so often (default 750ms; of all groups 2s)")
+    command
+        ->add_option("--pace", options->pace,
+                     "Poll interval for stable groups (default 750ms; 2s when watching all groups)")
         ->type_name("TIME");
-    command->add_flag("--report", options->report, "End a watch with the report of each group");
+    command->add_flag("--report", options->report, "Print a report for each group when the watch ends");
     command
         ->add_option("--file", options->files,
-                     "Watch what a recording, a capture or segments tell, in place of a broker; may repeat")
+                     "Read events from a recording, capture or segments instead of a broker (repeatable)")
         ->type_name("FILE")
         ->allow_extra_args(false);
     command->callback(

@@ -135,7 +135,7 @@ void addOffsets(std::string& out, const GroupOffsets& offsets, GroupType type) {
 
 std::string membersText(const SurveyedGroup& group) {
     if (group.members.empty() && !group.problem.empty()) {
-        return "members are not known: " + group.problem + '\n';
+        return "members unknown: " + group.problem + '\n';
     }
     if (group.members.empty()) {
         return "no members\n";
@@ -153,10 +153,10 @@ std::string membersText(const SurveyedGroup& group) {
             assigned += (assigned.empty() ? "" : "; ") + escapedName(member.undecoded);
         }
         if (member.pendingRevocation != nullptr && !member.pendingRevocation->empty()) {
-            assigned += fmt::format(" (gives up {})", assignmentText(member.pendingRevocation));
+            assigned += fmt::format(" (revoking {})", assignmentText(member.pendingRevocation));
         }
         if (member.isAway.value_or(false)) {
-            assigned += " (away, its place is kept)";
+            assigned += " (temporarily left, assignment retained)";
         }
         table.add({escapedName(member.memberId), orDash(member.instanceId.value_or(std::string())),
                    orDash(member.clientId), orDash(member.host), numberText(member.epoch), orDash(subscription),
@@ -170,7 +170,7 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
     const bool isShare = type == GroupType::Share;
     const std::string what = isShare ? "start offsets" : "committed offsets";
     if (!offsets.problem.empty()) {
-        return what + " are not known: " + offsets.problem + '\n';
+        return what + " unknown: " + offsets.problem + '\n';
     }
     if (offsets.partitions.empty()) {
         return "no " + what + '\n';
@@ -179,7 +179,7 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
     std::string heldBack;
     for (const PartitionOffsets& partition : offsets.partitions) {
         if (isHeldBack(partition)) {
-            heldBack += fmt::format("{}-{}: read_committed consumers get no further than the last stable offset {}\n",
+            heldBack += fmt::format("{}-{}: read_committed consumers are blocked at the last stable offset {}\n",
                                     escapedName(partition.topic), partition.partition, partition.lastStable);
         }
         const auto lag = partition.lag();
@@ -187,7 +187,7 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
                    numberText(isShare ? partition.shareStart : partition.committed), numberText(partition.logEnd),
                    lag ? std::to_string(*lag) : "-",
                    partition.endProblem.empty() ? escapedName(partition.metadata)
-                                                : "(no log end: " + partition.endProblem + ')'});
+                                                : "(no log end offset: " + partition.endProblem + ')'});
     }
     return table.text() + heldBack;
 }

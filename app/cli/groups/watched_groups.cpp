@@ -57,7 +57,7 @@ void WatchedGroups::advance(std::int64_t nowMs) {
 void WatchedGroups::finish() {
     m_timelines.finish();
     if (m_timelines.leftOut() > 0) {
-        m_context.remark(fmt::format("bscope: {} of groups beyond the first {} were left out",
+        m_context.remark(fmt::format("bscope: omitted {} of groups beyond the first {}",
                                      counted(m_timelines.leftOut(), "event", "events"), TimelineSet::kMost));
     }
 }
@@ -114,7 +114,7 @@ std::string WatchedGroups::sightOf(const std::string& group, bool isEnough) cons
     }
     std::string text =
         fmt::format("{}: {}, {}, {}", escapedName(group), groupTypeName(found->second.type()),
-                    state.empty() ? "state not known" : state, counted(members.size(), "member", "members"));
+                    state.empty() ? "state unknown" : state, counted(members.size(), "member", "members"));
     const std::size_t more = members.size() - std::min(members.size(), kMostNamed);
     members.resize(members.size() - more);
     text += members.empty() ? "" : fmt::format(": {}", fmt::join(members, " "));

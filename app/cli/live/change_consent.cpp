@@ -49,7 +49,7 @@ int ChangeConsent::check(const std::vector<std::int16_t>& versions) {
     }
     // Nothing goes out, not even what stands before it in the same bytes.
     if (change && m_context.connection.readOnly) {
-        return m_context.fail(kUsageError, *change + ": it is refused in read-only mode");
+        return m_context.fail(kUsageError, *change + ": refused in read-only mode");
     }
     if (!change || m_given) {
         return kDone;

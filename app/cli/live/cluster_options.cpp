@@ -32,7 +32,7 @@ Result<ClientConfig> mergedClientConfig(const Profile& profile, const Connection
         const std::size_t equals = property.find_first_of("=: ");
         const auto set =
             equals == std::string::npos || property[equals] != '='
-                ? securityError(message::kBadConfig, "-X has no \"=\" after its key", "Write -X KEY=VALUE.")
+                ? securityError(message::kBadConfig, "-X is missing \"=\" after the key", "Use -X KEY=VALUE.")
                 : given.set(property.substr(0, equals), property.substr(equals + 1), "-X");
         if (!set) {
             return tl::unexpected(set.error());
@@ -57,7 +57,7 @@ Result<void> applyProfile(CommandContext& context) {
     for (const std::string& property : options.properties) {
         const std::string key = property.substr(0, property.find_first_of("=: "));
         if (!ClientConfig::isSupported(key) && !ClientConfig::isSecret(key)) {
-            context.remark("warning: -X " + key + " is no connection setting and has no effect");
+            context.remark("warning: -X " + key + " is not a connection setting and has no effect");
         }
     }
     context.clientConfig = mergedClientConfig(*profile, options).and_then([&](ClientConfig config) {
@@ -100,7 +100,7 @@ Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::st
         }
     }
     return failure(MessageId::InvalidValue,
-                   {std::string(option), std::string(text), "a time such as 500ms, 30s or 2m"});
+                   {std::string(option), std::string(text), "a duration such as 500ms, 30s or 2m"});
 }
 
 namespace {
@@ -150,7 +150,7 @@ Result<ClusterSettings> clusterSettings(const CommandContext& context) {
         return tl::unexpected(security.error());
     }
     if (context.connection.bootstrap.empty()) {
-        return failure(MessageId::Other, {"which broker? Give --bootstrap HOST:PORT"});
+        return failure(MessageId::Other, {"no broker specified; use --bootstrap HOST:PORT"});
     }
     auto settings = readSettings(context);
     if (settings) {
@@ -167,7 +167,7 @@ bool mayChangeCluster(const CommandContext& context, const std::string& sentence
         return true;
     }
     if (!context.streams.inIsTerminal) {
-        context.fail(kUsageError, sentence + "; give --yes to send it");
+        context.fail(kUsageError, sentence + "; pass --yes to send it");
         return false;
     }
     context.streams.err << sentence << ". Send it? [y/N] " << std::flush;

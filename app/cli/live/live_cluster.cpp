@@ -138,7 +138,7 @@ int LiveCluster::connect(const CommandContext& context) {
         auto reaching = m_workbench->reachCluster(*clusterSettings(context));
         reaching.waitForFinished();
         if (const Result<ClusterView> reached = reaching.result()) {
-            context.remark("bscope: the cluster's metadata is not known: " + sentence);
+            context.remark("bscope: cluster metadata is unavailable: " + sentence);
             m_view = *reached;
             tellFallbacks(context);
             return kDone;
@@ -237,7 +237,7 @@ int LiveCluster::tellRefusals(const CommandContext& context,
             status = std::max(status, context.fail(kDataError, errorLine(*broker->failure)));
         } else if (broker->errorCode != 0) {
             const std::string code = context.registry().errorName(broker->errorCode);
-            status = std::max(status, context.fail(kDataError, fmt::format("{} answered ApiVersions with {}",
+            status = std::max(status, context.fail(kDataError, fmt::format("{} responded to ApiVersions with {}",
                                                                            broker->endpoint.toString(), code)));
         }
     }
@@ -264,20 +264,20 @@ void LiveCluster::tellAnswer(const CommandContext& context, const Exchange& exch
     }
     const NodeRef root = NodeRef::root(answer);
     if (bodyNode(root).isValid()) {
-        context.remark("what came of the answer:");
+        context.remark("partial response:");
         writeTree(root, context.readable(), [&context](std::string_view text) { context.remark(text); });
         return;
     }
     const ByteView bytes = *exchange.response;
     const ByteView told = bytes.first(std::min(bytes.size(), kToldBytes));
-    context.remark(fmt::format("what came: {}{}", toHex(told),
-                               told.size() < bytes.size() ? fmt::format(" … {} in all", bytes.size()) : ""));
+    context.remark(fmt::format("received: {}{}", toHex(told),
+                               told.size() < bytes.size() ? fmt::format(" … {} bytes in total", bytes.size()) : ""));
 }
 
 int LiveCluster::readVersions(const CommandContext& context,
                               std::vector<std::shared_ptr<const BrokerVersions>>& versions) {
     if (context.connection.noNegotiation) {
-        return context.fail(kUsageError, "this asks what the brokers list first: it takes no --no-negotiation");
+        return context.fail(kUsageError, "this command requires ApiVersions and cannot be used with --no-negotiation");
     }
     if (const int status = connect(context); status != kDone) {
         return status;
@@ -296,15 +296,15 @@ int LiveCluster::readVersions(const CommandContext& context,
     for (const auto& broker : *answered) {
         if (broker->failure) {
             context.remark("bscope: broker " + std::to_string(broker->brokerId) + " (" + broker->endpoint.toString() +
-                           ") did not tell its versions: " + errorLine(*broker->failure));
+                           ") did not report its API versions: " + errorLine(*broker->failure));
         } else {
             versions.push_back(broker);
         }
     }
     // The addresses of the metadata may be of no use from here.
     if (versions.empty() && m_view.versions != nullptr && !m_view.versions->failure) {
-        context.remark("bscope: what follows is of " + m_view.versions->endpoint.toString() +
-                       ", which was connected to");
+        context.remark("bscope: showing the versions of " + m_view.versions->endpoint.toString() +
+                       ", the connected broker");
         versions.push_back(m_view.versions);
     }
     return versions.empty() ? fail(context, {MessageId::NoVersionsTold, {}, std::nullopt, {}}) : kDone;

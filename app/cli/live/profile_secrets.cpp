@@ -52,8 +52,8 @@ Result<std::string> secretOf(const CommandContext& context, const Profile& profi
     if (const auto known = problem.empty() ? secret : askWithoutEcho(context.streams, what + ": ")) {
         return *known;
     }
-    return securityError(message::kBadConfig, fmt::format("{} is needed, and {}", what, problem),
-                         "Run this in a terminal to be asked for it, or give it in a --config file.");
+    return securityError(message::kBadConfig, fmt::format("{} is required, but {}", what, problem),
+                         "Run this in a terminal to be prompted for it, or set it in a --config file.");
 }
 
 }  // namespace

@@ -12,7 +12,7 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kApisFooter =
-    R"(Versions are those of all known releases; --release R looks at one. With --bootstrap the range of each broker is added.
+    R"(Shows the versions of all known releases; --release R selects one. --bootstrap adds each broker's version range.
 
 Examples:
   bscope apis
@@ -68,7 +68,7 @@ void printTable(const CommandContext& context, const std::vector<ApiInfo>& apis,
         }
         context.line(line);
     }
-    context.remark("* the newest version is unstable, or in no release yet, and never chosen by default");
+    context.remark("* the newest version is unstable or unreleased, and is never selected by default");
 }
 
 void printJson(const CommandContext& context, const std::vector<ApiInfo>& apis, const BrokerRanges& ranges) {
@@ -106,7 +106,8 @@ int runApis(const CommandContext& context) {
 }  // namespace
 
 void addApisCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
-    CLI::App* command = app.add_subcommand("apis", "API keys, their versions, where they are flexible, who listens");
+    CLI::App* command =
+        app.add_subcommand("apis", "List API keys with their versions, flexible versions and listeners");
     command->footer(kApisFooter);
     command->callback([&context, &action] { action = [&context] { return runApis(context); }; });
 }

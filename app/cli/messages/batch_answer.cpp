@@ -94,7 +94,7 @@ Result<std::string> encodeLine(const CommandContext& context, const BatchLine& l
         return tl::unexpected<Error>(target.error());
     }
     if (target->name.empty() || !target->version) {
-        return target->name.empty() ? missing("name", "a definition's name") : missing("version", "a whole number");
+        return target->name.empty() ? missing("name", "a definition name") : missing("version", "an integer");
     }
     const auto size = line.number("size");
     if (!size) {

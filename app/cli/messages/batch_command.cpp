@@ -9,16 +9,16 @@
 namespace brokerscope {
 namespace {
 
-constexpr const char* kBatchFooter = R"(Lines:
+constexpr const char* kBatchFooter = R"(Input lines:
   {"op":"decode","name":"FetchResponse","version":13,"hex":"..."}
   {"op":"encode","name":"FetchRequest","version":13,"json":{...}}
-  {"op":"annotate", ...as decode} adds "fields", every byte once
-  "frame":true includes size and header; "release":"3.9.2" looks in one release.
-Nothing is masked. The status is 0 when every line was answered.
+  {"op":"annotate", ...as decode} adds "fields", which cover every byte once
+  "frame":true includes the size prefix and header; "release":"3.9.2" selects one release.
+Secrets are not masked. The exit status is 0 if every input line produced an output line.
 
 Examples:
   echo '{"op":"decode","name":"ApiVersionsRequest","version":3,"hex":"046b707804312e3000"}' | bscope batch
-  bscope batch < lines.jsonl > answers.jsonl)";
+  bscope batch < lines.jsonl > results.jsonl)";
 
 int runBatch(const CommandContext& context) {
     if (const auto format = context.format({"json"}); !format) {
@@ -40,7 +40,7 @@ int runBatch(const CommandContext& context) {
     }
     out.flush();
     if (context.streams.in.bad()) {
-        return context.fail(Error{MessageId::FileUnreadable, {"standard input", "reading failed"}, std::nullopt, {}});
+        return context.fail(Error{MessageId::FileUnreadable, {"standard input", "read error"}, std::nullopt, {}});
     }
     return kDone;
 }
@@ -48,7 +48,7 @@ int runBatch(const CommandContext& context) {
 }  // namespace
 
 void addBatchCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
-    CLI::App* command = app.add_subcommand("batch", "JSON lines in, JSON lines out, for scripts in other languages");
+    CLI::App* command = app.add_subcommand("batch", "Decode and encode JSON lines, for scripts in other languages");
     command->footer(kBatchFooter);
     command->callback([&context, &action] { action = [&context] { return runBatch(context); }; });
 }

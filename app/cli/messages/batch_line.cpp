@@ -167,7 +167,7 @@ Result<std::optional<std::int64_t>> BatchLine::number(std::string_view key) cons
     }
     const Json number = Json::parse(*value);
     if (!number.is_number_integer()) {
-        return wrongType(key, "a whole number", *value);
+        return wrongType(key, "an integer", *value);
     }
     if (number.is_number_unsigned() &&
         number.get<std::uint64_t>() > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max())) {

@@ -15,18 +15,18 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kDecodeFooter =
-    R"(NAME is MetadataRequest, Metadata (a request), an API key number, or any other definition, such as RecordBatch,
-OffsetIndex or ConnectAssignment, which are the program's own. With --frame and without --version NAME may be left out: a
-request says what it is. HEX may be several arguments.
+    R"(NAME is MetadataRequest, Metadata (a request), an API key number, or any other definition, including Brokerscope's own
+such as RecordBatch, OffsetIndex or ConnectAssignment. With --frame and without --version, NAME can be omitted: a
+request header contains the API key and version. HEX can be split over several arguments.
 
-Formats: text; annotated (every byte with what it says); json (the answer object of batch); kafka-json (its "json" only).
-The status is 1 where the bytes are malformed or a response holds an error code.
+Formats: text; annotated (every byte with its meaning); json (the result object of batch); kafka-json (only its "json").
+The exit status is 1 if the bytes are malformed or a response contains an error code.
 
 Examples:
   bscope decode ApiVersionsRequest --version 3 04 6b7078 04 312e30 00
   bscope decode --frame 000000170012000300000065000361646d00046b707804312e3000
   bscope decode --frame ApiVersionsResponse --version 3 0000001300000001000002001200000004000000000000
-  bscope decode FetchResponse --version 12 --file answer.bin --format annotated)";
+  bscope decode FetchResponse --version 12 --file response.bin --format annotated)";
 
 struct DecodeOptions {
     std::vector<std::string> words;  // NAME and HEX as they stand
@@ -62,7 +62,7 @@ Result<ByteBuffer> readBytes(const CommandContext& context, const DecodeOptions&
     const bool hasHex = firstWord < options.words.size();
     if (hasHex == !options.file.empty()) {
         return failure(MessageId::Other,
-                       {hasHex ? "give HEX or --file, not both" : "give the bytes as HEX, or with --file"});
+                       {hasHex ? "specify HEX or --file, not both" : "no input; specify HEX or --file"});
     }
     if (hasHex) {
         std::string digits;
@@ -103,11 +103,12 @@ int runDecode(const CommandContext& context, const DecodeOptions& options) {
         order.name = *name;
     }
     if (options.words.empty() && options.file.empty()) {
-        return context.fail(kUsageError, "which bytes, of which message? Give NAME, --version N and HEX, or see bscope "
-                                         "help decode");
+        return context.fail(kUsageError,
+                            "nothing to decode; specify NAME, --version N and HEX (see bscope help decode)");
     }
     if (!options.version && !saysVersion(context, order)) {
-        return context.fail(kUsageError, "which version? Give --version N; only a request's frame says it");
+        return context.fail(kUsageError,
+                            "no version specified; use --version N (only a request frame contains its version)");
     }
     auto bytes = readBytes(context, options, named ? 1 : 0);
     if (!bytes) {
@@ -126,14 +127,13 @@ int runDecode(const CommandContext& context, const DecodeOptions& options) {
 
 void addDecodeCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<DecodeOptions>();
-    CLI::App* command = app.add_subcommand("decode", "Bytes to a tree");
+    CLI::App* command = app.add_subcommand("decode", "Decode bytes into a field tree");
     command->footer(kDecodeFooter);
-    command->add_option("NAME HEX", options->words, "What the bytes are, and the bytes as hexadecimal digits");
-    command->add_option("--version", options->version, "Version of the message")->type_name("N")->check(checkVersion);
-    command->add_flag("--frame", options->frame, "The bytes begin with size and header");
-    command->add_option("--file", options->file, "Read the bytes from a file, or from - for standard input")
-        ->type_name("F");
-    command->add_flag("--hex", options->hex, "The file holds hexadecimal digits");
+    command->add_option("NAME HEX", options->words, "Message name, and the bytes in hex");
+    command->add_option("--version", options->version, "Message version")->type_name("N")->check(checkVersion);
+    command->add_flag("--frame", options->frame, "The bytes start with the size prefix and header");
+    command->add_option("--file", options->file, "Read the bytes from a file, or - for standard input")->type_name("F");
+    command->add_flag("--hex", options->hex, "Read the file as hex text");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runDecode(context, *options); }; });
 }

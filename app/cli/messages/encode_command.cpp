@@ -18,11 +18,11 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kEncodeFooter =
-    R"(The body is JSON in the shape of Kafka's converters; fields that are left out have their default. "_unknownTags" and
-"_overrides" write what a definition cannot say: {"_overrides":{"name":{"length":99}}}. What Kafka would refuse is encoded
-all the same, said on stderr, and gives status 1. Secrets are shown as they were given; --unmask has no meaning here.
+    R"(The body is JSON in the format of Kafka's JSON converters; omitted fields take their defaults. "_unknownTags" and
+"_overrides" write what a definition cannot express: {"_overrides":{"name":{"length":99}}}. Input that Kafka would
+reject is still encoded, with a message on stderr and exit status 1. Secrets are never masked; --unmask has no effect.
 
-Formats: hex; annotated (every byte with what it says); raw (the bytes); json.
+Formats: hex; annotated (every byte with its meaning); raw (binary); json.
 
 Examples:
   echo '{"topics":[{"name":"orders"}]}' | bscope encode MetadataRequest --version 1 --body -
@@ -79,7 +79,7 @@ int runEncode(const CommandContext& context, const EncodeOptions& options) {
     }
     const bool framed = options.frame || !options.header.empty();
     if (options.size && !framed) {
-        return context.fail(kUsageError, "--size is the size prefix of a frame: give --frame too");
+        return context.fail(kUsageError, "--size sets a frame's size prefix and requires --frame");
     }
     const auto body = options.body ? readJsonOption(*options.body, context.streams.in, context.limits)
                                    : Result<std::string>(std::string());
@@ -112,27 +112,24 @@ int runEncode(const CommandContext& context, const EncodeOptions& options) {
 
 void addEncodeCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<EncodeOptions>();
-    CLI::App* command = app.add_subcommand("encode", "JSON to bytes");
+    CLI::App* command = app.add_subcommand("encode", "Encode JSON into bytes");
     command->footer(kEncodeFooter);
     command
         ->add_option("NAME", options->name,
                      "MetadataRequest, Metadata (a request), an API key, or any other definition")
         ->required();
-    command->add_option("--version", options->version, "Version of the message")
+    command->add_option("--version", options->version, "Message version")
         ->type_name("N")
         ->check(checkVersion)
         ->required();
     command
         ->add_option_function<std::string>(
             "--body", [options](const std::string& text) { options->body = text; },
-            "File with the body as JSON, - for standard input, or the JSON itself (default: all defaults)")
+            "JSON body: a file, - for standard input, or inline JSON (default: all fields at their defaults)")
         ->type_name("FILE");
-    command->add_option("--header", options->header, "Fields of the header as JSON; implies --frame")
-        ->type_name("JSON");
-    command->add_flag("--frame", options->frame, "Put size and header in front");
-    command->add_option("--size", options->size, "Write this size prefix instead of the right one")
-        ->type_name("N")
-        ->check(checkInt32);
+    command->add_option("--header", options->header, "Header fields as JSON; implies --frame")->type_name("JSON");
+    command->add_flag("--frame", options->frame, "Prepend the size prefix and header");
+    command->add_option("--size", options->size, "Override the size prefix")->type_name("N")->check(checkInt32);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runEncode(context, *options); }; });
 }

@@ -43,7 +43,7 @@ Result<std::shared_ptr<const ValueTree>> decodeFrame(const SchemaRegistry& regis
     }
     if (!order.version) {
         return failure(MessageId::JsonWrongType,
-                       {"version", "a number, which the frame of a response does not say", "nothing"});
+                       {"version", "a number (a response frame does not contain its version)", "nothing"});
     }
     return decodeResponseFrame(registry, *(*spec)->apiKey, *order.version, std::move(bytes), choice, limits);
 }
@@ -58,10 +58,11 @@ Result<std::shared_ptr<const ValueTree>> decodeOrder(const SchemaRegistry& regis
     }
     if (order.name.empty()) {
         return failure(MessageId::JsonWrongType,
-                       {"name", "a definition's name, which only a request's frame says", "nothing"});
+                       {"name", "a definition name (only a request frame identifies its API)", "nothing"});
     }
     if (!order.version) {
-        return failure(MessageId::JsonWrongType, {"version", "a number, which only a request's frame says", "nothing"});
+        return failure(MessageId::JsonWrongType,
+                       {"version", "a number (only a request frame contains its version)", "nothing"});
     }
     auto layout = registry.layout(order.name, *order.version, choice);
     if (!layout) {

@@ -18,11 +18,12 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kSchemaFooter =
-    R"(NAME is MetadataRequest, Metadata (the request; with --diff request and response), an API key number, or any other
-definition, also the program's own: RecordBatch, OffsetIndex, ConnectAssignment (bscope completions lists all names).
-Without --version the highest stable one.
+    R"(NAME is MetadataRequest, Metadata (the request; with --diff, request and response), an API key number, or any other
+definition, including Brokerscope's own: RecordBatch, OffsetIndex, ConnectAssignment (bscope completions lists all
+names). --version defaults to the highest stable version.
 
-Formats: text; json; bnf (the notation of Kafka's protocol guide up to 3.9: tagged fields before a TAG_BUFFER). --diff ends with status 1 where something differs.
+Formats: text; json; bnf (the notation of Kafka's protocol guide up to 3.9: tagged fields before a TAG_BUFFER).
+With --diff, the exit status is 1 if the versions differ.
 
 Examples:
   bscope schema MetadataRequest --version 12
@@ -56,7 +57,7 @@ int runDiff(const CommandContext& context, const SchemaOptions& options) {
     }
     const auto pair = parsePair(options.diff);
     if (!pair) {
-        return context.fail(kUsageError, "--diff: \"" + options.diff + "\" is not two versions A..B");
+        return context.fail(kUsageError, "--diff: \"" + options.diff + "\" is not a version pair A..B");
     }
     const auto definition = definitionNamed(context.registry(), context.choice(), options.name);
     if (!definition) {
@@ -79,7 +80,7 @@ int runDiff(const CommandContext& context, const SchemaOptions& options) {
 
 int runDump(const CommandContext& context, const std::string& name) {
     if (context.global.release.empty()) {
-        return context.fail(kUsageError, "--dump-layouts needs --release");
+        return context.fail(kUsageError, "--dump-layouts requires --release");
     }
     std::vector<std::string> only;
     if (!name.empty()) {
@@ -102,10 +103,10 @@ int runSchema(const CommandContext& context, const SchemaOptions& options) {
         return runDump(context, options.name);
     }
     if (options.name.empty()) {
-        return context.fail(kUsageError, "which message? Give its name, or see bscope help schema");
+        return context.fail(kUsageError, "no message specified (see bscope help schema)");
     }
     if (!options.diff.empty() && options.version) {
-        return context.fail(kUsageError, "--diff names its versions: give it without --version");
+        return context.fail(kUsageError, "--diff cannot be used with --version");
     }
     if (!options.diff.empty()) {
         return runDiff(context, options);
@@ -132,13 +133,13 @@ int runSchema(const CommandContext& context, const SchemaOptions& options) {
 
 void addSchemaCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<SchemaOptions>();
-    CLI::App* command = app.add_subcommand("schema", "The layout of one message, or what changed between two versions");
+    CLI::App* command = app.add_subcommand("schema", "Show a message's layout, or the changes between two versions");
     command->footer(kSchemaFooter);
-    command->add_option("NAME", options->name, "The message");
-    command->add_option("--version", options->version, "Version of the message")->type_name("N")->check(checkVersion);
-    command->add_option("--diff", options->diff, "What changed between two versions")->type_name("A..B");
+    command->add_option("NAME", options->name, "Message name or API key");
+    command->add_option("--version", options->version, "Message version")->type_name("N")->check(checkVersion);
+    command->add_option("--diff", options->diff, "Show the changes between two versions")->type_name("A..B");
     command->add_flag("--dump-layouts", options->dumpLayouts,
-                      "All layouts of --release, or those of NAME in it, in a canonical text");
+                      "Print all layouts of --release, or only those of NAME, in canonical form");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runSchema(context, *options); }; });
 }

@@ -36,51 +36,51 @@ std::string hangingSentence(const RowWords& words) {
     for (const std::string& id : ids) {
         known += fmt::format("{}{}", known.empty() ? "" : " ", escapedName(id));
     }
-    return fmt::format("producer {} epoch {} holds back {} from offset {} on, last written {}: its leader has the "
-                       "transaction open, and no coordinator lists one{}",
+    return fmt::format("producer {} epoch {} blocks {} from offset {}, last write {}: the transaction is open on the "
+                       "leader, but no coordinator lists it{}",
                        words.number("producerId"), words.number("producerEpoch"), words.topicPartition(),
                        words.number("startOffset"), utcTime(words.number("lastMs")),
-                       known.empty() ? "" : fmt::format(" (the log has the producer for {})", known));
+                       known.empty() ? "" : fmt::format(" (the log maps this producer to {})", known));
 }
 
 std::string openSentence(const RowWords& words) {
     return fmt::format(
-        "transaction {} of producer {} epoch {} ({}) holds back {}, open since {}, for {}{} ms of at most {}{} "
-        "({})",
+        "transaction {} of producer {} epoch {} ({}) blocks {}, open since {}, for {}{} ms, timeout {} ms{} ({})",
         words.name("transactionalId"), words.number("producerId"), words.number("producerEpoch"), words.text("state"),
         escapedName(fmt::format("{}", fmt::join(words.row().get<std::vector<std::string>>("partitions"), " "))),
         utcTime(words.number("sinceMs")), words.row().get<bool>("atLeast") ? "at least " : "", words.number("openMs"),
-        words.number("timeoutMs"), words.row().get<bool>("hanging") ? ": it hangs" : "", words.place("from"));
+        words.number("timeoutMs"), words.row().get<bool>("hanging") ? ": hanging" : "", words.place("from"));
 }
 
 std::string pendingSentence(const RowWords& words) {
-    return fmt::format("group {}: offset {} of {} waits for the transaction of producer {} ({})", words.name("group"),
+    return fmt::format("group {}: offset {} of {} is pending in a transaction of producer {} ({})", words.name("group"),
                        words.number("offset"), words.topicPartition(), words.number("producerId"), words.place("from"));
 }
 
 std::string sizeSentence(const RowWords& words) {
-    return fmt::format("group {}: {}, {} with an offset, about {} of state", words.name("group"),
+    return fmt::format("group {}: {}, {} with a committed offset, about {} of state", words.name("group"),
                        words.count("members", "member", "members"),
                        words.count("partitions", "partition", "partitions"), words.count("bytes", "byte", "bytes"));
 }
 
 std::string aloneSentence(const RowWords& words) {
-    return fmt::format("group {} is offsets alone, of {}: no record of its own, so no members", words.name("group"),
-                       words.count("partitions", "partition", "partitions"));
+    return fmt::format("group {} is a simple (offset-only) group with {}: no group record, so no members",
+                       words.name("group"), words.count("partitions", "partition", "partitions"));
 }
 
 std::string missingSentence(const RowWords& words) {
-    return fmt::format("group {} has offset {} of {}, a topic that is not there (any more) ({})", words.name("group"),
+    return fmt::format("group {} has offset {} for {}, whose topic does not exist ({})", words.name("group"),
                        words.number("offset"), words.topicPartition(), words.place("from"));
 }
 
 std::string backwardSentence(const RowWords& words) {
-    return fmt::format("group {} went back on {} from {} ({}) to {} ({})", words.name("group"), words.topicPartition(),
-                       words.number("before"), words.place("from"), words.number("after"), words.place("to"));
+    return fmt::format("group {} moved backwards on {} from {} ({}) to {} ({})", words.name("group"),
+                       words.topicPartition(), words.number("before"), words.place("from"), words.number("after"),
+                       words.place("to"));
 }
 
 std::string rateSentence(const RowWords& words) {
-    return fmt::format("group {} commits {:.2f} records a second: {}, {} in the busiest second", words.name("group"),
+    return fmt::format("group {} commits {:.2f} records per second: {}, {} in the busiest second", words.name("group"),
                        words.row().get<double>("perSecond"), words.count("commits", "record", "records"),
                        words.number("mostInASecond"));
 }
@@ -89,7 +89,7 @@ std::string typeSentence(const RowWords& words) {
     std::string text = fmt::format("{}: {}, {}", words.text("type"), words.count("records", "record", "records"),
                                    words.count("bytes", "byte", "bytes"));
     if (words.row().find("keptRecords") != nullptr) {
-        text += fmt::format("; a compaction of everything keeps {} ({}) and {}",
+        text += fmt::format("; full compaction would keep {} ({}) and {}",
                             words.count("keptRecords", "value", "values"), words.count("keptBytes", "byte", "bytes"),
                             words.count("tombstones", "tombstone", "tombstones"));
     }

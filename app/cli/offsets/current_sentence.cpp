@@ -47,13 +47,13 @@ std::string CurrentSentence::of(const RecordView& view, const TopicNameOf& nameO
     const std::string name =
         isListed ? std::string(reconciliationName(type, state)) : fmt::format("unknown ({})", int{current.stateCode});
     const bool isNamed = current.assigned->size() > 1 || current.pendingRevocation->size() > 1;
-    std::string text = fmt::format("{} at epoch {} (previous {}), keeps {}", name, current.memberEpoch,
+    std::string text = fmt::format("{} at epoch {} (previous {}), assigned {}", name, current.memberEpoch,
                                    current.previousMemberEpoch, partitionsText(current.assigned, isNamed, nameOf));
     if (!current.pendingRevocation->empty()) {
-        text += fmt::format(", must revoke {}, may not advance until it has",
+        text += fmt::format(", must revoke {} before its epoch can advance",
                             partitionsText(current.pendingRevocation, isNamed, nameOf));
     } else if (state == Reconciliation::Unreleased) {
-        text += ", waits for what others have not released";
+        text += ", waiting for other members to release partitions";
     }
     return text;
 }

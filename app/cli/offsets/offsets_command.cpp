@@ -20,56 +20,62 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kFooter =
-    R"(The records of __consumer_offsets, or with --topic of another internal topic: __transaction_state,
-__share_group_state, __cluster_metadata, __remote_log_metadata. A topic of any other name is read as a copy of
-__consumer_offsets, as mirroring makes them, or as --decode says. From a broker: from the beginning to the end as it was
-at the start, unless told otherwise, open transactions included. --file takes segments, the folder of a partition, a log
-directory, a capture or a recording instead; without --topic the folder of a partition names the topic. A topic of which
-no record has a known type is said to be no internal one. __cluster_metadata, which brokers do not hand out, is read
-from the controller that leads the quorum: from --bootstrap of any node, if the controller's listener can be reached so.
+    R"(Prints the records of __consumer_offsets or, with --topic, of another internal topic: __transaction_state,
+__share_group_state, __cluster_metadata, __remote_log_metadata. Any other topic is decoded as a mirrored copy of
+__consumer_offsets, or as specified by --decode. By default a broker is read from the beginning to the end offset at
+startup, including open transactions. --file reads segments, a partition folder, a log directory, a capture or a
+recording instead; without --topic, a partition folder's name gives the topic. A topic with no record of a known type is
+reported as not internal. Brokers do not serve __cluster_metadata, so it is read from the quorum leader; --bootstrap can
+be any node, as long as the controller listener is reachable.
 
-Text is a line a record, PARTITION:OFFSET, timestamp in ms since 1970, what it is about, and its key and value below it.
-JSON is one object a record:
+Text output has one line per record (PARTITION:OFFSET, timestamp in epoch milliseconds, subject), followed by its key
+and value. JSON has one object per record:
   {"topic":"__consumer_offsets","partition":18,"offset":41,"timestamp":...,"type":"OffsetCommit","typeId":1,
    "group":"payments","about":"offset payments/orders/3","key":{...},"value":{...},"tombstone":false,"deletes":null,
    "transactional":false,"diagnostics":[]}
-"deletes" is what a tombstone deletes. A commit within a transaction is "pending" until the marker of its "producerId",
-which is an object with "control" and the number of records before it that it "decides". A record of a snapshot of
-__cluster_metadata has its end offset as "checkpoint".
+"deletes" is what a tombstone deletes. A transactional commit is "pending" until the marker of its "producerId". A
+marker is an object with "control" and "decides", the number of earlier records that it commits or aborts. A record from
+a __cluster_metadata snapshot has the snapshot's end offset as "checkpoint".
 
---type takes names or numbers of record types, with commas between. --filter takes tests side by side over the columns
-partition, offset, time, type, group, member, about, says, tombstone, control, transactional, producer, faulty, size, key,
-value, header and text, and over paths of key and value: 'group:payments key.topic:orders value.offset>100 -(tombstone:true)'.
+--type takes comma-separated record type names or numbers. --filter takes space-separated conditions on the columns
+partition, offset, time, type, group, member, about, says, tombstone, control, transactional, producer, faulty, size,
+key, value, header and text, and on key and value paths:
+  'group:payments key.topic:orders value.offset>100 -(tombstone:true)'
 
---state folds the records as a coordinator does that loads them and prints what they make: groups with their members,
-epochs, assignments and committed offsets, transactional ids, share partitions, or the objects of the cluster's metadata.
-JSON is one object each: its facts, and under "from" the record that set each of them, as PARTITION:OFFSET. Facts that
-may not be so are "doubtfulFacts", with the records that make them so: those that could not be read to their end, that
-are missing behind them, or are of a damaged batch. What a broken record did not say is no fact. Records are missing
-where a segment is not there, or the log does not begin with offset 0; what the broker's cleaner took is not. --at stops at
-a record (PARTITION:OFFSET, the state as it left it) or at a time (@...): the first record that is stamped later ends its
-partition. In a folder of __cluster_metadata it begins with the newest snapshot (.checkpoint) that ends before that. On
-stderr stands how many records and bytes were loaded, as brokers log it, and what is missing; on a terminal also how far
-the reading is.
---answers tells what is worth knowing: hangingTransaction (of a live cluster: its leader has it open and no coordinator
-lists it, KIP-664), openTransaction (and what it holds back), pendingOffset, largestGroup, groupOfOffsetsAlone,
-offsetOfMissingTopic, backwardCommit, hottestCommitter, recordType (and what a compaction keeps), controlRecords; the
-first 20 of each. JSON: {"answer":"openTransaction","transactionalId":"tx-1","partitions":["orders-3"],...}
---history prints which record changed what of one object: a group, a transactional id, a share partition
-(GROUP:TOPICID:PARTITION), a topic, "TOPIC orders" for its configs. --fact chooses facts by their names as --state has
-them: 'offsets[orders-3]' (who had the partition comes with it, as 'owners[orders-3]', and commits that wait for a transaction,
-as "waiting"), 'members[c-1]', epoch. JSON:
+--state replays the records as a loading coordinator does and prints the result: groups with their members, epochs,
+assignments and committed offsets, transactional IDs, share partitions, or cluster metadata objects. JSON has one object
+for each, with its fields and, under "from", the PARTITION:OFFSET of the record that set each field. Uncertain fields
+are listed in "doubtfulFacts" with the records responsible: records that could not be fully decoded, later records that
+are missing, or records in a damaged batch. The unread part of a broken record sets no fields. Records count as missing
+if a segment is absent or the log does not start at offset 0, but not if the log cleaner removed them. The number of
+records and bytes loaded (as in a broker's log) and any missing records are reported on stderr, with progress on a
+terminal.
+
+--at stops after a record (PARTITION:OFFSET) or at a time (@...), where each partition ends before its first record with
+a later timestamp. In a __cluster_metadata folder, reading starts from the newest snapshot (.checkpoint) that ends
+before that point.
+
+--answers prints diagnostics, the first 20 of each type: hangingTransaction (live clusters only: open on the leader but
+listed by no coordinator, KIP-664), openTransaction (with the partitions it blocks), pendingOffset, largestGroup,
+groupOfOffsetsAlone, offsetOfMissingTopic, backwardCommit, hottestCommitter, recordType (with what compaction would
+keep), controlRecords. JSON: {"answer":"openTransaction","transactionalId":"tx-1","partitions":["orders-3"],...}
+
+--history prints each record's changes to one object: a group, a transactional ID, a share partition
+(GROUP:TOPICID:PARTITION), a topic, or "TOPIC orders" for a topic's configs. --fact selects fields by their --state
+names: 'offsets[orders-3]' (which includes the partition's owners as 'owners[orders-3]', and pending transactional
+commits as "waiting"), 'members[c-1]', epoch. JSON:
   {"group":"payments","change":"changed","facts":[{"fact":"offsets[orders-3]","before":{...},"after":{...},"from":"18:41",
    "to":"18:57"}],"record":"18:57","timestamp":...,"marker":false,"operation":"offsets committed"}
---diff-broker asks brokers about the same objects and prints what differs, once more looked at so that a change meanwhile
-is no difference; status 1 where there is one. Groups: lists, describe answers, OffsetFetch. Others: ListTransactions,
-DescribeTransactions, DescribeProducers; DescribeShareGroupOffsets, ReadShareGroupState and its summary; Metadata,
-DescribeCluster, DescribeConfigs, ApiVersions, DescribeQuorum, DescribeClientQuotas, DescribeUserScramCredentials,
-DescribeAcls. JSON:
+
+--diff-broker queries the brokers for the same objects and prints the differences, with exit status 1 if there are any.
+Differences are checked twice to rule out concurrent changes. For groups it uses the list and describe APIs and
+OffsetFetch. For other topics: ListTransactions, DescribeTransactions, DescribeProducers; DescribeShareGroupOffsets,
+ReadShareGroupState and its summary; Metadata, DescribeCluster, DescribeConfigs, ApiVersions, DescribeQuorum,
+DescribeClientQuotas, DescribeUserScramCredentials, DescribeAcls. JSON:
   {"group":"g","fact":"offsets[orders-3].offset","log":"42","from":"18:57","broker":"43","source":"OffsetFetch"}
 
-The status is 1 where bytes are malformed, records are missing or an answer held an error, 2 for files that are not read,
-3 where a broker could not be reached within --timeout. Ctrl+C ends --follow with 0.
+The exit status is 1 if bytes are malformed, records are missing or a response contains an error, 2 if a file cannot be
+read, and 3 if a broker cannot be reached within --timeout. Ctrl+C ends --follow with status 0.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 offsets --group payments
@@ -98,7 +104,7 @@ Result<std::string> decodedAs(const TopicRecordReader& reader, const OffsetsOpti
         const InternalTopicFacts* topic = reader.topicByWord(options.decode);
         return topic != nullptr ? Result<std::string>(topic->topic)
                                 : failure(MessageId::InvalidValue,
-                                          {"--decode", options.decode, "auto or the word of an internal topic"});
+                                          {"--decode", options.decode, "auto or the short name of an internal topic"});
     }
     const InternalTopicFacts* topic = reader.topic(name);
     return topic != nullptr ? topic->topic : std::string(kOffsetsTopic);
@@ -195,21 +201,21 @@ int printState(const CommandContext& context, const OffsetsOptions& options, Off
 // The sentence about options that do not go together; empty: none.
 std::string misuse(const OffsetsOptions& options) {
     if (!options.files.empty() && (options.follow || options.from != "beginning")) {
-        return "--from and --follow are for a broker: files are read as they are";
+        return "--from and --follow cannot be used with --file";
     }
     if (options.isOfState() && (options.follow || options.from != "beginning" || options.most ||
                                 !options.types.empty() || !options.filter.empty())) {
-        return "a state is made of all records: --from, --follow, --max, --type and --filter are for the records "
-               "themselves";
+        return "state is built from all records: --from, --follow, --max, --type and --filter apply only to record "
+               "listings";
     }
     if (options.diffBroker && !options.at.empty()) {
-        return "--diff-broker compares what is now: --at is for a state, its answers and histories";
+        return "--diff-broker compares the current state: --at applies only to --state, --answers and --history";
     }
     if (int{options.diffBroker} + int{options.answers} + int{!options.history.empty()} > 1) {
-        return "--diff-broker, --answers and --history are one each";
+        return "--diff-broker, --answers and --history are mutually exclusive";
     }
     if (!options.facts.empty() && options.history.empty()) {
-        return "--fact is for --history";
+        return "--fact requires --history";
     }
     return {};
 }
@@ -265,7 +271,8 @@ int run(const CommandContext& context, const OffsetsOptions& options) {
                          printing->isGuessed};
     const TopicRecordReader reader(context.registry(), context.choice());
     if (makeTopicState(reader, *reader.topic(wanted.decodedAs), 0) == nullptr) {
-        return context.fail(kUsageError, fmt::format("the records of {} make no state here", wanted.decodedAs));
+        return context.fail(kUsageError,
+                            fmt::format("state cannot be rebuilt from the records of {}", wanted.decodedAs));
     }
     if (!options.at.empty()) {
         const auto moment = readStateMoment(options.at);
@@ -274,8 +281,9 @@ int run(const CommandContext& context, const OffsetsOptions& options) {
         }
         wanted.moment = *moment;
         if (partition && moment->partition && *partition != *moment->partition) {
-            return context.fail(kUsageError, fmt::format("--topic is partition {}, and --at is partition {}",
-                                                         *partition, *moment->partition));
+            return context.fail(kUsageError,
+                                fmt::format("--topic specifies partition {}, but --at specifies partition {}",
+                                            *partition, *moment->partition));
         }
     }
     return printState(context, options, source, wanted);
@@ -285,34 +293,37 @@ int run(const CommandContext& context, const OffsetsOptions& options) {
 
 void addOffsetsCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<OffsetsOptions>();
-    CLI::App* command = app.add_subcommand("offsets", "Records of __consumer_offsets and the other internal topics");
+    CLI::App* command = app.add_subcommand("offsets", "Read __consumer_offsets and the other internal topics");
     command->footer(kFooter);
-    command->add_option("--topic", options->topic, "The topic, or one of its partitions: TOPIC:PARTITION")
+    command->add_option("--topic", options->topic, "Topic, or TOPIC:PARTITION for one partition")
         ->type_name("TOPIC")
         ->capture_default_str();
-    command->add_option("--file", options->files, "Segments, folders, captures or recordings in place of a broker")
+    command->add_option("--file", options->files, "Read segments, folders, captures or recordings instead of a broker")
         ->type_name("FILE");
-    command->add_option("--group", options->groups, "Records of this group alone; may repeat")->type_name("GROUP");
+    command->add_option("--group", options->groups, "Show only this group's records (repeatable)")->type_name("GROUP");
     command->add_option("--type", options->types, "Record types, by name or number")->type_name("TYPE,...");
-    command->add_option("--filter", options->filter, "Records that pass these tests")->type_name("FILTER");
-    command->add_option("--decode", options->decode, "As which topic's records: auto, offsets, transactions, share ...")
-        ->type_name("WORD")
+    command->add_option("--filter", options->filter, "Show only records that match the filter")->type_name("FILTER");
+    command
+        ->add_option("--decode", options->decode,
+                     "Decode as this internal topic: auto, offsets, transactions, share ...")
+        ->type_name("TOPIC")
         ->capture_default_str();
-    command->add_option("--from", options->from, "Where to begin: beginning, end, OFFSET or @TIMESTAMP")
+    command->add_option("--from", options->from, "Start position: beginning, end, OFFSET or @TIMESTAMP")
         ->type_name("WHERE")
         ->capture_default_str();
-    command->add_option("--max", options->most, "Print at most so many records")->check(checkCount)->type_name("N");
-    command->add_flag("--state", options->state, "The state that the records make, in place of the records");
-    command->add_option("--at", options->at, "The state at a moment: as that record left it, or at that time")
+    command->add_option("--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
+    command->add_flag("--state", options->state, "Print the state rebuilt from the records instead of the records");
+    command->add_option("--at", options->at, "Print the state after this record, or at this time")
         ->type_name("PARTITION:OFFSET|@TIME");
-    command->add_flag("--diff-broker", options->diffBroker, "What the state and the broker's answers differ in");
+    command->add_flag("--diff-broker", options->diffBroker, "Compare the rebuilt state with what the brokers report");
     command->add_flag("--answers", options->answers,
-                      "What is worth knowing: open transactions, groups without members ...");
-    command->add_option("--history", options->history, "Which records changed what of this group, id, topic ...")
+                      "Print diagnostics: open transactions, groups without members ...");
+    command
+        ->add_option("--history", options->history, "Print the change history of a group, transactional ID, topic ...")
         ->type_name("OBJECT");
-    command->add_option("--fact", options->facts, "With --history: this fact alone, as --state names it; may repeat")
+    command->add_option("--fact", options->facts, "With --history: only this field, as named by --state (repeatable)")
         ->type_name("NAME");
-    command->add_flag("--follow", options->follow, "Go on with records that come, until Ctrl+C");
+    command->add_flag("--follow", options->follow, "Keep printing new records until Ctrl+C");
     command->callback([&context, &action, options, command] {
         options->isTopicGiven = command->count("--topic") > 0;
         action = [&context, options] { return run(context, *options); };

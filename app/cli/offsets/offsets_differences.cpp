@@ -45,7 +45,7 @@ int OffsetsDifferences::run(const Read& read) {
     for (const std::string& sentence : last->unanswered) {
         status = std::max(status, m_context.fail(kDataError, sentence));
     }
-    m_context.remark(fmt::format("{} compared, {}", counted(last->facts, "fact", "facts"),
+    m_context.remark(fmt::format("{} compared, {}", counted(last->facts, "field", "fields"),
                                  counted(lasting.size(), "difference", "differences")));
     return lasting.empty() ? status : std::max<int>(status, kDataError);
 }
@@ -75,7 +75,7 @@ OffsetsDifferences::Look OffsetsDifferences::look(const Read& read) {
 void OffsetsDifferences::print(const StateDifference& difference) {
     std::ostream& out = m_context.streams.out;
     if (!m_printing.isJson) {
-        out << fmt::format("{} {}{}{}: the log says {}{}, {} says {}\n", objectKindName(difference.object.kind),
+        out << fmt::format("{} {}{}{}: the log has {}{}, {} reports {}\n", objectKindName(difference.object.kind),
                            escapedName(difference.object.id), difference.fact.empty() ? "" : " ",
                            escapedName(difference.fact), orNothing(difference.logged),
                            difference.from.offset < 0 ? "" : fmt::format(" ({})", placeText(difference.from)),

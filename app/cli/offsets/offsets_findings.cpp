@@ -81,7 +81,7 @@ void printAnswer(const CommandContext& context, const TopicAnswer& answer, bool 
         return;
     }
     if (!isJson) {
-        context.line(fmt::format("more: and {} more of {}", answer.left, answerName(answer.question)));
+        context.line(fmt::format("more: {} more of type {}", answer.left, answerName(answer.question)));
         return;
     }
     std::string line;
@@ -99,8 +99,8 @@ std::optional<std::vector<ProducerTransaction>> hangingOf(const CommandContext& 
                                                           int& status) {
     const auto& snapshot = cluster.view().snapshot;
     if (snapshot == nullptr || snapshot->fromController) {
-        status = context.fail(kDataError, "which transactions hang is asked of brokers: --bootstrap with a broker's "
-                                          "listener asks them");
+        status = context.fail(kDataError,
+                              "finding hanging transactions requires a broker: use --bootstrap with a broker listener");
         return std::nullopt;
     }
     const auto search = std::make_shared<HangingProducers>(*snapshot);
@@ -142,9 +142,9 @@ private:
         const StateObjectId& id = change.difference.id;
         m_out += fmt::format("{} {} {} {} {}", placeText(change.record), utcTime(change.timestampMs),
                              objectKindName(id.kind), escapedName(id.id),
-                             change.isChange ? changeWord(change.difference) : "waits for the end of a transaction");
+                             change.isChange ? changeWord(change.difference) : "pending until a transaction ends");
         m_out += change.operation.empty() ? std::string() : fmt::format(", {}", escapedName(change.operation));
-        m_out += change.isMarker ? ", by the marker of a transaction\n" : "\n";
+        m_out += change.isMarker ? ", by a transaction marker\n" : "\n";
         std::size_t width = 0;
         for (const FactDifference& fact : change.difference.facts) {
             width = std::max(width, factName(fact.path()).size());
@@ -207,10 +207,10 @@ int printHistoryWith(const TopicNameOf& names, const CommandContext& context, Of
     state.finish();
     if (const TopicNameOf better = history.betterNames()) {
         if (source.canBeReadAgain()) {
-            context.remark("bscope: only a commit told the topic's id: reading again, for the owners before it");
+            context.remark("bscope: the topic ID was found only in a commit: reading again to find the earlier owners");
             return printHistoryWith(better, context, source, printing, object, facts);
         }
-        context.remark("bscope: only a commit told the topic's id: the owners before it are not known");
+        context.remark("bscope: the topic ID was found only in a commit: earlier owners are unknown");
     }
     HistoryPrinter printer(context, printing.isJson);
     std::vector<HistoryChange> changes = history.changes();
@@ -218,14 +218,13 @@ int printHistoryWith(const TopicNameOf& names, const CommandContext& context, Of
     std::ranges::for_each(changes, [&printer](const HistoryChange& change) { printer.print(change); });
     context.streams.out.flush();
     if (!history.isSeen()) {
-        status = std::max(
-            status, context.fail(kDataError, fmt::format("no record that was read is about {}", escapedName(object))));
+        status =
+            std::max(status, context.fail(kDataError, fmt::format("no records found for {}", escapedName(object))));
     } else if (changes.empty() && !facts.empty()) {
         status = std::max(
-            status, context.fail(kDataError, fmt::format("{} never had {}: --state shows how facts are "
-                                                         "called",
-                                                         escapedName(object),
-                                                         escapedName(fmt::format("{}", fmt::join(facts, ", "))))));
+            status, context.fail(kDataError,
+                                 fmt::format("{} never had {}: use --state to see the field names", escapedName(object),
+                                             escapedName(fmt::format("{}", fmt::join(facts, ", "))))));
     } else {
         context.remark(
             fmt::format("{}: {}", escapedName(object),
@@ -258,8 +257,8 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
             return source.isTopicThere(name, id);
         };
     } else if (printing.decodedAs == kOffsetsTopic) {
-        context.remark("bscope: which topics there are is not known (no copy of __cluster_metadata is beside the "
-                       "files): offsets of missing topics are not looked for");
+        context.remark("bscope: the topic list is unknown (no copy of __cluster_metadata next to the files): skipping "
+                       "the check for offsets of missing topics");
     }
     // What was copied has no now of its own but its last record.
     const bool isNow = !source.isOfFiles() && printing.moment.isNow();

@@ -17,16 +17,17 @@ constexpr std::string_view kMask = "***";
 }  // namespace
 
 std::string foreignTopic(std::string_view topic, std::string_view decodedAs) {
-    return fmt::format("{} is no internal topic: none of its records has a record type of {} (--decode says as which "
-                       "topic's they are read)",
+    return fmt::format("{} is not an internal topic: none of its records has a record type of {} (use --decode to "
+                       "select another topic's record types)",
                        escapedName(topic), decodedAs);
 }
 
 Result<StateMoment> readStateMoment(std::string_view text) {
     const auto refuse = [text] {
-        return failure(MessageId::InvalidValue, {"--at", std::string(text),
-                                                 "PARTITION:OFFSET, or @ with ms since 1970 or a time such as "
-                                                 "2026-11-30T12:00:00Z"});
+        return failure(
+            MessageId::InvalidValue,
+            {"--at", std::string(text),
+             "PARTITION:OFFSET, or @ followed by epoch milliseconds or a time such as 2026-11-30T12:00:00Z"});
     };
     StateMoment moment;
     FetchOptions read;
@@ -102,9 +103,9 @@ void OffsetsState::print(const TopicNameOf& nameOf) {
     m_context.streams.out.flush();
     if (!isAny && !m_printing.groups.empty()) {
         m_status =
-            m_context.fail(kDataError, fmt::format("{}: no record{} says that there is such a group",
+            m_context.fail(kDataError, fmt::format("{}: no such group in the records{}",
                                                    escapedName(fmt::format("{}", fmt::join(m_printing.groups, ", "))),
-                                                   m_printing.moment.isNow() ? "" : " up to that moment"));
+                                                   m_printing.moment.isNow() ? "" : " up to that point"));
     }
 }
 
@@ -119,8 +120,8 @@ void OffsetsState::tellMoment() {
             return of.second->counts().lastOffset < 0;
         });
         if (isEarly) {
-            m_status = m_context.fail(kDataError,
-                                      fmt::format("{}: every record is of later than that moment", m_printing.topic));
+            m_status =
+                m_context.fail(kDataError, fmt::format("{}: all records are later than that time", m_printing.topic));
         }
         return;
     }
@@ -129,12 +130,13 @@ void OffsetsState::tellMoment() {
     const bool isPassed = m_fold.isPassed(*moment.partition);
     const std::string partition = fmt::format("{}-{}", m_printing.topic, *moment.partition);
     if (last < moment.offset && !isPassed) {
-        const std::string end = last < 0 ? "it has no records" : fmt::format("the log ends with offset {}", last);
+        const std::string end =
+            last < 0 ? "the partition has no records" : fmt::format("the log ends at offset {}", last);
         m_status =
-            m_context.fail(kDataError, fmt::format("{}: there is no offset {}: {}", partition, moment.offset, end));
+            m_context.fail(kDataError, fmt::format("{}: offset {} does not exist: {}", partition, moment.offset, end));
     } else if (last < 0 && isPassed) {
         m_status =
-            m_context.fail(kDataError, fmt::format("{}: the log begins behind offset {}", partition, moment.offset));
+            m_context.fail(kDataError, fmt::format("{}: the log starts after offset {}", partition, moment.offset));
     }
 }
 
@@ -162,14 +164,13 @@ void OffsetsState::tellCounts() {
         m_status = m_context.fail(kDataError, faultLine(m_printing.topic, fault));
     }
     if (faults.count() > faults.first().size()) {
-        m_context.remark(fmt::format("bscope: and {} more faults", faults.count() - faults.first().size()));
+        m_context.remark(fmt::format("bscope: and {} more problems", faults.count() - faults.first().size()));
     }
     for (const MissingRecords& missing : m_fold.missing()) {
         const auto found = states().find(missing.partition);
         const bool isOfSnapshots = found != states().end() && found->second->hasCheckpoints();
         const std::string sentence =
-            isOfSnapshots ? fmt::format("the records {} to {} are missing, and no snapshot that ends before the moment "
-                                        "has what they said",
+            isOfSnapshots ? fmt::format("records {} to {} are missing, and no snapshot before that point covers them",
                                         missing.first, missing.last)
                           : missingText(missing);
         m_status = m_context.fail(kDataError, fmt::format("{}-{}: {}", m_printing.topic, missing.partition, sentence));
@@ -177,10 +178,10 @@ void OffsetsState::tellCounts() {
 }
 
 void OffsetsState::printText(const StateObject& object, std::int32_t partition) {
-    m_out += fmt::format("{} {}, of {}-{}", objectKindName(object.id.kind), escapedName(object.id.id), m_printing.topic,
+    m_out += fmt::format("{} {}, in {}-{}", objectKindName(object.id.kind), escapedName(object.id.id), m_printing.topic,
                          partition);
     if (object.doubtfulFacts > 0) {
-        m_out += fmt::format(", {} not read to the end", counted(object.doubtfulFacts, "record", "records"));
+        m_out += fmt::format(", {} not fully decoded", counted(object.doubtfulFacts, "record", "records"));
     }
     m_out += '\n';
     std::size_t width = 0;
@@ -194,7 +195,7 @@ void OffsetsState::printText(const StateObject& object, std::int32_t partition) 
         m_out += '\n';
     }
     for (const DoubtfulFact& fact : object.doubtful) {
-        m_out += fmt::format("  {} is doubtful: {}\n", escapedName(fact.name), fact.sentence());
+        m_out += fmt::format("  {} is uncertain: {}\n", escapedName(fact.name), fact.sentence());
     }
 }
 
@@ -209,11 +210,10 @@ void OffsetsState::tellCounts(std::int32_t partition, const TopicState& state) {
     add(counts.tombstones, "tombstone", "tombstones");
     add(counts.markers, "transaction marker", "transaction markers");
     add(counts.unknownTypes, "record of an unknown type", "records of unknown types");
-    add(counts.doubtful, "record not read to its end", "records not read to their end");
+    add(counts.doubtful, "record not fully decoded", "records not fully decoded");
     // Behind a snapshot the log begins with records that it has.
-    add(state.hasCheckpoints() ? 0 : counts.repeated, "record passed over, since a later one came before it",
-        "records passed over, since later ones came before them");
-    add(counts.offsetGaps, "gap in the offsets", "gaps in the offsets");
+    add(state.hasCheckpoints() ? 0 : counts.repeated, "out-of-order record skipped", "out-of-order records skipped");
+    add(counts.offsetGaps, "offset gap", "offset gaps");
     m_context.remark(line);
     if (counts.doubtful > 0) {
         m_status = kDataError;

@@ -199,7 +199,7 @@ void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) 
         // Control records of __cluster_metadata are of no transaction.
         appendRecordLine(*m_out, record,
                          producer < 0 ? control.line()
-                                      : fmt::format("{} marker of producer {}, decides {} above", control.name,
+                                      : fmt::format("{} marker of producer {}, applies to {} above", control.name,
                                                     producer, counted(decided, "record", "records")));
         *m_out += '\n';
         return;

@@ -63,7 +63,7 @@ void printDifferences(const CommandContext& context, const ExchangeDifferences& 
         }
     }
     if (differences.isCut) {
-        context.line(fmt::format("{}… there are more", indent));
+        context.line(fmt::format("{}… more differences not shown", indent));
     }
 }
 

@@ -116,7 +116,7 @@ void printOutcome(const CommandContext& context, const Exchange& exchange, std::
     };
     const auto line = [&](std::string_view text) { context.line(fmt::format("{}{}", indent, text)); };
     if (exchange.noResponseByDesign) {
-        line(fmt::format("no response by design ({})", noResponseReason(exchange)));
+        line(fmt::format("no response expected ({})", noResponseReason(exchange)));
     }
     for (const Diagnostic& note : exchange.notes) {
         if (!isPrinted(note) && !isFailure(note)) {

@@ -21,17 +21,17 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kCheckFooter =
-    R"(Sends minimal requests and compares what comes back with a table of expected refusals. Requests that change the cluster are
-sent only with --yes, and so are those for which a broker makes an internal topic that is not there yet (a coordinator's); those
-that act on the broker itself only with --throwaway too. A check of everything leaves the others out
-and says on stderr which they are. Where such an API is named, a terminal is asked, and without one, or without --throwaway,
-nothing is sent at all: the status is 2.
+    R"(Sends minimal requests and compares the results with a table of expected refusals. Requests that change the cluster, or
+that would make a broker create a coordinator's internal topic, are sent only with --yes. Requests that act on the
+broker itself also need --throwaway. A full check skips such requests and lists them on stderr. If such an API is named
+explicitly, bscope asks for confirmation on a terminal; without a terminal, or without a required --throwaway, nothing
+is sent and the exit status is 2.
 
-What Apache Kafka of a release does is expected of a broker that lists the metadata.version levels of that release; of others,
-what any release does.
+A broker that advertises the metadata.version levels of an Apache Kafka release is expected to behave like that release.
+Other brokers may behave like any release.
 
-Formats: text; json (one object a version).
-The status is 1 where an outcome is not the expected one or something did not decode.
+Formats: text; json (one object per version).
+The exit status is 1 if a result is unexpected or a response cannot be decoded.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 check
@@ -81,14 +81,14 @@ int consentToNamed(const CommandContext& context, CheckOptions& check) {
         checkedApisThat(context, check, [&](int key) { return isMutatingApi(context.registry(), key); });
     const std::string acting =
         checkedApisThat(context, check, [](int key) { return MinimalRequests::embedded().actsOnBroker(key); });
-    const std::string sentence = fmt::format("a check of {} may change the cluster", changing);
+    const std::string sentence = fmt::format("checking {} may change the cluster", changing);
     if (!changing.empty() && context.connection.readOnly) {
-        return context.fail(kUsageError, sentence + ": it is refused in read-only mode");
+        return context.fail(kUsageError, sentence + ": refused in read-only mode");
     }
     if (!acting.empty() && !check.throwaway) {
-        return context.fail(kUsageError, fmt::format("a check of {} acts on the broker itself; give --throwaway to "
-                                                     "send it to one that may be lost",
-                                                     acting));
+        return context.fail(
+            kUsageError,
+            fmt::format("checking {} acts on the broker itself; pass --throwaway if the broker is disposable", acting));
     }
     if (!changing.empty()) {
         check.mutating = mayChangeCluster(context, sentence);
@@ -114,7 +114,7 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
         return status;
     }
     if (context.connection.noNegotiation) {
-        return context.fail(kUsageError, "check asks what the broker lists first: it takes no --no-negotiation");
+        return context.fail(kUsageError, "check requires ApiVersions and cannot be used with --no-negotiation");
     }
     LiveCluster cluster;
     if (const int status = cluster.connect(context); status != kDone) {
@@ -135,7 +135,7 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
         }
     }
     if (taken == 0) {
-        return context.fail(kNoAnswer, "the check was given up before its first result");
+        return context.fail(kNoAnswer, "the check was aborted before its first result");
     }
     report.finish();
     const int written = junit.isOpen() ? junit.write(context, report.junit()) : kDone;
@@ -147,13 +147,13 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
 void addCheckCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<CheckCommandOptions>();
     CLI::App* command =
-        app.add_subcommand("check", "Try every advertised version of every API and report what did not go as expected");
+        app.add_subcommand("check", "Test every advertised version of every API and report unexpected results");
     command->footer(kCheckFooter);
-    command->add_option("API", options->apis, "Only these APIs");
-    command->add_option("--junit", options->junit, "Also write the outcomes as JUnit XML")->type_name("FILE");
+    command->add_option("API", options->apis, "APIs to check (default: all)");
+    command->add_option("--junit", options->junit, "Also write the results as JUnit XML")->type_name("FILE");
     command->add_flag("--throwaway", options->throwaway,
-                      "Also send requests that act on the broker itself; it may be lost");
-    command->add_flag("--unadvertised", options->unadvertised, "Also try versions that the broker does not list");
+                      "Also send requests that act on the broker itself; only for disposable brokers");
+    command->add_flag("--unadvertised", options->unadvertised, "Also try versions that the broker does not advertise");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runCheck(context, *options); }; });
 }

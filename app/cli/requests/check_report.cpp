@@ -99,12 +99,12 @@ std::string outcomeJson(const CommandContext& context, const CheckOutcome& outco
 // How versions that were left out are tried all the same.
 std::string_view remedyFor(std::string_view reason) {
     if (reason == kSkippedMutating || reason == kSkippedTopic) {
-        return "; --yes tries them";
+        return "; pass --yes to include them";
     }
     if (reason == kSkippedUnlisted) {
-        return "; --unadvertised tries them all the same";
+        return "; pass --unadvertised to include them";
     }
-    return reason == kSkippedThrowaway ? "; --yes --throwaway tries them, on a broker that may be lost" : "";
+    return reason == kSkippedThrowaway ? "; pass --yes --throwaway to include them, on a disposable broker only" : "";
 }
 
 }  // namespace
@@ -151,10 +151,10 @@ void CheckReport::finish() const {
     const auto bad =
         std::count_if(m_cases.begin(), m_cases.end(), [](const Case& each) { return !each.problem.empty(); });
     const auto skipped = std::count_if(m_cases.begin(), m_cases.end(), [](const Case& each) { return each.skipped; });
-    m_context.remark(fmt::format("{} versions: {} answered, {} refused as expected, {} skipped, {} not as expected",
+    m_context.remark(fmt::format("{} versions: {} responded, {} refused as expected, {} skipped, {} unexpected",
                                  m_cases.size(), m_answered, m_refused, skipped, bad));
     for (const LeftOut& group : m_leftOut) {
-        m_context.remark(fmt::format("not tried ({}): {} of {}{}", group.reason,
+        m_context.remark(fmt::format("skipped ({}): {} of {}{}", group.reason,
                                      counted(group.versions, "version", "versions"), fmt::join(group.apis, ", "),
                                      remedyFor(group.reason)));
     }

@@ -14,13 +14,13 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kDiagnoseFooter =
-    R"(Steps: config, dns, tcp, tls, apiVersions, token, sasl, metadata, brokers. Those that do not apply are left out, and the
+    R"(Steps: config, dns, tcp, tls, apiVersions, token, sasl, metadata, brokers. Steps that do not apply are skipped. The
 first failure ends the list, with its cause, the evidence and the next step. Secrets are masked.
 
 JSON: {"ok":false,"steps":[{"step":"tls","ok":false,"ms":4.1,"details":{...}}],"cause":"HOSTNAME_MISMATCH",
-"message":"...","next":"..."}. "cause" is null when all is well.
+"message":"...","next":"..."}. "cause" is null on success.
 
-The status is 2 for a configuration or key store that cannot be used, and 3 for any other failure.
+The exit status is 2 for an unusable configuration or key store, and 3 for any other failure.
 
 Examples:
   bscope --config client.properties diagnose

@@ -20,16 +20,16 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kRunFooter =
-    R"(A collection is a folder of text files, one request a file (NAME.request), in the order of their names; each folder in it is
-a chain of its own. docs/collections.md has the format: header lines such as "api: Metadata", "expect: response.errorCode == NONE"
-and "set: member = response.memberId", a blank line, and the body as JSON with comments. A request that is malformed on purpose
-passes with "expect: failure == CONNECTION_CLOSED".
+    R"(A collection is a folder of text files with one request each (NAME.request), sent in name order; each subfolder is a
+separate chain. docs/collections.md describes the format: header lines such as "api: Metadata",
+"expect: response.errorCode == NONE" and "set: member = response.memberId", a blank line, and the body as JSON with
+comments. A deliberately malformed request passes with "expect: failure == CONNECTION_CLOSED".
 
-Everything is read and checked before anything is sent: files with errors are said with line and column, and the status is 2.
-Requests that change the cluster ask first on a terminal, and need --yes elsewhere.
+All files are validated before anything is sent: errors are reported with line and column, and the exit status is 2.
+Requests that change the cluster need confirmation on a terminal, and --yes elsewhere.
 
-Formats: text; json (one object a request).
-The status is 1 where an expectation does not hold, 3 where an answer that was due did not come, and after Ctrl+C.
+Formats: text; json (one object per request).
+The exit status is 1 if an assertion fails, and 3 if an expected response does not arrive or after Ctrl+C.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 run checks/
@@ -77,10 +77,11 @@ int consentTo(const CommandContext& context, const std::vector<CollectionChange>
     }
     std::string sentence = fmt::format("{}: {}", changes.front().path, changes.front().sentence);
     if (changes.size() > 1) {
-        sentence += fmt::format("; {} may too", counted(changes.size() - 1, "other request", "other requests"));
+        sentence += fmt::format("; {} may also change the cluster",
+                                counted(changes.size() - 1, "other request", "other requests"));
     }
     if (context.connection.readOnly) {
-        return context.fail(kUsageError, sentence + ": it is refused in read-only mode");
+        return context.fail(kUsageError, sentence + ": refused in read-only mode");
     }
     return mayChangeCluster(context, sentence) ? kDone : kUsageError;
 }
@@ -92,7 +93,7 @@ int prepareRun(const CommandContext& context, const RunOptions& options, Prepare
     }
     if (collection->isEmpty()) {
         return context.fail(
-            failure(MessageId::Other, {options.path + " holds no request file (NAME.request)"}).value());
+            failure(MessageId::Other, {options.path + " contains no request files (NAME.request)"}).value());
     }
     run.collection = std::move(*collection);
     const auto settings = clusterSettings(context);
@@ -148,7 +149,7 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
     report.finish();
     const int written = junit.write(context, report.junit());
     if (interruption.isAsked()) {
-        return context.fail(kNoAnswer, "stopped; what was not sent is skipped");
+        return context.fail(kNoAnswer, "interrupted; the remaining requests were skipped");
     }
     return written != kDone ? written : report.status();
 }
@@ -157,19 +158,19 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
 
 void addRunCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<RunOptions>();
-    CLI::App* command = app.add_subcommand("run", "Send the requests of a collection and check what it expects");
+    CLI::App* command = app.add_subcommand("run", "Send the requests of a collection and check their assertions");
     command->footer(kRunFooter);
-    command->add_option("FOLDER", options->path, "Folder of the collection, or one request file of it")
+    command->add_option("FOLDER", options->path, "Collection folder, or one of its request files")
         ->required()
         ->type_name("FOLDER|FILE");
-    command->add_option("--env", options->environment, "Variables of environments/NAME.json beside the requests")
+    command->add_option("--env", options->environment, "Load variables from the collection's environments/NAME.json")
         ->type_name("NAME");
     command
         ->add_option("--set", options->assignments,
-                     "A variable: JSON where the value can be read so, else text; may repeat")
+                     "Set a variable, parsed as JSON if possible and as text otherwise (repeatable)")
         ->type_name("NAME=VALUE")
         ->allow_extra_args(false);
-    command->add_option("--junit", options->junit, "Also write the outcomes as JUnit XML")->type_name("FILE");
+    command->add_option("--junit", options->junit, "Also write the results as JUnit XML")->type_name("FILE");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runCollection(context, *options); }; });
 }

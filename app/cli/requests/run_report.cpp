@@ -205,7 +205,7 @@ void RunReport::addCase(const CollectedOutcome& outcome) {
     JunitCase made = caseOf(outcome.file(), *outcome.chain, outcome.verdict.name);
     made.outcome = rowOf(outcome).junit;
     if (outcome.verdict.outcome == Outcome::Skipped) {
-        made.message = "a request before it failed, or the run was stopped before it";
+        made.message = "an earlier request failed, or the run was stopped";
     } else {
         made.seconds = outcome.durationMs / 1000;
         const std::vector<std::string> complaints = complaintsOf(outcome);
@@ -228,7 +228,7 @@ void RunReport::finish() const {
             ++counts[static_cast<std::size_t>(each.outcome)];
         }
     }
-    m_context.remark(fmt::format("{}: {} passed, {} failed, {} without an answer or not sent, {} skipped",
+    m_context.remark(fmt::format("{}: {} passed, {} failed, {} without a response or not sent, {} skipped",
                                  counted(all, "request", "requests"), counts[0], counts[1], counts[2], counts[3]));
 }
 

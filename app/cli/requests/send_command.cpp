@@ -23,14 +23,14 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kSendFooter =
-    R"(Without --version the highest stable one that both sides know; without --body the minimal request that check sends.
-Requests that change the cluster, and raw bytes that cannot be read, ask first on a terminal, and need --yes elsewhere;
-so do those for which a broker makes an internal topic that is not there yet (a coordinator's).
-With --no-negotiation versions that nobody knows are sent too, in the form of the nearest known one.
+    R"(--version defaults to the highest stable version that both client and broker support, and --body to the minimal request
+that check sends. Requests that change the cluster or would make a broker create a coordinator's internal topic, and raw
+bytes that cannot be decoded, need confirmation on a terminal, and --yes elsewhere.
+With --no-negotiation, unknown versions can be sent too, using the layout of the nearest known version.
 
-Formats: text; json (one object an exchange, and one a frame that nobody asked for).
-The status is 1 where the answer holds an error code, request or answer are malformed, or the body says what Kafka would
-refuse; 3 where no answer came.
+Formats: text; json (one object per exchange, and one per unsolicited frame).
+The exit status is 1 if the response contains an error code, the request or response is malformed, or Kafka would reject
+the body; 3 if there is no response.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 send Metadata
@@ -60,7 +60,7 @@ Result<void> refuseBesideRaw(const SendOptions& options) {
          {std::pair{!options.name.empty(), "NAME"}, std::pair{!options.versions.empty(), "--version"},
           std::pair{options.body.has_value(), "--body"}}) {
         if (given) {
-            return failure(MessageId::Other, {fmt::format("give {} or --raw, not both", what)});
+            return failure(MessageId::Other, {fmt::format("specify {} or --raw, not both", what)});
         }
     }
     return {};
@@ -84,7 +84,7 @@ Result<void> readWhat(const CommandContext& context, const SendOptions& options,
         return {};
     }
     if (options.name.empty()) {
-        return failure(MessageId::Other, {"which request? Give its name, or see bscope help send"});
+        return failure(MessageId::Other, {"no request specified (see bscope help send)"});
     }
     const auto apiKey = chooseRequest(context, "NAME", options.name);
     if (!apiKey) {
@@ -99,8 +99,9 @@ Result<void> readPace(const SendOptions& options, SendPlan& plan) {
         return {};
     }
     if (options.pipeline > 1 || plan.rawFrames.size() > 1) {
-        return failure(MessageId::Other,
-                       {"with --pieces a request has a connection of its own: give one frame, and no --pipeline"});
+        return failure(
+            MessageId::Other,
+            {"--pieces uses a dedicated connection per request: specify a single frame and omit --pipeline"});
     }
     return WritePace::parse(options.pieces, "--pieces").map([&plan](const WritePace& pace) { plan.pace = pace; });
 }
@@ -125,7 +126,8 @@ Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& opti
     plan.versions = *versions;
     const auto shown = ShownParts::parse(options.show);
     if (!shown) {
-        return failure(MessageId::InvalidValue, {"--show", options.show, "made of request, response, hex and timing"});
+        return failure(MessageId::InvalidValue,
+                       {"--show", options.show, "a list of request, response, hex and timing"});
     }
     plan.shown = *shown;
     auto target = RequestTarget::parse(options.target);
@@ -233,8 +235,9 @@ private:
 
     void showUnsent(const Error& error, std::optional<std::int16_t> version) {
         const bool isUnchosen = error.id == MessageId::NoCommonVersion && !version;
-        m_status = std::max(m_status, m_context.fail(statusOfError(error), m_cluster.sentenceOf(error) +
-                                                                               (isUnchosen ? "; give --version" : "")));
+        m_status =
+            std::max(m_status, m_context.fail(statusOfError(error),
+                                              m_cluster.sentenceOf(error) + (isUnchosen ? "; specify --version" : "")));
         const FailedExchanges failed = m_cluster.failedWith(error);
         if (m_plan.json) {
             const MeantRequest meant{m_plan.raw ? std::nullopt : std::optional(m_plan.apiKey), version};
@@ -364,7 +367,7 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     }
     const auto versions = versionsOf(context, *plan, cluster.view());
     if (versions.empty()) {
-        return context.fail(kUsageError, "no version of " + plan->apiName + " is known to both sides");
+        return context.fail(kUsageError, "no version of " + plan->apiName + " is supported by both client and broker");
     }
     if (const int status = consent.check(versionsAfterConnecting(context, *plan, cluster.view(), versions));
         status != kDone) {
@@ -379,28 +382,28 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
     auto options = std::make_shared<SendOptions>();
     CLI::App* command = app.add_subcommand("send", "Send a request and print the response");
     command->footer(kSendFooter);
-    command->add_option("NAME", options->name, "The request: Metadata, MetadataRequest or its API key");
-    command->add_option("--version", options->versions, "Version to send, or several of them")->type_name("N|A..B|all");
+    command->add_option("NAME", options->name, "Request name or API key: Metadata, MetadataRequest or 3");
+    command->add_option("--version", options->versions, "Version or versions to send")->type_name("N|A..B|all");
     command
         ->add_option_function<std::string>(
             "--body", [options](const std::string& text) { options->body = text; },
-            "File with the body as JSON, - for standard input, or the JSON itself")
+            "JSON body: a file, - for standard input, or inline JSON")
         ->type_name("FILE");
-    command->add_option("--target", options->target, "auto, any, controller, a broker id or HOST:PORT (default auto)")
-        ->type_name("WHO");
+    command->add_option("--target", options->target, "auto, any, controller, a broker ID or HOST:PORT (default auto)")
+        ->type_name("TARGET");
     command
         ->add_option_function<std::string>(
             "--raw", [options](const std::string& text) { options->raw = text; },
-            "Send these bytes as they are, size prefix included; may be several frames")
+            "Send these bytes unchanged, including the size prefix; may be several frames")
         ->type_name("HEX");
-    command->add_option("--pieces", options->pieces, "Write so many bytes at a time: 8, or '8 every 10ms'")
-        ->type_name("PACE");
+    command->add_option("--pieces", options->pieces, "Write in chunks of this many bytes: 8, or '8 every 10ms'")
+        ->type_name("SIZE");
     command
         ->add_option("--repeat", options->repeat,
-                     "Send each request so many times in all (default: as --pipeline, or 1)")
+                     "Number of times to send each request (default: the --pipeline value, or 1)")
         ->type_name("N")
         ->check(CLI::Range(1U, 1000000U));
-    command->add_option("--pipeline", options->pipeline, "Have so many sends unanswered at once")
+    command->add_option("--pipeline", options->pipeline, "Max number of requests in flight")
         ->type_name("N")
         ->check(CLI::Range(1U, 100000U));
     command

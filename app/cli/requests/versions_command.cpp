@@ -9,9 +9,9 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kVersionsFooter =
-    R"(Per broker: the release that fits, its features and the versions of each API. "removed" names versions that the newest known
-release no longer has, the last known one that had them, and which brokers still list them: clients that use them must
-be updated before the cluster is.
+    R"(Shows each broker's likely Kafka release, its features and its versions of each API. "removed" lists the versions that
+the newest known release no longer supports, the last known release that did, and the brokers that still advertise them.
+Clients that use these versions must be upgraded before the cluster.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 versions
@@ -39,7 +39,7 @@ int runVersions(const CommandContext& context) {
 
 void addVersionsCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     CLI::App* command =
-        app.add_subcommand("versions", "What each broker supports, its features, and the release that fits");
+        app.add_subcommand("versions", "Show each broker's API versions, features and likely Kafka release");
     command->footer(kVersionsFooter);
     command->callback([&context, &action] { action = [&context] { return runVersions(context); }; });
 }

@@ -12,7 +12,7 @@ namespace brokerscope {
 namespace {
 
 // Only telemetry is.
-constexpr std::string_view kHiddenBecause = "not listed, yet answered: the broker has no telemetry receiver";
+constexpr std::string_view kHiddenBecause = "supported but not advertised: the broker has no telemetry receiver";
 
 using Brokers = std::vector<std::shared_ptr<const BrokerVersions>>;
 
@@ -116,12 +116,12 @@ void printBroker(const CommandContext& context, const ClusterSnapshot* snapshot,
                              broker.brokerId, escapedName(broker.endpoint.toString()),
                              info != nullptr && info->rack ? ", rack " + escapedName(*info->rack) : "",
                              info != nullptr && info->fenced ? ", fenced" : "",
-                             release.empty() ? "of an unknown release" : release + " (a guess)"));
+                             release.empty() ? "release unknown" : release + " (inferred)"));
     for (const BrokerFeature& feature : broker.features) {
         const VersionRange& supported = feature.supported;
         std::string line =
             fmt::format("  {:<32} {}", escapedName(feature.name),
-                        supported.isEmpty() ? "not told" : fmt::format("{}-{}", supported.min, supported.max));
+                        supported.isEmpty() ? "not reported" : fmt::format("{}-{}", supported.min, supported.max));
         if (feature.finalized) {
             const auto level = context.registry().featureLevelName(feature.name, *feature.finalized);
             line += fmt::format(", finalized {}{}", *feature.finalized, level ? " (" + *level + ')' : "");
@@ -129,7 +129,7 @@ void printBroker(const CommandContext& context, const ClusterSnapshot* snapshot,
         context.line(line);
     }
     if (!broker.featuresComplete) {
-        context.line("  features whose least level is 0 are not told by this answer");
+        context.line("  features with a minimum level of 0 are not reported in this response");
     }
 }
 
@@ -228,7 +228,7 @@ void printVersions(const CommandContext& context, const ClusterSnapshot* snapsho
             for (const std::int32_t broker : api.brokers) {
                 ids += (ids.empty() ? "" : ", ") + std::to_string(broker);
             }
-            context.line(fmt::format("removed after Kafka {}: {} v{}, still listed by broker {}", api.lastRelease,
+            context.line(fmt::format("removed after Kafka {}: {} v{}, still advertised by broker {}", api.lastRelease,
                                      api.name, api.versions.toString(), ids));
         }
     }

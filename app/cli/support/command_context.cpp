@@ -31,7 +31,7 @@ Result<void> applyLimit(Limits& limits, const std::string& text) {
             return set ? set : ofOption("--limit", set.error());
         }
     }
-    return failure(MessageId::InvalidValue, {"--limit", text, "NAME=VALUE with a whole number"});
+    return failure(MessageId::InvalidValue, {"--limit", text, "NAME=VALUE with an integer value"});
 }
 
 }  // namespace
@@ -136,7 +136,7 @@ int CommandContext::fail(int status, std::string_view sentence) const {
 int CommandContext::fail(const Error& error) const {
     const bool isNothingNear =
         error.id == MessageId::UnknownMessage && error.arguments.size() > 1 && error.arguments[1].empty();
-    return fail(kUsageError, errorLine(error) + (isNothingNear ? "; bscope apis lists the APIs" : ""));
+    return fail(kUsageError, errorLine(error) + (isNothingNear ? "; run bscope apis to list the APIs" : ""));
 }
 
 }  // namespace brokerscope

@@ -16,7 +16,7 @@ std::string checkRange(const std::string& text) {
     const char* const end = text.data() + text.size();
     const auto [read, fault] = std::from_chars(text.data(), end, number);
     if (read != end || fault == std::errc::invalid_argument) {
-        return fmt::format("\"{}\" is not a whole number", text);
+        return fmt::format("\"{}\" is not an integer", text);
     }
     return fault == std::errc() ? std::string() : fmt::format("{} is outside {} to {}", text, kLeast, kGreatest);
 }
@@ -36,7 +36,7 @@ std::string checkCount(const std::string& text) {
     const char* const end = text.data() + text.size();
     const auto [read, fault] = std::from_chars(text.data(), end, number);
     const bool isCount = fault == std::errc() && read == end && number > 0;
-    return isCount ? std::string() : fmt::format("\"{}\" is not a whole number from 1 on", text);
+    return isCount ? std::string() : fmt::format("\"{}\" is not a positive integer", text);
 }
 
 }  // namespace brokerscope

@@ -16,9 +16,8 @@ constexpr const char* kNone = "none";
 void addDecodeOption(CLI::App& command, DecodeOption& option) {
     command
         .add_option("--decode", option.word,
-                    "Keys and values as records of an internal topic: auto (by the topic, or the name of the file "
-                    "and its folder), none, "
-                    "offsets, transactions, share, metadata, remote")
+                    "Decode keys and values as records of an internal topic: auto (from the topic, file or folder "
+                    "name), none, offsets, transactions, share, metadata, remote")
         ->check(CLI::IsMember({kAuto, kNone, "offsets", "transactions", "share", "metadata", "remote"}))
         ->type_name("TOPIC")
         ->capture_default_str();

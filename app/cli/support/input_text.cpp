@@ -27,7 +27,7 @@ Result<std::string> readText(std::istream& in, const std::string& name, const In
         }
     }
     if (in.bad()) {
-        return failure(MessageId::FileUnreadable, {name, "reading failed"});
+        return failure(MessageId::FileUnreadable, {name, "read error"});
     }
     return text;
 }
@@ -60,7 +60,7 @@ Result<std::string> readInput(const std::string& path, std::istream& in, const I
 
 Result<std::string> readJsonOption(const std::string& option, std::istream& in, const Limits& limits) {
     if (option.empty()) {
-        return failure(MessageId::Other, {"the JSON is empty; {} stands for all defaults"});
+        return failure(MessageId::Other, {"the JSON is empty; use {} for all defaults"});
     }
     std::error_code code;
     const bool looksLikeJson = std::string_view("{[\"").find(option.front()) != std::string_view::npos;
@@ -70,7 +70,7 @@ Result<std::string> readJsonOption(const std::string& option, std::istream& in, 
     auto text = readInput(option, in, {"jsonInput", limits.jsonInput});
     if (text && text->find_first_not_of(" \t\r\n") == std::string::npos) {
         return failure(MessageId::FileUnreadable,
-                       {option == "-" ? "standard input" : option, "it is empty; {} stands for all defaults"});
+                       {option == "-" ? "standard input" : option, "it is empty; use {} for all defaults"});
     }
     return text;
 }

@@ -11,22 +11,24 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kFetchFooter =
-    R"(The records of a topic, or of one of its partitions, from the leaders. From the beginning to the end as it was at the
-start, unless told otherwise. --from takes beginning, end, an offset, or a time with @: ms since 1970, or such as
-2026-11-30T12:00:00Z (UTC without a zone), which begins at the first record at or after it.
+    R"(Fetches the records of a topic, or of one partition, from the leaders. By default it reads from the beginning to the end
+offset at startup. --from takes beginning, end, an offset, or @ and a time: epoch milliseconds, or a time such as
+2026-11-30T12:00:00Z (UTC if it has no zone). Reading starts at the first record at or after that time.
 
-Text is one record a line: PARTITION:OFFSET, timestamp in ms since 1970, key, value, headers. JSON is one object a record:
+Text output has one record per line: PARTITION:OFFSET, timestamp in epoch milliseconds, key, value, headers. JSON has
+one object per record:
   {"topic":"orders","partition":0,"offset":7,"timestamp":...,"key":"<base64>","value":"<base64>","headers":[],"sequence":-1}
-Records of one partition come in their order; those of several are mixed. Records of internal topics are decoded as
-`dump` decodes them (--decode). Control records, which end transactions, are no data and never printed.
+Records are in order within a partition; partitions are interleaved. Records of internal topics are decoded as in dump
+(--decode). Control records (transaction markers) are never printed.
 
-Without --isolation read_committed, records of open and aborted transactions are printed too. With it the end is the last
-stable offset, and they are left out; where that is not the end of the log, which transaction holds it is not known to a
-consumer, and its offset is said.
+By default, records of open and aborted transactions are printed too. --isolation read_committed omits them and stops at
+the last stable offset. If that is before the end of the log, the offset is reported; a consumer cannot see which
+transaction is blocking it.
 
-The status is 1 where an answer held an error (an unknown topic, an offset out of range) or bytes are malformed, 3 where a
-broker could not be reached within --timeout. Ctrl+C ends --follow with 0. --follow waits for partitions whose leader is
-away and continues at the new one; records that an unclean election or retention removed are reported on stderr.
+The exit status is 1 if a response contains an error (unknown topic, offset out of range) or bytes are malformed, and 3
+if a broker cannot be reached within --timeout. Ctrl+C ends --follow with status 0. --follow waits for partitions whose
+leader is unavailable and continues at the new leader; records removed by an unclean election or by retention are
+reported on stderr.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders
@@ -89,15 +91,15 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
 
 void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<FetchCommandOptions>();
-    CLI::App* command = app.add_subcommand("fetch", "Records of a topic from a broker");
+    CLI::App* command = app.add_subcommand("fetch", "Fetch the records of a topic from a broker");
     command->footer(kFetchFooter);
-    command->add_option("TOPIC", options->topic, "A topic, or one of its partitions: TOPIC:PARTITION")->required();
-    command->add_option("--from", options->from, "Where to begin: beginning, end, OFFSET or @TIMESTAMP")
+    command->add_option("TOPIC", options->topic, "Topic, or TOPIC:PARTITION for one partition")->required();
+    command->add_option("--from", options->from, "Start position: beginning, end, OFFSET or @TIMESTAMP")
         ->type_name("WHERE")
         ->capture_default_str();
-    command->add_option("--max", options->most, "Print at most so many records")->check(checkCount)->type_name("N");
-    command->add_flag("--follow", options->follow, "Go on with records that come, until Ctrl+C");
-    command->add_option("--isolation", options->isolation, "Which records: read_uncommitted or read_committed")
+    command->add_option("--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
+    command->add_flag("--follow", options->follow, "Keep printing new records until Ctrl+C");
+    command->add_option("--isolation", options->isolation, "Isolation level: read_uncommitted or read_committed")
         ->check(CLI::IsMember({"read_uncommitted", "read_committed"}))
         ->type_name("LEVEL")
         ->capture_default_str();

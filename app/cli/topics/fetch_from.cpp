@@ -30,9 +30,10 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
         value = time && !time->isOfAnyDay ? std::optional(time->fromMs) : std::nullopt;
     }
     if (!value || *value < 0) {
-        return failure(MessageId::InvalidValue,
-                       {"--from", std::string(text),
-                        "beginning, end, an offset, or @ with ms since 1970 or a time such as 2026-11-30T12:00:00Z"});
+        return failure(
+            MessageId::InvalidValue,
+            {"--from", std::string(text),
+             "beginning, end, an offset, or @ followed by epoch milliseconds or a time such as 2026-11-30T12:00:00Z"});
     }
     options.from = isTime ? FetchFrom::Timestamp : FetchFrom::Offset;
     options.value = *value;

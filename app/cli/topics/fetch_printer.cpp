@@ -194,7 +194,7 @@ void FetchPrinter::tellLarge(const FetchPiece& piece) {
     const auto remark = firstBatchRemark(piece.records, piece.maxBytes);
     if (remark) {
         flush();
-        m_context.streams.err << fmt::format("bscope: {}-{}, from offset {} on: {}\n", piece.topic, piece.partition,
+        m_context.streams.err << fmt::format("bscope: {}-{}, from offset {}: {}\n", piece.topic, piece.partition,
                                              piece.firstOffset, diagnosticLine(*remark));
     }
 }
@@ -221,7 +221,7 @@ void FetchPrinter::tellCounts() const {
     std::string omitted = m_controls == 0 ? "" : counted(m_controls, "control record", "control records");
     if (m_aborted > 0) {
         omitted += omitted.empty() ? "" : " and ";
-        omitted += counted(m_aborted, "record of aborted transactions", "records of aborted transactions");
+        omitted += counted(m_aborted, "aborted record", "aborted records");
     }
     if (!omitted.empty()) {
         m_context.remark("not shown: " + omitted);
@@ -234,9 +234,9 @@ void FetchPrinter::tellHeld() const {
         return;
     }
     for (const auto& [place, offsets] : m_held) {
-        m_context.remark(fmt::format("{}-{}: ends at the last stable offset {}, before the high watermark {}: a "
-                                     "transaction that is still open holds it there",
-                                     place.first, place.second, offsets.first, offsets.second));
+        m_context.remark(fmt::format(
+            "{}-{}: stopped at the last stable offset {}, before the high watermark {}: a transaction is still open",
+            place.first, place.second, offsets.first, offsets.second));
     }
 }
 

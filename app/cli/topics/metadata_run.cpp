@@ -61,8 +61,8 @@ private:
         if (error.id == MessageId::Other) {
             return m_context.fail(kDataError, fmt::format("{}: {}", kMetadataTopic, error.text()));
         }
-        m_context.remark(fmt::format("bscope: {} is read from the controller that leads the quorum: --bootstrap with "
-                                     "its listener may reach it, --file reads a copy of its folder",
+        m_context.remark(fmt::format("bscope: {} is read from the quorum leader: use --bootstrap with its controller "
+                                     "listener, or --file with a copy of the topic's folder",
                                      kMetadataTopic));
         return m_cluster.fail(m_context, error);
     }
@@ -107,7 +107,7 @@ int runMetadata(const CommandContext& context, LiveCluster& cluster, const Fetch
                 const std::function<bool(const TopicEntry& entry)>& take, const std::function<void()>& idle,
                 const std::function<void(std::int64_t done, std::int64_t wanted)>& offsets, StateBeginning beginning) {
     if (fetch.partition.value_or(0) != 0) {
-        return context.fail(kDataError, fmt::format("{} has partition 0 alone", kMetadataTopic));
+        return context.fail(kDataError, fmt::format("{} has only partition 0", kMetadataTopic));
     }
     const int status = MetadataRun(context, cluster, fetch, take, offsets, beginning).run(idle);
     idle();

@@ -73,7 +73,7 @@ void TopicFiles::readSegments(const std::string& path) {
     const FileTopic* topic = listing ? topicOfListing(*listing, m_topic, isTaken) : nullptr;
     if (topic == nullptr) {
         fail(listing ? Error{MessageId::FileUnreadable,
-                             {path, fmt::format("the folder has no segments, and no partitions of {}", m_topic)},
+                             {path, fmt::format("the folder contains no segments and no partitions of {}", m_topic)},
                              std::nullopt,
                              {}}
                      : listing.error());
@@ -81,8 +81,8 @@ void TopicFiles::readSegments(const std::string& path) {
     }
     FileTopic taken = *topic;
     if (isTaken) {
-        m_context.remark(fmt::format("bscope: {}: the folder is not one of {}: taken as partition {}", path, m_topic,
-                                     taken.segments.empty() ? 0 : taken.segments.front().partition));
+        m_context.remark(fmt::format("bscope: {}: not a partition folder of {}: reading it as partition {}", path,
+                                     m_topic, taken.segments.empty() ? 0 : taken.segments.front().partition));
     }
     readAll(m_sinks.choose ? m_sinks.choose(taken) : std::move(taken.segments));
 }
@@ -165,7 +165,7 @@ void TopicFiles::readExchanges(const std::string& path) {
         const bool isForeign = error->id == MessageId::CaptureNotKnown;
         worsen(m_context.fail(isForeign ? kUsageError : kDataError, path + ": " + errorLine(*error)));
     } else if ((*source)->statistics().bytes == 0) {
-        fail({MessageId::FileUnreadable, {path, "it is empty or ends in its header"}, std::nullopt, {}});
+        fail({MessageId::FileUnreadable, {path, "the file is empty or its header is truncated"}, std::nullopt, {}});
     }
     m_sinks.end();
 }
