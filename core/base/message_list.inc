@@ -1,7 +1,7 @@
 // Every sentence that the offline half can say about a failure or about data: its name here, its code in JSON, its
-// English template. A place {0} takes the argument of that number; {0:bytes} puts the noun after it, without its s
-// after 1; {0:ms} is a duration in milliseconds, said in the largest unit that it is a whole number of. The comment of
-// a message tells what its arguments are. Included by message_text.cpp alone.
+// English template. A place {0} takes the argument of that number; {0:bytes} puts the noun after it, without its s after 1;
+// {0:ms} is a duration in milliseconds, said in the largest unit that it is a whole number of.
+// The comment of a message tells what its arguments are. Included by message_text.cpp alone.
 
 // Reading bytes.
 BROKERSCOPE_MESSAGE(TruncatedValue, "TRUNCATED_VALUE", "needs {0:bytes}, {1} left")  // {0} needed bytes, {1} left
