@@ -159,7 +159,7 @@ BROKERSCOPE_MESSAGE(FormOfOtherVersion, "FORM_OF_OTHER_VERSION",
 BROKERSCOPE_MESSAGE(NothingToCheck, "NOTHING_TO_CHECK", "{0}")         // {0} sentence
 BROKERSCOPE_MESSAGE(NoBroker, "NO_BROKER", "no broker found for {0}")  // {0} target
 // {0} api
-BROKERSCOPE_MESSAGE(ReadOnlyRefused, "READ_ONLY", "{0} changes the cluster and is blocked in read-only mode")
+BROKERSCOPE_MESSAGE(ReadOnlyRefused, "READ_ONLY", "{0} changes the cluster and is refused in read-only mode")
 // {0} what would be done
 BROKERSCOPE_MESSAGE(ChangeNotAllowed, "CHANGE_NOT_ALLOWED", "{0}: confirmation required")
 

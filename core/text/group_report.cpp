@@ -19,7 +19,7 @@ std::string epochText(std::int32_t epoch) {
 
 std::string nameOrNobody(const GroupLanes& lanes, MemberIndex member) {
     const std::string name = shortMemberName(lanes, member);
-    return name.empty() ? "nobody" : escapedName(name);
+    return name.empty() ? "none" : escapedName(name);
 }
 
 std::string shownPartition(const GroupLanes& lanes, PartitionIndex partition) {

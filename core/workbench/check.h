@@ -32,7 +32,7 @@ struct CheckOptions {
 
 // Notes of versions that were not sent because the options leave them out.
 inline constexpr std::string_view kSkippedMutating = "changes the cluster";
-inline constexpr std::string_view kSkippedReadOnly = "changes the cluster; blocked in read-only mode";
+inline constexpr std::string_view kSkippedReadOnly = "changes the cluster; refused in read-only mode";
 inline constexpr std::string_view kSkippedThrowaway = "acts on the broker itself";
 inline constexpr std::string_view kSkippedTopic = "would create an internal topic";
 inline constexpr std::string_view kSkippedUnlisted = "the broker does not advertise this API";

@@ -335,7 +335,7 @@ Result<void> SendJob::refuseChange() const {
         return failure(MessageId::ChangeNotAllowed, {change->sentence()});
     }
     return change->what.empty()
-               ? failure(MessageId::Other, {fmt::format("{}: blocked in read-only mode", change->sentence())})
+               ? failure(MessageId::Other, {fmt::format("{}: refused in read-only mode", change->sentence())})
                : failure(MessageId::ReadOnlyRefused, {change->subject});
 }
 
