@@ -25,7 +25,8 @@ unknown layout is {"_raw":"<hex>"}. A structure embedded in bytes replaces them,
 
 Text output shows keys and values as text if they are UTF-8 with no control characters other than tab, line feed and
 carriage return, and otherwise as hex with 0x. Parts of a damaged batch that were not reached are "not read"; in JSON
-they are null and listed in "notRead". "gap 300-302; continue at 308" marks offsets whose records compaction removed.
+they are null and listed in "notRead". Offsets without a record are reported as
+"gap 300-302: removed by compaction; next offset 308".
 
 Formats: text; json (one object per batch).
 Files are read as in dump. The exit status is 1 if bytes are malformed or a checksum is wrong, and 2 if the file type is
