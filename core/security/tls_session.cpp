@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <openssl/ssl.h>
+#include <openssl/x509v3.h>
 
 namespace brokerscope {
 namespace {
