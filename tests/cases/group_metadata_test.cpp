@@ -33,7 +33,7 @@ struct Poisoned {
 TEST(GroupMetadataCases, C025_NegativeOrAbsurdArrayLengthInMemberMetadata) {
     for (const Poisoned& row : {Poisoned{"0001ffffffff", "null is not allowed here"},
                                 Poisoned{"00017fffffff", "array length 2147483647 > 0 bytes left"},
-                                Poisoned{"0001fffffffe", "array length -2 is not allowed"}}) {
+                                Poisoned{"0001fffffffe", "invalid array length -2"}}) {
         SCOPED_TRACE(row.hex);
         const auto tree = joinWith(row.hex);
         ASSERT_TRUE(tree->diagnostics.empty());

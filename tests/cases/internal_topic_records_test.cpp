@@ -90,7 +90,7 @@ TEST(InternalTopicRecordCases, C042_MetadataRecordsHaveAPrefixOfThreeVarints) {
     EXPECT_EQ(unknown["typeId"], 99);
     EXPECT_EQ(unknown["value"], json::parse(R"({"_raw":"01630000"})"));
     ASSERT_EQ(remarks.size(), 1u);
-    EXPECT_EQ(remarks[0].text(), "unknown record type 99 of __cluster_metadata: key and value stay as they are");
+    EXPECT_EQ(remarks[0].text(), "unknown record type 99 in __cluster_metadata: key and value are not decoded");
 }
 
 // One record, its key and value given.
@@ -129,7 +129,7 @@ TEST(InternalTopicRecordCases, C101_MembersWithAVersionOfTheirOwn) {
     EXPECT_EQ(member["subscription"]["_type"], "ConnectSubscription");
     ASSERT_EQ(remarks.size(), 1u);
     EXPECT_EQ(remarks[0].severity, Severity::Note);
-    EXPECT_EQ(remarks[0].text(), "not Kafka's layout of GroupMetadata: non-standard, an extra int16 per member");
+    EXPECT_EQ(remarks[0].text(), "non-standard layout of GroupMetadata: non-standard, an extra int16 per member");
 
     // The trap: read strictly it ends well too.
     remarks.clear();

@@ -93,7 +93,7 @@ TEST(InternalTopicCases, C099_TopicIdTag) {
                                "0004000000000000002a00000006010000018bcfe568000100100f1e2d3c4b5a49788796a5b4c3d2e1f0",
                                {"3.9.2", false});
     ASSERT_EQ(old->diagnostics.size(), 1u);
-    EXPECT_EQ(old->diagnostics[0].diagnostic.text(), "unknown tag 0 of 16 bytes, kept as it is");
+    EXPECT_EQ(old->diagnostics[0].diagnostic.text(), "unknown tag 0 (16 bytes), preserved");
 }
 
 TEST(InternalTopicCases, C100_GroupMetadataValues) {
@@ -176,7 +176,7 @@ TEST(InternalTopicCases, C106_ValuesGrowByTags) {
     EXPECT_EQ(at(tree, "epoch"), "5");
     EXPECT_EQ(at(tree, "metadataHash"), "123456789");
     ASSERT_FALSE(tree->diagnostics.empty());
-    EXPECT_EQ(tree->diagnostics.back().diagnostic.text(), "unknown tag 7 of 1 byte, kept as it is");
+    EXPECT_EQ(tree->diagnostics.back().diagnostic.text(), "unknown tag 7 (1 byte), preserved");
 }
 
 TEST(InternalTopicCases, C107_TransactionState) {

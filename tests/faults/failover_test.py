@@ -136,7 +136,7 @@ class Cluster(unittest.TestCase):
             with self.subTest(arguments):
                 result = bscope("-b", self.bootstrap, "--read-only", *arguments)
                 self.assertNotEqual(result.returncode, 0)
-                self.assertIn(f"would make {topic}", result.stdout + result.stderr)
+                self.assertIn(f"would create {topic}", result.stdout + result.stderr)
         self.assertEqual(list(self.topics()), ["orders"])
 
     def test_2_nothing_is_lost_repeated_or_invented(self):

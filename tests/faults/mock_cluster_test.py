@@ -29,7 +29,7 @@ class MockCluster(unittest.TestCase):
         for arguments in (["list"], ["describe", "g"]):
             result = bscope("-b", self.address, "--timeout", "10m", "groups", *arguments)
             self.assertNotEqual(result.returncode, 0)
-            self.assertIn("does not serve", result.stderr)
+            self.assertIn("does not support", result.stderr)
 
 
 if __name__ == "__main__":

@@ -30,7 +30,7 @@ def tree(client):
 class OtherClients(unittest.TestCase):
     def test_franz_go_has_sticky_user_data_under_cooperative_sticky(self):
         self.assertEqual({severity for severity, _ in diagnostics("franz-go")}, {"note"})
-        self.assertIn("holds StickyAssignorUserData v1", tree("franz-go"))
+        self.assertIn("contains StickyAssignorUserData v1", tree("franz-go"))
         self.assertIn("Generation: 3\n", tree("franz-go"))
 
     def test_a_second_round_is_noticed_from_its_own_beginning(self):
@@ -52,7 +52,7 @@ class OtherClients(unittest.TestCase):
 
     def test_kafka_python_puts_a_version_before_its_user_data(self):
         self.assertEqual({severity for severity, _ in diagnostics("kafka-python")}, {"note"})
-        self.assertIn("holds StickyAssignorUserData v1, 34 bytes, after version 1", tree("kafka-python"))
+        self.assertIn("contains StickyAssignorUserData v1, 34 bytes, after version 1", tree("kafka-python"))
 
     def test_the_leader_rejoined(self):
         causes = [event["why"] for event in events(DATA / "kafka-python.pcapng", "rebalanceStarted")]

@@ -163,7 +163,7 @@ class DeadBrokers(WithCluster):
         self.cluster.described = lambda node, group: {"groupId": group, "errorCode": 69}
         result = bscope(*self.at, "groups", "list")
         self.assertNotIn("no groups", result.stdout)
-        self.assertIn("group h: broker 2 lists it, but its coordinator does not know it", result.stderr)
+        self.assertIn("group h: listed by broker 2 but unknown to its coordinator", result.stderr)
 
     def fail_over(self):
         self.cluster.groups["h"] = (3, {"a": [0, 1]})
@@ -189,7 +189,7 @@ class DeadBrokers(WithCluster):
             watch.wait_until(lambda: events("memberLeft"), "the new coordinator", 30)
         began, ended = events("blind")[:2]
         self.assertEqual((began["from"], began["to"]), (ended["from"], None))
-        self.assertIn("does not respond", began["why"])
+        self.assertIn("is not responding", began["why"])
         self.assertEqual([(event["from"], event["to"]) for event in events("coordinatorChanged")], [(2, 3)])
 
 
@@ -218,7 +218,7 @@ class NoOffsetsTopic(WithCluster):
         self.cluster.hidden.add(OFFSETS)
         result = bscope(*self.at, "--read-only", "send", "FindCoordinator", "--body", '{"key":"nobody"}')
         self.assertEqual((result.returncode, self.cluster.count("FindCoordinator")), (2, 0))
-        self.assertIn("unless it exists (this user may not describe it)", result.stderr)
+        self.assertIn("unless it exists (this user is not authorised to describe it)", result.stderr)
 
 
 class OffsetsRecords(WithCluster):
@@ -260,7 +260,7 @@ class OffsetsRecords(WithCluster):
         self.write(*logs.offset_commit("g", "deleted"))
         result = bscope(*self.at, "offsets", "--answers", "--format", "json")
         self.assertEqual([row["topic"] for row in objects(result) if row["answer"] == "offsetOfMissingTopic"], ["deleted"])
-        self.assertIn("whether topic secret exists is not known: TOPIC_AUTHORIZATION_FAILED", result.stderr)
+        self.assertIn("cannot determine whether topic secret exists: TOPIC_AUTHORIZATION_FAILED", result.stderr)
 
 
 class ZooKeeperBrokers(WithCluster):

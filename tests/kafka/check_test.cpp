@@ -167,7 +167,7 @@ TEST_P(CheckCommand, EndsWellWithOneOutcomeAVersion) {
                      object.at("api").at("version").get<std::int16_t>());
     }
     EXPECT_EQ(told, advertised());
-    EXPECT_THAT(run.err, HasSubstr(" 0 skipped, 0 not as expected"));
+    EXPECT_THAT(run.err, HasSubstr(" 0 skipped, 0 unexpected"));
 }
 
 // Versions that the broker does not list are sent too, and what it does is told as what it is: it closes, and the cause

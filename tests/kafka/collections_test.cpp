@@ -136,7 +136,7 @@ TEST_P(CollectionRuns, AFailedExpectationIsStatus1AndEndsItsFolder) {
     EXPECT_EQ(lines[2], "skip a/2-never.request");
     EXPECT_THAT(lines[3], ::testing::StartsWith("FAIL b/1-error.request  Metadata v12"));
     EXPECT_EQ(lines[4], "     response.topics[0].errorCode is UNKNOWN_TOPIC_OR_PARTITION (3)");
-    EXPECT_THAT(failed.err, HasSubstr("3 requests: 0 passed, 2 failed, 0 without an answer or not sent, 1 skipped"));
+    EXPECT_THAT(failed.err, HasSubstr("3 requests: 0 passed, 2 failed, 0 without a response or not sent, 1 skipped"));
 
     std::size_t cases = 0;
     const auto trouble = troubleIn(m_junit, cases);
@@ -181,7 +181,7 @@ TEST_P(CollectionRuns, ARetryThatRunsOutHasFailed) {
     const CliRun waited = run();
     EXPECT_EQ(waited.status, 1);
     EXPECT_THAT(waited.out, HasSubstr("3 attempts"));
-    EXPECT_THAT(waited.out, HasSubstr("after 600 ms and 3 attempts still response.brokers count >= 1: it is 1"));
+    EXPECT_THAT(waited.out, HasSubstr("after 600 ms and 3 attempts, still response.brokers count >= 1 (actual: 1)"));
 }
 
 TEST_P(CollectionRuns, NothingThatChangesTheClusterIsSentUnasked) {
@@ -203,7 +203,7 @@ TEST_P(CollectionRuns, NothingThatChangesTheClusterIsSentUnasked) {
           "api: Metadata\n\n{\"topics\": [{\"name\": \"unasked\"}], \"allowAutoTopicCreation\": \"{{yes}}\"}\n");
     const CliRun late = run();
     EXPECT_EQ(late.status, 2) << late.out;
-    EXPECT_THAT(late.out, HasSubstr("nobody has allowed that"));
+    EXPECT_THAT(late.out, HasSubstr("confirmation required"));
 }
 
 TEST_P(CollectionRuns, AnAnswerThatDoesNotComeIsStatus3) {

@@ -44,7 +44,7 @@ TEST_P(FetchLimits, C037_TheFirstBatchComesWholeAndIsSaidTo) {
         const CliRun run = ask(topic, whole, partition);
         EXPECT_EQ(run.status, 0) << run.err;
         EXPECT_THAT(run.out, HasSubstr("larger than max bytes (1000"));
-        EXPECT_THAT(run.out, HasSubstr(" > 512): the first batch is always sent whole"));
+        EXPECT_THAT(run.out, HasSubstr(" > 512): the first batch is always returned in full"));
         EXPECT_THAT(run.out, HasSubstr("xxxxxxxx"));
         EXPECT_THAT(run.out, Not(HasSubstr("yyyyyyyy"))) << "one batch alone";
         EXPECT_THAT(run.out, Not(HasSubstr("error at byte")));
@@ -68,7 +68,7 @@ TEST_P(FetchLimits, C037_FetchSaysSoOfABatchLargerThanItAsksFor) {
     EXPECT_EQ(run.status, 0) << run.err;
     EXPECT_GT(run.out.size(), 3'000'000U);
     EXPECT_THAT(run.err, HasSubstr(topic + "-0, from offset 1 on: note at byte 0: larger than max bytes (3000"));
-    EXPECT_THAT(run.err, HasSubstr(" > 2097152): the first batch is always sent whole"));
+    EXPECT_THAT(run.err, HasSubstr(" > 2097152): the first batch is always returned in full"));
     const CliRun first = runBscope({"--bootstrap", m_bootstrap, "fetch", topic, "--max", "1"});
     EXPECT_THAT(first.err, Not(HasSubstr("larger than max bytes")));
 }

@@ -146,7 +146,7 @@ TEST_P(FetchedTopics, TransactionsInBothIsolationLevels) {
     expectAsKcatReads(topic, kCommitted, 25);
     const CliRun text = fetch({topic, "--isolation", kCommitted});
     EXPECT_NE(text.err.find("not shown:"), std::string::npos) << text.err;
-    EXPECT_NE(text.err.find("25 records of aborted transactions"), std::string::npos) << text.err;
+    EXPECT_NE(text.err.find("25 aborted records"), std::string::npos) << text.err;
     EXPECT_NE(text.err.find("control records"), std::string::npos) << text.err;
 
     // The last stable offset is the end while a transaction is open, whatever was committed after it began.

@@ -153,7 +153,7 @@ TEST_P(OffsetsOfBroker, CommitsAndTheirMoments) {
     const CliRun gone = offsets({"--state", "--group", group, "--format", "json"});
     EXPECT_EQ(gone.status, 1);
     EXPECT_EQ(gone.out, "");
-    EXPECT_THAT(gone.err, HasSubstr(group + ": no record says that there is such a group"));
+    EXPECT_THAT(gone.err, HasSubstr(group + ": no such group in the records"));
     const auto after = objectsOf(offsets({"--group", group, "--format", "json"}));
     ASSERT_FALSE(after.empty());
     EXPECT_TRUE(
@@ -378,8 +378,8 @@ TEST_P(OffsetsOfBroker, ATransactionThatNoCoordinatorKnowsHangs) {
     EXPECT_EQ(found[0]["lastMs"], batch.timestamp);
     const CliRun differing = offsets({"--topic", "__transaction_state", "--diff-broker"});
     EXPECT_EQ(differing.status, 1) << differing.err;
-    EXPECT_THAT(differing.out, HasSubstr(fmt::format("producer {} hangingTransaction[{}-1]: the log says nothing, "
-                                                     "DescribeProducers, ListTransactions says {{\"startOffset\":9,",
+    EXPECT_THAT(differing.out, HasSubstr(fmt::format("producer {} hangingTransaction[{}-1]: the log has nothing, "
+                                                     "DescribeProducers, ListTransactions reports {{\"startOffset\":9,",
                                                      producer, m_topic)));
     // What an administrator does then.
     send("WriteTxnMarkers", fmt::format(R"({{"markers":[{{"producerId":{},"producerEpoch":0,"transactionResult":false,

@@ -35,8 +35,8 @@ TEST_F(BadPeers, AVersionsAnswerThatDoesNotDecodeIsNotLost) {
         arguments.insert(arguments.end(), command.begin(), command.end());
         const CliRun run = runBscope(arguments);
         EXPECT_EQ(run.status, 1) << command.front() << ": " << run.err;
-        EXPECT_THAT(run.err, AllOf(HasSubstr("the answer of " + address(peer) + " does not decode"),
-                                   HasSubstr("what came of the answer:"), HasSubstr("MaxVersion: 4")));
+        EXPECT_THAT(run.err, AllOf(HasSubstr("malformed response from " + address(peer) + ": byte "),
+                                   HasSubstr("partial response:"), HasSubstr("MaxVersion: 4")));
         arguments.insert(arguments.end(), {"--format", "json"});
         const auto object = nlohmann::json::parse(runBscope(arguments).out);
         EXPECT_EQ(object["error"]["code"], "ANSWER_MALFORMED");
@@ -77,8 +77,9 @@ TEST_F(BadPeers, ATargetThatDoesNotAnswerIsNotLookedFor) {
     const StubPeer dripping(answersWith("00000014000000"));
     const CliRun run = send(good, {"--target", address(dripping)});
     EXPECT_EQ(run.status, 3);
-    EXPECT_THAT(run.err, AllOf(HasSubstr(address(dripping) + " (ApiVersions v"), HasSubstr("no answer within 500 ms"),
-                               HasSubstr("the answer stopped after 7 bytes"), Not(HasSubstr("looking for a broker"))));
+    EXPECT_THAT(run.err,
+                AllOf(HasSubstr(address(dripping) + " (ApiVersions v"), HasSubstr("no response within 500 ms"),
+                      HasSubstr("the response stopped after 7 bytes"), Not(HasSubstr("looking for a broker"))));
     const auto object =
         nlohmann::json::parse(send(good, {"--target", address(dripping), "--format", "json"}).out, nullptr, false);
     ASSERT_TRUE(object.is_object());
@@ -113,7 +114,7 @@ TEST_F(BadPeers, TheAddressThatWasDialledIsNamedInPlaceOfAnother) {
     const StubPeer http(answersWith("485454502f312e31203430302042616420526571756573740d0a0d0a"));
     const CliRun run = runBscope({"--bootstrap", "broker:9092", "--resolve", "broker:9092=" + address(http),
                                   "--timeout", "500ms", "send", "Metadata"});
-    EXPECT_THAT(run.err, HasSubstr("the peer broker:9092 at " + address(http) + " does not speak Kafka"));
+    EXPECT_THAT(run.err, HasSubstr("the peer broker:9092 at " + address(http) + " does not use the Kafka protocol"));
 }
 
 TEST_F(BadPeers, EveryLiveCommandTellsAnswersThatNobodyAskedFor) {
@@ -148,11 +149,11 @@ TEST_F(BadPeers, AnAnswerThatALimitCutsIsStatusOne) {
     const StubPeer peer(answerVersionsOnly);
     const CliRun run = send(peer, {"--no-negotiation", "--version", "0", "--limit", "nodes=6"});
     EXPECT_EQ(run.status, 1) << run.out;
-    EXPECT_THAT(run.out, HasSubstr("is more than the limit \"nodes\""));
+    EXPECT_THAT(run.out, HasSubstr("exceeds the \"nodes\" limit"));
     // What a broker lists is not concluded from half of its answer.
     const CliRun negotiated = send(peer, {"--limit", "nodes=6"});
     EXPECT_EQ(negotiated.status, 1);
-    EXPECT_THAT(negotiated.err, AllOf(HasSubstr("the limit \"nodes\""), Not(HasSubstr("does not list"))));
+    EXPECT_THAT(negotiated.err, AllOf(HasSubstr("the \"nodes\" limit"), Not(HasSubstr("does not advertise"))));
 }
 
 TEST_F(BadPeers, AnApiWithoutAStableVersionIsNotSentAsMinusOne) {
@@ -165,9 +166,9 @@ TEST_F(BadPeers, AnApiWithoutAStableVersionIsNotSentAsMinusOne) {
         arguments.insert(arguments.end(), {"send", "ShareFetch", "--yes", "--target", "any"});
         const CliRun run = runBscope(arguments);
         EXPECT_EQ(run.status, 2) << run.out;
-        EXPECT_THAT(run.err, HasSubstr("bscope: no version of ShareFetch is known to both sides (" +
-                                       std::string(isNegotiated ? "the broker lists 1-2, " : "") +
-                                       "release 3.9.2 has only 0, unstable); give --version\n"));
+        EXPECT_THAT(run.err, HasSubstr("bscope: client and broker have no common version of ShareFetch (" +
+                                       std::string(isNegotiated ? "the broker advertises 1-2, " : "") +
+                                       "release 3.9.2 has only 0, unstable); specify --version\n"));
     }
 }
 
@@ -175,7 +176,7 @@ TEST_F(BadPeers, AVersionThatNobodyHasIsRefusedBeforeOthersAreSent) {
     const CliRun run =
         runBscope({"--bootstrap", "127.0.0.1:1", "--format", "json", "send", "Metadata", "--version", "12..99"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("MetadataRequest has no version 14; known: 0-13"));
+    EXPECT_THAT(run.err, HasSubstr("MetadataRequest has no version 14; known versions: 0-13"));
 }
 
 // Lists Metadata 9, FindCoordinator 4 and ApiVersions 0, and is a cluster of one broker, number 1, without topics.
@@ -212,7 +213,7 @@ TEST_F(BadPeers, AnInternalTopicIsNotMadeUnasked) {
     };
     const CliRun unasked = find({});
     EXPECT_EQ(unasked.status, 2);
-    EXPECT_EQ(unasked.err, "bscope: FindCoordinator would make __consumer_offsets; give --yes to send it\n");
+    EXPECT_EQ(unasked.err, "bscope: FindCoordinator would create __consumer_offsets; pass --yes to send it\n");
     EXPECT_THAT(find({"--read-only", "--yes"}).err, HasSubstr("refused in read-only mode"));
     // It is sent: the peer closes.
     EXPECT_EQ(find({"--yes"}).status, 3);
@@ -221,7 +222,7 @@ TEST_F(BadPeers, AnInternalTopicIsNotMadeUnasked) {
 TEST_F(BadPeers, GroupsAreNotLookedForBeforeTheirTopicIsThere) {
     const StubPeer peer(clusterOfOne(kLocalhost));
     const CliRun run = runBscope({"--bootstrap", address(peer), "--timeout", "500ms", "groups", "describe", "g"});
-    EXPECT_THAT(run.err, HasSubstr("does not serve ListGroups"));
+    EXPECT_THAT(run.err, HasSubstr("does not support ListGroups"));
     EXPECT_THAT(run.err, Not(HasSubstr("FindCoordinator")));
 }
 
@@ -232,13 +233,13 @@ TEST_F(BadPeers, ABrokerThatIsNotThereIsToldWithThoseThatAre) {
     EXPECT_EQ(run.status, 3);
     const auto object = nlohmann::json::parse(run.out);
     EXPECT_EQ(object["api"]["version"], 9);
-    EXPECT_EQ(object["error"]["message"], "no broker found for broker 99 (the metadata has 1)");
+    EXPECT_EQ(object["error"]["message"], "no broker found for broker 99 (the metadata lists 1)");
 }
 
 TEST_F(BadPeers, WhatTheBootstrapAddressToldIsKeptWhereNoBrokerCanBeReached) {
     const StubPeer peer(clusterOfOne("01 "));
     const CliRun run = runBscope({"--bootstrap", address(peer), "--timeout", "500ms", "versions"});
-    EXPECT_THAT(run.err, HasSubstr("did not tell its versions"));
+    EXPECT_THAT(run.err, HasSubstr("did not report its API versions"));
     EXPECT_THAT(run.out, HasSubstr("FindCoordinator"));
 }
 
@@ -256,7 +257,7 @@ TEST_F(BadPeers, AnErrorInApiVersionsLeavesEverythingUnknown) {
     }
     const CliRun apis = run("apis");
     EXPECT_EQ(apis.status, 1);
-    EXPECT_THAT(apis.err, HasSubstr(address(peer) + " answered ApiVersions with INVALID_REQUEST (42)"));
+    EXPECT_THAT(apis.err, HasSubstr(address(peer) + " responded to ApiVersions with INVALID_REQUEST (42)"));
     EXPECT_EQ(nlohmann::json::parse(run("check").out)["error"]["code"], "API_VERSIONS_REFUSED");
 }
 
@@ -271,7 +272,7 @@ TEST_F(BadPeers, AnAnswerWithoutApisIsNoListOfThem) {
         std::copy(frame.begin() + 8, frame.begin() + 12, answer.begin() + 4);
         writeBytes(socket, answer);
     });
-    EXPECT_THAT(send(peer, {"--target", "any"}).err, HasSubstr("the broker's ApiVersions answer lists no APIs"));
+    EXPECT_THAT(send(peer, {"--target", "any"}).err, HasSubstr("the broker's ApiVersions response lists no APIs"));
     const CliRun check = runBscope({"--bootstrap", address(peer), "--timeout", "500ms", "--format", "json", "check"});
     EXPECT_EQ(nlohmann::json::parse(check.out)["error"]["code"], "NO_APIS_LISTED");
 }
@@ -304,7 +305,7 @@ TEST_F(BadPeers, AReportSaysHowLongEachAnswerTook) {
 TEST_F(BadPeers, RemovedVersionsAreToldWithTheReleaseThatHadThemLast) {
     const StubPeer peer(listsOneMore("000000000008"));
     const std::vector<std::string> base{"--bootstrap", address(peer), "--timeout", "500ms", "versions"};
-    EXPECT_THAT(runBscope(base).out, HasSubstr("removed after Kafka 3.9.2: Produce v0-2, still listed by broker "));
+    EXPECT_THAT(runBscope(base).out, HasSubstr("removed after Kafka 3.9.2: Produce v0-2, still advertised by broker "));
     std::vector<std::string> inJson = base;
     inJson.insert(inJson.end(), {"--format", "json"});
     EXPECT_EQ(nlohmann::json::parse(runBscope(inJson).out)["removed"][0]["lastRelease"], "3.9.2");

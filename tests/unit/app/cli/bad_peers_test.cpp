@@ -19,7 +19,7 @@ TEST_F(BadPeers, ASilentPeerIsNamedWithTheTimeThatWasWaited) {
     const CliRun run = send(peer);
     EXPECT_EQ(run.status, 3);
     EXPECT_EQ(run.out, "");
-    EXPECT_THAT(run.err, AllOf(HasSubstr(address(peer)), HasSubstr("no answer within 500 ms")));
+    EXPECT_THAT(run.err, AllOf(HasSubstr(address(peer)), HasSubstr("no response within 500 ms")));
     EXPECT_EQ(exchange(peer)["error"]["code"], "TIMED_OUT");
 }
 
@@ -27,7 +27,7 @@ TEST_F(BadPeers, APeerThatClosesIsSaidToHaveClosed) {
     const StubPeer peer([](QTcpSocket& socket, const ByteBuffer&) { socket.disconnectFromHost(); });
     const CliRun run = send(peer);
     EXPECT_EQ(run.status, 3);
-    EXPECT_THAT(run.err, HasSubstr(address(peer) + " closed the connection without an answer"));
+    EXPECT_THAT(run.err, HasSubstr(address(peer) + " closed the connection without a response"));
     const auto object = exchange(peer);
     EXPECT_EQ(object["error"]["code"], "CONNECTION_CLOSED");
     EXPECT_TRUE(object["response"].is_null());
@@ -36,12 +36,12 @@ TEST_F(BadPeers, APeerThatClosesIsSaidToHaveClosed) {
 
 TEST_F(BadPeers, HttpAndTlsAreRecognized) {
     const StubPeer http(answersWith("485454502f312e31203430302042616420526571756573740d0a0d0a"));
-    EXPECT_THAT(send(http).err, HasSubstr("does not speak Kafka: it answers with HTTP"));
+    EXPECT_THAT(send(http).err, HasSubstr("does not use the Kafka protocol: it responds with HTTP"));
     EXPECT_EQ(exchange(http)["error"]["code"], "NOT_KAFKA");
     const StubPeer tls(answersWith("15030300020246"));
     const CliRun run = send(tls);
     EXPECT_EQ(run.status, 3);
-    EXPECT_THAT(run.err, HasSubstr("this port wants TLS"));
+    EXPECT_THAT(run.err, HasSubstr("this port requires TLS"));
 }
 
 TEST_F(BadPeers, SizesThatCannotBeAreRefusedWithTheLimitToRaise) {
@@ -63,7 +63,7 @@ TEST_F(BadPeers, SizesThatCannotBeAreRefusedWithTheLimitToRaise) {
 TEST_F(BadPeers, WhatCameIsShownWithTheAddress) {
     const StubPeer http(answersWith("485454502f312e31203430302042616420526571756573740d0a0d0a"));
     const CliRun run = send(http);
-    EXPECT_THAT(run.err, AllOf(HasSubstr("the peer " + address(http) + " does not speak Kafka"),
+    EXPECT_THAT(run.err, AllOf(HasSubstr("the peer " + address(http) + " does not use the Kafka protocol"),
                                HasSubstr("what came: 485454502f312e31")));
     const auto object = nlohmann::json::parse(send(http, {"--format", "json"}).out);
     EXPECT_EQ(object["received"], "485454502f312e31203430302042616420526571756573740d0a0d0a");
@@ -76,12 +76,12 @@ TEST_F(BadPeers, AnApiVersionsAnswerWithAnErrorIsTold) {
     const StubPeer peer(refuseApiVersions);
     const CliRun run = runBscope({"--bootstrap", address(peer), "--timeout", "2s", "versions"});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr(address(peer) + " answered ApiVersions with INVALID_REQUEST (42)"));
+    EXPECT_THAT(run.err, HasSubstr(address(peer) + " responded to ApiVersions with INVALID_REQUEST (42)"));
     const CliRun sent =
         runBscope({"--bootstrap", address(peer), "--timeout", "2s", "send", "Metadata", "--version", "9"});
     EXPECT_THAT(sent.out, HasSubstr("127.0.0.1")) << sent.err;
     EXPECT_THAT(runBscope({"--bootstrap", address(peer), "--timeout", "2s", "send", "Metadata"}).err,
-                HasSubstr("ApiVersions was answered with INVALID_REQUEST (42)"));
+                HasSubstr("ApiVersions failed with INVALID_REQUEST (42)"));
 }
 
 TEST_F(BadPeers, AFallBackToAnOlderApiVersionsIsTold) {
@@ -96,14 +96,14 @@ TEST_F(BadPeers, AFallBackToAnOlderApiVersionsIsTold) {
     });
     const CliRun run = send(peer, {"--version", "0"});
     EXPECT_EQ(run.status, 0) << run.err;
-    EXPECT_THAT(run.err, AllOf(HasSubstr("peer closed without reply to ApiVersions v"), HasSubstr("ApiVersions v3")));
+    EXPECT_THAT(run.err, AllOf(HasSubstr("no response to ApiVersions v"), HasSubstr("ApiVersions v3")));
 }
 
 TEST_F(BadPeers, AnAnswerThatStopsIsNoSilence) {
     const StubPeer peer(answersWith("00000014 00000001"));
     const CliRun run = send(peer);
     EXPECT_EQ(run.status, 3);
-    EXPECT_THAT(run.err, HasSubstr("the answer stopped after 8 bytes"));
+    EXPECT_THAT(run.err, HasSubstr("the response stopped after 8 bytes"));
 }
 
 TEST_F(BadPeers, AnswersThatNobodyAskedForAreTold) {
@@ -115,7 +115,7 @@ TEST_F(BadPeers, AnswersThatNobodyAskedForAreTold) {
     });
     const CliRun run = send(peer, {"--no-negotiation", "--version", "0", "--repeat", "3"});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr(address(peer) + " sent 14 bytes that nobody asked for"));
+    EXPECT_THAT(run.err, HasSubstr(address(peer) + " sent 14 bytes with no request in flight"));
 }
 
 TEST_F(BadPeers, AWrongCorrelationIdIsSaid) {
@@ -139,7 +139,7 @@ TEST_F(BadPeers, WhatNeedsNoMetadataWorksWithoutIt) {
         const CliRun run = send(peer, target);
         EXPECT_EQ(run.status, 0) << run.err;
         EXPECT_THAT(run.out, HasSubstr("ApiVersions v0"));
-        EXPECT_THAT(run.err, HasSubstr("the cluster's metadata is not known"));
+        EXPECT_THAT(run.err, HasSubstr("cluster metadata is unavailable"));
     }
     for (const std::vector<std::string>& command : {std::vector<std::string>{"check", "ApiVersions"}, {"versions"}}) {
         std::vector<std::string> arguments{"--bootstrap", address(peer), "--timeout", "500ms"};
@@ -188,10 +188,11 @@ TEST_F(BadPeers, WhatACheckLeavesOutIsNoOutcomeAndSaidWithTheOptionThatTriesIt) 
         EXPECT_THAT(outcome["outcome"], ::testing::AnyOf("answered", "closed")) << outcome;
     }
     EXPECT_EQ(testing::objectsOf(run).size(), 2u) << "ApiVersions and Metadata: " << run.out;
-    EXPECT_THAT(run.err, HasSubstr("4 versions: 1 answered, 0 refused as expected, 2 skipped, 1 not as expected\n"));
-    EXPECT_THAT(run.err, HasSubstr("not tried (changes the cluster): 1 version of CreateTopics; --yes tries them\n"));
-    EXPECT_THAT(run.err, HasSubstr("not tried (acts on the broker itself): 1 version of Vote; --yes --throwaway tries "
-                                   "them, on a broker that may be lost\n"));
+    EXPECT_THAT(run.err, HasSubstr("4 versions: 1 responded, 0 refused as expected, 2 skipped, 1 unexpected\n"));
+    EXPECT_THAT(run.err,
+                HasSubstr("skipped (changes the cluster): 1 version of CreateTopics; pass --yes to include them\n"));
+    EXPECT_THAT(run.err, HasSubstr("skipped (acts on the broker itself): 1 version of Vote; pass --yes --throwaway to "
+                                   "include them, on a disposable broker only\n"));
 }
 
 TEST_F(BadPeers, ApisThatAreNamedAreNotLeftOutOfACheckInSilence) {
@@ -205,15 +206,14 @@ TEST_F(BadPeers, ApisThatAreNamedAreNotLeftOutOfACheckInSilence) {
     EXPECT_EQ(refused.status, 2);
     EXPECT_EQ(refused.out, "");
     EXPECT_EQ(refused.err,
-              "bscope: a check of CreateTopics, DeleteTopics may change the cluster; give --yes to send it\n");
+              "bscope: checking CreateTopics, DeleteTopics may change the cluster; pass --yes to send it\n");
     const CliRun readOnly = check({"CreateTopics", "--yes", "--read-only"});
     EXPECT_EQ(readOnly.status, 2);
-    EXPECT_EQ(readOnly.err,
-              "bscope: a check of CreateTopics may change the cluster: it is refused in read-only mode\n");
+    EXPECT_EQ(readOnly.err, "bscope: checking CreateTopics may change the cluster: refused in read-only mode\n");
     const CliRun acting = check({"Vote", "--yes"});
     EXPECT_EQ(acting.status, 2);
-    EXPECT_EQ(acting.err, "bscope: a check of Vote acts on the broker itself; give --throwaway to send it to one that "
-                          "may be lost\n");
+    EXPECT_EQ(acting.err,
+              "bscope: checking Vote acts on the broker itself; pass --throwaway if the broker is disposable\n");
     // The peer closes: it was asked, and that is not what the table expects.
     EXPECT_EQ(check({"CreateTopics", "--yes"}).status, 1);
     EXPECT_EQ(check({"Vote", "--yes", "--throwaway"}).status, 1);
@@ -229,7 +229,7 @@ TEST_F(BadPeers, ATerminalIsAskedBeforeACheckOfNamedApisThatChangeSomething) {
         streams.inIsTerminal = true;
         const int status =
             runCli({"--bootstrap", address(peer), "--timeout", "500ms", "check", "CreateTopics"}, streams);
-        EXPECT_THAT(err.str(), HasSubstr("a check of CreateTopics may change the cluster. Send it? [y/N] "));
+        EXPECT_THAT(err.str(), HasSubstr("checking CreateTopics may change the cluster. Send it? [y/N] "));
         return CliRun{status, out.str(), err.str()};
     };
     const CliRun no = check("n\n");
@@ -266,7 +266,7 @@ TEST_F(BadPeers, NegotiationThatWasForbiddenIsNotBlamedOnBrokers) {
     for (const char* command : {"versions", "apis", "check"}) {
         const CliRun run = runBscope({"--bootstrap", address(peer), "--no-negotiation", command});
         EXPECT_EQ(run.status, 2) << command;
-        EXPECT_THAT(run.err, HasSubstr("it takes no --no-negotiation")) << command;
+        EXPECT_THAT(run.err, HasSubstr("cannot be used with --no-negotiation")) << command;
     }
 }
 
@@ -350,7 +350,7 @@ TEST_F(BadPeers, WhyAnApiIsHiddenIsSaid) {
     const StubPeer peer(listsOneMore("000000000008"));
     const std::vector<std::string> base{"--bootstrap", address(peer), "--timeout", "500ms", "versions"};
     const CliRun run = runBscope(base);
-    EXPECT_THAT(run.out, HasSubstr("hidden: not listed, yet answered: the broker has no telemetry receiver"));
+    EXPECT_THAT(run.out, HasSubstr("hidden: supported but not advertised: the broker has no telemetry receiver"));
     std::vector<std::string> inJson = base;
     inJson.insert(inJson.end(), {"--format", "json"});
     EXPECT_THAT(runBscope(inJson).out, HasSubstr("\"state\":\"hidden\",\"hiddenBecause\":\"not listed"));
@@ -359,9 +359,9 @@ TEST_F(BadPeers, WhyAnApiIsHiddenIsSaid) {
 TEST_F(BadPeers, FallbackIsSaidOnce) {
     const StubPeer peer(answerVersionsOnly);
     const std::string out = send(peer, {"--no-negotiation", "--version", "4"}).out;
-    const std::size_t first = out.find("fallback v0");
+    const std::size_t first = out.find("fallback to v0");
     ASSERT_NE(first, std::string::npos) << out;
-    EXPECT_EQ(out.find("fallback v0", first + 1), std::string::npos) << out;
+    EXPECT_EQ(out.find("fallback to v0", first + 1), std::string::npos) << out;
 }
 
 TEST_F(BadPeers, TheConnectTimeIsThatOfTheExchangeThatOpenedTheConnection) {

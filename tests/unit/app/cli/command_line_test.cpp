@@ -18,20 +18,19 @@ CliRun encodeMetadata(const std::string& body) {
 }
 
 TEST(CommandLine, UnknownOptionsAreNamedWithTheNearest) {
-    EXPECT_EQ(runBscope({"--tunnel", "x", "apis"}).err,
-              "bscope: no option is called \"--tunnel\" (see bscope help apis)\n");
+    EXPECT_EQ(runBscope({"--tunnel", "x", "apis"}).err, "bscope: unknown option \"--tunnel\" (see bscope help apis)\n");
     EXPECT_THAT(runBscope({"apis", "--formt", "json"}).err, HasSubstr("\"--formt\"; did you mean \"--format\"?"));
     for (const char* later : {"--plugin", "-Z", "--tunnel"}) {
         const CliRun run = runBscope({"apis", later, "x"});
         EXPECT_EQ(run.status, 2) << later;
-        EXPECT_THAT(run.err, HasSubstr(std::string("no option is called \"") + later + '"'));
+        EXPECT_THAT(run.err, HasSubstr(std::string("unknown option \"") + later + '"'));
     }
 }
 
 TEST(CommandLine, BadNumbersAndRepeatedOptionsHaveSentences) {
     const CliRun number = runBscope({"schema", "Fetch", "--version", "x"});
     EXPECT_EQ(number.status, 2);
-    EXPECT_THAT(number.err, HasSubstr("--version: \"x\" is not a whole number"));
+    EXPECT_THAT(number.err, HasSubstr("--version: \"x\" is not an integer"));
     const CliRun twice = runBscope({"--format", "json", "apis", "--format", "text"});
     EXPECT_EQ(twice.status, 2);
     EXPECT_THAT(twice.err, HasSubstr("--format is given more than once"));
@@ -73,7 +72,7 @@ TEST(CommandLine, BrokenBodiesAreSaidWithLineColumnAndName) {
     EXPECT_THAT(broken.err, HasSubstr("line 3, column "));
     const CliRun unknown = encodeMetadata(R"({"topics":[{"nmae":"orders"}]})");
     EXPECT_EQ(unknown.status, 2);
-    EXPECT_THAT(unknown.err, HasSubstr("topics[0].nmae: no field is called \"nmae\"; nearest: name"));
+    EXPECT_THAT(unknown.err, HasSubstr("topics[0].nmae: unknown field \"nmae\"; nearest: name"));
     const CliRun type = encodeMetadata(R"({"topics":[{"name":5}]})");
     EXPECT_EQ(type.status, 2);
     EXPECT_THAT(type.err, HasSubstr("topics[0].name: expected a string"));
@@ -82,7 +81,7 @@ TEST(CommandLine, BrokenBodiesAreSaidWithLineColumnAndName) {
     EXPECT_THAT(utf8.err, HasSubstr("UTF-8"));
     const CliRun range = runBscope({"encode", "Produce", "--version", "9", "--body", R"({"acks":40000})"});
     EXPECT_EQ(range.status, 2);
-    EXPECT_THAT(range.err, HasSubstr("acks: 40000 is outside -32768 to 32767"));
+    EXPECT_THAT(range.err, HasSubstr("acks: 40000 is out of range (-32768 to 32767)"));
 }
 
 // Names of the options that a help text explains, in the order they stand there.
@@ -125,9 +124,9 @@ TEST(CommandLine, TheManPageHasEveryCommandAndOption) {
 }
 
 TEST(CommandLine, WhatWasNotSaidIsAskedFor) {
-    EXPECT_THAT(runBscope({"decode", "MetadataRequest", "00"}).err, HasSubstr("which version?"));
+    EXPECT_THAT(runBscope({"decode", "MetadataRequest", "00"}).err, HasSubstr("no version specified"));
     EXPECT_THAT(runBscope({"decode", "MetadataRequest", "00"}).err, Not(HasSubstr("\"\"")));
-    EXPECT_THAT(runBscope({"send", "Metadata"}).err, HasSubstr("which broker? Give --bootstrap HOST:PORT"));
+    EXPECT_THAT(runBscope({"send", "Metadata"}).err, HasSubstr("no broker specified; use --bootstrap HOST:PORT"));
 }
 
 }  // namespace

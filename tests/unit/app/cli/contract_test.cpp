@@ -27,8 +27,8 @@ TEST(Contract, VersionIsRefusedByCommandsThatHaveNone) {
         const CliRun run = runBscope(arguments);
         EXPECT_EQ(run.status, 2) << run.out;
         EXPECT_EQ(run.out, "");
-        EXPECT_EQ(run.err,
-                  "bscope: " + arguments.front() + " takes no --version (see bscope help " + arguments.front() + ")\n");
+        EXPECT_EQ(run.err, "bscope: " + arguments.front() + " has no --version option (see bscope help " +
+                               arguments.front() + ")\n");
     }
     EXPECT_EQ(runBscope({"--bootstrap", "127.0.0.1:1", "check", "--version", "3", "Metadata"}).status, 2);
 }
@@ -36,7 +36,7 @@ TEST(Contract, VersionIsRefusedByCommandsThatHaveNone) {
 TEST(Contract, VersionOfACommandStandsBehindIt) {
     const CliRun run = runBscope({"--version", "12", "schema", "Metadata"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: --version of schema stands behind it (see bscope help schema)\n");
+    EXPECT_EQ(run.err, "bscope: --version must come after schema (see bscope help schema)\n");
 }
 
 // The same bytes end the same way in every command; see also BadPeers.
@@ -66,7 +66,7 @@ TEST(Contract, AReleaseWithoutADefinitionHasACodeOfItsOwn) {
     const auto unknown = batchAnswerTo(R"({"op":"encode","name":"FetchRequest","version":13,"release":"9"})");
     EXPECT_EQ(unknown["error"]["code"], "UNKNOWN_RELEASE") << unknown;
     EXPECT_EQ(runBscope({"apis", "--release", "4.4"}).err,
-              "bscope: no definitions of release 4.4; known: 4.4.0, 3.9.2\n");
+              "bscope: unknown release 4.4; known releases: 4.4.0, 3.9.2\n");
 }
 
 TEST(Contract, PathsOfHeadersAreSaidOnce) {
@@ -91,7 +91,7 @@ TEST(Contract, UnknownTagsThatKafkaRefusesAreStatusOne) {
     const CliRun run = runBscope(
         {"encode", "ApiVersionsResponse", "--version", "3", "--body", R"({"_unknownTags":[{"tag":1,"hex":"00"}]})"});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr("tag 1 is that of finalizedFeaturesEpoch here, not unknown"));
+    EXPECT_THAT(run.err, HasSubstr("tag 1 is not an unknown tag: it belongs to finalizedFeaturesEpoch"));
     EXPECT_NE(run.out, "");
 }
 
@@ -111,13 +111,13 @@ TEST(Contract, SecretsInTheSettingsOfNewTopicsAreMasked) {
 TEST(Contract, AnAnswersFrameNeedsAVersion) {
     const CliRun run = runBscope({"decode", "--frame", "MetadataResponse", "00"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: which version? Give --version N; only a request's frame says it\n");
+    EXPECT_EQ(run.err, "bscope: no version specified; use --version N (only a request frame contains its version)\n");
 }
 
 TEST(Contract, BatchLinesSayWhatWasFound) {
     EXPECT_EQ(batchAnswerTo("null")["error"]["message"], "line: expected an object, found null");
     EXPECT_EQ(batchAnswerTo(R"({"op":"decode","version":1.5,"name":"Metadata"})")["error"]["message"],
-              "version: expected a whole number, found the number 1.5");
+              "version: expected an integer, found the number 1.5");
     const auto marked = batchAnswerTo("\xef\xbb\xbf"
                                       R"({"op":"decode","name":"HeartbeatResponse","version":0,"hex":"0000"})");
     EXPECT_EQ(marked["ok"], true) << marked;
@@ -125,9 +125,9 @@ TEST(Contract, BatchLinesSayWhatWasFound) {
 
 TEST(Contract, NumbersThatAreTooLargeAreSaidWithTheRange) {
     EXPECT_THAT(runBscope({"encode", "Metadata", "--version", "1", "--frame", "--size", "99999999999"}).err,
-                HasSubstr("--size: 99999999999 is outside -2147483648 to 2147483647"));
+                HasSubstr("--size: 99999999999 is out of range (-2147483648 to 2147483647)"));
     EXPECT_THAT(runBscope({"decode", "Metadata", "--version", "99999", "00"}).err,
-                HasSubstr("--version: 99999 is outside -32768 to 32767"));
+                HasSubstr("--version: 99999 is out of range (-32768 to 32767)"));
     EXPECT_THAT(runBscope({"--bootstrap", "127.0.0.1:1", "send", "Metadata", "--version", "99999"}).err,
                 HasSubstr("-32768 to 32767"));
 }
@@ -136,18 +136,18 @@ TEST(Contract, UnknownNamesWithNothingNearAreHelpedWithThoseThatThereAre) {
     const auto encode = [](const std::string& body) {
         return runBscope({"encode", "Metadata", "--version", "1", "--body", body}).err;
     };
-    EXPECT_THAT(encode(R"({"xyz":1})"), HasSubstr("no field is called \"xyz\"; there are topics, "));
+    EXPECT_THAT(encode(R"({"xyz":1})"), HasSubstr("unknown field \"xyz\"; available: topics, "));
     EXPECT_THAT(encode(R"({"_overrides":{"topics":{"lenght":1}}})"),
-                HasSubstr("no field is called \"lenght\"; there are hex, count, write"));
+                HasSubstr("unknown field \"lenght\"; available: hex, count, write"));
     EXPECT_THAT(runBscope({"encode", "MetadataResponse", "--version", "9", "--header", R"({"clientId":"a"})"}).err,
-                HasSubstr("no field is called \"clientId\"; there are correlationId"));
+                HasSubstr("unknown field \"clientId\"; available: correlationId"));
     EXPECT_THAT(runBscope({"schema", "Qqqq"}).err,
-                HasSubstr("no message is called \"Qqqq\"; bscope apis lists the APIs"));
+                HasSubstr("unknown message \"Qqqq\"; run bscope apis to list the APIs"));
 }
 
 TEST(Contract, AHeaderOfUnknownVersionHasNone) {
     const std::string out = runBscope({"decode", "--frame", "0000000f000300630000000100037530330000"}).out;
-    EXPECT_THAT(out, AllOf(HasSubstr("header: RequestHeader, the 8 bytes that are the same in every version"),
+    EXPECT_THAT(out, AllOf(HasSubstr("header: RequestHeader, the 8 bytes common to all versions"),
                            Not(HasSubstr("RequestHeader v0"))));
 }
 
@@ -163,7 +163,7 @@ TEST(Contract, OptionsAreCalledAsTheyAreWritten) {
     EXPECT_THAT(runBscope({"--limit", "foo=1", "apis"}).err, HasSubstr("bscope: --limit: \"foo\" is not "));
     EXPECT_THAT(
         runBscope({"--limit", "jsonInput=5", "encode", "Metadata", "--version", "1", "--body", R"({"topics":[]})"}).err,
-        HasSubstr("JSON of 13 bytes is more than the limit \"jsonInput\" of 5"));
+        HasSubstr("JSON of 13 bytes exceeds the \"jsonInput\" limit of 5"));
     // It is nothing like --color, but for the dashes.
     EXPECT_THAT(runBscope({"apis", "--config", "x"}).err, Not(HasSubstr("did you mean")));
 }
@@ -180,7 +180,7 @@ TEST(Contract, LoadedSourcesAreNamedByTheirLastPart) {
     EXPECT_EQ(runBscope({"--schemas", folder.string(), "--release", "mine", "schema", "MetadataRequest"}).status, 0);
     const CliRun file = runBscope({"--schemas", (folder / "Some.json").string(), "apis"});
     EXPECT_EQ(file.status, 2);
-    EXPECT_THAT(file.err, HasSubstr("a folder of definitions, a jar or a source checkout is wanted"));
+    EXPECT_THAT(file.err, HasSubstr("expected a folder of definitions, a jar or a source checkout"));
     std::filesystem::remove_all(folder.parent_path());
 }
 

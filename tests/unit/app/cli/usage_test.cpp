@@ -31,9 +31,8 @@ constexpr const char* kTwoFrames = "0000000d00120002000000010003753033"
 TEST(RawBytes, EveryFrameIsJudged) {
     const CliRun readOnly = send({"--read-only", "--yes", "--raw", kTwoFrames});
     EXPECT_EQ(readOnly.status, 2);
-    EXPECT_EQ(readOnly.err,
-              "bscope: CreateTopics changes the cluster (it may create, change or delete topics): it is refused in "
-              "read-only mode\n");
+    EXPECT_EQ(readOnly.err, "bscope: CreateTopics changes the cluster (it may create, change or delete topics): "
+                            "refused in read-only mode\n");
     EXPECT_EQ(send({"--raw", kTwoFrames}).status, 2);
     EXPECT_EQ(send({"--raw", kTwoFrames, "--yes"}).status, 3);
     EXPECT_EQ(send({"--raw", std::string(kTwoFrames).substr(0, 34), "--read-only"}).status, 3);
@@ -43,7 +42,7 @@ TEST(RawBytes, WhatCannotBeReadMayChangeTheCluster) {
     const CliRun unknownVersion = send({"--raw", "0000001a00130063000000010003753033000000000000000000000000000000"});
     EXPECT_EQ(unknownVersion.status, 2);
     EXPECT_THAT(unknownVersion.err, HasSubstr("CreateTopics v99"));
-    EXPECT_THAT(unknownVersion.err, HasSubstr("cannot be read here and may change the cluster"));
+    EXPECT_THAT(unknownVersion.err, HasSubstr("cannot be decoded and may change the cluster"));
     const CliRun noHeader = send({"--raw", "ffffffff", "--read-only"});
     EXPECT_EQ(noHeader.status, 2);
     EXPECT_THAT(noHeader.err, AllOf(HasSubstr("no request header"), Not(HasSubstr("API -1"))));
@@ -58,7 +57,7 @@ TEST(Usage, ARequestThatMayCreateTopicsSaysSo) {
 }
 
 TEST(Usage, ContradictionsAreRefused) {
-    EXPECT_EQ(send({"Metadata", "--raw", "00"}).err, "bscope: give NAME or --raw, not both\n");
+    EXPECT_EQ(send({"Metadata", "--raw", "00"}).err, "bscope: specify NAME or --raw, not both\n");
     EXPECT_EQ(send({"--version", "1", "--raw", "00"}).status, 2);
     EXPECT_EQ(send({"--body", "{}", "--raw", "00"}).status, 2);
     EXPECT_EQ(send({"--raw", ""}).status, 2);
@@ -85,21 +84,20 @@ TEST(Usage, SentencesOfTheParserReadLikeOurOwn) {
               "bscope: --color: \"sometimes\" is not one of auto, always, never (see bscope help apis)\n");
     EXPECT_EQ(send({"ApiVersions", "--repeat", "0"}).err,
               "bscope: --repeat: \"0\" is not within 1 to 1000000 (see bscope help send)\n");
-    EXPECT_EQ(runBscope({"apis", "Metadata"}).err,
-              "bscope: \"Metadata\" is more than is wanted here (see bscope help apis)\n");
+    EXPECT_EQ(runBscope({"apis", "Metadata"}).err, "bscope: unexpected argument \"Metadata\" (see bscope help apis)\n");
 }
 
 TEST(Usage, AnOptionOfACommandStandsBehindIt) {
     EXPECT_EQ(runBscope({"--target", "any", "send", "Metadata"}).err,
-              "bscope: --target of send stands behind it (see bscope help send)\n");
+              "bscope: --target must come after send (see bscope help send)\n");
     EXPECT_EQ(runBscope({"--body={}", "encode", "Metadata"}).err,
-              "bscope: --body of encode stands behind it (see bscope help encode)\n");
+              "bscope: --body must come after encode (see bscope help encode)\n");
 }
 
 TEST(Usage, DecodeAsksForTheMessageFirst) {
     const CliRun run = runBscope({"decode"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("which bytes, of which message?"));
+    EXPECT_THAT(run.err, HasSubstr("nothing to decode"));
 }
 
 TEST(Usage, WhatIsNotAllowedIsSaidNotToBeSent) {
@@ -117,7 +115,7 @@ TEST(Usage, WhatIsNotAllowedIsSaidNotToBeSent) {
 // A folder, or a closed one.
 class UnreadableInput : public std::streambuf {
 protected:
-    int_type underflow() override { throw std::ios_base::failure("reading failed"); }
+    int_type underflow() override { throw std::ios_base::failure("read error"); }
 };
 
 TEST(Usage, ABatchThatCannotBeReadIsNotDone) {
@@ -126,7 +124,7 @@ TEST(Usage, ABatchThatCannotBeReadIsNotDone) {
     std::ostringstream out;
     std::ostringstream err;
     EXPECT_EQ(runCli({"batch"}, {in, out, err}), 2);
-    EXPECT_EQ(err.str(), "bscope: cannot read standard input: reading failed\n");
+    EXPECT_EQ(err.str(), "bscope: cannot read standard input: read error\n");
 }
 
 TEST(Usage, AnEmptyClientIdIsOne) {
@@ -142,7 +140,7 @@ TEST(Usage, OutputThatCannotBeWrittenIsAFailure) {
     out.setstate(std::ios::badbit);
     EXPECT_EQ(runCli({"apis"}, {in, out, err}), 2);
     EXPECT_EQ(runCli({"batch"}, {in, out, err}), 2);
-    EXPECT_THAT(err.str(), HasSubstr("the output could not be written"));
+    EXPECT_THAT(err.str(), HasSubstr("cannot write the output"));
 }
 
 // What is refused before it is read has the shape of every other trouble.

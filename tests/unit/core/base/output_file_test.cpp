@@ -47,7 +47,7 @@ TEST_F(SavedFile, IsNotOneThatIsReadOnlyOrAFolder) {
     EXPECT_EQ(text(), "old");
     const auto folder = saveFile(m_folder.string(), asBytes("new"));
     ASSERT_FALSE(folder);
-    EXPECT_THAT(folder.error().text(), ::testing::EndsWith("it is no plain file"));
+    EXPECT_THAT(folder.error().text(), ::testing::EndsWith("not a regular file"));
 }
 
 }  // namespace

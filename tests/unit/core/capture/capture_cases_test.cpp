@@ -113,7 +113,7 @@ TEST(CaptureCases, C115_StartsInTheMiddle) {
     EXPECT_FALSE(lone.request);
     EXPECT_EQ(lone.correlationId, 1);
     EXPECT_FALSE(lone.apiKey);
-    EXPECT_THAT(notes(lone), ElementsAre("request not captured: what this answers is not known"));
+    EXPECT_THAT(notes(lone), ElementsAre("request not captured: the API of this response is unknown"));
     const Exchange& whole = output.exchanges[1].exchange;
     EXPECT_EQ(whole.apiKey, 3);
     EXPECT_EQ(whole.apiVersion, 1);
@@ -122,8 +122,8 @@ TEST(CaptureCases, C115_StartsInTheMiddle) {
     EXPECT_EQ(whole.unread, 0u);
     EXPECT_THAT(notes(whole), ElementsAre());
     // The last packet acknowledges more than was captured.
-    EXPECT_THAT(remarkTexts(output), ElementsAre("16 bytes skipped before byte 16: no frame is known to begin there",
-                                                 "965 bytes not captured (lost by the capture)"));
+    EXPECT_THAT(remarkTexts(output), ElementsAre("16 bytes skipped before byte 16: no frame boundary found",
+                                                 "965 bytes not captured (dropped during capture)"));
     EXPECT_FALSE(output.diagnostics[0].isFromServer);
 }
 
@@ -151,8 +151,7 @@ TEST(CaptureCases, C117_PacketsCutByTheSnapLength) {
     const Exchange& incomplete = output.exchanges[0].exchange;
     EXPECT_EQ(incomplete.apiKey, 18);
     EXPECT_FALSE(incomplete.response);
-    const std::string reason =
-        "request incomplete: 8 of 15 bytes are here, the rest was not captured (cut off by the snap length)";
+    const std::string reason = "request incomplete: 8 of 15 bytes captured (truncated by the snap length)";
     EXPECT_THAT(notes(incomplete), ElementsAre(reason));
     const Exchange& answer = output.exchanges[1].exchange;
     EXPECT_FALSE(answer.request);
@@ -163,7 +162,7 @@ TEST(CaptureCases, C117_PacketsCutByTheSnapLength) {
     EXPECT_EQ(second.correlationId, 2);
     EXPECT_TRUE(second.request && second.response);
     EXPECT_THAT(notes(second), ElementsAre());
-    EXPECT_THAT(remarkTexts(output), ElementsAre("7 bytes not captured (cut off by the snap length)"));
+    EXPECT_THAT(remarkTexts(output), ElementsAre("7 bytes not captured (truncated by the snap length)"));
 }
 
 TEST(CaptureCases, C118_EncryptedConnection) {
@@ -171,7 +170,7 @@ TEST(CaptureCases, C118_EncryptedConnection) {
     EXPECT_TRUE(output.exchanges.empty());
     ASSERT_EQ(output.connections.size(), 1u);
     EXPECT_EQ(output.connections[0].content, StreamContent::Tls);
-    EXPECT_THAT(remarkTexts(output), ElementsAre("TLS: not decoded without keys; no server name is seen"));
+    EXPECT_THAT(remarkTexts(output), ElementsAre("TLS: not decoded without keys; no server name (SNI)"));
 }
 
 }  // namespace

@@ -74,7 +74,7 @@ TEST(PcapFile, SaysWhatIsLeftOver) {
     parser.feed(ByteView(file.bytes).first(file.bytes.size() - 1));
     EXPECT_TRUE(packetsOf(parser).empty());
     ASSERT_TRUE(parser.finish());
-    EXPECT_EQ(parser.finish()->text(), "the capture ends inside a packet: 20 bytes left over");
+    EXPECT_EQ(parser.finish()->text(), "the capture ends in a truncated packet (20 bytes)");
     EXPECT_EQ(parser.finish()->span.offset, 24u);
     EXPECT_TRUE(CaptureFileParser().finish());  // nothing at all
 }
@@ -84,7 +84,7 @@ TEST(PcapFile, OtherFilesAreNamedByTheirFirstBytes) {
     parser.feed(asBytes("PK\3\4 and so on"));
     EXPECT_FALSE(parser.next());
     ASSERT_TRUE(parser.error());
-    EXPECT_EQ(parser.error()->text(), "neither pcap nor pcapng: it begins with 504b030420616e6420736f206f6e");
+    EXPECT_EQ(parser.error()->text(), "not a pcap or pcapng file: it starts with 504b030420616e6420736f206f6e");
     EXPECT_FALSE(parser.finish());
 }
 
@@ -96,9 +96,8 @@ TEST(PcapFile, AnAbsurdSizeEndsIt) {
     parser.feed(file.bytes);
     EXPECT_EQ(packetsOf(parser).size(), 1u);
     ASSERT_TRUE(parser.error());
-    EXPECT_EQ(
-        parser.error()->text(),
-        "the capture cannot be read from byte 45 on: a packet of 2147483647 bytes is more than the limit of 16777216");
+    EXPECT_EQ(parser.error()->text(),
+              "cannot read the capture past byte 45: a packet of 2147483647 bytes exceeds the limit of 16777216");
 }
 
 TEST(PcapngFile, InterfacesWithClocksOfTheirOwn) {
@@ -142,7 +141,7 @@ TEST(PcapngFile, ClocksThatAreNoneAndTimesThatDoNotFit) {
     parser.feed(file.bytes);
     EXPECT_EQ(packetsOf(parser).at(0).timeNs, 2'000'000'000);
     EXPECT_EQ(parser.takeDiagnostics().at(0).text(),
-              "an interface's time resolution 127 is no clock's; microseconds are taken");
+              "interface timestamp resolution 127 is invalid; assuming microseconds");
 }
 
 TEST(PcapngFile, AnewSectionHasItsOwnOrderAndInterfaces) {
@@ -213,8 +212,8 @@ TEST(PcapngFile, BlocksBeyondTheLimitAreSkippedAndSaid) {
         count += packetsOf(parser).size();
     }
     EXPECT_EQ(count, 1u);
-    EXPECT_EQ(parser.takeDiagnostics().at(0).text(), "512 bytes skipped at byte " + std::to_string(large) +
-                                                         ": a block of 512 bytes is more than the limit of 200");
+    EXPECT_EQ(parser.takeDiagnostics().at(0).text(),
+              "512 bytes skipped at byte " + std::to_string(large) + ": a block of 512 bytes exceeds the limit of 200");
     EXPECT_EQ(parser.position(), file.bytes.size());
 }
 
@@ -257,7 +256,7 @@ TEST(PcapngFile, ReadingGoesOnBehindWhatIsBroken) {
                   file.packet(3, 1, kPacket);
                   file.packet(3, 1, kPacket);
               }),
-              Told{"40 bytes skipped at byte 88: a packet of interface 3, which is not described"});
+              Told{"40 bytes skipped at byte 88: a packet refers to interface 3, which is not defined"});
     EXPECT_EQ(toldOf([](PcapngWriter& file) { file.block(6, ByteBuffer(8)); }),
               Told{"20 bytes skipped at byte 88: a packet block is too short"});
     EXPECT_EQ(toldOf([](PcapngWriter& file) {
@@ -269,13 +268,13 @@ TEST(PcapngFile, ReadingGoesOnBehindWhatIsBroken) {
                   file.packet(0, 1, kPacket);
                   file.bytes[file.bytes.size() - 1] = 9;
               }),
-              Told{"40 bytes skipped at byte 88: a block of 40 bytes ends with the size 150994984"});
+              Told{"40 bytes skipped at byte 88: a block of 40 bytes has the trailing length 150994984"});
     EXPECT_EQ(toldOf([](PcapngWriter& file) {
                   testing::append(file.bytes, ByteBuffer{6, 0, 0, 0, 13, 0, 0, 0, 0, 0, 0, 0, 0});
               }),
-              Told{"13 bytes skipped at byte 88: a block says that it has 13 bytes"});
+              Told{"13 bytes skipped at byte 88: invalid block length of 13 bytes"});
     EXPECT_EQ(toldOf([](PcapngWriter& file) { testing::append(file.bytes, ByteBuffer(100)); }),
-              Told{"100 bytes skipped at byte 88: a block says that it has 0 bytes"});
+              Told{"100 bytes skipped at byte 88: invalid block length of 0 bytes"});
 }
 
 // The block says that it is longer than what is left of the file.
@@ -292,7 +291,7 @@ TEST(PcapngFile, PacketsBehindABlockThatIsNeverWholeAreFound) {
     parser.noMore();
     ASSERT_EQ(packetsOf(parser).size(), 1u);
     EXPECT_EQ(parser.takeDiagnostics().at(0).text(),
-              "40 bytes skipped at byte " + std::to_string(broken) + ": a block of 296 bytes is not whole");
+              "40 bytes skipped at byte " + std::to_string(broken) + ": a block of 296 bytes is truncated");
     EXPECT_FALSE(parser.finish());
 }
 
@@ -306,7 +305,7 @@ TEST(PcapngFile, TheEndOfACaptureThatWasCutIsNoDamage) {
     EXPECT_TRUE(packetsOf(parser).empty());
     EXPECT_TRUE(parser.takeDiagnostics().empty());
     ASSERT_TRUE(parser.finish());
-    EXPECT_EQ(parser.finish()->text(), "the capture ends inside a packet: 39 bytes left over");
+    EXPECT_EQ(parser.finish()->text(), "the capture ends in a truncated packet (39 bytes)");
 }
 
 TEST(PcapngFile, DamageWithoutAnythingBehindItIsSaid) {
@@ -320,7 +319,7 @@ TEST(PcapngFile, DamageWithoutAnythingBehindItIsSaid) {
     EXPECT_TRUE(packetsOf(parser).empty());
     ASSERT_TRUE(parser.finish());
     EXPECT_EQ(parser.finish()->text(),
-              "the capture cannot be read from byte " + std::to_string(end) + " on: a block says that it has 0 bytes");
+              "cannot read the capture past byte " + std::to_string(end) + ": invalid block length of 0 bytes");
     EXPECT_EQ(parser.finish()->span.length, 50u);
 }
 
@@ -367,7 +366,7 @@ TEST(PcapngFile, WithoutItsFirstSectionItIsNoCapture) {
     parser.feed(file.bytes);
     EXPECT_TRUE(packetsOf(parser).empty());
     ASSERT_TRUE(parser.error());
-    EXPECT_EQ(parser.error()->arguments.back(), "a section without a byte order");
+    EXPECT_EQ(parser.error()->arguments.back(), "a section has no byte-order magic");
 }
 
 }  // namespace

@@ -142,9 +142,8 @@ TEST(CaptureReader, AnAnswerThatNobodyAskedForIsSaidWhereNothingIsMissing) {
     talk.client(metadata(1));
     talk.server(metadataAnswer(9));
     talk.server(metadataAnswer(1));
-    EXPECT_THAT(story(read(talk)),
-                ElementsAre("answer 9; expected correlation id 1, got 9: no request waits for it",
-                            "3/1 answered; expected correlation id 1, got 9: no request waits for it"));
+    EXPECT_THAT(story(read(talk)), ElementsAre("answer 9; expected correlation id 1, got 9: no matching request",
+                                               "3/1 answered; expected correlation id 1, got 9: no matching request"));
 }
 
 TEST(CaptureReader, PortsUsedAgainBeginAnotherConnection) {
@@ -189,7 +188,7 @@ TEST(CaptureReader, RequestsWithoutAnswersSayWhy) {
     const auto closedStory = story(read(closed));
     ASSERT_EQ(closedStory.size(), 2u);
     EXPECT_THAT(closedStory[1],
-                ::testing::StartsWith("3/2 failed: 10.0.0.2:9092 closed the connection without an answer: "));
+                ::testing::StartsWith("3/2 failed: 10.0.0.2:9092 closed the connection without a response: "));
     TestTalk impatient;
     impatient.open();
     impatient.client(metadata(1));
@@ -198,26 +197,26 @@ TEST(CaptureReader, RequestsWithoutAnswersSayWhy) {
     impatient.close(0);
     impatient.close(1);
     EXPECT_EQ(story(read(impatient)).back(),
-              "3/2 failed: 10.0.0.1:40000 closed the connection without an answer: it did not wait for one");
+              "3/2 failed: 10.0.0.1:40000 closed the connection without a response: the client did not wait for one");
     TestTalk cut;
     cut.open();
     cut.client(metadata(1));
     cut.server(metadataAnswer(1));
     cut.client(metadata(2));
-    EXPECT_EQ(story(read(cut)).back(), "3/2 failed: answer not captured: the capture ends before it");
+    EXPECT_EQ(story(read(cut)).back(), "3/2 failed: response not captured: the capture ended first");
     TestTalk silent;
     silent.open();
     silent.client(metadata(1));
-    EXPECT_EQ(story(read(silent)).back(), "3/1 failed: answer not captured: the capture ends before it");
+    EXPECT_EQ(story(read(silent)).back(), "3/1 failed: response not captured: the capture ended first");
     silent.reset(1);
     EXPECT_THAT(story(read(silent)).back(),
-                ::testing::StartsWith("3/1 failed: 10.0.0.2:9092 closed the connection without an answer: "));
+                ::testing::StartsWith("3/1 failed: 10.0.0.2:9092 closed the connection without a response: "));
     // No packet of the other side.
     TestTalk oneWay;
     oneWay.client(metadata(1));
     oneWay.client(metadata(2));
-    EXPECT_THAT(story(read(oneWay)), ElementsAre("3/1 failed: answer not captured: only the requests were captured",
-                                                 "3/2 failed: answer not captured: only the requests were captured"));
+    EXPECT_THAT(story(read(oneWay)), ElementsAre("3/1 failed: response not captured: only requests were captured",
+                                                 "3/2 failed: response not captured: only requests were captured"));
 }
 
 TEST(CaptureReader, RequestsInFlightHaveALimit) {
@@ -306,11 +305,9 @@ TEST(CaptureReader, AnIncompleteRequestWhoseHeaderIsThereIsStillPaired) {
     talk.server(metadataAnswer(1));
     talk.server(metadataAnswer(2));
     const CaptureOutput output = read(talk);
-    EXPECT_THAT(
-        story(output),
-        ElementsAre("3/1 answered; request incomplete: 17 of 21 bytes are here, the rest was not captured (cut off by "
-                    "the snap length)",
-                    "3/2 answered"));
+    EXPECT_THAT(story(output),
+                ElementsAre("3/1 answered; request incomplete: 17 of 21 bytes captured (truncated by the snap length)",
+                            "3/2 answered"));
     EXPECT_EQ(output.exchanges[0].exchange.unread, 0u);
     EXPECT_EQ(output.exchanges[0].exchange.requestBytes(), 17u);
 }
@@ -323,11 +320,9 @@ TEST(CaptureReader, AnIncompleteAnswerEndsItsRequest) {
     talk.cut(1, largeAnswer(1), 100);
     talk.server(metadataAnswer(2));
     const CaptureOutput output = read(talk);
-    EXPECT_THAT(
-        story(output),
-        ElementsAre("3/1 failed: answer incomplete: 129 of 229 bytes are here, the rest was not captured (cut off by "
-                    "the snap length)",
-                    "3/2 answered"));
+    EXPECT_THAT(story(output),
+                ElementsAre("3/1 failed: response incomplete: 129 of 229 bytes captured (truncated by the snap length)",
+                            "3/2 answered"));
     EXPECT_EQ(output.exchanges[0].exchange.responseBytes(), 129u);
     EXPECT_THAT(output.exchanges[0].responsePackets, ElementsAre(6));
 }
@@ -345,10 +340,10 @@ TEST(CaptureReader, LostRequestsDoNotMakeTheirAnswersUnexpected) {
     }
     talk.server(metadataAnswer(3));
     const CaptureOutput output = read(talk);
-    EXPECT_THAT(
-        story(output),
-        ElementsAre("3/1 answered", "answer 2; request not captured: what this answers is not known", "3/3 answered"));
-    EXPECT_THAT(remarks(output), ElementsAre("> 21 bytes not captured (lost by the capture)"));
+    EXPECT_THAT(story(output),
+                ElementsAre("3/1 answered", "answer 2; request not captured: the API of this response is unknown",
+                            "3/3 answered"));
+    EXPECT_THAT(remarks(output), ElementsAre("> 21 bytes not captured (dropped during capture)"));
 }
 
 // The answers are there before it is known that a request is lost; those that follow it are paired all the same.
@@ -367,7 +362,7 @@ TEST(CaptureReader, AnswersWaitForRequestsThatMayStillCome) {
     lost.close(1);
     const CaptureOutput output = read(lost);
     ASSERT_EQ(output.exchanges.size(), 9u);
-    EXPECT_EQ(story(output)[1], "answer 2; request not captured: what this answers is not known");
+    EXPECT_EQ(story(output)[1], "answer 2; request not captured: the API of this response is unknown");
     for (std::size_t i = 2; i < 9; ++i) {
         EXPECT_TRUE(output.exchanges[i].exchange.request && output.exchanges[i].exchange.response) << i;
         EXPECT_FALSE(output.exchanges[i].exchange.failure);
@@ -399,8 +394,8 @@ TEST(CaptureReader, LostAnswersAreNotOutOfOrder) {
     }
     talk.server(metadataAnswer(5));
     EXPECT_THAT(story(read(talk)),
-                ElementsAre("3/1 answered", "3/2 failed: answer not captured: bytes of the answers are missing",
-                            "3/3 failed: answer not captured: bytes of the answers are missing", "3/4 answered",
+                ElementsAre("3/1 answered", "3/2 failed: response not captured: response bytes are missing",
+                            "3/3 failed: response not captured: response bytes are missing", "3/4 answered",
                             "3/5 answered"));
 }
 
@@ -419,11 +414,11 @@ TEST(CaptureReader, DecodingResumesWithinASegmentAfterAGap) {
         talk.acknowledge(0);
     }
     const CaptureOutput output = read(talk);
-    EXPECT_THAT(story(output),
-                ElementsAre("3/1 answered", "3/2 failed: answer not captured: bytes of the answers are missing",
-                            "3/3 answered"));
-    EXPECT_THAT(remarks(output), ElementsAre("< 50 bytes not captured (lost by the capture)",
-                                             "< 179 bytes skipped before byte 249: no frame is known to begin there"));
+    EXPECT_THAT(
+        story(output),
+        ElementsAre("3/1 answered", "3/2 failed: response not captured: response bytes are missing", "3/3 answered"));
+    EXPECT_THAT(remarks(output), ElementsAre("< 50 bytes not captured (dropped during capture)",
+                                             "< 179 bytes skipped before byte 249: no frame boundary found"));
     EXPECT_EQ(output.connections[0].skipped, 179u);
 }
 
@@ -440,11 +435,11 @@ TEST(CaptureReader, RequestsResumeWithinASegmentAfterAGap) {
     talk.server(metadataAnswer(2));
     talk.server(metadataAnswer(3));
     const CaptureOutput output = read(talk);
-    EXPECT_THAT(
-        story(output),
-        ElementsAre("3/1 answered", "answer 2; request not captured: what this answers is not known", "3/3 answered"));
-    EXPECT_THAT(remarks(output), ElementsAre("> 10 bytes not captured (lost by the capture)",
-                                             "> 11 bytes skipped before byte 42: no frame is known to begin there"));
+    EXPECT_THAT(story(output),
+                ElementsAre("3/1 answered", "answer 2; request not captured: the API of this response is unknown",
+                            "3/3 answered"));
+    EXPECT_THAT(remarks(output), ElementsAre("> 10 bytes not captured (dropped during capture)",
+                                             "> 11 bytes skipped before byte 42: no frame boundary found"));
 }
 
 TEST(CaptureReader, AGapThatEndsWithinItsFrameCostsThatFrameAlone) {
@@ -458,11 +453,10 @@ TEST(CaptureReader, AGapThatEndsWithinItsFrameCostsThatFrameAlone) {
     talk.server(joined({part(large, 80), metadataAnswer(2)}));
     const CaptureOutput output = read(talk);
     EXPECT_THAT(story(output),
-                ElementsAre("3/1 failed: answer incomplete: 60 of 229 bytes are here, the rest was not captured "
-                            "(lost by the capture)",
+                ElementsAre("3/1 failed: response incomplete: 60 of 229 bytes captured (dropped during capture)",
                             "3/2 answered"));
-    EXPECT_THAT(remarks(output), ElementsAre("< 20 bytes not captured (lost by the capture)",
-                                             "< 149 bytes skipped before byte 80: no frame is known to begin there"));
+    EXPECT_THAT(remarks(output), ElementsAre("< 20 bytes not captured (dropped during capture)",
+                                             "< 149 bytes skipped before byte 80: no frame boundary found"));
 }
 
 TEST(CaptureReader, ASizeThatIsNoneIsSaidAndTheNextFrameFound) {
@@ -476,7 +470,7 @@ TEST(CaptureReader, ASizeThatIsNoneIsSaidAndTheNextFrameFound) {
     const CaptureOutput output = read(talk);
     EXPECT_THAT(story(output), ElementsAre("3/1 answered", "3/2 answered"));
     EXPECT_THAT(remarks(output), ElementsAre("> size -1 is negative: not a Kafka frame",
-                                             "> 8 bytes skipped before byte 29: no frame is known to begin there"));
+                                             "> 8 bytes skipped before byte 29: no frame boundary found"));
 }
 
 TEST(CaptureReader, AFrameThatTheCaptureEndsInIsSaid) {
@@ -485,12 +479,10 @@ TEST(CaptureReader, AFrameThatTheCaptureEndsInIsSaid) {
     talk.client(metadata(1));
     talk.server(part(metadataAnswer(1), 0, 10));
     talk.client(part(metadata(2), 0, 15));
-    EXPECT_THAT(
-        story(read(talk)),
-        ElementsAre("3/1 failed: answer incomplete: 10 of 20 bytes are here, the rest was not captured (the capture "
-                    "ended before)",
-                    "3/2 failed: answer not captured: bytes of the answers are missing; request incomplete: 15 of 21 "
-                    "bytes are here, the rest was not captured (the capture ended before)"));
+    EXPECT_THAT(story(read(talk)),
+                ElementsAre("3/1 failed: response incomplete: 10 of 20 bytes captured (the capture ended early)",
+                            "3/2 failed: response not captured: response bytes are missing; request incomplete: 15 of "
+                            "21 bytes captured (the capture ended early)"));
 }
 
 // --- What a connection carries
@@ -550,7 +542,7 @@ TEST(Recognition, MidwayOnlyWithACertainRequest) {
     const CaptureOutput turned = read(answersFirst);
     EXPECT_EQ(turned.connections[0].client.port, 40000);
     EXPECT_THAT(story(turned),
-                ElementsAre("answer 4; request not captured: what this answers is not known", "3/5 answered"));
+                ElementsAre("answer 4; request not captured: the API of this response is unknown", "3/5 answered"));
 }
 
 ByteBuffer clientHello(std::string_view serverName) {
@@ -668,7 +660,7 @@ TEST(Recognition, APortMayBeGiven) {
     talk.client(unknown);
     EXPECT_EQ(contentOf(talk), StreamContent::Unknown);
     EXPECT_THAT(story(read(talk, options)),
-                ElementsAre("28672/1 failed: answer not captured: the capture ends before it"));
+                ElementsAre("28672/1 failed: response not captured: the capture ended first"));
     options.port = 9093;
     EXPECT_THAT(read(talk, options).connections, IsEmpty());
 }
@@ -707,8 +699,7 @@ TEST(CaptureReader, FragmentsThatAreNotWholeAreSaid) {
     CaptureReader reader(SchemaRegistry::embedded());
     reader.feed(file.bytes);
     reader.finish();
-    EXPECT_THAT(remarks(reader.take()),
-                ElementsAre("> what came in IP fragments cannot be read: datagrams that are not whole: 1"));
+    EXPECT_THAT(remarks(reader.take()), ElementsAre("> cannot read fragmented IP traffic: incomplete datagrams: 1"));
     EXPECT_EQ(reader.statistics().droppedFragments, 1u);
 }
 
@@ -719,7 +710,7 @@ TEST(CaptureReader, WhatCannotBeReadIsCountedAndSaidOnce) {
     CaptureReader reader(SchemaRegistry::embedded());
     reader.feed(file.bytes);
     reader.finish();
-    EXPECT_THAT(remarks(reader.take()), ElementsAre("> the link header cannot be read: link type 147 is not known"));
+    EXPECT_THAT(remarks(reader.take()), ElementsAre("> cannot read the link header: link type 147 is not supported"));
     EXPECT_EQ(reader.statistics().unreadablePackets, 2u);
 }
 

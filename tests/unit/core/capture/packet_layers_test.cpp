@@ -128,20 +128,20 @@ TEST(IpPacket, Ipv6WithExtensionHeaders) {
     EXPECT_EQ(toHex(reading.packet->payload), "aabb");
     // Encrypted (50): no TCP to be seen.
     EXPECT_EQ(readIp(ipv6Bytes(ByteBuffer(16), 50), 56).packet->protocol, 50);
-    EXPECT_EQ(readIp(ipv6Bytes(ByteBuffer(4), 0), 44).problem, "its extension headers are cut off");
+    EXPECT_EQ(readIp(ipv6Bytes(ByteBuffer(4), 0), 44).problem, "truncated extension headers");
 }
 
 TEST(IpPacket, HeadersThatAreNone) {
-    EXPECT_EQ(readIp({}, 0).problem, "its version is neither 4 nor 6");
-    EXPECT_EQ(readIp(ByteBuffer{0x25, 0}, 2).problem, "its version is neither 4 nor 6");
-    EXPECT_EQ(readIp(ByteBuffer{0x45, 0}, 2).problem, "its header is cut off");
-    EXPECT_EQ(readIp(ByteBuffer{0x60, 0}, 2).problem, "its header is cut off");
+    EXPECT_EQ(readIp({}, 0).problem, "the IP version is neither 4 nor 6");
+    EXPECT_EQ(readIp(ByteBuffer{0x25, 0}, 2).problem, "the IP version is neither 4 nor 6");
+    EXPECT_EQ(readIp(ByteBuffer{0x45, 0}, 2).problem, "truncated header");
+    EXPECT_EQ(readIp(ByteBuffer{0x60, 0}, 2).problem, "truncated header");
     TestIpv4 facts;
     facts.totalLength = 19;
-    EXPECT_EQ(readIp(ipv4Bytes({}, facts), 20).problem, "its lengths do not fit together");
+    EXPECT_EQ(readIp(ipv4Bytes({}, facts), 20).problem, "inconsistent lengths");
     ByteBuffer small = ipv4Bytes({});
     small[0] = 0x44;
-    EXPECT_EQ(readIp(small, 20).problem, "its lengths do not fit together");
+    EXPECT_EQ(readIp(small, 20).problem, "inconsistent lengths");
 }
 
 // A datagram of 24 bytes as three fragments.
@@ -254,10 +254,10 @@ TEST(IpPacket, Ipv6ExtensionHeadersBehindTheFragmentHeaderBelongToTheWhole) {
     ByteBuffer bytes = whole;
     bytes[17] = 9;
     damaged.payload = bytes;
-    EXPECT_EQ(readWhole(damaged).problem, "its extension headers are cut off");
+    EXPECT_EQ(readWhole(damaged).problem, "truncated extension headers");
     bytes = *fromHex("2c00000000000000 0600000900000001 0102030405060708");
     damaged.payload = bytes;
-    EXPECT_EQ(readWhole(damaged).problem, "it has a fragment within fragments");
+    EXPECT_EQ(readWhole(damaged).problem, "nested fragmentation");
 }
 
 TEST(TcpSegment, OptionsCutsAndHeadersThatAreNone) {

@@ -358,14 +358,14 @@ TEST(FetchPlanner, ATopicThatIsDeletedMeanwhileEnds) {
         fetch.answer(unknownTopic());
     }
     ASSERT_TRUE(fetch.done);
-    EXPECT_NE(fetch.pieces.back().problem->error.text().find("deleted meanwhile"), std::string::npos);
+    EXPECT_NE(fetch.pieces.back().problem->error.text().find("deleted while reading"), std::string::npos);
 
     ScriptedFetch anew = begun(topic(), 0, 20);
     anew.answer(fetched(0, {{0, {}, 103}}));
     anew.pass(100);
     anew.answer(metadata({1}, kOtherTopicId));
     ASSERT_TRUE(anew.done);
-    EXPECT_NE(anew.pieces.back().problem->error.text().find("made anew"), std::string::npos);
+    EXPECT_NE(anew.pieces.back().problem->error.text().find("recreated"), std::string::npos);
 }
 
 TEST(FetchPlanner, ErrorsThatStayEndThePartitionAlone) {
@@ -557,19 +557,19 @@ TEST(FetchPlanner, ReadCommittedIsRefusedWhereABrokerDoesNotKnowIt) {
     fetch.answer(
         R"({"topics":[{"name":"t","partitions":[{"partitionIndex":0,"errorCode":0,"timestamp":-1,"offset":0}]}]})");
     ASSERT_TRUE(fetch.done);
-    EXPECT_NE(fetch.pieces.back().problem->error.text().find("Fetch up to v3"), std::string::npos);
+    EXPECT_NE(fetch.pieces.back().problem->error.text().find("Fetch only up to v3"), std::string::npos);
 }
 
 TEST(FetchPlanner, APeerThatServesNoRecordsIsSaidToBeSo) {
     ScriptedFetch noMetadata(topic(), {{1, {4, 17}}, {60, {0, 1}}});
     ASSERT_TRUE(noMetadata.done && noMetadata.done->problem);
-    EXPECT_EQ(noMetadata.done->problem->error.text(), "a:1 does not serve Metadata");
+    EXPECT_EQ(noMetadata.done->problem->error.text(), "a:1 does not support Metadata");
     ScriptedFetch noFetch(topic(), {{2, {1, 9}}, {3, {0, 12}}});
     noFetch.answer(metadata({1}));
     noFetch.answer(offsets({{0, 20}}));
     noFetch.answer(offsets({{0, 0}}));
     ASSERT_TRUE(noFetch.done);
-    EXPECT_EQ(noFetch.pieces.back().problem->error.text(), "a:1 does not serve Fetch");
+    EXPECT_EQ(noFetch.pieces.back().problem->error.text(), "a:1 does not support Fetch");
 }
 
 TEST(FetchPlanner, WithoutATopicIdTheTopicIsNamed) {
@@ -604,7 +604,7 @@ TEST(FetchPlanner, ALogThatDoesNotReachItsEndAnyMoreIsGivenUp) {
     }
     ASSERT_TRUE(fetch.done);
     EXPECT_GE(fetch.nowNs - began, 30'000 * kMs);
-    EXPECT_NE(fetch.pieces.back().problem->error.text().find("no records came"), std::string::npos);
+    EXPECT_NE(fetch.pieces.back().problem->error.text().find("no records were returned"), std::string::npos);
 }
 
 TEST(FetchPlanner, MetadataThatDoesNotDecodeIsNoMissingTopic) {
@@ -659,8 +659,7 @@ TEST(FetchPlanner, WhatMayNotBeReadNamesThePermission) {
         "topics":[{"errorCode":29,"name":"t","partitions":[]}]})");
     ASSERT_TRUE(fetch.done.has_value());
     ASSERT_TRUE(fetch.done->problem.has_value());
-    EXPECT_EQ(fetch.done->problem->error.text(),
-              "TOPIC_AUTHORIZATION_FAILED (29): the operation READ on topic t is not allowed");
+    EXPECT_EQ(fetch.done->problem->error.text(), "TOPIC_AUTHORIZATION_FAILED (29): not authorised to READ topic t");
 }
 
 }  // namespace

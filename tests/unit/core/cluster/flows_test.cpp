@@ -101,7 +101,7 @@ TEST(LookupFlow, AnAnswerWithoutCoordinatorsNamesNone) {
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answerOf(10, 4, "00 00000000 01 00"))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::NoBroker);
-    EXPECT_THAT(flow.outcome().error().text(), ::testing::HasSubstr("named none"));
+    EXPECT_THAT(flow.outcome().error().text(), ::testing::HasSubstr("returned no coordinator"));
 }
 
 // A broker that is asked for a coordinator makes the topic behind it.
@@ -120,7 +120,7 @@ TEST(LookupFlow, MayBeForbiddenToMakeAnInternalTopic) {
     const auto [isDone, outcome] = start({"__transaction_state"});
     EXPECT_TRUE(isDone);
     ASSERT_FALSE(outcome);
-    EXPECT_EQ(outcome.error().text(), "FindCoordinator would make __consumer_offsets: nobody has allowed that");
+    EXPECT_EQ(outcome.error().text(), "FindCoordinator would create __consumer_offsets: confirmation required");
     EXPECT_EQ(start({}, true).second.error().error.id, MessageId::ReadOnlyRefused);
 }
 
@@ -153,7 +153,7 @@ TEST(LookupFlow, ABrokerThatHasJustJoinedIsAskedFor) {
         return flow.outcome();
     };
     EXPECT_EQ(outcomeFor(7).value().endpoint.toString(), "h:9092");
-    EXPECT_THAT(outcomeFor(8).error().text(), ::testing::HasSubstr("the metadata has 1, 7"));
+    EXPECT_THAT(outcomeFor(8).error().text(), ::testing::HasSubstr("the metadata lists 1, 7"));
 }
 
 TEST(LookupFlow, KnownLeadersAndBrokersNeedNoQuestion) {
@@ -197,13 +197,13 @@ TEST(LookupFlow, SaysWhyALeaderCannotBeAskedFor) {
     unserved.start();
     unserved.prepared(listing({{10, {0, 6}}}));
     ASSERT_FALSE(unserved.outcome());
-    EXPECT_NE(unserved.outcome().error().text().find("Metadata is not served here"), std::string::npos);
+    EXPECT_NE(unserved.outcome().error().text().find("Metadata is not supported by the broker"), std::string::npos);
     target.topic = "6kySFknNRdG0J1E9XdO4sA";
     LookupFlow byId = lookup(target, nullptr, false, false);
     byId.start();
     byId.prepared(listing({{3, {0, 11}}}));
     ASSERT_FALSE(byId.outcome());
-    EXPECT_NE(byId.outcome().error().text().find("by id from Metadata 12 on, and 11 is the newest here"),
+    EXPECT_NE(byId.outcome().error().text().find("by topic id requires Metadata v12+; the highest available is v11"),
               std::string::npos)
         << byId.outcome().error().text();
 }
@@ -245,9 +245,8 @@ TEST(BootstrapFlow, EveryAddressThatIsDownIsToldWithItsReason) {
         TransportError{{MessageId::HostUnknown, {"b", "no such host"}, std::nullopt, {}}, std::nullopt}))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::NoBroker);
-    EXPECT_EQ(flow.outcome().error().text(),
-              "no broker found for the cluster (a:1: cannot connect to home:9092: no; b:2: cannot find host b: no such "
-              "host)");
+    EXPECT_EQ(flow.outcome().error().text(), "no broker found for the cluster (a:1: cannot connect to home:9092: no; "
+                                             "b:2: cannot resolve host b: no such host)");
 }
 
 TEST(BootstrapFlow, APeerWithoutAVersionOfMetadataThatIsKnownIsSaidToHaveNone) {
@@ -255,7 +254,7 @@ TEST(BootstrapFlow, APeerWithoutAVersionOfMetadataThatIsKnownIsSaidToHaveNone) {
     flow.start();
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(listing({{3, {90, 99}}}))));
     ASSERT_FALSE(flow.outcome());
-    EXPECT_EQ(flow.outcome().error().text(), "no version of Metadata is known to both sides");
+    EXPECT_EQ(flow.outcome().error().text(), "client and broker have no common version of Metadata");
 }
 
 TEST(BootstrapFlow, OfAChosenReleaseTheVersionsAreThose) {
@@ -316,8 +315,7 @@ TEST(LookupFlow, AnAnswerThatDoesNotDecodeIsAFailure) {
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(testing::cutOff(**answerOf(10, 0, kBroker2)))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::AnswerMalformed);
-    EXPECT_NE(flow.outcome().error().text().find("does not decode: byte 17, port: needs 4 bytes, 3 left"),
-              std::string::npos)
+    EXPECT_NE(flow.outcome().error().text().find(": byte 17, port: needs 4 bytes, 3 left"), std::string::npos)
         << flow.outcome().error().text();
 }
 

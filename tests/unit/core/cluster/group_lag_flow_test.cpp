@@ -118,7 +118,7 @@ TEST(GroupLagFlow, AnAnswerThatDoesNotDecodeTellsNothing) {
     lag.answer(kG1AtB);
     lag.answerCut(kCommits);
     ASSERT_EQ(lag.outcome().size(), 1U);
-    EXPECT_NE(lag.outcome()[0].problem.find("does not decode"), std::string::npos) << lag.outcome()[0].problem;
+    EXPECT_NE(lag.outcome()[0].problem.find("malformed response"), std::string::npos) << lag.outcome()[0].problem;
     EXPECT_TRUE(lag.isDone);
     EXPECT_TRUE(lag.outcome()[0].partitions.empty());
 }
@@ -190,10 +190,10 @@ TEST(GroupLagFlow, OffsetsOfVersion1AreNotAskedFor) {
     lag.answer(kG1AtB);
     ASSERT_TRUE(lag.isDone);
     EXPECT_EQ(lag.outcome().at(0).problem,
-              "OffsetFetch tells all offsets of a group from 2 on, and 1 is the newest here");
+              "fetching all offsets of a group requires OffsetFetch v2+; the highest available is v1");
     ScriptedLag none(ofGroups({"g1"}), {{2, {1, 1}}, {3, {0, 4}}, {10, {0, 6}}});
     none.answer(kG1AtB);
-    EXPECT_EQ(none.outcome().at(0).problem, "OffsetFetch is not served here");
+    EXPECT_EQ(none.outcome().at(0).problem, "OffsetFetch is not supported by the broker");
 }
 
 TEST(GroupLagFlow, ACoordinatorThatMovesIsLookedForAgain) {
@@ -232,7 +232,7 @@ TEST(GroupLagFlow, WhatFailsIsToldWithItsPartitions) {
     EXPECT_EQ(partitions[2].committed, -1);
     EXPECT_EQ(partitions[2].endProblem, "LEADER_NOT_AVAILABLE (5)");
     EXPECT_EQ(partitions[3].topic, "u");
-    EXPECT_EQ(partitions[3].endProblem, "there is no such partition");
+    EXPECT_EQ(partitions[3].endProblem, "the partition does not exist");
 }
 
 TEST(GroupLagFlow, AGroupThatNobodyAnswersAboutIsSaid) {
@@ -241,7 +241,7 @@ TEST(GroupLagFlow, AGroupThatNobodyAnswersAboutIsSaid) {
     lag.refuse("connection closed");
     ASSERT_TRUE(lag.isDone);
     EXPECT_EQ(lag.outcome().at(0).problem, "connection closed");
-    EXPECT_EQ(lag.outcome().at(1).problem, "FindCoordinator did not answer about it");
+    EXPECT_EQ(lag.outcome().at(1).problem, "missing from the FindCoordinator response");
 }
 
 // Share groups commit nothing: their coordinator tells where they start, and what is left.

@@ -349,7 +349,7 @@ TEST(GroupPoller, ListsAloneWhenNothingElseIsWanted) {
 TEST(GroupPoller, SaysThatNoBrokerServesMetadata) {
     ScriptedPoll poll(GroupPollOptions{}, {{60, {0, 2}}});
     EXPECT_THAT(poll.blind, ElementsAre(""));
-    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not serve Metadata"));
+    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not support Metadata"));
     for (int i = 0; i < 5; ++i) {
         ASSERT_GT(poll.wakeMs(), 0) << "it goes on";
         poll.pass(poll.wakeMs());
@@ -360,7 +360,7 @@ TEST(GroupPoller, SaysThatNoBrokerServesMetadata) {
 TEST(GroupPoller, SaysOfEachBrokerThatItDoesNotServeLists) {
     ScriptedPoll poll(GroupPollOptions{}, {{3, {0, 12}}, {10, {0, 6}}, {15, {0, 6}}});
     poll.answer("a", 3, kTwoBrokers);
-    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not serve ListGroups", "b:1 does not serve ListGroups"));
+    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not support ListGroups", "b:1 does not support ListGroups"));
     poll.pass(5000);
     EXPECT_EQ(poll.whys.size(), 2U) << "told once";
 }
@@ -376,7 +376,7 @@ TEST(GroupPoller, SaysThatNobodyServesFindCoordinator) {
     ScriptedPoll poll(named({"g1"}), {{3, {0, 12}}, {15, {0, 6}}, {16, {0, 5}}});
     poll.answer("a", 3, kTwoBrokers);
     EXPECT_THAT(poll.blind, ElementsAre("g1"));
-    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not serve FindCoordinator"));
+    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not support FindCoordinator"));
 }
 
 TEST(GroupPoller, SaysThatADescribingApiIsNotServed) {
@@ -384,7 +384,7 @@ TEST(GroupPoller, SaysThatADescribingApiIsNotServed) {
     poll.answer("a", 3, kTwoBrokers);
     poll.answer("a", 16, list({listed("g1", "classic")}));
     EXPECT_THAT(poll.blind, ElementsAre("g1"));
-    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not serve DescribeGroups"));
+    EXPECT_THAT(poll.whys, ElementsAre("a:1 does not support DescribeGroups"));
 }
 
 // The offsets topic may be offline for hours.
@@ -466,7 +466,7 @@ TEST(GroupPoller, AnswersThatDoNotDecodeTellNothing) {
     EXPECT_THAT(poll.asked(), ElementsAre("a:15 g1")) << "and none of what could be read of the other list";
     poll.answerCut("a", 15, classicAnswer("g1", "Dead"));
     EXPECT_EQ(poll.blind.back(), "g1");
-    EXPECT_NE(poll.whys.back().find("does not decode"), std::string::npos) << poll.whys.back();
+    EXPECT_NE(poll.whys.back().find("malformed response"), std::string::npos) << poll.whys.back();
     EXPECT_THAT(poll.asked(), IsEmpty());
     EXPECT_GT(poll.wakeMs(), 100) << "the connection is good";
 }

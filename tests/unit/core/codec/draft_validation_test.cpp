@@ -55,7 +55,7 @@ TEST(DraftValidation, NumbersBeyondTheirType) {
     draft.root.fields[layout->spec->root.find("allowAutoTopicCreation")->index] = std::int64_t{256};
     const auto found = validateDraft(*layout, draft);
     ASSERT_EQ(found.size(), 1U);
-    EXPECT_EQ(found[0].text(), "allowAutoTopicCreation: 256 is outside 0 to 255");
+    EXPECT_EQ(found[0].text(), "allowAutoTopicCreation: 256 is out of range (0 to 255)");
     const auto fetch = layoutOf("FetchRequest", 12);
     ValueDraft wide = ValueDraft::fromDefaults(fetch->spec);
     wide.root.fields[fetch->spec->root.find("maxWaitMs")->index] = std::int64_t{1} << 31;
@@ -70,8 +70,8 @@ TEST(DraftValidation, ValuesOfAnotherKind) {
     draft.root.fields[layout->spec->root.find("rackId")->index] = 1.5;
     const auto found = validateDraft(*layout, draft);
     ASSERT_EQ(found.size(), 3U);
-    EXPECT_EQ(found[0].text(), "maxWaitMs: expected a whole number, found a string");
-    EXPECT_EQ(found[1].text(), "topics: expected an array, found a whole number");
+    EXPECT_EQ(found[0].text(), "maxWaitMs: expected an integer, found a string");
+    EXPECT_EQ(found[1].text(), "topics: expected an array, found an integer");
     EXPECT_EQ(found[2].text(), "rackId: expected a string, found a number");
 }
 
@@ -147,7 +147,7 @@ TEST(DraftValidation, BodiesThatNobodyKnows) {
     ValueDraft draft = ValueDraft::fromDefaults((*layout)->spec);
     const auto found = validateDraft(**layout, draft);
     ASSERT_EQ(found.size(), 1u);
-    EXPECT_EQ(found[0].text(), "the body of GetTelemetrySubscriptionsRequest version 1 is not known");
+    EXPECT_EQ(found[0].text(), "no definition for the body of GetTelemetrySubscriptionsRequest v1");
     draft.trailing = {1};
     EXPECT_TRUE(validateDraft(**layout, draft).empty());
 }

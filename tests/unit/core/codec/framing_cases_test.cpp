@@ -57,7 +57,7 @@ TEST(Cases, C006_ApiVersionsBodyTags) {
     EXPECT_EQ(jsonAt(tree, "finalizedFeaturesEpoch"), "12");
     const Diagnostic* unknown = diagnosticOf(*tree, MessageId::UnknownTag);
     ASSERT_NE(unknown, nullptr);
-    EXPECT_EQ(unknown->text(), "unknown tag 99 of 2 bytes, kept as it is");
+    EXPECT_EQ(unknown->text(), "unknown tag 99 (2 bytes), preserved");
     EXPECT_NE(bodyJson(tree).find(R"("_unknownTags":[{"tag":99,"hex":"aabb"}])"), std::string::npos);
     EXPECT_TRUE(everyByteOnce(tree));
 }
@@ -170,7 +170,7 @@ TEST(Frame, SizePrefixThatLies) {
     const auto tree = decodeResponse(18, 0, "000000ff00000001000000000000");
     const Diagnostic* mismatch = diagnosticOf(*tree, MessageId::FrameSizeMismatch);
     ASSERT_NE(mismatch, nullptr);
-    EXPECT_EQ(mismatch->text(), "size prefix says 255 bytes, 10 follow it");
+    EXPECT_EQ(mismatch->text(), "size prefix declares 255 bytes, found 10");
     EXPECT_EQ(jsonAt(tree, "body.errorCode"), "0");
 }
 

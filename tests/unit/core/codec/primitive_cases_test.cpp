@@ -123,7 +123,7 @@ TEST(Cases, C025_NegativeOrAbsurdArrayLength) {
     EXPECT_EQ(diagnosticOf(*huge, MessageId::CountBeyondEnd)->text(), "array length 2147483647 > 0 bytes left");
     const auto invalid = decodeBody("ConsumerProtocolSubscription", 1, "fffffffe");
     ASSERT_NE(diagnosticOf(*invalid, MessageId::CountNegative), nullptr);
-    EXPECT_EQ(diagnosticOf(*invalid, MessageId::CountNegative)->text(), "array length -2 is not allowed");
+    EXPECT_EQ(diagnosticOf(*invalid, MessageId::CountNegative)->text(), "invalid array length -2");
     const auto null = decodeBody("ConsumerProtocolSubscription", 1, "ffffffff");
     ASSERT_NE(diagnosticOf(*null, MessageId::NullNotAllowed), nullptr);
     EXPECT_EQ(diagnosticOf(*null, MessageId::NullNotAllowed)->path, "topics");

@@ -114,7 +114,7 @@ TEST(ChainRun, WhatWasNotDecodedFailsWhateverIsExpected) {
     const auto layout = *SchemaRegistry::embedded().layout("HeartbeatResponse", 4);
     ChainAnswer answer;
     answer.messages.response = NodeRef::root(encodeMessage(layout, ValueDraft::fromDefaults(layout->spec)));
-    answer.faults = {"3 bytes of the answer were not decoded"};
+    answer.faults = {"3 bytes of the response were not decoded"};
     play.answered(answer);
     EXPECT_EQ(play.verdict(0).outcome, Outcome::Failed);
 }
@@ -195,9 +195,9 @@ TEST(ChainRun, AVariableThatNobodySetIsNotSent) {
     EXPECT_EQ(play.next(), "end");
     EXPECT_THAT(play.outcomes(), ::testing::ElementsAre(Outcome::Failed, Outcome::NotSent));
     EXPECT_THAT(play.verdict(0).problems,
-                ::testing::ElementsAre("the variable \"member\" is not set: there is no response.members[3].memberId"));
+                ::testing::ElementsAre("variable \"member\" is not set: response.members[3].memberId not found"));
     EXPECT_THAT(play.verdict(1).problems,
-                ::testing::ElementsAre("the variable \"member\" has no value: 1.request did not set it"));
+                ::testing::ElementsAre("variable \"member\" has no value: 1.request did not set it"));
 }
 
 TEST(ChainRun, WhatAnAnswerSaysIsNoVariable) {
@@ -237,7 +237,7 @@ TEST(ChainRun, StoppingSaysWhatMayHaveBeenSent) {
     EXPECT_THAT(play.outcomes(), ::testing::ElementsAre(Outcome::NoAnswer, Outcome::Skipped));
     EXPECT_EQ(play.verdict(0).attempts, 1u);
     EXPECT_THAT(play.verdict(0).problems,
-                ::testing::ElementsAre("stopped before its answer came: it may have been sent"));
+                ::testing::ElementsAre("stopped before the response arrived: the request may have been sent"));
 
     Play before({"api: Metadata\n"});
     before.run().stop();
@@ -249,7 +249,7 @@ TEST(ChainRun, StoppingSaysWhatMayHaveBeenSent) {
     EXPECT_THAT(between.next(), ::testing::StartsWith("wait"));
     between.run().stop();
     EXPECT_THAT(between.outcomes(), ::testing::ElementsAre(Outcome::Failed));
-    EXPECT_THAT(between.verdict(0).problems, ::testing::ElementsAre("stopped before it was sent again (attempts: 1)"));
+    EXPECT_THAT(between.verdict(0).problems, ::testing::ElementsAre("stopped before the next retry (attempts: 1)"));
 }
 
 TEST(ChainRun, ARetryMayWaitForAnAnswerToCome) {

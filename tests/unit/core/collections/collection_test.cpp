@@ -97,7 +97,7 @@ TEST_F(CollectionFolder, EnvironmentsAreThoseOfTheNearestFolder) {
     const auto settled = fresh.settle({});
     ASSERT_FALSE(settled);
     EXPECT_THAT(remarkOn(collection.environmentFile("circle"), *circle, settled.error().error).line(),
-                ::testing::HasSubstr("circle.json:2:8: the variable \"x\" needs itself"));
+                ::testing::HasSubstr("circle.json:2:8: variable \"x\" refers to itself"));
     const auto unknown = collection.addEnvironment("locl", scope, {});
     ASSERT_FALSE(unknown);
     EXPECT_THAT(unknown.error().line(), ::testing::HasSubstr("nearest: local"));

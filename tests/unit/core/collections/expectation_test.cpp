@@ -90,7 +90,7 @@ TEST(Expectation, AllValuesMustHoldAndThereMustBeOne) {
 
     const ConditionResult none = checked("response.topics[1].partitions[].leaderId != 99");
     EXPECT_FALSE(none.ok);
-    EXPECT_EQ(none.sentence, "there is no such value");
+    EXPECT_EQ(none.sentence, "no such value");
     EXPECT_EQ(none.actual, "[]");
     EXPECT_FALSE(checked("response.topics[9].name != x").ok);
     EXPECT_EQ(checked("response.topics[9].name != x").actual, "null");
@@ -181,13 +181,13 @@ TEST(Expectation, ErrorsHaveTheirPlace) {
                                  Broken{"response.topics[].name == 'a' b", 30, "expected the end"},
                                  Broken{"response.topics[].name == 'a", 28, "at the end of the value"},
                                  Broken{"response.topics[.name == 1", 16, "expected the number"},
-                                 Broken{"response.controllerId count 1", 0, "only lists"},
+                                 Broken{"response.controllerId count 1", 0, "only to arrays"},
                                  Broken{"latency < soon", 10, "is not a duration"},
-                                 Broken{"latency count 1", 0, "only lists"},
+                                 Broken{"latency count 1", 0, "only to arrays"},
                                  Broken{"response.topics exists 1", 23, "expected the end"},
                                  Broken{"response.topics.name == a", 0, "nearest: response.topics[].name"},
                                  Broken{"response.topics count ~ 1", 22, "or a number"},
-                                 Broken{"response.topics count -1", 22, "a number of values"}}) {
+                                 Broken{"response.topics count -1", 22, "a count"}}) {
         const auto expectation = Expectation::parse(broken.text, context);
         ASSERT_FALSE(expectation) << broken.text;
         ASSERT_TRUE(expectation.error().where) << broken.text;

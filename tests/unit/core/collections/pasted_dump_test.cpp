@@ -43,7 +43,7 @@ TEST(PastedDump, AStarRepeatsTheLineBeforeWithinTheLimit) {
 
 TEST(PastedDump, WhatWouldGiveOtherBytesIsRefusedWithItsPlace) {
     EXPECT_EQ(dumped("0000: 01 02\n0004: 05"),
-              "line 2 of the dump: \"0004: 05\" is not at offset 2, where the line before ends");
+              "line 2 of the dump: \"0004: 05\" is not at offset 2, where the previous line ends");
     EXPECT_THAT(dumped("0000000 0000 1000 1200\n0000006"), ::testing::HasSubstr("hexdump -C"));
     EXPECT_THAT(dumped("[1, 256]"), ::testing::StartsWith("element 1: \"256\""));
     EXPECT_THAT(dumped("[00 10]"), ::testing::StartsWith("element 0: \"00\""));

@@ -45,11 +45,11 @@ TEST(PastedRequest, MayNameItsApiBesideItsFieldsAndHaveAnIdAsNumbers) {
     EXPECT_EQ(draftToJson(*pasted->request.body, -1).text, R"({"topics":[{"topicId":"AAAAAAAAAAAAAAAAAAAA_w"}]})");
     EXPECT_TRUE(pasted->remarks.empty());
     EXPECT_THAT(pastedIntoHeartbeat("MetadataRequestData(topics=[MetadataRequestTopic(name='t')])").error().text(),
-                HasSubstr("how Java prints"));
+                HasSubstr("Java's toString() output"));
 }
 
 TEST(PastedRequest, JsonThatIsNoRequestIsRefused) {
-    EXPECT_THAT(pastedIntoHeartbeat(R"({"topics":[]})").error().text(), HasSubstr("choose its API first"));
+    EXPECT_THAT(pastedIntoHeartbeat(R"({"topics":[]})").error().text(), HasSubstr("select its API first"));
     EXPECT_THAT(pastedIntoHeartbeat("log:\n {\"groupId\":}").error().text(), HasSubstr("line 2, column 13"));
     EXPECT_EQ(pastedIntoHeartbeat(R"({"api":{"key":3,"version":99},"request":{}})").error().id,
               MessageId::UnknownVersion);
@@ -58,7 +58,7 @@ TEST(PastedRequest, JsonThatIsNoRequestIsRefused) {
 TEST(PastedRequest, OnlyAWholeRequestGetsASizePrefix) {
     const auto bare = pastedIntoHeartbeat("0012 0000 00000007 ffff");
     EXPECT_EQ(toHex(*bare->request.raw), "0000000a0012000000000007ffff");
-    EXPECT_THAT(bare->remarks, ElementsAre(HasSubstr("no size prefix")));
+    EXPECT_THAT(bare->remarks, ElementsAre(HasSubstr("missing size prefix")));
     EXPECT_TRUE(pastedIntoHeartbeat(R"({"op":"decode","hex":"0000000a0012000000000007ffff"})")->remarks.empty());
     EXPECT_EQ(toHex(*pastedIntoHeartbeat("0000000a 0012")->request.raw), "0000000a0012");
 }

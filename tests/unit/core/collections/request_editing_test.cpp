@@ -234,7 +234,7 @@ TEST_F(RequestFileChanges, MakingReplacingAndDeletingAreUndone) {
     ASSERT_TRUE(saveRequestFile(file, *RequestFile::parse("api: Fetch\n")));
     ASSERT_TRUE(replacing.finish());
     EXPECT_TRUE(replacing.hasReplaced());
-    EXPECT_FALSE(making.undo()) << "it has been changed since";
+    EXPECT_FALSE(making.undo()) << "it has changed on disk";
     FileChange deleting(file);
     ASSERT_TRUE(deleteRequestFile(file));
     ASSERT_TRUE(deleting.finish());

@@ -74,32 +74,31 @@ TEST(RequestPlan, RawBytesSayEverything) {
     EXPECT_EQ(plan.apiKey, 3);
     EXPECT_EQ(plan.version, 0x63);
     EXPECT_THAT(remarksOf("raw: 00\napi: 3\nheader.clientId: x\n\n{}"),
-                ::testing::ElementsAre("f:2:1: \"raw\" says everything itself: it takes no \"api\"",
-                                       "f:3:1: \"raw\" says everything itself: it takes no \"header.clientid\"",
-                                       "f:5:1: \"raw\" says everything itself: it takes no body"));
+                ::testing::ElementsAre("f:2:1: \"raw\" cannot be combined with \"api\"",
+                                       "f:3:1: \"raw\" cannot be combined with \"header.clientid\"",
+                                       "f:5:1: \"raw\" cannot be combined with a body"));
     EXPECT_THAT(remarksOf("raw: 0g"), ::testing::ElementsAre(::testing::StartsWith("f:1:6: ")));
 }
 
 TEST(RequestPlan, UnknownKeysAreNotes) {
-    EXPECT_THAT(
-        remarksOf("api: 3\nexpct: latency < 1s\nowner: me"),
-        ::testing::ElementsAre("f:2:1: note: \"expct\" means nothing here and is kept as it is; nearest: expect",
-                               "f:3:1: note: \"owner\" means nothing here and is kept as it is"));
+    EXPECT_THAT(remarksOf("api: 3\nexpct: latency < 1s\nowner: me"),
+                ::testing::ElementsAre("f:2:1: note: unknown key \"expct\" has no effect; nearest: expect",
+                                       "f:3:1: note: unknown key \"owner\" has no effect"));
     EXPECT_FALSE(planned("api: 3\nowner: me").hasErrors());
 }
 
 TEST(RequestPlan, ErrorsHaveLineAndColumn) {
-    EXPECT_THAT(remarksOf("name: x\n"), ::testing::ElementsAre(::testing::StartsWith("f:1:1: which request?")));
-    EXPECT_THAT(remarksOf("api: Metdata"), ::testing::ElementsAre(::testing::HasSubstr("f:1:6: no message is called")));
+    EXPECT_THAT(remarksOf("name: x\n"), ::testing::ElementsAre(::testing::StartsWith("f:1:1: no request specified")));
+    EXPECT_THAT(remarksOf("api: Metdata"), ::testing::ElementsAre(::testing::HasSubstr("f:1:6: unknown message")));
     EXPECT_THAT(remarksOf("api: Metadata\nversion:  99"), ::testing::ElementsAre(::testing::StartsWith("f:2:11: ")));
     EXPECT_THAT(remarksOf("api: Metadata\nversion: new"), ::testing::ElementsAre(::testing::StartsWith("f:2:10: ")));
-    EXPECT_THAT(remarksOf("api: Metadata\napi: Fetch"), ::testing::ElementsAre("f:2:1: \"api\" is there twice"));
+    EXPECT_THAT(remarksOf("api: Metadata\napi: Fetch"), ::testing::ElementsAre("f:2:1: duplicate key \"api\""));
     EXPECT_THAT(remarksOf("api: Metadata\ntarget: nowhere"), ::testing::ElementsAre("f:2:9: no such target"));
     EXPECT_THAT(
         remarksOf("api: Metadata\nexpect: response.controlerId == 1"),
-        ::testing::ElementsAre("f:2:9: no field is called \"response.controlerId\"; nearest: response.controllerId"));
+        ::testing::ElementsAre("f:2:9: unknown field \"response.controlerId\"; nearest: response.controllerId"));
     EXPECT_THAT(remarksOf("api: Metadata\nset: x = response.brokers[0].nodId"),
-                ::testing::ElementsAre(::testing::HasSubstr("f:2:10: no field is called")));
+                ::testing::ElementsAre(::testing::HasSubstr("f:2:10: unknown field")));
     EXPECT_THAT(remarksOf("api: Metadata\nset: response.brokers"),
                 ::testing::ElementsAre(::testing::StartsWith("f:2:6: expected NAME")));
     EXPECT_THAT(remarksOf("api: Metadata\nretry: while response.controllerId == 1 for ever"),
@@ -107,7 +106,7 @@ TEST(RequestPlan, ErrorsHaveLineAndColumn) {
     EXPECT_THAT(remarksOf("api: Metadata\nretry: 3 times"),
                 ::testing::ElementsAre(::testing::StartsWith("f:2:8: expected while")));
     EXPECT_THAT(remarksOf("api: Metadata\nretry: while response.x == 1 for 1s"),
-                ::testing::ElementsAre("f:2:14: no field is called \"response.x\""));
+                ::testing::ElementsAre("f:2:14: unknown field \"response.x\""));
     EXPECT_THAT(remarksOf("api: Metadata\non-failure: retry"),
                 ::testing::ElementsAre(::testing::StartsWith("f:2:13: ")));
     EXPECT_THAT(remarksOf("api: Metadata\nheader.corelationId: 1"),
@@ -115,20 +114,20 @@ TEST(RequestPlan, ErrorsHaveLineAndColumn) {
     EXPECT_THAT(remarksOf("api: Metadata\nheader.correlationId: 1, \"clientId\": null"),
                 ::testing::ElementsAre(::testing::HasSubstr("is not a JSON value")));
     EXPECT_THAT(remarksOf("api: Metadata\nname: {{nobody}}"),
-                ::testing::ElementsAre("f:2:7: no variable is called \"nobody\""));
+                ::testing::ElementsAre("f:2:7: unknown variable \"nobody\""));
 }
 
 TEST(RequestPlan, ErrorsOfTheBodyToo) {
     EXPECT_THAT(remarksOf("api: Metadata\n\n{\n  \"topics\": [\n    {\"nam\": \"x\"}]\n}"),
-                ::testing::ElementsAre("f:5:6: no field is called \"nam\"; nearest: name"));
+                ::testing::ElementsAre("f:5:6: unknown field \"nam\"; nearest: name"));
     EXPECT_THAT(remarksOf("api: Metadata\n\n{\n  \"topics\": [{\"name\": 7}]}"),
                 ::testing::ElementsAre("f:4:23: topics[0].name: expected a string, found a number"));
     EXPECT_THAT(remarksOf("api: Metadata\n\n{\n  \"topics\": ]}"),
-                ::testing::ElementsAre(::testing::StartsWith("f:4:13: not valid JSON: ")));
+                ::testing::ElementsAre(::testing::StartsWith("f:4:13: invalid JSON: ")));
     EXPECT_THAT(remarksOf("api: Metadata\n\n{ /* open }"),
-                ::testing::ElementsAre("f:3:3: not valid JSON: a comment that is not closed"));
+                ::testing::ElementsAre("f:3:3: invalid JSON: unterminated comment"));
     EXPECT_THAT(remarksOf("api: Metadata\n\n{\"topics\": \"{{topcs}}\"}"),
-                ::testing::ElementsAre("f:3:12: no variable is called \"topcs\""));
+                ::testing::ElementsAre("f:3:12: unknown variable \"topcs\""));
     EXPECT_THAT(remarksOf("api: Metadata\n\n[1]"), ::testing::ElementsAre(::testing::StartsWith("f:3:1: ")));
     // All of them at once.
     EXPECT_EQ(remarksOf("api: Metadata\nversion: x\nexpect: y\n\n{1}").size(), 3u);
@@ -147,7 +146,7 @@ TEST(RequestPlan, WhatAnAnswerWillSetIsNotJudgedYet) {
 
     scope.set(VariableLayer::Answer, "member", VariableValue::ofText("not a number"));
     EXPECT_THAT(remarksOf("api: Heartbeat\n\n{\"generationId\": \"{{member}}\"}", scope),
-                ::testing::ElementsAre(::testing::StartsWith("f:3:18: generationId: expected a whole number")));
+                ::testing::ElementsAre(::testing::StartsWith("f:3:18: generationId: expected an integer")));
     scope.set(VariableLayer::Answer, "member", VariableValue::ofNumber(7));
     const RequestPlan plan = planned("api: Heartbeat\n\n{\"generationId\": \"{{member}}\"}", scope);
     EXPECT_EQ(plan.body, "{\"generationId\": 7}");

@@ -45,7 +45,7 @@ TEST(VariableText, ErrorsHaveTheirPlaceAndTheNearestName) {
     const VariableScope scope = someVariables();
     const auto unknown = expandText("a{{gruop}}", lookUpIn(scope));
     ASSERT_FALSE(unknown);
-    EXPECT_EQ(unknown.error().text(), "no variable is called \"gruop\"; nearest: group");
+    EXPECT_EQ(unknown.error().text(), "unknown variable \"gruop\"; nearest: group");
     EXPECT_EQ(unknown.error().where->offset, 1u);
     const auto open = expandText("ab{{port", lookUpIn(scope));
     ASSERT_FALSE(open);
@@ -102,7 +102,7 @@ TEST(VariableScope, NeitherCirclesNorBombs) {
     circle.set(VariableLayer::Environment, "b", VariableValue::ofText("x{{a}}"));
     const auto settled = circle.settle({});
     ASSERT_FALSE(settled);
-    EXPECT_THAT(settled.error().error.text(), ::testing::HasSubstr("needs itself"));
+    EXPECT_THAT(settled.error().error.text(), ::testing::HasSubstr("refers to itself"));
 
     VariableScope bomb;
     bomb.set(VariableLayer::Environment, "v0", VariableValue::ofText("0123456789"));

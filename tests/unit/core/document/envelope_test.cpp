@@ -145,8 +145,7 @@ TEST(Envelope, ItsResponseIsReadByTheRequestThatItsOwnRequestCarries) {
     ASSERT_TRUE(alone);
     EXPECT_EQ(alone->tree, nullptr);
     ASSERT_EQ(alone->remarks.size(), 1u);
-    EXPECT_EQ(alone->remarks[0].text(),
-              "which structure these bytes hold is not known: the request that it answers is not known");
+    EXPECT_EQ(alone->remarks[0].text(), "cannot identify the embedded structure: the matching request is unknown");
 }
 
 TEST(Envelope, ADocumentOpensBoth) {
@@ -186,7 +185,7 @@ TEST(Envelope, ApisAndVersionsThatNobodyKnowsKeepTheirHeader) {
 TEST(Envelope, SecretsAreThoseOfTheRequestWithin) {
     const auto tree = envelopeRequest(innerRequest(kAlterConfigs, 2, kAlter));
     const std::string masked = textOf(tree, true);
-    EXPECT_THAT(masked, HasSubstr("RequestData: ***\n      holds AlterConfigsRequest v2,"));
+    EXPECT_THAT(masked, HasSubstr("RequestData: ***\n      contains AlterConfigsRequest v2,"));
     EXPECT_THAT(masked, HasSubstr("header: RequestHeader v2\n"));
     EXPECT_THAT(masked, HasSubstr("Name: \"ssl.key.password\"\n"));
     EXPECT_THAT(masked, HasSubstr("Value: \"shown\""));
@@ -201,8 +200,8 @@ TEST(Envelope, SecretsAreThoseOfTheRequestWithin) {
     // Half of a request is hidden whole.
     ByteBuffer half = innerRequest(kAlterConfigs, 2, kAlter);
     half.resize(half.size() - 12);
-    EXPECT_THAT(textOf(envelopeRequest(half), true), Not(HasSubstr("holds")));
-    EXPECT_THAT(textOf(envelopeRequest(half), false), HasSubstr("holds AlterConfigsRequest v2"));
+    EXPECT_THAT(textOf(envelopeRequest(half), true), Not(HasSubstr("contains")));
+    EXPECT_THAT(textOf(envelopeRequest(half), false), HasSubstr("contains AlterConfigsRequest v2"));
 }
 
 TEST(Envelope, InJsonItStandsInThePlaceOfItsBytes) {

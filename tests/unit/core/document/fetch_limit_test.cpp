@@ -74,8 +74,9 @@ TEST(FetchLimit, C037_ALargerFirstBatchIsRemarkedInTheDocument) {
     const auto remarks = remarksOf(static_cast<int>(size) - 1);
     ASSERT_EQ(remarks.size(), 1u);
     EXPECT_EQ(remarks[0].severity, Severity::Note);
-    EXPECT_EQ(remarks[0].text(),
-              fmt::format("larger than max bytes ({} > {}): the first batch is always sent whole", size, size - 1));
+    EXPECT_EQ(
+        remarks[0].text(),
+        fmt::format("larger than max bytes ({} > {}): the first batch is always returned in full", size, size - 1));
     EXPECT_EQ(remarks[0].span.length, size);
     EXPECT_EQ(remarks[0].path, kRecords);
 }
@@ -97,7 +98,7 @@ TEST(RecordsRemarks, C053_OffsetsOfAProduceRequestAreNotAssignedYet) {
         const auto remarks = produce(records);
         ASSERT_EQ(remarks.size(), 1u);
         EXPECT_EQ(remarks[0].severity, Severity::Note);
-        EXPECT_EQ(remarks[0].text(), "offsets are not assigned yet: the leader does so when it appends");
+        EXPECT_EQ(remarks[0].text(), "offsets are not assigned yet: the leader assigns them on append");
         EXPECT_EQ(remarks[0].path, kProduced);
     }
     EXPECT_TRUE(produce("").empty());

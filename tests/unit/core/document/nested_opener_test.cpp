@@ -78,7 +78,7 @@ TEST(NestedOpener, UserDataByTheAssignorThatTheJoinNames) {
               "CooperativeStickyAssignorUserData 0 {\"generation\":-1}");
     // Without the join nobody knows whose data they are.
     EXPECT_EQ(said(opener().open(nodeAt(sticky->tree, "userData"))),
-              "note which structure these bytes hold is not known: protocolName is not known");
+              "note cannot identify the embedded structure: protocolName is unknown");
 }
 
 std::string userData(std::string_view definition, int version, std::string_view assignor, const std::string& hex) {
@@ -98,12 +98,11 @@ TEST(NestedOpener, StickyUserDataByItsSize) {
         "StickyAssignorUserData 1 {\"previousAssignment\":[{\"topic\":\"t\",\"partitions\":[0,1]}],\"generation\":13}");
     EXPECT_EQ(userData("ConsumerProtocolSubscription", 0, "sticky", "00000001000174000000020000000000000001"),
               "StickyAssignorUserData 0 {\"previousAssignment\":[{\"topic\":\"t\",\"partitions\":[0,1]}]}");
-    EXPECT_EQ(
-        userData("ConsumerProtocolSubscription", 0, "sticky", "0000000100017400"),
-        "warning which structure these bytes hold is not known: no version of StickyAssignorUserData takes up the "
-        "bytes exactly");
+    EXPECT_EQ(userData("ConsumerProtocolSubscription", 0, "sticky", "0000000100017400"),
+              "warning cannot identify the embedded structure: no version of StickyAssignorUserData matches the bytes "
+              "exactly");
     EXPECT_EQ(userData("ConsumerProtocolSubscription", 0, "range", "00"),
-              "note which structure these bytes hold is not known: protocolName is \"range\"");
+              "note cannot identify the embedded structure: protocolName is \"range\"");
 }
 
 // As the classes of Kafka Streams 4.4.0 wrote them.
@@ -120,7 +119,7 @@ TEST(NestedOpener, StreamsSubscriptions) {
     EXPECT_NE(newest.find("\"offsetSum\":42,\"namedTopology\":null"), std::string::npos) << newest;
     // The format makes no promise about later versions.
     EXPECT_EQ(userData("ConsumerProtocolSubscription", 0, "stream", "0000000c0000000c"),
-              "note SubscriptionInfoData has no version 12; known: 1-11");
+              "note SubscriptionInfoData has no version 12; known versions: 1-11");
     EXPECT_EQ(userData("ConsumerProtocolSubscription", 0, "stream", "000000"), "error needs 4 bytes, 3 left");
 }
 
@@ -202,7 +201,7 @@ TEST(NestedOpener, AVersionNewerThanAnyIsReadAsNewestAndSaidToBe) {
     EXPECT_EQ(opened->tree->layouts.back()->version, 3);
     EXPECT_EQ(opened->prefixes.front().value, 9);
     EXPECT_EQ(remarksOf(*opened),
-              "warning ConsumerProtocolAssignment version 9 is newer than any that is known; read as version 3");
+              "warning ConsumerProtocolAssignment version 9 is newer than any known version; decoded as version 3");
 }
 
 TEST(NestedOpener, AnAnswerThatIsSilentIsReadByItsRequestOrGroup) {
@@ -218,8 +217,7 @@ TEST(NestedOpener, AnAnswerThatIsSilentIsReadByItsRequestOrGroup) {
                                    "ffffffff");
     ASSERT_FALSE(answer->hasErrors());
     const NodeRef assignment = nodeAt(answer, "assignment");
-    EXPECT_EQ(said(opener().open(assignment)),
-              "note which structure these bytes hold is not known: protocolType is null");
+    EXPECT_EQ(said(opener().open(assignment)), "note cannot identify the embedded structure: protocolType is null");
     NestedContext known;
     known.group = group("consumer", "range");
     const std::string text =

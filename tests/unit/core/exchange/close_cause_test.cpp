@@ -111,7 +111,7 @@ TEST(CloseCause, WithoutKnownRangesOurOwnDecideAndBothLinesAreSaid) {
     EXPECT_EQ(cause.reason, CloseReason::UnsupportedVersion);
     // What the broker knows is not claimed.
     EXPECT_EQ(cause.sentence,
-              "Metadata v99 is in no loaded definition (they have 0-13); what the broker knows was not asked");
+              "no definition is loaded for Metadata v99 (known versions: 0-13); ApiVersions was not sent");
     EXPECT_EQ(cause.logLine,
               "UnsupportedVersionException: Received request for api with key 3 (Metadata) and unsupported version 99 "
               "(Kafka 4), or InvalidRequestException: Received request api key METADATA with version 99 which is not "
@@ -134,10 +134,9 @@ TEST(CloseCause, AnotherReleaseOfTheGenerationHasBothLines) {
 TEST(CloseCause, APortThatNeverAnsweredMayWantTls) {
     constexpr std::string_view kApiVersions = "0000000d 0012 0000 00000001 0003753033";
     EXPECT_EQ(causeOf(kApiVersions, nullptr).sentence,
-              "peer closed without reply to ApiVersions v0; some close when they do not know the version, or this port "
-              "wants TLS");
+              "no response to ApiVersions v0; some peers close on an unsupported version, or this port requires TLS");
     EXPECT_EQ(causeOf(kApiVersions, nullptr, true).sentence,
-              "peer closed without reply to ApiVersions v0; some close when they do not know the version");
+              "no response to ApiVersions v0; some peers close on an unsupported version");
 }
 
 TEST(CloseCause, WhatOurDecoderCannotReadIsNamed) {
@@ -153,7 +152,7 @@ TEST(CloseCause, WhatOurDecoderCannotReadIsNamed) {
 TEST(CloseCause, AFrameThatLacksBytesWasNotRefused) {
     const BrokerVersions versions = kafka4();
     EXPECT_EQ(causeOf("00000064 0003 0001 00000001", &versions).sentence,
-              "the size prefix says 100 bytes and 8 were sent: a broker waits for the rest");
+              "the size prefix declares 100 bytes but 8 were sent: the broker waits for the rest");
 }
 
 }  // namespace

@@ -63,7 +63,8 @@ TEST_F(ConnectionDecoderTest, C003_FallbackAnswerIsReadAsV0) {
     const auto exchanges = m_decoder.take();
     ASSERT_EQ(exchanges.size(), 1u);
     ASSERT_EQ(exchanges[0].notes.size(), 1u);
-    EXPECT_EQ(exchanges[0].notes[0].text(), "fallback v0: the broker does not know ApiVersions v4, it supports 0-3");
+    EXPECT_EQ(exchanges[0].notes[0].text(),
+              "fallback to v0: the broker does not support ApiVersions v4, it supports 0-3");
     EXPECT_EQ(exchanges[0].unread, 0u);
     ASSERT_EQ(exchanges[0].errors.findings.size(), 1u);
     EXPECT_EQ(exchanges[0].errors.findings[0], (ErrorFinding{"errorCode", 35}));
@@ -76,7 +77,8 @@ TEST_F(ConnectionDecoderTest, C004_FallbackWithoutARangeIsSaid) {
     const auto exchanges = m_decoder.take();
     ASSERT_EQ(exchanges.size(), 1u);
     ASSERT_EQ(exchanges[0].notes.size(), 1u);
-    EXPECT_EQ(exchanges[0].notes[0].text(), "fallback v0: the broker does not know ApiVersions v4, it offers no range");
+    EXPECT_EQ(exchanges[0].notes[0].text(),
+              "fallback to v0: the broker does not support ApiVersions v4, it reports no version range");
     EXPECT_EQ(exchanges[0].unread, 0u);
 }
 
@@ -90,7 +92,8 @@ TEST_F(ConnectionDecoderTest, E3_TooNewVersions) {
     m_decoder.end({{MessageId::ConnectionClosed, {}, std::nullopt, {}}, std::nullopt}, nullptr);
     const auto exchanges = m_decoder.take();
     ASSERT_EQ(exchanges.size(), 3u);
-    EXPECT_EQ(exchanges[0].notes[0].text(), "fallback v0: the broker does not know ApiVersions v99, it supports 0-5");
+    EXPECT_EQ(exchanges[0].notes[0].text(),
+              "fallback to v0: the broker does not support ApiVersions v99, it supports 0-5");
     EXPECT_EQ(exchanges[0].errors.findings[0], (ErrorFinding{"errorCode", 35}));
     EXPECT_TRUE(exchanges[1].notes.empty());
     EXPECT_TRUE(exchanges[1].errors.isEmpty());
@@ -108,7 +111,7 @@ TEST_F(ConnectionDecoderTest, C011_RefusalOfListedProduceVersionsIsExpected) {
     ASSERT_TRUE(exchanges[0].failure && exchanges[0].failure->cause);
     EXPECT_EQ(exchanges[0].failure->cause->reason, CloseReason::RefusedVersion);
     EXPECT_EQ(exchanges[0].failure->cause->sentence,
-              "Produce v2 is listed for old clients and not served; v3 is the first that is");
+              "Produce v2 is advertised for old clients but not supported; the minimum is v3");
 }
 
 // C008: acks=0 has no answer; the only one belongs to Metadata.
@@ -297,7 +300,7 @@ TEST_F(ConnectionDecoderTest, GivenUpARequestThatLacksBytesSaysWhatIsWaitedFor) 
     ASSERT_EQ(exchanges.size(), 1u);
     ASSERT_EQ(exchanges[0].notes.size(), 1u);
     EXPECT_EQ(exchanges[0].notes[0].text(),
-              "the size prefix says 100 bytes and 8 were sent: a broker waits for the rest");
+              "the size prefix declares 100 bytes but 8 were sent: the broker waits for the rest");
 }
 
 // Of a peer that does not speak Kafka all that it said is kept, and nothing is read into it.

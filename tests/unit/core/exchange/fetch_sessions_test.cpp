@@ -79,11 +79,11 @@ TEST(FetchSessions, C080_StateIsReconstructed) {
     EXPECT_EQ(text(advanced->positions()), "t-0@5 t-1@0");
     EXPECT_GT(advanced->heldBytes(), sizeof(FetchSessionState));
     EXPECT_GT(opened->heldBytes(), advanced->heldBytes()) << "which has one change alone";
-    EXPECT_EQ(advanced->describe(), "asks for 2 partitions, 1 named anew");
+    EXPECT_EQ(advanced->describe(), "requests 2 partitions, 1 added or updated");
 
     const StatePtr forgotten = sessions.requested(fetchRequest(7, kForget));
     EXPECT_EQ(text(forgotten->positions()), "t-0@5");
-    EXPECT_EQ(forgotten->describe(), "asks for 1 partition, 0 named anew, 1 forgotten");
+    EXPECT_EQ(forgotten->describe(), "requests 1 partition, 0 added or updated, 1 forgotten");
 
     const StatePtr closed = sessions.requested(fetchRequest(7, kClose));
     EXPECT_EQ(closed->kind, FetchKind::Closed);

@@ -45,9 +45,9 @@ TEST(ProduceSequences, AreFollowedByProducerAndPartition) {
     EXPECT_EQ(diagnosticsOf(sequences, produce(0, batch(8, 9))), Texts()) << "the first of that producer";
     EXPECT_EQ(diagnosticsOf(sequences, produce(0, batch(7, 1) + batch(7, 2))), Texts());
     EXPECT_EQ(diagnosticsOf(sequences, produce(0, batch(7, 4))),
-              Texts{fmt::format("{}producer 7: sequence 3 expected, 4 found", kPath)});
+              Texts{fmt::format("{}producer 7: expected sequence 3, found 4", kPath)});
     EXPECT_EQ(diagnosticsOf(sequences, produce(0, batch(7, 2))),
-              Texts{fmt::format("{}producer 7: sequences 2 to 2 were there before", kPath)});
+              Texts{fmt::format("{}producer 7: duplicate sequences 2 to 2", kPath)});
     EXPECT_EQ(diagnosticsOf(sequences, produce(1, batch(7, 6))), Texts());
     EXPECT_EQ(diagnosticsOf(sequences, produce(1, batch(-1, 0))), Texts()) << "without a producer";
 }
@@ -80,7 +80,7 @@ TEST(ProduceSequences, ManyBatchesOfFewProducersAreFollowed) {
         sequences.requested(SchemaRegistry::embedded(), produce(1, batch(8, static_cast<std::int32_t>(i))), {}, {});
     }
     EXPECT_EQ(diagnosticsOf(sequences, produce(0, batch(7, 9))),
-              Texts{fmt::format("{}producer 7: sequence 1 expected, 9 found", kPath)});
+              Texts{fmt::format("{}producer 7: expected sequence 1, found 9", kPath)});
 }
 
 TEST(ProduceSequences, WithTooManyProducersItBeginsAnew) {

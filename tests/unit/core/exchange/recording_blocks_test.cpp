@@ -95,13 +95,12 @@ TEST(RecordingBlocks, ATornFileIsReadUpToItsLastWholeBlock) {
     }
     const BlocksRead torn = readBlocks({file.begin(), file.begin() + 70});
     ASSERT_EQ(torn.remarks.size(), 1u);
-    EXPECT_EQ(torn.remarks[0].text(), "17 bytes are not readable (no block begins there); the recording ends there");
+    EXPECT_EQ(torn.remarks[0].text(), "17 bytes unreadable (no block header); end of the recording");
     EXPECT_EQ(torn.remarks[0].span, (ByteSpan{BufferId::Main, 53, 17}));
     const BlocksRead tornPayload = readBlocks({file.begin(), file.begin() + 80});
     ASSERT_EQ(tornPayload.remarks.size(), 1u);
-    EXPECT_EQ(
-        tornPayload.remarks[0].text(),
-        "27 bytes are not readable (a block that is cut off or whose checksum is wrong); the recording ends there");
+    EXPECT_EQ(tornPayload.remarks[0].text(),
+              "27 bytes unreadable (truncated block or bad checksum); end of the recording");
 }
 
 TEST(RecordingBlocks, AFlippedBitCostsItsOwnBlockAlone) {
@@ -131,8 +130,7 @@ TEST(RecordingBlocks, ADamagedHeadOfTheFileIsToldAndGotOver) {
         ASSERT_EQ(read.remarks.size(), 1u);
         EXPECT_EQ(
             read.remarks[0].text(),
-            "24 bytes are not readable (the head of the file is cut off or its checksum is wrong); the blocks are "
-            "read all the same");
+            "24 bytes unreadable (the file header is truncated or has a bad checksum); reading the blocks anyway");
     }
 }
 
@@ -158,8 +156,7 @@ TEST(RecordingBlocks, ABlockThatSaysMoreThanThereIsEndsAtTheNextOne) {
     EXPECT_EQ(read.damaged, 300u);
     ASSERT_EQ(read.remarks.size(), 1u);
     EXPECT_EQ(read.remarks[0].text(),
-              "300 bytes are not readable (a block that is cut off or whose checksum is wrong); the next whole block "
-              "begins at byte 412");
+              "300 bytes unreadable (truncated block or bad checksum); the next valid block starts at byte 412");
 }
 
 TEST(RecordingBlocks, TheNextBlockIsFoundAcrossPieces) {
@@ -212,14 +209,14 @@ TEST(RecordingBlocks, OtherFilesAreRefused) {
         const auto opened = RecordingBlocks::open(std::make_shared<MemoryByteSource>(std::move(file)));
         return opened ? std::string() : opened.error().text();
     };
-    EXPECT_EQ(textOf({}), "no recording: it begins with nothing");
-    EXPECT_EQ(textOf(*fromHex("d4c3b2a10200")), "no recording: it begins with d4c3b2a10200");
+    EXPECT_EQ(textOf({}), "not a recording: the file starts with nothing");
+    EXPECT_EQ(textOf(*fromHex("d4c3b2a10200")), "not a recording: the file starts with d4c3b2a10200");
     ByteBuffer later = makeRecordingHead(kTestMarker);
     later[9] = 2;
     // Damaged, not later: the checksum says so.
     EXPECT_EQ(textOf(later), "");
     ByteWriter::storeFixed(later.data() + 20, crc32c(ByteView(later).first(20)), 4);
-    EXPECT_EQ(textOf(later), "a recording of format 2; this program reads format 1");
+    EXPECT_EQ(textOf(later), "unsupported recording format 2; this version reads format 1");
     EXPECT_FALSE(isRecording(ByteView(kRecordingMagic).first(7)));
 }
 

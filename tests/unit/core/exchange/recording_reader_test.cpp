@@ -68,8 +68,8 @@ TEST(RecordingReader, UnknownKindsAndLaterVersionsAreSkippedAndCounted) {
     const ReadRecording read = readRecording(file.bytes);
     EXPECT_EQ(read.texts, textsOf(run.exchanges));
     EXPECT_EQ(read.statistics.unknownBlocks, 2u);
-    EXPECT_EQ(read.remarks, (std::vector<std::string>{"a block of kind 77, version 1, is not known here and skipped",
-                                                      "a block of kind 2, version 9, is not known here and skipped"}));
+    EXPECT_EQ(read.remarks, (std::vector<std::string>{"skipped an unsupported block (kind 77, version 1)",
+                                                      "skipped an unsupported block (kind 2, version 9)"}));
 }
 
 // Whoever writes a recording anew copies the blocks: what is not known here stays as it is.
@@ -115,8 +115,7 @@ TEST(RecordingReader, BlocksThatAreNotWhatTheySayAreToldAndSkipped) {
     const ReadRecording read = readRecording(file.bytes);
     EXPECT_EQ(read.texts, textsOf(run.exchanges));
     EXPECT_EQ(read.remarks,
-              std::vector<std::string>(
-                  3, "28 bytes are not readable (a block whose fields do not fit its length); it is skipped"));
+              std::vector<std::string>(3, "28 bytes unreadable (block fields do not match the block length); skipped"));
     EXPECT_EQ(read.statistics.damagedBytes, 84u);
     EXPECT_EQ(read.runs.size(), 1u) << "exchanges without a head are a run too";
 }

@@ -106,7 +106,7 @@ TEST_F(RecordingWriting, ARunIsAddedBehindATornOne) {
     const ReadRecording read = readRecording(bytes());
     EXPECT_EQ(read.exchanges.size(), 3u);
     ASSERT_EQ(read.remarks.size(), 1u);
-    EXPECT_NE(read.remarks[0].find("a block that is cut off or whose checksum is wrong"), std::string::npos);
+    EXPECT_NE(read.remarks[0].find("truncated block or bad checksum"), std::string::npos);
     EXPECT_EQ(ByteBuffer(whole.begin(), whole.end() - 60), [&] {
         const ByteBuffer now = bytes();
         return ByteBuffer(now.begin(), now.begin() + static_cast<std::ptrdiff_t>(whole.size()) - 60);
@@ -115,22 +115,22 @@ TEST_F(RecordingWriting, ARunIsAddedBehindATornOne) {
 
 TEST_F(RecordingWriting, OtherFilesAreNeverOverwritten) {
     put("a letter");
-    EXPECT_EQ(refusal(), "cannot write " + path() + ": it is there already, and is no recording");
+    EXPECT_EQ(refusal(), "cannot write " + path() + ": it already exists and is not a recording");
     EXPECT_EQ(asText(bytes()), "a letter");
     put("");
     EXPECT_EQ(refusal(), "") << "nothing is lost with an empty file";
     ByteBuffer head = bytes();
     head[13] ^= 1;
     put(asText(head));
-    EXPECT_EQ(refusal(), "cannot write " + path() + ": it is a recording whose head is damaged");
+    EXPECT_EQ(refusal(), "cannot write " + path() + ": the recording's header is corrupt");
     EXPECT_NE(refusalOf(path() + "/run.bsrec").find("Not a directory"), std::string::npos);
-    EXPECT_EQ(refusalOf("/dev/null"), "cannot write /dev/null: it is no regular file");
+    EXPECT_EQ(refusalOf("/dev/null"), "cannot write /dev/null: not a regular file");
 }
 
 TEST_F(RecordingWriting, TwoRunsAtOnceAreNotMixed) {
     const auto first = writer();
     ASSERT_NE(first, nullptr);
-    EXPECT_EQ(refusal(), "cannot write " + path() + ": another program records into it");
+    EXPECT_EQ(refusal(), "cannot write " + path() + ": another process is recording to it");
     first->close();
     EXPECT_EQ(refusal(), "");
 }
@@ -197,7 +197,7 @@ TEST_F(RecordingWriting, WhatComesFasterThanItIsWrittenIsCounted) {
     EXPECT_EQ(read.statistics.exchanges, status.written);
     EXPECT_EQ(read.statistics.lost, status.lost);
     ASSERT_FALSE(read.remarks.empty());
-    EXPECT_NE(read.remarks[0].find("not recorded: they came faster than they could be written"), std::string::npos);
+    EXPECT_NE(read.remarks[0].find("not recorded: they arrived faster than they could be written"), std::string::npos);
 }
 
 TEST_F(RecordingWriting, WhatComesAfterTheEndIsLost) {

@@ -54,9 +54,10 @@ TEST_F(SaslTokens, C065_TokensAfterHandshakeV0AreNoRequests) {
     EXPECT_EQ(exchanges[1].saslMechanism, "PLAIN");
     EXPECT_FALSE(exchanges[1].apiKey || exchanges[1].apiVersion || exchanges[1].correlationId);
     ASSERT_EQ(exchanges[1].notes.size(), 2u);
-    EXPECT_EQ(exchanges[1].notes[0].text(),
-              "SASL token (PLAIN) of 13 bytes, hidden; after SaslHandshake v0 tokens have a length and no header");
-    EXPECT_EQ(exchanges[1].notes[1].text(), "server token of 0 bytes: success, what follows has headers again");
+    EXPECT_EQ(
+        exchanges[1].notes[0].text(),
+        "SASL token (PLAIN) of 13 bytes, masked; after SaslHandshake v0, tokens have a length prefix and no header");
+    EXPECT_EQ(exchanges[1].notes[1].text(), "server token of 0 bytes: success, subsequent frames have headers");
     EXPECT_EQ(exchanges[1].responseBytes(), 4u);
     EXPECT_EQ(exchanges[1].unread, 0u);
 
@@ -106,8 +107,8 @@ TEST_F(SaslTokens, ScramHasTwoRounds) {
     response(kApiVersionsAnswer2);
     const auto exchanges = m_decoder.take();
     ASSERT_EQ(exchanges.size(), 4u);
-    EXPECT_EQ(exchanges[1].notes[1].text(), "server token of 3 bytes: the authentication goes on");
-    EXPECT_EQ(exchanges[2].notes[1].text(), "server token of 3 bytes: success, what follows has headers again");
+    EXPECT_EQ(exchanges[1].notes[1].text(), "server token of 3 bytes: authentication continues");
+    EXPECT_EQ(exchanges[2].notes[1].text(), "server token of 3 bytes: success, subsequent frames have headers");
     EXPECT_EQ(exchanges[3].apiKey, 18);
 }
 
@@ -145,7 +146,7 @@ TEST_F(SaslTokens, C066_OauthRefusalTakesOneMoreToken) {
     ASSERT_EQ(exchanges.size(), 3u);
     EXPECT_EQ(exchanges[2].saslMechanism, "OAUTHBEARER");
     ASSERT_TRUE(exchanges[2].failure && exchanges[2].failure->cause);
-    EXPECT_EQ(exchanges[2].failure->cause->sentence, "a broker closes when it refuses a SASL token");
+    EXPECT_EQ(exchanges[2].failure->cause->sentence, "brokers close the connection when they reject a SASL token");
 }
 
 TEST_F(SaslTokens, RefusedHandshakeIsFollowedByRequests) {

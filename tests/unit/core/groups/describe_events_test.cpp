@@ -258,7 +258,7 @@ TEST_F(DescribeEventsTest, C093DeadAndMissingFromTheListIsGone) {
     EXPECT_THAT(listed(5, 2600, "", "{}", 2), IsEmpty());                           // another broker's
     EXPECT_THAT(listed(5, 3000, ""),
                 ElementsAre("3000(-2000) blind over why=no classic group with this id: deleted, or of another type",
-                            "3000(-2000) group gone words=no group with this id"));
+                            "3000(-2000) group gone words=group not found"));
     EXPECT_THAT(described("DescribeGroups", 5, 4000, kDead), IsEmpty());          // said once
     EXPECT_THAT(classic(5000, "Empty", "", "").back(), "5000(-2000) roster []");  // made again
 }
@@ -362,14 +362,12 @@ TEST_F(DescribeEventsTest, CoordinatorsThatCannotAnswer) {
 }
 
 TEST_F(DescribeEventsTest, OtherErrorsAreBlindTimes) {
-    EXPECT_THAT(
-        described("ConsumerGroupDescribe", 1, 1000, R"({"errorCode":35,"groupId":"g"})"),
-        ElementsAre("1000 blind why=UNSUPPORTED_VERSION (35): the consumer protocol is switched off on the broker "
-                    "(group.coordinator.rebalance.protocols)"));
+    EXPECT_THAT(described("ConsumerGroupDescribe", 1, 1000, R"({"errorCode":35,"groupId":"g"})"),
+                ElementsAre("1000 blind why=UNSUPPORTED_VERSION (35): the consumer protocol is disabled on the broker "
+                            "(group.coordinator.rebalance.protocols)"));
     EXPECT_THAT(
         described("ConsumerGroupDescribe", 1, 2000, R"({"errorCode":30,"groupId":"g"})"),
-        ElementsAre("2000(-1000) blind why=GROUP_AUTHORIZATION_FAILED (30): the operation DESCRIBE on the group "
-                    "is not allowed"));
+        ElementsAre("2000(-1000) blind why=GROUP_AUTHORIZATION_FAILED (30): not authorised to DESCRIBE the group"));
     // One entry is refused, the other one answered.
     const auto both = take(exchangeOf(
         "ConsumerGroupDescribe", 1, "{}",
@@ -387,8 +385,7 @@ TEST_F(DescribeEventsTest, AListEndsNoRefusal) {
     described("DescribeGroups", 5, 1000, R"({"errorCode":30,"groupId":"g"})");
     EXPECT_THAT(listed(5, 2000, kListed), IsEmpty());
     EXPECT_EQ(classic(3000, "Stable", "").front(),
-              "3000(-2500) blind over why=GROUP_AUTHORIZATION_FAILED (30): the operation DESCRIBE on the group is not "
-              "allowed");
+              "3000(-2500) blind over why=GROUP_AUTHORIZATION_FAILED (30): not authorised to DESCRIBE the group");
 }
 
 TEST_F(DescribeEventsTest, BlindIsToldByTheCaller) {

@@ -104,7 +104,7 @@ TEST(ExchangeEvents, AProtocolThatIsSwitchedOffIsSaid) {
     Wire wire;
     EXPECT_THAT(wire.take(exchangeOf("ConsumerGroupHeartbeat", 1, R"({"groupId":"g","memberId":"m"})",
                                      R"({"errorCode":35})", 1000, 1001)),
-                ::testing::Contains(::testing::HasSubstr("the consumer protocol is switched off on the broker")));
+                ::testing::Contains(::testing::HasSubstr("the consumer protocol is disabled on the broker")));
 }
 
 TEST(ExchangeEvents, E10TheCoordinatorCannotCall) {
@@ -150,7 +150,7 @@ TEST(ExchangeEvents, AnEagerMemberHasNothingWhileItJoins) {
                     "1400 group state=CompletingRebalance epoch=5 protocolType=consumer assignor=range leader=c-1",
                     "1400 member c-1 epoch=5", "1400 member c-1 topics=[t] epoch=5",
                     "1400 member c-2 epoch=5 undecoded=subscription, 2 bytes: ConsumerProtocolSubscription has no "
-                    "version -1; known: 0-3 at byte 0 (raw ffff)",
+                    "version -1; known versions: 0-3 at byte 0 (raw ffff)",
                     "1400 roster [c-1,c-2]", "1400 coordinator 1"));
 }
 

@@ -21,7 +21,7 @@ TEST(Expressions, ResolvingTheFirstTimeIsWhyTheEpochRose) {
     const GroupTimeline timeline = timelineOf(story.events());
     const RebalanceTrigger& trigger = timeline.rebalances().back().triggers.at(0);
     EXPECT_EQ(trigger.reason, GroupReason::MetadataChanged) << dump(timeline);
-    EXPECT_EQ(trigger.words, "topics or partitions changed: r.* matches ra, rb");
+    EXPECT_EQ(trigger.words, "topic metadata changed: r.* matches ra, rb");
     EXPECT_EQ(trigger.certainty, Certainty::Inferred);
 }
 

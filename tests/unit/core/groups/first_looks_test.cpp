@@ -105,7 +105,7 @@ TEST(FirstLooks, AListOfAGroupThatForms) {
     EXPECT_EQ(first.epochAfter, 1);
     // A was there at the look, and joined all the same: the generation is the first.
     ASSERT_EQ(first.triggers.size(), 2u) << dump(timeline);
-    EXPECT_EQ(first.triggers[0].words, "A joined: it is in the first generation");
+    EXPECT_EQ(first.triggers[0].words, "A joined: member of the first generation");
     EXPECT_EQ(first.triggers[0].certainty, Certainty::Inferred);
     EXPECT_EQ(first.triggers[1].words, "B joined");
 }

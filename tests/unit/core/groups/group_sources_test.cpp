@@ -84,7 +84,7 @@ TEST(GroupSources, FetchAnswersThatRefuseAreBlindTimes) {
     ASSERT_EQ(events.size(), 1U);
     ASSERT_TRUE(std::holds_alternative<SourceBlind>(events[0].said));
     EXPECT_EQ(std::get<SourceBlind>(events[0].said).why,
-              "TOPIC_AUTHORIZATION_FAILED (29): the operation READ on topic __consumer_offsets is not allowed");
+              "TOPIC_AUTHORIZATION_FAILED (29): not authorised to READ topic __consumer_offsets");
     sources.exchange(fetched(0, 3000), events);
     ASSERT_EQ(events.size(), 2U);
     EXPECT_TRUE(std::get<SourceBlind>(events[1].said).isOver);
@@ -200,7 +200,7 @@ TEST(GroupSources, ARefusalAfterAnOutageIsABlindTimeOfItsOwn) {
     ASSERT_EQ(blind.size(), 2U);
     EXPECT_EQ(blind[0].why, "lost");
     EXPECT_EQ(blind[0].span.toMs, 4'000);
-    EXPECT_EQ(blind[1].why, "GROUP_AUTHORIZATION_FAILED (30): the operation DESCRIBE on the group is not allowed");
+    EXPECT_EQ(blind[1].why, "GROUP_AUTHORIZATION_FAILED (30): not authorised to DESCRIBE the group");
     EXPECT_EQ(blind[1].span.fromMs, 4'000);
     EXPECT_EQ(blind[1].span.toMs, kStillGoing);
 }

@@ -170,7 +170,7 @@ TEST(Trigger, MetadataThatIsSeenLaterStillExplains) {
     metadata.at(6'500).say(TopicsChanged{"orders", 6, 8});
     events.push_back(metadata.events().front());
     EXPECT_EQ(lastTrigger(timelineOf(events)).reason, GroupReason::MetadataChanged);
-    EXPECT_EQ(lastTrigger(timelineOf(events)).words, "topics or partitions changed: orders has 8 partitions, 6 before");
+    EXPECT_EQ(lastTrigger(timelineOf(events)).words, "topic metadata changed: orders has 8 partitions, previously 6");
 }
 
 TEST(Trigger, CoordinatorMovedMakesAClassicGeneration) {

@@ -67,9 +67,8 @@ TEST(MemberData, C086AnUnknownProtocolTypeStaysRaw) {
     EXPECT_FALSE(said.isRead);
     EXPECT_EQ(said.assigned, nullptr);
     EXPECT_EQ(said.size, 9u);
-    EXPECT_EQ(unreadText(said),
-              "assignment, 9 bytes: which structure these bytes hold is not known: protocolType is \"my-type\" at byte "
-              "0 (raw 000000000001000174)");
+    EXPECT_EQ(unreadText(said), "assignment, 9 bytes: cannot identify the embedded structure: protocolType is "
+                                "\"my-type\" at byte 0 (raw 000000000001000174)");
 }
 
 // C087: JSON by the protocol type.

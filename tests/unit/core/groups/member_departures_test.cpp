@@ -55,12 +55,12 @@ TEST(MemberDepartures, ASessionThatCannotHaveEndedWasLeft) {
     const MemberDeparted left = departureOf(withoutB(15'000), certainty);
     EXPECT_EQ(left.member.reason, GroupReason::Left);
     EXPECT_EQ(certainty, Certainty::Inferred);
-    EXPECT_EQ(left.member.words, "it was still there 2966 ms before, its session lasts 10000 ms");
+    EXPECT_EQ(left.member.words, "last seen 2966 ms earlier, session timeout 10000 ms");
     const GroupTimeline timeline = timelineOf(withoutB(15'000));
     const RebalanceTrigger& trigger = timeline.rebalances().back().triggers.at(0);
     EXPECT_EQ(trigger.reason, GroupReason::Left);
     EXPECT_EQ(trigger.certainty, Certainty::Inferred);
-    EXPECT_EQ(trigger.words, "B left: it was still there 2966 ms before, its session lasts 10000 ms");
+    EXPECT_EQ(trigger.words, "B left the group: last seen 2966 ms earlier, session timeout 10000 ms");
 }
 
 TEST(MemberDepartures, AfterASessionEitherIsSaid) {
@@ -70,7 +70,7 @@ TEST(MemberDepartures, AfterASessionEitherIsSaid) {
     EXPECT_EQ(certainty, Certainty::Observed);
     EXPECT_EQ(gone.member.words, "");
     const GroupTimeline timeline = timelineOf(withoutB(22'500));
-    EXPECT_EQ(timeline.rebalances().back().triggers.at(0).words, "B left, or its session ended");
+    EXPECT_EQ(timeline.rebalances().back().triggers.at(0).words, "B left or timed out");
 }
 
 // A member that lives and does not rejoin in time is removed.
@@ -93,7 +93,7 @@ TEST(MemberDepartures, CommitsAreSignsOfLife) {
     Certainty certainty = Certainty::Observed;
     const MemberDeparted missed = departureOf(story(6'600), certainty);
     EXPECT_EQ(missed.member.reason, GroupReason::SessionTimeout);
-    EXPECT_EQ(missed.member.words, "1600 ms without a sign of it, where its longest pause had been 250 ms");
+    EXPECT_EQ(missed.member.words, "no activity for 1600 ms, longest earlier gap 250 ms");
     EXPECT_EQ(certainty, Certainty::Inferred);
     // How long a session of the group is, is in no record: that it lived shortly before tells nothing.
     EXPECT_EQ(departureOf(story(5'100), certainty).member.reason, GroupReason::Unknown);
@@ -132,7 +132,7 @@ TEST(MemberDepartures, TheConfigurationSaysHowLongASessionIs) {
     // Its own record was made by a heartbeat of it.
     const MemberGone left = reasonOf(withinSessions(GroupType::Consumer, 8'900, 0));
     EXPECT_EQ(left.reason, GroupReason::Left);
-    EXPECT_EQ(left.words, "it was still there 7900 ms before, its session lasts 10000 ms");
+    EXPECT_EQ(left.words, "last seen 7900 ms earlier, session timeout 10000 ms");
     EXPECT_EQ(certainty, Certainty::Inferred);
     // Later either may be: it gave no signs.
     EXPECT_EQ(reasonOf(withinSessions(GroupType::Consumer, 9'100, 0)).reason, GroupReason::Unknown);
@@ -218,8 +218,7 @@ TEST(MemberDepartures, EpochsThatRiseBetweenAnswersAreSignsOfLife) {
     std::vector<GroupEvent> events = polled.events();
     events.insert(events.end(), told.events().begin(), told.events().end());
     Certainty certainty = Certainty::Observed;
-    EXPECT_EQ(departureOf(events, certainty).member.words,
-              "it was still there 22000 ms before, its session lasts 45000 ms");
+    EXPECT_EQ(departureOf(events, certainty).member.words, "last seen 22000 ms earlier, session timeout 45000 ms");
 }
 
 // On the wire a leave is seen: who is gone without one did not leave.

@@ -81,7 +81,7 @@ TEST(MissedRebalances, TwoCalmLooksThatDiffer) {
     const GroupTimeline longer = timelineOf(story.events());
     ASSERT_EQ(longer.rebalances().size(), 3u) << dump(longer);
     EXPECT_EQ(nameOf(longer, longer.rebalances()[1].moved.at(0).from), "B");
-    EXPECT_EQ(longer.rebalances()[1].triggers.at(0).words, "B left, or its session ended");
+    EXPECT_EQ(longer.rebalances()[1].triggers.at(0).words, "B left or timed out");
     EXPECT_EQ(longer.rebalances()[2].triggers.at(0).reason, GroupReason::Unknown);
     EXPECT_EQ(longer.rebalances()[2].span.toMs, 5'000);
 }
@@ -164,7 +164,8 @@ TEST(MissedRebalances, AStateThatCannotFollowIsABlindTime) {
     ASSERT_EQ(timeline.lanes().blind.size(), 1u) << dump(timeline);
     EXPECT_EQ(timeline.lanes().blind[0].span.fromMs, 3'000);
     EXPECT_EQ(timeline.lanes().blind[0].span.toMs, 5'000);
-    EXPECT_EQ(timeline.lanes().blind[0].why, "CompletingRebalance cannot follow Stable: what was between was not seen");
+    EXPECT_EQ(timeline.lanes().blind[0].why,
+              "CompletingRebalance cannot follow Stable: intermediate states were not observed");
 }
 
 // A list tells the state alone.

@@ -8,24 +8,24 @@ namespace {
 TEST(RebalanceMode, TheDefaultListIsEager) {
     const DerivedMode derived = rebalanceMode({{"range", "cooperative-sticky"}, {"range", "cooperative-sticky"}});
     EXPECT_EQ(derived.mode, RebalanceMode::Eager);
-    EXPECT_EQ(derived.why, "range supports EAGER alone, and all members list it");
+    EXPECT_EQ(derived.why, "range supports only EAGER, and all members list it");
 }
 
 TEST(RebalanceMode, CooperativeStickyAloneIsCooperative) {
     const DerivedMode derived = rebalanceMode({{"cooperative-sticky"}});
     EXPECT_EQ(derived.mode, RebalanceMode::Cooperative);
-    EXPECT_EQ(derived.why, "cooperative-sticky supports COOPERATIVE, and no member lists one that does not");
+    EXPECT_EQ(derived.why, "cooperative-sticky supports COOPERATIVE, and no member lists an eager-only assignor");
 }
 
 TEST(RebalanceMode, OneEagerMemberMakesTheGroupEager) {
     const DerivedMode derived = rebalanceMode({{"cooperative-sticky"}, {"cooperative-sticky", "range"}});
     EXPECT_EQ(derived.mode, RebalanceMode::Eager);
-    EXPECT_EQ(derived.why, "range supports EAGER alone, and some members list it");
+    EXPECT_EQ(derived.why, "range supports only EAGER, and some members list it");
 }
 
 TEST(RebalanceMode, AnAssignorThatIsNotKnown) {
     EXPECT_EQ(rebalanceMode({{"my-assignor"}}).mode, RebalanceMode::Unknown);
-    EXPECT_EQ(rebalanceMode({{"my-assignor"}}).why, "my-assignor is not known");
+    EXPECT_EQ(rebalanceMode({{"my-assignor"}}).why, "my-assignor is an unknown assignor");
     EXPECT_EQ(rebalanceMode({{"cooperative-sticky"}, {"my-assignor"}}).mode, RebalanceMode::Unknown);
     EXPECT_EQ(rebalanceMode({{"my-assignor", "roundrobin"}}).mode, RebalanceMode::Eager);
     EXPECT_EQ(rebalanceMode({{"my-assignor"}, {"sticky"}}).mode, RebalanceMode::Eager);

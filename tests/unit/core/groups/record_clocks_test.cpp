@@ -131,8 +131,8 @@ TEST_F(WatchedClocks, ThatDifferAreToldOnceAndSoIsTheirMeeting) {
     m_sources.recordsBlind(0, 1, kWatchNoon + 1'900, "lost", m_events);
     fetch(1'800, -27'800);
     fetch(2'200, 2'600);
-    EXPECT_THAT(marks(), ::testing::ElementsAre(::testing::HasSubstr("30000 ms behind"),
-                                                ::testing::HasSubstr("own times again")));
+    EXPECT_THAT(marks(),
+                ::testing::ElementsAre(::testing::HasSubstr("30000 ms behind"), ::testing::HasSubstr("back in sync")));
 }
 
 TEST_F(WatchedClocks, ThatAgreeAreNotDoubtedForAQuotaOrASleep) {

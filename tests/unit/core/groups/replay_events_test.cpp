@@ -304,7 +304,7 @@ TEST_F(ReplayEventsTest, WhatARecordThatBrokeDidNotSayIsNotTold) {
     ASSERT_EQ(m_events.size(), 1u);
     const auto* blind = std::get_if<SourceBlind>(&m_events.front().said);
     ASSERT_NE(blind, nullptr);
-    EXPECT_EQ(blind->why, "record 7:2 could not be read to its end");
+    EXPECT_EQ(blind->why, "record 7:2 could not be fully decoded");
     std::vector<GroupEvent> given;
     m_builder.begin(*m_replay.find("g"), 7, 90'000, given);
     for (const GroupEvent& event : given) {

@@ -75,15 +75,14 @@ TEST(TopicRecordReader, RetiredReservedAndUnknownNumbersKeepTheirBytes) {
     EXPECT_EQ(retired.record.status, RecordTypeFacts::Status::Retired);
     EXPECT_EQ(layoutOf(retired.record.key), "raw");
     EXPECT_EQ(layoutOf(retired.record.value), "raw");
-    EXPECT_EQ(retired.remarks(),
-              "key: record type 18 of __consumer_offsets is StreamsGroupPartitionMetadata (retired), "
-              "which has no definition here: key and value stay as they are");
+    EXPECT_EQ(retired.remarks(), "key: no definition for record type 18 in __consumer_offsets, "
+                                 "StreamsGroupPartitionMetadata (retired): key and value are not decoded");
     const Read reserved(reader(), "offsets", "0018000167", std::nullopt);
     EXPECT_EQ(reserved.record.status, RecordTypeFacts::Status::Reserved);
     const Read unknown(reader(), "offsets", "00c8010203", "0000");
     EXPECT_EQ(unknown.record.name, "");
     EXPECT_EQ(unknown.record.type, 200);
-    EXPECT_EQ(unknown.remarks(), "key: unknown record type 200 of __consumer_offsets: key and value stay as they are");
+    EXPECT_EQ(unknown.remarks(), "key: unknown record type 200 in __consumer_offsets: key and value are not decoded");
     // An older release defines what the newest one retired.
     const Read defined(reader(), "offsets", "0009000167", std::nullopt);
     EXPECT_EQ(layoutOf(defined.record.key), "ShareGroupPartitionMetadataKey 9");
@@ -94,10 +93,10 @@ TEST(TopicRecordReader, NewerValuesAreReadOnlyWhereTheFormatPromisesIt) {
     const Read commit(reader(), "offsets", "000100016700017400000003",
                       "0009000000000000002a00000006010000018bcfe5680000");
     EXPECT_EQ(layoutOf(commit.record.value), "OffsetCommitValue 4");
-    EXPECT_EQ(commit.remarks(), "value: OffsetCommit version 9 is newer than any that is known; read as version 4");
+    EXPECT_EQ(commit.remarks(), "value: OffsetCommit version 9 is newer than any known version; decoded as version 4");
     const Read group(reader(), "offsets", "0003000167", "000100000005");
     EXPECT_EQ(layoutOf(group.record.value), "raw");
-    EXPECT_EQ(group.remarks(), "value: ConsumerGroupMetadata has no version 1; known: 0");
+    EXPECT_EQ(group.remarks(), "value: ConsumerGroupMetadata has no version 1; known versions: 0");
     const Read negative(reader(), "offsets", "000100016700017400000003", "ffff");
     EXPECT_EQ(layoutOf(negative.record.value), "raw");
 }
@@ -117,11 +116,11 @@ TEST(TopicRecordReader, FramedRecordsBeginWithThreeVarints) {
 
 TEST(TopicRecordReader, FramesThatCannotBeRead) {
     EXPECT_EQ(Read(reader(), "metadata", std::nullopt, "01630000").remarks(),
-              "value: unknown record type 99 of __cluster_metadata: key and value stay as they are");
+              "value: unknown record type 99 in __cluster_metadata: key and value are not decoded");
     EXPECT_EQ(Read(reader(), "metadata", std::nullopt, "020c00").remarks(),
-              "value: unknown frame version 2: the value stays as it is");
-    EXPECT_EQ(Read(reader(), "metadata", std::nullopt, "01").remarks(), "value: the bytes end inside a varint");
-    EXPECT_EQ(Read(reader(), "metadata", std::nullopt, "").remarks(), "value: the bytes end inside a varint");
+              "value: unknown frame version 2: the value is not decoded");
+    EXPECT_EQ(Read(reader(), "metadata", std::nullopt, "01").remarks(), "value: truncated varint");
+    EXPECT_EQ(Read(reader(), "metadata", std::nullopt, "").remarks(), "value: truncated varint");
     const Read retired(reader(), "metadata", std::nullopt, "011000");
     EXPECT_EQ(retired.record.name, "RemoveFeatureLevelRecord");
     EXPECT_FALSE(Read(reader(), "metadata", std::nullopt, std::nullopt).record.isTombstone);

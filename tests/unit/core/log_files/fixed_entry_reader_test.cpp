@@ -99,7 +99,7 @@ TEST(FixedEntryReader, ASnapshotWithoutAByteIsNoWholeOne) {
     EXPECT_THAT(read.lines, IsEmpty());
     ASSERT_EQ(read.remarks.size(), 1u);
     EXPECT_EQ(read.remarks[0].severity, Severity::Error);
-    EXPECT_EQ(read.remarks[0].text(), "the file ends inside an entry: 0 of 10 bytes are here");
+    EXPECT_EQ(read.remarks[0].text(), "truncated entry at the end of the file: 0 of 10 bytes");
 }
 
 TEST(FixedEntryReader, OrderIsChecked) {
@@ -142,7 +142,7 @@ TEST(FixedEntryReader, NegativeNumbersAndACutEntryAreSaid) {
     const auto read = readAll(LogFileKind::OffsetIndex, *fromHex("fffffffbffffffff000000"));
     EXPECT_THAT(read.lines, ElementsAre("offset=95 relativeOffset=-5 position=-1 !ENTRY_INVALID !ENTRY_INVALID"));
     EXPECT_THAT(testing::codesOf(read.remarks), ElementsAre("ENTRY_PARTIAL at 8+3"));
-    EXPECT_EQ(read.remarks[0].text(), "the file ends inside an entry: 3 of 8 bytes are here");
+    EXPECT_EQ(read.remarks[0].text(), "truncated entry at the end of the file: 3 of 8 bytes");
 }
 
 TEST(FixedEntryReader, AbortedTransactions) {

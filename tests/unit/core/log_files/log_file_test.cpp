@@ -45,7 +45,7 @@ TEST(RecognizeFile, ContentHasTheLastWordAndTheNameIsSaid) {
     EXPECT_EQ(batches.kind, LogFileKind::Log);
     ASSERT_TRUE(batches.remark);
     EXPECT_EQ(batches.remark->severity, Severity::Warning);
-    EXPECT_EQ(batches.remark->text(), "by its name it is an offset index, by its content a log segment");
+    EXPECT_EQ(batches.remark->text(), "the file name indicates an offset index, but the content is a log segment");
     EXPECT_EQ(recognized("leader-epoch-checkpoint", "0\n1\norders 0 5\n").kind, LogFileKind::OffsetCheckpoint);
     EXPECT_EQ(recognized("00000000000000000000.log", "version: 0\ntopic_id: K7lPH24pQRKvjY9roKRd9Q").kind,
               LogFileKind::PartitionMetadata);

@@ -82,7 +82,7 @@ TEST(SegmentCases, C111_ZeroedHeaderInTheMiddle) {
     bytes.insert(bytes.end(), more.begin(), more.end());
     EXPECT_THAT(scanned(bytes),
                 ElementsAre("0 at 0",
-                            "skipped 70+64: 64 bytes skipped (length 0 is none); the next one begins at byte 134",
+                            "skipped 70+64: 64 bytes skipped (invalid length 0); the next batch starts at byte 134",
                             "1 at 134"));
 }
 
@@ -91,7 +91,7 @@ TEST(SegmentCases, C112_FileEndsInsideABatch) {
     const ByteBuffer cut(whole.begin(), whole.begin() + 131);
     const MemoryByteSource source(cut);
     SegmentScan scan(source);
-    EXPECT_THAT(scanned(scan), ElementsAre("0 at 0", "1 at 70: incomplete batch: 61 of 70 bytes are here"));
+    EXPECT_THAT(scanned(scan), ElementsAre("0 at 0", "1 at 70: incomplete batch: 61 of 70 bytes"));
     EXPECT_EQ(scan.resumePosition(), 70u);
     // Read again when it is whole.
     const MemoryByteSource grown(whole);
@@ -116,7 +116,7 @@ TEST(SegmentScan, SaysThatTheFileWasCutOff) {
     SegmentScan scan(source);
     EXPECT_THAT(scanned(scan), ElementsAre("0 at 0", "1 at 70", "2 at 140"));
     ASSERT_TRUE(scan.shrinking());
-    EXPECT_EQ(scan.shrinking()->text(), "cut off while it was read: it had 210 bytes, and has 70");
+    EXPECT_EQ(scan.shrinking()->text(), "truncated while being read: from 210 bytes to 70");
 }
 
 TEST(SegmentScan, AReadThatFailsEndsIt) {
@@ -296,13 +296,13 @@ LogFileEntry abortedEntry(std::int64_t producer, std::int64_t last) {
 TEST(LogCheck, OffsetsLeadToBatches) {
     const ByteBuffer log = segment(5);
     EXPECT_THAT(checked(LogFileKind::OffsetIndex, log, {offsetEntry(1, 70), offsetEntry(3, 210)}), ElementsAre("", ""));
-    EXPECT_THAT(checked(LogFileKind::OffsetIndex, log,
-                        {offsetEntry(1, 71), offsetEntry(1, 140), offsetEntry(4, 210), offsetEntry(9, 700)}),
-                ElementsAre("error no batch of the log begins at byte 71: it is within the batch of offsets 1 to 1 at "
-                            "byte 70",
-                            "error offset 1, but the batch at byte 140 has offsets 2 to 2",
-                            "note offset 4, but the batch at byte 210 has offsets 3 to 3",
-                            "error position 700 is beyond the end of the log (350 bytes)"));
+    EXPECT_THAT(
+        checked(LogFileKind::OffsetIndex, log,
+                {offsetEntry(1, 71), offsetEntry(1, 140), offsetEntry(4, 210), offsetEntry(9, 700)}),
+        ElementsAre("error no batch starts at byte 71 of the log: inside the batch with offsets 1 to 1 at byte 70",
+                    "error offset 1, but the batch at byte 140 has offsets 2 to 2",
+                    "note offset 4, but the batch at byte 210 has offsets 3 to 3",
+                    "error position 700 is beyond the end of the log (350 bytes)"));
 }
 
 TEST(LogCheck, AnOffsetBeyondTheLogIsSaid) {
@@ -314,10 +314,9 @@ TEST(LogCheck, AnOffsetBeyondTheLogIsSaid) {
 TEST(LogCheck, APositionWithinDamage) {
     ByteBuffer log = segment(3);
     log[kBatchSize + 8] = 0x7f;
-    EXPECT_THAT(checked(LogFileKind::OffsetIndex, log, {offsetEntry(1, 70), offsetEntry(2, 140)}),
-                ElementsAre("error no batch of the log begins at byte 70: it is within 70 bytes from byte 70 on that "
-                            "are no batch",
-                            ""));
+    EXPECT_THAT(
+        checked(LogFileKind::OffsetIndex, log, {offsetEntry(1, 70), offsetEntry(2, 140)}),
+        ElementsAre("error no batch starts at byte 70 of the log: inside 70 unreadable bytes starting at byte 70", ""));
 }
 
 TEST(LogCheck, TimesHoldForAllBatchesUpToTheOffset) {
@@ -326,11 +325,13 @@ TEST(LogCheck, TimesHoldForAllBatchesUpToTheOffset) {
     EXPECT_THAT(checked(LogFileKind::TimeIndex, log, {timeEntry(kTime, 0)}), ElementsAre(""));
     const auto remarks = checked(LogFileKind::TimeIndex, log,
                                  {timeEntry(kTime - 1, 0), timeEntry(kTime + 5, 1), timeEntry(kTime + 6, 9)});
-    EXPECT_THAT(remarks[0], HasSubstr("error timestamp 1699999999999, but a batch up to offset 0 has 1700000000000"));
-    EXPECT_THAT(remarks[1], HasSubstr("warning timestamp 1700000000005, but the batch of offsets 1 to 1 has at most"));
+    EXPECT_THAT(remarks[0],
+                HasSubstr("error timestamp 1699999999999, but a batch at or before offset 0 has 1700000000000"));
+    EXPECT_THAT(remarks[1],
+                HasSubstr("warning timestamp 1700000000005, but the batch with offsets 1 to 1 has max timestamp"));
     EXPECT_EQ(remarks[2], "error offset 9 is beyond the end of the log (next offset 3)");
     EXPECT_THAT(checked(LogFileKind::TimeIndex, testing::joined({batchAt(0), batchAt(5)}), {timeEntry(kTime, 3)}),
-                ElementsAre("warning offset 3, but no batch has it; the next one has offsets 5 to 5"));
+                ElementsAre("warning offset 3, but no batch contains it; the next batch has offsets 5 to 5"));
 }
 
 TEST(LogCheck, AbortedTransactionsEndInAMarker) {
@@ -342,11 +343,13 @@ TEST(LogCheck, AbortedTransactionsEndInAMarker) {
         {abortedEntry(header.producerId, header.baseOffset), abortedEntry(header.producerId + 1, header.baseOffset)});
     EXPECT_TRUE(remarks[0].empty() || remarks[0].find("the marker there is COMMIT") != std::string::npos) << remarks[0];
     EXPECT_THAT(remarks[1], HasSubstr("is a control batch of producer"));
-    EXPECT_THAT(checked(LogFileKind::TransactionIndex, segment(2), {abortedEntry(-1, 1), abortedEntry(-1, 7)}),
-                ElementsAre(HasSubstr("error no ABORT marker of producer -1 at offset 1: the batch of offsets 1 to 1"),
-                            HasSubstr("error lastOffset 7 is beyond the end of the log")));
-    EXPECT_THAT(checked(LogFileKind::TransactionIndex, testing::joined({batchAt(0), batchAt(5)}), {abortedEntry(7, 3)}),
-                ElementsAre(HasSubstr("note no ABORT marker of producer 7 at offset 3: no batch has that offset")));
+    EXPECT_THAT(
+        checked(LogFileKind::TransactionIndex, segment(2), {abortedEntry(-1, 1), abortedEntry(-1, 7)}),
+        ElementsAre(HasSubstr("error no ABORT marker of producer -1 at offset 1: the batch with offsets 1 to 1"),
+                    HasSubstr("error lastOffset 7 is beyond the end of the log")));
+    EXPECT_THAT(
+        checked(LogFileKind::TransactionIndex, testing::joined({batchAt(0), batchAt(5)}), {abortedEntry(7, 3)}),
+        ElementsAre(HasSubstr("note no ABORT marker of producer 7 at offset 3: no batch contains that offset")));
 }
 
 TEST(LogCheck, EntriesThatGoBackAreLeft) {

@@ -59,9 +59,9 @@ TEST(CheckpointText, ABadLineIsSaidWithItsPlaceAndTheNextOnesAreRead) {
                 ElementsAre("topic=\"a\" partition=0 offset=1", "topic=\"e\" partition=5 offset=6"));
     const auto remarks = reader->takeRemarks();
     EXPECT_THAT(textsOf(remarks),
-                ElementsAre("line 4, column 3: partition \"zero\" is no number",
-                            "line 5, column 4: 3 values are expected, 2 found",
-                            "line 6, column 7: 3 values are expected, 4 found", "4 entries said, 2 found"));
+                ElementsAre("line 4, column 3: partition \"zero\" is not a number",
+                            "line 5, column 4: expected 3 values, found 2",
+                            "line 6, column 7: expected 3 values, found 4", "4 entries declared, 2 found"));
     EXPECT_EQ(remarks[0].span, (ByteSpan{BufferId::Main, 12, 6}));
 }
 
@@ -97,8 +97,8 @@ TEST(PropertiesText, PartitionMetadata) {
     EXPECT_THAT(reader->takeRemarks(), IsEmpty());
     const auto bad = readPropertiesText(LogFileKind::PartitionMetadata, "version: zero\ntopic_id: short\n");
     EXPECT_THAT(testing::linesOf(*bad), ElementsAre("version=\"zero\" topic_id=\"short\""));
-    EXPECT_THAT(textsOf(bad->takeRemarks()), ElementsAre("line 1, column 10: version \"zero\" is no number",
-                                                         "line 2, column 11: topic_id \"short\" is no id"));
+    EXPECT_THAT(textsOf(bad->takeRemarks()), ElementsAre("line 1, column 10: version \"zero\" is not a number",
+                                                         "line 2, column 11: topic_id \"short\" is not a valid id"));
 }
 
 TEST(PropertiesText, MetaProperties) {
@@ -118,7 +118,7 @@ TEST(PropertiesText, TheGrammarIsJavas) {
     EXPECT_THAT(testing::linesOf(*reader),
                 ElementsAre("version=1 cluster.id=\"a:b\u00e9 c\\\" key with spaces=\"\" x=\"1\" x=\"2\""));
     const auto remarks = reader->takeRemarks();
-    EXPECT_THAT(textsOf(remarks), ElementsAre("line 8, column 1: x is there twice; the last value is used"));
+    EXPECT_THAT(textsOf(remarks), ElementsAre("line 8, column 1: duplicate key x; the last value is used"));
     EXPECT_EQ(remarks[0].severity, Severity::Warning);
 }
 

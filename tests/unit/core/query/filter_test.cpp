@@ -200,61 +200,58 @@ TEST(Filter, WholeNumbersAreComparedExactly) {
 }
 
 TEST(Filter, SaysWhatIsWrongAndWhere) {
-    EXPECT_EQ(refusal("api:Fetch (version"), "expected ) for the ( at 10, found the end @18+0");
+    EXPECT_EQ(refusal("api:Fetch (version"), "expected ) to close the ( at 10, found end of input @18+0");
     EXPECT_EQ(refusal("api:Fetch )"), "expected a name, a word or (, found \")\" @10+1");
-    EXPECT_EQ(refusal("latency>"), "expected a value, found the end @8+0");
-    EXPECT_EQ(refusal("topic:\"orders"), "expected \" for the one at 6, found the end @13+0");
+    EXPECT_EQ(refusal("latency>"), "expected a value, found end of input @8+0");
+    EXPECT_EQ(refusal("topic:\"orders"), "expected \" to close the quote at 6, found end of input @13+0");
     EXPECT_EQ(refusal("or api:Fetch"), "expected a name, a word or (, found \"or\" @0+2");
-    EXPECT_EQ(refusal("api:Fetch or"), "expected a name, a word or (, found the end @12+0");
+    EXPECT_EQ(refusal("api:Fetch or"), "expected a name, a word or (, found end of input @12+0");
     EXPECT_EQ(refusal("version!5"), "expected != or another operator, found \"!5\" @7+2");
     EXPECT_EQ(refusal("()"), "expected a name, a word or (, found \")\" @1+1");
 }
 
 TEST(Filter, NamesTheNearestRightName) {
-    EXPECT_EQ(refusal("latncy>100ms"), "no field is called \"latncy\"; nearest: latency @0+6");
-    EXPECT_EQ(refusal("qqqq:1"), "no field is called \"qqqq\" @0+4");
-    EXPECT_EQ(refusal("api:Fetsch"), "api: \"Fetsch\" is not the name or key of an API; nearest: Fetch @4+6");
-    EXPECT_EQ(
-        refusal("error!=NOT_LEADER"),
-        "error: \"NOT_LEADER\" is not the name or number of an error code; nearest: NOT_LEADER_OR_FOLLOWER @7+10");
-    EXPECT_EQ(refusal("error:COORDINATOR_NOT_AVAILBLE"),
-              "error: \"COORDINATOR_NOT_AVAILBLE\" is not the name or number of an error code; nearest: "
-              "COORDINATOR_NOT_AVAILABLE @6+24");
+    EXPECT_EQ(refusal("latncy>100ms"), "unknown field \"latncy\"; nearest: latency @0+6");
+    EXPECT_EQ(refusal("qqqq:1"), "unknown field \"qqqq\" @0+4");
+    EXPECT_EQ(refusal("api:Fetsch"), "api: \"Fetsch\" is not an API name or key; nearest: Fetch @4+6");
+    EXPECT_EQ(refusal("error!=NOT_LEADER"),
+              "error: \"NOT_LEADER\" is not an error code name or number; nearest: NOT_LEADER_OR_FOLLOWER @7+10");
+    EXPECT_EQ(refusal("error:COORDINATOR_NOT_AVAILBLE"), "error: \"COORDINATOR_NOT_AVAILBLE\" is not an error code "
+                                                         "name or number; nearest: COORDINATOR_NOT_AVAILABLE @6+24");
     EXPECT_EQ(refusal("response.topics[].partitons[].errorCode:0"),
-              "no field is called \"response.topics[].partitons[].errorCode\"; nearest: "
+              "unknown field \"response.topics[].partitons[].errorCode\"; nearest: "
               "response.topics[].partitions[].errorCode @0+39");
     EXPECT_EQ(refusal("request.topics.name:a"),
-              "no field is called \"request.topics.name\"; nearest: request.topics[].name @0+19");
+              "unknown field \"request.topics.name\"; nearest: request.topics[].name @0+19");
     EXPECT_EQ(refusal("response.topics[].errorCode:NOT_CORDINATOR"),
-              "response.topics[].errorCode: \"NOT_CORDINATOR\" is not the name or number of an error code; nearest: "
+              "response.topics[].errorCode: \"NOT_CORDINATOR\" is not an error code name or number; nearest: "
               "NOT_COORDINATOR @28+14");
 }
 
 TEST(Filter, RefusesValuesThatTheColumnCannotHave) {
-    EXPECT_EQ(refusal("api:3.5"), "api: \"3.5\" is not the name or key of an API @4+3");
+    EXPECT_EQ(refusal("api:3.5"), "api: \"3.5\" is not an API name or key @4+3");
     EXPECT_EQ(refusal("latency>fast"), "latency: \"fast\" is not a duration such as 100ms or 1.5s @8+4");
     EXPECT_EQ(refusal("latency>10kB"), "latency: \"10kB\" is not a duration such as 100ms or 1.5s @8+4");
     EXPECT_EQ(refusal("bytes>1.5.2"), "bytes: \"1.5.2\" is not a size such as 1024, 10kB or 4MiB @6+5");
     EXPECT_EQ(refusal("version:twelve"), "version: \"twelve\" is not a number @8+6");
     EXPECT_EQ(refusal("internal:maybe"), "internal: \"maybe\" is not true or false @9+5");
-    EXPECT_EQ(refusal("topic>a"), "topic cannot be compared with >; it takes : = != ~ @5+1");
+    EXPECT_EQ(refusal("topic>a"), "operator > is not valid for topic; use : = != ~ @5+1");
     EXPECT_EQ(refusal("request.maxWaitMs>soon"), "request.maxWaitMs: \"soon\" is not a number @18+4");
 }
 
 TEST(Filter, PathsThatAreNone) {
-    EXPECT_EQ(refusal("response.:1"), "expected the name of a field, found the end @9+0");
-    EXPECT_EQ(refusal("response.topics[x]:1"), "expected the number of an element, or ], found \"x]\" @16+2");
-    EXPECT_EQ(refusal("response.topics[1:1"), "expected ], found the end @17+0");
-    EXPECT_EQ(refusal("response.topics[-1].name:a"),
-              "expected the number of an element, or ], found \"-1].name\" @16+8");
-    EXPECT_EQ(refusal("response..a:1"), "expected the name of a field, found \".a\" @9+2");
+    EXPECT_EQ(refusal("response.:1"), "expected a field name, found end of input @9+0");
+    EXPECT_EQ(refusal("response.topics[x]:1"), "expected an array index or ], found \"x]\" @16+2");
+    EXPECT_EQ(refusal("response.topics[1:1"), "expected ], found end of input @17+0");
+    EXPECT_EQ(refusal("response.topics[-1].name:a"), "expected an array index or ], found \"-1].name\" @16+8");
+    EXPECT_EQ(refusal("response..a:1"), "expected a field name, found \".a\" @9+2");
 }
 
 TEST(Filter, LimitsOfDepthAndLength) {
     const auto nested = [](std::size_t depth) { return fmt::format("{:(>{}}api:Fetch{:)>{}}", "", depth, "", depth); };
     EXPECT_TRUE(holds(nested(Filter::kDeepest - 1), fetchRow()));
     EXPECT_EQ(refusal(nested(Filter::kDeepest)).substr(0, 67),
-              "expected at most 64 parentheses and negations within each other, fo");
+              "expected at most 64 nested parentheses and negations, fo");
     EXPECT_TRUE(Filter::parse(fmt::format("{:->5000}api:Fetch", ""), trafficVocabulary()).error().where.has_value());
     EXPECT_EQ(refusal(std::string(Filter::kLongest + 1, 'a')), "expected at most 10000 bytes, found 10001 @10000+1");
     // Stars cost no more than text times pattern.

@@ -126,7 +126,7 @@ TEST(BatchComposer, WrongCountOfACompressedBatch) {
     draft.root.overrides.emplace_back(draft.root.spec->find("records")->index, FieldOverride{{}, {}, 8, false});
     const std::vector<ReadEntry> read = readSet(*composeBatch(draft)->bytes);
     EXPECT_THAT(read.at(0).records, SizeIs(3));
-    EXPECT_EQ(remarkOf(read[0].remarks, MessageId::RecordCountMismatch)->text(), "8 records said, 3 found");
+    EXPECT_EQ(remarkOf(read[0].remarks, MessageId::RecordCountMismatch)->text(), "8 records declared, 3 found");
 }
 
 TEST(BatchComposer, UnknownCodecLeavesTheRecords) {

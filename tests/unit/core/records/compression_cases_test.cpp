@@ -109,7 +109,7 @@ TEST(CompressionCases, C062CodecWithoutPayload) {
 TEST(CompressionCases, C063UnknownCodec) {
     const ReadSet set(kC063_0);
     ASSERT_THAT(set.entries, SizeIs(2));
-    EXPECT_EQ(set[0].remarks.at(0).text(), "unknown codec 5: the bytes stay compressed");
+    EXPECT_EQ(set[0].remarks.at(0).text(), "unknown compression codec 5: not decompressed");
     EXPECT_THAT(set[0].records, IsEmpty());
     EXPECT_EQ(summary(set[1]), "1:\"k\"=\"v\"");
 }
@@ -209,11 +209,11 @@ TEST(Compression, ClaimsAreNotAllocated) {
     // A raw snappy block of seven bytes that claims four gigabytes less one.
     const Decompression snappy = decompressor.run(CompressionType::Snappy, fromHex("ffffffff0f0000").value());
     ASSERT_THAT(snappy.findings, SizeIs(1));
-    EXPECT_EQ(snappy.findings[0].arguments.at(1), "the block claims more than it can hold");
+    EXPECT_EQ(snappy.findings[0].arguments.at(1), "the block declares an impossible length");
     // A xerial block of two gigabytes.
     const Decompression xerial =
         decompressor.run(CompressionType::Snappy, fromHex("82534e4150505900000000010000000180000000ff").value());
-    EXPECT_EQ(xerial.findings.at(0).arguments.at(1), "a block is longer than the data");
+    EXPECT_EQ(xerial.findings.at(0).arguments.at(1), "a block extends past the end of the data");
 }
 
 TEST(Compression, ABrokenFrameLeavesNothingForTheNext) {

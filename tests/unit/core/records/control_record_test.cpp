@@ -70,10 +70,10 @@ TEST(ControlRecords, C041SnapshotHeaderAndFooter) {
 
 TEST(ControlRecords, KeysThatAreNone) {
     RecordView record;
-    EXPECT_EQ(readControlRecord(record).error().text(), "not a control record: its key is null");
+    EXPECT_EQ(readControlRecord(record).error().text(), "invalid control record: the key is null");
     const ByteBuffer two{0, 0};
     record.key = {two, false};
-    EXPECT_EQ(readControlRecord(record).error().text(), "not a control record: 2 of the 4 bytes of its key are there");
+    EXPECT_EQ(readControlRecord(record).error().text(), "invalid control record: 2 of 4 key bytes present");
     const ByteBuffer commit{0, 0, 0, 1, 9};
     record.key = {commit, false};
     EXPECT_EQ(readControlRecord(record)->name, "COMMIT");
@@ -146,8 +146,8 @@ TEST(Continuity, FollowsEachProducer) {
     EXPECT_FALSE(continuity.check(batch(1, 0, 40, 49)));
     EXPECT_FALSE(continuity.check(batch(2, 0, 0, 0)));
     EXPECT_FALSE(continuity.check(batch(1, 0, 50, 59)));
-    EXPECT_EQ(continuity.check(batch(1, 0, 50, 59))->text(), "producer 1: sequences 50 to 59 were there before");
-    EXPECT_EQ(continuity.check(batch(1, 0, 62, 62))->text(), "producer 1: sequence 60 expected, 62 found");
+    EXPECT_EQ(continuity.check(batch(1, 0, 50, 59))->text(), "producer 1: duplicate sequences 50 to 59");
+    EXPECT_EQ(continuity.check(batch(1, 0, 62, 62))->text(), "producer 1: expected sequence 60, found 62");
     EXPECT_FALSE(continuity.check(batch(1, 1, 0, 3)));
     EXPECT_EQ(continuity.check(batch(1, 0, 63, 63))->id, MessageId::ProducerEpochOld);
     EXPECT_EQ(continuity.check(batch(1, 2, 5, 5))->id, MessageId::SequenceGap);
@@ -174,7 +174,7 @@ TEST(Continuity, WhatCompactionRemovedIsNoGap) {
     EXPECT_FALSE(continuity.check(batch(120, 2, 0, 4)));
     EXPECT_FALSE(continuity.check(batch(125, 1, 20, 24)));
     // They are behind that batch: what is missing later is so for another reason.
-    EXPECT_EQ(continuity.check(batch(130, 1, 26, 29))->text(), "producer 1: sequence 25 expected, 26 found");
+    EXPECT_EQ(continuity.check(batch(130, 1, 26, 29))->text(), "producer 1: expected sequence 25, found 26");
     // Fewer offsets than sequences are missing.
     EXPECT_EQ(continuity.check(batch(136, 1, 33, 33))->id, MessageId::SequenceGap);
     // Nothing may come twice, whatever is missing.

@@ -288,7 +288,7 @@ TEST(SnappyStream, DamageKeepsWhatCameBefore) {
         const Decompression done = decompressor.run(CompressionType::Snappy, wrong);
         EXPECT_FALSE(done.whole);
         ASSERT_THAT(done.findings, SizeIs(1));
-        EXPECT_EQ(done.findings[0].arguments.at(1), "the block is damaged");
+        EXPECT_EQ(done.findings[0].arguments.at(1), "corrupt block");
         EXPECT_EQ(decompressor.output().size(), 200'000U + 64 * 49'999U);
     }
 }

@@ -70,7 +70,7 @@ TEST(MessageSetCases, C054OldLz4Checksum) {
     EXPECT_EQ(summary(wrong[0]), "0:\"k\"=\"v\"");
     ASSERT_THAT(wrong[0].remarks, SizeIs(1));
     EXPECT_EQ(wrong[0].remarks[0].severity, Severity::Warning);
-    EXPECT_EQ(wrong[0].remarks[0].text(), "bad LZ4 header checksum 1a; right would be 82");
+    EXPECT_EQ(wrong[0].remarks[0].text(), "bad LZ4 header checksum 1a; expected 82");
 }
 
 TEST(MessageSetCases, WrapperAppendTimeGoesToAllWithin) {

@@ -102,11 +102,11 @@ TEST(RecordBatchCases, C036PartialLastBatch) {
     ASSERT_THAT(head.entries, SizeIs(2));
     EXPECT_EQ(summary(head[0]), "10:\"k\"=\"v\"");
     EXPECT_EQ(head[1].entry.kind, EntryKind::Partial);
-    EXPECT_EQ(head[1].remarks.at(0).text(), "partial batch: 8 bytes, too few to know its size");
+    EXPECT_EQ(head[1].remarks.at(0).text(), "partial batch: 8 bytes, too short to contain the batch length");
     EXPECT_FALSE(head[1].crc);
     const ReadSet header(kC036_1);
     EXPECT_EQ(header[1].remarks.at(0).text(),
-              "partial batch: 40 of 109 bytes are here; a limit of at least 109 bytes a partition brings it whole");
+              "partial batch: 40 of 109 bytes; fetch at least 109 bytes per partition to get all of it");
     EXPECT_EQ(header[1].remarks.at(0).severity, Severity::Note);
     const ReadSet body(kC036_2);
     EXPECT_EQ(body[1].remarks.at(0).arguments, (std::vector<std::string>{"104", "109"}));
@@ -182,7 +182,7 @@ TEST(RecordBatchCases, C046CrcMismatch) {
     EXPECT_EQ(summary(wrong[0]), "0:\"k\"=\"v\"");
     const ReadSet otherKind(kC046_1);
     EXPECT_EQ(otherKind[0].crc->remark(100)->text(),
-              "cac42c5f is the CRC-32 of these bytes, where CRC-32C e99b8dd8 belongs");
+              "cac42c5f is the CRC-32 of these bytes; expected CRC-32C e99b8dd8");
     EXPECT_EQ(otherKind[0].crc->remark(100)->span, (ByteSpan{BufferId::Main, 117, 4}));
 }
 
@@ -190,7 +190,7 @@ TEST(RecordBatchCases, C047UnknownMagic) {
     const ReadSet set(kC047_0);
     ASSERT_THAT(set.entries, SizeIs(2));
     EXPECT_EQ(set[0].entry.kind, EntryKind::UnknownMagic);
-    EXPECT_EQ(set[0].remarks.at(0).text(), "unsupported magic 3: the bytes stay as they are");
+    EXPECT_EQ(set[0].remarks.at(0).text(), "unsupported magic 3: not decoded");
     EXPECT_EQ(summary(set[1]), "1:null=\"ok\"");
 }
 
@@ -210,7 +210,7 @@ TEST(RecordBatchCases, CountBeyondTheBytes) {
     hex.replace(57 * 2, 8, "7fffffff");
     const ReadSet set(hex);
     EXPECT_THAT(set[0].records, SizeIs(1));
-    EXPECT_EQ(remarkOf(set[0].remarks, MessageId::RecordCountMismatch)->text(), "2147483647 records said, 1 found");
+    EXPECT_EQ(remarkOf(set[0].remarks, MessageId::RecordCountMismatch)->text(), "2147483647 records declared, 1 found");
     hex.replace(57 * 2, 8, "ffffffff");
     const ReadSet negative(hex);
     EXPECT_THAT(negative[0].records, IsEmpty());

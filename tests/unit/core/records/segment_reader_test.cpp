@@ -175,7 +175,7 @@ TEST(SegmentReader, LengthsAboveTheLimitNameIt) {
     SegmentPart part;
     ASSERT_TRUE(reader.next(part));
     EXPECT_EQ(part.skipped, kSize);
-    EXPECT_THAT(part.remark->text(), ::testing::HasSubstr("limit frame of 50"));
+    EXPECT_THAT(part.remark->text(), ::testing::HasSubstr("\"frame\" limit of 50"));
 }
 
 TEST(SegmentReader, NothingButNoiseIsOneRun) {

@@ -139,9 +139,9 @@ TEST(FieldMeanings, VersionsOfLabelsAreChecked) {
     EXPECT_EQ(enumRefusal(R"({"value":-3,"name":"x","versions":"seven"})", rule).substr(0, 28),
               "some.json: enums.a: versions");
     EXPECT_EQ(enumRefusal(R"({"value":-3,"name":"x","versions":"none"})", rule),
-              "some.json: enums.a: versions: is no version");
+              "some.json: enums.a: versions: is not a valid version");
     EXPECT_EQ(enumRefusal(R"({"value":-3,"name":"x","versions":"0-7"},{"value":-3,"name":"y","versions":"7+"})", rule),
-              "some.json: enums.a: value: -3 is there twice");
+              "some.json: enums.a: value: -3 is duplicated");
     // Versions are those of one message.
     EXPECT_EQ(
         enumRefusal(R"({"value":-3,"name":"x","versions":"7+"})", R"({"field":"timestamp","type":"int64","enum":"a"})"),
@@ -150,12 +150,12 @@ TEST(FieldMeanings, VersionsOfLabelsAreChecked) {
 
 TEST(FieldMeanings, RefuseBrokenRules) {
     EXPECT_EQ(meaningRefusal(R"({"overlay":"enums","rules":[{"field":"acks","type":"int16","enum":"acks"}]})"),
-              "some.json: rules[0]: enum: no list is called \"acks\"");
+              "some.json: rules[0]: enum: unknown list \"acks\"");
     EXPECT_EQ(
         meaningRefusal(R"({"overlay":"times","rules":[{"field":"a","type":"int32","kind":"duration","unit":"s"}]})"),
         "some.json: rules[0]: unit: \"s\" is not ms");
     EXPECT_EQ(meaningRefusal(R"({"overlay":"secrets","rules":[{"message":"A","path":"b","when":[{"path":"c"}]}]})"),
-              "some.json: rules[0].when: path: a condition has one test, this one has 0");
+              "some.json: rules[0].when: path: a condition needs exactly one test, found 0");
     EXPECT_EQ(meaningRefusal(R"({"overlay":"secrets","rules":[{"message":"A","path":"b","color":"red"}]})"),
               "some.json: rules[0]: color: unknown key with value \"red\"");
     EXPECT_EQ(meaningRefusal(R"({"overlay":"secrets","rules":[{"message":"A"}]})"),

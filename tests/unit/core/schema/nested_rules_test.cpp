@@ -58,7 +58,7 @@ TEST(NestedRules, LookElsewhereWhereTheMessageIsSilent) {
     EXPECT_EQ(chosen(rule, {silent, silent, {}, consumer}, "assignment"), "ConsumerProtocolAssignment");
     EXPECT_EQ(chosen(rule, {connect, consumer, {}, consumer}, "assignment"), "ConnectAssignment");
     EXPECT_EQ(chosen(rule, {silent, {}, {}, {}}, "assignment"), "protocolType is null");
-    EXPECT_EQ(chosen(rule, {{}, {}, {}, {}}, "assignment"), "protocolType is not known");
+    EXPECT_EQ(chosen(rule, {{}, {}, {}, {}}, "assignment"), "protocolType is unknown");
 }
 
 TEST(NestedRules, ReadElementsThatTheBytesAreInAsThatOne) {

@@ -37,7 +37,7 @@ TEST(OverlaySelectors, AcceptWhatTheyUnderstand) {
 
 TEST(OverlaySelectors, RefuseWhatIsNotThere) {
     EXPECT_EQ(selectorError(R"({"as":"NoSuch","versionFrom":"int16"})"),
-              "nested: JoinGroupRequest.protocols[].metadata: no definition is called \"NoSuch\"");
+              "nested: JoinGroupRequest.protocols[].metadata: unknown definition \"NoSuch\"");
     EXPECT_EQ(selectorError(R"({"as":"DefaultPrincipalData","versionFrom":"int16"})", "memberId"),
               "nested: JoinGroupRequest.memberId: no bytes field \"memberId\"");
     EXPECT_EQ(selectorError(R"({"as":"DefaultPrincipalData","version":9})"),
@@ -50,21 +50,21 @@ TEST(OverlaySelectors, RefuseWhatIsNotThere) {
 
 TEST(OverlaySelectors, RefuseSlips) {
     EXPECT_EQ(selectorError(R"({"as":"DefaultPrincipalData"})"),
-              "test.json: rules[0].selectors[0]: version: either version or versionFrom");
+              "test.json: rules[0].selectors[0]: version: set either version or versionFrom");
     EXPECT_EQ(selectorError(R"({"as":"DefaultPrincipalData","versionFrom":"int8"})"),
-              "test.json: rules[0].selectors[0]: versionFrom: \"int8\" is none of int16, firstField, size");
+              "test.json: rules[0].selectors[0]: versionFrom: \"int8\" is not one of int16, firstField, size");
     EXPECT_EQ(selectorError(R"({"as":"DefaultPrincipalData","version":0,"readNewerAs":"oldest"})"),
               "test.json: rules[0].selectors[0]: readNewerAs: \"oldest\" is not newest");
     EXPECT_EQ(
         selectorError(
             R"({"as":"DefaultPrincipalData","version":0,"when":[{"path":"protocolNam","from":"group","equals":"x"}]})"),
-        "test.json: rules[0].selectors[0].when: path: \"protocolNam\" is no fact that the file lists");
+        "test.json: rules[0].selectors[0].when: path: \"protocolNam\" is not listed in \"facts\"");
     EXPECT_EQ(
         selectorError(
             R"({"as":"DefaultPrincipalData","version":0,"when":[{"path":"groupId","from":"nowhere","equals":"x"}]})"),
-        "test.json: rules[0].selectors[0].when: from: \"nowhere\" is none of message, request, connection, group");
+        "test.json: rules[0].selectors[0].when: from: \"nowhere\" is not one of message, request, connection, group");
     EXPECT_EQ(errorOf(R"({"overlay":"nested","rules":[{"message":"A","path":"b","selectors":[]}]})"),
-              "test.json: rules[0]: selectors: at least one");
+              "test.json: rules[0]: selectors: must not be empty");
 }
 
 TEST(OverlaySelectors, RecordTypesAreChecked) {
@@ -74,11 +74,11 @@ TEST(OverlaySelectors, RecordTypesAreChecked) {
     EXPECT_EQ(topic(R"("component":"metadata","form":"framed")"), "");
     EXPECT_EQ(topic(R"("component":"nowhere","form":"framed")"), "recordTypes: t: no component \"nowhere\"");
     EXPECT_EQ(topic(R"("component":"metadata","form":"loose")"),
-              "test.json: topics[0]: form: \"loose\" is none of keyed, framed");
+              "test.json: topics[0]: form: \"loose\" is not one of keyed, framed");
     EXPECT_EQ(topic(R"("component":"metadata","form":"framed","types":[{"type":1,"status":"retired"}])"),
               "test.json: topics[0].types[0]: name: is missing");
     EXPECT_EQ(topic(R"("component":"metadata","form":"framed","types":[{"type":1},{"type":1}])"),
-              "test.json: topics[0].types[1]: type: 1 is there twice");
+              "test.json: topics[0].types[1]: type: 1 is duplicated");
     EXPECT_EQ(
         errorOf(R"({"overlay":"recordTypes","records":[{"message":"FetchResponse","path":"responses","topic":[]}]})"),
         "recordTypes: FetchResponse: no records field \"responses\" with a topic");

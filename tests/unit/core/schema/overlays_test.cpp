@@ -113,7 +113,7 @@ std::string overlayRefusal(std::string_view overlay) {
 
 TEST(Overlays, RefuseUnknownNames) {
     EXPECT_EQ(overlayRefusal(R"({"overlay":"routing","rules":[{"message":"FetchResponse","target":"any"}]})"),
-              "some.json: rules[0]: message: no request is called \"FetchResponse\"");
+              "some.json: rules[0]: message: unknown request \"FetchResponse\"");
     EXPECT_EQ(overlayRefusal(R"({"overlay":"routing","rules":[{"message":"FetchRequest","target":"nobody"}]})"),
               "some.json: rules[0]: target: \"nobody\" is not a target");
     EXPECT_EQ(
@@ -136,11 +136,11 @@ TEST(Overlays, RefuseGaps) {
     EXPECT_EQ(
         overlayRefusal(
             R"({"overlay":"mutating","rules":[{"message":"ProduceRequest","changes":"records"}],"readOnly":[{"message":"ProduceRequest"}]})"),
-        "some.json: readOnly[0]: message: has a rule that says what it changes");
+        "some.json: readOnly[0]: message: is also listed as a mutating request");
     EXPECT_EQ(
         overlayRefusal(
             R"({"overlay":"families","rules":[{"family":"A","apis":["Produce"]},{"family":"B","apis":["Produce"]}]})"),
-        "some.json: rules[1]: apis: \"Produce\" is in \"A\" already");
+        "some.json: rules[1]: apis: \"Produce\" is already in \"A\"");
 }
 
 }  // namespace

@@ -83,7 +83,7 @@ TEST(SchemaLoader, ReadsFlexibleVersionsOfAField) {
     const auto spec = loadedField(R"({"name":"A","type":"string","versions":"0+","flexibleVersions":"none"})");
     EXPECT_EQ(spec->root.fields[0].flexibleVersions, VersionRange::none());
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"0+","flexibleVersions":"none"})"),
-              "A: flexibleVersions: \"none\": only strings and bytes differ from their message");
+              "A: flexibleVersions: \"none\": only string and bytes fields can override the message's value");
 }
 
 TEST(SchemaLoader, TakesAJsonNullDefaultAsNone) {
@@ -108,10 +108,10 @@ TEST(SchemaLoader, RefusesDefaultsThatDoNotFit) {
     const auto field = [](const char* type, const char* value) {
         return fieldRefusal(fmt::format(R"({{"name":"A","type":"{}","versions":"0+","default":"{}"}})", type, value));
     };
-    EXPECT_EQ(field("int8", "128"), "A: default: \"128\" is outside of -128 to 127 (int8)");
-    EXPECT_EQ(field("uint16", "-1"), "A: default: \"-1\" is outside of 0 to 65535 (uint16)");
-    EXPECT_EQ(field("int32", "many"), "A: default: \"many\" is not a whole number");
-    EXPECT_EQ(field("int64", "9223372036854775808"), "A: default: \"9223372036854775808\" is not a whole number");
+    EXPECT_EQ(field("int8", "128"), "A: default: \"128\" is out of range -128 to 127 (int8)");
+    EXPECT_EQ(field("uint16", "-1"), "A: default: \"-1\" is out of range 0 to 65535 (uint16)");
+    EXPECT_EQ(field("int32", "many"), "A: default: \"many\" is not an integer");
+    EXPECT_EQ(field("int64", "9223372036854775808"), "A: default: \"9223372036854775808\" is not an integer");
     EXPECT_EQ(field("bool", "1"), "A: default: \"1\" is neither true nor false");
     EXPECT_EQ(field("float64", "1.5x"), "A: default: \"1.5x\" is not a number");
     EXPECT_EQ(field("uuid", "zz"), "A: default: \"zz\" is not a uuid");
@@ -127,7 +127,7 @@ TEST(SchemaLoader, RefusesNullWhereTheTypeHasNone) {
     for (const char* type : {"bool", "int8", "int16", "uint16", "int32", "uint32", "int64", "float64", "uuid"}) {
         EXPECT_EQ(
             fieldRefusal(fmt::format(R"({{"name":"A","type":"{}","versions":"0+","nullableVersions":"0+"}})", type)),
-            fmt::format("A: nullableVersions: \"0+\": type \"{}\" has no null", type));
+            fmt::format("A: nullableVersions: \"0+\": type \"{}\" cannot be nullable", type));
     }
     for (const char* type : {"string", "bytes", "records", "[]int32", "[]uuid"}) {
         loadedField(fmt::format(R"({{"name":"A","type":"{}","versions":"0+","nullableVersions":"0+"}})", type));
@@ -136,9 +136,9 @@ TEST(SchemaLoader, RefusesNullWhereTheTypeHasNone) {
 
 TEST(SchemaLoader, RefusesBrokenTags) {
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"3+","tag":1})"),
-              "A: taggedVersions: tag and taggedVersions stand together");
+              "A: taggedVersions: tag and taggedVersions must be set together");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"3+","taggedVersions":"3+"})"),
-              "A: tag: tag and taggedVersions stand together");
+              "A: tag: tag and taggedVersions must be set together");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"0+","taggedVersions":"2+","tag":0})"),
               "A: taggedVersions: \"2+\" is not within the flexible versions \"3+\"");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"4+","taggedVersions":"3+","tag":0})"),
@@ -147,21 +147,21 @@ TEST(SchemaLoader, RefusesBrokenTags) {
               "A: tag: -1 is not a number from 0 to 2147483647");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"3+","taggedVersions":"3+","tag":1},
                               {"name":"B","type":"int32","versions":"3+","taggedVersions":"3+","tag":1})"),
-              "B: tag: 1 is used by A already");
+              "B: tag: 1 is already used by A");
 }
 
 TEST(SchemaLoader, RefusesTagsWithAGap) {
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"3+","taggedVersions":"3+","tag":5})"),
-              "SomeRequest: tag 5 is used, and 0 is not: tags count from 0");
+              "SomeRequest: tag 5 is used but 0 is not: tags must be contiguous from 0");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"S","versions":"3+","fields":[
                   {"name":"B","type":"int32","versions":"3+","taggedVersions":"3+","tag":2},
                   {"name":"C","type":"int32","versions":"3+","taggedVersions":"3+","tag":0}]})"),
-              "A: tag 2 is used, and 1 is not: tags count from 0");
+              "A: tag 2 is used but 1 is not: tags must be contiguous from 0");
 }
 
 TEST(SchemaLoader, RefusesEntitiesThatAreNone) {
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"0+","entityType":"bogus"})"),
-              "A: entityType: \"bogus\" is none of transactionalId, producerId, groupId, topicName, brokerId");
+              "A: entityType: \"bogus\" is not one of transactionalId, producerId, groupId, topicName, brokerId");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int64","versions":"0+","entityType":"brokerId"})"),
               "A: entityType: \"brokerId\" is of type \"int32\", not \"int64\"");
     loadedField(R"({"name":"A","type":"[]int32","versions":"0+","entityType":"brokerId"})");
@@ -169,13 +169,13 @@ TEST(SchemaLoader, RefusesEntitiesThatAreNone) {
 
 TEST(SchemaLoader, RefusesZeroCopyOfWhatIsNoBytes) {
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"string","versions":"0+","zeroCopy":true})"),
-              "A: zeroCopy: type \"string\" has none: only bytes do");
+              "A: zeroCopy: not valid for type \"string\", only for bytes");
     loadedField(R"({"name":"A","type":"bytes","versions":"0+","zeroCopy":true})");
 }
 
 TEST(SchemaLoader, SaysWhyATextIsNoJson) {
     const std::string said = refusal("{\"name\": }");
-    EXPECT_NE(said.find("line 1, column 10: not valid JSON: "), std::string::npos) << said;
+    EXPECT_NE(said.find("line 1, column 10: invalid JSON: "), std::string::npos) << said;
     EXPECT_NE(said.find("'}'"), std::string::npos) << said;
 }
 
@@ -186,15 +186,15 @@ TEST(SchemaLoader, StartsTagsAnewInNestedStructs) {
 
 TEST(SchemaLoader, RefusesArraysOfArraysAndUnknownTypes) {
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"[][]int32","versions":"0+"})"),
-              "A: type: \"[][]int32\": arrays of arrays do not exist");
+              "A: type: \"[][]int32\": arrays of arrays are not supported");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"[]records","versions":"0+"})"),
-              "A: type: \"[]records\": arrays of records do not exist");
+              "A: type: \"[]records\": arrays of records are not supported");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"[]Missing","versions":"0+"})"),
               "A: type: \"[]Missing\" is neither a type nor a declared struct");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"varint","versions":"0+"})"),
               "A: type: \"varint\" is neither a type nor a declared struct");
     EXPECT_EQ(fieldRefusal(R"({"name":"A","type":"int32","versions":"0+","fields":[]})"),
-              "A: \"int32\" is not a name for a struct");
+              "A: \"int32\" is not a valid struct name");
 }
 
 TEST(SchemaLoader, ResolvesStructs) {
@@ -236,7 +236,7 @@ TEST(SchemaLoader, BoundsHowFarADefinitionUnfolds) {
     structs += R"(,{"name":"S24","versions":"0+","fields":[{"name":"A","type":"int8","versions":"0+"}]})";
     const std::string said =
         refusal(requestWith(R"({"name":"A","type":"S0","versions":"0+"})", "\"commonStructs\":[" + structs + "],"));
-    EXPECT_NE(said.find("unfolds to more than 100000 fields"), std::string::npos) << said;
+    EXPECT_NE(said.find("expands to more than 100000 fields"), std::string::npos) << said;
 
     std::string deep = R"({"name":"F","type":"int8","versions":"0+"})";
     for (int i = 0; i < 40; ++i) {
@@ -247,12 +247,12 @@ TEST(SchemaLoader, BoundsHowFarADefinitionUnfolds) {
 
 TEST(SchemaLoader, RefusesBrokenMessages) {
     const auto broken = [](std::string_view json) { return refusal(std::string(json)); };
-    EXPECT_EQ(broken(R"([])"), "the whole file: expected an object, found array");
+    EXPECT_EQ(broken(R"([])"), "top level: expected an object, found array");
     EXPECT_EQ(broken(R"({"type":"data","name":"A","validVersions":"0","fields":[],"extra":3})"),
               "extra: unknown key with value 3");
     EXPECT_EQ(broken(R"({"type":"data","validVersions":"0","fields":[]})"), "name: is missing");
     EXPECT_EQ(broken(R"({"type":"date","name":"A","validVersions":"0","fields":[]})"),
-              "type: \"date\" is not a type of message");
+              "type: \"date\" is not a message type");
     EXPECT_EQ(broken(R"({"type":"request","name":"A","validVersions":"0","fields":[]})"),
               "apiKey: is missing for type \"request\"");
     EXPECT_EQ(broken(R"({"type":"data","apiKey":1,"name":"A","validVersions":"0","fields":[]})"),
@@ -260,21 +260,22 @@ TEST(SchemaLoader, RefusesBrokenMessages) {
     EXPECT_EQ(broken(R"({"type":"data","name":"A","validVersions":"0-x","fields":[]})"),
               "validVersions: \"0-x\" is not a version range (such as \"3\", \"0-2\", \"3+\" or \"none\")");
     EXPECT_EQ(broken(R"({"type":"data","name":"A","validVersions":"0+","fields":[]})"),
-              "validVersions: \"0+\" has no end");
+              "validVersions: \"0+\" must not be open-ended");
     EXPECT_EQ(broken(R"({"type":"data","name":"A","validVersions":"0-4","flexibleVersions":"1-2","fields":[]})"),
               "flexibleVersions: \"1-2\" is neither none nor open-ended");
     EXPECT_EQ(broken(R"({"type":"data","name":"A","validVersions":"0"})"), "fields: is missing");
-    EXPECT_EQ(broken(R"({"type":"data","name":"A b","validVersions":"0","fields":[]})"), "name: \"A b\" is not a name");
-    EXPECT_EQ(broken("{\n  \"type\": oops"), "line 2, column 11: not valid JSON: syntax error while parsing value - "
+    EXPECT_EQ(broken(R"({"type":"data","name":"A b","validVersions":"0","fields":[]})"),
+              "name: \"A b\" is not a valid name");
+    EXPECT_EQ(broken("{\n  \"type\": oops"), "line 2, column 11: invalid JSON: syntax error while parsing value - "
                                              "invalid literal; last read: '\"type\": o'");
-    EXPECT_EQ(refusal(R"({"apiKey":1e999})"), "the whole file: not valid JSON: a number is out of range");
+    EXPECT_EQ(refusal(R"({"apiKey":1e999})"), "top level: invalid JSON: a number is out of range");
 }
 
 TEST(SchemaLoader, RefusesDeepAndLongTextsInOneSentence) {
     const auto nested = [](std::size_t levels) {
         return R"({"oops":)" + std::string(levels, '[') + std::string(levels, ']') + '}';
     };
-    EXPECT_EQ(refusal(nested(100'000)), "the whole file: nested deeper than 256");
+    EXPECT_EQ(refusal(nested(100'000)), "top level: nested deeper than 256");
     EXPECT_EQ(refusal(nested(2)), "oops: unknown key with value an array of 1 entries");
     const std::string sentence = refusal(R"({"oops":")" + std::string(100'000, 'x') + R"("})");
     EXPECT_TRUE(sentence.starts_with("oops: unknown key with value \"xxx")) << sentence;
@@ -305,7 +306,7 @@ TEST(SchemaLoader, ReadsAndChecksHeaderVersions) {
               "headerVersions: header version 0 of version 1: a flexible response needs 1 or more");
     loaded(response(18));
     EXPECT_EQ(refusal(R"({"type":"data","name":"A","validVersions":"0","headerVersions":{"0":"1"},"fields":[]})"),
-              "headerVersions: is a map from version ranges to header versions, for requests and responses only");
+              "headerVersions: must be a map from version ranges to header versions, in requests and responses only");
 }
 
 TEST(SchemaLoader, ReadsVersionsWithUnknownBodies) {

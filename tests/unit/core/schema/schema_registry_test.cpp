@@ -169,7 +169,7 @@ TEST(SchemaRegistry, KnowsReleases) {
     EXPECT_EQ(registry().releases(), (std::vector<std::string>{"4.4.0", "3.9.2"}));
     const auto unknown = registry().layout("FetchRequest", 12, {"2.8.0", false});
     EXPECT_EQ(unknown.error().id, MessageId::UnknownRelease);
-    EXPECT_EQ(unknown.error().text(), "no definitions of release 2.8.0; known: 4.4.0, 3.9.2");
+    EXPECT_EQ(unknown.error().text(), "unknown release 2.8.0; known releases: 4.4.0, 3.9.2");
 }
 
 TEST(SchemaRegistry, FindsHeadersOfEveryVersion) {
@@ -184,13 +184,13 @@ TEST(SchemaRegistry, FindsHeadersOfEveryVersion) {
 
 TEST(SchemaRegistry, SaysWhatItDoesNotKnow) {
     EXPECT_EQ(registry().layout("MetadataRequst", 0).error().text(),
-              "no message is called \"MetadataRequst\"; nearest: MetadataRequest");
-    EXPECT_EQ(registry().layout("Zzzzzzzzzzzzzz", 0).error().text(), "no message is called \"Zzzzzzzzzzzzzz\"");
+              "unknown message \"MetadataRequst\"; nearest: MetadataRequest");
+    EXPECT_EQ(registry().layout("Zzzzzzzzzzzzzz", 0).error().text(), "unknown message \"Zzzzzzzzzzzzzz\"");
     EXPECT_EQ(registry().layout("MetadataRequest", 99).error().text(),
-              "MetadataRequest has no version 99; known: 0-13");
+              "MetadataRequest has no version 99; known versions: 0-13");
     EXPECT_EQ(registry().layout("LeaderAndIsrRequest", 0, {"4.4.0", false}).error().text(),
-              "LeaderAndIsrRequest has no versions left");
-    EXPECT_EQ(registry().request(95, 0).error().text(), "no known API has key 95");
+              "LeaderAndIsrRequest has no supported versions");
+    EXPECT_EQ(registry().request(95, 0).error().text(), "unknown API key 95");
     EXPECT_EQ(registry().request(3, -1).error().id, MessageId::UnknownVersion);
 }
 
@@ -203,7 +203,7 @@ TEST(SchemaRegistry, ResolvesNames) {
     EXPECT_EQ(registry().resolveName("ListClientMetricsResources"), "ListClientMetricsResourcesRequest");
     EXPECT_EQ(registry().resolveName("95").error().id, MessageId::UnknownApiKey);
     EXPECT_EQ(registry().resolveName("-1").error().id, MessageId::UnknownApiKey);
-    EXPECT_EQ(registry().resolveName("metadta").error().text(), "no message is called \"metadta\"; nearest: Metadata");
+    EXPECT_EQ(registry().resolveName("metadta").error().text(), "unknown message \"metadta\"; nearest: Metadata");
     EXPECT_EQ(registry().resolveName("").error().id, MessageId::UnknownMessage);
 }
 

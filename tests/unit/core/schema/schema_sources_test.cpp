@@ -100,7 +100,7 @@ TEST_F(SchemaSources, ReadErrorCodesOfAFolder) {
     EXPECT_EQ(registry->errorName(500), "TOO_FAR (500)");
     EXPECT_EQ(registry->errorCodes().size(), 139U);
     write("error_codes.json", R"([{"code": 3, "name": "ONCE"}, {"code": 3, "name": "TWICE"}])");
-    EXPECT_EQ(refusal(folder()), folder() + "/error_codes.json: code: 3 stands there twice (TWICE)");
+    EXPECT_EQ(refusal(folder()), folder() + "/error_codes.json: code: 3 is duplicated (TWICE)");
     write("error_codes.json", R"([{"code": 40000, "name": "FAR"}])");
     EXPECT_EQ(refusal(folder()), folder() + "/error_codes.json: code: 40000 is not an int16");
 }
@@ -162,14 +162,13 @@ TEST_F(SchemaSources, TheStoredDefinitionsOfAReleaseLoadAsAFolder) {
 TEST_F(SchemaSources, SayWhatIsWrong) {
     EXPECT_EQ(refusal(folder() + "/missing"),
               "cannot read definitions from " + folder() + "/missing: no such file or folder");
-    EXPECT_EQ(refusal(folder()), "cannot read definitions from " + folder() + ": no message definitions in it");
-    write("text.txt", "no jar");
+    EXPECT_EQ(refusal(folder()), "cannot read definitions from " + folder() + ": no message definitions found");
+    write("text.txt", "not a jar");
     EXPECT_EQ(refusal(folder() + "/text.txt"),
               "cannot read definitions from " + folder() +
-                  "/text.txt: it is no jar; a folder of definitions, a jar or a source checkout is wanted");
+                  "/text.txt: not a jar; expected a folder of definitions, a jar or a source checkout");
     write("Broken.json", "{");
-    EXPECT_TRUE(
-        refusal(folder()).starts_with(folder() + "/Broken.json: line 1, column 2: not valid JSON: syntax error"))
+    EXPECT_TRUE(refusal(folder()).starts_with(folder() + "/Broken.json: line 1, column 2: invalid JSON: syntax error"))
         << refusal(folder());
     EXPECT_EQ(SchemaRegistry::load({folder()}).error().path, "") << "the sentence says the place, and says it once";
 }

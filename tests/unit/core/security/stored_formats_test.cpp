@@ -49,7 +49,7 @@ std::string decryptedConversation(const std::string& name, bool damagesTheEnd) {
 TEST(TlsDecryptor, GivesOnlyAuthenticData) {
     for (const char* name : {"tls12", "tls13"}) {
         EXPECT_EQ(decryptedConversation(name, false), "requestresponse|") << name;
-        EXPECT_EQ(decryptedConversation(name, true), "request|a record does not decrypt") << name;
+        EXPECT_EQ(decryptedConversation(name, true), "request|a record cannot be decrypted") << name;
     }
 }
 

@@ -79,7 +79,7 @@ TEST(Cases, C002_RequestHeaderKeepsTheTwoByteLength) {
 
 TEST(Cases, C003_FallbackIsSaid) {
     EXPECT_THAT(textOf(decodeResponse(18, 4, "0000001000000007002300000001001200000003")),
-                HasSubstr("fallback v0: the broker does not know ApiVersions v4"));
+                HasSubstr("fallback to v0: the broker does not support ApiVersions v4"));
 }
 
 TEST(Cases, C006_FeaturesAndUnknownTag) {
@@ -103,9 +103,9 @@ TEST(Cases, C009_BytesLeftAreShown) {
 TEST(Cases, C016_NullMarkerIsItsOwnField) {
     const auto isNull = decodeBody("DescribeTopicPartitionsRequest", 0, "01000007d0ff00");
     EXPECT_THAT(textOf(isNull), HasSubstr("  Cursor: null\n"));
-    EXPECT_EQ(explained(isNull, 5), "ff int8 -1: the structure is null; 1 would mean present");
+    EXPECT_EQ(explained(isNull, 5), "ff int8 -1: the struct is null; 1 would mean present");
     const auto present = decodeBody("DescribeTopicPartitionsRequest", 0, "01000007d0010274000000030000");
-    EXPECT_EQ(explained(present, 5), "01 int8 1: the structure is present; -1 would mean null");
+    EXPECT_EQ(explained(present, 5), "01 int8 1: the struct is present; -1 would mean null");
 }
 
 TEST(Cases, C017_NullWhereNotAllowedGoesOn) {
@@ -271,9 +271,9 @@ TEST(Explanation, ClassicLengthAndNumbers) {
 
 TEST(Explanation, TagNumberAndSize) {
     const auto tree = decodeBody("ApiVersionsResponse", 3, "00000100000000010503010203");
-    EXPECT_EQ(explained(tree, 8), "05 unsigned varint 5: the tag's number\n"
-                                  "03 unsigned varint 3: 3 bytes of the tag follow (a plain size, not length + 1)");
-    EXPECT_EQ(explained(tree, 10), "01 02 03 3 bytes of tag 5, which the definition does not list; kept as they are");
+    EXPECT_EQ(explained(tree, 8), "05 unsigned varint 5: tag number\n03 unsigned varint 3: 3 bytes of the tag follow "
+                                  "(a plain size, not length + 1)");
+    EXPECT_EQ(explained(tree, 10), "01 02 03 3 bytes of unknown tag 5, preserved");
 }
 
 TEST(Explanation, LongVarintShowsItsSum) {

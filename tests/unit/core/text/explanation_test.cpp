@@ -45,8 +45,8 @@ TEST(Explanation, NullMarkerOfATaggedStructure) {
         const auto lines = explain(NodeRef::root(tree), 3, {&SchemaRegistry::embedded(), false, 120}).lines;
         return lines.empty() ? std::string() : lines.front().bytes + ' ' + lines.front().text;
     };
-    EXPECT_EQ(lineOf("010003010500"), "01 unsigned varint 1: the structure is present; 0 would mean null");
-    EXPECT_EQ(lineOf("01000100"), "00 unsigned varint 0: the structure is null; 1 would mean present");
+    EXPECT_EQ(lineOf("010003010500"), "01 unsigned varint 1: the struct is present; 0 would mean null");
+    EXPECT_EQ(lineOf("01000100"), "00 unsigned varint 0: the struct is null; 1 would mean present");
 }
 
 }  // namespace

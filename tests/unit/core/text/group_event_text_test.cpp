@@ -51,44 +51,42 @@ TEST(GroupEventText, C096Members) {
     member.clientId = "app";
     member.host = "/10.0.0.9";
     member.topics = std::make_shared<const std::vector<std::string>>(std::vector<std::string>{"a", "b"});
-    EXPECT_EQ(wordsOf(MemberArrived{member}), "c-3 (app at /10.0.0.9) joins, subscribed to a b");
+    EXPECT_EQ(wordsOf(MemberArrived{member}), "c-3 (app at /10.0.0.9) joined, subscribed to a b");
     member.topics = nullptr;
     member.instanceId = "i-1";
     member.regularExpression = "^r.*";
-    EXPECT_EQ(wordsOf(MemberArrived{member}),
-              "c-3 (app at /10.0.0.9) joins, instance i-1, subscribed to expression ^r.*");
+    EXPECT_EQ(wordsOf(MemberArrived{member}), "c-3 (app at /10.0.0.9) joined, instance i-1, subscribed to regex ^r.*");
     EXPECT_EQ(wordsOf(MemberDeparted{{"c-3", GroupReason::PollTimeout, "poll timeout", ""}, "", ""}),
-              "c-3 is gone: it did not poll in time (poll timeout)");
+              "c-3 exceeded max.poll.interval.ms (poll timeout)");
     EXPECT_EQ(wordsOf(MemberDeparted{{"c-3", GroupReason::StaticReplaced, "", "c-4"}, "", ""}),
-              "c-3 is gone: its static member came back, replaced by c-4");
+              "c-3 rejoined as a static member, replaced by c-4");
     member.isAway = true;
-    EXPECT_EQ(wordsOf(MemberChanged{member, {"isAway"}}), "c-3 static leave (instance i-1)");
+    EXPECT_EQ(wordsOf(MemberChanged{member, {"isAway"}}), "c-3 left temporarily (static member, instance i-1)");
     member.isAway = false;
     member.epoch = 4;
     EXPECT_EQ(wordsOf(MemberChanged{member, {"epoch", "topics"}}), "c-3 changes epoch, topics, at epoch 4");
 }
 
 TEST(GroupEventText, Rebalances) {
-    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Joined, "c-3", ""}), "rebalance 3 starts: joined by c-3");
-    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Joined, "c-3", "c-3 joined"}), "rebalance 3 starts: c-3 joined");
+    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Joined, "c-3", ""}), "rebalance 3 started: joined by c-3");
+    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Joined, "c-3", "c-3 joined"}), "rebalance 3 started: c-3 joined");
     RebalanceFinished finished;
     finished.number = 3;
     finished.words = "c-3 joined";
     finished.durationMs = 1916;
-    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1 916 ms: c-3 joined; nothing moved");
+    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1 916 ms: c-3 joined; no partitions moved");
     finished.phases = {{"revoke", "c-1", 1604}, {"take", "c-1", 20}, {"revoke", "c-2", 1700}};
     finished.slowestMember = "c-1";
     finished.moved = {{{"orders", 3}, "a", "b", 12, Certainty::Observed},
                       {{"orders", 0}, "a", "b", 1916, Certainty::Observed}};
-    EXPECT_EQ(wordsOf(finished),
-              "rebalance 3 ended after 1 916 ms: c-3 joined; 2 moved, longest unowned orders-0 1 916 "
-              "ms; waited longest for c-1 (revoke 1 604 ms)");
+    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1 916 ms: c-3 joined; 2 moved, longest unassigned orders-0 1 "
+                                 "916 ms; slowest member c-1 (revoke 1 604 ms)");
     finished.doubtMs = 480;
     EXPECT_NE(wordsOf(finished).find("after 1 916 ms (or up to 480 ms more): "), std::string::npos);
     finished.hasRawAssignments = true;
     EXPECT_NE(wordsOf(finished).find("; at least 2 moved, "), std::string::npos);
     finished.moved.clear();
-    EXPECT_NE(wordsOf(finished).find("; what moved is not known"), std::string::npos);
+    EXPECT_NE(wordsOf(finished).find("; moves unknown"), std::string::npos);
 }
 
 TEST(GroupEventText, TenThousandMovedPartitionsAreOneLine) {
@@ -106,7 +104,7 @@ TEST(GroupEventText, OtherFacts) {
               "target a: t 0,1; b: t 2");
     EXPECT_EQ(wordsOf(AssignmentChanged{"a", testing::topicAssignment("t", {0}), testing::topicAssignment("t", {2}),
                                         testing::topicAssignment("t", {3})}),
-              "a gets t 0 gives up t 2 must give up t 3");
+              "a assigned t 0 revoked t 2 must revoke t 3");
     EXPECT_EQ(wordsOf(CoordinatorMoved{1, -1}), "coordinator broker 1 -> none");
     OffsetsCommitted commit;
     commit.partitions = testing::topicAssignment("t", {0, 1, 2});
@@ -116,8 +114,9 @@ TEST(GroupEventText, OtherFacts) {
     commit.isTransactional = true;
     EXPECT_EQ(wordsOf(CommitsMade{commit}), "transactional offsets not committed: t 0-2 by m (error 22)");
     EXPECT_EQ(wordsOf(BlindPeriod{1796035267000, 1796035267204, "lost", true}),
-              "not seen from 10:41:07.000 to 10:41:07.204: lost");
-    EXPECT_EQ(wordsOf(BlindPeriod{1796035267000, 1796035267204, "lost", false}), "not seen from 10:41:07.000 on: lost");
+              "no data from 10:41:07.000 to 10:41:07.204: lost");
+    EXPECT_EQ(wordsOf(BlindPeriod{1796035267000, 1796035267204, "lost", false}),
+              "no data from 10:41:07.000 onwards: lost");
     EXPECT_EQ(wordsOf(RuleViolated{"oneOwner", "t-0: a, b", {}}), "violation oneOwner: t-0: a, b");
 }
 

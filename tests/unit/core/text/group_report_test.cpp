@@ -99,21 +99,16 @@ struct Sample {
 TEST(GroupReport, TheStoryOfARebalance) {
     const Sample sample;
     EXPECT_EQ(rebalanceText(sample.facts(), sample.rebalances[0]),
-              "Rebalance 1: 10:41:07.200 to 10:41:09.216, epoch 2 -> 3, 2 016 ms\n"
-              "  why: 10:41:07.200 joined: i-1 joined from /10.0.0.2 [offsets record 32:5]\n"
-              "  orders-3: c-a -> i-1, unowned 1 916 ms (inferred)\n"
-              "  phase revoke of c-a: 1 700 ms\n"
-              "  waited longest for c-a\n");
+              "Rebalance 1: 10:41:07.200 to 10:41:09.216, epoch 2 -> 3, 2 016 ms\n  trigger: 10:41:07.200 joined: i-1 "
+              "joined from /10.0.0.2 [__consumer_offsets-32 @ 5]\n  orders-3: c-a -> i-1, unassigned for 1 916 ms "
+              "(inferred)\n  phase revoke of c-a: 1 700 ms\n  slowest member: c-a\n");
 }
 
 TEST(GroupReport, ARebalanceThatGoesOn) {
     const Sample sample;
     EXPECT_EQ(rebalanceText(sample.facts(), sample.rebalances[1]),
-              "Rebalance 2: 10:41:10.000 to now, generation ? -> ?, eager\n"
-              "  why: 10:41:10.000 unknown\n"
-              "  nothing moved\n"
-              "  still missing: i-1\n"
-              "  waits at most until 10:41:13.000\n");
+              "Rebalance 2: 10:41:10.000 to now, generation ? -> ?, eager\n  trigger: 10:41:10.000 unknown\n  no "
+              "partitions moved\n  pending member: i-1\n  rebalance timeout at 10:41:13.000\n");
 }
 
 TEST(GroupReport, ManyMovedPartitionsAreCut) {
@@ -129,19 +124,14 @@ TEST(GroupReport, ManyMovedPartitionsAreCut) {
 TEST(GroupReport, TheWholeTimeline) {
     const Sample sample;
     const std::string report = timelineReport(sample.facts());
-    EXPECT_EQ(report.substr(0, report.find("\nRebalances")), "Group g (consumer), 10:41:07.000 to 10:41:14.000\n"
-                                                             "\nMembers: 2\n"
-                                                             "  a c-a /10.0.0.1: 10:41:07.000 to now\n"
-                                                             "  b i-1 /10.0.0.2 instance i-1: not known any more\n");
-    EXPECT_EQ(report.substr(report.find("\nPartitions")),
-              "\nPartitions unowned for a time: 1 of 1\n"
-              "        1 916 ms  orders-3\n"
-              "\nViolations: 1\n"
-              "  10:41:07.010 oneOwner: orders-3: a, b\n"
-              "\nNot seen: 1\n"
-              "  10:41:12.000 to 10:41:13.000 by describe, nor by any other: lost\n"
-              "\nEvents: 9, 0 repeated, 0 too late, 0 stale\n"
-              "Left out for memory: 4 intervals, 0 rebalances\n");
+    EXPECT_EQ(report.substr(0, report.find("\nRebalances")),
+              "Group g (consumer), 10:41:07.000 to 10:41:14.000\n\nMembers: 2\n  a c-a /10.0.0.1: 10:41:07.000 to "
+              "now\n  b i-1 /10.0.0.2 instance i-1: history dropped\n");
+    EXPECT_EQ(
+        report.substr(report.find("\nPartitions")),
+        "\nPartitions temporarily unassigned: 1 of 1\n        1 916 ms  orders-3\n\nViolations: 1\n  10:41:07.010 "
+        "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000 by describe and all others: "
+        "lost\n\nEvents: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 rebalances\n");
 }
 
 // It may have had an owner while nobody looked.
@@ -235,15 +225,11 @@ TEST(GroupReport, ARealTimeline) {
     const SharedTimeline held = timeline.snapshot();
     const TimelineSnapshot& facts = *held;
     ASSERT_EQ(facts.rebalances.size(), 2u) << timelineReport(facts);  // the first one is that of a alone
-    EXPECT_EQ(rebalanceText(facts, facts.rebalances[1]),
-              "Rebalance 2: 10:41:08.000 to 10:41:10.000, epoch 2 -> 3, 2 000 ms\n"
-              "  why: 10:41:08.000 joined: b joined [offsets record 32:2]\n"
-              "  orders-1: a -> b, unowned 500 ms\n"
-              "  phase targetWait: 1 000 ms\n"
-              "  phase toldToRevoke of a: 0 ms\n"
-              "  phase revoke of a: 500 ms\n"
-              "  phase take of b: 500 ms\n"
-              "  waited longest for a\n");
+    EXPECT_EQ(
+        rebalanceText(facts, facts.rebalances[1]),
+        "Rebalance 2: 10:41:08.000 to 10:41:10.000, epoch 2 -> 3, 2 000 ms\n  trigger: 10:41:08.000 joined: b joined "
+        "[__consumer_offsets-32 @ 2]\n  orders-1: a -> b, unassigned for 500 ms\n  phase targetWait: 1 000 ms\n  phase "
+        "toldToRevoke of a: 0 ms\n  phase revoke of a: 500 ms\n  phase take of b: 500 ms\n  slowest member: a\n");
     const std::string report = timelineReport(facts);
     EXPECT_NE(report.find("\nRebalances: 2\n"), std::string::npos) << report;
     EXPECT_NE(report.find("          500 ms  orders-1\n"), std::string::npos) << report;
@@ -254,7 +240,7 @@ TEST(GroupReport, BesideAssignmentsThatCannotBeReadMoreMayHaveMoved) {
     Sample sample;
     sample.rebalances.change(0).hasRawAssignments = true;
     const std::string text = rebalanceText(sample.facts(), sample.rebalances[0]);
-    EXPECT_NE(text.find("more may have moved: some assignments cannot be read\n  orders-3: c-a -> i-1"),
+    EXPECT_NE(text.find("more partitions may have moved: some assignments cannot be decoded\n  orders-3: c-a -> i-1"),
               std::string::npos);
     EXPECT_NE(timelineJson(sample.facts()).find(R"("undecoded":)"), std::string::npos);
 }

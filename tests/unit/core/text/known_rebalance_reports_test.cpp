@@ -22,50 +22,50 @@ Members: 2
 
 Rebalances: 4
 Rebalance 1: 03:01:40.000 to 03:01:43.020, generation ? -> 1, eager, 3 020 ms
-  why: 03:01:40.000 joined: h-consumer-A joined [exchange 1]
-  orders-0: nobody -> h-consumer-A, unowned ?
-  orders-1: nobody -> h-consumer-A, unowned ?
-  orders-2: nobody -> h-consumer-A, unowned ?
-  orders-3: nobody -> h-consumer-A, unowned ?
-  orders-4: nobody -> h-consumer-A, unowned ?
-  orders-5: nobody -> h-consumer-A, unowned ?
+  trigger: 03:01:40.000 joined: h-consumer-A joined [exchange 1]
+  orders-0: none -> h-consumer-A, unassigned for ?
+  orders-1: none -> h-consumer-A, unassigned for ?
+  orders-2: none -> h-consumer-A, unassigned for ?
+  orders-3: none -> h-consumer-A, unassigned for ?
+  orders-4: none -> h-consumer-A, unassigned for ?
+  orders-5: none -> h-consumer-A, unassigned for ?
   phase joinWait of h-consumer-A: 3 000 ms
   phase sync of h-consumer-A: 20 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 2: 03:01:49.500 to 03:01:52.062, generation 1 -> 2, eager, 2 562 ms
-  why: 03:01:49.500 joined: h-consumer-B joined [exchange 7]
-  orders-3: h-consumer-A -> h-consumer-B, unowned 32 ms (inferred)
-  orders-4: h-consumer-A -> h-consumer-B, unowned 32 ms (inferred)
-  orders-5: h-consumer-A -> h-consumer-B, unowned 32 ms (inferred)
-  3 came back to their owners, unowned at most 31 ms
+  trigger: 03:01:49.500 joined: h-consumer-B joined [exchange 7]
+  orders-3: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)
+  orders-4: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)
+  orders-5: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)
+  3 returned to the same owner, unassigned for at most 31 ms
   phase notice of h-consumer-A: 2 520 ms
   phase joinWait of h-consumer-B: 2 536 ms
   phase rejoin of h-consumer-A: 10 ms
   phase joinWait of h-consumer-A: 5 ms
   phase sync of h-consumer-A: 26 ms
   phase sync of h-consumer-B: 26 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 3: 03:02:00.000 to 03:02:02.600, generation 2 -> 3, eager, 2 600 ms
-  why: 03:02:00.000 left: h-consumer-B left [exchange 15]
-  orders-3: h-consumer-B -> h-consumer-A, unowned 2 600 ms
-  orders-4: h-consumer-B -> h-consumer-A, unowned 2 600 ms
-  orders-5: h-consumer-B -> h-consumer-A, unowned 2 600 ms
-  3 came back to their owners, unowned at most 7 ms
+  trigger: 03:02:00.000 left: h-consumer-B left the group [exchange 15]
+  orders-3: h-consumer-B -> h-consumer-A, unassigned for 2 600 ms
+  orders-4: h-consumer-B -> h-consumer-A, unassigned for 2 600 ms
+  orders-5: h-consumer-B -> h-consumer-A, unassigned for 2 600 ms
+  3 returned to the same owner, unassigned for at most 7 ms
   phase notice of h-consumer-A: 2 590 ms
   phase rejoin of h-consumer-A: 3 ms
   phase joinWait of h-consumer-A: 3 ms
   phase sync of h-consumer-A: 4 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 4: 03:02:10.000 to 03:02:10.000, generation 3 -> 3, eager, 0 ms
-  why: 03:02:10.000 left: h-consumer-A left [exchange 20]
-  orders-0: h-consumer-A -> nobody, unowned ?
-  orders-1: h-consumer-A -> nobody, unowned ?
-  orders-2: h-consumer-A -> nobody, unowned ?
-  orders-3: h-consumer-A -> nobody, unowned ?
-  orders-4: h-consumer-A -> nobody, unowned ?
-  orders-5: h-consumer-A -> nobody, unowned ?
+  trigger: 03:02:10.000 left: h-consumer-A left the group [exchange 20]
+  orders-0: h-consumer-A -> none, unassigned for ?
+  orders-1: h-consumer-A -> none, unassigned for ?
+  orders-2: h-consumer-A -> none, unassigned for ?
+  orders-3: h-consumer-A -> none, unassigned for ?
+  orders-4: h-consumer-A -> none, unassigned for ?
+  orders-5: h-consumer-A -> none, unassigned for ?
 
-Partitions unowned for a time: 6 of 6
+Partitions temporarily unassigned: 6 of 6
         2 632 ms  orders-3
         2 632 ms  orders-4
         2 632 ms  orders-5
@@ -75,9 +75,9 @@ Partitions unowned for a time: 6 of 6
 
 Violations: 0
 
-Not seen: 0
+Observation gaps: 0
 
-Events: 30, 0 repeated, 0 too late, 0 stale
+Events: 30, 0 duplicate, 0 late, 0 stale
 )");
 }
 
@@ -90,44 +90,44 @@ Members: 2
 
 Rebalances: 4
 Rebalance 1: 03:01:43.000 to 03:01:43.010, generation 0 -> 1, eager, 10 ms
-  why: 03:01:43.010 joined: h-consumer-A joined [offsets record 18:2]
-  orders-0: nobody -> h-consumer-A, unowned ?
-  orders-1: nobody -> h-consumer-A, unowned ?
-  orders-2: nobody -> h-consumer-A, unowned ?
-  orders-3: nobody -> h-consumer-A, unowned ?
-  orders-4: nobody -> h-consumer-A, unowned ?
-  orders-5: nobody -> h-consumer-A, unowned ?
+  trigger: 03:01:43.010 joined: h-consumer-A joined [__consumer_offsets-18 @ 2]
+  orders-0: none -> h-consumer-A, unassigned for ?
+  orders-1: none -> h-consumer-A, unassigned for ?
+  orders-2: none -> h-consumer-A, unassigned for ?
+  orders-3: none -> h-consumer-A, unassigned for ?
+  orders-4: none -> h-consumer-A, unassigned for ?
+  orders-5: none -> h-consumer-A, unassigned for ?
   phase notLogged: 10 ms (blind)
 Rebalance 2: 03:01:52.034 to 03:01:52.050, generation 1 -> 2, eager, 16 ms
-  why: 03:01:52.050 joined: h-consumer-B joined [offsets record 18:3]
-  orders-3: h-consumer-A -> h-consumer-B, unowned at least 16 ms (inferred)
-  orders-4: h-consumer-A -> h-consumer-B, unowned at least 16 ms (inferred)
-  orders-5: h-consumer-A -> h-consumer-B, unowned at least 16 ms (inferred)
+  trigger: 03:01:52.050 joined: h-consumer-B joined [__consumer_offsets-18 @ 3]
+  orders-3: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
+  orders-4: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
+  orders-5: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
   phase notLogged: 16 ms (blind)
 Rebalance 3: 03:02:02.595 to 03:02:02.598, generation 2 -> 3, eager, 3 ms
-  why: 03:02:02.598 unknown: h-consumer-B left, or its session ended [offsets record 18:4]
-  orders-3: h-consumer-B -> h-consumer-A, unowned at least 3 ms (inferred)
-  orders-4: h-consumer-B -> h-consumer-A, unowned at least 3 ms (inferred)
-  orders-5: h-consumer-B -> h-consumer-A, unowned at least 3 ms (inferred)
+  trigger: 03:02:02.598 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 4]
+  orders-3: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
+  orders-4: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
+  orders-5: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
   phase notLogged: 3 ms (blind)
 Rebalance 4: 03:02:10.001 to 03:02:10.001, generation 3 -> 4, eager, 0 ms
-  why: 03:02:10.001 unknown: h-consumer-A left, or its session ended [offsets record 18:5]
-  orders-0: h-consumer-A -> nobody, unowned ?
-  orders-1: h-consumer-A -> nobody, unowned ?
-  orders-2: h-consumer-A -> nobody, unowned ?
-  orders-3: h-consumer-A -> nobody, unowned ?
-  orders-4: h-consumer-A -> nobody, unowned ?
-  orders-5: h-consumer-A -> nobody, unowned ?
+  trigger: 03:02:10.001 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 5]
+  orders-0: h-consumer-A -> none, unassigned for ?
+  orders-1: h-consumer-A -> none, unassigned for ?
+  orders-2: h-consumer-A -> none, unassigned for ?
+  orders-3: h-consumer-A -> none, unassigned for ?
+  orders-4: h-consumer-A -> none, unassigned for ?
+  orders-5: h-consumer-A -> none, unassigned for ?
   phase notLogged: 0 ms (blind)
 
-Partitions unowned for a time: 0 of 6
-  moves whose time without an owner no source showed: 6
+Partitions temporarily unassigned: 0 of 6
+  moves with unknown unassigned time: 6
 
 Violations: 0
 
-Not seen: 0
+Observation gaps: 0
 
-Events: 13, 0 repeated, 0 too late, 0 stale
+Events: 13, 0 duplicate, 0 late, 0 stale
 )");
 }
 
@@ -140,54 +140,54 @@ Members: 2
 
 Rebalances: 4
 Rebalance 1: 03:01:40.000 to 03:01:40.000, epoch ? -> 2, 0 ms
-  why: 03:01:40.000 joined: h-consumer-A joined [offsets record 18:1]
-  orders-0: nobody -> h-consumer-A, unowned ?
-  orders-1: nobody -> h-consumer-A, unowned ?
-  orders-2: nobody -> h-consumer-A, unowned ?
-  orders-3: nobody -> h-consumer-A, unowned ?
-  orders-4: nobody -> h-consumer-A, unowned ?
-  orders-5: nobody -> h-consumer-A, unowned ?
+  trigger: 03:01:40.000 joined: h-consumer-A joined [__consumer_offsets-18 @ 1]
+  orders-0: none -> h-consumer-A, unassigned for ?
+  orders-1: none -> h-consumer-A, unassigned for ?
+  orders-2: none -> h-consumer-A, unassigned for ?
+  orders-3: none -> h-consumer-A, unassigned for ?
+  orders-4: none -> h-consumer-A, unassigned for ?
+  orders-5: none -> h-consumer-A, unassigned for ?
   phase targetWait: 0 ms
   phase take of h-consumer-A: 0 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 2: 03:02:00.000 to 03:02:06.684, epoch 2 -> 3, 6 684 ms
-  why: 03:02:00.000 joined: h-consumer-B joined [offsets record 18:2]
-  orders-3: h-consumer-A -> h-consumer-B, unowned 184 ms
-  orders-4: h-consumer-A -> h-consumer-B, unowned 184 ms
-  orders-5: h-consumer-A -> h-consumer-B, unowned 184 ms
+  trigger: 03:02:00.000 joined: h-consumer-B joined [__consumer_offsets-18 @ 2]
+  orders-3: h-consumer-A -> h-consumer-B, unassigned for 184 ms
+  orders-4: h-consumer-A -> h-consumer-B, unassigned for 184 ms
+  orders-5: h-consumer-A -> h-consumer-B, unassigned for 184 ms
   phase targetWait: 1 500 ms
   phase toldToRevoke of h-consumer-A: 0 ms
   phase revoke of h-consumer-A: 5 000 ms
   phase take of h-consumer-B: 184 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 3: 03:02:20.000 to 03:02:20.300, epoch 3 -> 4, 300 ms
-  why: 03:02:20.000 unknown: h-consumer-B left, or its session ended [offsets record 18:7]
-  orders-3: h-consumer-B -> h-consumer-A, unowned 300 ms
-  orders-4: h-consumer-B -> h-consumer-A, unowned 300 ms
-  orders-5: h-consumer-B -> h-consumer-A, unowned 300 ms
+  trigger: 03:02:20.000 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 7]
+  orders-3: h-consumer-B -> h-consumer-A, unassigned for 300 ms
+  orders-4: h-consumer-B -> h-consumer-A, unassigned for 300 ms
+  orders-5: h-consumer-B -> h-consumer-A, unassigned for 300 ms
   phase targetWait: 300 ms
   phase take of h-consumer-A: 0 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 4: 03:02:30.000 to 03:02:30.000, epoch 4 -> 5, 0 ms
-  why: 03:02:30.000 unknown: h-consumer-A left, or its session ended [offsets record 18:9]
-  orders-0: h-consumer-A -> nobody, unowned ?
-  orders-1: h-consumer-A -> nobody, unowned ?
-  orders-2: h-consumer-A -> nobody, unowned ?
-  orders-3: h-consumer-A -> nobody, unowned ?
-  orders-4: h-consumer-A -> nobody, unowned ?
-  orders-5: h-consumer-A -> nobody, unowned ?
+  trigger: 03:02:30.000 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 9]
+  orders-0: h-consumer-A -> none, unassigned for ?
+  orders-1: h-consumer-A -> none, unassigned for ?
+  orders-2: h-consumer-A -> none, unassigned for ?
+  orders-3: h-consumer-A -> none, unassigned for ?
+  orders-4: h-consumer-A -> none, unassigned for ?
+  orders-5: h-consumer-A -> none, unassigned for ?
   phase targetWait: 0 ms
 
-Partitions unowned for a time: 3 of 6
+Partitions temporarily unassigned: 3 of 6
           484 ms  orders-3
           484 ms  orders-4
           484 ms  orders-5
 
 Violations: 0
 
-Not seen: 0
+Observation gaps: 0
 
-Events: 19, 0 repeated, 0 too late, 0 stale
+Events: 19, 0 duplicate, 0 late, 0 stale
 )");
 }
 
@@ -201,54 +201,54 @@ Members: 2
 
 Rebalances: 4
 Rebalance 1: 03:01:40.000 to 03:01:40.000, epoch ? -> 2, 0 ms
-  why: 03:01:40.000 joined: h-consumer-A joined [offsets record 18:1]
-  orders-0: nobody -> h-consumer-A, unowned ?
-  orders-1: nobody -> h-consumer-A, unowned ?
-  orders-2: nobody -> h-consumer-A, unowned ?
-  orders-3: nobody -> h-consumer-A, unowned ?
-  orders-4: nobody -> h-consumer-A, unowned ?
-  orders-5: nobody -> h-consumer-A, unowned ?
+  trigger: 03:01:40.000 joined: h-consumer-A joined [__consumer_offsets-18 @ 1]
+  orders-0: none -> h-consumer-A, unassigned for ?
+  orders-1: none -> h-consumer-A, unassigned for ?
+  orders-2: none -> h-consumer-A, unassigned for ?
+  orders-3: none -> h-consumer-A, unassigned for ?
+  orders-4: none -> h-consumer-A, unassigned for ?
+  orders-5: none -> h-consumer-A, unassigned for ?
   phase targetWait: 0 ms
   phase take of h-consumer-A: 0 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 2: 03:02:00.000 to 03:02:11.600, epoch 2 -> 3, 11 600 ms
-  why: 03:02:00.000 joined: h-consumer-B joined [offsets record 18:2]
-  orders-3: h-consumer-A -> h-consumer-B, unowned 5 100 ms
-  orders-4: h-consumer-A -> h-consumer-B, unowned 5 100 ms
-  orders-5: h-consumer-A -> h-consumer-B, unowned 5 100 ms
+  trigger: 03:02:00.000 joined: h-consumer-B joined [__consumer_offsets-18 @ 2]
+  orders-3: h-consumer-A -> h-consumer-B, unassigned for 5 100 ms
+  orders-4: h-consumer-A -> h-consumer-B, unassigned for 5 100 ms
+  orders-5: h-consumer-A -> h-consumer-B, unassigned for 5 100 ms
   phase targetWait: 1 500 ms
   phase toldToRevoke of h-consumer-A: 0 ms
   phase revoke of h-consumer-A: 5 000 ms
   phase take of h-consumer-B: 5 100 ms
-  waited longest for h-consumer-B
+  slowest member: h-consumer-B
 Rebalance 3: 03:02:20.000 to 03:02:20.300, epoch 3 -> 4, 300 ms
-  why: 03:02:20.000 unknown: h-consumer-B left, or its session ended [offsets record 18:6]
-  orders-3: h-consumer-B -> h-consumer-A, unowned 300 ms
-  orders-4: h-consumer-B -> h-consumer-A, unowned 300 ms
-  orders-5: h-consumer-B -> h-consumer-A, unowned 300 ms
+  trigger: 03:02:20.000 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 6]
+  orders-3: h-consumer-B -> h-consumer-A, unassigned for 300 ms
+  orders-4: h-consumer-B -> h-consumer-A, unassigned for 300 ms
+  orders-5: h-consumer-B -> h-consumer-A, unassigned for 300 ms
   phase targetWait: 300 ms
   phase take of h-consumer-A: 0 ms
-  waited longest for h-consumer-A
+  slowest member: h-consumer-A
 Rebalance 4: 03:02:30.000 to 03:02:30.000, epoch 4 -> 5, 0 ms
-  why: 03:02:30.000 unknown: h-consumer-A left, or its session ended [offsets record 18:8]
-  orders-0: h-consumer-A -> nobody, unowned ?
-  orders-1: h-consumer-A -> nobody, unowned ?
-  orders-2: h-consumer-A -> nobody, unowned ?
-  orders-3: h-consumer-A -> nobody, unowned ?
-  orders-4: h-consumer-A -> nobody, unowned ?
-  orders-5: h-consumer-A -> nobody, unowned ?
+  trigger: 03:02:30.000 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 8]
+  orders-0: h-consumer-A -> none, unassigned for ?
+  orders-1: h-consumer-A -> none, unassigned for ?
+  orders-2: h-consumer-A -> none, unassigned for ?
+  orders-3: h-consumer-A -> none, unassigned for ?
+  orders-4: h-consumer-A -> none, unassigned for ?
+  orders-5: h-consumer-A -> none, unassigned for ?
   phase targetWait: 0 ms
 
-Partitions unowned for a time: 3 of 6
+Partitions temporarily unassigned: 3 of 6
         5 400 ms  orders-3
         5 400 ms  orders-4
         5 400 ms  orders-5
 
 Violations: 0
 
-Not seen: 0
+Observation gaps: 0
 
-Events: 18, 0 repeated, 0 too late, 0 stale
+Events: 18, 0 duplicate, 0 late, 0 stale
 )");
 }
 

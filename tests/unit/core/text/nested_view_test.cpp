@@ -50,24 +50,22 @@ std::string text(const std::shared_ptr<const ValueTree>& tree, bool hex = false)
 TEST(NestedText, StructuresStandBelowTheirBytes) {
     EXPECT_THAT(text(join()), HasSubstr("      Name: \"cooperative-sticky\"\n"
                                         "      Metadata: 32 bytes: 00 03"));
-    EXPECT_THAT(text(join()), HasSubstr("        holds ConsumerProtocolSubscription v3, 30 bytes, after version 3\n"
-                                        "          Topics: 1 element\n"
-                                        "            [0]: \"orders\"\n"
-                                        "          UserData: 4 bytes: ff ff ff ff\n"
-                                        "            holds CooperativeStickyAssignorUserData v0, 4 bytes\n"
-                                        "              Generation: -1\n"));
+    EXPECT_THAT(
+        text(join()),
+        HasSubstr("        contains ConsumerProtocolSubscription v3, 30 bytes, after version 3\n          Topics: 1 "
+                  "element\n            [0]: \"orders\"\n          UserData: 4 bytes: ff ff ff ff\n            "
+                  "contains CooperativeStickyAssignorUserData v0, 4 bytes\n              Generation: -1\n"));
 }
 
 TEST(NestedText, BytesOfNoKnownStructureSayWhy) {
-    EXPECT_THAT(text(foreign()), HasSubstr("  Assignment: 2 bytes: ab cd\n"
-                                           "    ! note at byte 13: which structure these bytes hold is not known: "
-                                           "protocolType is \"sr\"\n"));
+    EXPECT_THAT(text(foreign()), HasSubstr("  Assignment: 2 bytes: ab cd\n    ! note at byte 13: cannot identify the "
+                                           "embedded structure: protocolType is \"sr\"\n"));
 }
 
 TEST(NestedText, WithoutAViewBytesStayBytes) {
     std::string out;
     writeTree(NodeRef::root(join()), {}, [&](std::string_view line) { (out += line) += '\n'; });
-    EXPECT_THAT(out, Not(HasSubstr("holds")));
+    EXPECT_THAT(out, Not(HasSubstr("contains")));
 }
 
 TEST(NestedText, AnnotatedBytesFollowASecondTimeBehindAMark) {

@@ -26,19 +26,19 @@ TEST(Cases, C004_NoRangeIsSaid) {
     const auto tree = decodeResponse(18, 4, "0000000a00000000002300000000");
     ASSERT_NE(diagnosticOf(*tree, MessageId::ApiVersionsFallback), nullptr);
     EXPECT_EQ(diagnosticOf(*tree, MessageId::ApiVersionsFallback)->text(),
-              "fallback v0: the broker does not know ApiVersions v4, it offers no range");
+              "fallback to v0: the broker does not support ApiVersions v4, it reports no version range");
 }
 
 TEST(Cases, C003_TheBrokersRangeIsSaid) {
     const auto tree = decodeResponse(18, 4, "0000001000000007002300000001001200000003");
     ASSERT_NE(diagnosticOf(*tree, MessageId::ApiVersionsFallback), nullptr);
     EXPECT_EQ(diagnosticOf(*tree, MessageId::ApiVersionsFallback)->text(),
-              "fallback v0: the broker does not know ApiVersions v4, it supports 0-3");
+              "fallback to v0: the broker does not support ApiVersions v4, it supports 0-3");
     // A list that is cut off, or that has other APIs alone, offers nothing.
     const auto cut = decodeResponse(18, 4, "0000000d 00000007 0023 00000001 001200");
-    EXPECT_THAT(diagnosticOf(*cut, MessageId::ApiVersionsFallback)->text(), HasSubstr("it offers no range"));
+    EXPECT_THAT(diagnosticOf(*cut, MessageId::ApiVersionsFallback)->text(), HasSubstr("it reports no version range"));
     const auto other = decodeResponse(18, 4, "00000010 00000007 0023 00000001 0003 0000 000c");
-    EXPECT_THAT(diagnosticOf(*other, MessageId::ApiVersionsFallback)->text(), HasSubstr("it offers no range"));
+    EXPECT_THAT(diagnosticOf(*other, MessageId::ApiVersionsFallback)->text(), HasSubstr("it reports no version range"));
 }
 
 TEST(Cases, C012_AllTopicsAndNoTopicsInWords) {
@@ -127,10 +127,10 @@ TEST(Cases, C022_TheTreeSaysWhatIsWrongWithAVarint) {
         return found == nullptr ? std::string() : fmt::format("{}: {}", severityName(found->severity), found->text());
     };
     EXPECT_EQ(remark("8100 01000000", MessageId::VarintOverlong),
-              "note: 1 is written in 2 bytes where 1 would do (not canonical)");
+              "note: non-canonical varint: 1 is encoded in 2 bytes instead of 1");
     EXPECT_THAT(remark("ffffffff7f", MessageId::VarintExtraBits), HasSubstr("value 4294967295"));
     EXPECT_EQ(remark("ffffffffff01", MessageId::VarintTooLong), "error: varint is longer than 5 bytes");
-    EXPECT_EQ(remark("8080", MessageId::VarintTruncated), "error: the bytes end inside a varint");
+    EXPECT_EQ(remark("8080", MessageId::VarintTruncated), "error: truncated varint");
 }
 
 TEST(Cases, C026_OperationsOfClusterTopicAndGroup) {

@@ -94,7 +94,7 @@ TEST(BatchFacts, WhatIsCutOffIsAbsent) {
     EXPECT_EQ(texts.factsJson()["lastOffset"], nullptr);
     EXPECT_EQ(texts.factsJson()["crc"], nullptr);
     EXPECT_EQ(batchLine(texts.facts), "offset 0 at byte 0, 30 bytes, magic 2");
-    EXPECT_EQ(batchLine(Texts("0000").facts), "offset cut off at byte 0, 2 bytes");
+    EXPECT_EQ(batchLine(Texts("0000").facts), "offset truncated at byte 0, 2 bytes");
 }
 
 TEST(RecordTexts, NullEmptyAndRepeatedHeadersStayApart) {
@@ -162,7 +162,7 @@ TEST(ControlText, MarkersAndTypesThatNoOneKnows) {
 
 TEST(ControlText, AKeyThatIsNoneIsSaidToBeSo) {
     const ControlText text = controlText(SchemaRegistry::embedded(), RecordView(), {});
-    EXPECT_THAT(text.name, HasSubstr("its key is null"));
+    EXPECT_THAT(text.name, HasSubstr("the key is null"));
     EXPECT_EQ(text.json, "null");
 }
 
@@ -297,7 +297,7 @@ TEST(RecordTexts, OfABrokenRecordWhatWasNotReachedIsNotToldAsRead) {
     const std::vector<Diagnostic> remarks = reader.takeRemarks();
     ASSERT_EQ(remarks.size(), 2U);
     EXPECT_EQ(remarks[0].id, MessageId::VarintTooLong);
-    EXPECT_EQ(remarks[1].text(), "2 records said, 1 found");
+    EXPECT_EQ(remarks[1].text(), "2 records declared, 1 found");
     EXPECT_EQ(remarks[1].span, (ByteSpan{BufferId::Main, 57, 4}));
 }
 

@@ -76,7 +76,7 @@ TEST(TopicRecordText, StructuresOfMembersStandInPlace) {
               json::parse(R"({"_type":"ConsumerProtocolSubscription","_version":0,"topics":["t"],"userData":null})"));
     EXPECT_EQ(member["assignment"]["assignedPartitions"], json::parse(R"([{"topic":"t","partitions":[0]}])"));
     EXPECT_TRUE(written.remarks.empty());
-    EXPECT_THAT(written.tree(), HasSubstr("holds ConsumerProtocolSubscription v0, 11 bytes, after version 0\n"));
+    EXPECT_THAT(written.tree(), HasSubstr("contains ConsumerProtocolSubscription v0, 11 bytes, after version 0\n"));
 }
 
 TEST(TopicRecordText, UnknownTypesGiveTheirBytes) {
@@ -87,15 +87,11 @@ TEST(TopicRecordText, UnknownTypesGiveTheirBytes) {
     EXPECT_EQ(written.remarks[0].code(), "RECORD_TYPE_UNKNOWN");
     EXPECT_EQ(written.remarks[0].span.offset, Written::kKeyAt);
     EXPECT_EQ(written.heading(), "unknown record type 200");
-    EXPECT_EQ(written.tree(),
-              "  key: 5 bytes, raw: 00 c8 01 02 03\n"
-              "    ! note at byte 0: unknown record type 200 of __consumer_offsets: key and value stay as "
-              "they are\n"
-              "  value: 1 byte, raw: ff\n");
+    EXPECT_EQ(written.tree(), "  key: 5 bytes, raw: 00 c8 01 02 03\n    ! note at byte 0: unknown record type 200 in "
+                              "__consumer_offsets: key and value are not decoded\n  value: 1 byte, raw: ff\n");
     Written retired("offsets", "0012000167", std::nullopt);
     EXPECT_EQ(retired.decoded()["status"], "retired");
-    EXPECT_EQ(retired.heading(),
-              "StreamsGroupPartitionMetadata (record type 18), retired, tombstone: deletes what its key names");
+    EXPECT_EQ(retired.heading(), "StreamsGroupPartitionMetadata (record type 18), retired, tombstone: deletes its key");
 }
 
 TEST(TopicRecordText, RemarksStandWhereTheBytesDo) {

@@ -70,7 +70,7 @@ TEST(JsonReader, BoolsAndOddBytes) {
     EXPECT_EQ(as<std::int64_t>(made->draft.root, "allowAutoTopicCreation"), 0);
     EXPECT_EQ(as<std::int64_t>(made->draft.root, "includeTopicAuthorizedOperations"), 7);
     EXPECT_EQ(errorOf("MetadataRequest", R"({"allowAutoTopicCreation":256})"),
-              "VALUE_OUT_OF_RANGE allowAutoTopicCreation: allowAutoTopicCreation: 256 is outside 0 to 255");
+              "VALUE_OUT_OF_RANGE allowAutoTopicCreation: allowAutoTopicCreation: 256 is out of range (0 to 255)");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"allowAutoTopicCreation":"yes"})"),
               "JSON_WRONG_TYPE allowAutoTopicCreation: allowAutoTopicCreation: expected true or false, found a string");
 }
@@ -102,7 +102,7 @@ TEST(JsonReader, BytesAreBase64) {
               "INVALID_VALUE assignments[0].assignment: assignments[0].assignment: \"A\" is not base64")
         << "only a secret is not quoted";
     EXPECT_EQ(errorOf("SaslAuthenticateRequest", R"({"authBytes":[1]})"),
-              "JSON_WRONG_TYPE authBytes: authBytes: expected bytes as base64 in quotes, found an array");
+              "JSON_WRONG_TYPE authBytes: authBytes: expected a base64 string, found an array");
 }
 
 TEST(JsonReader, RangesByType) {
@@ -137,9 +137,9 @@ TEST(JsonReader, UnsignedRanges) {
     constexpr std::string_view kListener = R"({{"listeners":[{{"port":{}}}]}})";
     EXPECT_EQ(errorOf("BrokerRegistrationRequest", fmt::format(fmt::runtime(kListener), "65535")), "good");
     EXPECT_EQ(errorOf("BrokerRegistrationRequest", fmt::format(fmt::runtime(kListener), "65536")),
-              "VALUE_OUT_OF_RANGE listeners[0].port: listeners[0].port: 65536 is outside 0 to 65535");
+              "VALUE_OUT_OF_RANGE listeners[0].port: listeners[0].port: 65536 is out of range (0 to 65535)");
     EXPECT_EQ(errorOf("BrokerRegistrationRequest", fmt::format(fmt::runtime(kListener), "-1")),
-              "VALUE_OUT_OF_RANGE listeners[0].port: listeners[0].port: -1 is outside 0 to 65535");
+              "VALUE_OUT_OF_RANGE listeners[0].port: listeners[0].port: -1 is out of range (0 to 65535)");
 }
 
 TEST(JsonReader, WrongTypes) {
@@ -153,33 +153,30 @@ TEST(JsonReader, WrongTypes) {
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"name":1}]})"),
               "JSON_WRONG_TYPE topics[0].name: topics[0].name: expected a string, found a number");
     EXPECT_EQ(errorOf("ProduceRequest", R"({"acks":1.0})"),
-              "JSON_WRONG_TYPE acks: acks: expected a whole number, found a number with fraction or exponent");
+              "JSON_WRONG_TYPE acks: acks: expected an integer, found a number with a fraction or exponent");
     EXPECT_EQ(errorOf("ProduceRequest", R"({"acks":true})"),
-              "JSON_WRONG_TYPE acks: acks: expected a whole number, found true or false");
-    EXPECT_EQ(
-        errorOf("MetadataRequest", R"({"topics":[{"topicId":"short"}]})"),
-        "INVALID_VALUE topics[0].topicId: topics[0].topicId: \"short\" is not a uuid (22 characters of base64, or "
-        "hyphenated hexadecimal digits)");
+              "JSON_WRONG_TYPE acks: acks: expected an integer, found true or false");
+    EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"topicId":"short"}]})"),
+              "INVALID_VALUE topics[0].topicId: topics[0].topicId: \"short\" is not a uuid (22 base64 characters, or "
+              "hyphenated hexadecimal)");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"topicId":5}]})"),
-              "JSON_WRONG_TYPE topics[0].topicId: topics[0].topicId: expected a uuid in quotes, found a number");
+              "JSON_WRONG_TYPE topics[0].topicId: topics[0].topicId: expected a uuid string, found a number");
 }
 
 TEST(JsonReader, UnknownFieldsNameTheNearest) {
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topcs":[]})"),
-              "UNKNOWN_FIELD topcs: no field is called \"topcs\"; nearest: topics");
+              "UNKNOWN_FIELD topcs: unknown field \"topcs\"; nearest: topics");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"nam":"a"}]})"),
-              "UNKNOWN_FIELD topics[0].nam: no field is called \"nam\"; nearest: name");
+              "UNKNOWN_FIELD topics[0].nam: unknown field \"nam\"; nearest: name");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"completelyDifferent":1})"),
-              "UNKNOWN_FIELD completelyDifferent: no field is called \"completelyDifferent\"; there are topics, "
-              "allowAutoTopicCreation, "
-              "includeClusterAuthorizedOperations, includeTopicAuthorizedOperations");
+              "UNKNOWN_FIELD completelyDifferent: unknown field \"completelyDifferent\"; available: topics, "
+              "allowAutoTopicCreation, includeClusterAuthorizedOperations, includeTopicAuthorizedOperations");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"_trailing":"00"}]})"),
-              "UNKNOWN_FIELD topics[0]._trailing: no field is called \"_trailing\"; there are topicId, name");
+              "UNKNOWN_FIELD topics[0]._trailing: unknown field \"_trailing\"; available: topicId, name");
 }
 
 TEST(JsonReader, AFieldGivenTwice) {
-    constexpr std::string_view kExpected =
-        "INVALID_VALUE topics: topics: \"topics\" is not allowed twice in one object";
+    constexpr std::string_view kExpected = "INVALID_VALUE topics: topics: \"topics\" is not unique in its object";
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[],"topics":null})"), kExpected);
     EXPECT_EQ(errorOf("MetadataRequest", R"({"Topics":[],"topics":null})"), kExpected);
 }
@@ -203,7 +200,7 @@ TEST(JsonReader, SyntaxErrorsSayLineAndColumn) {
 TEST(JsonReader, SyntaxErrorsGiveTheReason) {
     const auto made = read("MetadataRequest", "{\"topics\" []}");
     ASSERT_FALSE(made);
-    EXPECT_EQ(made.error().text(), "not valid JSON at line 1, column 11: syntax error while parsing object separator - "
+    EXPECT_EQ(made.error().text(), "invalid JSON at line 1, column 11: syntax error while parsing object separator - "
                                    "unexpected '['; expected ':'");
     ASSERT_TRUE(made.error().where);
     EXPECT_EQ(made.error().where->offset, 10U);
@@ -212,9 +209,9 @@ TEST(JsonReader, SyntaxErrorsGiveTheReason) {
 TEST(JsonReader, LimitsAreNamed) {
     Limits limits;
     limits.jsonInput = 10;
-    EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[]})", limits),
-              "LIMIT_EXCEEDED : JSON of 13 bytes is more than the limit \"jsonInput\" of 10 (raise it with --limit "
-              "jsonInput=…)");
+    EXPECT_EQ(
+        errorOf("MetadataRequest", R"({"topics":[]})", limits),
+        "LIMIT_EXCEEDED : JSON of 13 bytes exceeds the \"jsonInput\" limit of 10 (raise it with --limit jsonInput=…)");
     limits = {};
     limits.depth = 1;
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[[[[[]]]]]})", limits).substr(0, 14), "LIMIT_EXCEEDED");
@@ -250,16 +247,16 @@ TEST(JsonReader, UnknownTags) {
     EXPECT_EQ(asText(made->draft.root.unknownTags[0].bytes), "he");
     EXPECT_EQ(made->draft.root.unknownTags[1].tag, 4294967295U);
     EXPECT_EQ(errorOf("MetadataRequest", R"({"_unknownTags":[{"tag":-1,"hex":""}]})"),
-              "VALUE_OUT_OF_RANGE _unknownTags[0].tag: _unknownTags[0].tag: -1 is outside 0 to 4294967295");
+              "VALUE_OUT_OF_RANGE _unknownTags[0].tag: _unknownTags[0].tag: -1 is out of range (0 to 4294967295)");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"_unknownTags":[{"tag":1,"hex":"0g"}]})"),
-              "INVALID_HEX _unknownTags[0].hex: not a hexadecimal digit at position 1: g");
+              "INVALID_HEX _unknownTags[0].hex: invalid hexadecimal digit at position 1: g");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"_unknownTags":[{"tag":1,"hex":"000"}]})"),
               "HEX_ODD_DIGITS _unknownTags[0].hex: odd number of hexadecimal digits");
     EXPECT_EQ(
         errorOf("MetadataRequest", R"({"_unknownTags":[{"hex":"00"}]})"),
         "JSON_WRONG_TYPE _unknownTags[0]: _unknownTags[0]: expected an object with tag and hex, found one without tag");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"_unknownTags":[{"tag":1,"hx":"00"}]})"),
-              "UNKNOWN_FIELD _unknownTags[0].hx: no field is called \"hx\"; nearest: hex");
+              "UNKNOWN_FIELD _unknownTags[0].hx: unknown field \"hx\"; nearest: hex");
     EXPECT_EQ(
         errorOf("MetadataRequest", R"({"_unknownTags":{}})"),
         "JSON_WRONG_TYPE _unknownTags: _unknownTags: expected an array of objects with tag and hex, found an object");
@@ -288,15 +285,15 @@ TEST(JsonReader, OverridesThatCannotBe) {
     const auto told = [](std::string_view inner) {
         return errorOf("MetadataRequest", fmt::format(R"({{"_overrides":{{{}}}}})", inner));
     };
-    EXPECT_EQ(told(R"("topcs":{})"), "UNKNOWN_FIELD _overrides.topcs: no field is called \"topcs\"; nearest: topics");
+    EXPECT_EQ(told(R"("topcs":{})"), "UNKNOWN_FIELD _overrides.topcs: unknown field \"topcs\"; nearest: topics");
     EXPECT_EQ(told(R"("topics":{"cuont":1})"),
-              "UNKNOWN_FIELD _overrides.topics.cuont: no field is called \"cuont\"; nearest: count");
+              "UNKNOWN_FIELD _overrides.topics.cuont: unknown field \"cuont\"; nearest: count");
     EXPECT_EQ(told(R"("topics":{"length":1})"),
-              "INVALID_VALUE _overrides.topics.length: _overrides.topics.length: \"length\" is not something that an "
-              "array has; it takes hex, count and write");
+              "INVALID_VALUE _overrides.topics.length: _overrides.topics.length: \"length\" is not an override for an "
+              "array; valid keys are hex, count and write");
     EXPECT_EQ(told(R"("allowAutoTopicCreation":{"count":1})"),
               "INVALID_VALUE _overrides.allowAutoTopicCreation.count: _overrides.allowAutoTopicCreation.count: "
-              "\"count\" is not something that a field of type bool has; it takes hex and write");
+              "\"count\" is not an override for a field of type bool; valid keys are hex and write");
     EXPECT_EQ(
         told(R"("topics":5)"),
         "JSON_WRONG_TYPE _overrides.topics: _overrides.topics: expected an object with hex, length, count or write, "
@@ -307,12 +304,12 @@ TEST(JsonReader, OverridesThatCannotBe) {
     EXPECT_EQ(told(R"("topics":{"count":4294967295})").substr(0, 18), "VALUE_OUT_OF_RANGE");
     EXPECT_EQ(told(R"("topics":{"count":4294967294})"), "good");
     EXPECT_EQ(told(R"("topics":{},"topics":{})"),
-              "INVALID_VALUE _overrides.topics: _overrides.topics: \"topics\" is not allowed twice in one object");
+              "INVALID_VALUE _overrides.topics: _overrides.topics: \"topics\" is not unique in its object");
     EXPECT_EQ(told(R"("_tags":{"length":1})").substr(0, 13), "INVALID_VALUE");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"_overrides":[]})"),
               "JSON_WRONG_TYPE _overrides: _overrides: expected an object of field names, found an array");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"_trailing":1})"),
-              "JSON_WRONG_TYPE _trailing: _trailing: expected hexadecimal digits in quotes, found a number");
+              "JSON_WRONG_TYPE _trailing: _trailing: expected a hexadecimal string, found a number");
 }
 
 TEST(JsonReader, LongWrongValuesAreShortened) {

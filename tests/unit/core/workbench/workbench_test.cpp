@@ -300,12 +300,12 @@ TEST(Workbench, CheckSaysWhyNothingCouldBeChecked) {
     const StubBroker broker;
     CheckOptions options;
     options.apis = {4};
-    EXPECT_EQ(whyNothingIsChecked(broker.settings(), options), "the broker lists none of these APIs");
+    EXPECT_EQ(whyNothingIsChecked(broker.settings(), options), "the broker advertises none of these APIs");
     ClusterSettings blind = broker.settings();
     blind.negotiate = false;
-    EXPECT_NE(whyNothingIsChecked(blind, options).find("ApiVersions was not asked"), std::string::npos);
+    EXPECT_NE(whyNothingIsChecked(blind, options).find("ApiVersions was not sent"), std::string::npos);
     ClusterSettings nobody;
-    EXPECT_EQ(whyNothingIsChecked(nobody, options), "no broker found for an empty list of addresses");
+    EXPECT_EQ(whyNothingIsChecked(nobody, options), "no broker found for an empty address list");
 }
 
 CheckOutcome groupListingChecked(const StubBroker& broker, std::chrono::milliseconds patience) {

@@ -56,7 +56,7 @@ TEST(Capture, OneLineAnExchangeWithItsErrorsBelow) {
                            "1, 37 bytes sent, 50 received, 1.000 ms\n"
                            "  error topics[1].errorCode: UNKNOWN_TOPIC_OR_PARTITION (3)\n"
                            "6 2023-11-14T22:13:20.005000000Z Metadata v1,"));
-    EXPECT_THAT(run.out, HasSubstr("\n  ! answer not captured"));
+    EXPECT_THAT(run.out, HasSubstr("\n  ! response not captured"));
     EXPECT_THAT(run.err, IsEmpty());
 }
 
@@ -164,8 +164,7 @@ TEST(Capture, LimitsHoldForItsTreesToo) {
 TEST(Capture, VerboseHasTheRecordsOfProduceAndFetch) {
     const CliRun run = runBscope({"capture", kKcat, "--verbose", "--filter", "api:Produce"});
     EXPECT_THAT(run.out, HasSubstr("topicData[0].partitionData[0].records:\n  ! note at byte "));
-    EXPECT_THAT(run.out,
-                HasSubstr(": offsets are not assigned yet: the leader does so when it appends\noffsets 0 to "));
+    EXPECT_THAT(run.out, HasSubstr(": offsets are not assigned yet: the leader assigns them on append\noffsets 0 to "));
     EXPECT_THAT(run.out, HasSubstr(", magic 2, compression none, CreateTime "));
     EXPECT_THAT(run.out, HasSubstr(" value \""));
 }
@@ -176,7 +175,7 @@ TEST(Capture, SummaryCountsConnectionsApisAndErrors) {
     EXPECT_THAT(run.out, StartsWith("6 packets, "));
     EXPECT_THAT(run.out, HasSubstr("  10.0.0.1:40000-10.0.0.2:9092: Kafka, 6 packets, 2 exchanges, open\n"));
     EXPECT_THAT(run.out, HasSubstr("  Metadata v1: 2 exchanges, 58 bytes sent, 50 received, 1.000 to 1.000 ms, mean "
-                                   "1.000 ms, 1 without answer, 1 UNKNOWN_TOPIC_OR_PARTITION\n"));
+                                   "1.000 ms, 1 without a response, 1 UNKNOWN_TOPIC_OR_PARTITION\n"));
     const json summary =
         json::parse(runBscope({"capture", "-", "--summary", "--format", "json"}, asInput(metadataTalk())).out);
     EXPECT_EQ(summary["packets"], 6);
@@ -198,7 +197,7 @@ TEST(Capture, SummaryTellsWhatTheFileKeepsBesidePackets) {
     file.block(10, secrets);
     const std::string input(asText(file.bytes));
     const CliRun run = runBscope({"capture", "-", "--summary"}, input);
-    EXPECT_THAT(run.out, HasSubstr("\nnames of 1 address in the file\n"));
+    EXPECT_THAT(run.out, HasSubstr("\nhost names for 1 address in the file\n"));
     EXPECT_THAT(run.out, HasSubstr("\n1 block of decryption secrets in the file\n"));
     const json summary = json::parse(runBscope({"capture", "-", "--summary", "--format", "json"}, input).out);
     EXPECT_EQ(summary["namedAddresses"], 1);
@@ -326,7 +325,7 @@ TEST(Capture, AnAnswerWithoutItsRequestIsListed) {
 TEST(Capture, OtherPortsAreLeftOut) {
     const CliRun other = runBscope({"capture", "-", "--port", "9093"}, asInput(metadataTalk()));
     EXPECT_THAT(other.out, IsEmpty());
-    EXPECT_THAT(other.err, HasSubstr(" 0 TCP connections of port 9093; --port leaves all others out"));
+    EXPECT_THAT(other.err, HasSubstr(" 0 TCP connections on port 9093; --port excludes all other ports"));
     EXPECT_EQ(runBscope({"capture", "-", "--port", "70000"}, asInput(metadataTalk())).status, 2);
 }
 
@@ -335,8 +334,8 @@ TEST(Capture, AFileThatIsNoneIsSaidToBeSoWithItsFirstBytes) {
     EXPECT_EQ(run.status, 2);
     EXPECT_THAT(run.out, IsEmpty());
     EXPECT_THAT(run.err, HasSubstr("standard input"));
-    EXPECT_THAT(run.err, HasSubstr("neither pcap nor pcapng"));
-    EXPECT_THAT(run.err, HasSubstr("it begins with 474946"));
+    EXPECT_THAT(run.err, HasSubstr("not a pcap or pcapng file"));
+    EXPECT_THAT(run.err, HasSubstr("starts with 474946"));
     EXPECT_EQ(runBscope({"capture", "-"}, "").status, 2);
     EXPECT_EQ(runBscope({"capture", "no such file"}).status, 2);
     EXPECT_EQ(runBscope({"capture"}).status, 2);
@@ -347,7 +346,7 @@ TEST(Capture, ACutFileKeepsWhatCameBefore) {
     input.resize(input.size() - 5);
     const CliRun run = runBscope({"capture", "-", "--fields", "frame"}, input);
     EXPECT_EQ(run.out, "4\n");
-    EXPECT_THAT(run.err, HasSubstr("the capture ends inside a packet"));
+    EXPECT_THAT(run.err, HasSubstr("the capture ends in a truncated packet"));
 }
 
 TEST(Capture, RealTrafficOfKcat) {
@@ -446,12 +445,12 @@ TEST(Capture, BrokersThatCloseOnTheFirstRequestAreSaidToDoSo) {
     talk.client(*fromHex(kMetadataRequest));
     talk.reset(1);
     const CliRun run = runBscope({"capture", "-"}, asInput(talk));
-    EXPECT_THAT(run.out, HasSubstr("  ! 10.0.0.2:9092 closed the connection without an answer"));
-    EXPECT_THAT(run.out, Not(HasSubstr("only the requests were captured")));
+    EXPECT_THAT(run.out, HasSubstr("  ! 10.0.0.2:9092 closed the connection without a response"));
+    EXPECT_THAT(run.out, Not(HasSubstr("only requests were captured")));
     TestTalk silent;
     silent.open();
     silent.client(*fromHex(kMetadataRequest));
-    EXPECT_THAT(runBscope({"capture", "-"}, asInput(silent)).out, HasSubstr("the capture ends before it"));
+    EXPECT_THAT(runBscope({"capture", "-"}, asInput(silent)).out, HasSubstr("the capture ended first"));
 }
 
 TEST(Capture, LossEndsWithOneOnEitherSide) {
@@ -467,7 +466,7 @@ TEST(Capture, LossEndsWithOneOnEitherSide) {
         talk.server(*fromHex("00000010 00000004 00000000 ffffffff 00000000"));
         const CliRun run = runBscope({"capture", "-"}, asInput(talk));
         EXPECT_EQ(run.status, 1) << side;
-        EXPECT_THAT(run.err, HasSubstr("bytes not captured (lost by the capture)")) << side;
+        EXPECT_THAT(run.err, HasSubstr("bytes not captured (dropped during capture)")) << side;
         EXPECT_EQ(linesWith(run.out, "correlation id 4,"), 1u) << side;
     }
 }
@@ -497,8 +496,8 @@ TEST(Capture, WithoutKafkaOneRemarkClosesIt) {
     const CliRun run = runBscope({"capture", "-"}, std::string(asText(wifi.bytes)));
     EXPECT_EQ(run.status, 1);
     EXPECT_THAT(run.out, IsEmpty());
-    EXPECT_THAT(run.err, HasSubstr("link type 105 is not known"));
-    EXPECT_THAT(run.err, HasSubstr("no Kafka was found in 1 packet and 0 TCP connections"));
+    EXPECT_THAT(run.err, HasSubstr("link type 105 is not supported"));
+    EXPECT_THAT(run.err, HasSubstr("no Kafka traffic found in 1 packet and 0 TCP connections"));
     EXPECT_THAT(runBscope({"capture", "-", "--filter", "api:Fetch"}, asInput(metadataTalk())).err, IsEmpty());
 }
 
@@ -511,7 +510,7 @@ TEST(Capture, ASaslTokenWithoutAnAnswerIsNotCalledAcks) {
     talk.client(*fromHex(kMetadataRequest));
     talk.server(*fromHex(kMetadataAnswer));
     const CliRun run = runBscope({"capture", "-"}, asInput(talk));
-    EXPECT_THAT(run.out, HasSubstr("  no response by design (SASL token)\n"));
+    EXPECT_THAT(run.out, HasSubstr("  no response expected (SASL token)\n"));
     EXPECT_THAT(run.out, Not(HasSubstr("acks=0")));
     EXPECT_THAT(runBscope({"capture", "-", "--format", "json"}, asInput(talk)).out,
                 HasSubstr(R"("noResponse":"SASL token")"));
@@ -543,7 +542,7 @@ TEST(Capture, ASectionWithoutAByteOrderIsTheOnlyReasonGiven) {
     std::fill_n(bytes.begin() + 8, 4, std::uint8_t{'a'});
     const CliRun run = runBscope({"capture", "-"}, std::string(asText(bytes)));
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("a section without a byte order"));
+    EXPECT_THAT(run.err, HasSubstr("a section has no byte-order magic"));
     EXPECT_THAT(run.err, Not(HasSubstr("empty")));
     EXPECT_EQ(linesWith(run.err, "\n"), 1u) << run.err;
 }
@@ -553,7 +552,7 @@ TEST(Capture, APortThatIsNoneIsSaidToBeOutOfRange) {
         const CliRun run = runBscope({"capture", "-", "--port", port}, asInput(metadataTalk()));
         EXPECT_EQ(run.status, 2) << port;
         EXPECT_THAT(run.err, HasSubstr("65535")) << port;
-        EXPECT_THAT(run.err, Not(HasSubstr("not a whole number"))) << port;
+        EXPECT_THAT(run.err, Not(HasSubstr("not an integer"))) << port;
     }
 }
 

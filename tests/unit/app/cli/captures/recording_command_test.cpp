@@ -183,7 +183,7 @@ TEST_F(RecordingCommand, DamageIsToldWithItsPlaceAndTheRestIsExported) {
         const CliRun run = recording({"--to", form});
         EXPECT_EQ(run.status, 1) << form;
         EXPECT_THAT(run.err, HasSubstr("error at byte " + std::to_string(entries[1].offset) + ": " +
-                                       std::to_string(entries[1].size) + " bytes are not readable"))
+                                       std::to_string(entries[1].size) + " bytes unreadable"))
             << form;
     }
     EXPECT_THAT(objectsOf(recording({"--to", "json"})), SizeIs(2));
@@ -213,7 +213,7 @@ TEST_F(RecordingCommand, OtherFilesAreRefused) {
     const CliRun run = recording({});
     EXPECT_EQ(run.status, 2);
     EXPECT_EQ(run.err,
-              "bscope: cannot read " + m_file.string() + ": it is no recording; captures are read by capture\n");
+              "bscope: cannot read " + m_file.string() + ": not a recording; use bscope capture for packet captures\n");
     std::filesystem::remove(m_file);
     EXPECT_EQ(recording({"--to", "json"}).status, 2);
 }
@@ -226,8 +226,8 @@ TEST_F(RecordingCommand, ALaterFormatIsToldWithTheFile) {
     putFile(m_file, bytes);
     const CliRun run = recording({});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err,
-              "bscope: cannot read " + m_file.string() + ": a recording of format 2; this program reads format 1\n");
+    EXPECT_EQ(run.err, "bscope: cannot read " + m_file.string() +
+                           ": unsupported recording format 2; this version reads format 1\n");
 }
 
 TEST_F(RecordingCommand, OptionsThatDoNotGoTogetherAreRefused) {
@@ -251,9 +251,9 @@ TEST_F(RecordingCommand, ARecordingDoesNotDifferFromItself) {
     const CliRun run = recording({"--diff", m_file.string(), "--internal"});
     EXPECT_EQ(run.status, 0);
     EXPECT_THAT(run.out, IsEmpty());
-    EXPECT_EQ(run.err, "3 exchanges are the same, 0 different, 0 only in the first, 0 only in the second\n");
+    EXPECT_EQ(run.err, "3 exchanges identical, 0 different, 0 only in the first, 0 only in the second\n");
     EXPECT_EQ(recording({"--diff", m_file.string()}).err,
-              "1 exchange is the same, 0 different, 0 only in the first, 0 only in the second\n");
+              "1 exchange identical, 0 different, 0 only in the first, 0 only in the second\n");
 }
 
 TEST_F(RecordingCommand, DifferencesAreToldByPath) {
@@ -274,7 +274,7 @@ TEST_F(RecordingCommand, DifferencesAreToldByPath) {
                                               "2 1 ApiVersions v0: different",
                                               "  response.errorCode: NONE (0) -> UNSUPPORTED_VERSION (35)",
                                               "- 3 ApiVersions v0: only in the second"));
-    EXPECT_THAT(run.err, StartsWith("0 exchanges are the same, 2 different, 0 only in the first, 1 only in the"));
+    EXPECT_THAT(run.err, StartsWith("0 exchanges identical, 2 different, 0 only in the first, 1 only in the"));
     const auto objects = objectsOf(recording({"--diff", m_other.string(), "--format", "json"}));
     ASSERT_THAT(objects, SizeIs(3));
     EXPECT_EQ(objects[0].at("first"), 1);
@@ -326,7 +326,7 @@ TEST_F(ReplayedCommand, SendsTheRequestsAgain) {
     EXPECT_EQ(run.status, 0) << run.err << run.out;
     EXPECT_THAT(linesOf(run.out), ElementsAre(StartsWith("same 1 ApiVersions v0 to 127.0.0.1:"),
                                               StartsWith("same 2 ApiVersions v0 to 127.0.0.1:")));
-    EXPECT_THAT(run.err, HasSubstr("2 requests got the same answer, 0 another one, 0 none, 0 not sent\n"));
+    EXPECT_THAT(run.err, HasSubstr("2 requests got the same response, 0 a different one, 0 none, 0 not sent\n"));
     ASSERT_THAT(m_requests, SizeIs(2));
     EXPECT_THAT(m_requests[0], EndsWith("000174")) << "the client id is the recorded one";
     EXPECT_NE(m_requests[0], m_requests[1]) << "the connection counts its correlation ids";
@@ -383,7 +383,7 @@ TEST_F(ReplayedCommand, ChangesAskFirst) {
     const CliRun run = replay({});
     EXPECT_EQ(run.status, 2);
     EXPECT_EQ(run.err, "bscope: exchange 1: CreateTopics changes the cluster (it may create, change or delete topics); "
-                       "1 other request may too; give --yes to send it\n");
+                       "1 other request may also change the cluster; pass --yes to send it\n");
     EXPECT_THAT(m_requests, IsEmpty());
     EXPECT_EQ(replay({"--read-only", "--yes"}).status, 2);
     EXPECT_THAT(m_requests, IsEmpty());

@@ -52,7 +52,7 @@ TEST_F(RecordedCommands, CaptureListsARecording) {
               "1 2023-11-14T22:13:25.001000000Z ApiVersions v0, connection:3-broker-1:9092, correlation id 1, "
               "15 bytes sent, 14 received, 1.000 ms");
     EXPECT_THAT(lines[1], StartsWith("2 2023-11-14T22:13:25.003000000Z ApiVersions v99, "));
-    EXPECT_THAT(lines[2], HasSubstr("the broker does not know ApiVersions v99"));
+    EXPECT_THAT(lines[2], HasSubstr("the broker does not support ApiVersions v99"));
     EXPECT_THAT(lines[3], HasSubstr("! error at byte 12, request: ApiVersionsRequest has no version 99"));
     EXPECT_THAT(lines[4], HasSubstr("UNSUPPORTED_VERSION (35)"));
 }
@@ -81,8 +81,7 @@ TEST_F(RecordedCommands, ADamagedRecordingIsReadAsFarAsItGoes) {
     const CliRun run = runBscope({"capture", path(), "--filter", "error:NONE"});
     EXPECT_EQ(run.status, 1);
     EXPECT_THAT(linesOf(run.out), SizeIs(1));
-    EXPECT_THAT(run.err, HasSubstr("bytes are not readable (a block that is cut off or whose checksum is wrong); the "
-                                   "recording ends there"));
+    EXPECT_THAT(run.err, HasSubstr("bytes unreadable (truncated block or bad checksum); end of the recording"));
 }
 
 TEST_F(RecordedCommands, ARecordingIsReadFromAFileAlone) {
@@ -91,7 +90,7 @@ TEST_F(RecordedCommands, ARecordingIsReadFromAFileAlone) {
     const std::string bytes{std::istreambuf_iterator<char>(in), {}};
     const CliRun run = runBscope({"capture", "-"}, bytes);
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: a recording is read from a file, not from standard input\n");
+    EXPECT_EQ(run.err, "bscope: a recording cannot be read from standard input; pass its file name\n");
 }
 
 // Port 1 has no broker: nothing was tried where the status is 2.
@@ -99,7 +98,7 @@ TEST_F(RecordedCommands, RecordRefusesOtherFilesBeforeItConnects) {
     std::ofstream(path()) << "a letter";
     const CliRun run = runBscope({"--bootstrap", "127.0.0.1:1", "--record", path(), "send", "ApiVersions"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: cannot write " + path() + ": it is there already, and is no recording\n");
+    EXPECT_EQ(run.err, "bscope: cannot write " + path() + ": it already exists and is not a recording\n");
 }
 
 TEST_F(RecordedCommands, RecordKeepsAlsoWhatFailed) {
@@ -156,7 +155,7 @@ TEST_F(RecordedCommands, AWatchOfOneThatIsCutOffSaysSo) {
     std::filesystem::resize_file(m_file, std::filesystem::file_size(m_file) - 60);
     const CliRun run = runBscope({"groups", "watch", "--file", path()});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr("the recording ends there"));
+    EXPECT_THAT(run.err, HasSubstr("end of the recording"));
 }
 
 }  // namespace

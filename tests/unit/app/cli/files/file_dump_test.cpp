@@ -49,17 +49,14 @@ TEST_F(FileDump, C113_IndexEntriesAreChecked) {
     // Without its log it is read all the same.
     CliRun run = runBscope({"dump", index});
     EXPECT_EQ(run.status, 0);
-    EXPECT_THAT(run.out, HasSubstr("not checked against the log: 00000000000000000100.log is not there"));
+    EXPECT_THAT(run.out, HasSubstr("not checked against the log: 00000000000000000100.log is missing"));
     EXPECT_THAT(run.out, HasSubstr("offset: 101 relativeOffset: 1 position: 70\n"));
     writeLog();
     run = runBscope({"dump", index});
     EXPECT_EQ(run.status, 1);
-    EXPECT_EQ(run.out,
-              "offset: 101 relativeOffset: 1 position: 70\n"
-              "offset: 102 relativeOffset: 2 position: 71\n"
-              "  ! error at byte 8, position: no batch of the log begins at byte 71: it is within the batch of offsets "
-              "101 to 101 at byte 70\n"
-              "  ! note at byte 16: unused preallocated space, 8 bytes\n");
+    EXPECT_EQ(run.out, "offset: 101 relativeOffset: 1 position: 70\noffset: 102 relativeOffset: 2 position: 71\n  ! "
+                       "error at byte 8, position: no batch starts at byte 71 of the log: inside the batch with "
+                       "offsets 101 to 101 at byte 70\n  ! note at byte 16: unused preallocated space, 8 bytes\n");
     const auto all = objectsOf(runBscope({"dump", index, "--format", "json"}));
     ASSERT_EQ(all.size(), 3u);
     EXPECT_EQ(all[0]["file"], index);
@@ -97,7 +94,7 @@ TEST_F(FileDump, CheckpointsAndPropertiesHaveTheirKeys) {
     const std::string broken = write("recovery-point-offset-checkpoint", "0\n1\norders zero 5\n");
     const CliRun run = runBscope({"dump", broken});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.out, HasSubstr("line 3, column 8: partition \"zero\" is no number"));
+    EXPECT_THAT(run.out, HasSubstr("line 3, column 8: partition \"zero\" is not a number"));
 }
 
 // What a file says never reaches a terminal as its commands.
@@ -112,16 +109,16 @@ TEST_F(FileDump, ANameThatDisagreesIsSaid) {
     const std::string path = write(std::string(kBase) + ".timeindex", testing::batchAt(100));
     const CliRun run = runBscope({"dump", path});
     EXPECT_EQ(run.status, 0);
-    EXPECT_THAT(run.out, HasSubstr("by its name it is a time index, by its content a log segment"));
+    EXPECT_THAT(run.out, HasSubstr("the file name indicates a time index, but the content is a log segment"));
     EXPECT_THAT(run.out, HasSubstr("offsets 100 to 100"));
     const CliRun low = runBscope({"dump", write(std::string(kBase) + ".log", testing::batchAt(7))});
-    EXPECT_THAT(low.out, HasSubstr("baseOffset 7: the file's name says that it begins at 100"));
+    EXPECT_THAT(low.out, HasSubstr("baseOffset 7: the file name gives base offset 100"));
 }
 
 TEST_F(FileDump, WhatIsNoKnownFileIsSaidToBeSo) {
     const CliRun run = runBscope({"dump", write("notes.bin", std::string("\x01\x02\x03\xff", 4))});
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("it begins with 01 02 03 ff"));
+    EXPECT_THAT(run.err, HasSubstr("starts with 01 02 03 ff"));
     EXPECT_EQ(runBscope({"dump", write(".lock", "")}).status, 0);
 }
 
@@ -134,19 +131,19 @@ TEST_F(FileDump, C110ToC112InWords) {
         runBscope({"dump", write(std::string(kBase) + ".log",
                                  testing::batchAt(100) + std::string(64, '\0') + testing::batchAt(101))});
     EXPECT_EQ(middle.status, 1);
-    EXPECT_THAT(middle.out, HasSubstr("error at byte 70: 64 bytes skipped (length 0 is none); the next one begins at "
-                                      "byte 134"));
+    EXPECT_THAT(middle.out,
+                HasSubstr("error at byte 70: 64 bytes skipped (invalid length 0); the next batch starts at byte 134"));
     const CliRun cut = runBscope(
         {"dump", write(std::string(kBase) + ".log", testing::batchAt(100) + testing::batchAt(101).substr(0, 61))});
     EXPECT_EQ(cut.status, 0);
-    EXPECT_THAT(cut.out, HasSubstr("note at byte 70: incomplete batch: 61 of 70 bytes are here"));
+    EXPECT_THAT(cut.out, HasSubstr("note at byte 70: incomplete batch: 61 of 70 bytes"));
 }
 
 TEST_F(FileDump, ASnapshotOfMetadataHasHeaderAndFooter) {
     const CliRun run = runBscope({"dump", write("00000000000000000100-0000000001.checkpoint", testing::batchAt(100))});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.out, HasSubstr("it does not begin with a snapshot header"));
-    EXPECT_THAT(run.out, HasSubstr("it does not end with a snapshot footer"));
+    EXPECT_THAT(run.out, HasSubstr("the snapshot header is missing"));
+    EXPECT_THAT(run.out, HasSubstr("the snapshot footer is missing"));
 }
 
 TEST_F(FileDump, FoldersAreListed) {
@@ -161,8 +158,8 @@ TEST_F(FileDump, FoldersAreListed) {
                                           "  cleaner-offset-checkpoint: offset-checkpoint, 17 bytes, 1 entry\n"));
     EXPECT_THAT(run.out, HasSubstr("  00000000000000000100.log: log, 140 bytes, 2 batches, 2 records, offsets 100 to "
                                    "101\n"));
-    EXPECT_THAT(run.out, HasSubstr("  00000000000000000100.index: index, 8 bytes, 1 entry\n"
-                                   "    ! error at byte 0, position: no batch of the log begins at byte 71"));
+    EXPECT_THAT(run.out, HasSubstr("  00000000000000000100.index: index, 8 bytes, 1 entry\n    ! error at byte 0, "
+                                   "position: no batch starts at byte 71"));
     EXPECT_THAT(run.out, HasSubstr("  strange: unknown, 1 byte\n    ! note"));
     const auto all = objectsOf(runBscope({"dump", partition.string() + '/', "--format", "json"}));
     ASSERT_EQ(all.size(), 3u);
@@ -203,7 +200,7 @@ TEST_F(FileDump, AFolderThatIsNoBrokersIsRefused) {
     std::filesystem::create_directories(root / "other" / "ImageMagick-6");
     const CliRun run = runBscope({"dump", (root / "other").string()});
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("no file of a broker and no partition is in it"));
+    EXPECT_THAT(run.err, HasSubstr("it contains no broker files and no partitions"));
     EXPECT_THAT(run.out, IsEmpty());
 }
 

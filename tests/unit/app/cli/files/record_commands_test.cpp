@@ -152,9 +152,9 @@ TEST(Records, AControlBatchWithoutControlRecordsShowsTheirBytes) {
     std::string batch = testing::rawBytes(kBatch);
     batch[22] = 0x20;
     const CliRun run = runBscope({"records", toHex(asBytes(batch))});
-    EXPECT_THAT(run.out,
-                HasSubstr("  0 1700000000000 key \"k\" value \"v\", not a control record: 1 of the 4 bytes of its "
-                          "key are there\n"));
+    EXPECT_THAT(
+        run.out,
+        HasSubstr("  0 1700000000000 key \"k\" value \"v\", invalid control record: 1 of 4 key bytes present\n"));
 }
 
 TEST(Records, AWrongChecksumIsSaidAndTheRecordsAreStillThere) {
@@ -176,7 +176,7 @@ TEST(Records, ATruncatedLastBatchIsNoFault) {
     EXPECT_EQ(all[0]["diagnostics"][0]["code"], "BATCH_INCOMPLETE");
     EXPECT_EQ(all[0]["records"], json::array());
     // What a Fetch may do about it is no advice for a file.
-    EXPECT_THAT(runBscope({"records", kBatch.substr(0, 100)}).out, Not(HasSubstr("limit of at least")));
+    EXPECT_THAT(runBscope({"records", kBatch.substr(0, 100)}).out, Not(HasSubstr("fetch at least")));
 }
 
 TEST(Records, ControlRecordsAreNamed) {
@@ -274,13 +274,13 @@ TEST(Dump, NumbersThatChooseNothingAreRefused) {
     for (const char* most : {"--max=-1", "--max=0", "--max=x", "--max=99999999999999999999"}) {
         const CliRun run = runBscope({"dump", file.path, most});
         EXPECT_EQ(run.status, 2) << most;
-        EXPECT_THAT(run.err, HasSubstr("is not a whole number from 1 on")) << most;
+        EXPECT_THAT(run.err, HasSubstr("is not a positive integer")) << most;
         EXPECT_THAT(run.out, IsEmpty()) << most;
     }
     for (const char* command : {"dump", "records"}) {
         const CliRun run = runBscope({command, file.path, "--from", "5", "--to", "3"});
         EXPECT_EQ(run.status, 2) << command;
-        EXPECT_THAT(run.err, HasSubstr("--from 5 is beyond --to 3")) << command;
+        EXPECT_THAT(run.err, HasSubstr("--from 5 is greater than --to 3")) << command;
         EXPECT_THAT(run.out, IsEmpty()) << command;
     }
 }
@@ -290,15 +290,16 @@ TEST(Records, C030ToC032_WhatCompactionLeftIsSaid) {
     EXPECT_EQ(emptied.status, 0);
     EXPECT_THAT(emptied.out, HasSubstr("offsets 100 to 109 at byte 0, 61 bytes, 0 records (emptied by compaction)"));
     EXPECT_THAT(emptied.out, HasSubstr(", producer 4005 epoch 3"));
-    EXPECT_THAT(emptied.out, HasSubstr("gap 100-109: compacted away; continue at 110\n"));
+    EXPECT_THAT(emptied.out, HasSubstr("gap 100-109: removed by compaction; next offset 110\n"));
     const CliRun tail = runBscope({"records", std::string(testing::kC031_0)});
     EXPECT_EQ(tail.status, 0);
-    EXPECT_THAT(tail.out, HasSubstr("  ! note at byte 23, lastOffsetDelta: gap 202-209: compacted away; continue at "
-                                    "210\n"));
+    EXPECT_THAT(
+        tail.out,
+        HasSubstr("  ! note at byte 23, lastOffsetDelta: gap 202-209: removed by compaction; next offset 210\n"));
     const auto holes = objectsOf(runBscope({"records", std::string(testing::kC032_0), "--format", "json"}));
     ASSERT_EQ(holes.size(), 1u);
     EXPECT_EQ(holes[0]["diagnostics"][0]["code"], "OFFSETS_COMPACTED");
-    EXPECT_EQ(holes[0]["diagnostics"][0]["message"], "gap 300-302, 304-306: compacted away; continue at 308");
+    EXPECT_EQ(holes[0]["diagnostics"][0]["message"], "gap 300-302, 304-306: removed by compaction; next offset 308");
     EXPECT_EQ(holes[0]["records"][0]["offset"], 303);
     EXPECT_EQ(holes[0]["records"][1]["offset"], 307);
 }
@@ -378,9 +379,10 @@ TEST(Decode, C048_WhatACommittedReaderPassesOverIsMarked) {
         "ffffffffffffffffffffffff0000000116000000010a636c65616e00";
     const CliRun run = runBscope({"decode", "FetchResponse", "--version", "11", body});
     EXPECT_EQ(run.status, 0);
-    EXPECT_THAT(run.out, HasSubstr(", transactional, aborted: not for committed readers, CRC-32C 5901b3d0\n"));
+    EXPECT_THAT(run.out,
+                HasSubstr(", transactional, aborted (hidden from read_committed consumers), CRC-32C 5901b3d0\n"));
     EXPECT_THAT(run.out, HasSubstr(", transactional, control, CRC-32C "));
-    EXPECT_EQ(run.out.find("aborted: not for"), run.out.rfind("aborted: not for"));
+    EXPECT_EQ(run.out.find("aborted (hidden from"), run.out.rfind("aborted (hidden from"));
 }
 
 TEST(Decode, AWrongChecksumOfRecordsEndsWithOne) {

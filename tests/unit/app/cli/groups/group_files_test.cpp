@@ -189,7 +189,7 @@ TEST(GroupFiles, AGroupThatIsNotThereIsSaid) {
     const CliRun run = runBscope({"groups", "watch", "payments", "--file", recordedFile("share", From::Capture)});
     EXPECT_EQ(run.status, 1);
     EXPECT_EQ(run.out, "");
-    EXPECT_THAT(run.err, HasSubstr("group payments: nothing is said about it"));
+    EXPECT_THAT(run.err, HasSubstr("group payments: no data found"));
 }
 
 TEST(GroupFiles, WithoutNamesAllGroupsAreWatched) {

@@ -12,7 +12,7 @@ TEST(GroupsOutput, AnErrorHasACodeWhereABrokerGaveOne) {
     survey.groups[0].isThere = survey.groups[1].isThere = true;
     survey.groups[0].problem = "GROUP_AUTHORIZATION_FAILED";
     survey.groups[0].errorCode = 30;
-    survey.groups[1].problem = "not answered in time";
+    survey.groups[1].problem = "timed out";
     survey.groups[1].outcome = SurveyOutcome::Unanswered;
     const auto list = nlohmann::json::parse(groupListJson(survey));
     ASSERT_EQ(list.size(), 2u);
@@ -32,7 +32,7 @@ TEST(GroupsOutput, MembersThatWereNotToldAreNotNone) {
     EXPECT_TRUE(object["members"].is_null());
     EXPECT_TRUE(object["offsets"].is_null());
     const std::string text = groupText(described);
-    EXPECT_NE(text.find("members are not known: GROUP_AUTHORIZATION_FAILED (30)"), std::string::npos) << text;
+    EXPECT_NE(text.find("members unknown: GROUP_AUTHORIZATION_FAILED (30)"), std::string::npos) << text;
     refused.problem.clear();
     EXPECT_EQ(nlohmann::json::parse(groupJson(described))["members"].size(), 0u);
     EXPECT_NE(groupText(described).find("no members"), std::string::npos);

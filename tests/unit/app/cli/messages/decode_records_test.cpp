@@ -225,7 +225,7 @@ TEST(DecodeMessages, NestedBytesInTextAnnotatedAndAnswer) {
                             "6f7264657273ffffffff000000"
                             "00ffffffffffff000100";
     EXPECT_THAT(runBscope({"decode", "JoinGroup", "--version", "9", hex}).out,
-                HasSubstr("holds ConsumerProtocolSubscription v3"));
+                HasSubstr("contains ConsumerProtocolSubscription v3"));
     EXPECT_THAT(runBscope({"decode", "JoinGroup", "--version", "9", hex, "--format", "annotated"}).out,
                 HasSubstr("protocols[0].metadata > topics"));
     const json answer = json::parse(runBscope({"decode", "JoinGroup", "--version", "9", hex, "--format", "json"}).out);

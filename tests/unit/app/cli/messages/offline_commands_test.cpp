@@ -124,14 +124,14 @@ TEST(Decode, WrongUsageIsStatusTwo) {
     EXPECT_EQ(runBscope({"decode", "MetadataReqest", "--version", "1", "00"}).status, 2);
     const CliRun version = runBscope({"decode", "MetadataRequest", "--version", "99", "00"});
     EXPECT_EQ(version.status, 2);
-    EXPECT_EQ(version.err, "bscope: MetadataRequest has no version 99; known: 0-13\n");
+    EXPECT_EQ(version.err, "bscope: MetadataRequest has no version 99; known versions: 0-13\n");
     EXPECT_EQ(runBscope({"decode", "999", "--version", "0", "00"}).status, 2);
     EXPECT_EQ(runBscope({"decode", "MetadataRequest", "00"}).status, 2);
     EXPECT_EQ(runBscope({"decode", "MetadataRequest", "--version", "1"}).status, 2);
     EXPECT_EQ(runBscope({"decode", "--frame", "ApiVersionsResponse", "00"}).status, 2);
     const CliRun hex = runBscope({"decode", "MetadataRequest", "--version", "1", "0g"});
     EXPECT_EQ(hex.status, 2);
-    EXPECT_THAT(hex.err, HasSubstr("not a hexadecimal digit at position 1: g"));
+    EXPECT_THAT(hex.err, HasSubstr("invalid hexadecimal digit at position 1: g"));
     EXPECT_THAT(hex.out, IsEmpty());
     EXPECT_EQ(runBscope({"decode", "MetadataRequest", "--version", "1", "0"}).status, 2);
     EXPECT_EQ(runBscope({"decode", "MetadataRequest", "--version", "1", "--file", "/does/not/exist"}).status, 2);
@@ -161,7 +161,7 @@ TEST(Decode, LimitsAreNamed) {
     EXPECT_THAT(unknown.err, HasSubstr("one of frame, nodes"));
     EXPECT_EQ(runBscope({"--limit", "frame=x", "apis"}).status, 2);
     EXPECT_THAT(runBscope({"decode", "--limit", "frame=10", "--frame", kRequestFrame}).out,
-                HasSubstr("limit \"frame\" of 10"));
+                HasSubstr("\"frame\" limit of 10"));
 }
 
 TEST(Cases, C014_FrameSizesThatAreNone) {
@@ -265,7 +265,7 @@ TEST(Examples, E8_FieldThatMayNotBeLeftOutIsAnError) {
         runBscope({"encode", "AddPartitionsToTxn", "--version", "3", "--body", "-"},
                   R"({"transactions":[{"transactionalId":"t","producerId":1,"producerEpoch":0,"topics":[]}]})");
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr("error: transactions does not exist in version 3 and may not be left out"));
+    EXPECT_THAT(run.err, HasSubstr("error: transactions does not exist in version 3 and is not ignorable"));
 }
 
 TEST(Encode, JsonHasHexSizeAndFields) {
@@ -310,7 +310,7 @@ TEST(Encode, ValueOutOfRangeNamesPathAndRange) {
     const CliRun run =
         runBscope({"encode", "HeartbeatResponse", "--version", "0", "--body", "-"}, R"({"errorCode":40000})");
     EXPECT_EQ(run.status, 2);
-    EXPECT_THAT(run.err, HasSubstr("errorCode: 40000 is outside -32768 to 32767"));
+    EXPECT_THAT(run.err, HasSubstr("errorCode: 40000 is out of range (-32768 to 32767)"));
 }
 
 TEST(Encode, FrameOfAMessageWithoutHeaderIsRefused) {
@@ -387,7 +387,7 @@ TEST(CommandLine, UnknownOptionsOfSendAreNamed) {
 TEST(CommandLine, UnknownCommandsAreNamed) {
     const CliRun near = runBscope({"decod", "x"});
     EXPECT_EQ(near.status, 2);
-    EXPECT_EQ(near.err, "bscope: no command is called \"decod\"; did you mean \"decode\"?\n");
+    EXPECT_EQ(near.err, "bscope: unknown command \"decod\"; did you mean \"decode\"?\n");
     EXPECT_EQ(runBscope({"records"}).status, 2);
     EXPECT_EQ(runBscope({}).status, 2);
 }
@@ -428,7 +428,7 @@ TEST(Live, CommandsNeedABroker) {
          {std::vector<std::string>{"send", "Metadata"}, {"check"}, {"versions"}}) {
         const CliRun run = runBscope(line);
         EXPECT_EQ(run.status, 2);
-        EXPECT_EQ(run.err, "bscope: which broker? Give --bootstrap HOST:PORT\n");
+        EXPECT_EQ(run.err, "bscope: no broker specified; use --bootstrap HOST:PORT\n");
     }
 }
 
@@ -449,7 +449,7 @@ TEST(Live, RequestsThatChangeTheClusterNeedYes) {
     EXPECT_EQ(run.status, 2);
     EXPECT_EQ(
         run.err,
-        "bscope: DeleteGroups changes the cluster (it may create, change or delete groups); give --yes to send it\n");
+        "bscope: DeleteGroups changes the cluster (it may create, change or delete groups); pass --yes to send it\n");
 }
 
 TEST(Live, BodyDecidesWhatChangesTheCluster) {
@@ -518,8 +518,8 @@ TEST(OfflineCommands, AnswersOfUnknownVersionsKeepTheirHeader) {
 TEST(OfflineCommands, AFrameOfAnotherRequestIsReadAsWhatItSays) {
     const std::string frame = "0000001b00120003000000010006726561646d65000564656d6f04312e3000";
     const CliRun other = runBscope({"decode", "--frame", "MetadataRequest", "--version", "12", frame});
-    EXPECT_THAT(other.out, HasSubstr("warning at byte 4, header.requestApiKey: the frame is of ApiVersions v3, not of "
-                                     "Metadata v12: it is read as what it says"));
+    EXPECT_THAT(other.out, HasSubstr("warning at byte 4, header.requestApiKey: the frame is ApiVersions v3, not "
+                                     "Metadata v12: decoded according to its header"));
     EXPECT_THAT(other.out, HasSubstr("ApiVersionsRequest v3"));
     EXPECT_THAT(runBscope({"decode", "--frame", "ApiVersionsRequest", "--version", "3", frame}).out,
                 Not(HasSubstr("warning")));
@@ -529,7 +529,7 @@ TEST(OfflineCommands, AFrameOfAnotherRequestIsReadAsWhatItSays) {
 TEST(OfflineCommands, SizesBelowAHeaderAreNoFrame) {
     EXPECT_THAT(runBscope({"decode", "--frame", "00000000"}).out, HasSubstr("size 0: not a Kafka frame"));
     EXPECT_THAT(runBscope({"decode", "--frame", "00000002aabb"}).out,
-                HasSubstr("size 2 is less than a header: not a Kafka frame"));
+                HasSubstr("size 2 is too small for a header: not a Kafka frame"));
 }
 
 }  // namespace

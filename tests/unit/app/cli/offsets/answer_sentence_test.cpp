@@ -22,17 +22,17 @@ TEST(AnswerSentence, TransactionsAndWhatWaitsForThem) {
                     {"sinceMs", std::int64_t{1700000000000}},
                     {"atLeast", false}}};
     EXPECT_EQ(answerSentence(TopicQuestion::OpenTransactions, open),
-              "transaction tx-1 of producer 7 epoch 0 (Ongoing) holds back orders-3 t-0, open since "
-              "2023-11-14T22:13:20.000Z, for 500 ms of at most 60000 (4:0)");
+              "transaction tx-1 of producer 7 epoch 0 (Ongoing) blocks orders-3 t-0, open since "
+              "2023-11-14T22:13:20.000Z, for 500 ms, timeout 60000 ms (4:0)");
     open.facts[6].value = true;
     EXPECT_EQ(answerSentence(TopicQuestion::OpenTransactions, open),
-              "transaction tx-1 of producer 7 epoch 0 (Ongoing) holds back orders-3 t-0, open since "
-              "2023-11-14T22:13:20.000Z, for 500 ms of at most 60000: it hangs (4:0)");
+              "transaction tx-1 of producer 7 epoch 0 (Ongoing) blocks orders-3 t-0, open since "
+              "2023-11-14T22:13:20.000Z, for 500 ms, timeout 60000 ms: hanging (4:0)");
     // A copy has no now.
     open.facts[6].value = false;
     open.facts.back().value = true;
     EXPECT_THAT(answerSentence(TopicQuestion::OpenTransactions, open),
-                ::testing::HasSubstr("for at least 500 ms of at most 60000 (4:0)"));
+                ::testing::HasSubstr("for at least 500 ms, timeout 60000 ms (4:0)"));
     const AnswerRow pending{{{"group", std::string("g")},
                              {"topic", std::string("t")},
                              {"topicPartition", std::int64_t{0}},
@@ -40,7 +40,7 @@ TEST(AnswerSentence, TransactionsAndWhatWaitsForThem) {
                              {"offset", std::int64_t{5}},
                              {"from", RecordPlace{4, 0, -1}}}};
     EXPECT_EQ(answerSentence(TopicQuestion::PendingOffsets, pending),
-              "group g: offset 5 of t-0 waits for the transaction of producer 7 (4:0)");
+              "group g: offset 5 of t-0 is pending in a transaction of producer 7 (4:0)");
 }
 
 TEST(AnswerSentence, TransactionsThatNobodyWillEnd) {
@@ -52,13 +52,13 @@ TEST(AnswerSentence, TransactionsThatNobodyWillEnd) {
                        {"lastMs", std::int64_t{1700000000000}},
                        {"coordinatorEpoch", std::int64_t{-1}},
                        {"transactionalIds", Partitions{}}}};
-    const std::string sentence = "producer 7 epoch 2 holds back orders-3 from offset 12 on, last written "
-                                 "2023-11-14T22:13:20.000Z: its leader has the transaction open, and no coordinator "
-                                 "lists one";
+    const std::string sentence =
+        "producer 7 epoch 2 blocks orders-3 from offset 12, last write 2023-11-14T22:13:20.000Z: the transaction is "
+        "open on the leader, but no coordinator lists it";
     EXPECT_EQ(answerSentence(TopicQuestion::HangingTransactions, hanging), sentence);
     hanging.facts.back().value = Partitions{"tx-1"};
     EXPECT_EQ(answerSentence(TopicQuestion::HangingTransactions, hanging),
-              sentence + " (the log has the producer for tx-1)");
+              sentence + " (the log maps this producer to tx-1)");
 }
 
 TEST(AnswerSentence, GroupsAndTheirCommits) {
@@ -71,16 +71,16 @@ TEST(AnswerSentence, GroupsAndTheirCommits) {
                               {"to", RecordPlace{4, 4, -1}},
                               {"timestamp", std::int64_t{2000}}}};
     EXPECT_EQ(answerSentence(TopicQuestion::BackwardCommits, backward),
-              "group g\\x0a went back on t-0 from 40 (4:0) to 30 (4:4)");
+              "group g\\x0a moved backwards on t-0 from 40 (4:0) to 30 (4:4)");
     const AnswerRow alone{{{"group", std::string("g")}, {"partitions", std::int64_t{1}}, {"lastCommitMs", k7}}};
     EXPECT_EQ(answerSentence(TopicQuestion::OffsetsAlone, alone),
-              "group g is offsets alone, of 1 partition: no record of its own, so no members");
+              "group g is a simple (offset-only) group with 1 partition: no group record, so no members");
     const AnswerRow rate{{{"group", std::string("g")},
                           {"commits", std::int64_t{3}},
                           {"perSecond", 1.5},
                           {"mostInASecond", std::int64_t{2}}}};
     EXPECT_EQ(answerSentence(TopicQuestion::BusiestGroups, rate),
-              "group g commits 1.50 records a second: 3 records, 2 in the busiest second");
+              "group g commits 1.50 records per second: 3 records, 2 in the busiest second");
 }
 
 TEST(AnswerSentence, SizesSayWhatIsKeptWhereSomethingIs) {
@@ -93,7 +93,7 @@ TEST(AnswerSentence, SizesSayWhatIsKeptWhereSomethingIs) {
     type.facts.push_back({"keptBytes", std::int64_t{4}});
     type.facts.push_back({"tombstones", std::int64_t{0}});
     EXPECT_EQ(answerSentence(TopicQuestion::RecordTypes, type),
-              "OffsetCommit: 1 record, 4 bytes; a compaction of everything keeps 1 value (4 bytes) and 0 tombstones");
+              "OffsetCommit: 1 record, 4 bytes; full compaction would keep 1 value (4 bytes) and 0 tombstones");
 }
 
 }  // namespace

@@ -85,7 +85,7 @@ TEST(OffsetsCommand, TransactionsArePendingUntilTheirMarker) {
         const std::string text = runBscope({"offsets", "--file", log.path()}).out;
         EXPECT_THAT(text, HasSubstr("0:10 1700000000000 OffsetCommit (record type 1): offset g/t/3, pending until the "
                                     "marker of producer 7, sequence 0\n"));
-        EXPECT_THAT(text, HasSubstr(std::string(name) + " marker of producer 7, decides 1 record above"));
+        EXPECT_THAT(text, HasSubstr(std::string(name) + " marker of producer 7, applies to 1 record above"));
     }
 }
 
@@ -150,7 +150,7 @@ TEST(OffsetsCommand, WhatIsNotThereIsSaid) {
     const CliRun foreign =
         runBscope({"offsets", "--file", log.partition(), "--topic", "__consumer_offsets", "--format", "json"});
     EXPECT_EQ(foreign.status, 0);
-    EXPECT_THAT(foreign.err, HasSubstr("taken as partition 0"));
+    EXPECT_THAT(foreign.err, HasSubstr("reading it as partition 0"));
     EXPECT_EQ(runBscope({"offsets", "--file", log.path(), "--from", "end"}).status, 2);
     EXPECT_EQ(runBscope({"offsets", "--decode", "nothing", "--file", log.path()}).status, 2);
 }
@@ -260,7 +260,7 @@ TEST(OffsetsCommand, HistoriesSayWhichRecordChangedWhat) {
     const CliRun text = runBscope(options);
     EXPECT_EQ(text.status, 0) << text.err;
     EXPECT_THAT(text.out, HasSubstr("18:11 2023-11-14T22:13:20.000Z group g changed"));
-    EXPECT_THAT(text.out, HasSubstr("by the marker of a transaction\n  offsets[t-3]  nothing -> {\"offset\":42,"));
+    EXPECT_THAT(text.out, HasSubstr("by a transaction marker\n  offsets[t-3]  nothing -> {\"offset\":42,"));
     EXPECT_THAT(text.err, HasSubstr("g: 1 change"));
     std::vector<std::string> asJson = options;
     asJson.insert(asJson.end(), {"--format", "json"});
@@ -276,7 +276,7 @@ TEST(OffsetsCommand, HistoriesSayWhichRecordChangedWhat) {
     const CliRun unknown = runBscope({"offsets", "--file", log.path(), "--history", "h"});
     EXPECT_EQ(unknown.out, "");
     EXPECT_EQ(unknown.status, 1);
-    EXPECT_THAT(unknown.err, HasSubstr("no record that was read is about h"));
+    EXPECT_THAT(unknown.err, HasSubstr("no records found for h"));
     const CliRun fact = runBscope({"offsets", "--file", log.path(), "--history", "g", "--fact", "nonsense[x]"});
     EXPECT_EQ(fact.status, 1);
     EXPECT_THAT(fact.err, HasSubstr("g never had nonsense[x]"));
@@ -304,10 +304,10 @@ TEST(OffsetsCommand, AMomentOutsideTheLogIsSaid) {
     };
     EXPECT_EQ(at("18:11").status, 0);
     const std::vector<std::pair<std::string, std::string>> outside = {
-        {"18:12", "there is no offset 12: the log ends with offset 11"},
-        {"18:9", "the log begins behind offset 9"},
-        {"7:1", "__consumer_offsets-7: there is no offset 1: it has no records"},
-        {"@1000", "every record is of later than that moment"}};
+        {"18:12", "offset 12 does not exist: the log ends at offset 11"},
+        {"18:9", "the log starts after offset 9"},
+        {"7:1", "__consumer_offsets-7: offset 1 does not exist: the partition has no records"},
+        {"@1000", "all records are later than that time"}};
     for (const auto& [moment, sentence] : outside) {
         const CliRun run = at(moment);
         EXPECT_EQ(run.status, 1) << moment;
@@ -315,7 +315,7 @@ TEST(OffsetsCommand, AMomentOutsideTheLogIsSaid) {
     }
     EXPECT_THAT(at("@13:10").err, HasSubstr("a time such as 2026-11-30T12:00:00Z"));
     EXPECT_THAT(runBscope({"offsets", "--file", log.path(), "--group", "h", "--state"}).err,
-                HasSubstr("h: no record says that there is such a group"));
+                HasSubstr("h: no such group in the records"));
 }
 
 // C103's batch with keys that no internal topic has.
@@ -334,7 +334,7 @@ TEST(OffsetsCommand, AnOrdinaryTopicIsNoInternalOne) {
         const CliRun run = runBscope(options);
         EXPECT_EQ(run.status, 1);
         EXPECT_EQ(run.out, "");
-        EXPECT_THAT(run.err, HasSubstr("orders is no internal topic"));
+        EXPECT_THAT(run.err, HasSubstr("orders is not an internal topic"));
     }
     // The folder's own name and number are what a copy is shown by.
     const LogDirectory copy("west.offsets-3", {kTombstoneBatch});
@@ -343,7 +343,7 @@ TEST(OffsetsCommand, AnOrdinaryTopicIsNoInternalOne) {
     EXPECT_EQ(records[0]["topic"], "west.offsets");
     EXPECT_EQ(records[0]["partition"], 3);
     const CliRun taken = runBscope({"offsets", "--file", copy.partition(), "--topic", "__consumer_offsets"});
-    EXPECT_THAT(taken.err, HasSubstr("taken as partition 3"));
+    EXPECT_THAT(taken.err, HasSubstr("reading it as partition 3"));
     EXPECT_THAT(taken.out, HasSubstr("3:0 "));
 }
 
@@ -361,8 +361,9 @@ TEST(OffsetsCommand, WhatAMembersStateMeans) {
     };
     const std::string lists =
         "0200000000000000000000000000000005020000000000020000000000000000000000000000000502000000010000";
-    EXPECT_EQ(saidOf("0000000000080000000701" + lists),
-              "UNREVOKED_PARTITIONS at epoch 8 (previous 7), keeps [0], must revoke [1], may not advance until it has");
+    EXPECT_EQ(
+        saidOf("0000000000080000000701" + lists),
+        "UNREVOKED_PARTITIONS at epoch 8 (previous 7), assigned [0], must revoke [1] before its epoch can advance");
     EXPECT_THAT(saidOf("0000000000080000000709" + lists), ::testing::StartsWith("unknown (9) at epoch 8"));
     EXPECT_EQ(saidOf("00000000"), "");
 }
@@ -378,7 +379,7 @@ TEST(OffsetsCommand, FactsOfADamagedBatchAreNamed) {
     ASSERT_EQ(groups.size(), 1u) << run.err;
     EXPECT_EQ(groups[0]["doubtful"], 1) << run.out;
     EXPECT_TRUE(groups[0]["doubtfulFacts"].contains("offsets[t-3]")) << run.out;
-    EXPECT_THAT(runBscope({"offsets", "--file", log.path(), "--state"}).out, HasSubstr("offsets[t-3] is doubtful: "));
+    EXPECT_THAT(runBscope({"offsets", "--file", log.path(), "--state"}).out, HasSubstr("offsets[t-3] is uncertain: "));
 }
 
 TEST(OffsetsCommand, ALogWithoutItsBeginningIsSaid) {
@@ -395,8 +396,9 @@ TEST(OffsetsCommand, AnswersAreReadyMade) {
     const std::vector<std::string> options{"offsets", "--file", log.path(), "--answers"};
     const CliRun text = runBscope(options);
     EXPECT_EQ(text.status, 0) << text.err;
-    EXPECT_THAT(text.out, HasSubstr("pendingOffset: group g: offset 42 of t-3 waits for the transaction of producer 7 "
-                                    "(18:10)\n"));
+    EXPECT_THAT(
+        text.out,
+        HasSubstr("pendingOffset: group g: offset 42 of t-3 is pending in a transaction of producer 7 (18:10)\n"));
     EXPECT_THAT(text.err, HasSubstr("no copy of __cluster_metadata"));
     std::vector<std::string> asJson = options;
     asJson.insert(asJson.end(), {"--format", "json", "--group", "g"});
@@ -444,7 +446,7 @@ TEST(OffsetsCommand, RecordsThatArePassedOverAreCounted) {
     const LogDirectory later("__consumer_offsets-18", {kPendingCommit, kCommitMarker});
     const LogDirectory earlier("__consumer_offsets-18", {kTombstoneBatch});
     const CliRun run = runBscope({"offsets", "--state", "--file", later.path(), "--file", earlier.path()});
-    EXPECT_THAT(run.err, HasSubstr("2 records passed over, since later ones came before them"));
+    EXPECT_THAT(run.err, HasSubstr("2 out-of-order records skipped"));
 }
 
 // As a shell gives them where names do not sort as offsets do.
@@ -459,7 +461,7 @@ TEST(OffsetsCommand, SegmentsMakeAStateInTheOrderOfTheirOffsets) {
         const CliRun run = runBscope({"offsets", "--state", "--file", second, "--file", first, "--format", "json"});
         // By its name alone the second begins behind what the first one has.
         EXPECT_EQ(run.status, second.ends_with(".log") ? 1 : 0) << run.err;
-        EXPECT_THAT(run.err, Not(HasSubstr("passed over"))) << name;
+        EXPECT_THAT(run.err, Not(HasSubstr("out-of-order"))) << name;
         EXPECT_THAT(run.err, HasSubstr("4 records")) << name;
         std::filesystem::remove(second);
     }
@@ -480,7 +482,7 @@ TEST(OffsetsCommand, MetadataThatIsMissingIsSaid) {
 TEST(OffsetsCommand, ACountThatIsNoneIsRefusedInOneLine) {
     const CliRun run = runBscope({"offsets", "--file", "x.log", "--max", "0"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: --max: \"0\" is not a whole number from 1 on (see bscope help offsets)\n");
+    EXPECT_EQ(run.err, "bscope: --max: \"0\" is not a positive integer (see bscope help offsets)\n");
 }
 
 // With --max one thread makes the text of all records, without it several do.
@@ -523,7 +525,7 @@ TEST(OffsetsCommand, AStateAboveItsLimitIsRefusedWithTheNumber) {
     const LogDirectory log("__consumer_offsets-18", {kPendingCommit, kCommitMarker});
     const CliRun run = runBscope({"offsets", "--state", "--file", log.path(), "--limit", "state=10"});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr("bytes is more than the limit \"state\" of 10"));
+    EXPECT_THAT(run.err, HasSubstr("bytes exceeds the \"state\" limit of 10"));
 }
 
 }  // namespace

@@ -46,10 +46,9 @@ TEST_F(RunCommand, EveryErrorIsSaidWithItsPlaceAndNothingIsSent) {
     const auto lines = linesOf(broken.err);
     ASSERT_EQ(lines.size(), 4u) << broken.err;
     EXPECT_THAT(lines[0], HasSubstr("2.request:2:1: expected a header line"));
-    EXPECT_THAT(lines[1],
-                HasSubstr("1.request:2:9: no field is called \"response.broker\"; nearest: response.brokers"));
-    EXPECT_THAT(lines[2], HasSubstr("1.request:4:2: no field is called \"topcs\"; nearest: topics"));
-    EXPECT_THAT(lines[3], HasSubstr("3.request:2:9: no variable is called \"where\""));
+    EXPECT_THAT(lines[1], HasSubstr("1.request:2:9: unknown field \"response.broker\"; nearest: response.brokers"));
+    EXPECT_THAT(lines[2], HasSubstr("1.request:4:2: unknown field \"topcs\"; nearest: topics"));
+    EXPECT_THAT(lines[3], HasSubstr("3.request:2:9: unknown variable \"where\""));
 }
 
 TEST_F(RunCommand, VariablesComeFromTheCommandLineAndTheEnvironment) {
@@ -60,7 +59,7 @@ TEST_F(RunCommand, VariablesComeFromTheCommandLineAndTheEnvironment) {
     EXPECT_EQ(run({"--env", "here", "--set", "where=no where"}).status, 2) << "the command line counts more";
     const CliRun unknown = run({"--env", "her"});
     EXPECT_EQ(unknown.status, 2);
-    EXPECT_THAT(unknown.err, HasSubstr("no environment is called \"her\"; nearest: here"));
+    EXPECT_THAT(unknown.err, HasSubstr("unknown environment \"her\"; nearest: here"));
     EXPECT_EQ(run({"--set", "where"}).status, 2);
     EXPECT_EQ(run({"--set", "where={{where}}"}).status, 2);
 }
@@ -104,7 +103,7 @@ TEST_F(RunCommand, WantsConsentBeforeItConnects) {
     const CliRun unasked = run();
     EXPECT_EQ(unasked.status, 2);
     EXPECT_THAT(unasked.err, HasSubstr("1.request: CreateTopics changes the cluster"));
-    EXPECT_THAT(unasked.err, HasSubstr("; 1 other request may too"));
+    EXPECT_THAT(unasked.err, HasSubstr("; 1 other request may also change the cluster"));
     EXPECT_EQ(run({"--read-only", "--yes"}).status, 2);
     EXPECT_EQ(run({"--yes"}).status, 3);
     write("1.request", "api: CreateTopics\n\n{\"topics\": [{\"name\": \"x\"}], \"validateOnly\": true}\n");
@@ -125,7 +124,7 @@ TEST_F(RunCommand, AFolderWithoutRequestsDoesNotPass) {
     write("environments/here.json", "{}");
     const CliRun none = run();
     EXPECT_EQ(none.status, 2);
-    EXPECT_THAT(none.err, HasSubstr("holds no request file"));
+    EXPECT_THAT(none.err, HasSubstr("contains no request files"));
 }
 
 }  // namespace

@@ -130,7 +130,7 @@ TEST(FetchPrinter, AbortedRecordsAreForUncommittedReadersAndMarkersForNone) {
     committed.isolation = IsolationLevel::ReadCommitted;
     const Printed some = print(pieces, committed);
     EXPECT_EQ(some.out, "3:8 1000 key \"k\" value \"v\"\n3:10 1000 key \"k\" value \"v\"\n");
-    EXPECT_EQ(some.err, "not shown: 1 control record and 1 record of aborted transactions\n");
+    EXPECT_EQ(some.err, "not shown: 1 control record and 1 aborted record\n");
     committed.isJson = true;
     EXPECT_EQ(print(pieces, committed).err, some.err) << "messages are no output";
     EXPECT_EQ(some.status, 0);
@@ -148,7 +148,7 @@ TEST(FetchPrinter, AWrongChecksumIsSaidAndChangesTheStatus) {
 TEST(FetchPrinter, ProblemsOfPartitionsDecideTheStatus) {
     FetchPiece problem = piece({});
     problem.problem = FetchProblem{{MessageId::Other, {"OFFSET_OUT_OF_RANGE (1)"}, std::nullopt, {}}, 1, false};
-    EXPECT_EQ(print({problem}).status, 0) << "reading goes on";
+    EXPECT_EQ(print({problem}).status, 0) << "resuming at";
     EXPECT_EQ(print({problem}).err, "bscope: t-3: OFFSET_OUT_OF_RANGE (1) (retrying)\n");
     problem.problem->isGap = true;
     EXPECT_EQ(print({problem}).err, "bscope: t-3: OFFSET_OUT_OF_RANGE (1)\n");
@@ -187,8 +187,7 @@ TEST(FetchPrinter, WhatHoldsACommittedReaderBackIsSaid) {
     FetchPrinterOptions committed;
     committed.isolation = IsolationLevel::ReadCommitted;
     EXPECT_EQ(print({piece}, committed).err,
-              "t-2: ends at the last stable offset 3, before the high watermark 9: a transaction that is still open "
-              "holds it there\n");
+              "t-2: stopped at the last stable offset 3, before the high watermark 9: a transaction is still open\n");
     EXPECT_EQ(print({piece}).err, "");
     FetchPiece later = piece;
     later.lastStableOffset = 9;
@@ -203,7 +202,7 @@ TEST(FetchPrinter, WhatHoldsACommittedReaderBackIsSaid) {
 TEST(FetchCommand, ACountThatIsNoneIsRefusedInOneLine) {
     const auto run = runBscope({"--bootstrap", "127.0.0.1:1", "fetch", "t", "--max", "0"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: --max: \"0\" is not a whole number from 1 on (see bscope help fetch)\n");
+    EXPECT_EQ(run.err, "bscope: --max: \"0\" is not a positive integer (see bscope help fetch)\n");
 }
 
 TEST(FetchCommand, WrongUsage) {

@@ -77,7 +77,7 @@ TEST_F(CollectionRunTest, WhatChangesTheClusterIsNotSentUnlessAllowed) {
     write("1.request", "api: CreateTopics\ntarget: any\n\n{\"topics\": [{\"name\": \"x\"}]}\n");
     const auto refused = run(broker);
     EXPECT_THAT(outcomesOf(refused), ElementsAre(Outcome::NotSent));
-    EXPECT_THAT(refused[0].verdict.problems, ElementsAre(HasSubstr("nobody has allowed that")));
+    EXPECT_THAT(refused[0].verdict.problems, ElementsAre(HasSubstr("confirmation required")));
     EXPECT_FALSE(refused[0].sent);
     CollectionRunOptions options;
     options.mayChange = true;

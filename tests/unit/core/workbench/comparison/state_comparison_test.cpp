@@ -103,10 +103,10 @@ TEST_F(StateComparisonTest, WhatWasNotAnsweredIsNoDifference) {
     offsets.partitions[0].committed = -1;
     EXPECT_THAT(differences(), IsEmpty());
     EXPECT_THAT(unanswered, ElementsAre("offset of t-3 of group g: error code 29"));
-    told.problem = "not answered in time";
+    told.problem = "timed out";
     told.members.clear();
     EXPECT_THAT(differences(), IsEmpty());
-    EXPECT_THAT(unanswered, ElementsAre("group g: not answered in time"));
+    EXPECT_THAT(unanswered, ElementsAre("group g: timed out"));
 }
 
 TEST_F(StateComparisonTest, WhatOnlyOneSideHas) {

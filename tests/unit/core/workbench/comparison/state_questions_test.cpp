@@ -108,9 +108,10 @@ TEST(StateQuestions, TransactionsThatDiffer) {
                 ElementsAre("transactionalId tx-1 producerEpoch: 3 (0:0) / 4, DescribeTransactions",
                             "transactionalId tx-1 state: \"Ongoing\" (0:0) / \"PrepareAbort\", DescribeTransactions",
                             "transactionalId tx-3 :  (-) / there, ListTransactions"));
-    EXPECT_THAT(asked.compared().unanswered,
-                ElementsAre("ListTransactions: the list lacks 1 of the log (transactionalId), which may be hidden from "
-                            "who asks"));
+    EXPECT_THAT(
+        asked.compared().unanswered,
+        ElementsAre(
+            "ListTransactions: the list omits 1 found in the log (transactionalId), possibly hidden from this user"));
 }
 
 TEST(StateQuestions, ATransactionalIdThatItsCoordinatorDoesNotKnow) {
@@ -315,7 +316,7 @@ TEST(StateQuestions, ATopicThatIsNotListedIsAskedForByName) {
     hidden.answer("DescribeConfigs of resources", 4, fmt::format(kNoConfigs, 29));
     EXPECT_THAT(hidden.differences(), IsEmpty());
     EXPECT_THAT(hidden.compared().unanswered,
-                ElementsAre("Metadata: the list lacks 1 of the log (topic), which may be hidden from who asks"));
+                ElementsAre("Metadata: the list omits 1 found in the log (topic), possibly hidden from this user"));
     EXPECT_THAT(hidden.codes, ElementsAre(0, 29));
 }
 
@@ -360,7 +361,7 @@ TEST(StateQuestions, QuotasUsersFeaturesAndAcls) {
 TEST(StateQuestions, WhatIsNotAnsweredIsSaid) {
     const SchemaRegistry& registry = SchemaRegistry::embedded();
     ToldState told;
-    StateQuestion question = askedOf(brokerTarget(1), "ListTransactions of broker 1", 66, "{}",
+    StateQuestion question = askedOf(brokerTarget(1), "ListTransactions on broker 1", 66, "{}",
                                      [](const NodeRef&, ToldState&) { return std::int64_t{31}; });
     takeAnswer(registry, question, failure(MessageId::Cancelled), told);
     SendResult result;
@@ -370,8 +371,8 @@ TEST(StateQuestions, WhatIsNotAnsweredIsSaid) {
     StateComparison found;
     told.compare({}, {}, found);
     ASSERT_THAT(found.unanswered, SizeIs(2));
-    EXPECT_TRUE(found.unanswered[0].starts_with("ListTransactions of broker 1: "));
-    EXPECT_EQ(found.unanswered[1], "ListTransactions of broker 1: the answer cannot be read");
+    EXPECT_TRUE(found.unanswered[0].starts_with("ListTransactions on broker 1: "));
+    EXPECT_EQ(found.unanswered[1], "ListTransactions on broker 1: the response cannot be decoded");
     EXPECT_THAT(stateQuestions("offsets", {}, {}), IsEmpty());
 }
 
@@ -382,7 +383,7 @@ TEST(StateQuestions, AnAnswerThatDoesNotDecodeTellsNothing) {
     ClusterSnapshot cluster;
     cluster.brokers.push_back({1, {"localhost", 9092}, std::nullopt, false});
     std::vector<StateQuestion> questions = stateQuestions("transactions", log.fold.states(), cluster);
-    const auto list = std::ranges::find(questions, "ListTransactions of broker 1", &StateQuestion::about);
+    const auto list = std::ranges::find(questions, "ListTransactions on broker 1", &StateQuestion::about);
     ASSERT_NE(list, questions.end());
     SendResult result = metadataAnswer("ListTransactions", 1, fmt::format(kListed, ""));
     auto exchange = std::make_shared<Exchange>();

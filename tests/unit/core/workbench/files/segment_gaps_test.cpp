@@ -139,7 +139,7 @@ TEST(SegmentGaps, FactsOfADamagedBatchAreDoubtful) {
     ASSERT_TRUE(group);
     topic.fold.addDoubts(*group, 0);
     ASSERT_EQ(group->doubtful.size(), 1u);
-    EXPECT_EQ(group->doubtful[0].sentence(), "the batch of records 0:0 is damaged");
+    EXPECT_EQ(group->doubtful[0].sentence(), "the batch with records 0:0 is corrupt");
 }
 
 TEST(SegmentGaps, SegmentsThatAreOpenedTogetherAreOneLog) {
@@ -173,7 +173,7 @@ TEST(SegmentGaps, GroupsAreNotSeenWhereASegmentIsNotThere) {
     ASSERT_NE(blind, events.end());
     EXPECT_EQ(blind->earliestMs, 1002);
     EXPECT_EQ(blind->timeMs, 1006);
-    EXPECT_EQ(std::get<SourceBlind>(blind->said).why, "the records 3 to 5 are missing: no segment has them");
+    EXPECT_EQ(std::get<SourceBlind>(blind->said).why, "records 3 to 5 are missing from the segments");
     ASSERT_EQ(faults.count(), 1u);
     EXPECT_THAT(faults.first().front().sentence, HasSubstr("the records 3 to 5 are missing"));
 }

@@ -26,9 +26,9 @@ TEST(GroupSurvey, WhoMayNotAskIsRefusedAndWhoHearsNothingIsUnanswered) {
     EXPECT_EQ(groups[1].errorCode, 0);
     EXPECT_EQ(groups[2].outcome, SurveyOutcome::Unanswered);
     EXPECT_EQ(groups[2].errorCode, 16);
-    EXPECT_EQ(groups[2].problem, "not answered in time: NOT_COORDINATOR");
+    EXPECT_EQ(groups[2].problem, "timed out: NOT_COORDINATOR");
     EXPECT_EQ(groups[3].outcome, SurveyOutcome::Unanswered);
-    EXPECT_EQ(groups[3].problem, "not answered in time");
+    EXPECT_EQ(groups[3].problem, "timed out");
 }
 
 }  // namespace

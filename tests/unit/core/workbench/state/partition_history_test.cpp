@@ -111,10 +111,10 @@ TEST(PartitionHistory, WhyThereIsNone) {
     const TopicRowContext orders{&SchemaRegistry::embedded(), "orders", "", {}};
     const auto ordinary = PartitionHistory::read(historyPieces(), orders, 18);
     ASSERT_FALSE(ordinary);
-    EXPECT_EQ(ordinary.error().text(), "the records of orders make no state that is known here");
+    EXPECT_EQ(ordinary.error().text(), "state cannot be reconstructed for orders");
     const auto unread = PartitionHistory::read(historyPieces(), kOffsetsHistory, 7);
     ASSERT_FALSE(unread);
-    EXPECT_EQ(unread.error().text(), "nothing of __consumer_offsets-7 was read");
+    EXPECT_EQ(unread.error().text(), "no records were read from __consumer_offsets-7");
     CancelToken cancel;
     cancel.cancel();
     const auto cancelled = PartitionHistory::read(historyPieces(), kOffsetsHistory, 18, cancel);

@@ -131,7 +131,8 @@ TEST(MetadataTopicSource, WhyItCannotBeRead) {
     quorum.answers[1] = failure(MessageId::Other, {"no route"});
     EXPECT_EQ(quorum.read()->rows.size(), 0U);
     ASSERT_TRUE(quorum.status().problem);
-    EXPECT_THAT(quorum.status().problem->text(), HasSubstr("no route (__cluster_metadata is read from the controller"));
+    EXPECT_THAT(quorum.status().problem->text(),
+                HasSubstr("no route (__cluster_metadata is read from the active controller"));
 }
 
 TEST(MetadataTopicSource, CancelledItEnds) {

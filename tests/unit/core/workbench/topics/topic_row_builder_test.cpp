@@ -105,7 +105,7 @@ TEST(TopicRowBuilder, CommitsArePendingUntilTheirMarker) {
     EXPECT_EQ(states.of(first->batches[1].transaction), TransactionState::Aborted);
     EXPECT_EQ(states.of(second->batches[0].transaction), TransactionState::Committed);
     EXPECT_EQ(second->typeOf(second->rows[0]), "COMMIT");
-    EXPECT_EQ(second->text(second->rows[0].about), "producer 5: commits 1 record from offset 0 on");
+    EXPECT_EQ(second->text(second->rows[0].about), "producer 5: commits 1 record from offset 0");
     EXPECT_EQ(second->typeOf(second->rows[1]), "ABORT");
     EXPECT_FALSE(builder.oldestOpen(0));
 }
@@ -115,7 +115,7 @@ TEST(TopicRowBuilder, AMarkerWithoutItsTransactionDecidesNothing) {
     addBatch(builder, 0, sealed(markerBatch(9, true), 7));
     const SharedTopicPiece piece = builder.take();
     EXPECT_TRUE(piece->decided.empty());
-    EXPECT_EQ(piece->text(piece->rows[0].about), "producer 9: nothing of its transaction was read");
+    EXPECT_EQ(piece->text(piece->rows[0].about), "producer 9: no records of its transaction were read");
 }
 
 // Of a producer whose first transaction lies before what is wanted.
@@ -139,7 +139,7 @@ TEST(TopicRowBuilder, TransactionsThatAreNotWantedTouchNoOther) {
         addBatch(builder, 0, marker, wanted);
         const SharedTopicPiece piece = builder.take();
         ASSERT_EQ(piece->rows.size(), 2U);
-        EXPECT_EQ(piece->text(piece->rows[1].about), "producer 5: commits 1 record from offset 3 on");
+        EXPECT_EQ(piece->text(piece->rows[1].about), "producer 5: commits 1 record from offset 3");
         TransactionStates states;
         states.note(piece->decided);
         EXPECT_EQ(states.of(piece->batches[0].transaction), TransactionState::Committed);
