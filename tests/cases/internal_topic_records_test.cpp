@@ -129,7 +129,7 @@ TEST(InternalTopicRecordCases, C101_MembersWithAVersionOfTheirOwn) {
     EXPECT_EQ(member["subscription"]["_type"], "ConnectSubscription");
     ASSERT_EQ(remarks.size(), 1u);
     EXPECT_EQ(remarks[0].severity, Severity::Note);
-    EXPECT_EQ(remarks[0].text(), "non-standard layout of GroupMetadata: non-standard, an extra int16 per member");
+    EXPECT_EQ(remarks[0].text(), "non-standard layout of GroupMetadata: an extra int16 per member");
 
     // The trap: read strictly it ends well too.
     remarks.clear();

@@ -67,7 +67,7 @@ TEST_P(FetchLimits, C037_FetchSaysSoOfABatchLargerThanItAsksFor) {
     const CliRun run = runBscope({"--bootstrap", m_bootstrap, "fetch", topic, "--from", "1"});
     EXPECT_EQ(run.status, 0) << run.err;
     EXPECT_GT(run.out.size(), 3'000'000U);
-    EXPECT_THAT(run.err, HasSubstr(topic + "-0, from offset 1 on: note at byte 0: larger than max bytes (3000"));
+    EXPECT_THAT(run.err, HasSubstr(topic + "-0, from offset 1: note at byte 0: larger than max bytes (3000"));
     EXPECT_THAT(run.err, HasSubstr(" > 2097152): the first batch is always returned in full"));
     const CliRun first = runBscope({"--bootstrap", m_bootstrap, "fetch", topic, "--max", "1"});
     EXPECT_THAT(first.err, Not(HasSubstr("larger than max bytes")));

@@ -89,7 +89,7 @@ TEST_P(CommittedOffsets, C083_OfATopicThatWasMadeAnew) {
                 AnyOf(HasSubstr("CommittedOffset: 42\n"), HasSubstr("CommittedOffset: -1 (no committed offset)\n")));
     // The difference between the two versions is told where versions are compared.
     const CliRun versions = runBscope({"schema", "OffsetFetchResponse", "--diff", "9..10"});
-    EXPECT_THAT(versions.out, HasSubstr("v10: An offset that was committed under another topic id"));
+    EXPECT_THAT(versions.out, HasSubstr("v10: An offset committed under a different topic ID"));
 }
 
 INSTANTIATE_TEST_SUITE_P(Kafka, CommittedOffsets, ::testing::Values("4.4.0"), fetchBrokerName);

@@ -112,7 +112,7 @@ class ScriptedPeers(unittest.TestCase):
         for command, evidence in (
             ("exec yes", "more than 1 MiB"),
             ("echo denied >&2; exit 7", "exit status 7: denied"),
-            ("true", "no token"),
+            ("true", "No token"),
         ):
             self.expect(broker, OAUTH | {"sasl.oauthbearer.token.command": command}, "TOKEN_ENDPOINT", evidence)
         client = OAUTH | {"sasl.oauthbearer.client.id": "c", "sasl.oauthbearer.client.secret": "s"}

@@ -59,7 +59,7 @@ TEST_F(BadPeers, WhatAnExplicitTargetDidIsTold) {
     const StubPeer http(answersWith("485454502f312e31203430302042616420526571756573740d0a0d0a"));
     const CliRun text = sendTo(http);
     EXPECT_EQ(text.status, 3);
-    EXPECT_THAT(text.err, AllOf(HasSubstr(address(http)), HasSubstr("what came: 485454502f312e31")));
+    EXPECT_THAT(text.err, AllOf(HasSubstr(address(http)), HasSubstr("received: 485454502f312e31")));
     const CliRun inJson = sendTo(http, {"--format", "json"});
     const auto object = nlohmann::json::parse(inJson.out, nullptr, false);
     ASSERT_TRUE(object.is_object()) << inJson.out;
@@ -142,7 +142,7 @@ TEST_F(BadPeers, EveryLiveCommandTellsAnswersThatNobodyAskedFor) {
               2 * objects.back()["responseBytes"].get<std::size_t>());
     EXPECT_EQ(objects.back()["diagnostics"][0]["code"], "ANSWER_UNASKED");
     EXPECT_THAT(objects.back()["diagnostics"][1]["message"].get<std::string>(),
-                HasSubstr("expected no answer, got one with correlation id "));
+                HasSubstr("expected no response, got one with correlation id "));
 }
 
 TEST_F(BadPeers, AnAnswerThatALimitCutsIsStatusOne) {

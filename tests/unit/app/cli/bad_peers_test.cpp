@@ -64,7 +64,7 @@ TEST_F(BadPeers, WhatCameIsShownWithTheAddress) {
     const StubPeer http(answersWith("485454502f312e31203430302042616420526571756573740d0a0d0a"));
     const CliRun run = send(http);
     EXPECT_THAT(run.err, AllOf(HasSubstr("the peer " + address(http) + " does not use the Kafka protocol"),
-                               HasSubstr("what came: 485454502f312e31")));
+                               HasSubstr("received: 485454502f312e31")));
     const auto object = nlohmann::json::parse(send(http, {"--format", "json"}).out);
     EXPECT_EQ(object["received"], "485454502f312e31203430302042616420526571756573740d0a0d0a");
     EXPECT_EQ(object["broker"]["port"], http.port());
@@ -300,7 +300,7 @@ TEST_F(BadPeers, AVersionThatNobodyHasIsSentWithoutNegotiation) {
     const CliRun run = send(peer, {"--no-negotiation", "--version", "99", "--format", "json"});
     EXPECT_EQ(run.status, 1) << run.err;
     EXPECT_EQ(nlohmann::json::parse(run.out)["api"]["version"], 99);
-    EXPECT_THAT(run.err, HasSubstr("has no version 99"));
+    EXPECT_THAT(run.err, HasSubstr("no definition for ApiVersionsRequest v99"));
     EXPECT_EQ(send(peer, {"--version", "99"}).status, 2);
 }
 
@@ -353,7 +353,8 @@ TEST_F(BadPeers, WhyAnApiIsHiddenIsSaid) {
     EXPECT_THAT(run.out, HasSubstr("hidden: supported but not advertised: the broker has no telemetry receiver"));
     std::vector<std::string> inJson = base;
     inJson.insert(inJson.end(), {"--format", "json"});
-    EXPECT_THAT(runBscope(inJson).out, HasSubstr("\"state\":\"hidden\",\"hiddenBecause\":\"not listed"));
+    EXPECT_THAT(runBscope(inJson).out,
+                HasSubstr("\"state\":\"hidden\",\"hiddenBecause\":\"supported but not advertised"));
 }
 
 TEST_F(BadPeers, FallbackIsSaidOnce) {

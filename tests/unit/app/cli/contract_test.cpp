@@ -125,9 +125,9 @@ TEST(Contract, BatchLinesSayWhatWasFound) {
 
 TEST(Contract, NumbersThatAreTooLargeAreSaidWithTheRange) {
     EXPECT_THAT(runBscope({"encode", "Metadata", "--version", "1", "--frame", "--size", "99999999999"}).err,
-                HasSubstr("--size: 99999999999 is out of range (-2147483648 to 2147483647)"));
+                HasSubstr("--size: 99999999999 is outside -2147483648 to 2147483647"));
     EXPECT_THAT(runBscope({"decode", "Metadata", "--version", "99999", "00"}).err,
-                HasSubstr("--version: 99999 is out of range (-32768 to 32767)"));
+                HasSubstr("--version: 99999 is outside -32768 to 32767"));
     EXPECT_THAT(runBscope({"--bootstrap", "127.0.0.1:1", "send", "Metadata", "--version", "99999"}).err,
                 HasSubstr("-32768 to 32767"));
 }

@@ -83,7 +83,7 @@ TEST(Usage, SentencesOfTheParserReadLikeOurOwn) {
     EXPECT_EQ(runBscope({"--color", "sometimes", "apis"}).err,
               "bscope: --color: \"sometimes\" is not one of auto, always, never (see bscope help apis)\n");
     EXPECT_EQ(send({"ApiVersions", "--repeat", "0"}).err,
-              "bscope: --repeat: \"0\" is not within 1 to 1000000 (see bscope help send)\n");
+              "bscope: --repeat: \"0\" is not in the range 1 to 1000000 (see bscope help send)\n");
     EXPECT_EQ(runBscope({"apis", "Metadata"}).err, "bscope: unexpected argument \"Metadata\" (see bscope help apis)\n");
 }
 

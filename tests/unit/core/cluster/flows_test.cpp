@@ -234,7 +234,7 @@ TEST(BootstrapFlow, MetadataThatALimitCutsIsNone) {
     flow.answered(answerOf(3, 0, "00000001 00000007 000168 00002384 00000000"));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::AnswerMalformed);
-    EXPECT_THAT(flow.outcome().error().text(), ::testing::HasSubstr("the limit \"nodes\""));
+    EXPECT_THAT(flow.outcome().error().text(), ::testing::HasSubstr("the \"nodes\" limit"));
 }
 
 TEST(BootstrapFlow, EveryAddressThatIsDownIsToldWithItsReason) {

@@ -35,9 +35,8 @@ TEST(Cases, C013_TheWarningNamesValueAndForm) {
     const ValueDraft draft = draftOf(*layout, R"({"clientSoftwareName":"my app","clientSoftwareVersion":"1.0"})");
     const auto found = validateDraft(*layout, draft);
     ASSERT_EQ(found.size(), 1U);
-    EXPECT_EQ(found[0].text(),
-              "clientSoftwareName: \"my app\" is not made of letters, digits, . and - with a letter or "
-              "digit at both ends; brokers answer INVALID_REQUEST (42)");
+    EXPECT_EQ(found[0].text(), "clientSoftwareName: \"my app\" is not made of letters, digits, . and - with a letter "
+                               "or digit at both ends; brokers return INVALID_REQUEST (42)");
     // It may be sent all the same.
     EXPECT_EQ(encodedHex(layout, draft), "076d792061707004312e3000");
 }

@@ -184,7 +184,7 @@ TEST(ChainRun, ARetryThatRunsOutHasFailed) {
     EXPECT_EQ(play.verdict(0).outcome, Outcome::Failed);
     EXPECT_EQ(play.verdict(0).attempts, 4u);
     EXPECT_THAT(play.verdict(0).problems, ::testing::ElementsAre(::testing::HasSubstr(
-                                              "after 2000 ms and 4 attempts still response.errorCode in")));
+                                              "after 2000 ms and 4 attempts, still response.errorCode in")));
 }
 
 TEST(ChainRun, AVariableThatNobodySetIsNotSent) {

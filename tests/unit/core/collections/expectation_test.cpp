@@ -180,7 +180,7 @@ TEST(Expectation, ErrorsHaveTheirPlace) {
                                  Broken{"response.topics[].errorCode in NONE, NOPE", 37, "NOPE"},
                                  Broken{"response.topics[].name == 'a' b", 30, "expected the end"},
                                  Broken{"response.topics[].name == 'a", 28, "at the end of the value"},
-                                 Broken{"response.topics[.name == 1", 16, "expected the number"},
+                                 Broken{"response.topics[.name == 1", 16, "expected an array index"},
                                  Broken{"response.controllerId count 1", 0, "only to arrays"},
                                  Broken{"latency < soon", 10, "is not a duration"},
                                  Broken{"latency count 1", 0, "only to arrays"},

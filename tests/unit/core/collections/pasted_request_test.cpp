@@ -33,7 +33,7 @@ TEST(PastedRequest, NamesAreTakenInAnySpellingAndOthersAreNamed) {
     const auto pasted = pastedIntoHeartbeat(R"({"Version":1,"group_id":"g","MemberID":"m","Generation":3})");
     ASSERT_TRUE(pasted) << pasted.error().text();
     EXPECT_EQ(draftToJson(*pasted->request.body, -1).text, R"({"groupId":"g","memberId":"m"})");
-    EXPECT_THAT(pasted->remarks, ElementsAre(HasSubstr("Generation: no field"), HasSubstr("HeartbeatRequest v1")));
+    EXPECT_THAT(pasted->remarks, ElementsAre(HasSubstr("Generation: unknown field"), HasSubstr("HeartbeatRequest v1")));
 }
 
 TEST(PastedRequest, MayNameItsApiBesideItsFieldsAndHaveAnIdAsNumbers) {

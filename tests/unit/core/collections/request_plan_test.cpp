@@ -102,7 +102,7 @@ TEST(RequestPlan, ErrorsHaveLineAndColumn) {
     EXPECT_THAT(remarksOf("api: Metadata\nset: response.brokers"),
                 ::testing::ElementsAre(::testing::StartsWith("f:2:6: expected NAME")));
     EXPECT_THAT(remarksOf("api: Metadata\nretry: while response.controllerId == 1 for ever"),
-                ::testing::ElementsAre(::testing::StartsWith("f:2:8: retry: \"ever\" is not a time")));
+                ::testing::ElementsAre(::testing::StartsWith("f:2:8: retry: \"ever\" is not a duration")));
     EXPECT_THAT(remarksOf("api: Metadata\nretry: 3 times"),
                 ::testing::ElementsAre(::testing::StartsWith("f:2:8: expected while")));
     EXPECT_THAT(remarksOf("api: Metadata\nretry: while response.x == 1 for 1s"),

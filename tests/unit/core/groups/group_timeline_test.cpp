@@ -62,7 +62,7 @@ TEST(Trigger, LeftIsWhatTheClientSaid) {
     story.at(5'000).gone("A", GroupReason::Left, "the consumer is being closed").group("Empty", 3, 3);
     const GroupTimeline timeline = timelineOf(story.events());
     EXPECT_EQ(lastTrigger(timeline).reason, GroupReason::Left);
-    EXPECT_EQ(lastTrigger(timeline).words, "A left: the consumer is being closed");
+    EXPECT_EQ(lastTrigger(timeline).words, "A left the group: the consumer is being closed");
 }
 
 TEST(Trigger, SilenceIsASessionTimeout) {

@@ -211,7 +211,7 @@ TEST(MissedRebalances, WhatIsAcrossMissingRecordsHasNoLength) {
     GroupStory log(GroupType::Consumer);
     log.at(1'000).group("Stable", 2, 2).member(has("A", 2, {0})).roster({"A"});
     log.at(2'000).group("Assigning", 3, 2).member(has("A", 2, {}));
-    log.at(9'000).since(2'000).say(SourceBlind{"the records 21 to 51 are missing", true});
+    log.at(9'000).since(2'000).say(SourceBlind{"records 21 to 51 are missing", true});
     log.at(9'000).group("Stable", 3, 3).member(has("A", 3, {})).member(has("B", 3, {0})).roster({"A", "B"});
     const GroupTimeline timeline = timelineOf(log.events());
     ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);

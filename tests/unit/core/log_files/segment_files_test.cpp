@@ -342,7 +342,7 @@ TEST(LogCheck, AbortedTransactionsEndInAMarker) {
         LogFileKind::TransactionIndex, markers,
         {abortedEntry(header.producerId, header.baseOffset), abortedEntry(header.producerId + 1, header.baseOffset)});
     EXPECT_TRUE(remarks[0].empty() || remarks[0].find("the marker there is COMMIT") != std::string::npos) << remarks[0];
-    EXPECT_THAT(remarks[1], HasSubstr("is a control batch of producer"));
+    EXPECT_THAT(remarks[1], HasSubstr("is a control batch from producer"));
     EXPECT_THAT(
         checked(LogFileKind::TransactionIndex, segment(2), {abortedEntry(-1, 1), abortedEntry(-1, 7)}),
         ElementsAre(HasSubstr("error no ABORT marker of producer -1 at offset 1: the batch with offsets 1 to 1"),

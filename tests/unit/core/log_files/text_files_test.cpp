@@ -75,7 +75,7 @@ TEST(CheckpointText, WhatIsMissingIsSaid) {
     EXPECT_THAT(textsOf(remarksOf(*readCheckpointText(LogFileKind::OffsetCheckpoint, ""))),
                 ElementsAre("line 1, column 1: the version is missing", "line 2, column 1: the count is missing"));
     EXPECT_THAT(textsOf(remarksOf(*readCheckpointText(LogFileKind::OffsetCheckpoint, "0\nmany\n"))),
-                ElementsAre("line 2, column 1: \"many\" is no count"));
+                ElementsAre("line 2, column 1: \"many\" is not a valid count"));
     const auto newer = readCheckpointText(LogFileKind::OffsetCheckpoint, "1\n1\nx y z\n");
     EXPECT_THAT(testing::linesOf(*newer), IsEmpty());
     EXPECT_THAT(testing::codesOf(newer->takeRemarks()), ElementsAre("UNKNOWN_VERSION at 0+1"));

@@ -343,7 +343,7 @@ TEST(Annotation, PrefixesOfWhatCouldNotBeReadSayTheirNumber) {
 TEST(ByteReadings, BigEndianAndTime) {
     const auto readings = byteReadings(*bytesOf("0000018bcfe56800"));
     EXPECT_EQ(readings[0], (ByteReading{"int64, big-endian", "1700000000000"}));
-    EXPECT_EQ(readings[3], (ByteReading{"time in ms", "2023-11-14T22:13:20.000Z"}));
+    EXPECT_EQ(readings[3], (ByteReading{"timestamp (ms)", "2023-11-14T22:13:20.000Z"}));
     EXPECT_TRUE(byteReadings({}).empty());
 }
 

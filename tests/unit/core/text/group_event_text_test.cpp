@@ -64,7 +64,7 @@ TEST(GroupEventText, C096Members) {
     EXPECT_EQ(wordsOf(MemberChanged{member, {"isAway"}}), "c-3 left temporarily (static member, instance i-1)");
     member.isAway = false;
     member.epoch = 4;
-    EXPECT_EQ(wordsOf(MemberChanged{member, {"epoch", "topics"}}), "c-3 changes epoch, topics, at epoch 4");
+    EXPECT_EQ(wordsOf(MemberChanged{member, {"epoch", "topics"}}), "c-3 changed epoch, topics, at epoch 4");
 }
 
 TEST(GroupEventText, Rebalances) {

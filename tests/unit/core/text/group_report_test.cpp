@@ -130,8 +130,8 @@ TEST(GroupReport, TheWholeTimeline) {
     EXPECT_EQ(
         report.substr(report.find("\nPartitions")),
         "\nPartitions temporarily unassigned: 1 of 1\n        1 916 ms  orders-3\n\nViolations: 1\n  10:41:07.010 "
-        "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000 by describe and all others: "
-        "lost\n\nEvents: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 rebalances\n");
+        "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000, source describe and all "
+        "others: lost\n\nEvents: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 rebalances\n");
 }
 
 // It may have had an owner while nobody looked.

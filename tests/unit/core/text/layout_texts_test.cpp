@@ -124,7 +124,7 @@ TEST(SchemaJson, HasTheContractsKeys) {
     EXPECT_TRUE(topics["default"].is_null());
     EXPECT_EQ(topics["ignorable"], false);
     EXPECT_TRUE(topics["entityType"].is_null());
-    EXPECT_EQ(topics["help"], "Topics wanted; null means all, empty means none (in v0 empty means all).");
+    EXPECT_EQ(topics["help"], "Topics to return; null means all, empty means none (in v0 empty means all).");
     EXPECT_EQ(topics["fields"][0]["name"], "name");
     EXPECT_EQ(topics["fields"][0]["entityType"], "topicName");
     EXPECT_EQ(object["fields"][1]["default"], "true");

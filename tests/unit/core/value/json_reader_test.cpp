@@ -127,7 +127,7 @@ TEST(JsonReader, RangesByType) {
         EXPECT_EQ(errorOf(row.message, json(row.greatest)), "good");
         for (const std::string_view beyond : {row.below, row.above}) {
             EXPECT_EQ(errorOf(row.message, json(beyond)),
-                      fmt::format("VALUE_OUT_OF_RANGE {0}: {0}: {1} is outside {2} to {3}", row.field, beyond,
+                      fmt::format("VALUE_OUT_OF_RANGE {0}: {0}: {1} is out of range ({2} to {3})", row.field, beyond,
                                   row.least, row.greatest));
         }
     }

@@ -158,7 +158,7 @@ TEST(Capture, LimitsHoldForItsTreesToo) {
     EXPECT_THAT(runBscope(verbose, asInput(metadataTalk())).out, Not(HasSubstr("limit")));
     std::vector<std::string> limited = verbose;
     limited.insert(limited.end(), {"--limit", "nodes=8"});
-    EXPECT_THAT(runBscope(limited, asInput(metadataTalk())).out, HasSubstr("limit \"nodes\""));
+    EXPECT_THAT(runBscope(limited, asInput(metadataTalk())).out, HasSubstr("\"nodes\" limit"));
 }
 
 TEST(Capture, VerboseHasTheRecordsOfProduceAndFetch) {
@@ -579,7 +579,7 @@ TEST(Capture, AWrongChecksumOfRecordsIsToldByEveryForm) {
     // fetchOf's batch has the checksum 0.
     const std::string input = asInput(fetchOf("orders"));
     expectWithin(input, "responses[0].partitions[0].records.batches[0].crc", "stored 00000000, computed ");
-    EXPECT_THAT(runBscope({"capture", "-", "--verbose"}, input).out, HasSubstr("(wrong)"));
+    EXPECT_THAT(runBscope({"capture", "-", "--verbose"}, input).out, HasSubstr("(mismatch)"));
 }
 
 TEST(Capture, AMalformedSubscriptionIsToldByEveryForm) {

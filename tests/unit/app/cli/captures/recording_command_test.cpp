@@ -281,12 +281,12 @@ TEST_F(RecordingCommand, DifferencesAreToldByPath) {
     EXPECT_EQ(objects[0].at("second"), 2);
     EXPECT_EQ(objects[0].at("same"), false);
     EXPECT_EQ(objects[0].at("differences"), nlohmann::json::parse(R"([
-        {"path":"header.correlationId","change":"changed","from":1,"to":5,"volatile":true,"why":"each connection counts its own"},
-        {"path":"response.header.correlationId","change":"changed","from":1,"to":5,"volatile":true,"why":"each connection counts its own"},
+        {"path":"header.correlationId","change":"changed","from":1,"to":5,"volatile":true,"why":"numbered per connection"},
+        {"path":"response.header.correlationId","change":"changed","from":1,"to":5,"volatile":true,"why":"numbered per connection"},
         {"path":"response.controllerId","change":"changed","from":1,"to":2,"volatile":false}])"));
     EXPECT_EQ(objects[2].at("first"), nullptr);
     EXPECT_THAT(recording({"--diff", m_other.string(), "--verbose"}).out,
-                HasSubstr("  header.correlationId: 1 -> 5 (each connection counts its own)\n"));
+                HasSubstr("  header.correlationId: 1 -> 5 (numbered per connection)\n"));
 }
 
 // A broker that answers ApiVersions v0, with error 35 from the second request on where it is told to.

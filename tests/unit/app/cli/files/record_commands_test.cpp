@@ -162,7 +162,7 @@ TEST(Records, AWrongChecksumIsSaidAndTheRecordsAreStillThere) {
     digits[2 * 17] = '0';
     const CliRun run = runBscope({"records", digits});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.out, HasSubstr("CRC-32C 099b8dd8 (wrong)\n"));
+    EXPECT_THAT(run.out, HasSubstr("CRC-32C 099b8dd8 (mismatch)\n"));
     EXPECT_THAT(run.out, HasSubstr("value \"v\""));
     EXPECT_THAT(run.out, HasSubstr("  ! error at byte 17, crc: "));
 }
@@ -256,7 +256,7 @@ TEST(Dump, NoiseWithAPlausibleLengthIsNoSegment) {
     const CliRun run = runBscope({"dump", file.path});
     EXPECT_EQ(run.status, 2);
     EXPECT_THAT(run.out, IsEmpty());
-    EXPECT_THAT(run.err, HasSubstr("begins with 4d e4 7b"));
+    EXPECT_THAT(run.err, HasSubstr("starts with 4d e4 7b"));
 }
 
 TEST(Dump, ACaptureIsNamedWithTheCommandThatReadsIt) {
@@ -391,7 +391,7 @@ TEST(Decode, AWrongChecksumOfRecordsEndsWithOne) {
                              "0000000000000001 0000000000000000 ffffffff ffffffff 00000046" +
                              kBatch.substr(0, 34) + "00000000" + kBatch.substr(42);
     const CliRun run = runBscope({"decode", "FetchResponse", "--version", "11", body});
-    EXPECT_THAT(run.out, HasSubstr("(wrong)"));
+    EXPECT_THAT(run.out, HasSubstr("(mismatch)"));
     EXPECT_EQ(run.status, 1);
 }
 

@@ -211,7 +211,7 @@ TEST(OffsetsCommand, StateAtAMoment) {
 TEST(OffsetsCommand, StateAsText) {
     const LogDirectory log("__consumer_offsets-18", {kPendingCommit, kCommitMarker});
     const CliRun run = runBscope({"offsets", "--state", "--file", log.path()});
-    EXPECT_THAT(run.out, HasSubstr("group g, of __consumer_offsets-18\n"));
+    EXPECT_THAT(run.out, HasSubstr("group g, in __consumer_offsets-18\n"));
     EXPECT_THAT(run.out, HasSubstr("from 18:10\n"));
     EXPECT_THAT(run.err,
                 HasSubstr("__consumer_offsets-18: 2 records (182 bytes) up to offset 11, 1 transaction marker"));
@@ -388,7 +388,7 @@ TEST(OffsetsCommand, ALogWithoutItsBeginningIsSaid) {
                             log.partition() + "/00000000000000000010.log");
     const CliRun run = runBscope({"offsets", "--file", log.path(), "--state"});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr("the records 0 to 9 are missing"));
+    EXPECT_THAT(run.err, HasSubstr("records 0 to 9 are missing"));
 }
 
 TEST(OffsetsCommand, AnswersAreReadyMade) {
@@ -476,7 +476,7 @@ TEST(OffsetsCommand, MetadataThatIsMissingIsSaid) {
     const LogDirectory log("__cluster_metadata-0", {kNoOpAt7});
     const CliRun run = runBscope({"offsets", "--topic", "__cluster_metadata", "--file", log.path(), "--state"});
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(run.err, HasSubstr("__cluster_metadata-0: the records 0 to 6 are missing"));
+    EXPECT_THAT(run.err, HasSubstr("__cluster_metadata-0: records 0 to 6 are missing"));
 }
 
 TEST(OffsetsCommand, ACountThatIsNoneIsRefusedInOneLine) {

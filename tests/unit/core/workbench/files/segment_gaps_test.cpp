@@ -175,7 +175,7 @@ TEST(SegmentGaps, GroupsAreNotSeenWhereASegmentIsNotThere) {
     EXPECT_EQ(blind->timeMs, 1006);
     EXPECT_EQ(std::get<SourceBlind>(blind->said).why, "records 3 to 5 are missing from the segments");
     ASSERT_EQ(faults.count(), 1u);
-    EXPECT_THAT(faults.first().front().sentence, HasSubstr("the records 3 to 5 are missing"));
+    EXPECT_THAT(faults.first().front().sentence, HasSubstr("records 3 to 5 are missing"));
 }
 
 }  // namespace

@@ -45,7 +45,7 @@ TEST(ReplayFacts, EveryRowSaysSomething) {
     const ReplayFacts& facts = ReplayFacts::embedded();
     EXPECT_EQ(facts.assigned().size(), 6u);
     const auto response = SchemaRegistry::embedded().spec("FetchResponse").value();
-    EXPECT_EQ(facts.volatileReason(*response->root.find("throttleTimeMs")), "depends on quotas at that moment");
+    EXPECT_EQ(facts.volatileReason(*response->root.find("throttleTimeMs")), "depends on current quota usage");
     EXPECT_EQ(facts.volatileReason(*response->root.find("errorCode")), "");
     EXPECT_NE(facts.assigned(*response->root.find("sessionId")), nullptr);
     EXPECT_EQ(facts.assigned(*response->root.find("errorCode")), nullptr);
