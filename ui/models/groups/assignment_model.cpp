@@ -55,11 +55,11 @@ AssignmentModel::Change changeOf(const OwnersNow& now) {
 QString changeText(AssignmentModel::Change change) {
     static constexpr std::array<const char*, 6> kWords = {
         "",
-        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "moves"),
-        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "is given"),
-        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "is given up"),
-        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "unowned"),
-        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "not known")};
+        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "move"),
+        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "assign"),
+        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "revoke"),
+        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "unassigned"),
+        QT_TRANSLATE_NOOP("brokerscope::AssignmentModel", "unknown")};
     static_assert(kWords.size() == static_cast<std::size_t>(AssignmentModel::Change::Unknown) + 1);
     const char* word = kWords.at(static_cast<std::size_t>(change));
     return *word == '\0' ? QString() : AssignmentModel::tr(word);

@@ -19,7 +19,7 @@ int familyOf(GroupType type) {
 
 QString familyTitle(int family) {
     const GroupType type = kFamilyTypes[static_cast<std::size_t>(family)];
-    return type == GroupType::Unknown ? GroupListModel::tr("type not known")
+    return type == GroupType::Unknown ? GroupListModel::tr("unknown type")
                                       : QString::fromUtf8(groupTypeName(type).data());
 }
 
@@ -182,7 +182,8 @@ QString GroupListModel::summary(const Entry& entry) const {
         parts.append(tr("lag %1").arg(grouped(listing.lag)));
     }
     if (parts.isEmpty()) {
-        parts.append(listing.row.problem.empty() ? tr("not asked yet") : QString::fromStdString(listing.row.problem));
+        parts.append(listing.row.problem.empty() ? tr("not described yet")
+                                                 : QString::fromStdString(listing.row.problem));
     }
     return parts.join(QStringLiteral(" · "));
 }
@@ -194,9 +195,8 @@ QString GroupListModel::toolTip(const Entry& entry) const {
         lines.append(tr("coordinator: broker %1").arg(listing.row.coordinator));
     }
     if (entry.story.rebalances >= 0) {
-        lines.append(
-            countText(static_cast<std::uint64_t>(entry.story.rebalances), tr("rebalance seen"), tr("rebalances seen")) +
-            (entry.story.isFlapping ? tr("; at least one every 2 min for the last 10 min") : QString()));
+        lines.append(countText(static_cast<std::uint64_t>(entry.story.rebalances), tr("rebalance"), tr("rebalances")) +
+                     (entry.story.isFlapping ? tr("; at least one every 2 min for the last 10 min") : QString()));
     }
     if (!listing.row.problem.empty()) {
         lines.append(QString::fromStdString(listing.row.problem));

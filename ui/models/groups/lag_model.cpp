@@ -124,7 +124,7 @@ QVariant LagModel::headerData(int section, Qt::Orientation orientation, int role
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
     if (role == Qt::ToolTipRole && section == StableLagColumn) {
-        return tr("What a read_committed consumer has left: up to the last stable offset");
+        return tr("Lag of a read_committed consumer, measured to the last stable offset");
     }
     if (role != Qt::DisplayRole) {
         return {};

@@ -31,10 +31,10 @@ QString memberState(GroupType type, const MemberInterval& as, const TargetDiffer
     }
     QStringList waits;
     if (const std::size_t count = sizeOf(difference.toRevoke); count > 0) {
-        waits.append(MembersModel::tr("gives up %1").arg(count));
+        waits.append(MembersModel::tr("revoking %1").arg(count));
     }
     if (const std::size_t count = sizeOf(difference.toTake); count > 0) {
-        waits.append(MembersModel::tr("waits for %1").arg(count));
+        waits.append(MembersModel::tr("awaiting %1").arg(count));
     }
     if (waits.isEmpty()) {
         return state.isEmpty() ? QStringLiteral("–") : state;
@@ -125,9 +125,9 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
 
 QString MembersModel::toolTip(const MemberAt& row) const {
     const MemberInterval& as = intervalOf(row);
-    QStringList lines{tr("member id: %1").arg(QString::fromStdString(laneOf(row).memberId))};
+    QStringList lines{tr("member ID: %1").arg(QString::fromStdString(laneOf(row).memberId))};
     if (as.pendingRevocation && !as.pendingRevocation->empty()) {
-        lines.append(tr("to be given up: %1").arg(assignmentShown(as.pendingRevocation, m_timeline->type)));
+        lines.append(tr("pending revocation: %1").arg(assignmentShown(as.pendingRevocation, m_timeline->type)));
     }
     lines.append(
         as.span.certainty == Certainty::Observed

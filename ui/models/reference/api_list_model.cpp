@@ -54,7 +54,7 @@ void ApiListModel::build() {
         }
     }
     m_families.push_back(std::move(others));
-    Family unknown{tr("Known to the broker alone"), {}};
+    Family unknown{tr("Broker only (no definition)"), {}};
     for (const auto& [key, range] : m_broker.value_or(BrokerRanges{})) {
         if (m_registry.api(key) == nullptr) {
             unknown.entries.push_back({key, nullptr, {}});
@@ -147,15 +147,15 @@ QString ApiListModel::supportText(const Entry& entry) const {
         case Support::NotSupported: {
             const auto found = m_broker->find(entry.key);
             return found == m_broker->end()
-                       ? tr("key %1 · the broker does not list it").arg(entry.key)
-                       : tr("key %1 · the broker knows %2, the definitions %3")
+                       ? tr("key %1 · not advertised by the broker").arg(entry.key)
+                       : tr("key %1 · broker supports %2, client supports %3")
                              .arg(entry.key)
                              .arg(QString::fromStdString(found->second.toString()), versionsText(entry));
         }
         case Support::Supported:
             break;
     }
-    return tr("key %1 · versions %2 · the broker knows %3")
+    return tr("key %1 · versions %2 · broker supports %3")
         .arg(entry.key)
         .arg(versionsText(entry), QString::fromStdString(m_broker->at(entry.key).toString()));
 }

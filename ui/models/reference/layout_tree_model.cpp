@@ -119,7 +119,7 @@ QString LayoutTreeModel::sectionText(const LayoutSection& section, int column) c
         case TypeColumn:
             return section.facts;
         case HelpColumn:
-            return section.layout->unknownBody ? tr("The body of this version is not known.") : QString();
+            return section.layout->unknownBody ? tr("The body layout of this version is unknown.") : QString();
         default:
             return {};
     }
@@ -178,7 +178,7 @@ QVariant LayoutTreeModel::headerData(int section, Qt::Orientation orientation, i
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole || section >= ColumnCount) {
         return {};
     }
-    const QStringList titles{tr("Field"), tr("Type"), tr("Versions"), tr("Traits"), tr("Meaning")};
+    const QStringList titles{tr("Field"), tr("Type"), tr("Versions"), tr("Attributes"), tr("Description")};
     return titles[section];
 }
 

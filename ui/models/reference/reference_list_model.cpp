@@ -50,7 +50,7 @@ ReferenceListModel::ReferenceListModel(const SchemaRegistry& registry, QObject* 
 }
 
 void ReferenceListModel::addLookUps() {
-    Section section{tr("Look up"), {}};
+    Section section{tr("Lookup"), {}};
     section.entries.push_back(
         {{TargetKind::ErrorCodes, {}, -1}, tr("Error codes"), QString::number(m_registry.errorCodes().size()), {}, {}});
     QStringList primitives;
@@ -65,10 +65,10 @@ void ReferenceListModel::addLookUps() {
          tr("primitive types calculator encodings").toLower() + QLatin1Char(' ') + primitives.join(QLatin1Char(' '))});
     section.entries.push_back(
         {{TargetKind::Partition, {}, -1},
-         tr("Partition of a group"),
+         tr("Coordinator partition"),
          tr("calculator"),
          {},
-         tr("partition of a group transactional id share coordinator hash calculator").toLower()});
+         tr("coordinator partition of a group transactional id share hash calculator").toLower()});
     m_sections.push_back(std::move(section));
 }
 
@@ -128,8 +128,8 @@ void ReferenceListModel::addApi(Section& section, const ApiInfo& api) const {
 }
 
 void ReferenceListModel::addDefinitions() {
-    const QStringList titles{tr("Headers"), tr("Keys of records"), tr("Values of records"),
-                             tr("Records of the cluster's metadata"), tr("Other data")};
+    const QStringList titles{tr("Headers"), tr("Record keys"), tr("Record values"), tr("Cluster metadata records"),
+                             tr("Other data")};
     std::vector<Section> shelves;
     for (const QString& title : titles) {
         shelves.push_back({title, {}});
@@ -151,7 +151,7 @@ void ReferenceListModel::addDefinitions() {
 }
 
 void ReferenceListModel::addOwnFormats() {
-    Section section{tr("Formats without a definition of Kafka's"), {}};
+    Section section{tr("Formats without a Kafka definition"), {}};
     for (const std::string& name : OwnFormats::embedded().names()) {
         const QString title = QString::fromStdString(name);
         const QString versions = QString::fromStdString(m_registry.versionsOf(name).toString());

@@ -52,7 +52,7 @@ QString variantsText(const std::vector<RecordVariant>& variants) {
 }
 
 QString releaseName(const DefinitionInRelease& facts) {
-    return facts.release.empty() ? ReferenceTexts::tr("Brokerscope's own") : plain(facts.release);
+    return facts.release.empty() ? ReferenceTexts::tr("built-in") : plain(facts.release);
 }
 
 QString unstableText(const DefinitionInRelease& facts) {
@@ -63,7 +63,7 @@ QString runsText(const std::vector<ReleaseRun>& runs) {
     QStringList texts;
     for (const ReleaseRun& run : runs) {
         const QString first = run.first == kafkaReleases().front()
-                                  ? ReferenceTexts::tr("%1 (or before)").arg(plain(run.first))
+                                  ? ReferenceTexts::tr("%1 (or earlier)").arg(plain(run.first))
                                   : plain(run.first);
         if (run.last == kafkaReleases().back()) {
             texts.append(ReferenceTexts::tr("%1 and later").arg(first));
@@ -116,7 +116,7 @@ void addComparisons(FactTable& table, const std::vector<VersionComparison>& comp
 // What has no version before it to be compared with.
 void addFirstVersion(FactTable& table, const std::vector<std::string>& definitions, int version) {
     const QString at = QStringLiteral("v%1").arg(version);
-    table.rows.push_back({{at, {}, ReferenceTexts::tr("first known version"), {}, {}, {}}, {}, -1, true});
+    table.rows.push_back({{at, {}, ReferenceTexts::tr("earliest known version"), {}, {}, {}}, {}, -1, true});
     for (std::size_t i = 0; i < definitions.size(); ++i) {
         const QString side = definitions.size() < 2 ? QString()
                              : i == 0               ? QStringLiteral("request")
@@ -177,7 +177,7 @@ FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std
     for (const std::string& definition : definitions) {
         for (const DefinitionInRelease& facts : releasesOf(registry, definition)) {
             const QString versions =
-                facts.versions.isEmpty() ? ReferenceTexts::tr("none left") : rangeOrNothing(facts.versions);
+                facts.versions.isEmpty() ? ReferenceTexts::tr("all removed") : rangeOrNothing(facts.versions);
             table.rows.push_back({{releaseName(facts), plain(definition), versions, rangeOrNothing(facts.flexible),
                                    plain(headersText(facts.headers)), rangeOrNothing(facts.deprecated),
                                    unstableText(facts), joined(facts.listeners), plain(facts.component)},

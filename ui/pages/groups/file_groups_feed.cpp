@@ -144,11 +144,11 @@ void FileGroupsFeed::tellSource(const KeptGroupsPiece& piece) {
         parts.append(countText(piece.records, tr("batch"), tr("batches")));
     }
     const bool isCut = !m_isReading && piece.progress.read < piece.progress.size;
-    Q_EMIT sourcesChanged({{parts.join(QStringLiteral(" · ")),
-                            isCut ? tr("It was read up to %1 % of %2: what comes after that is not seen.")
-                                        .arg(piece.progress.percent())
-                                        .arg(bytesCountText(piece.progress.size))
-                                  : QString::fromStdString(piece.damage)}});
+    Q_EMIT sourcesChanged(
+        {{parts.join(QStringLiteral(" · ")), isCut ? tr("Only the first %1 % of %2 was read; later events are missing.")
+                                                         .arg(piece.progress.percent())
+                                                         .arg(bytesCountText(piece.progress.size))
+                                                   : QString::fromStdString(piece.damage)}});
 }
 
 }  // namespace brokerscope

@@ -54,12 +54,12 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
     m_stack->addWidget(m_rebalanceTable);
     QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
-    new ListPlaceholder(*lagTable, tr("No offsets are known. They are asked for while a cluster is watched here, and "
-                                      "are in the recordings that this page makes."));
+    new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
+                                      "are included in recordings saved from this page."));
     m_stack->addWidget(lagTable);
     m_inspector = new Inspector(registry, this);
-    m_inspector->setEmptyText(tr("Choose an interval of the timeline and press Enter, or follow a link of the story, "
-                                 "to see the raw exchange or record here."));
+    m_inspector->setEmptyText(tr(
+        "Select a timeline interval and press Enter, or click an evidence link, to see the raw exchange or record."));
     m_stack->addWidget(m_inspector);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
@@ -87,12 +87,12 @@ QWidget* GroupTables::makeAssignment() {
     auto* page = new QWidget(this);
     auto* bar = new QWidget(page);
     m_comparison = new SegmentedControl({tr("Target"), tr("Before"), tr("Pinned")}, bar);
-    m_comparison->setAccessibleName(tr("Compared with"));
+    m_comparison->setAccessibleName(tr("Compare with"));
     m_comparison->setToolTip(
-        tr("What the assignment is compared with: the target, what was before the rebalance, or the pinned moment"));
-    m_pin = new QPushButton(tr("Pin this moment"), bar);
-    m_pin->setToolTip(tr("Compares the assignment of this moment with that of any other that is chosen from now on"));
-    m_onlyDifferences = new QCheckBox(tr("differences only"), bar);
+        tr("Compare the assignment with the target, the state before the rebalance, or the pinned time"));
+    m_pin = new QPushButton(tr("Pin this time"), bar);
+    m_pin->setToolTip(tr("Pin the assignment at this time to compare it with any other time you select"));
+    m_onlyDifferences = new QCheckBox(tr("Differences only"), bar);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(Metrics::Margin, Metrics::Spacing / 2, Metrics::Margin, Metrics::Spacing / 2);
     row->setSpacing(Metrics::Spacing);
@@ -267,11 +267,10 @@ void GroupTables::updateRemark() {
             }
             break;
         case Table::Rebalances:
-            remark = countText(static_cast<std::uint64_t>(m_rebalances->rowCount()), tr("rebalance seen"),
-                               tr("rebalances seen"));
+            remark = countText(static_cast<std::uint64_t>(m_rebalances->rowCount()), tr("rebalance"), tr("rebalances"));
             break;
         case Table::Lag:
-            remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not read");
+            remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not fetched");
             m_lagProblem->setText(QString::fromStdString(m_lag->problem()));
             break;
         case Table::Evidence:
@@ -279,7 +278,7 @@ void GroupTables::updateRemark() {
     }
     const bool isOfMoment = table() == Table::Members || table() == Table::Owners;
     if (isOfMoment && m_timeline != nullptr && isBlindAt(*m_timeline, m_timeMs)) {
-        remark = tr("not seen at %1").arg(moment);
+        remark = tr("no data at %1").arg(moment);
     }
     m_title->setFacts(remark);
     m_lagProblem->setVisible(table() == Table::Lag && !m_lag->problem().empty());

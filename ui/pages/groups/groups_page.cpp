@@ -59,9 +59,8 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
     , m_ticker(new QTimer(this))
-    , m_idleText(tr("Every consumer group's life appears here on a time axis: who was in it, who had which partition, "
-                    "why it rebalanced. Connect to a broker to begin, or open a capture, a recording or a segment of "
-                    "__consumer_offsets."))
+    , m_idleText(tr("See each consumer group's members, partition assignments and rebalances on a timeline. Connect to "
+                    "a broker, or open a capture, a recording or a __consumer_offsets segment."))
     , m_idleAction(tr("Connect…")) {
     m_columns->addWidget(makeList());
     m_columns->addWidget(makeGroupSide());
@@ -365,8 +364,8 @@ void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
             const GroupLanes& lanes = timeline->lanes;
             const QString words = triggerText(lanes, {began->why, findMember(lanes, began->memberId), 0, {}, {}, {}});
             const QString group = QString::fromStdString(event.group);
-            const QString sentence =
-                event.certainty == Certainty::Inferred ? tr("%1 rebalances: %2 (inferred)") : tr("%1 rebalances: %2");
+            const QString sentence = event.certainty == Certainty::Inferred ? tr("%1 is rebalancing: %2 (inferred)")
+                                                                            : tr("%1 is rebalancing: %2");
             Q_EMIT rebalanceBegan(group, sentence.arg(group, words));
         }
     }
@@ -427,7 +426,7 @@ void GroupsPage::refreshFacts() {
         m_problemBar->clear();
     } else if (m_problem != before) {
         m_problemBar->showMessage(StatusKind::Warning,
-                                  tr("The group cannot be described: %1").arg(QString::fromStdString(m_problem)));
+                                  tr("Cannot describe the group: %1").arg(QString::fromStdString(m_problem)));
     }
 }
 
@@ -437,10 +436,10 @@ void GroupsPage::updateShown() {
     m_columns->setVisible(!isEmpty);
     m_empty->setNextStep(
         !m_feed      ? m_idleText
-        : !m_hasList ? (m_feed->isLive() ? tr("Asking which groups there are…") : tr("Reading %1…").arg(m_feed->name()))
-        : m_feed->isLive() ? tr("No broker of %1 has listed a group. They appear here as soon as a consumer joins one.")
-                                 .arg(m_feed->name())
-                           : tr("%1 says nothing about groups.").arg(m_feed->name()));
+        : !m_hasList ? (m_feed->isLive() ? tr("Listing groups…") : tr("Reading %1…").arg(m_feed->name()))
+        : m_feed->isLive()
+            ? tr("No groups found on %1. A group appears here as soon as a consumer joins it.").arg(m_feed->name())
+            : tr("%1 contains no group data.").arg(m_feed->name()));
     m_empty->setAction(m_feed && m_feed->isLive() ? QString() : m_idleAction);
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);
@@ -504,14 +503,14 @@ bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
     if (problem.isEmpty()) {
         m_messages->showMessage(StatusKind::Ok, tr("Saved %1.").arg(path));
     } else {
-        m_messages->showMessage(StatusKind::Error, problem, tr("Choose another place."));
+        m_messages->showMessage(StatusKind::Error, problem, tr("Select another location."));
     }
     return problem.isEmpty();
 }
 
 void GroupsPage::askForExport(TimelineBar::Export kind) {
-    const QString path = QFileDialog::getSaveFileName(this, tr("Export the timeline"),
-                                                      exportName(kind, QString::fromStdString(m_group)));
+    const QString path =
+        QFileDialog::getSaveFileName(this, tr("Export timeline"), exportName(kind, QString::fromStdString(m_group)));
     if (!path.isEmpty()) {
         saveAs(kind, path);
     }

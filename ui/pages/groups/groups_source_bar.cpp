@@ -18,16 +18,16 @@ namespace brokerscope {
 GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     : QWidget(parent)
     , m_open(new QPushButton(icon(QStringLiteral("open")), tr("Open…"), this))
-    , m_record(new QPushButton(icon(QStringLiteral("save")), tr("Record…"), this))
+    , m_record(new QPushButton(icon(QStringLiteral("save")), tr("Save recording…"), this))
     , m_live(new QPushButton(icon(QStringLiteral("play")), tr("Live"), this)) {
-    m_open->setToolTip(tr("Groups of a recording, a packet capture, or segments of __consumer_offsets"));
+    m_open->setToolTip(tr("Load groups from a recording, a packet capture or __consumer_offsets segments"));
     auto* menu = new QMenu(m_open);
     connect(menu->addAction(tr("Recording, capture or segment…")), &QAction::triggered, this,
             &GroupsSourceBar::fileWanted);
     connect(menu->addAction(tr("Log folder…")), &QAction::triggered, this, &GroupsSourceBar::folderWanted);
     m_open->setMenu(menu);
     m_record->setCheckable(true);
-    m_live->setToolTip(tr("Show the groups of the cluster again"));
+    m_live->setToolTip(tr("Return to the cluster's live groups"));
     connect(m_record, &QPushButton::clicked, this, &GroupsSourceBar::recordWanted);
     connect(m_live, &QPushButton::clicked, this, &GroupsSourceBar::liveWanted);
     auto* buttons = new QHBoxLayout;
@@ -88,9 +88,9 @@ QPushButton* GroupsSourceBar::makeWatch() {
 QWidget* GroupsSourceBar::makeReading() {
     m_reading = new QWidget(this);
     m_progress = new QProgressBar(m_reading);
-    m_progress->setAccessibleName(tr("How much of the file is read"));
+    m_progress->setAccessibleName(tr("File reading progress"));
     auto* cancel = new QPushButton(tr("Cancel"), m_reading);
-    cancel->setToolTip(tr("Stop reading; what was read stays"));
+    cancel->setToolTip(tr("Stop reading and keep the data read so far"));
     connect(cancel, &QPushButton::clicked, this, &GroupsSourceBar::cancelWanted);
     new JobMarker(tr("reading groups"), *m_progress, *cancel);
     auto* layout = new QHBoxLayout(m_reading);
@@ -135,11 +135,12 @@ void GroupsSourceBar::setWatching(bool isWatching) {
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {
     const QSignalBlocker quiet(m_record);
     m_record->setChecked(isRecording);
-    m_record->setText(isRecording ? tr("Stop recording") : tr("Record…"));
+    m_record->setText(isRecording ? tr("Stop recording") : tr("Save recording…"));
     m_record->setIcon(icon(isRecording ? QStringLiteral("stop") : QStringLiteral("save")));
-    m_record->setToolTip(tip.isEmpty() ? tr("Keep what is seen from now on in a file, secrets masked; it can be opened "
-                                            "here again, and by bscope groups watch --file")
-                                       : tip);
+    m_record->setToolTip(
+        tip.isEmpty()
+            ? tr("Record from now on to a file, with secrets masked. Open it here or with bscope groups watch --file")
+            : tip);
 }
 
 void GroupsSourceBar::choosePast(std::chrono::seconds past) {

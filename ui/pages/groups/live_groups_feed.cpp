@@ -76,7 +76,7 @@ void LiveGroupsFeed::setRunning(bool isRunning) {
         fold(m_watch->suspend());
         std::vector<GroupOffsets> unknown;
         for (const auto& [group, lag] : m_lags) {
-            unknown.push_back({group, 0, tr("The watch is stopped.").toStdString(), {}});
+            unknown.push_back({group, 0, tr("Watching is stopped.").toStdString(), {}});
         }
         takeOffsets(unknown);
         return;
@@ -164,18 +164,19 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
         m_countedMs = now;
     }
     if (m_isEnding) {
-        Q_EMIT sourcesChanged({{{}, tr("The watch is stopped.")}});
+        Q_EMIT sourcesChanged({{{}, tr("Watching is stopped.")}});
         return;
     }
     std::vector<FeedSource> sources;
     sources.push_back({tr("List and describe: %1 requests/s").arg(m_rate, 0, 'f', 1),
-                       status.lost == 0 ? QString()
-                                        : tr("%1 responses came faster than they could be read and were dropped.")
-                                              .arg(static_cast<qulonglong>(status.lost))});
+                       status.lost == 0
+                           ? QString()
+                           : tr("%1 responses were dropped: they arrived faster than they could be processed.")
+                                 .arg(static_cast<qulonglong>(status.lost))});
     sources.push_back({tr("Lag: every %1 s").arg(kLagMs / 1000), {}});
     const QString records = tr("__consumer_offsets: %1 records").arg(static_cast<qulonglong>(status.records));
     if (status.isCatchingUp) {
-        sources.push_back({records, tr("Reading the history…")});
+        sources.push_back({records, tr("Loading history…")});
     } else if (status.recordsProblem.empty()) {
         sources.push_back({records, {}});
     } else {

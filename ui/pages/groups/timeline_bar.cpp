@@ -89,7 +89,7 @@ void TimelineBar::setFollowing(bool following) {
 }
 
 void TimelineBar::setSources(const QString& text) {
-    m_live->setToolTip((tr("Follow the present moment (l)") + u'\n' + text).trimmed());
+    m_live->setToolTip((tr("Follow the current time (l)") + u'\n' + text).trimmed());
 }
 
 const QStringList& TimelineBar::facts() const {

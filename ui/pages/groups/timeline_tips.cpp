@@ -29,9 +29,8 @@ public:
             writeRow();
         }
         if (m_hit.intervals > 1) {
-            m_lines.append(
-                QCoreApplication::translate("TimelineTips", "%1 intervals in this pixel: zoom in to tell them apart")
-                    .arg(m_hit.intervals));
+            m_lines.append(QCoreApplication::translate("TimelineTips", "%1 intervals here: zoom in to see each one")
+                               .arg(m_hit.intervals));
         }
         if (m_hit.part != TimelineHit::Part::Names) {
             writeRebalance();
@@ -60,7 +59,7 @@ private:
                               [this](const OwnershipInterval& interval) { writeOwnership(interval); });
                 return;
             default:
-                m_lines.append(QCoreApplication::translate("TimelineTips", "Click to open or close"));
+                m_lines.append(QCoreApplication::translate("TimelineTips", "Click to expand or collapse"));
         }
     }
 
@@ -84,14 +83,14 @@ private:
         QStringList how{QString::fromUtf8(certaintyName(span.certainty).data()), evidenceShown(evidence)};
         if (span.doubtMs > 0) {
             how.append(
-                QCoreApplication::translate("TimelineTips", "began up to %1 earlier").arg(spanText(span.doubtMs)));
+                QCoreApplication::translate("TimelineTips", "started up to %1 earlier").arg(spanText(span.doubtMs)));
         }
         how.removeAll(QString());
         m_lines.append(how.join(QStringLiteral(" · ")));
     }
 
     void writeState(const StateInterval& state) {
-        QStringList parts{state.state.empty() ? QCoreApplication::translate("TimelineTips", "state not known")
+        QStringList parts{state.state.empty() ? QCoreApplication::translate("TimelineTips", "unknown state")
                                               : QString::fromStdString(state.state),
                           epochText(state.type, state.epoch)};
         if (state.assignmentEpoch >= 0) {
@@ -112,8 +111,8 @@ private:
             }
         }
         if (!read.isEmpty()) {
-            m_lines.append(
-                QCoreApplication::translate("TimelineTips", "reads %1").arg(read.join(QStringLiteral(", "))));
+            m_lines.append(QCoreApplication::translate("TimelineTips", "input partitions: %1")
+                               .arg(read.join(QStringLiteral(", "))));
         }
     }
 
@@ -127,7 +126,7 @@ private:
         parts.removeAll(QString());
         m_lines.append(parts.join(QStringLiteral(" · ")));
         m_lines.append(
-            QCoreApplication::translate("TimelineTips", "member id: %1").arg(QString::fromStdString(lane.memberId)));
+            QCoreApplication::translate("TimelineTips", "member ID: %1").arg(QString::fromStdString(lane.memberId)));
     }
 
     void writeMember(const MemberInterval& interval) {
@@ -141,12 +140,13 @@ private:
             const Reconciliation state = reconciliationOf(m_timeline.type, interval.stateCode);
             m_lines.append(QString::fromUtf8(reconciliationName(m_timeline.type, state).data()));
         }
-        writeAssignment(QCoreApplication::translate("TimelineTips", "has %1"), interval.assigned);
+        writeAssignment(QCoreApplication::translate("TimelineTips", "assignment: %1"), interval.assigned);
         if (interval.pendingRevocation && !interval.pendingRevocation->empty()) {
-            writeAssignment(QCoreApplication::translate("TimelineTips", "must give up %1"), interval.pendingRevocation);
+            writeAssignment(QCoreApplication::translate("TimelineTips", "pending revocation: %1"),
+                            interval.pendingRevocation);
         }
         if (interval.target && interval.assigned && *interval.target != *interval.assigned) {
-            writeAssignment(QCoreApplication::translate("TimelineTips", "is to have %1"), interval.target);
+            writeAssignment(QCoreApplication::translate("TimelineTips", "target: %1"), interval.target);
         }
         if (interval.topics) {
             m_lines.append(
@@ -154,13 +154,13 @@ private:
         }
         if (interval.isAway) {
             m_lines.append(
-                QCoreApplication::translate("TimelineTips", "away: a static member that left and keeps its place"));
+                QCoreApplication::translate("TimelineTips", "away: static member left, its assignment is retained"));
         }
     }
 
     void writeAssignment(const QString& sentence, const SharedAssignment& assignment) {
         m_lines.append(sentence.arg(assignment ? assignmentShown(assignment, m_timeline.type)
-                                               : QCoreApplication::translate("TimelineTips", "what is not known")));
+                                               : QCoreApplication::translate("TimelineTips", "unknown")));
     }
 
     void writeOwnership(const OwnershipInterval& interval) {
@@ -170,19 +170,18 @@ private:
                 text = memberText(m_lanes, interval.owner);
                 break;
             case Ownership::PendingRevocation:
-                text = QCoreApplication::translate("TimelineTips", "%1 must give it up")
+                text = QCoreApplication::translate("TimelineTips", "pending revocation by %1")
                            .arg(memberText(m_lanes, interval.owner));
                 break;
             case Ownership::Unowned:
-                text = QCoreApplication::translate("TimelineTips", "nobody has it");
+                text = QCoreApplication::translate("TimelineTips", "unassigned");
                 break;
             case Ownership::Unknown:
-                text = QCoreApplication::translate("TimelineTips", "not known who has it");
+                text = QCoreApplication::translate("TimelineTips", "owner unknown");
                 break;
         }
         if (interval.next != MemberIndex::None) {
-            text += QCoreApplication::translate("TimelineTips", ", %1 is to have it")
-                        .arg(memberText(m_lanes, interval.next));
+            text += QCoreApplication::translate("TimelineTips", ", target: %1").arg(memberText(m_lanes, interval.next));
         }
         m_lines.append(text);
     }
@@ -201,7 +200,7 @@ private:
         QString text;
         if (sign.isViolation) {
             const Violation& violation = m_timeline.violations[sign.position];
-            text = QCoreApplication::translate("TimelineTips", "broken rule: %1 %2")
+            text = QCoreApplication::translate("TimelineTips", "invariant violated: %1 %2")
                        .arg(QString::fromUtf8(groupRuleSentence(violation.rule).data()),
                             QString::fromStdString(violation.found));
         } else {
@@ -238,21 +237,21 @@ QString markText(const LaneMark& mark) {
             text = QCoreApplication::translate("TimelineTips", "committed offsets");
             break;
         case LaneMark::Kind::Refused:
-            text = QCoreApplication::translate("TimelineTips", "refused, error %1").arg(mark.errorCode);
+            text = QCoreApplication::translate("TimelineTips", "rejected, error %1").arg(mark.errorCode);
             break;
         case LaneMark::Kind::StaleCommit:
-            text = QCoreApplication::translate("TimelineTips", "commit refused as stale, error %1").arg(mark.errorCode);
+            text = QCoreApplication::translate("TimelineTips", "stale commit rejected, error %1").arg(mark.errorCode);
             break;
         case LaneMark::Kind::Deleted:
-            text = QCoreApplication::translate("TimelineTips", "the group was deleted");
+            text = QCoreApplication::translate("TimelineTips", "group deleted");
             break;
         case LaneMark::Kind::CoordinatorMoved:
             text = mark.broker < 0
                        ? QCoreApplication::translate("TimelineTips", "no coordinator")
-                       : QCoreApplication::translate("TimelineTips", "coordinator is broker %1 now").arg(mark.broker);
+                       : QCoreApplication::translate("TimelineTips", "coordinator moved to broker %1").arg(mark.broker);
             break;
         case LaneMark::Kind::ClockJump:
-            text = QCoreApplication::translate("TimelineTips", "a clock was set");
+            text = QCoreApplication::translate("TimelineTips", "clock jump");
             break;
     }
     const QString words = QString::fromStdString(mark.words);

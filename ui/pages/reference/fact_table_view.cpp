@@ -34,7 +34,7 @@ FactTableView::FactTableView(const QString& name, Parts parts, QWidget* parent)
     , m_model(new FactTableModel(this))
     , m_filtered(new FactFilterModel(this))
     , m_bar(new TitleBar({}, TitleBar::Height::Panel, this))
-    , m_filter(new SearchField(tr("Filter the rows…"), m_bar)) {
+    , m_filter(new SearchField(tr("Filter rows…"), m_bar)) {
     m_filtered->setSourceModel(m_model);
     followFontWidth(*m_filter, kFactFilterWidth);
     m_bar->addAfter(m_filter);
@@ -73,7 +73,7 @@ void FactTableView::setUpDetail(Parts parts) {
     m_detail = new QTextBrowser(this);
     m_detail->setFrameShape(QFrame::NoFrame);
     m_detail->setOpenLinks(false);
-    m_detail->setAccessibleName(tr("The chosen row"));
+    m_detail->setAccessibleName(tr("Selected row"));
     m_detail->document()->setDocumentMargin(Metrics::Margin);
     connect(m_detail, &QTextBrowser::anchorClicked, this, [this] { follow(m_table->currentIndex()); });
     auto* rows = new QSplitter(Qt::Vertical, this);
@@ -169,7 +169,7 @@ void FactTableView::showDetail() {
     const QModelIndex index = m_filtered->mapToSource(m_table->currentIndex());
     if (!index.isValid()) {
         m_detail->setHtml(QStringLiteral("<span style=\"color:%1\">%2</span>")
-                              .arg(palette.muted.name(), tr("Choose a row to read it in full.").toHtmlEscaped()));
+                              .arg(palette.muted.name(), tr("Select a row to see its details.").toHtmlEscaped()));
         return;
     }
     const FactTable::Row& row = m_model->table().rows[static_cast<std::size_t>(index.row())];
@@ -183,9 +183,9 @@ void FactTableView::showDetail() {
     }
     html += QStringLiteral("</table>");
     if (!row.target.isEmpty()) {
-        html += QStringLiteral("<p><a href=\"%1\" style=\"color:%2\">%3</a></p>")
-                    .arg(row.target.toHtmlEscaped(), palette.accent.name(),
-                         tr("Show its definition (Return)").toHtmlEscaped());
+        html +=
+            QStringLiteral("<p><a href=\"%1\" style=\"color:%2\">%3</a></p>")
+                .arg(row.target.toHtmlEscaped(), palette.accent.name(), tr("Show definition (Return)").toHtmlEscaped());
     }
     m_detail->setHtml(html);
 }

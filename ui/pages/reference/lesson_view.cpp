@@ -103,7 +103,7 @@ private:
 
     void put(const LessonLinks& block) {
         paragraph();
-        m_cursor.insertText(LessonView::tr("Go on: "), muted());
+        m_cursor.insertText(LessonView::tr("Next: "), muted());
         for (std::size_t i = 0; i < block.links.size(); ++i) {
             if (i > 0) {
                 m_cursor.insertText(QStringLiteral("  ·  "), muted());

@@ -17,12 +17,12 @@ namespace brokerscope {
 ReferenceChanges::ReferenceChanges(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent)
     , m_registry(registry)
-    , m_view(new SegmentedControl({tr("Version by version"), tr("Between two versions")}, this))
+    , m_view(new SegmentedControl({tr("By version"), tr("Compare versions")}, this))
     , m_pair(new QWidget(this))
     , m_from(new QComboBox(m_pair))
     , m_to(new QComboBox(m_pair))
     , m_table(new FactTableView(tr("Changes"), FactTableView::Parts::TableAndDetail, this)) {
-    m_view->setAccessibleName(tr("Which changes"));
+    m_view->setAccessibleName(tr("Changes view"));
     setUpChoice();
     auto* bar = new QHBoxLayout;
     bar->setContentsMargins(Metrics::Spacing, Metrics::Spacing, Metrics::Spacing, Metrics::Spacing);
@@ -97,7 +97,7 @@ void ReferenceChanges::showChanges() {
     const VersionPair pair{m_from->currentData().toInt(), m_to->currentData().toInt()};
     m_table->setTable(isPair ? changeTable(m_registry, m_definitions, pair, m_choice)
                              : historyTable(m_registry, m_definitions, m_versions, m_choice));
-    m_table->setHeading(isPair ? tr("v%1 → v%2").arg(pair.from).arg(pair.to) : tr("What each version brought"));
+    m_table->setHeading(isPair ? tr("v%1 → v%2").arg(pair.from).arg(pair.to) : tr("Changes by version"));
 }
 
 }  // namespace brokerscope

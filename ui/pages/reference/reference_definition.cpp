@@ -41,7 +41,7 @@ ReferenceDefinition::ReferenceDefinition(const SchemaRegistry& registry, QWidget
     , m_tabs(new SegmentedControl({tr("Layout"), tr("BNF"), tr("Changes"), tr("Releases")}, this))
     , m_stack(new QStackedWidget(this))
     , m_layoutModel(new LayoutTreeModel(this)) {
-    m_tabs->setAccessibleName(tr("View of the definition"));
+    m_tabs->setAccessibleName(tr("Definition view"));
     m_stack->setFrameShape(QFrame::StyledPanel);
     setUpLayoutView();
     m_changes = new ReferenceChanges(registry, this);
@@ -94,7 +94,7 @@ void ReferenceDefinition::resizeEvent(QResizeEvent* event) {
 
 QWidget* ReferenceDefinition::makeGrammar() {
     auto* page = new QWidget(this);
-    auto* bar = new TitleBar(tr("As Kafka's protocol guide writes it"), TitleBar::Height::Panel, page);
+    auto* bar = new TitleBar(tr("Kafka protocol guide notation"), TitleBar::Height::Panel, page);
     auto* copy = new QPushButton(icon(QStringLiteral("copy")), tr("Copy"), bar);
     bar->addAfter(copy);
     m_grammar = new QPlainTextEdit(page);
@@ -102,7 +102,7 @@ QWidget* ReferenceDefinition::makeGrammar() {
     followMonospaceFont(*m_grammar);
     m_grammar->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_grammar->setFrameShape(QFrame::NoFrame);
-    m_grammar->setAccessibleName(tr("Grammar of the message"));
+    m_grammar->setAccessibleName(tr("Message grammar"));
     m_grammar->setTabChangesFocus(true);
     connect(copy, &QPushButton::clicked, this, &ReferenceDefinition::copyGrammar);
     auto* layout = new QVBoxLayout(page);

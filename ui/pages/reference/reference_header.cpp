@@ -49,7 +49,7 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     , m_title(new QLabel(this))
     , m_mark(new Badge({}, StatusKind::Warning, this))
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
-    , m_compose(new QPushButton(icon(QStringLiteral("compose")), tr("Compose this request"), this))
+    , m_compose(new QPushButton(icon(QStringLiteral("compose")), tr("Compose request"), this))
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
     , m_release(new QComboBox(this))
@@ -78,11 +78,11 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
 
 void ReferenceHeader::setUpReleases() {
     m_release->setAccessibleName(tr("Kafka release"));
-    m_release->addItem(tr("all releases"), QString());
+    m_release->addItem(tr("All releases"), QString());
     for (const std::string& release : m_registry.releases()) {
         m_release->addItem(tr("Kafka %1").arg(QString::fromStdString(release)), QString::fromStdString(release));
     }
-    m_release->addItem(tr("preview of the next one"), kPreview);
+    m_release->addItem(tr("Next release (preview)"), kPreview);
     connect(m_release, &QComboBox::currentIndexChanged, this, [this] {
         takeRelease(version());
         Q_EMIT releaseChosen();
@@ -206,7 +206,7 @@ void ReferenceHeader::updateFacts() {
             facts.append(tr("listeners: %1").arg(listOf((*spec)->listeners)));
         }
         if (m_api != nullptr && m_api->clusterAction) {
-            facts.append(tr("between brokers and controllers"));
+            facts.append(tr("inter-broker or controller API"));
         }
         if (!(*spec)->component.empty() && m_api == nullptr) {
             facts.append(QString::fromStdString((*spec)->component));
@@ -217,7 +217,7 @@ void ReferenceHeader::updateFacts() {
     const VersionStory story = m_api != nullptr ? versionStory(m_registry, m_api->key, version()) : VersionStory{};
     const QString releases = m_api != nullptr ? releasesText(m_api->key, version()) : QString();
     const QString line = releases.isEmpty() ? story.line : QStringLiteral("%1 · %2").arg(releases, story.line);
-    m_story->setText(m_versions.isEmpty() ? tr("This release has no version of it.") : line);
+    m_story->setText(m_versions.isEmpty() ? tr("Not available in this release.") : line);
     m_story->setToolTip(story.details);
     m_compose->setEnabled(m_api != nullptr && m_api->request.contains(version()));
     m_mark->setText(mark());

@@ -37,7 +37,7 @@ ReferenceList::ReferenceList(const SchemaRegistry& registry, QWidget* parent)
 }
 
 void ReferenceList::setUpFilter() {
-    m_filter = new SearchField(tr("Filter by name, number, field or word…"), this);
+    m_filter = new SearchField(tr("Filter: name, number, field, text…"), this);
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_filtered->setFilterText(text);
         openSections(!text.trimmed().isEmpty());

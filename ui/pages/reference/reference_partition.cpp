@@ -64,7 +64,7 @@ FactTable hashTable(const PartitionSteps& steps) {
 ReferencePartition::ReferencePartition(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent)
     , m_registry(registry)
-    , m_kind(new SegmentedControl({tr("Group"), tr("Transactional id"), tr("Share partition")}, this))
+    , m_kind(new SegmentedControl({tr("Group"), tr("Transactional ID"), tr("Share partition")}, this))
     , m_idCaption(new QLabel(this))
     , m_id(new QLineEdit(QStringLiteral("payments-app"), this))
     , m_topicId(new QLineEdit(this))
@@ -73,8 +73,8 @@ ReferencePartition::ReferencePartition(const SchemaRegistry& registry, QWidget* 
     , m_answer(new QTextBrowser(this))
     , m_hashes(new FactTableView(tr("Steps of the hash"), FactTableView::Parts::Table, this)) {
     setUpFields();
-    auto* bar = new TitleBar(tr("Partition of a group, and so its coordinator"), TitleBar::Height::Panel, this);
-    m_hashes->setHeading(tr("The hash, character by character"));
+    auto* bar = new TitleBar(tr("Coordinator partition"), TitleBar::Height::Panel, this);
+    m_hashes->setHeading(tr("Hash by character"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -86,21 +86,21 @@ ReferencePartition::ReferencePartition(const SchemaRegistry& registry, QWidget* 
 }
 
 void ReferencePartition::setUpFields() {
-    m_kind->setAccessibleName(tr("What the id is of"));
-    m_id->setAccessibleName(tr("Id"));
+    m_kind->setAccessibleName(tr("ID type"));
+    m_id->setAccessibleName(tr("ID"));
     m_id->setMaximumWidth(kIdWidth);
     followMonospaceFont(*m_id);
-    m_topicId->setAccessibleName(tr("Topic id"));
+    m_topicId->setAccessibleName(tr("Topic ID"));
     m_topicId->setMaximumWidth(kIdWidth);
     followMonospaceFont(*m_topicId);
-    m_topicId->setPlaceholderText(tr("22 characters, or hyphenated"));
+    m_topicId->setPlaceholderText(tr("Base64 or hyphenated UUID"));
     m_sharePartition->setRange(0, std::numeric_limits<int>::max());
-    m_sharePartition->setAccessibleName(tr("Partition of the topic"));
+    m_sharePartition->setAccessibleName(tr("Topic partition"));
     m_partitions->setRange(1, std::numeric_limits<int>::max());
     m_partitions->setValue(kUsualPartitions);
-    m_partitions->setAccessibleName(tr("Partitions of the internal topic"));
+    m_partitions->setAccessibleName(tr("Internal topic partition count"));
     m_answer->setFrameShape(QFrame::NoFrame);
-    m_answer->setAccessibleName(tr("The partition, step by step"));
+    m_answer->setAccessibleName(tr("Partition calculation"));
     m_answer->setFixedHeight(kAnswerHeight);
     m_answer->document()->setDocumentMargin(Metrics::Margin);
     connect(m_kind, &SegmentedControl::currentIndexChanged, this, &ReferencePartition::calculate);
@@ -117,15 +117,15 @@ QLayout* ReferencePartition::makeForm() {
     auto* share = new QFormLayout(m_shareFields);
     share->setContentsMargins(0, 0, 0, 0);
     share->setVerticalSpacing(Metrics::Spacing);
-    share->addRow(tr("topic id"), m_topicId);
-    share->addRow(tr("partition"), m_sharePartition);
+    share->addRow(tr("Topic ID"), m_topicId);
+    share->addRow(tr("Partition"), m_sharePartition);
     auto* form = new QFormLayout;
     form->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, 0);
     form->setSpacing(Metrics::Spacing);
     form->addRow(m_kind);
     form->addRow(m_idCaption, m_id);
     form->addRow(m_shareFields);
-    form->addRow(tr("partitions of the internal topic"), m_partitions);
+    form->addRow(tr("Internal topic partitions"), m_partitions);
     return form;
 }
 
@@ -159,7 +159,7 @@ QString ReferencePartition::key() const {
 void ReferencePartition::calculate() {
     const QString typed = key();
     m_steps = typed.isEmpty() ? PartitionSteps{} : partitionSteps(typed.toStdString(), m_partitions->value());
-    m_idCaption->setText(kind() == Kind::Transaction ? tr("transactional id") : tr("group id"));
+    m_idCaption->setText(kind() == Kind::Transaction ? tr("Transactional ID") : tr("Group ID"));
     m_shareFields->setVisible(kind() == Kind::SharePartition);
     m_hashes->setTable(hashTable(m_steps));
     showAnswer();
@@ -172,8 +172,8 @@ QString ReferencePartition::answer() const {
 void ReferencePartition::showAnswer() {
     const Palette& palette = Palette::of(this->palette());
     if (m_steps.partition < 0) {
-        m_answer->setHtml(
-            muted(kind() == Kind::SharePartition ? tr("Type a group and a topic id.") : tr("Type an id."), palette));
+        m_answer->setHtml(muted(
+            kind() == Kind::SharePartition ? tr("Enter a group ID and a topic ID.") : tr("Enter an ID."), palette));
         return;
     }
     const auto row = [&](const QString& name, const QString& value) {
@@ -182,7 +182,7 @@ void ReferencePartition::showAnswer() {
     };
     QString html = QStringLiteral("<table cellspacing=\"0\" cellpadding=\"2\">");
     html += row(tr("key"), QString::fromStdString(m_steps.key));
-    html += row(tr("hashCode as Java counts it"), QString::number(m_steps.hash));
+    html += row(tr("Java hashCode"), QString::number(m_steps.hash));
     html += row(tr("absolute value"), QString::number(m_steps.positive));
     html += row(tr("remainder"),
                 QStringLiteral("%1 mod %2 = %3").arg(m_steps.positive).arg(m_steps.partitions).arg(m_steps.partition));

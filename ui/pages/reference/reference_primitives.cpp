@@ -54,9 +54,8 @@ QString readingsTable(const std::vector<ByteReading>& readings, const Palette& p
     if (readings.empty()) {
         return {};
     }
-    QString html =
-        QStringLiteral("<p>%1</p><table cellspacing=\"0\" cellpadding=\"2\">")
-            .arg(coloured(ReferencePrimitives::tr("What the same bytes could say otherwise"), palette.muted));
+    QString html = QStringLiteral("<p>%1</p><table cellspacing=\"0\" cellpadding=\"2\">")
+                       .arg(coloured(ReferencePrimitives::tr("Other interpretations of these bytes"), palette.muted));
     for (const ByteReading& reading : readings) {
         html += QStringLiteral("<tr><td>%1&nbsp;&nbsp;</td><td>%2</td></tr>")
                     .arg(coloured(QString::fromStdString(reading.label), palette.muted),
@@ -116,7 +115,7 @@ QWidget* ReferencePrimitives::makeCalculator() {
     m_says->setWordWrap(true);
     m_says->setTextFormat(Qt::PlainText);
     m_element = new QComboBox(page);
-    m_element->setAccessibleName(tr("Type of the elements"));
+    m_element->setAccessibleName(tr("Element type"));
     for (const FieldType type : primitiveElements()) {
         m_element->addItem(QString::fromUtf8(fieldTypeName(type).data()), static_cast<int>(type));
     }
@@ -126,11 +125,11 @@ QWidget* ReferencePrimitives::makeCalculator() {
     m_bytes = new QLineEdit(page);
     keepWholeText(*m_value);
     keepWholeText(*m_bytes);
-    m_bytes->setAccessibleName(tr("Bytes as hexadecimal digits"));
+    m_bytes->setAccessibleName(tr("Bytes (hex)"));
     followMonospaceFont(*m_bytes);
     m_explanation = new QTextBrowser(page);
     m_explanation->setFrameShape(QFrame::NoFrame);
-    m_explanation->setAccessibleName(tr("Explanation of the bytes"));
+    m_explanation->setAccessibleName(tr("Byte explanation"));
     m_explanation->document()->setDocumentMargin(0);
     m_elementCaption = caption(tr("of"), m_element);
     auto* grid = new QGridLayout;
@@ -139,9 +138,9 @@ QWidget* ReferencePrimitives::makeCalculator() {
     grid->addWidget(m_says, 0, 0, 1, 2);
     grid->addWidget(m_elementCaption, 1, 0);
     grid->addWidget(m_element, 1, 1, Qt::AlignLeft);
-    grid->addWidget(caption(tr("value"), m_value), 2, 0);
+    grid->addWidget(caption(tr("Value"), m_value), 2, 0);
     grid->addWidget(m_value, 2, 1);
-    grid->addWidget(caption(tr("bytes"), m_bytes), 3, 0);
+    grid->addWidget(caption(tr("Bytes"), m_bytes), 3, 0);
     grid->addWidget(m_bytes, 3, 1);
     grid->addWidget(m_explanation, 4, 1);
     grid->setColumnStretch(1, 1);

@@ -52,7 +52,7 @@ TEST_F(GroupListModelTest, groupsStandUnderTheirTypeByName) {
                                           "  b | Stable | 3 | – | – | –\n"
                                           "share |  |  |  |  | \n"
                                           "  s | Stable | 2 | – | – | –\n"
-                                          "type not known |  |  |  |  | \n"
+                                          "unknown type |  |  |  |  | \n"
                                           "  x |  | – | – | – | –\n");
 }
 
@@ -93,7 +93,7 @@ TEST_F(GroupListModelTest, saysLagRebalancesAndFlapping) {
     EXPECT_EQ(index.data(GroupListModel::SummaryRole).toString(), QStringLiteral("Stable · 1 member · lag 1\u202f204"));
     EXPECT_TRUE(index.data(GroupListModel::FlappingRole).toBool());
     EXPECT_THAT(index.data(Qt::ToolTipRole).toString().toStdString(),
-                HasSubstr("5 rebalances seen; at least one every 2 min"));
+                HasSubstr("5 rebalances; at least one every 2 min"));
 }
 
 TEST_F(GroupListModelTest, saysWhyNothingIsKnown) {
@@ -102,7 +102,7 @@ TEST_F(GroupListModelTest, saysWhyNothingIsKnown) {
     show({refused, listing("b", GroupType::Classic)});
     EXPECT_EQ(model.indexOf("a").data(GroupListModel::SummaryRole).toString().toStdString(),
               "describing it is not permitted");
-    EXPECT_EQ(model.indexOf("b").data(GroupListModel::SummaryRole).toString().toStdString(), "not asked yet");
+    EXPECT_EQ(model.indexOf("b").data(GroupListModel::SummaryRole).toString().toStdString(), "not described yet");
 }
 
 TEST_F(GroupListModelTest, filtersByNameTypeAndState) {
@@ -201,8 +201,8 @@ TEST_F(GroupTablesTest, membersSayWhatTheyHaveAndAreToHave) {
     const QAbstractItemModelTester tester(&model, brokerscope::testing::kFatal);
     model.show(timeline, kZero + 22'000);
     EXPECT_EQ(testing::modelText(model),
-              "h-consumer-A |  | 2 | UNREVOKED_PARTITIONS · gives up 3 | 3 | orders 0-2 | orders 0-2 | \n"
-              "h-consumer-B |  | 2 | STABLE · waits for 3 | 0 | - | orders 3-5 | \n");
+              "h-consumer-A |  | 2 | UNREVOKED_PARTITIONS · revoking 3 | 3 | orders 0-2 | orders 0-2 | \n"
+              "h-consumer-B |  | 2 | STABLE · awaiting 3 | 0 | - | orders 3-5 | \n");
     EXPECT_TRUE(model.index(0, 0).data(MembersModel::BusyRole).toBool());
     // Later the same members: rows stay.
     const QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
@@ -236,11 +236,11 @@ TEST_F(GroupTablesTest, assignmentStandsAgainstItsTarget) {
     EXPECT_EQ(model.partitionCount(), 6);
     EXPECT_EQ(model.differenceCount(), 3);
     EXPECT_THAT(testing::modelText(model), HasSubstr("orders-0 | h-consumer-A | h-consumer-A | \n"));
-    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-4 | h-consumer-A | h-consumer-B | moves\n"));
+    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-4 | h-consumer-A | h-consumer-B | move\n"));
     model.setOnlyDifferences(true);
     EXPECT_EQ(model.rowCount(), 3);
     model.showTarget(timeline, kZero + 26'600);
-    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-4 | unassigned | h-consumer-B | is given\n"));
+    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-4 | unassigned | h-consumer-B | assign\n"));
     model.showTarget(timeline, kZero + 30'000);
     EXPECT_EQ(model.rowCount(), 0);
     model.setOnlyDifferences(false);
@@ -254,7 +254,7 @@ TEST_F(GroupTablesTest, twoMomentsAreCompared) {
     EXPECT_TRUE(model.isComparison());
     EXPECT_EQ(model.headerData(AssignmentModel::AfterColumn, Qt::Horizontal).toString().toStdString(), "After");
     EXPECT_EQ(model.differenceCount(), 3);
-    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-3 | h-consumer-A | h-consumer-B | moves\n"));
+    EXPECT_THAT(testing::modelText(model), HasSubstr("orders-3 | h-consumer-A | h-consumer-B | move\n"));
     model.showComparison(timeline, kZero + 10'000, kZero + 10'001);
     EXPECT_EQ(model.differenceCount(), 0);
     model.showComparison(nullptr, 0, 0);

@@ -217,7 +217,7 @@ TEST(FactTables, ChangesTellSidesPlacesAndNotes) {
     const std::string history = testing::modelText(model);
     EXPECT_THAT(history, HasSubstr("v10 | request | added | topics[].topicId"));
     EXPECT_THAT(history, HasSubstr("v9 | request | flexible | (whole message) | false | true"));
-    EXPECT_THAT(history, HasSubstr("v0 |  | first known version"));
+    EXPECT_THAT(history, HasSubstr("v0 |  | earliest known version"));
     model.setTable(changeTable(allDefinitions(), {"ApiVersionsRequest"}, {3, 4}, {}));
     EXPECT_THAT(testing::modelText(model), HasSubstr("same layout"));
     EXPECT_THAT(testing::modelText(model), HasSubstr("v4 |  | note | Same bytes as v3."));

@@ -103,9 +103,9 @@ TEST_F(GroupsPageTest, saysWhatItWaitsFor) {
     StoryFeed feed;
     page.setFeed(&feed);
     EXPECT_EQ(feed.starts, 1);
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Asking which groups"));
+    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Listing groups"));
     feed.list({});
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("No broker of the test has listed a group"));
+    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("No groups found on the test"));
     listAll(feed);
     EXPECT_EQ(page.group(), QStringLiteral("search-index")) << "the largest";
     page.chooseGroup(QStringLiteral("billing"));
@@ -235,7 +235,7 @@ TEST_F(GroupsPageTest, newsAreAnnouncedForNotifications) {
     feed.tell("payments-app", paymentsGoing());
     ASSERT_GE(began.count(), 1);
     EXPECT_EQ(began[0][0].toString(), QStringLiteral("payments-app"));
-    EXPECT_THAT(began[0][1].toString().toStdString(), HasSubstr("payments-app rebalances: "));
+    EXPECT_THAT(began[0][1].toString().toStdString(), HasSubstr("payments-app is rebalancing: "));
 }
 
 TEST_F(GroupsPageTest, filesAreNoNews) {
@@ -287,14 +287,14 @@ TEST_F(GroupsPageTest, tipsTellWhatIsThere) {
     hit.row = LaneRow{LaneKind::Member, 0};
     hit.interval = 0;
     const std::string member = timelineTip(timeline, hit, kZero + 60'000, QTimeZone("UTC")).toStdString();
-    EXPECT_THAT(member, HasSubstr("h-consumer-A\nmember id: A\nmember epoch 2\nSTABLE\nhas orders 0-5\n"));
+    EXPECT_THAT(member, HasSubstr("h-consumer-A\nmember ID: A\nmember epoch 2\nSTABLE\nassignment: orders 0-5\n"));
     EXPECT_THAT(member, HasSubstr("observed · __consumer_offsets-18 @ 1"));
     hit.row = LaneRow{LaneKind::State, 0};
     hit.rebalance = 0;
     hit.intervals = 3;
     const std::string state = timelineTip(timeline, hit, kZero + 60'000, QTimeZone("UTC")).toStdString();
     EXPECT_THAT(state, HasSubstr("Stable · epoch 2 · assignment epoch 2"));
-    EXPECT_THAT(state, HasSubstr("3 intervals in this pixel"));
+    EXPECT_THAT(state, HasSubstr("3 intervals here"));
     EXPECT_THAT(state, HasSubstr("Rebalance 1"));
 }
 
@@ -314,7 +314,7 @@ TEST_F(GroupsPageTest, tipsOfTasksNameTheTopicsTheyRead) {
     const SharedTimeline timeline = timelineOf(story.events()).snapshot();
     EXPECT_EQ(partitionText(timeline->lanes.partitions[0]), QStringLiteral("0_3"));
     EXPECT_THAT(timelineTip(timeline, hit, kZero + 1000, QTimeZone("UTC")).toStdString(),
-                HasSubstr("\nreads lines-3, more-3\nm\n"));
+                HasSubstr("\ninput partitions: lines-3, more-3\nm\n"));
 }
 
 // A group whose member came, and another that went, as a segment of __consumer_offsets.
@@ -430,7 +430,7 @@ TEST_F(GroupsOfFiles, aFileWithoutThemIsSaid) {
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("/nowhere/at/all.bsrec"));
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("says nothing about groups"));
+    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("contains no group data"));
     page.setFeed(nullptr);
 }
 

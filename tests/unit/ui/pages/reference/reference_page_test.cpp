@@ -108,8 +108,8 @@ TEST_F(ReferencePageTest, PreviewsAreMarkedAndNeverFirst) {
     EXPECT_EQ(page.definition().header().mark(), QString());
     page.stepVersion(1);
     EXPECT_EQ(page.definition().header().mark(), QStringLiteral("preview"));
-    EXPECT_TRUE(
-        layoutColumn(LayoutTreeModel::HelpColumn).contains(QStringLiteral("The body of this version is not known.")));
+    EXPECT_TRUE(layoutColumn(LayoutTreeModel::HelpColumn)
+                    .contains(QStringLiteral("The body layout of this version is unknown.")));
 }
 
 TEST_F(ReferencePageTest, ChangesBetweenAnyTwoVersions) {
