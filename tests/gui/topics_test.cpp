@@ -150,7 +150,7 @@ TEST_F(TopicsOfTheWindow, AGroupThatIsNotInThePartitionOfItsHashIsLookedForInAll
     page().showRecordsOf(QStringLiteral("nowhere"));
     EXPECT_TRUE(page().bar().start()->partition.has_value());
     ASSERT_TRUE(waitUntil([&] { return !page().bar().start()->partition.has_value(); }));
-    EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("all partitions are read"));
+    EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("reading all partitions"));
 }
 
 TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
@@ -209,7 +209,7 @@ TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes)
         page().compareWithBrokers();
         const auto& window = *page().findChild<BrokerComparisonWindow*>();
         EXPECT_TRUE(QTest::qWaitFor([&] { return !window.isComparing(); }, kMostWaitMs));
-        EXPECT_THAT(window.findChild<MessageBar*>()->cause().toStdString(), HasSubstr("facts compared"));
+        EXPECT_THAT(window.findChild<MessageBar*>()->cause().toStdString(), HasSubstr("fields compared"));
         return window.findChild<TextTable*>()->findItems(QString::fromStdString("group " + group)).size();
     };
     EXPECT_EQ(differencesOfGroup(), 0);

@@ -21,13 +21,13 @@ QString offsetsText(const OutlinedBatch& batch) {
         case EntryKind::Message:
             return QString::number(batch.baseOffset);
         case EntryKind::Partial:
-            return BatchListModel::tr("cut off");
+            return BatchListModel::tr("truncated");
         case EntryKind::UnknownMagic:
             return BatchListModel::tr("unknown format");
         case EntryKind::Invalid:
             break;
     }
-    return BatchListModel::tr("no batch");
+    return BatchListModel::tr("not a batch");
 }
 
 // "zstd"; nothing of those that are not compressed.
@@ -173,7 +173,7 @@ QString BatchListModel::remarkText(const OutlinedBatch& batch, int row) const {
         }
     }
     if (batch.isEntry() && !batch.hasLikelyCount()) {
-        texts.append(tr("so many records are not in these bytes and offsets"));
+        texts.append(tr("record count is too high for the batch's size and offset range"));
     }
     return texts.join(QStringLiteral("; "));
 }
@@ -235,7 +235,7 @@ QVariant BatchListModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::ToolTipRole:
             if (index.column() == KindColumn && found->isControl) {
-                return tr("A control batch, never delivered to consumers");
+                return tr("Control batch (never delivered to consumers)");
             }
             return text(*found, index);
         case Qt::DisplayRole:

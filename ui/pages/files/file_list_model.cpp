@@ -15,7 +15,7 @@ QString fileName(const FileEntry& file) {
 
 QString fileKind(const FileEntry& file) {
     if (file.content == FileContent::Nothing && file.kind == LogFileKind::Unknown) {
-        return FileListModel::tr("not known");
+        return FileListModel::tr("unknown");
     }
     QString phrase = QString::fromStdString(file.phrase());
     for (const char* article : {"a ", "an ", "the "}) {

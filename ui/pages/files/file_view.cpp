@@ -61,7 +61,7 @@ ReadBatch readBatch(const std::string& path, std::uint64_t position, std::uint64
         return {nullptr, QString::fromStdString(bytes.error().text())};
     }
     if (bytes->empty()) {
-        return {nullptr, FileView::tr("These bytes are no longer in the file: it was cut off meanwhile.")};
+        return {nullptr, FileView::tr("These bytes are no longer in the file: it has been truncated.")};
     }
     const auto shared = std::make_shared<const ByteBuffer>(std::move(*bytes));
     return {openRecordSet(shared, {BufferId::Main, 0, shared->size()}, limits), {}};
@@ -124,11 +124,11 @@ void FileView::setUpTables() {
 void FileView::setUpBar() {
     m_progressBar = new QProgressBar;
     followFontWidth(*m_progressBar, PageMetrics::kProgressWidth);
-    m_progressBar->setAccessibleName(tr("How much of the file is read, and then how much of it is checked"));
+    m_progressBar->setAccessibleName(tr("File reading and verification progress"));
     m_cancel = new QPushButton(tr("Cancel"));
-    m_cancel->setToolTip(tr("Stop reading; what is listed stays"));
-    m_again = new QPushButton(icon(QStringLiteral("refresh")), tr("Read again"));
-    m_again->setToolTip(tr("A broker may have written more meanwhile"));
+    m_cancel->setToolTip(tr("Stop reading and keep the rows listed so far"));
+    m_again = new QPushButton(icon(QStringLiteral("refresh")), tr("Reload"));
+    m_again->setToolTip(tr("Reload the file to include newly written data"));
     m_bar->addAfter(m_progressBar);
     m_bar->addAfter(m_cancel);
     m_bar->addAfter(m_again);
@@ -188,7 +188,7 @@ void FileView::clearDetails() {
     title.setHeading({});
     title.setStatus({});
     title.setFacts({});
-    m_inspector->setEmptyText(tr("Choose a batch above to see its bytes and records."));
+    m_inspector->setEmptyText(tr("Select a batch to see its bytes and records."));
     Q_EMIT pathHovered({});
 }
 
@@ -246,11 +246,10 @@ void FileView::showFile(const FileEntry& file) {
             this, readEntries(file, m_context.limits()), [this](const EntryPiece& piece) { takeEntries(piece); },
             [this] { endReading(); });
     } else {
-        showSentence(file.size == 0
-                         ? tr("This file is empty.")
-                         : tr("Nothing that is known begins with these bytes: %1. Open a segment, an index, a "
-                              "checkpoint, a packet capture, or a folder with them.")
-                               .arg(QString::fromStdString(spacedHex(file.first))));
+        showSentence(file.size == 0 ? tr("This file is empty.")
+                                    : tr("Unrecognised file type (first bytes: %1). Open a segment, index, checkpoint, "
+                                         "packet capture or a folder containing them.")
+                                          .arg(QString::fromStdString(spacedHex(file.first))));
         return;
     }
     showProgress({0, file.size});
@@ -342,14 +341,14 @@ QStringList FileView::batchFacts() const {
     QStringList texts{countText(counts.batches, tr("batch"), tr("batches")),
                       countText(counts.records, tr("record"), tr("records"))};
     if (counts.disbelieved > 0) {
-        texts.append(
-            tr("without %1 whose count cannot be").arg(countText(counts.disbelieved, tr("batch"), tr("batches"))));
+        texts.append(tr("excluding %1 with an invalid record count")
+                         .arg(countText(counts.disbelieved, tr("batch"), tr("batches"))));
     }
     if (counts.skipped > 0) {
-        texts.append(tr("%1 in which no batch begins").arg(bytesCountText(counts.skipped)));
+        texts.append(tr("%1 skipped (no batch found)").arg(bytesCountText(counts.skipped)));
     }
     if (counts.isCutOff) {
-        texts.append(tr("the last batch is cut off"));
+        texts.append(tr("last batch truncated"));
     }
     if (m_batches->problems() > 0) {
         texts.append(countText(m_batches->problems(), tr("problem"), tr("problems")));
@@ -368,10 +367,10 @@ QString FileView::factsText() const {
         }
     }
     if (m_progress.isCut) {
-        texts.append(tr("the list ends here, the file does not"));
+        texts.append(tr("list incomplete: the file has more"));
     }
     if (m_wasReplaced) {
-        texts.append(tr("cut off or written anew since it was opened"));
+        texts.append(tr("truncated or rewritten since it was opened"));
     }
     if (const QString checked = checkText(); !checked.isEmpty()) {
         texts.append(checked);
@@ -476,7 +475,7 @@ void FileView::showBatch() {
         m_inspector->setEmptyText(read.failure);
         TitleBar& title = m_inspector->titleBar();
         title.setHeading(tr("Batch at offset %1").arg(chosen->baseOffset));
-        title.setFacts(tr("bytes %1 to %2 of the file; offsets here count from the batch's first byte")
+        title.setFacts(tr("file bytes %1 to %2; byte offsets are relative to the batch")
                            .arg(grouped(static_cast<std::int64_t>(position)),
                                 grouped(static_cast<std::int64_t>(position + chosen->size - 1))));
         DocumentContext context = m_context.document();

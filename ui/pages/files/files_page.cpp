@@ -96,7 +96,7 @@ QWidget* FilesPage::makeBar() {
     };
     add(QStringLiteral("open"), tr("Open files…"), tr("Segments, indexes, snapshots, checkpoints, packet captures"),
         &FilesPage::askForFiles);
-    add(QStringLiteral("files"), tr("Open folder…"), tr("A partition's folder or a whole log directory"),
+    add(QStringLiteral("files"), tr("Open folder…"), tr("A partition folder or a whole log directory"),
         &FilesPage::askForFolder);
     add(QStringLiteral("bytes"), tr("Paste hex"), tr("A request frame or record batches from the clipboard"),
         &FilesPage::paste);
@@ -109,10 +109,10 @@ QWidget* FilesPage::makeBar() {
 // The files with what narrows them down.
 QWidget* FilesPage::makeList() {
     auto* list = new QWidget(this);
-    m_filter = new SearchField(tr("Filter: folder, name, kind…"), list);
-    m_showsEmpty = new QCheckBox(tr("empty ones"), list);
+    m_filter = new SearchField(tr("Filter: folder, name, type…"), list);
+    m_showsEmpty = new QCheckBox(tr("Show empty files"), list);
     m_showsEmpty->setChecked(true);
-    m_showsEmpty->setToolTip(tr("Also files without bytes, and those that begin with nothing but zeros"));
+    m_showsEmpty->setToolTip(tr("Include zero-length files and files that start with only zeros"));
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_filtered->setFilterText(text);
         updateShown();
@@ -145,9 +145,9 @@ QWidget* FilesPage::makeListing() {
     auto* progress = new QProgressBar(m_busy);
     progress->setRange(0, 0);
     followFontWidth(*progress, PageMetrics::kProgressWidth);
-    progress->setAccessibleName(tr("What was opened is being listed"));
+    progress->setAccessibleName(tr("File listing progress"));
     auto* cancel = new QPushButton(icon(QStringLiteral("stop")), tr("Cancel"), m_busy);
-    cancel->setToolTip(tr("Stop looking for files; what was found is listed"));
+    cancel->setToolTip(tr("Stop scanning and keep the files found so far"));
     connect(cancel, &QPushButton::clicked, this, &FilesPage::cancelListing);
     auto* layout = new QHBoxLayout(m_busy);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -164,8 +164,8 @@ void FilesPage::showListing() {
 
 QWidget* FilesPage::makeEmpty() {
     auto* empty = new EmptyPage(QStringLiteral("files"), tr("No files yet"),
-                                tr("Drop a segment, an index, a checkpoint, a packet capture or a whole log directory "
-                                   "here, or paste hex. Files are told by their content."),
+                                tr("Drop a segment, index, checkpoint, packet capture or log directory here, or paste "
+                                   "hex. The file type is detected automatically."),
                                 tr("Open files…"), this);
     connect(empty, &EmptyPage::actionWanted, this, &FilesPage::askForFiles);
     return empty;
@@ -186,7 +186,7 @@ void FilesPage::setUpTable() {
     m_table->setTextElideMode(Qt::ElideLeft);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FilesPage::showChosen);
     connect(m_table, &QTableView::activated, this, &FilesPage::showChosen);
-    auto* close = new QAction(tr("Close the file"), m_table);
+    auto* close = new QAction(tr("Close file"), m_table);
     RowKeys::follow(*close, RowCommand::Remove, *m_table);
     close->setShortcutContext(Qt::WidgetShortcut);
     connect(close, &QAction::triggered, this, &FilesPage::closeChosen);
@@ -224,14 +224,14 @@ void FilesPage::takeListed() {
 
 void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& files, bool isCancelled) {
     if (isCancelled) {
-        m_troubles.append(tr("Listing %1 was cancelled after %2; open it again to see all of it.")
+        m_troubles.append(tr("Listing %1 was cancelled after %2. Open it again to list all files.")
                               .arg(path, countText(files ? files->size() : 0, tr("file"), tr("files"))));
         if (!files || files->empty()) {
             return;
         }
     }
     if (!files || files->empty()) {
-        m_troubles.append(files ? tr("Nothing in the folder %1 could be read.").arg(path)
+        m_troubles.append(files ? tr("No readable files in the folder %1.").arg(path)
                                 : QString::fromStdString(files.error().text()));
         return;
     }
@@ -266,7 +266,7 @@ void FilesPage::showTroubles() {
         shown.append(tr("%1 more could not be opened.").arg(m_troubles.size() - shown.size()));
     }
     m_messages->showMessage(StatusKind::Error, shown.join(u'\n'),
-                            tr("Open files of a log directory, packet captures, or folders with them."));
+                            tr("Open log files, packet captures or folders containing them."));
     m_troubles.clear();
     Q_EMIT troublesFound();
 }
@@ -283,7 +283,7 @@ void FilesPage::showPasted(const Result<PastedBytes>& pasted) {
                                 tr("Copy a request frame with its size prefix, or record batches, as hex."));
         // Bytes that were pasted before are not those that were meant.
         if (std::exchange(m_hasText, false)) {
-            m_view->clear({}, tr("Nothing was pasted. Choose a file at the left, or paste again."));
+            m_view->clear({}, tr("Nothing was pasted. Select a file, or paste again."));
         }
         updateShown();
         return;
@@ -301,7 +301,7 @@ void FilesPage::askForFiles() {
 }
 
 void FilesPage::askForFolder() {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a partition's folder or a log directory"));
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open partition folder or log directory"));
     if (!folder.isEmpty()) {
         open({folder});
     }
@@ -334,7 +334,7 @@ void FilesPage::showChosen() {
     m_hasText = false;
     if (file->content == FileContent::Capture) {
         m_view->clear(fileName(*file),
-                      tr("This %1 is open in Traffic, which also tells its problems.").arg(fileKind(*file)));
+                      tr("This %1 is open in Traffic. Any problems are reported there.").arg(fileKind(*file)));
         Q_EMIT captureWanted(QString::fromStdString(file->path));
         return;
     }
@@ -357,7 +357,7 @@ void FilesPage::watchChosen(const QString& path) {
 void FilesPage::closeChosen() {
     m_model->remove(m_filtered->mapToSource(m_table->currentIndex()));
     if (!m_table->currentIndex().isValid()) {
-        m_view->clear({}, tr("Choose a file at the left."));
+        m_view->clear({}, tr("Select a file."));
     }
     updateShown();
 }
@@ -369,8 +369,8 @@ QString FilesPage::status() const {
     }
     const QString files = countText(static_cast<std::uint64_t>(m_model->rowCount()), tr("file"), tr("files"));
     return tr("%1 open · %2")
-        .arg(files, all == 0 ? tr("no problems in those that were read")
-                             : countText(all, tr("problem found"), tr("problems found")));
+        .arg(files,
+             all == 0 ? tr("no problems found so far") : countText(all, tr("problem found"), tr("problems found")));
 }
 
 void FilesPage::updateShown() {

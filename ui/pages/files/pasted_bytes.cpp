@@ -46,7 +46,7 @@ Result<PastedBytes> readPasted(const ReadingContext& context, const QString& tex
         return tl::unexpected<Error>(bytes.error());
     }
     if (bytes->empty()) {
-        const QString why = Pasted::tr("there is no hex in what was copied");
+        const QString why = Pasted::tr("the clipboard contains no hex data");
         return tl::unexpected<Error>(Error{MessageId::Other, {why.toStdString()}, std::nullopt, {}});
     }
     const auto shared = std::make_shared<const ByteBuffer>(std::move(*bytes));

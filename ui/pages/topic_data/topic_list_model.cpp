@@ -41,12 +41,12 @@ QString topicText(const ListedTopic& topic, int column) {
 QString topicTip(const ListedTopic& topic) {
     QString tip = topic.name;
     if (topic.isInternal) {
-        tip += TopicListModel::tr("\ninternal: its records are decoded");
+        tip += TopicListModel::tr("\ninternal topic: records are decoded");
     }
     if (topic.origin() == TopicOrigin::Files) {
         tip += TopicListModel::tr("\nfrom %1").arg(topic.path());
     } else if (topic.origin() == TopicOrigin::Capture) {
-        tip += TopicListModel::tr("\nthe records that exchanges of %1 carried").arg(topic.path());
+        tip += TopicListModel::tr("\nrecords from the exchanges in %1").arg(topic.path());
     }
     return tip;
 }

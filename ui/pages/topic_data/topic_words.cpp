@@ -25,7 +25,7 @@ QString sizeSentence(const TopicBatch& batch) {
         return size;
     }
     const std::string_view codec = compressionName(*batch.compression);
-    return TopicWords::tr("%1, %2 to %3 %")
+    return TopicWords::tr("%1, %2 (%3 % of original)")
         .arg(size, QString::fromLatin1(codec.data(), static_cast<qsizetype>(codec.size())))
         .arg(batch.plainSize == 0 ? 100 : batch.size * 100 / batch.plainSize);
 }
@@ -35,11 +35,12 @@ QString recordsSentence(const TopicBatch& batch) {
         return TopicWords::tr("control batch, never delivered to consumers");
     }
     if (batch.rows == 0) {
-        return batch.isFaulty ? TopicWords::tr("none of its records can be read")
-                              : TopicWords::tr("no records: compaction left the batch for its producer's sequence");
+        return batch.isFaulty
+                   ? TopicWords::tr("records unreadable")
+                   : TopicWords::tr("no records: retained by compaction to preserve the producer's sequence");
     }
     const QString count = countText(batch.rows, TopicWords::tr("record"), TopicWords::tr("records"));
-    return batch.isCut ? TopicWords::tr("the first %1: more of one batch are not listed").arg(count) : count;
+    return batch.isCut ? TopicWords::tr("first %1 (per-batch limit reached)").arg(count) : count;
 }
 
 QString heldBack(const TopicPartitionStatus& partition, const QString& transactionalId) {
@@ -47,7 +48,7 @@ QString heldBack(const TopicPartitionStatus& partition, const QString& transacti
                               .arg(partition.partition)
                               .arg(grouped(partition.lastStableOffset), grouped(partition.highWatermark));
     if (!partition.open) {
-        return TopicWords::tr("%1, held back by a transaction that began before what was read").arg(where);
+        return TopicWords::tr("%1, held back by a transaction that started before the range read").arg(where);
     }
     const QString who =
         transactionalId.isEmpty()
@@ -67,11 +68,11 @@ QString capturedText(std::int32_t partition, const TopicPartitionStatus& status)
                     .arg(grouped(std::max<std::int64_t>(status.logStartOffset, 0)), grouped(status.highWatermark));
     }
     if (range.missing > 0) {
-        text += TopicWords::tr(", %1 between them not").arg(grouped(range.missing));
+        text += TopicWords::tr(", %1 missing").arg(grouped(range.missing));
     }
     if (range.unplaced > 0) {
         text +=
-            TopicWords::tr(", %1 without a known offset")
+            TopicWords::tr(", %1 with unknown offsets")
                 .arg(countText(range.unplaced, TopicWords::tr("produced batch"), TopicWords::tr("produced batches")));
     }
     return text;
@@ -102,7 +103,7 @@ QString batchSentence(const TopicBatch& batch, TransactionState state) {
                            .arg(batch.baseOffset)
                            .arg(batch.lastOffset));
     if (batch.place.checkpoint >= 0) {
-        parts.append(TopicWords::tr("of the snapshot that ends before offset %1").arg(batch.place.checkpoint));
+        parts.append(TopicWords::tr("from the snapshot that ends before offset %1").arg(batch.place.checkpoint));
     }
     parts.append(recordsSentence(batch));
     parts.append(sizeSentence(batch));
@@ -113,18 +114,18 @@ QString batchSentence(const TopicBatch& batch, TransactionState state) {
         parts.append(transactionWord(state));
     }
     if (batch.missingWithin > 0) {
-        parts.append(TopicWords::tr("%1 of its offsets were compacted away").arg(grouped(batch.missingWithin)));
+        parts.append(TopicWords::tr("%1 offsets removed by compaction").arg(grouped(batch.missingWithin)));
     }
     if (batch.missingBefore > 0) {
         parts.append(batch.place.origin == BatchOrigin::Log
-                         ? TopicWords::tr("%1 offsets before it are gone").arg(grouped(batch.missingBefore))
-                         : TopicWords::tr("%1 offsets before it were not captured").arg(grouped(batch.missingBefore)));
+                         ? TopicWords::tr("%1 preceding offsets removed").arg(grouped(batch.missingBefore))
+                         : TopicWords::tr("%1 preceding offsets not captured").arg(grouped(batch.missingBefore)));
     }
     if (batch.place.origin == BatchOrigin::Request) {
-        parts.append(TopicWords::tr("as it was produced, at the offset that the answer told"));
+        parts.append(TopicWords::tr("as produced; offset taken from the Produce response"));
     }
     if (batch.isFaulty && !batch.isCut) {
-        parts.append(TopicWords::tr("broken: its checksum, compression or records do not fit"));
+        parts.append(TopicWords::tr("corrupt: invalid checksum, compression or records"));
     }
     return parts.join(kBetween);
 }
@@ -141,14 +142,14 @@ QString progressText(const TopicReadingStatus& status, bool inBytes) {
     parts.append(countText(status.records, TopicWords::tr("record"), TopicWords::tr("records")));
     parts.append(bytesCountText(status.bytes));
     if (status.faults > 0) {
-        parts.append(countText(status.faults, TopicWords::tr("fault"), TopicWords::tr("faults")));
+        parts.append(countText(status.faults, TopicWords::tr("error"), TopicWords::tr("errors")));
     }
     if (status.isCancelled) {
         parts.append(TopicWords::tr("cancelled"));
     } else if (status.isPaused) {
         parts.append(TopicWords::tr("paused"));
     } else if (status.isOver) {
-        parts.append(TopicWords::tr("read to the end"));
+        parts.append(TopicWords::tr("end reached"));
     }
     return parts.join(kBetween);
 }
@@ -170,7 +171,7 @@ QString stabilityText(const TopicReadingStatus& status, const QString& transacti
         const QString offsets =
             TopicWords::tr("offsets %1 to %2")
                 .arg(grouped(std::max<std::int64_t>(only.logStartOffset, 0)), grouped(only.highWatermark));
-        return only.lastStableOffset < 0 ? offsets : TopicWords::tr("%1, all decided").arg(offsets);
+        return only.lastStableOffset < 0 ? offsets : TopicWords::tr("%1, no open transactions").arg(offsets);
     }
     return parts.join(QStringLiteral("; "));
 }

@@ -32,7 +32,7 @@ BrokerComparisonWindow::BrokerComparisonWindow(QWidget* parent)
           {tr("Object"), tr("Fact"), tr("The log says"), tr("In record"), tr("The broker says"), tr("In answer to")}, 0,
           0, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
-    m_progress->setAccessibleName(tr("How much of the topic is read"));
+    m_progress->setAccessibleName(tr("Topic reading progress"));
     QTableView* table = m_differences->makeView(tr("Differences"), this);
     table->horizontalHeader()->setMaximumSectionSize(kWidestDifferenceCell);
     connect(table, &QTableView::activated, this, [this](const QModelIndex& row) {
@@ -49,9 +49,9 @@ BrokerComparisonWindow::BrokerComparisonWindow(QWidget* parent)
 
 void BrokerComparisonWindow::compare(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
                                      std::shared_ptr<const ClusterSnapshot> snapshot) {
-    setWindowTitle(tr("%1 against the brokers").arg(topic.name));
-    m_messages->showMessage(StatusKind::Info, tr("All of %1 is read, then the brokers are asked.").arg(topic.name),
-                            tr("What differs is looked at a second time. Close the window to cancel."));
+    setWindowTitle(tr("Compare %1 with brokers").arg(topic.name));
+    m_messages->showMessage(StatusKind::Info, tr("Reading all of %1, then querying the brokers.").arg(topic.name),
+                            tr("Differences are checked twice. Close the window to cancel."));
     const auto percent = std::make_shared<std::atomic<int>>(0);
     m_progressDue.callOnTimeout(this, [this, percent] { m_progress->setValue(*percent); });
     m_progressDue.start(kComparisonProgressPace);
@@ -74,13 +74,11 @@ void BrokerComparisonWindow::take(const Result<TopicComparison>& compared) {
     m_progress->hide();
     if (!compared) {
         m_messages->showMessage(StatusKind::Error,
-                                tr("Nothing was compared: %1.").arg(QString::fromStdString(compared.error().text())));
+                                tr("Comparison failed: %1.").arg(QString::fromStdString(compared.error().text())));
         return;
     }
     const StateComparison& found = compared->found;
-    const auto said = [](const std::string& text) {
-        return text.empty() ? tr("nothing") : QString::fromStdString(text);
-    };
+    const auto said = [](const std::string& text) { return text.empty() ? tr("none") : QString::fromStdString(text); };
     for (const StateDifference& one :
          std::span(found.differences).first(std::min(found.differences.size(), kListedDifferences))) {
         m_records.push_back(one.from);
@@ -89,17 +87,17 @@ void BrokerComparisonWindow::take(const Result<TopicComparison>& compared) {
                                  one.from.offset < 0 ? QString() : said(placeText(one.from)), said(one.told),
                                  said(one.source)});
     }
-    QStringList more{tr("%1 with %2 were loaded.")
+    QStringList more{tr("Loaded %1 (%2).")
                          .arg(countText(compared->records, tr("record"), tr("records")),
                               countText(compared->bytes, tr("byte"), tr("bytes")))};
     if (found.differences.size() > kListedDifferences) {
-        more.append(tr("The first %1 are listed; bscope offsets --diff-broker prints all.").arg(kListedDifferences));
+        more.append(tr("Showing the first %1; bscope offsets --diff-broker prints all.").arg(kListedDifferences));
     }
     std::ranges::transform(found.unanswered, std::back_inserter(more), said);
     m_messages->showMessage(found.differences.empty() && found.unanswered.empty() ? StatusKind::Ok
                                                                                   : StatusKind::Warning,
                             tr("%1 compared, %2.")
-                                .arg(countText(found.facts, tr("fact"), tr("facts")),
+                                .arg(countText(found.facts, tr("field"), tr("fields")),
                                      countText(found.differences.size(), tr("difference"), tr("differences"))),
                             more.mid(0, 2 + kListedUnanswered).join(u'\n'));
 }

@@ -79,7 +79,7 @@ void KeyHistoryPanel::fitColumns() {
     fit(KeyRecordModel::RecordColumn, "18:1 000 000");
     const bool hasTransactions = std::ranges::any_of(
         m_model->records().records, [](const KeyRecord& record) { return record.transaction.has_value(); });
-    fit(KeyRecordModel::EffectColumn, hasTransactions ? "set by producer 1000, committed at 1 204" : "assigned anew");
+    fit(KeyRecordModel::EffectColumn, hasTransactions ? "set by producer 1000, committed at 1 204" : "reassigned");
 }
 
 void KeyHistoryPanel::say(const QString& sentence) {
@@ -94,8 +94,8 @@ void KeyHistoryPanel::show(const TopicRowsModel::Place& place, std::shared_ptr<S
     m_history = std::move(history);
     if (m_history == nullptr) {
         m_isDue = false;
-        say(place.isValid() ? tr("The records of an ordinary topic are not followed by their keys.")
-                            : tr("Choose a record above to see all that were written about the same."));
+        say(place.isValid() ? tr("Key history is available for internal topics only.")
+                            : tr("Select a record to see the history of its key."));
         return;
     }
     work();
@@ -113,7 +113,7 @@ void KeyHistoryPanel::work() {
     if (m_history == nullptr || m_isDue) {
         return;
     }
-    m_bar->setFacts(tr("working it out…"));
+    m_bar->setFacts(tr("computing…"));
     m_work.start(
         this,
         [history = m_history, offset = m_place.row->offset, nameOf = m_nameOf](const CancelToken& cancel) {
@@ -124,20 +124,19 @@ void KeyHistoryPanel::work() {
 
 void KeyHistoryPanel::take(const MadeHistory& made) {
     if (!made.records) {
-        const QString why = !made.failure.isEmpty() ? made.failure
-                            : m_place.batch().isControl
-                                ? tr("A marker ends a transaction: it is about no key of its own.")
-                                : tr("What this record is about could not be read.");
+        const QString why = !made.failure.isEmpty()     ? made.failure
+                            : m_place.batch().isControl ? tr("A transaction marker has no key history.")
+                                                        : tr("Cannot decode this record's key.");
         say(made.faults.isEmpty() ? why : why + QStringLiteral(" · ") + made.faults);
         return;
     }
     const KeyRecords& records = *made.records;
     QString facts = countText(records.records.size() + records.earlier, tr("record"), tr("records"));
     if (records.earlier > 0) {
-        facts += tr(" · the latest %1 are shown").arg(grouped(static_cast<std::int64_t>(records.records.size())));
+        facts += tr(" · showing the latest %1").arg(grouped(static_cast<std::int64_t>(records.records.size())));
     }
     if (records.isOfCommits) {
-        facts += tr(" · assigned as the records of the group say");
+        facts += tr(" · assignments from the group's records");
     }
     facts += made.faults.isEmpty() ? QString() : QStringLiteral(" · ") + made.faults;
     m_bar->setHeading(QString::fromStdString(deletionText(records.object, records.path)));

@@ -24,9 +24,9 @@ QString effectWord(RecordEffect effect) {
 
 QString effectText(const KeyRecord& record) {
     if (record.change.isMarker) {
-        return KeyRecordModel::tr("ended a transaction");
+        return KeyRecordModel::tr("transaction marker");
     }
-    const QString word = record.change.effect == RecordEffect::None ? KeyRecordModel::tr("assigned anew")
+    const QString word = record.change.effect == RecordEffect::None ? KeyRecordModel::tr("reassigned")
                                                                     : effectWord(record.change.effect);
     if (!record.transaction) {
         return word;
@@ -47,7 +47,7 @@ QString holderText(const PartitionHolder& holder) {
     }
     return holder.clientHost.empty()
                ? text
-               : KeyRecordModel::tr("%1 at %2").arg(text, QString::fromStdString(holder.clientHost));
+               : KeyRecordModel::tr("%1 on %2").arg(text, QString::fromStdString(holder.clientHost));
 }
 
 }  // namespace

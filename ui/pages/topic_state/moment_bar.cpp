@@ -27,14 +27,14 @@ MomentBar::MomentBar(QWidget* parent)
     , m_scrubber(new QSlider(Qt::Horizontal, this))
     , m_field(new QLineEdit(this))
     , m_outline(new ProblemOutline(*m_field))
-    , m_mark(new QPushButton(icon(QStringLiteral("pin")), tr("Mark"), this)) {
-    m_scrubber->setAccessibleName(tr("Which record the state is of"));
+    , m_mark(new QPushButton(icon(QStringLiteral("pin")), tr("Bookmark"), this)) {
+    m_scrubber->setAccessibleName(tr("State position"));
     m_scrubber->setRange(0, kScrubSteps);
-    m_scrubber->setToolTip(tr("Goes through the records of the partition that were read"));
+    m_scrubber->setToolTip(tr("Step through the loaded records of this partition"));
     followFontWidth(*m_field, kMomentWidth);
-    m_field->setPlaceholderText(tr("offset or time: 1204, 10:41:07"));
-    m_field->setAccessibleName(tr("Offset or time to go to"));
-    m_mark->setAccessibleName(tr("Mark this moment"));
+    m_field->setPlaceholderText(tr("Offset or time: 1204, 10:41:07"));
+    m_field->setAccessibleName(tr("Go to offset or time"));
+    m_mark->setAccessibleName(tr("Bookmark this position"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing / 2, Metrics::Margin, Metrics::Spacing / 2);
     layout->setSpacing(Metrics::Spacing);
@@ -57,8 +57,8 @@ void MomentBar::setMoment(std::int64_t first, std::int64_t last, std::int64_t sh
 }
 
 void MomentBar::setMark(std::optional<std::int64_t> offset) {
-    m_mark->setToolTip(offset ? tr("The mark is at offset %1; move it to this moment").arg(grouped(*offset))
-                              : tr("Compare other moments with this one"));
+    m_mark->setToolTip(offset ? tr("Move the bookmark from offset %1 to this position").arg(grouped(*offset))
+                              : tr("Bookmark this position for comparison"));
 }
 
 void MomentBar::setProblem(const QString& problem) {

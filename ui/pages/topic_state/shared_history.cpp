@@ -15,7 +15,7 @@ QString faultsText(const PartitionHistory& history) {
     }
     const QString first = QString::fromStdString(faultLine(history.topic(), faults.first().front()));
     return faults.count() == 1 ? first
-                               : QCoreApplication::translate("SharedHistory", "%1, and %2 more faults")
+                               : QCoreApplication::translate("SharedHistory", "%1, and %2 more errors")
                                      .arg(first, grouped(static_cast<std::int64_t>(faults.count() - 1)));
 }
 

@@ -9,9 +9,9 @@ namespace {
 QString changeWord(ObjectDifference::Change change) {
     switch (change) {
         case ObjectDifference::Change::Added:
-            return StateObjectModel::tr("new");
+            return StateObjectModel::tr("added");
         case ObjectDifference::Change::Removed:
-            return StateObjectModel::tr("gone");
+            return StateObjectModel::tr("deleted");
         case ObjectDifference::Change::Changed:
             return StateObjectModel::tr("changed");
     }
@@ -138,7 +138,7 @@ void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
     std::map<QString, QString> reasons;
     for (const DoubtfulFact& doubt : doubts) {
         reasons.emplace(QString::fromStdString(doubt.name),
-                        tr("doubtful: %1").arg(QString::fromStdString(doubt.sentence())));
+                        tr("uncertain: %1").arg(QString::fromStdString(doubt.sentence())));
     }
     for (Row& row : m_rows) {
         if (const auto reason = reasons.extract(row.fact)) {
@@ -146,7 +146,7 @@ void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
         }
     }
     for (const auto& [fact, reason] : reasons) {
-        m_rows.push_back({fact, tr("not known"), {}, reason, -1, false});
+        m_rows.push_back({fact, tr("unknown"), {}, reason, -1, false});
     }
 }
 

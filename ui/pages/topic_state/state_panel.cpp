@@ -39,12 +39,12 @@ enum class ComparedWith : int { RecordBefore, Beginning, Mark };
 StatePanel::StatePanel(QWidget* parent)
     : QWidget(parent)
     , m_bar(new TitleBar({}, TitleBar::Height::Panel, this))
-    , m_comparison(new SegmentedControl({tr("Record before"), tr("Beginning"), tr("Mark")}, m_bar))
+    , m_comparison(new SegmentedControl({tr("Previous record"), tr("Start"), tr("Bookmark")}, m_bar))
     , m_moments(new MomentBar(this))
     , m_objects(new StateObjectModel(this))
     , m_facts(new StateFactModel(this)) {
     setUpTables();
-    m_comparison->setAccessibleName(tr("Compared with"));
+    m_comparison->setAccessibleName(tr("Compare with"));
     m_comparison->setItemEnabled(static_cast<int>(ComparedWith::Mark), false);
     m_bar->addAfter(m_comparison);
     auto* tables = new QSplitter(Qt::Horizontal, this);
@@ -116,8 +116,8 @@ void StatePanel::clear(const QString& sentence) {
 void StatePanel::show(const TopicRowsModel::Place& place, const TopicRowContext& context,
                       std::shared_ptr<SharedHistory> history) {
     if (history == nullptr) {
-        clear(place.isValid() ? tr("The records of an ordinary topic make no state.")
-                              : tr("Choose a record above to see the state that it left."));
+        clear(place.isValid() ? tr("State is available for internal topics only.")
+                              : tr("Select a record to see the state after it."));
         return;
     }
     const bool isOfOther =
@@ -167,7 +167,7 @@ void StatePanel::work() {
     if (!m_place.isValid() || m_isDue) {
         return;
     }
-    m_bar->setFacts(tr("working it out…"));
+    m_bar->setFacts(tr("computing…"));
     m_work.start(
         this,
         [shared = m_shared, offset = m_offset, before = comparedOffset()](const CancelToken& cancel) {
@@ -221,13 +221,13 @@ void StatePanel::showMomentFacts() {
     const QString changed = grouped(static_cast<std::int64_t>(m_moment->differences.size()));
     switch (static_cast<ComparedWith>(m_comparison->currentIndex())) {
         case ComparedWith::RecordBefore:
-            facts.append(tr("%1 changed by it").arg(changed));
+            facts.append(tr("%1 changed").arg(changed));
             break;
         case ComparedWith::Beginning:
-            facts.append(tr("%1 changed since the beginning").arg(changed));
+            facts.append(tr("%1 changed since the start").arg(changed));
             break;
         case ComparedWith::Mark:
-            facts.append(tr("%1 changed against the mark at %2").arg(changed, grouped(m_mark.value_or(-1))));
+            facts.append(tr("%1 changed against the bookmark at %2").arg(changed, grouped(m_mark.value_or(-1))));
             break;
     }
     facts.append(countText(m_moment->objects.size(), tr("object"), tr("objects")));
@@ -236,9 +236,9 @@ void StatePanel::showMomentFacts() {
         facts.append(momentText(row->timestamp));
     }
     if (m_history->hasCheckpoint()) {
-        facts.append(tr("what was before offset %1 is that of the snapshot").arg(grouped(m_history->firstOffset())));
+        facts.append(tr("state before offset %1 is from the snapshot").arg(grouped(m_history->firstOffset())));
     } else if (m_history->firstOffset() > 0) {
-        facts.append(tr("what was written before offset %1 was not read").arg(grouped(m_history->firstOffset())));
+        facts.append(tr("records before offset %1 not loaded").arg(grouped(m_history->firstOffset())));
     }
     if (const QString faults = faultsText(*m_history); !faults.isEmpty()) {
         facts.append(faults);
@@ -260,7 +260,7 @@ void StatePanel::goToText(const QString& text) {
     if (isOffset) {
         const bool isThere = offset >= m_history->firstOffset() && offset <= m_history->lastOffset();
         m_moments->setProblem(isThere ? QString()
-                                      : tr("Offsets %1 to %2 were read.")
+                                      : tr("Offsets %1 to %2 are loaded.")
                                             .arg(grouped(m_history->firstOffset()), grouped(m_history->lastOffset())));
         if (isThere) {
             goTo(offset);
@@ -268,7 +268,7 @@ void StatePanel::goToText(const QString& text) {
         return;
     }
     const auto time = readTime(text.toStdString(), localZone());
-    m_moments->setProblem(time ? QString() : tr("An offset is a number, a time is written as 2026-11-30 10:41:07."));
+    m_moments->setProblem(time ? QString() : tr("Enter an offset, or a time such as 2026-11-30 10:41:07."));
     if (time) {
         goToTime(*time);
     }
@@ -278,12 +278,12 @@ void StatePanel::goToText(const QString& text) {
 void StatePanel::goToTime(const WrittenTime& time) {
     const TopicRow* shown = m_history->recordAt(m_offset).row;
     const std::int64_t ms = time.momentOn(shown != nullptr ? shown->timestamp : m_place.row->timestamp, localZone());
-    m_bar->setFacts(tr("working it out…"));
+    m_bar->setFacts(tr("computing…"));
     m_work.start(
         this, [history = m_history, ms](const CancelToken&) { return history->offsetAt(ms).value_or(-1); },
         [this](std::int64_t offset) {
             const bool isThere = offset >= m_history->firstOffset();
-            m_moments->setProblem(isThere ? QString() : tr("No record that was read is as old as that."));
+            m_moments->setProblem(isThere ? QString() : tr("No loaded record is at or before that time."));
             isThere ? goTo(offset) : showMomentFacts();
         });
 }

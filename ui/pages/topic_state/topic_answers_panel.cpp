@@ -52,11 +52,11 @@ std::uint64_t recordsOf(const std::vector<SharedTopicPiece>& pieces) {
 TopicAnswersPanel::TopicAnswersPanel(QWidget* parent)
     : QWidget(parent)
     , m_bar(new TitleBar({}, TitleBar::Height::Panel, this))
-    , m_again(new QPushButton(icon(QStringLiteral("refresh")), tr("Ask again"), m_bar))
+    , m_again(new QPushButton(icon(QStringLiteral("refresh")), tr("Refresh"), m_bar))
     , m_questions(new TopicQuestionModel(this))
     , m_answers(new TopicAnswerModel(this)) {
     setUpTables();
-    m_again->setToolTip(tr("More records were read since; answer from all of them"));
+    m_again->setToolTip(tr("Rerun the checks to include newly loaded records"));
     m_bar->addAfter(m_again);
     auto* tables = new QSplitter(Qt::Horizontal, this);
     tables->addWidget(m_questionTable);
@@ -175,9 +175,9 @@ void TopicAnswersPanel::setHanging(const HangingFound& found) {
 
 QString TopicAnswersPanel::unknownText(const TopicAnswer& answer) const {
     if (answer.question == TopicQuestion::HangingTransactions && m_isHangingAsked) {
-        return m_hanging.problem.isEmpty() ? tr("brokers are being asked…") : m_hanging.problem;
+        return m_hanging.problem.isEmpty() ? tr("querying brokers…") : m_hanging.problem;
     }
-    return tr("only a cluster can tell: connect to the one that the records are of");
+    return tr("requires a connection to the cluster that these records came from");
 }
 
 void TopicAnswersPanel::showAnswer() {
@@ -203,12 +203,12 @@ void TopicAnswersPanel::showFacts() {
     m_again->setVisible(!m_work.isRunning() && answer != nullptr && read > m_asked);
     m_bar->setHeading(answer != nullptr ? questionText(answer->question) : QString());
     if (m_context.decodedAs.empty()) {
-        m_bar->setFacts(m_pieces.empty() ? tr("Read an internal topic to have these questions answered.")
-                                         : tr("Nothing is asked of an ordinary topic."));
+        m_bar->setFacts(m_pieces.empty() ? tr("Consume an internal topic to run these checks.")
+                                         : tr("Diagnostics are available for internal topics only."));
         return;
     }
     if (m_work.isRunning() || answer == nullptr) {
-        m_bar->setFacts(m_pieces.empty() ? tr("No records were read yet.") : tr("working it out…"));
+        m_bar->setFacts(m_pieces.empty() ? tr("No records loaded yet.") : tr("computing…"));
         return;
     }
     QStringList facts;
@@ -224,10 +224,9 @@ void TopicAnswersPanel::showFacts() {
     }
     facts.append(questionMeaning(answer->question));
     if (answer->left > 0) {
-        facts.append(tr("%1 more are not listed").arg(grouped(static_cast<std::int64_t>(answer->left))));
+        facts.append(tr("%1 more not shown").arg(grouped(static_cast<std::int64_t>(answer->left))));
     }
-    facts.append(
-        tr("of %1 that were read").arg(countText(m_questions->answers().records, tr("record"), tr("records"))));
+    facts.append(tr("based on %1").arg(countText(m_questions->answers().records, tr("record"), tr("records"))));
     if (m_questions->answers().unread > 0) {
         facts.append(
             countText(m_questions->answers().unread, tr("batch could not be read"), tr("batches could not be read")));

@@ -27,7 +27,7 @@ constexpr qreal kOutlineStrength = 0.55;
 BatchRuler::BatchRuler(QWidget* parent) : QWidget(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("Batches around the chosen record"));
+    setAccessibleName(tr("Batches around the selected record"));
 }
 
 QSize BatchRuler::sizeHint() const {

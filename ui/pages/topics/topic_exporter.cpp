@@ -27,14 +27,15 @@ bool TopicExporter::start(TopicExport what, const QString& path) {
                                                   : tr("%1 written to %2.").arg(count, path);
         const QString missing = countText(done->missing, tr("record"), tr("records"));
         Q_EMIT finished(done->missing == 0,
-                        done->missing == 0 ? text : tr("%1 Left out: %2 whose bytes are gone.").arg(text, missing));
+                        done->missing == 0 ? text
+                                           : tr("%1 Skipped %2 whose data is no longer available.").arg(text, missing));
     });
     return true;
 }
 
 QString askForExportPath(QWidget* parent, TopicExportForm form, const QString& topic) {
     const bool isCsv = form == TopicExportForm::Csv;
-    return QFileDialog::getSaveFileName(parent, TopicExporter::tr("Export the shown records"),
+    return QFileDialog::getSaveFileName(parent, TopicExporter::tr("Export shown records"),
                                         topic + (isCsv ? QStringLiteral(".csv") : QStringLiteral(".jsonl")),
                                         isCsv ? TopicExporter::tr("CSV (*.csv)")
                                               : TopicExporter::tr("JSON lines (*.jsonl)"));

@@ -66,18 +66,18 @@ void TopicPicker::followTable() {
 QWidget* TopicPicker::makeOpening() {
     auto* place = new QWidget(this);
     m_open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), place);
-    m_open->setToolTip(tr("Topics of files: copied from a broker, read in place, or as exchanges carried them"));
+    m_open->setToolTip(tr("Open topics from a log folder, a segment, a capture or a recording"));
     auto* menu = new QMenu(m_open);
     connect(menu->addAction(tr("Log folder…")), &QAction::triggered, this, &TopicPicker::folderWanted);
     connect(menu->addAction(tr("Capture, recording or segment…")), &QAction::triggered, this, &TopicPicker::fileWanted);
     m_open->setMenu(menu);
     m_reading = new QWidget(place);
     m_progress = new QProgressBar(m_reading);
-    m_progress->setAccessibleName(tr("How much of the capture is read"));
+    m_progress->setAccessibleName(tr("Capture reading progress"));
     auto* cancel = new QPushButton(tr("Cancel"), m_reading);
-    cancel->setToolTip(tr("Stop reading; the topics of what was read are listed"));
+    cancel->setToolTip(tr("Stop reading and keep the topics found so far"));
     connect(cancel, &QPushButton::clicked, this, &TopicPicker::cancelWanted);
-    new JobMarker(tr("looking for topics"), *m_progress, *cancel);
+    new JobMarker(tr("scanning for topics"), *m_progress, *cancel);
     auto* reading = new QHBoxLayout(m_reading);
     reading->setContentsMargins(0, 0, 0, 0);
     reading->setSpacing(Metrics::Spacing);

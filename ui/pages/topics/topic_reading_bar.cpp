@@ -72,12 +72,12 @@ void TopicReadingBar::addChoices() {
     m_partition->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_partition->setMinimumWidth(PageMetrics::kProgressWidth / 2);
     m_from = new QComboBox(this);
-    m_from->setAccessibleName(tr("Where to begin"));
-    m_from->addItems({tr("from the beginning"), tr("from the end"), tr("from offset"), tr("from time")});
+    m_from->setAccessibleName(tr("Start position"));
+    m_from->addItems({tr("From beginning"), tr("From end"), tr("From offset"), tr("From time")});
     m_value = new QLineEdit(this);
     followFontWidth(*m_value, kValueWidth);
-    m_follow = new QCheckBox(tr("follow"), this);
-    m_follow->setToolTip(tr("Go on with records that come, until cancelled"));
+    m_follow = new QCheckBox(tr("Follow"), this);
+    m_follow->setToolTip(tr("Keep consuming new records until cancelled"));
     connect(m_from, &QComboBox::currentIndexChanged, this, &TopicReadingBar::showPlace);
     connect(m_value, &QLineEdit::returnPressed, this, &TopicReadingBar::readWanted);
     for (QWidget* widget : {static_cast<QWidget*>(m_partition), static_cast<QWidget*>(m_from),
@@ -90,23 +90,23 @@ void TopicReadingBar::addButtons() {
     m_progress = new QProgressBar(this);
     m_progress->setMinimumWidth(PageMetrics::kProgressWidth / 2);
     m_progress->setMaximumWidth(PageMetrics::kProgressWidth);
-    m_progress->setAccessibleName(tr("How much of the topic is read"));
-    m_read = new QPushButton(icon(QStringLiteral("play")), tr("Read"), this);
-    m_read->setToolTip(tr("Read records from there"));
+    m_progress->setAccessibleName(tr("Topic reading progress"));
+    m_read = new QPushButton(icon(QStringLiteral("play")), tr("Consume"), this);
+    m_read->setToolTip(tr("Consume records from the start position"));
     addShortcutToTip(*m_read, "Ctrl+R");
     m_pause = new QPushButton(icon(QStringLiteral("pause")), tr("Pause"), this);
     m_pause->setCheckable(true);
-    m_pause->setToolTip(tr("Hold what is read; nothing is lost"));
+    m_pause->setToolTip(tr("Pause consuming; no records are lost"));
     addShortcutToTip(*m_pause, "Ctrl+Alt+P");
     m_cancel = new QPushButton(icon(QStringLiteral("stop")), tr("Cancel"), this);
-    m_cancel->setToolTip(tr("Stop reading; what is listed stays"));
+    m_cancel->setToolTip(tr("Stop consuming and keep the records listed so far"));
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);
     auto* menu = new QMenu(m_export);
     m_exports = {menu->addAction(tr("Shown records as JSON lines…")), menu->addAction(tr("Shown records as CSV…"))};
     connect(m_exports[0], &QAction::triggered, this, [this] { Q_EMIT exportWanted(TopicExportForm::JsonLines); });
     connect(m_exports[1], &QAction::triggered, this, [this] { Q_EMIT exportWanted(TopicExportForm::Csv); });
-    m_cancelExport = menu->addAction(tr("Cancel the export"));
-    m_cancelExport->setToolTip(tr("Stop writing; what was written stays"));
+    m_cancelExport = menu->addAction(tr("Cancel export"));
+    m_cancelExport->setToolTip(tr("Stop exporting and keep the partial file"));
     connect(m_cancelExport, &QAction::triggered, this, &TopicReadingBar::exportCancelWanted);
     m_export->setMenu(menu);
     showExporting(false);
@@ -125,9 +125,9 @@ void TopicReadingBar::setTopic(const ListedTopic* topic) {
     m_isLive = topic != nullptr && topic->isOfCluster();
     m_name->setText(topic != nullptr ? topic->name : QString());
     m_partition->clear();
-    m_partition->addItem(tr("all partitions"), kAllPartitions);
+    m_partition->addItem(tr("All partitions"), kAllPartitions);
     for (const int partition : topic != nullptr ? topic->partitionNumbers() : std::vector<int>()) {
-        m_partition->addItem(tr("partition %1").arg(partition), partition);
+        m_partition->addItem(tr("Partition %1").arg(partition), partition);
     }
     showSize(topic);
     if (auto* places = qobject_cast<QStandardItemModel*>(m_from->model())) {
@@ -151,7 +151,7 @@ void TopicReadingBar::showSize(const ListedTopic* topic) {
         const auto sizes = topic->bytesByPartition();
         for (int row = 0; row < m_partition->count(); ++row) {
             if (const auto size = sizes.find(m_partition->itemData(row).toInt()); size != sizes.end()) {
-                m_partition->setItemText(row, tr("partition %1 · %2")
+                m_partition->setItemText(row, tr("Partition %1 · %2")
                                                   .arg(size->first)
                                                   .arg(bytesCountText(static_cast<std::uint64_t>(size->second))));
             }
@@ -191,8 +191,8 @@ QString TopicReadingBar::problem() const {
         return {};
     }
     return static_cast<FetchFrom>(m_from->currentIndex()) == FetchFrom::Offset
-               ? tr("An offset is a number from 0 on, such as 1204.")
-               : tr("A time is written as 2026-11-30 10:41:07, or in ms since 1970.");
+               ? tr("Enter an offset of 0 or more, such as 1204.")
+               : tr("Enter a time such as 2026-11-30 10:41:07, or epoch milliseconds.");
 }
 
 void TopicReadingBar::showPlace() {
@@ -200,7 +200,7 @@ void TopicReadingBar::showPlace() {
     const bool isTime = from == FetchFrom::Timestamp;
     m_value->setVisible(isTime || from == FetchFrom::Offset);
     m_value->setPlaceholderText(isTime ? QStringLiteral("2026-11-30 10:41:07") : QStringLiteral("0"));
-    m_value->setAccessibleName(isTime ? tr("Time to begin at") : tr("Offset to begin at"));
+    m_value->setAccessibleName(isTime ? tr("Start time") : tr("Start offset"));
     m_follow->setVisible(m_isLive);
 }
 

@@ -37,7 +37,7 @@ TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, QWidget* pare
     addView(View::State, m_state, m_state->titleBar());
     addView(View::History, m_history, m_history->titleBar());
     addView(View::Answers, m_answers, m_answers->titleBar());
-    m_inspector->setEmptyText(tr("Choose a record above to see its bytes."));
+    m_inspector->setEmptyText(tr("Select a record to see its bytes."));
     connect(m_inspector, &Inspector::pathHovered, this, &TopicRecordPanel::pathHovered);
     connect(m_state, &StatePanel::recordWanted, this, &TopicRecordPanel::recordWanted);
     connect(m_history, &KeyHistoryPanel::recordWanted, this, &TopicRecordPanel::recordWanted);
@@ -53,9 +53,9 @@ QWidget* TopicRecordPanel::makeTextSide() {
     auto* side = new QWidget(this);
     m_bar = new TitleBar({}, TitleBar::Height::Panel, side);
     m_writing = new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, m_bar);
-    m_writing->setAccessibleName(tr("How key and value are written"));
+    m_writing->setAccessibleName(tr("Key and value format"));
     m_toGroup = new QPushButton(icon(QStringLiteral("groups")), tr("Group"), m_bar);
-    m_toGroup->setToolTip(tr("Show the group that this record is about"));
+    m_toGroup->setToolTip(tr("Show this record's group"));
     addShortcutToTip(*m_toGroup, "Ctrl+Alt+G");
     m_bar->addAfter(m_toGroup);
     m_bar->addAfter(m_writing);
@@ -64,8 +64,8 @@ QWidget* TopicRecordPanel::makeTextSide() {
     m_text->setFrameShape(QFrame::NoFrame);
     followMonospaceFont(*m_text);
     m_text->document()->setDocumentMargin(Metrics::Margin);
-    m_text->setAccessibleName(tr("The chosen record"));
-    m_text->setPlaceholderText(tr("Choose a record above to see its key, value and headers."));
+    m_text->setAccessibleName(tr("Selected record"));
+    m_text->setPlaceholderText(tr("Select a record to see its key, value and headers."));
     connect(m_writing, &SegmentedControl::currentIndexChanged, this, &TopicRecordPanel::showText);
     connect(m_toGroup, &QPushButton::clicked, this, [this] { Q_EMIT groupWanted(m_group); });
     auto* layout = new QVBoxLayout(side);
@@ -78,8 +78,9 @@ QWidget* TopicRecordPanel::makeTextSide() {
 
 // Every view has a bar of its own, and the choice of views stands at the left of each.
 void TopicRecordPanel::addView(View view, QWidget* widget, TitleBar& bar) {
-    auto* choice = new SegmentedControl({tr("Record"), tr("Bytes"), tr("State"), tr("History"), tr("Answers")}, widget);
-    choice->setAccessibleName(tr("What is shown of the record"));
+    auto* choice =
+        new SegmentedControl({tr("Record"), tr("Bytes"), tr("State"), tr("History"), tr("Diagnostics")}, widget);
+    choice->setAccessibleName(tr("Record view"));
     choice->setCurrentIndex(static_cast<int>(view));
     bar.addBefore(choice);
     connect(choice, &SegmentedControl::currentIndexChanged, this, [this](int chosen) { setView(View(chosen)); });

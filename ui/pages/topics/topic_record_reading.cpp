@@ -48,7 +48,7 @@ QString indented(std::string_view json) {
 }
 
 QString jsonOf(ByteView bytes) {
-    return isJson(bytes) ? indented(asText(bytes)) : RecordWords::tr("(no JSON)");
+    return isJson(bytes) ? indented(asText(bytes)) : RecordWords::tr("(not JSON)");
 }
 
 // What views are given.
@@ -80,8 +80,7 @@ QString partText(const QString& name, const NullableBytes& content, RecordWritin
     ByteView shown = content.bytes;
     const auto schema = schemaIdOf(content.bytes);
     if (schema) {
-        heading +=
-            RecordWords::tr(" · begins as a schema registry marks values: magic byte 0, schema id %1").arg(*schema);
+        heading += RecordWords::tr(" · possible Schema Registry framing: magic byte 0, schema ID %1").arg(*schema);
         shown = writing == RecordWriting::Hex ? shown : shown.subspan(kMarkerBytes);
     }
     return heading + QLatin1Char('\n') + plainOf(shown, writing);
@@ -133,8 +132,8 @@ void writeDecoded(TopicRecordReading& reading, const TopicRowContext& context, c
     reading.texts[0] = QString::fromStdString(withTopicNames(text.trimmed().toStdString(), context.nameOf));
     if (read.isTombstone) {
         const QString meaning = QString::fromStdString(tombstoneMeaning(read, phraseOf(read, record)));
-        reading.texts[0] += RecordWords::tr("\n\nA tombstone%1.\nCompaction takes the values before it away, and later "
-                                            "the tombstone too: one without a value before it is normal.")
+        reading.texts[0] += RecordWords::tr("\n\nTombstone%1.\nCompaction removes the key's earlier values, and later "
+                                            "the tombstone itself, so a tombstone with no earlier value is normal.")
                                 .arg(meaning.isEmpty() ? meaning : QStringLiteral(": ") + meaning);
     }
     reading.texts[1] = indented(texts.json(read, record, bytes, remarks));
@@ -184,7 +183,7 @@ TopicRecordReading readTopicRecord(const TopicRowsModel::Place& place, const Top
     if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
         writeTexts(reading, place, context, *record, cursor.bytes());
     } else {
-        reading.failure = RecordWords::tr("The record cannot be read any more: its batch is broken or gone.");
+        reading.failure = RecordWords::tr("The record is no longer readable: its batch is corrupt or missing.");
     }
     return reading;
 }

@@ -164,10 +164,10 @@ void TopicRowsView::showCount() {
                     .arg(grouped(static_cast<std::int64_t>(m_model->keptCount() - shown - waiting)));
     }
     if (waiting > 0) {
-        text += tr(" · %1 not looked at yet").arg(grouped(static_cast<std::int64_t>(waiting)));
+        text += tr(" · %1 not filtered yet").arg(grouped(static_cast<std::int64_t>(waiting)));
     }
     if (m_model->evictedCount() > 0) {
-        text += tr(" · %1 older ones dropped").arg(grouped(static_cast<std::int64_t>(m_model->evictedCount())));
+        text += tr(" · oldest %1 dropped").arg(grouped(static_cast<std::int64_t>(m_model->evictedCount())));
     }
     m_count->setText(text);
 }

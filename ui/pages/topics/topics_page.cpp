@@ -75,8 +75,8 @@ QWidget* TopicsPage::makeRecordSide() {
     m_rows = new TopicRowsView(side);
     m_nothingRead = new EmptyPage(QStringLiteral("topics"), {}, {}, {}, side);
     m_detail = new TopicRecordPanel(m_context.registry(), side);
-    auto* compare = new QPushButton(icon(QStringLiteral("compare")), tr("Brokers…"), side);
-    compare->setToolTip(tr("Compare the state that the records make with what the brokers say now"));
+    auto* compare = new QPushButton(icon(QStringLiteral("compare")), tr("Compare with brokers…"), side);
+    compare->setToolTip(tr("Compare the state built from the records with what the brokers report now"));
     connect(compare, &QPushButton::clicked, this, &TopicsPage::compareWithBrokers);
     m_detail->answers().titleBar().addAfter(compare);
     m_parts = new QSplitter(Qt::Vertical, side);
@@ -97,11 +97,11 @@ QWidget* TopicsPage::makeRecordSide() {
 }
 
 void TopicsPage::setUpEmpty() {
-    m_empty = new EmptyPage(QStringLiteral("topics"), tr("No topics yet"),
-                            tr("Every record of a topic is readable here, those of Kafka's own topics decoded: who "
-                               "committed which offset, which transaction is open. Connect to a broker, or open a "
-                               "log folder that was copied from one, a capture or a recording."),
-                            tr("Connect…"), this);
+    m_empty =
+        new EmptyPage(QStringLiteral("topics"), tr("No topics yet"),
+                      tr("Browse the records of any topic. Internal topics are decoded to show committed offsets and "
+                         "open transactions. Connect to a broker, or open a log folder, a capture or a recording."),
+                      tr("Connect…"), this);
     connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
     m_empty->setOtherAction(tr("Open log folder…"));
     connect(m_empty, &EmptyPage::otherActionWanted, this, &TopicsPage::askForFolder);
@@ -145,7 +145,7 @@ void TopicsPage::connectParts() {
             });
     connect(m_directory, &TopicDirectory::filesFailed, this, [this](const QString& sentence) {
         m_messages->showMessage(StatusKind::Error, sentence,
-                                tr("Open a segment, a partition's folder or a log directory."));
+                                tr("Open a segment, a partition folder or a log directory."));
     });
     connect(m_directory, &TopicDirectory::captureGrew, this,
             [this](const QString& path, const CapturedTopicsPiece& piece) {
@@ -201,15 +201,15 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
     if (piece.progress.failure) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(piece.progress.failure->text()),
                                 piece.topics.empty() ? tr("Open a packet capture or a recording.")
-                                                     : tr("What came before is listed."));
+                                                     : tr("Topics found before the error are listed."));
     } else if (piece.topics.empty()) {
-        m_messages->showMessage(StatusKind::Warning, tr("%1 carries no records.").arg(name),
-                                tr("Fetch, ShareFetch and Produce have some; all that it has stands in Traffic: %1.")
+        m_messages->showMessage(StatusKind::Warning, tr("%1 contains no records.").arg(name),
+                                tr("Only Fetch, ShareFetch and Produce carry records. See Traffic for the file's %1.")
                                     .arg(countText(piece.exchanges, tr("exchange"), tr("exchanges"))));
     } else if (isCancelled || piece.dropped > 0) {
         m_messages->showMessage(StatusKind::Warning,
                                 isCancelled ? tr("Read %1 % of %2.").arg(piece.progress.percent()).arg(name)
-                                            : tr("%1 has more records than are kept: those of %2 are left out.")
+                                            : tr("%1 exceeds the record limit: records from %2 were skipped.")
                                                   .arg(name, countText(piece.dropped, tr("exchange"), tr("exchanges"))),
                                 isCancelled ? tr("Open it again to read all of it.")
                                             : tr("Capture for a shorter time."));
@@ -217,14 +217,14 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
 }
 
 void TopicsPage::askForFolder() {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a partition's folder or a log directory"));
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open partition folder or log directory"));
     if (!folder.isEmpty()) {
         open(folder);
     }
 }
 
 void TopicsPage::askForFile() {
-    const QString file = QFileDialog::getOpenFileName(this, tr("Open a packet capture, a recording or a segment"));
+    const QString file = QFileDialog::getOpenFileName(this, tr("Open packet capture, recording or segment"));
     if (!file.isEmpty()) {
         open(file);
     }
@@ -250,11 +250,12 @@ void TopicsPage::readGroup(const QString& group, TopicOrigin origin, const QStri
     }
     const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
     if (!m_picker->choose(topic, origin, path)) {
-        m_messages->showMessage(StatusKind::Warning,
-                                path.isEmpty() ? tr("The cluster has no %1 that this user can see.").arg(topic)
-                                               : tr("%1 has no records of %2.").arg(QFileInfo(path).fileName(), topic),
-                                path.isEmpty() ? tr("It is created with the first group; reading it needs READ.")
-                                               : QString());
+        m_messages->showMessage(
+            StatusKind::Warning,
+            path.isEmpty() ? tr("%1 does not exist on the cluster, or is not visible to this user.").arg(topic)
+                           : tr("%1 has no records of %2.").arg(QFileInfo(path).fileName(), topic),
+            path.isEmpty() ? tr("It is created with the first group, and reading it requires READ permission.")
+                           : QString());
         return;
     }
     ReadingStart start;
@@ -283,7 +284,7 @@ void TopicsPage::widenUnlessFound(const QString& group, std::int32_t partition) 
                 read();
                 m_messages->showMessage(
                     StatusKind::Info,
-                    tr("Partition %1 has no records of this group: all partitions are read.").arg(partition));
+                    tr("Partition %1 has no records of this group: reading all partitions.").arg(partition));
             }
         });
 }
@@ -326,7 +327,7 @@ void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
     if (!options.decodedAs.empty() && options.decodedAs != topic) {
         m_messages->showMessage(
             StatusKind::Info,
-            tr("Read as a copy of %1, which its name says it is.").arg(QString::fromStdString(options.decodedAs)));
+            tr("Decoded as a copy of %1, based on its name.").arg(QString::fromStdString(options.decodedAs)));
     }
     m_rows->begin({&m_context.registry(), topic, options.decodedAs, options.limits, {}, options.nameOf}, isFollowing);
     m_reading = std::make_unique<TopicReading>(m_context.registry(), std::move(source), std::move(options));
@@ -365,8 +366,8 @@ void TopicsPage::showStatus() {
                                  return partition.problem && partition.problem->isFinal;
                              });
         m_messages->showMessage(isFinal ? StatusKind::Error : StatusKind::Warning, problems,
-                                isFinal ? tr("What was read stays; read again once the cause is gone.")
-                                        : tr("Reading continues where it can."));
+                                isFinal ? tr("Loaded records are retained. Fix the cause, then consume again.")
+                                        : tr("Reading continues where possible."));
     } else if (problems.isEmpty() && !shown.isEmpty() && m_messages->cause() == shown) {
         m_messages->clear();
     }
@@ -374,16 +375,17 @@ void TopicsPage::showStatus() {
 
 void TopicsPage::compareWithBrokers() {
     if (m_snapshot == nullptr || m_picker->chosen() == nullptr) {
-        m_messages->showMessage(StatusKind::Info, tr("Nothing can be compared yet."),
-                                tr("Connect to a cluster, and choose an internal topic of it or of a log folder."));
+        m_messages->showMessage(
+            StatusKind::Info, tr("Nothing to compare yet."),
+            tr("Connect to a cluster, then select an internal topic from it or from a log folder."));
         return;
     }
     delete findChild<BrokerComparisonWindow*>();
     auto* window = new BrokerComparisonWindow(this);
     connect(window, &BrokerComparisonWindow::recordWanted, this, [this](int partition, qint64 offset) {
         if (!m_rows->chooseRecord(partition, offset)) {
-            m_messages->showMessage(StatusKind::Info, tr("That record has not been read here."),
-                                    tr("Read partition %1 from offset %2 or before.").arg(partition).arg(offset));
+            m_messages->showMessage(StatusKind::Info, tr("That record is not loaded."),
+                                    tr("Consume partition %1 from offset %2 or earlier.").arg(partition).arg(offset));
         }
     });
     connect(m_picker, &TopicPicker::chosenChanged, window, &QWidget::close);
@@ -426,8 +428,8 @@ void TopicsPage::saveAs(TopicExportForm form, const QString& path) {
     const TopicRowsModel& model = m_rows->model();
     const bool isStarted = m_exporter->start({model.context(), form, model.shownRows(), model.transactions()}, path);
     if (!isStarted) {
-        m_messages->showMessage(StatusKind::Warning, tr("Another export is being written."),
-                                tr("Wait for it, or cancel it (Export, Cancel the export)."));
+        m_messages->showMessage(StatusKind::Warning, tr("Another export is in progress."),
+                                tr("Wait for it to finish, or use Export > Cancel export."));
     }
     m_bar->showExporting(m_exporter->isRunning());
 }
@@ -440,9 +442,9 @@ void TopicsPage::updateShown() {
     m_parts->setVisible(isRead);
     m_nothingRead->setVisible(!isRead);
     const bool isChosen = m_picker->chosen() != nullptr;
-    m_nothingRead->setNextStep(isChosen ? tr("Say above where to begin, and read the records of this topic.")
-                                        : tr("Choose a topic at the left to read its records."));
-    m_nothingRead->setAction(isChosen ? tr("Read from there") : QString());
+    m_nothingRead->setNextStep(isChosen ? tr("Select a start position, then consume this topic's records.")
+                                        : tr("Select a topic to see its records."));
+    m_nothingRead->setAction(isChosen ? tr("Consume") : QString());
 }
 
 }  // namespace brokerscope

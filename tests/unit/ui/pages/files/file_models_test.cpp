@@ -52,7 +52,7 @@ TEST(FileListModel, ListsEachFileOnce) {
 TEST(FileListModel, NamesWhatNobodyKnows) {
     FileEntry letter;
     letter.name = "letter.txt";
-    EXPECT_EQ(fileKind(letter), QStringLiteral("not known"));
+    EXPECT_EQ(fileKind(letter), QStringLiteral("unknown"));
     EXPECT_EQ(fileName(letter), QStringLiteral("letter.txt"));
 }
 
@@ -187,7 +187,7 @@ TEST(BatchListModel, SaysWhereNoBatchIs) {
     OutlinedBatch skipped;
     skipped.remark = Diagnostic{Severity::Error, MessageId::SegmentSkipped, {"17", "why"}, {}, {}};
     model.append(std::make_shared<const std::vector<OutlinedBatch>>(std::vector{skipped}));
-    EXPECT_EQ(cell(model, 0, BatchListModel::OffsetsColumn), QStringLiteral("no batch"));
+    EXPECT_EQ(cell(model, 0, BatchListModel::OffsetsColumn), QStringLiteral("not a batch"));
     EXPECT_TRUE(model.index(0, 0).data(BatchListModel::ProblemRole).toBool());
     EXPECT_EQ(model.problems(), 1u);
 }

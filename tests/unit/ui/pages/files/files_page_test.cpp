@@ -129,7 +129,7 @@ TEST_F(FilesPageTest, AFileIsFollowedWhileItGrowsAndWhenItIsCutOff) {
         return view.batches().rowCount() == 1 && view.batches().batch(view.batches().index(0, 0))->baseOffset == 700;
     }));
     EXPECT_EQ(view.inspector().tree(), nullptr) << "that batch is gone";
-    EXPECT_THAT(view.status().toStdString(), HasSubstr("written anew"));
+    EXPECT_THAT(view.status().toStdString(), HasSubstr("rewritten"));
 }
 
 // What stands above the bytes is always about them.

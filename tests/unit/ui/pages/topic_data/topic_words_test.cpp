@@ -15,9 +15,9 @@ std::string words(const TopicBatch& batch) {
 TEST(TopicWords, ABatchWithoutRowsIsEmptyOrCannotBeRead) {
     TopicBatch batch;
     batch.compression = CompressionType::None;
-    EXPECT_THAT(words(batch), HasSubstr("compaction left the batch"));
+    EXPECT_THAT(words(batch), HasSubstr("retained by compaction"));
     batch.isFaulty = true;
-    EXPECT_THAT(words(batch), HasSubstr("none of its records can be read"));
+    EXPECT_THAT(words(batch), HasSubstr("records unreadable"));
     EXPECT_THAT(words(batch), Not(HasSubstr("compaction")));
 }
 
@@ -26,8 +26,8 @@ TEST(TopicWords, ABatchThatGoesOnSaysSo) {
     batch.compression = CompressionType::Gzip;
     batch.rows = 3;
     batch.isFaulty = batch.isCut = true;
-    EXPECT_THAT(words(batch), HasSubstr("the first 3 records: more of one batch are not listed"));
-    EXPECT_THAT(words(batch), Not(HasSubstr("broken")));
+    EXPECT_THAT(words(batch), HasSubstr("first 3 records (per-batch limit reached)"));
+    EXPECT_THAT(words(batch), Not(HasSubstr("corrupt")));
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ TEST_F(TopicAnswersPanelTest, WhatHangsIsAskedOfTheClusterOnce) {
     panel.setCluster(std::make_shared<const ClusterSnapshot>());
     read();
     EXPECT_EQ(asked.count(), 1);
-    EXPECT_THAT(facts(), HasSubstr("brokers are being asked"));
+    EXPECT_THAT(facts(), HasSubstr("querying brokers"));
     panel.setHanging({{{{"orders", 2, 4711, 12, 3, 1000, 0}}}, {}});
     ASSERT_TRUE(QTest::qWaitFor([this] { return panel.answers().rowCount() == 1; }));
     const auto cell = [this](int column) { return panel.answers().index(0, column).data().toString().toStdString(); };
@@ -68,7 +68,7 @@ TEST_F(TopicAnswersPanelTest, WhatHangsIsAskedOfTheClusterOnce) {
 TEST_F(TopicAnswersPanelTest, WhyItIsNotKnown) {
     read();
     EXPECT_EQ(asked.count(), 0) << "there is no cluster";
-    EXPECT_THAT(facts(), HasSubstr("only a cluster can tell"));
+    EXPECT_THAT(facts(), HasSubstr("requires a connection to the cluster"));
     panel.setRecords(kTransactionRows, {}, false);
     panel.setCluster(std::make_shared<const ClusterSnapshot>());
     read();

@@ -66,7 +66,7 @@ TEST(BatchRuler, KeysAndClicksGoFromBatchToBatch) {
     ruler.show();
     ruler.setBatches({{piece, 0, {}}, {piece, 1, {}}, {piece, 2, {}}}, 1);
     EXPECT_THAT(ruler.accessibleDescription().toStdString(), ::testing::HasSubstr("offsets 10 to 11"));
-    EXPECT_THAT(ruler.accessibleDescription().toStdString(), ::testing::HasSubstr("8 offsets before it are gone"));
+    EXPECT_THAT(ruler.accessibleDescription().toStdString(), ::testing::HasSubstr("8 preceding offsets removed"));
     QList<quint32> rows;
     QObject::connect(&ruler, &BatchRuler::batchChosen, &ruler,
                      [&rows](const SharedTopicPiece&, quint32 row) { rows.append(row); });

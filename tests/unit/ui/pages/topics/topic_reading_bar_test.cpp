@@ -55,7 +55,7 @@ TEST(TopicWords, NothingIsDecidedWhereTheLastStableOffsetWasNotTold) {
     status.partitions[0].highWatermark = 9;
     EXPECT_EQ(stabilityText(status, {}).toStdString(), "offsets 3 to 9");
     status.partitions[0].lastStableOffset = 9;
-    EXPECT_EQ(stabilityText(status, {}).toStdString(), "offsets 3 to 9, all decided");
+    EXPECT_EQ(stabilityText(status, {}).toStdString(), "offsets 3 to 9, no open transactions");
 }
 
 }  // namespace

@@ -33,10 +33,10 @@ TEST_F(TopicRecordReadingTest, NumbersAndTextsAreJsonToo) {
         return textOf(read(plainRecord("{}", value)), RecordWriting::Json);
     };
     for (const char* value : {"42", "\"x\"", "true", "null", "[1,2]", " {\"a\":1} "}) {
-        EXPECT_THAT(json(value), Not(HasSubstr("(no JSON)"))) << value;
+        EXPECT_THAT(json(value), Not(HasSubstr("(not JSON)"))) << value;
     }
     for (const char* value : {"paid", "1,2", "1],[2", "", "]["}) {
-        EXPECT_THAT(json(value), HasSubstr("(no JSON)")) << value;
+        EXPECT_THAT(json(value), HasSubstr("(not JSON)")) << value;
     }
 }
 

@@ -124,7 +124,7 @@ TEST_F(TopicsPageTest, TopicsOfFilesAreListedWithTheirSizes) {
     EXPECT_EQ(offsets.siblingAtColumn(TopicListModel::PartitionsColumn).data().toString(), QStringLiteral("1"));
     EXPECT_THAT(offsets.siblingAtColumn(TopicListModel::SizeColumn).data().toString().toStdString(), HasSubstr("B"));
     ASSERT_NE(emptyPage(), nullptr);
-    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("where to begin"));
+    EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Select a start position"));
     QSignalSpy listed(&topics, &QAbstractItemModel::modelReset);
     page.open(QString::fromStdString(logs.path()) + QLatin1Char('/'));
     ASSERT_TRUE(listed.wait());
@@ -177,7 +177,7 @@ TEST_F(TopicsPageTest, OrdinaryRecordsAreTextJsonOrHex) {
     EXPECT_THAT(page.detail().text().toStdString(), HasSubstr("7b 22 73"));
     page.detail().writing().setCurrentIndex(0);
     page.rows().table().setCurrentIndex(rows().index(1, 0));
-    EXPECT_TRUE(QTest::qWaitFor([&] { return page.detail().text().contains(QLatin1String("schema id 9")); }));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return page.detail().text().contains(QLatin1String("schema ID 9")); }));
 }
 
 TEST_F(TopicsPageTest, FiltersAreReadAsTheyAreTyped) {
@@ -214,7 +214,7 @@ TEST_F(TopicsPageTest, WhereToBeginIsReadFromWhatIsWritten) {
     auto* value = page.bar().findChild<QLineEdit*>();
     value->setText(QStringLiteral("six"));
     page.read();
-    EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("An offset is a number"));
+    EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("Enter an offset"));
     page.bar().setStart({std::nullopt, FetchFrom::Timestamp, 0, false});
     value->setText(QStringLiteral("2026-11-30 10:41:07"));
     ASSERT_TRUE(page.bar().start());
@@ -290,7 +290,7 @@ TEST_F(TopicsPageTest, TheStateThatARecordLeft) {
     state.moments().scrubber().setValue(0);
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return fact(committed, StateFactModel::ValueColumn).find("42") != std::string::npos; }));
-    EXPECT_EQ(state.objects().index(0, StateObjectModel::ChangeColumn).data().toString(), QStringLiteral("new"));
+    EXPECT_EQ(state.objects().index(0, StateObjectModel::ChangeColumn).data().toString(), QStringLiteral("added"));
     Q_EMIT page.detail().recordWanted(18, 0);
     EXPECT_EQ(page.rows().table().currentIndex().row(), 0);
 }
@@ -309,14 +309,16 @@ TEST_F(TopicsPageTest, TheStateIsComparedWithAMoment) {
     StatePanel& state = page.detail().state();
     page.rows().table().setCurrentIndex(rows().index(0, 0));
     const auto facts = [&] { return state.titleBar().facts().toStdString(); };
-    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find("changed by it") != std::string::npos; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find(" changed · ") != std::string::npos; }));
     EXPECT_FALSE(state.comparison().isItemEnabled(2));
     QTest::mouseClick(&state.moments().mark(), Qt::LeftButton);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find("0 changed against the mark at 0") != std::string::npos; }));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return facts().find("0 changed against the bookmark at 0") != std::string::npos; }));
     QLineEdit& field = state.moments().field();
     QTest::keyClicks(&field, QStringLiteral("3\r"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find("2 changed against the mark at 0") != std::string::npos; }))
-        << facts();
+    ASSERT_TRUE(QTest::qWaitFor([&] {
+        return facts().find("2 changed against the bookmark at 0") != std::string::npos;
+    })) << facts();
     EXPECT_EQ(state.objects().rowCount(), 2);
     field.setText(QStringLiteral("99"));
     QTest::keyClick(&field, Qt::Key_Return);
@@ -325,8 +327,9 @@ TEST_F(TopicsPageTest, TheStateIsComparedWithAMoment) {
     const QString time = QDateTime::fromMSecsSinceEpoch(100'000).toString(QStringLiteral("HH:mm:ss"));
     field.setText(time);
     QTest::keyClick(&field, Qt::Key_Return);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find("1 changed against the mark at 0") != std::string::npos; }))
-        << facts();
+    ASSERT_TRUE(QTest::qWaitFor([&] {
+        return facts().find("1 changed against the bookmark at 0") != std::string::npos;
+    })) << facts();
     EXPECT_THAT(state.titleBar().heading().toStdString(), HasSubstr("@ 2"));
     EXPECT_EQ(field.toolTip(), QString());
     field.setText(QStringLiteral("noon"));
@@ -342,7 +345,7 @@ TEST_F(TopicsPageTest, WhoCommittedAnOffset) {
     readTopic(QStringLiteral("__consumer_offsets"));
     page.detail().setView(TopicRecordPanel::View::History);
     KeyHistoryPanel& history = page.detail().history();
-    EXPECT_THAT(history.titleBar().facts().toStdString(), HasSubstr("Choose a record"));
+    EXPECT_THAT(history.titleBar().facts().toStdString(), HasSubstr("Select a record"));
     const QAbstractItemModelTester tester(&history.model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
     page.rows().table().setCurrentIndex(rows().index(2, 0));
     ASSERT_TRUE(QTest::qWaitFor([&] { return history.model().rowCount() == 2; }));
@@ -385,7 +388,7 @@ TEST_F(TopicsPageTest, QuestionsAreAnsweredFromWhatWasRead) {
     EXPECT_EQ(page.rows().table().currentIndex().row(), 2);
     choose(TopicQuestion::MissingTopics);
     EXPECT_EQ(answers.answers().rowCount(), 0);
-    EXPECT_THAT(answers.titleBar().facts().toStdString(), HasSubstr("only a cluster can tell"));
+    EXPECT_THAT(answers.titleBar().facts().toStdString(), HasSubstr("requires a connection to the cluster"));
     choose(TopicQuestion::RecordTypes);
     EXPECT_THAT(answers.answers().index(0, 0).data().toString().toStdString(), HasSubstr("OffsetCommit"));
     Q_EMIT answers.answerTable().activated(answers.answers().index(0, 0));
@@ -393,7 +396,7 @@ TEST_F(TopicsPageTest, QuestionsAreAnsweredFromWhatWasRead) {
     page.rows().setFilterText({});
     readTopic(QStringLiteral("orders"));
     EXPECT_EQ(answers.questions().rowCount(), 0);
-    EXPECT_THAT(answers.titleBar().facts().toStdString(), HasSubstr("ordinary"));
+    EXPECT_THAT(answers.titleBar().facts().toStdString(), HasSubstr("internal topics only"));
 }
 
 TEST_F(TopicsPageTest, RecordsThatACaptureCarries) {
@@ -417,9 +420,9 @@ TEST_F(TopicsPageTest, RecordsThatACaptureCarries) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isReading() && rows().rowCount() == 3; }));
     EXPECT_EQ(cell(0, TopicRowsModel::AboutColumn), QStringLiteral("o-7"));
     EXPECT_EQ(cell(2, TopicRowsModel::OffsetColumn), QStringLiteral("12"));
-    EXPECT_EQ(page.rows().stability().toStdString(), "partition 2: captured 7 to 12 of 0 to 13, 3 between them not");
+    EXPECT_EQ(page.rows().stability().toStdString(), "partition 2: captured 7 to 12 of 0 to 13, 3 missing");
     EXPECT_THAT(rows().index(2, TopicRowsModel::OffsetColumn).data(Qt::ToolTipRole).toString().toStdString(),
-                HasSubstr("3 offsets before it were not captured"));
+                HasSubstr("3 preceding offsets not captured"));
     chooseRow(0);
     EXPECT_THAT(page.detail().text().toStdString(), HasSubstr("paid"));
 }
@@ -431,7 +434,7 @@ TEST_F(TopicsPageTest, ACaptureWithoutRecordsIsSaid) {
     talk.server(*responseFrame("Metadata", 1, "{}"));
     page.open(saved(talk, "quiet.pcap"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.messages().cause().isEmpty(); }));
-    EXPECT_EQ(page.messages().cause().toStdString(), "quiet.pcap carries no records.");
+    EXPECT_EQ(page.messages().cause().toStdString(), "quiet.pcap contains no records.");
     EXPECT_THAT(page.messages().nextStep().toStdString(), HasSubstr("1 exchange"));
 }
 
@@ -451,7 +454,7 @@ TEST_F(TopicsPageTest, OrdinaryRecordsLeaveNoState) {
     page.detail().setView(TopicRecordPanel::View::State);
     chooseRow(0);
     StatePanel& state = page.detail().state();
-    EXPECT_THAT(state.titleBar().facts().toStdString(), HasSubstr("ordinary topic make no state"));
+    EXPECT_THAT(state.titleBar().facts().toStdString(), HasSubstr("State is available for internal topics only"));
     EXPECT_FALSE(state.moments().isEnabled());
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
