@@ -20,7 +20,7 @@ using ConnectionTestDialog = ConnectedWindow;
 QString outcomeOfImported(ProfilesDialog& dialog, const QString& text) {
     dialog.importText(text);
     for (QPushButton* button : dialog.findChildren<QPushButton*>()) {
-        if (button->text() == u"Test Connection") {
+        if (button->text() == u"Test connection") {
             button->click();
         }
     }
@@ -35,7 +35,7 @@ TEST_F(ConnectionTestDialog, TestsWhatWasImported) {
     ProfilesDialog dialog(folder.filePath(QStringLiteral("profiles.json")), {});
     dialog.show();
     const QString plain = QStringLiteral("bootstrap.servers=%1\n").arg(m_window.settings().bootstrap);
-    EXPECT_EQ(outcomeOfImported(dialog, plain), QStringLiteral("The connection works."));
+    EXPECT_EQ(outcomeOfImported(dialog, plain), QStringLiteral("Connection successful."));
     auto* user = dialog.findChild<QLineEdit*>(QStringLiteral("sasl.username"));
     EXPECT_FALSE(user->isVisible());
     const QString sasl =

@@ -59,13 +59,13 @@ void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, con
 
 void EvidenceFinder::findExchange(ExchangeId id, const std::shared_ptr<ExchangeStore>& store) {
     if (id == ExchangeId::None) {
-        Q_EMIT found(tr("concluded from other events"), nullptr);
+        Q_EMIT found(tr("inferred from other events"), nullptr);
         return;
     }
     const QString title = tr("exchange %1").arg(static_cast<qulonglong>(id));
     const std::shared_ptr<const Exchange> exchange = store->find(id);
     if (exchange == nullptr) {
-        Q_EMIT found(tr("%1 is not kept any more").arg(title), nullptr);
+        Q_EMIT found(tr("%1 is no longer stored").arg(title), nullptr);
         return;
     }
     m_work.start(
@@ -119,7 +119,7 @@ void EvidenceFinder::takeRecord(const std::shared_ptr<FetchStream>& stream, cons
 void EvidenceFinder::showRecord(const RecordPlace& place, const std::shared_ptr<const ValueTree>& tree) {
     const QString title = recordTitle(place);
     if (tree == nullptr) {
-        Q_EMIT found(tr("%1 is not there any more").arg(title), nullptr);
+        Q_EMIT found(tr("%1 is no longer available").arg(title), nullptr);
         return;
     }
     DocumentContext context = m_context.document();

@@ -25,10 +25,9 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Grou
     , m_page(page)
     , m_evidence(new EvidenceFinder(workbench, context, this))
     , m_past(GroupsSourceBar::kDefaultPast) {
-    m_page.setIdleText(
-        tr("Connect to a cluster to see its groups live: who owns what, when, and why it moved. Or open a "
-           "recording, a capture or a segment of __consumer_offsets."),
-        tr("Connect…"));
+    m_page.setIdleText(tr("Connect to a cluster to watch its groups' members, assignments and rebalances live. Or open "
+                          "a recording, a capture or a __consumer_offsets segment."),
+                       tr("Connect…"));
     connect(&m_page, &GroupsPage::evidenceWanted, this, &GroupsLink::showEvidence);
     connect(m_evidence, &EvidenceFinder::found, &m_page, &GroupsPage::showEvidence);
     connectSourceBar();
@@ -133,16 +132,15 @@ void GroupsLink::start() {
 }
 
 void GroupsLink::askForFile() {
-    const QStringList paths = QFileDialog::getOpenFileNames(
-        &m_page, tr("Open recordings, packet captures or segments of __consumer_offsets"));
+    const QStringList paths =
+        QFileDialog::getOpenFileNames(&m_page, tr("Open recordings, packet captures or __consumer_offsets segments"));
     if (!paths.isEmpty()) {
         open(paths);
     }
 }
 
 void GroupsLink::askForFolder() {
-    const QString path =
-        QFileDialog::getExistingDirectory(&m_page, tr("Open a log directory, or a partition's folder in it"));
+    const QString path = QFileDialog::getExistingDirectory(&m_page, tr("Open log directory or partition folder"));
     if (!path.isEmpty()) {
         open(path);
     }
@@ -188,9 +186,8 @@ void GroupsLink::toggleRecording() {
         return;
     }
     const QString name = QDateTime::currentDateTime().toString(QStringLiteral("'groups-'yyyyMMdd-HHmmss'.bsrec'"));
-    const QString path = m_cluster.isEmpty()
-                             ? QString()
-                             : QFileDialog::getSaveFileName(&m_page, tr("Record what is seen from now on"), name);
+    const QString path =
+        m_cluster.isEmpty() ? QString() : QFileDialog::getSaveFileName(&m_page, tr("Save recording"), name);
     if (path.isEmpty()) {
         m_page.sourceBar().setRecording(false);
         return;
@@ -207,12 +204,12 @@ void GroupsLink::record(const QString& path) {
     if (!recording) {
         m_page.sourceBar().setRecording(false);
         m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(recording.error().text()),
-                                      tr("Choose another place."));
+                                      tr("Select another location."));
         return;
     }
     m_recording = std::move(*recording);
     m_recordingPath = path;
-    m_page.sourceBar().setRecording(true, tr("Everything that is exchanged goes into %1").arg(path));
+    m_page.sourceBar().setRecording(true, tr("Recording all exchanges to %1").arg(path));
     // Names of topic ids and the lengths of sessions, which were told before.
     m_workbench.refresh();
     if (m_feed != nullptr) {
@@ -229,16 +226,16 @@ void GroupsLink::stopRecording() {
     m_page.sourceBar().setRecording(false);
     if (status.error) {
         m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(status.error->text()),
-                                      tr("What was written before can be opened."));
+                                      tr("The partial recording can still be opened."));
     } else {
         m_page.messages().showMessage(
             status.lost > 0 ? StatusKind::Warning : StatusKind::Ok,
             tr("%1 written to %2.").arg(countText(status.written, tr("exchange"), tr("exchanges")), m_recordingPath),
-            status.lost > 0 ? tr("%1 came too fast for the disk and are not in it.")
+            status.lost > 0 ? tr("%1 dropped: the disk could not keep up.")
                                   .arg(countText(status.lost, tr("exchange"), tr("exchanges")))
                             : QString());
     }
-    connect(m_page.messages().addAction(tr("Open it")), &QPushButton::clicked, this,
+    connect(m_page.messages().addAction(tr("Open recording")), &QPushButton::clicked, this,
             [this, path = m_recordingPath] { open(path); });
 }
 

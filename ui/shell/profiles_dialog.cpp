@@ -91,7 +91,7 @@ ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
     const auto profiles = loadProfiles(m_path);
     if (!profiles) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(profiles.error().text()),
-                                tr("Mend the file, and open this dialog again."));
+                                tr("Fix the file, then reopen this dialog."));
         m_list->parentWidget()->setEnabled(false);
         m_save->setEnabled(false);
         showProfile(-1);
@@ -136,17 +136,17 @@ QWidget* ProfilesDialog::makeFields() {
         form->addRow(name, edit);
         return edit;
     };
-    m_name = field(new QLineEdit, tr("Name"), tr("such as staging"));
+    m_name = field(new QLineEdit, tr("Name"), tr("e.g. staging"));
     m_colour = field(makeTintBox(m_fields), tr("Colour"), {});
     m_bootstrap = field(new QLineEdit, tr("Bootstrap servers"), tr("host:port, …"));
-    m_readOnly = new QCheckBox(tr("Read-only: refuse what changes the cluster"));
+    m_readOnly = new QCheckBox(tr("Read-only: block requests that modify the cluster"));
     form->addRow(QString(), m_readOnly);
     m_security = new SecurityFields(*form);
-    m_clientId = field(new QLineEdit, tr("Client id"), QString::fromStdString(ClusterSettings().clientId));
-    m_environment = field(new QLineEdit, tr("Environment"), tr("of collections: NAME of environments/NAME.json"));
+    m_clientId = field(new QLineEdit, tr("Client ID"), QString::fromStdString(ClusterSettings().clientId));
+    m_environment = field(new QLineEdit, tr("Collection environment"), tr("NAME in environments/NAME.json"));
     m_resolve = field(new QPlainTextEdit, tr("Address mapping"),
-                      tr("advertised=reachable, a line each: kafka-1:9092=127.0.0.1:19092"));
-    m_schemas = field(new QPlainTextEdit, tr("Definitions"), tr("folders, jars or source checkouts, a line each"));
+                      tr("advertised=reachable, one per line: kafka-1:9092=127.0.0.1:19092"));
+    m_schemas = field(new QPlainTextEdit, tr("Definitions"), tr("Folders, jars or source checkouts, one per line"));
     m_resolve->setTabChangesFocus(true);
     m_schemas->setTabChangesFocus(true);
     for (QPlainTextEdit* edit : m_fields->findChildren<QPlainTextEdit*>()) {
@@ -163,10 +163,10 @@ QWidget* ProfilesDialog::makeButtons() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_connect = buttons->addButton(tr("Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setDefault(true);
-    m_connect->setToolTip(tr("Save, and connect in the profile's own window"));
+    m_connect->setToolTip(tr("Save and connect in the profile's own window"));
     m_save = buttons->addButton(tr("Save"), QDialogButtonBox::AcceptRole);
     buttons->addButton(makeImportButton(), QDialogButtonBox::ResetRole);
-    connect(buttons->addButton(tr("Test Connection"), QDialogButtonBox::ResetRole), &QPushButton::clicked, this,
+    connect(buttons->addButton(tr("Test connection"), QDialogButtonBox::ResetRole), &QPushButton::clicked, this,
             &ProfilesDialog::testConnection);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, [this] {
@@ -184,15 +184,15 @@ QWidget* ProfilesDialog::makeButtons() {
 
 QPushButton* ProfilesDialog::makeImportButton() {
     auto* button = new QPushButton(tr("Import…"), this);
-    button->setToolTip(tr("Take the settings of a Java client.properties or a kcat configuration"));
+    button->setToolTip(tr("Import settings from a Java client.properties or kcat configuration"));
     auto* menu = new QMenu(button);
-    menu->addAction(tr("From a file…"), this, [this] {
-        if (const QString path = QFileDialog::getOpenFileName(this, tr("Import Client Configuration"));
+    menu->addAction(tr("From file…"), this, [this] {
+        if (const QString path = QFileDialog::getOpenFileName(this, tr("Import client configuration"));
             !path.isEmpty()) {
             importFile(path);
         }
     });
-    menu->addAction(tr("From the clipboard"), this, [this] { importText(QGuiApplication::clipboard()->text()); });
+    menu->addAction(tr("From clipboard"), this, [this] { importText(QGuiApplication::clipboard()->text()); });
     button->setMenu(menu);
     return button;
 }
@@ -240,8 +240,8 @@ void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
     takeFields();
     m_messages->showMessage(imported->warnings.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
                             profile.config.isEmpty()
-                                ? tr("Imported. Secrets go to the system keychain.")
-                                : tr("Imported. The file is read at each connect, and its secrets stay in it."),
+                                ? tr("Imported. Secrets will be stored in the system keychain.")
+                                : tr("Imported. The file is read on each connect; its secrets are not copied."),
                             imported->warnings.join(u'\n'));
 }
 
@@ -305,8 +305,8 @@ void ProfilesDialog::removeChosen() {
     const Profile removed = m_profiles.takeAt(row);
     delete m_list->takeItem(row);
     showProfile(m_list->currentRow());
-    m_messages->showMessage(StatusKind::Info, tr("“%1” is removed.").arg(removed.name),
-                            tr("That is for good once you save."));
+    m_messages->showMessage(StatusKind::Info, tr("Removed “%1”.").arg(removed.name),
+                            tr("Saving makes this permanent."));
     connect(m_messages->addUndo(), &QPushButton::clicked, this, [this, row, removed] { restore(row, removed); });
 }
 
@@ -366,15 +366,14 @@ bool ProfilesDialog::save() {
         const bool isNamed = !name.isEmpty() && std::ranges::count(m_profiles, name, &Profile::name) == 1;
         if (const auto settings = settingsToCheck(m_profiles.at(row), m_stored); !isNamed || !settings) {
             m_messages->showMessage(StatusKind::Error, isNamed ? QString::fromStdString(settings.error().text())
-                                                               : tr("A profile needs a name of its own."));
+                                                               : tr("Enter a unique profile name."));
             m_list->setCurrentRow(row);
             return false;
         }
     }
     if (loadProfiles(m_path) != m_stored) {
-        m_messages->showMessage(StatusKind::Error,
-                                tr("The profiles were changed elsewhere meanwhile; nothing was saved."),
-                                tr("Open this dialog again."));
+        m_messages->showMessage(StatusKind::Error, tr("The profiles were modified elsewhere, so nothing was saved."),
+                                tr("Reopen this dialog."));
         return false;
     }
     const QList<Profile> toSave = withoutSecretValues(m_profiles);

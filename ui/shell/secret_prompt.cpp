@@ -11,7 +11,7 @@ namespace {
 void askForSecret(QWidget& parent, const QString& label, const std::function<void(const QString&)>& take) {
     auto* dialog = new QInputDialog(&parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(QCoreApplication::translate("SecretPrompt", "Enter Secret"));
+    dialog->setWindowTitle(QCoreApplication::translate("SecretPrompt", "Enter secret"));
     dialog->setLabelText(label);
     dialog->setTextEchoMode(QLineEdit::Password);
     QObject::connect(dialog, &QInputDialog::textValueSelected, &parent, take);

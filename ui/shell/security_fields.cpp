@@ -46,17 +46,18 @@ SecurityFields::SecurityFields(QFormLayout& form) : QObject(&form), m_form(form)
         {"ssl.truststore.location", QT_TR_NOOP("Truststore"), Spec::Path, "SSL",
          QT_TR_NOOP("PEM, PKCS#12 or JKS; default: system roots")},
         {"ssl.truststore.password", QT_TR_NOOP("Truststore password"), Spec::Secret, "SSL", ""},
-        {"ssl.endpoint.identification.algorithm", QT_TR_NOOP("Host name check"), Spec::Choice, "SSL", "https none"},
+        {"ssl.endpoint.identification.algorithm", QT_TR_NOOP("Hostname verification"), Spec::Choice, "SSL",
+         "https none"},
         {"ssl.keystore.location", QT_TR_NOOP("Client certificate"), Spec::Path, "SSL",
          QT_TR_NOOP("Optional: PEM, PKCS#12 or JKS")},
-        {"ssl.key.location", QT_TR_NOOP("Private key"), Spec::Path, "KEYSTORE", QT_TR_NOOP("If it is a separate file")},
+        {"ssl.key.location", QT_TR_NOOP("Private key"), Spec::Path, "KEYSTORE", QT_TR_NOOP("If in a separate file")},
         {"ssl.keystore.password", QT_TR_NOOP("Keystore password"), Spec::Secret, "KEYSTORE", ""},
         {"ssl.key.password", QT_TR_NOOP("Key password"), Spec::Secret, "KEYSTORE", ""},
         {"sasl.mechanism", QT_TR_NOOP("SASL mechanism"), Spec::Choice, "SASL",
          "GSSAPI PLAIN SCRAM-SHA-256 SCRAM-SHA-512 OAUTHBEARER AWS_MSK_IAM"},
-        {"sasl.username", QT_TR_NOOP("User name"), Spec::Text, "=PLAIN|SCRAM", ""},
+        {"sasl.username", QT_TR_NOOP("Username"), Spec::Text, "=PLAIN|SCRAM", ""},
         {"sasl.password", QT_TR_NOOP("Password"), Spec::Secret, "=PLAIN|SCRAM",
-         QT_TR_NOOP("Empty: ask when connecting")},
+         QT_TR_NOOP("Leave empty to be prompted")},
         {"sasl.oauthbearer.token.endpoint.url", QT_TR_NOOP("Token endpoint"), Spec::Text, "OAUTH",
          QT_TR_NOOP("https://… or file:…")},
         {"sasl.oauthbearer.client.id", QT_TR_NOOP("OAuth client ID"), Spec::Text, "OAUTH", ""},
@@ -170,7 +171,7 @@ void SecurityFields::updateRows() {
         } else {
             const QString hint = inherited.isEmpty() ? fieldText(row.spec->hint) : inherited;
             static_cast<QLineEdit*>(row.editor)
-                ->setPlaceholderText(m_secrets.contains(key) ? tr("From the keychain, or asked for") : hint);
+                ->setPlaceholderText(m_secrets.contains(key) ? tr("From the keychain, or prompted") : hint);
         }
         m_form.setRowVisible(row.editor, applies(row));
     }

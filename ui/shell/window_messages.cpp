@@ -17,13 +17,13 @@ struct WindowMessage {
 constexpr std::array kMessages{
     WindowMessage{
         MessageId::CrcMismatch,
-        QT_TRANSLATE_NOOP("WindowMessages", "wrong checksum: stored {0}, computed {1} over bytes {2} to {3}")},
-    WindowMessage{MessageId::LimitExceeded,
-                  QT_TRANSLATE_NOOP("WindowMessages", "{1} is more than the limit \"{0}\" of {2} (raise it with "
-                                                      "Message, Limits… in the menu)")},
+        QT_TRANSLATE_NOOP("WindowMessages", "checksum mismatch: stored {0}, computed {1} over bytes {2} to {3}")},
+    WindowMessage{
+        MessageId::LimitExceeded,
+        QT_TRANSLATE_NOOP("WindowMessages", "{1} exceeds the \"{0}\" limit of {2} (raise it in Message > Limits…)")},
     WindowMessage{MessageId::FrameSizeTooLarge,
-                  QT_TRANSLATE_NOOP("WindowMessages", "size {0} is more than the limit \"frame\" of {1} (raise it with "
-                                                      "Message, Limits… in the menu)")},
+                  QT_TRANSLATE_NOOP("WindowMessages",
+                                    "size {0} exceeds the \"frame\" limit of {1} (raise it in Message > Limits…)")},
 };
 
 std::string windowTemplate(MessageId id, std::string_view english) {

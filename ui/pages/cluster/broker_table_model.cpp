@@ -35,7 +35,7 @@ int BrokerTableModel::columnCount(const QModelIndex& parent) const {
 QString BrokerTableModel::roleText(const BrokerInfo& broker) const {
     QStringList roles{m_snapshot->fromController ? tr("controller node") : tr("broker")};
     if (broker.id == m_snapshot->controllerId) {
-        roles.append(m_snapshot->fromController ? tr("active controller") : tr("named as controller"));
+        roles.append(m_snapshot->fromController ? tr("active controller") : tr("controller (as reported)"));
     }
     if (broker.fenced) {
         roles.append(tr("fenced"));

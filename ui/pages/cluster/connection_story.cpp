@@ -35,7 +35,7 @@ QString resultOf(const SchemaRegistry& registry, const Exchange& exchange, const
         return problem;
     }
     if (exchange.apiKey == api_key::kApiVersions && view.versions) {
-        return countText(view.versions->apis.size(), Story::tr("API listed"), Story::tr("APIs listed"));
+        return countText(view.versions->apis.size(), Story::tr("API advertised"), Story::tr("APIs advertised"));
     }
     if (exchange.apiKey == api_key::kMetadata && view.snapshot) {
         return Story::tr("%1, %2").arg(

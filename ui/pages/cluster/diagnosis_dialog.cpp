@@ -44,7 +44,7 @@ QString detailTitle(const std::string& name) {
 DiagnosisDialog::DiagnosisDialog(Result<ClusterSettings> settings, QWidget* parent)
     : QDialog(parent), m_messages(new MessageBar(this)), m_steps(new QTreeWidget(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Connection Test"));
+    setWindowTitle(tr("Connection test"));
     m_steps->setAccessibleName(tr("Connection steps"));
     m_steps->setHeaderLabels({tr("Step"), tr("Result")});
     m_steps->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
@@ -84,7 +84,7 @@ void DiagnosisDialog::showDiagnosis(const ConnectionDiagnosis& diagnosis) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(diagnosis.cause->message),
                                 QString::fromStdString(diagnosis.cause->nextStep));
     } else {
-        m_messages->showMessage(StatusKind::Ok, tr("The connection works."));
+        m_messages->showMessage(StatusKind::Ok, tr("Connection successful."));
     }
 }
 

@@ -54,13 +54,13 @@ QString VersionMatrixModel::cellText(const ApiUsability& api) {
         case ApiState::Usable:
             return listed;
         case ApiState::RefusedBelow:
-            return tr("%1, refused below %2").arg(listed).arg(api.servedFrom);
+            return tr("%1 (rejects below %2)").arg(listed).arg(api.servedFrom);
         case ApiState::Hidden:
             return tr("hidden");
         case ApiState::Unknown:
-            return api.advertised.isEmpty() ? tr("unknown") : tr("%1, unknown here").arg(listed);
+            return api.advertised.isEmpty() ? tr("unknown") : tr("%1 (no definition)").arg(listed);
         case ApiState::Unsupported:
-            return api.advertised.isEmpty() ? tr("unsupported") : tr("%1, none in common").arg(listed);
+            return api.advertised.isEmpty() ? tr("unsupported") : tr("%1 (no common version)").arg(listed);
     }
     return {};
 }
@@ -68,17 +68,17 @@ QString VersionMatrixModel::cellText(const ApiUsability& api) {
 QString VersionMatrixModel::explanation(const ApiUsability& api) {
     switch (api.state) {
         case ApiState::Usable:
-            return tr("Usable. The newest version that both sides know is %1.").arg(api.highest);
+            return tr("Usable. The highest common version is %1.").arg(api.highest);
         case ApiState::RefusedBelow:
-            return tr("The broker lists versions below %1 for old clients and refuses them.").arg(api.servedFrom);
+            return tr("The broker advertises versions below %1 for old clients but rejects them.").arg(api.servedFrom);
         case ApiState::Hidden:
-            return tr("Not listed, yet answered: the broker hides it while it has no telemetry receiver.");
+            return tr("Supported but not advertised: the broker hides it while it has no telemetry receiver.");
         case ApiState::Unknown:
-            return api.advertised.isEmpty() ? tr("The broker did not tell: it answered ApiVersions with an error.")
-                                            : tr("The broker lists it. No loaded definition has it.");
+            return api.advertised.isEmpty() ? tr("Unknown: the broker's ApiVersions response had an error code.")
+                                            : tr("Advertised by the broker, but no definition is loaded for it.");
         case ApiState::Unsupported:
-            return api.advertised.isEmpty() ? tr("The broker does not list it on this listener.")
-                                            : tr("No version is known to both sides.");
+            return api.advertised.isEmpty() ? tr("Not advertised by the broker on this listener.")
+                                            : tr("Client and broker have no version in common.");
     }
     return {};
 }

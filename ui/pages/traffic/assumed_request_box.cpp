@@ -21,9 +21,9 @@ constexpr int kListRoom = 24;    // beside the names
 
 AssumedRequestBox::AssumedRequestBox(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent), m_registry(registry), m_api(new QComboBox(this)), m_version(new QComboBox(this)) {
-    auto* label = new QLabel(tr("Read as"), this);
+    auto* label = new QLabel(tr("Decode as"), this);
     label->setBuddy(m_api);
-    m_api->addItem(tr("not known"));
+    m_api->addItem(tr("Unknown"));
     std::vector<const ApiInfo*> apis;
     for (const ApiInfo& api : registry.apis()) {
         if (!api.response.isEmpty()) {
@@ -38,10 +38,10 @@ AssumedRequestBox::AssumedRequestBox(const SchemaRegistry& registry, QWidget* pa
     m_api->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_api->setMinimumContentsLength(kNameLength);
     m_api->view()->setMinimumWidth(m_api->view()->sizeHintForColumn(0) + kListRoom);
-    m_api->setAccessibleName(tr("API that this answers"));
-    m_api->setToolTip(tr("The request was not captured, so nothing says what this answers: say it here"));
-    m_version->setAccessibleName(tr("Version of the request"));
-    m_version->setToolTip(tr("The version that the request had"));
+    m_api->setAccessibleName(tr("API of the response"));
+    m_api->setToolTip(tr("The request was not captured. Select the API to decode this response"));
+    m_version->setAccessibleName(tr("Request version"));
+    m_version->setToolTip(tr("API version of the missing request"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing / 2);

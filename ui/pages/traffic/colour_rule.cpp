@@ -10,9 +10,10 @@ Result<ColourRule> ColourRule::parse(const SchemaRegistry& registry, const QStri
         return tl::unexpected(filter.error());
     }
     if (filter->filter == nullptr || filter->looksAtRow || filter->filter->usesPaths()) {
-        return failure(MessageId::Other,
-                       {QCoreApplication::translate("ColourRule", "a rule names columns, as in api:Fetch latency>100ms")
-                            .toStdString()});
+        return failure(
+            MessageId::Other,
+            {QCoreApplication::translate("ColourRule", "a rule must filter on columns, such as api:Fetch latency>100ms")
+                 .toStdString()});
     }
     return ColourRule{text, tint, std::move(*filter)};
 }

@@ -22,8 +22,8 @@ ColourRulesDialog::ColourRulesDialog(const SchemaRegistry& registry, const std::
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto* layout = new QVBoxLayout(this);
-    layout->addWidget(
-        new QLabel(tr("A row has the colour of the first filter that holds for it. Empty a line to remove it."), this));
+    layout->addWidget(new QLabel(
+        tr("A row takes the colour of the first matching filter. Clear a filter to remove its rule."), this));
     layout->addLayout(m_grid);
     layout->addWidget(m_messages);
     layout->addStretch(1);

@@ -18,14 +18,14 @@ QString briefOf(CloseReason reason) {
     static const std::map<CloseReason, const char*> kBriefs{
         {CloseReason::BadSize, QT_TRANSLATE_NOOP("ExchangeBrief", "size out of range")},
         {CloseReason::EmptyFrame, QT_TRANSLATE_NOOP("ExchangeBrief", "empty frame")},
-        {CloseReason::UnreadableHeader, QT_TRANSLATE_NOOP("ExchangeBrief", "header malformed")},
+        {CloseReason::UnreadableHeader, QT_TRANSLATE_NOOP("ExchangeBrief", "malformed header")},
         {CloseReason::UnknownApi, QT_TRANSLATE_NOOP("ExchangeBrief", "unknown API")},
         {CloseReason::RemovedApi, QT_TRANSLATE_NOOP("ExchangeBrief", "removed API")},
         {CloseReason::DisabledApi, QT_TRANSLATE_NOOP("ExchangeBrief", "API not enabled")},
         {CloseReason::UnsupportedVersion, QT_TRANSLATE_NOOP("ExchangeBrief", "version not supported")},
-        {CloseReason::RefusedVersion, QT_TRANSLATE_NOOP("ExchangeBrief", "version not served")},
-        {CloseReason::MalformedBody, QT_TRANSLATE_NOOP("ExchangeBrief", "body malformed")},
-        {CloseReason::UnexpectedClose, QT_TRANSLATE_NOOP("ExchangeBrief", "closed unanswered")}};
+        {CloseReason::RefusedVersion, QT_TRANSLATE_NOOP("ExchangeBrief", "version rejected")},
+        {CloseReason::MalformedBody, QT_TRANSLATE_NOOP("ExchangeBrief", "malformed body")},
+        {CloseReason::UnexpectedClose, QT_TRANSLATE_NOOP("ExchangeBrief", "closed without response")}};
     return briefIn(kBriefs, reason);
 }
 
@@ -33,13 +33,13 @@ QString briefOf(MessageId id) {
     static const std::map<MessageId, const char*> kBriefs{
         {MessageId::ConnectRefused, QT_TRANSLATE_NOOP("ExchangeBrief", "cannot connect")},
         {MessageId::HostUnknown, QT_TRANSLATE_NOOP("ExchangeBrief", "host not found")},
-        {MessageId::TimedOut, QT_TRANSLATE_NOOP("ExchangeBrief", "no answer in time")},
-        {MessageId::NotKafka, QT_TRANSLATE_NOOP("ExchangeBrief", "does not speak Kafka")},
-        {MessageId::AnswerMalformed, QT_TRANSLATE_NOOP("ExchangeBrief", "answer malformed")},
-        {MessageId::AnswerLate, QT_TRANSLATE_NOOP("ExchangeBrief", "answered too late")},
-        {MessageId::CorrelationUnexpected, QT_TRANSLATE_NOOP("ExchangeBrief", "unexpected correlation id")},
-        {MessageId::CorrelationDuplicate, QT_TRANSLATE_NOOP("ExchangeBrief", "correlation id used twice")},
-        {MessageId::ApiVersionsFallback, QT_TRANSLATE_NOOP("ExchangeBrief", "answered as v0")},
+        {MessageId::TimedOut, QT_TRANSLATE_NOOP("ExchangeBrief", "timed out")},
+        {MessageId::NotKafka, QT_TRANSLATE_NOOP("ExchangeBrief", "not Kafka protocol")},
+        {MessageId::AnswerMalformed, QT_TRANSLATE_NOOP("ExchangeBrief", "malformed response")},
+        {MessageId::AnswerLate, QT_TRANSLATE_NOOP("ExchangeBrief", "late response")},
+        {MessageId::CorrelationUnexpected, QT_TRANSLATE_NOOP("ExchangeBrief", "unexpected correlation ID")},
+        {MessageId::CorrelationDuplicate, QT_TRANSLATE_NOOP("ExchangeBrief", "duplicate correlation ID")},
+        {MessageId::ApiVersionsFallback, QT_TRANSLATE_NOOP("ExchangeBrief", "v0 fallback")},
         {MessageId::SaslToken, QT_TRANSLATE_NOOP("ExchangeBrief", "token hidden")}};
     return briefIn(kBriefs, id);
 }

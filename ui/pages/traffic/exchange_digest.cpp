@@ -108,7 +108,7 @@ QString exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange,
             parts += listTexts(body);
         }
     } else if (exchange.response != nullptr) {
-        parts.append(QCoreApplication::translate("ExchangeDigest", "a long answer: read when it is opened"));
+        parts.append(QCoreApplication::translate("ExchangeDigest", "large response: decoded when opened"));
     }
     return parts.join(QStringLiteral(" · "));
 }

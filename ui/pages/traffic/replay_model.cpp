@@ -17,7 +17,7 @@ struct VerdictRow {
 // By ReplayVerdict.
 constexpr std::array kVerdictRows{VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "same"), StatusKind::Ok},
                                   VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "different"), StatusKind::Warning},
-                                  VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "no answer"), StatusKind::Error},
+                                  VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "no response"), StatusKind::Error},
                                   VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "not sent"), StatusKind::Neutral}};
 constexpr std::array kReplayHeadings{
     QT_TRANSLATE_NOOP("ReplayModel", "No."), QT_TRANSLATE_NOOP("ReplayModel", "Request"),
@@ -42,14 +42,14 @@ QString detailOf(const ReplayOutcome& outcome) {
         texts.append(
             countText(static_cast<std::uint64_t>(real), ReplayModel::tr("difference"), ReplayModel::tr("differences")));
     }
-    const auto ids = [](std::size_t count) { return countText(count, ReplayModel::tr("id"), ReplayModel::tr("ids")); };
+    const auto ids = [](std::size_t count) { return countText(count, ReplayModel::tr("ID"), ReplayModel::tr("IDs")); };
     const auto unknown =
         static_cast<std::size_t>(std::ranges::count(outcome.replaced, std::string(), &ReplacedValue::to));
     if (outcome.replaced.size() > unknown) {
         texts.append(ReplayModel::tr("%1 mapped").arg(ids(outcome.replaced.size() - unknown)));
     }
     if (unknown > 0) {
-        texts.append(ReplayModel::tr("%1 not known here, sent as recorded").arg(ids(unknown)));
+        texts.append(ReplayModel::tr("%1 not mapped, sent as recorded").arg(ids(unknown)));
     }
     return texts.join(QStringLiteral(" · "));
 }

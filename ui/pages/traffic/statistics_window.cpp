@@ -63,7 +63,7 @@ StatisticsWindow::StatisticsWindow(const SchemaRegistry& registry, const Traffic
     m_table->horizontalHeader()->setStretchLastSection(false);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
-    auto* again = new QPushButton(icon(QStringLiteral("refresh")), tr("Count again"), this);
+    auto* again = new QPushButton(icon(QStringLiteral("refresh")), tr("Refresh"), this);
     m_panel->addToTitle(again);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, Metrics::Margin);
@@ -82,12 +82,12 @@ StatisticsWindow::StatisticsWindow(const SchemaRegistry& registry, const Traffic
 
 void StatisticsWindow::count() {
     const auto left = static_cast<std::int64_t>(m_model.hiddenCount() + m_model.waitingCount());
-    m_panel->setRemark(left == 0 ? tr("of what the list shows")
-                                 : tr("of what the list shows; %1 others are not counted").arg(grouped(left)));
+    m_panel->setRemark(left == 0 ? tr("shown exchanges")
+                                 : tr("shown exchanges; %1 others not counted").arg(grouped(left)));
     tellJob(*this, tr("counting exchanges"), [this] {
         m_counting.cancel();
         tellJob(*this, {});
-        m_panel->setRemark(m_lines != nullptr ? tr("cancelled: as it was counted before") : tr("cancelled"));
+        m_panel->setRemark(m_lines != nullptr ? tr("cancelled: showing previous results") : tr("cancelled"));
     });
     m_counting.start(
         this,

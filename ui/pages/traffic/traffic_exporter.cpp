@@ -47,7 +47,7 @@ bool TrafficExporter::start(ExchangeExport what, const QString& path) {
             if (m_last.missing > 0) {
                 const QString missing = isOfMessages ? countText(m_last.missing, tr("message"), tr("messages"))
                                                      : countText(m_last.missing, tr("exchange"), tr("exchanges"));
-                text += QLatin1Char(' ') + tr("Left out: %1.").arg(missing);
+                text += QLatin1Char(' ') + tr("Skipped: %1.").arg(missing);
             }
             Q_EMIT finished(m_last.missing == 0, text);
         });
@@ -58,8 +58,8 @@ QString TrafficExporter::secretsText(bool isMasked) const {
     if (isMasked) {
         return tr("Secrets are masked.");
     }
-    return m_last.masked == 0 ? tr("Secrets are in it as they were.")
-                              : tr("Secrets are in it as they were shown: those of %1 had been masked before.")
+    return m_last.masked == 0 ? tr("Secrets are included unmasked.")
+                              : tr("Secrets are included, except those of %1 that had already been masked.")
                                     .arg(countText(m_last.masked, tr("exchange"), tr("exchanges")));
 }
 
@@ -71,7 +71,7 @@ QString askForExchangePath(QWidget* parent, ExchangeForm form) {
     const std::string_view suffix = fileSuffix(form);
     const QString ending = QString::fromUtf8(suffix.data(), static_cast<qsizetype>(suffix.size()));
     return askForSavePath(parent,
-                          {TrafficExporter::tr("Export the shown exchanges"), QStringLiteral("traffic.%1").arg(ending),
+                          {TrafficExporter::tr("Export shown exchanges"), QStringLiteral("traffic.%1").arg(ending),
                            QStringLiteral("%1 (*.%2)").arg(exchangeFormName(form), ending), ending});
 }
 

@@ -86,9 +86,9 @@ FilterVocabulary trafficVocabulary(const SchemaRegistry& registry) {
         vocabulary.columns.push_back(captures.columns[column]);
     }
     vocabulary.columns.push_back(
-        {"connection", FilterKind::Integer, TrafficFilterWords::tr("number of the connection").toStdString()});
+        {"connection", FilterKind::Integer, TrafficFilterWords::tr("connection number").toStdString()});
     vocabulary.columns.push_back(
-        {"row", FilterKind::Text, TrafficFilterWords::tr("any text that the list shows").toStdString()});
+        {"row", FilterKind::Text, TrafficFilterWords::tr("any text in the row").toStdString()});
     return vocabulary;
 }
 

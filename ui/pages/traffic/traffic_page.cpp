@@ -56,8 +56,8 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     m_exporter = new TrafficExporter(this);
     setUpTable();
     auto* empty = new EmptyPage(QStringLiteral("traffic"), tr("No exchanges yet"),
-                                tr("Every request of this run appears here with its answer, also those that the "
-                                   "program sends for itself. Connect to a broker to begin."),
+                                tr("Every request and response of this session appears here, including background "
+                                   "requests. Connect to a broker to begin."),
                                 tr("Connect…"), this);
     connect(empty, &EmptyPage::actionWanted, this, &TrafficPage::connectWanted);
     m_empty = empty;
@@ -111,11 +111,11 @@ void TrafficPage::askAboutMarks(const std::function<void()>& go) {
         return;
     }
     m_messages->showMessage(
-        StatusKind::Warning, tr("The pins and notes of %1 are in no file.").arg(m_sources->name()),
-        m_model->showsAllMarks() ? QString() : tr("What the list shows is saved: its filter hides some notes."));
-    connect(m_messages->addAction(tr("Save as a recording…")), &QPushButton::clicked, this,
+        StatusKind::Warning, tr("%1 has unsaved pins and notes.").arg(m_sources->name()),
+        m_model->showsAllMarks() ? QString() : tr("Only shown exchanges are saved, and the filter hides some notes."));
+    connect(m_messages->addAction(tr("Save as recording…")), &QPushButton::clicked, this,
             [this] { askForExport(ExchangeForm::Recording); });
-    connect(m_messages->addAction(tr("Drop them")), &QPushButton::clicked, this, go);
+    connect(m_messages->addAction(tr("Discard")), &QPushButton::clicked, this, go);
 }
 
 void TrafficPage::showSource() {
@@ -133,9 +133,10 @@ QWidget* TrafficPage::makeBar() {
     m_filter =
         new FilterField(tr("Filter: api:Fetch error!=NONE, any text…"), trafficVocabulary(m_context.registry()), bar);
     followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
-    m_internal = new QCheckBox(tr("internal ones"), bar);
+    m_internal = new QCheckBox(tr("Show background requests"), bar);
     m_internal->setChecked(true);
-    m_internal->setToolTip(tr("Also what the program sends for itself: ApiVersions, Metadata, FindCoordinator"));
+    m_internal->setToolTip(
+        tr("Include requests that Brokerscope sends automatically: ApiVersions, Metadata, FindCoordinator"));
     m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
     m_typing.setSingleShot(true);
     m_typing.setInterval(kTrafficTypingMs);
@@ -156,7 +157,7 @@ QWidget* TrafficPage::makeBar() {
     addShortcutToTip(*open, "Ctrl+Shift+E");
     connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
     m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
-    m_replay->setToolTip(tr("Send the shown requests again and compare the answers"));
+    m_replay->setToolTip(tr("Resend the shown requests and compare the responses"));
     addShortcutToTip(*m_replay, "Ctrl+Alt+Y");
     connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
     m_export = makeExport(bar);
@@ -168,16 +169,16 @@ QWidget* TrafficPage::makeBar() {
 
 QPushButton* TrafficPage::makeExport(QWidget* bar) {
     auto* button = new QPushButton(icon(QStringLiteral("export")), tr("Export"), bar);
-    button->setToolTip(tr("Write the shown exchanges to a file"));
+    button->setToolTip(tr("Export the shown exchanges to a file"));
     auto* menu = new QMenu(button);
     for (const ExchangeForm form : {ExchangeForm::Recording, ExchangeForm::JsonLines, ExchangeForm::Pcapng,
                                     ExchangeForm::Hex, ExchangeForm::Vectors}) {
         menu->addAction(tr("%1…").arg(exchangeFormName(form)), this, [this, form] { askForExport(form); });
     }
     menu->addSeparator();
-    m_withSecrets = menu->addAction(tr("With secrets"));
+    m_withSecrets = menu->addAction(tr("Include secrets"));
     m_withSecrets->setCheckable(true);
-    m_withSecrets->setToolTip(tr("Else each byte of a secret is a *"));
+    m_withSecrets->setToolTip(tr("When off, each byte of a secret is masked with *"));
     button->setMenu(menu);
     return button;
 }
@@ -208,7 +209,7 @@ void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
     const bool isStarted = m_exporter->start(
         {m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), m_withSecrets->isChecked()}, path);
     if (!isStarted) {
-        m_messages->showMessage(StatusKind::Info, tr("Another file is being written."), tr("Wait for its end."));
+        m_messages->showMessage(StatusKind::Info, tr("Another export is in progress."), tr("Wait for it to finish."));
     } else {
         m_recorded = form == ExchangeForm::Recording && m_model->showsAllMarks() ? m_sources->store() : nullptr;
     }
@@ -248,9 +249,9 @@ QWidget* TrafficPage::makeDetails() {
     details->setFrameShape(QFrame::StyledPanel);
     m_side = new SegmentedControl({tr("Request"), tr("Response")}, details);
     m_side->setCurrentIndex(1);
-    m_side->setAccessibleName(tr("Side of the exchange"));
+    m_side->setAccessibleName(tr("Request or response"));
     m_compose = new QPushButton(icon(QStringLiteral("compose")), tr("Open in Compose"), details);
-    m_compose->setToolTip(tr("Change the request and send it again"));
+    m_compose->setToolTip(tr("Edit and resend the request"));
     addShortcutToTip(*m_compose, "Ctrl+E");
     m_inspector = new Inspector(m_context.registry(), details);
     connect(m_side, &SegmentedControl::currentIndexChanged, this, &TrafficPage::showTree);
@@ -298,7 +299,8 @@ void TrafficPage::updateCount() {
     const bool nothing = shown + m_model->hiddenCount() + waiting == 0 && !m_sources->isCapture();
     constexpr std::uint64_t kLongFiltering = 10'000;
     const bool isLong = waiting > kLongFiltering && !m_filter->text().isEmpty();
-    tellJob(*m_filter, isLong ? tr("filtering: %1 to go").arg(grouped(static_cast<std::int64_t>(waiting))) : QString(),
+    tellJob(*m_filter,
+            isLong ? tr("filtering: %1 remaining").arg(grouped(static_cast<std::int64_t>(waiting))) : QString(),
             [this] { setFilterText({}); });
     m_empty->setVisible(nothing);
     m_rows->setVisible(!nothing);
@@ -310,18 +312,18 @@ void TrafficPage::updateCount() {
         text += tr(" · %1 hidden by the filter").arg(grouped(static_cast<std::int64_t>(m_model->hiddenCount())));
     }
     if (waiting > 0) {
-        text += tr(" · %1 not looked at yet").arg(grouped(static_cast<std::int64_t>(waiting)));
+        text += tr(" · %1 not filtered yet").arg(grouped(static_cast<std::int64_t>(waiting)));
     }
     if (const std::uint64_t evicted = m_sources->store()->status().evicted; evicted > 0) {
-        text += tr(" · the oldest %1 were dropped").arg(grouped(static_cast<std::int64_t>(evicted)));
+        text += tr(" · oldest %1 dropped").arg(grouped(static_cast<std::int64_t>(evicted)));
     }
     if (!m_filter->problem().isEmpty()) {
         text = m_filter->problem();
     }
     m_count->setText(nothing ? QString() : text);
-    m_nothing->setText(waiting > 0                  ? tr("Looking through the exchanges…")
-                       : m_model->hiddenCount() > 0 ? tr("No exchange passes the filter.")
-                                                    : tr("There is no exchange."));
+    m_nothing->setText(waiting > 0                  ? tr("Filtering exchanges…")
+                       : m_model->hiddenCount() > 0 ? tr("No exchanges match the filter.")
+                                                    : tr("No exchanges."));
 }
 
 void TrafficPage::focusFilter() {
@@ -412,7 +414,7 @@ void TrafficPage::showNothing() {
     title.setStatus({});
     title.setFacts({});
     m_inspector->emptyPage().clearProblem();
-    m_inspector->setEmptyText(tr("Choose an exchange above to see what it said."));
+    m_inspector->setEmptyText(tr("Select an exchange to see its request and response."));
 }
 
 std::optional<AssumedRequest> TrafficPage::assumedOfChosen() const {
@@ -446,18 +448,18 @@ void TrafficPage::showTree() {
     m_assumedBox->setVisible(!request && lacksRequest(*m_chosen));
     const QString version = m_shown->apiVersion ? QStringLiteral(" v%1").arg(*m_shown->apiVersion) : QString();
     const QString heading = apiText(m_context.registry(), *m_shown) + version;
-    title.setHeading(isAssumed ? tr("%1, as you say").arg(heading) : heading);
+    title.setHeading(isAssumed ? tr("%1 (assumed)").arg(heading) : heading);
     if (request) {
         title.setStatus({});
-        title.setFacts(tr("%1 · %2 · correlation id %3")
+        title.setFacts(tr("%1 · %2 · correlation ID %3")
                            .arg(bytesCountText(m_chosen->requestBytes()), brokerText(*m_chosen))
                            .arg(m_chosen->correlationId.value_or(-1)));
         m_inspector->emptyPage().clearProblem();
-        m_inspector->setEmptyText(tr("This exchange has no request: the answer came without one."));
+        m_inspector->setEmptyText(tr("No request was seen for this response."));
     } else {
         title.setStatus(outcomeText(m_context.registry(), *m_shown), outcomeKind(*m_shown));
-        title.setFacts(isAssumed ? tr("its request was not seen · %1").arg(factsText(*m_shown)) : factsText(*m_shown));
-        m_inspector->setEmptyText(tr("There is no answer to this request."));
+        title.setFacts(isAssumed ? tr("request not captured · %1").arg(factsText(*m_shown)) : factsText(*m_shown));
+        m_inspector->setEmptyText(tr("This request has no response."));
         showFailure(m_inspector->emptyPage(), *m_chosen);
     }
     m_inspector->setDocument(request ? m_request : m_response);

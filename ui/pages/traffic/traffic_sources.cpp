@@ -39,15 +39,15 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_progress(new QProgressBar(this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
-    , m_again(new QPushButton(tr("Read again"), this))
+    , m_again(new QPushButton(tr("Reload"), this))
     , m_close(new QPushButton(tr("Close"), this)) {
-    m_chooser->addItem(tr("This run"));
+    m_chooser->addItem(tr("This session"));
     m_facts->setMostLines(kSourceFactLines);
     m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_chooser->setAccessibleName(tr("Where the exchanges come from"));
+    m_chooser->setAccessibleName(tr("Traffic source"));
     followFontWidth(*m_progress, PageMetrics::kProgressWidth);
-    m_progress->setAccessibleName(tr("How much of the capture is read"));
-    m_cancel->setToolTip(tr("Stop reading; the exchanges that are listed stay"));
+    m_progress->setAccessibleName(tr("Capture reading progress"));
+    m_cancel->setToolTip(tr("Stop reading and keep the exchanges listed so far"));
     m_close->setToolTip(tr("Close the capture"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -154,8 +154,7 @@ QString TrafficSources::status() const {
     return tr("%1: %2 · %3")
         .arg(QFileInfo(capture->path).fileName(), countText(capture->last.exchanges, tr("exchange"), tr("exchanges")),
              capture->problems == 0 ? tr("no problems")
-                                    : tr("%1 with an error, a remark or no answer")
-                                          .arg(grouped(static_cast<std::int64_t>(capture->problems))));
+                                    : tr("%1 with issues").arg(grouped(static_cast<std::int64_t>(capture->problems))));
 }
 
 QString TrafficSources::factsOf(const Capture& capture) const {
@@ -170,12 +169,11 @@ QString TrafficSources::factsOf(const Capture& capture) const {
     }
     texts.append(countText(last.connections, tr("connection"), tr("connections")));
     if (last.remarks > 0) {
-        texts.append(
-            countText(last.remarks, tr("remark on what could not be read"), tr("remarks on what could not be read")));
+        texts.append(countText(last.remarks, tr("capture diagnostic"), tr("capture diagnostics")));
         std::ranges::transform(last.firstRemarks, std::back_inserter(texts), &QString::fromStdString);
     }
     if (const std::uint64_t evicted = capture.store->status().evicted; evicted > 0) {
-        texts.append(tr("the oldest %1 are not kept").arg(grouped(static_cast<std::int64_t>(evicted))));
+        texts.append(tr("oldest %1 dropped").arg(grouped(static_cast<std::int64_t>(evicted))));
     }
     if (last.progress.failure) {
         texts.append(QString::fromStdString(last.progress.failure->text()));

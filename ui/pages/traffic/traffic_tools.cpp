@@ -99,13 +99,13 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
 
 void TrafficTools::setUpMenu() {
     auto* all = new QMenu(this);
-    all->addAction(brokerscope::icon(QStringLiteral("pin")), tr("Pin or unpin"), this, &TrafficTools::togglePin);
+    all->addAction(brokerscope::icon(QStringLiteral("pin")), tr("Toggle pin"), this, &TrafficTools::togglePin);
     all->addAction(brokerscope::icon(QStringLiteral("note")), tr("Note…"), this, &TrafficTools::askForNote);
     all->addAction(brokerscope::icon(QStringLiteral("error")), tr("Next error"), this,
                    [this] { stepToProblem(false); });
     all->addAction(tr("Previous error"), this, [this] { stepToProblem(true); });
     all->addSeparator();
-    m_following = all->addAction(tr("Follow the end"), this, &TrafficTools::setFollowing);
+    m_following = all->addAction(tr("Auto-scroll"), this, &TrafficTools::setFollowing);
     m_following->setCheckable(true);
     m_following->setChecked(true);
     m_grouping = all->addAction(tr("Group by connection"));
@@ -147,7 +147,7 @@ void TrafficTools::fillColumns(QMenu& menu) {
         action->setChecked(!m_table.isColumnHidden(column));
     }
     menu.addSeparator();
-    menu.addAction(tr("As they fit"), this, &TrafficTools::resetColumns);
+    menu.addAction(tr("Reset columns"), this, &TrafficTools::resetColumns);
 }
 
 void TrafficTools::resetColumns() {
@@ -210,7 +210,7 @@ void TrafficTools::askForNote() {
     auto* dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Note"));
-    dialog->setLabelText(tr("Stands before the summary, where the filter finds it, and is saved with a recording:"));
+    dialog->setLabelText(tr("Note (shown before the summary, matched by the filter, saved in recordings):"));
     dialog->setTextValue(m_model.note(exchange->id));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, id = exchange->id](const QString& note) {
         m_changes->push(new MarkChange(m_model, id, false, note.trimmed()));

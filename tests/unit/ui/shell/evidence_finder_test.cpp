@@ -52,12 +52,12 @@ protected:
 TEST_F(EvidenceFinderTest, ARecordThatCannotBeFetchedIsSaid) {
     finder.find(record(4));
     ASSERT_TRUE(QTest::qWaitFor([this] { return !titles.empty(); }));
-    EXPECT_THAT(titles, ::testing::ElementsAre("__consumer_offsets-18 @ 4 is not there any more"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("__consumer_offsets-18 @ 4 is no longer available"));
 }
 
 TEST_F(EvidenceFinderTest, WhatIsConcludedHasNothingBehindIt) {
     finder.find({});
-    EXPECT_THAT(titles, ::testing::ElementsAre("concluded from other events"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("inferred from other events"));
 }
 
 // The fetch that is still running must not take the place of what was asked after it.
@@ -65,14 +65,14 @@ TEST_F(EvidenceFinderTest, OnlyTheLatestIsTold) {
     ask(record(4));
     finder.find(exchange(7));
     settle();
-    EXPECT_THAT(titles, ::testing::ElementsAre("exchange 7 is not kept any more"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("exchange 7 is no longer stored"));
 }
 
 TEST_F(EvidenceFinderTest, ARecordIsNeverToldUnderTheTitleOfAnother) {
     ask(record(4));
     finder.find(record(9));
     settle();
-    EXPECT_THAT(titles, ::testing::ElementsAre("__consumer_offsets-18 @ 9 is not there any more"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("__consumer_offsets-18 @ 9 is no longer available"));
 }
 
 TEST_F(EvidenceFinderTest, WhatWasCancelledIsNotTold) {

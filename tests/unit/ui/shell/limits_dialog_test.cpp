@@ -57,10 +57,9 @@ TEST(WindowMessages, ARefusalSaysWhereTheLimitIsChanged) {
     EXPECT_THAT(refused.text(), ::testing::HasSubstr("--limit frame="));
     installWindowMessages();
     EXPECT_EQ(refused.text(),
-              "size 104857601 is more than the limit \"frame\" of 104857600 (raise it with Message, Limits… in the "
-              "menu)");
+              "size 104857601 exceeds the \"frame\" limit of 104857600 (raise it in Message > Limits…)");
     EXPECT_EQ(failure(MessageId::LimitExceeded, {"ratio", "30000", "20000"}).value().text(),
-              "30000 is more than the limit \"ratio\" of 20000 (raise it with Message, Limits… in the menu)");
+              "30000 exceeds the \"ratio\" limit of 20000 (raise it in Message > Limits…)");
     EXPECT_EQ(failure(MessageId::UnknownApiKey, {"95"}).value().text().find("Limits"), std::string::npos);
     installMessageTranslator(nullptr);
 }

@@ -34,7 +34,7 @@ protected:
 TEST_F(BrokerTableModelTest, saysWhereBrokersAreAndWhatTheyLead) {
     model.setSnapshot(twoBrokers());
     EXPECT_EQ(modelText(model), "1 | a:9092 | north | broker | 1\n"
-                                "2 | b:9093 | none | broker, named as controller, fenced | 2\n");
+                                "2 | b:9093 | none | broker, controller (as reported), fenced | 2\n");
 }
 
 TEST_F(BrokerTableModelTest, controllersLeadNoPartitions) {

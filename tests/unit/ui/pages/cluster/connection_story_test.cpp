@@ -44,7 +44,7 @@ TEST_F(ConnectionStoryTest, beginsWithTheSocketOfEachConnection) {
     EXPECT_EQ(steps[0].time, QStringLiteral("0.4 ms"));
     EXPECT_EQ(steps[0].exchange, nullptr);
     EXPECT_EQ(steps[1].what, QStringLiteral("ApiVersions v12"));
-    EXPECT_EQ(steps[1].result, QStringLiteral("2 APIs listed"));
+    EXPECT_EQ(steps[1].result, QStringLiteral("2 APIs advertised"));
     EXPECT_EQ(steps[2].result, QStringLiteral("1 broker, 0 topics"));
     ASSERT_TRUE(steps[2].exchange);
     EXPECT_EQ(steps[2].exchange->id, ExchangeId{2});

@@ -76,7 +76,7 @@ TEST(ExchangeDigest, aLargeFrameIsLeftOut) {
     large->resize(100'000);
     exchange.response = large;
     EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}),
-              QStringLiteral("orders, payments · a long answer: read when it is opened"));
+              QStringLiteral("orders, payments · large response: decoded when opened"));
 }
 
 TEST(ExchangeDigest, saysNothingOfTokensAndOfNothing) {

@@ -49,7 +49,7 @@ TEST(ReplayModel, AnIdThatWentOutAsRecordedIsNotSaidToBeMapped) {
     outcome.replaced = {{"memberId", "member", "m-1", "m-2"}, {"generationId", "generation", "3", ""}};
     model.add(outcome);
     EXPECT_EQ(model.index(0, ReplayModel::DetailColumn).data().toString().toStdString(),
-              "1 id mapped · 1 id not known here, sent as recorded");
+              "1 ID mapped · 1 ID not mapped, sent as recorded");
 }
 
 TEST(ReplayDifferenceModel, RealDifferencesComeFirst) {

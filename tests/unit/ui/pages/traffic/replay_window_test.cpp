@@ -39,7 +39,7 @@ TEST_F(ReplayWindowTest, WhatWasMaskedIsNotSent) {
 
 TEST_F(ReplayWindowTest, AQuestionAboutAClusterEndsWithIt) {
     replay(testing::leaveGroup());
-    EXPECT_EQ(window.messages().nextStep(), QStringLiteral("It would change 127.0.0.1:9092."));
+    EXPECT_EQ(window.messages().nextStep(), QStringLiteral("Replaying would modify 127.0.0.1:9092."));
     EXPECT_EQ(window.model().rowCount(), 0);
     window.leaveCluster();
     EXPECT_EQ(window.messages().cause(), QString());

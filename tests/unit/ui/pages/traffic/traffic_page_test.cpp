@@ -65,8 +65,8 @@ TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {
     page.setFilterText(QStringLiteral("response.brokers[].nodeId:77"));
     const auto* placeholder = page.table().findChild<ListPlaceholder*>();
     ASSERT_GT(page.model().waitingCount(), 0U);
-    EXPECT_THAT(placeholder->text().toStdString(), ::testing::StartsWith("Looking"));
-    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No exchange passes the filter."; }));
+    EXPECT_THAT(placeholder->text().toStdString(), ::testing::StartsWith("Filtering"));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No exchanges match the filter."; }));
 }
 
 TEST_F(TrafficPageTest, whatWasDroppedIsCounted) {
@@ -75,7 +75,7 @@ TEST_F(TrafficPageTest, whatWasDroppedIsCounted) {
     }
     EXPECT_TRUE(QTest::qWaitFor([&] {
         return std::ranges::any_of(page.findChildren<ElidedLabel*>(), [](const ElidedLabel* label) {
-            return label->text() == u"4 exchanges · the oldest 2 were dropped";
+            return label->text() == u"4 exchanges · oldest 2 dropped";
         });
     }));
 }
