@@ -201,7 +201,7 @@ QVariant AssignmentModel::headerData(int section, Qt::Orientation orientation, i
         return {};
     }
     return QStringList{tr("Partition"), m_isComparison ? tr("Before") : tr("Current"),
-                       m_isComparison ? tr("After") : tr("Target"), tr("Difference")}
+                       m_isComparison ? tr("After") : tr("Target"), tr("Change")}
         .value(section);
 }
 

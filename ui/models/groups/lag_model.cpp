@@ -129,8 +129,9 @@ QVariant LagModel::headerData(int section, Qt::Orientation orientation, int role
     if (role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Partition"), tr("Committed"),    tr("Log end"),     tr("Last stable"),
-                       tr("Lag"),       tr("Up to stable"), tr("Lag changes"), tr("Consumed")}
+    return QStringList{tr("Partition"),   tr("Committed"),   tr("Log end"),
+                       tr("Last stable"), tr("Lag"),         tr("Lag (read_committed)"),
+                       tr("Lag rate"),    tr("Consume rate")}
         .value(section);
 }
 

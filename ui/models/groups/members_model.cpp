@@ -173,9 +173,9 @@ QVariant MembersModel::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Member"), tr("Host"),         isClassic() ? tr("Generation") : tr("Epoch"),
-                       tr("State"),  tr("Has"),          tr("Current"),
-                       tr("Target"), tr("Subscribed to")}
+    return QStringList{tr("Member"), tr("Host"),        isClassic() ? tr("Generation") : tr("Epoch"),
+                       tr("State"),  tr("Partitions"),  tr("Assignment"),
+                       tr("Target"), tr("Subscription")}
         .value(section);
 }
 

@@ -184,11 +184,11 @@ QVariant RebalanceModel::headerData(int section, Qt::Orientation orientation, in
     }
     const bool isClassic = m_timeline != nullptr && m_timeline->type == GroupType::Classic;
     return QStringList{tr("No."),
-                       tr("Began"),
-                       tr("Took"),
-                       tr("Why"),
+                       tr("Started"),
+                       tr("Duration"),
+                       tr("Trigger"),
                        tr("Moved"),
-                       tr("Unowned up to"),
+                       tr("Max unassigned"),
                        isClassic ? tr("Generation") : tr("Epoch")}
         .value(section);
 }

@@ -132,7 +132,7 @@ void addFirstVersion(FactTable& table, const std::vector<std::string>& definitio
 FactTable errorCodeTable(const SchemaRegistry& registry) {
     FactTable table;
     table.columns = {ReferenceTexts::tr("Code"), ReferenceTexts::tr("Name"), ReferenceTexts::tr("Retriable"),
-                     ReferenceTexts::tr("Meaning"), ReferenceTexts::tr("What to do")};
+                     ReferenceTexts::tr("Description"), ReferenceTexts::tr("Suggested action")};
     table.numberColumns = {0};
     for (const ErrorCodeInfo& info : registry.errorCodes()) {
         const ErrorText& text = errorText(info.code);
@@ -148,11 +148,10 @@ FactTable errorCodeTable(const SchemaRegistry& registry) {
 
 FactTable recordTypeFacts(const SchemaRegistry& registry, const InternalTopicFacts& topic) {
     FactTable table;
-    table.columns = {ReferenceTexts::tr("Type"),         ReferenceTexts::tr("Name"),
-                     ReferenceTexts::tr("Status"),       ReferenceTexts::tr("Key"),
-                     ReferenceTexts::tr("Value"),        ReferenceTexts::tr("Value versions"),
-                     ReferenceTexts::tr("Releases"),     ReferenceTexts::tr("What it is about"),
-                     ReferenceTexts::tr("Other layouts")};
+    table.columns = {
+        ReferenceTexts::tr("Type"),     ReferenceTexts::tr("Name"),        ReferenceTexts::tr("Status"),
+        ReferenceTexts::tr("Key"),      ReferenceTexts::tr("Value"),       ReferenceTexts::tr("Value versions"),
+        ReferenceTexts::tr("Releases"), ReferenceTexts::tr("Description"), ReferenceTexts::tr("Other layouts")};
     table.detailColumns = {3, 4, 8};  // key, value, other layouts
     table.numberColumns = {0};
     for (const RecordTypeRow& row : recordTypeTable(registry, topic)) {
@@ -170,10 +169,9 @@ FactTable recordTypeFacts(const SchemaRegistry& registry, const InternalTopicFac
 
 FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions) {
     FactTable table;
-    table.columns = {
-        ReferenceTexts::tr("Release"),  ReferenceTexts::tr("Definition"), ReferenceTexts::tr("Versions"),
-        ReferenceTexts::tr("Flexible"), ReferenceTexts::tr("Header"),     ReferenceTexts::tr("Deprecated"),
-        ReferenceTexts::tr("Unstable"), ReferenceTexts::tr("Listeners"),  ReferenceTexts::tr("Part of Kafka")};
+    table.columns = {ReferenceTexts::tr("Release"),  ReferenceTexts::tr("Definition"), ReferenceTexts::tr("Versions"),
+                     ReferenceTexts::tr("Flexible"), ReferenceTexts::tr("Header"),     ReferenceTexts::tr("Deprecated"),
+                     ReferenceTexts::tr("Unstable"), ReferenceTexts::tr("Listeners"),  ReferenceTexts::tr("Component")};
     for (const std::string& definition : definitions) {
         for (const DefinitionInRelease& facts : releasesOf(registry, definition)) {
             const QString versions =
@@ -191,8 +189,7 @@ FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std
 
 FactTable versionReleaseTable(const ApiInfo& api) {
     FactTable table;
-    table.columns = {ReferenceTexts::tr("Version"), ReferenceTexts::tr("Releases that have it"),
-                     ReferenceTexts::tr("As an unstable version")};
+    table.columns = {ReferenceTexts::tr("Version"), ReferenceTexts::tr("Releases"), ReferenceTexts::tr("Unstable in")};
     table.numberColumns = {0};
     VersionRange all;
     for (const std::string& release : kafkaReleases()) {

@@ -88,7 +88,7 @@ QVariant BrokerTableModel::headerData(int section, Qt::Orientation orientation, 
     if (role != Qt::DisplayRole) {
         return {};
     }
-    return QStringList{tr("Id"), tr("Address"), tr("Rack"), tr("Role"), tr("Leads")}.value(section);
+    return QStringList{tr("ID"), tr("Address"), tr("Rack"), tr("Role"), tr("Leader partitions")}.value(section);
 }
 
 }  // namespace brokerscope

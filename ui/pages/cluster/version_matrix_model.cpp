@@ -136,7 +136,7 @@ QVariant VersionMatrixModel::headerData(int section, Qt::Orientation orientation
     if (section >= FirstBrokerColumn && section < columnCount()) {
         return brokerTitle(static_cast<std::size_t>(section - FirstBrokerColumn));
     }
-    return QStringList{tr("Key"), tr("API"), tr("Known here")}.value(section);
+    return QStringList{tr("Key"), tr("API"), tr("Client versions")}.value(section);
 }
 
 }  // namespace brokerscope

@@ -262,7 +262,7 @@ QVariant BatchListModel::headerData(int section, Qt::Orientation orientation, in
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
     const QStringList titles{tr("Position"), tr("Offsets"), tr("Records"),  tr("Bytes"), tr("Max timestamp"),
-                             tr("Codec"),    tr("Kind"),    tr("Producer"), tr("Epoch"), tr("Remark")};
+                             tr("Codec"),    tr("Type"),    tr("Producer"), tr("Epoch"), tr("Diagnostic")};
     return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

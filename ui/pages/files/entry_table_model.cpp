@@ -99,7 +99,7 @@ QVariant EntryTableModel::headerData(int section, Qt::Orientation orientation, i
         return {};
     }
     return static_cast<std::size_t>(section) < m_columns.size() ? titleOf(m_columns[static_cast<std::size_t>(section)])
-                                                                : tr("Remark");
+                                                                : tr("Diagnostic");
 }
 
 }  // namespace brokerscope

@@ -164,7 +164,7 @@ QVariant FileListModel::headerData(int section, Qt::Orientation orientation, int
     if (role == Qt::TextAlignmentRole && section == SizeColumn) {
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
-    const QStringList titles{tr("Folder"), tr("File"), tr("What it is"), tr("Size")};
+    const QStringList titles{tr("Folder"), tr("File"), tr("Type"), tr("Size")};
     return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

@@ -39,7 +39,7 @@ QString muted(const QString& text, const Palette& palette) {
 FactTable hashTable(const PartitionSteps& steps) {
     FactTable table;
     table.columns = {ReferencePartition::tr("Character"), ReferencePartition::tr("Code"),
-                     ReferencePartition::tr("Hash after it (int32)"), ReferencePartition::tr("How")};
+                     ReferencePartition::tr("Running hash (int32)"), ReferencePartition::tr("Calculation")};
     table.numberColumns = {1, 2};
     std::int32_t before = 0;
     for (const HashStep& step : steps.characters) {

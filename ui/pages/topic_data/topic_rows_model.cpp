@@ -261,7 +261,7 @@ QVariant TopicRowsModel::headerData(int section, Qt::Orientation orientation, in
     }
     const bool isInternal = !m_context.decodedAs.empty();
     const QStringList titles{
-        tr("Part."), tr("Offset"), tr("Timestamp"),  tr("Type"), isInternal ? tr("About") : tr("Key"),
+        tr("Part."), tr("Offset"), tr("Timestamp"),  tr("Type"), isInternal ? tr("Key") : tr("Key"),
         tr("Value"), tr("Bytes"),  tr("Transaction")};
     return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }

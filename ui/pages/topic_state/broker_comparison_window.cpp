@@ -29,8 +29,8 @@ BrokerComparisonWindow::BrokerComparisonWindow(QWidget* parent)
     , m_messages(new MessageBar(this))
     , m_progress(new QProgressBar(this))
     , m_differences(new TextTable(
-          {tr("Object"), tr("Fact"), tr("The log says"), tr("In record"), tr("The broker says"), tr("In answer to")}, 0,
-          0, this)) {
+          {tr("Object"), tr("Field"), tr("Log value"), tr("Log record"), tr("Broker value"), tr("Broker API")}, 0, 0,
+          this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     m_progress->setAccessibleName(tr("Topic reading progress"));
     QTableView* table = m_differences->makeView(tr("Differences"), this);

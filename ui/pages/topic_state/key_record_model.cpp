@@ -128,7 +128,7 @@ QVariant KeyRecordModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant KeyRecordModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Timestamp"), tr("Record"), tr("What it did"), tr("What it says"), tr("Assigned to")};
+    const QStringList titles{tr("Timestamp"), tr("Record"), tr("Operation"), tr("Value"), tr("Assigned to")};
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

@@ -87,7 +87,7 @@ QVariant StateObjectModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant StateObjectModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Object"), tr("Kind"), tr("Change")};
+    const QStringList titles{tr("Object"), tr("Type"), tr("Change")};
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 
@@ -177,7 +177,7 @@ QVariant StateFactModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant StateFactModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Fact"), tr("Value"), tr("Before"), tr("Set by record")};
+    const QStringList titles{tr("Field"), tr("Value"), tr("Before"), tr("Set by record")};
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

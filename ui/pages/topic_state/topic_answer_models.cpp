@@ -35,13 +35,13 @@ constexpr std::array kQuestionFacts{
           {"producerEpoch", QT_TR_NOOP("Epoch"), AnswerUnit::Id},
           {"topic", QT_TR_NOOP("Topic"), AnswerUnit::LongText},
           {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
-          {"startOffset", QT_TR_NOOP("Since offset"), AnswerUnit::Number},
+          {"startOffset", QT_TR_NOOP("Start offset"), AnswerUnit::Number},
           {"lastMs", QT_TR_NOOP("Last written"), AnswerUnit::Time},
-          {"transactionalIds", QT_TR_NOOP("In the log as"), AnswerUnit::LongText}}}},
+          {"transactionalIds", QT_TR_NOOP("Transactional ID"), AnswerUnit::LongText}}}},
     QuestionFacts{TopicQuestion::OpenTransactions,
                   QT_TR_NOOP("Open transactions"),
                   QT_TR_NOOP("bold: still open past the transaction timeout"),
-                  {{{"transactionalId", QT_TR_NOOP("Transactional id"), AnswerUnit::LongText},
+                  {{{"transactionalId", QT_TR_NOOP("Transactional ID"), AnswerUnit::LongText},
                     {"state", QT_TR_NOOP("State"), AnswerUnit::Text},
                     {"producerId", QT_TR_NOOP("Producer"), AnswerUnit::Id},
                     {"openMs", QT_TR_NOOP("Open for"), AnswerUnit::Duration},
@@ -61,7 +61,7 @@ constexpr std::array kQuestionFacts{
                   {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
                     {"members", QT_TR_NOOP("Members"), AnswerUnit::Number},
                     {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::Number},
-                    {"bytes", QT_TR_NOOP("State"), AnswerUnit::Bytes}}}},
+                    {"bytes", QT_TR_NOOP("State size"), AnswerUnit::Bytes}}}},
     QuestionFacts{TopicQuestion::OffsetsAlone,
                   QT_TR_NOOP("Simple (offset-only) groups"),
                   QT_TR_NOOP("no members or group metadata: committed manually, or left over"),
@@ -75,7 +75,7 @@ constexpr std::array kQuestionFacts{
                     {"topic", QT_TR_NOOP("Topic"), AnswerUnit::LongText},
                     {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
                     {"offset", QT_TR_NOOP("Offset"), AnswerUnit::Number},
-                    {"commitMs", QT_TR_NOOP("Commit"), AnswerUnit::Time}}}},
+                    {"commitMs", QT_TR_NOOP("Commit time"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::BackwardCommits,
                   QT_TR_NOOP("Backward commits"),
                   QT_TR_NOOP("the offset was reset, or two consumers are committing to the same partition"),
@@ -84,14 +84,14 @@ constexpr std::array kQuestionFacts{
                     {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
                     {"before", QT_TR_NOOP("From"), AnswerUnit::Number},
                     {"after", QT_TR_NOOP("To"), AnswerUnit::Number},
-                    {"timestamp", QT_TR_NOOP("When"), AnswerUnit::Time}}}},
+                    {"timestamp", QT_TR_NOOP("Time"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::BusiestGroups,
                   QT_TR_NOOP("Top committers"),
                   QT_TR_NOOP("one record per partition in each commit"),
                   {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
                     {"commits", QT_TR_NOOP("Commits"), AnswerUnit::Number},
-                    {"perSecond", QT_TR_NOOP("A second"), AnswerUnit::Rate},
-                    {"mostInASecond", QT_TR_NOOP("Most in one"), AnswerUnit::Number},
+                    {"perSecond", QT_TR_NOOP("Average/s"), AnswerUnit::Rate},
+                    {"mostInASecond", QT_TR_NOOP("Peak/s"), AnswerUnit::Number},
                     {"firstMs", QT_TR_NOOP("First"), AnswerUnit::Time},
                     {"lastMs", QT_TR_NOOP("Last"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::RecordTypes,
@@ -100,10 +100,10 @@ constexpr std::array kQuestionFacts{
                   {{{"type", QT_TR_NOOP("Record type"), AnswerUnit::LongText},
                     {"records", QT_TR_NOOP("Records"), AnswerUnit::Number},
                     {"bytes", QT_TR_NOOP("Size"), AnswerUnit::Bytes},
-                    {"keptRecords", QT_TR_NOOP("Kept"), AnswerUnit::Number},
-                    {"keptBytes", QT_TR_NOOP("Size kept"), AnswerUnit::Bytes},
+                    {"keptRecords", QT_TR_NOOP("Retained"), AnswerUnit::Number},
+                    {"keptBytes", QT_TR_NOOP("Retained size"), AnswerUnit::Bytes},
                     {"tombstones", QT_TR_NOOP("Tombstones"), AnswerUnit::Number},
-                    {"tombstoneBytes", QT_TR_NOOP("Size of them"), AnswerUnit::Bytes}}}},
+                    {"tombstoneBytes", QT_TR_NOOP("Tombstone size"), AnswerUnit::Bytes}}}},
     QuestionFacts{
         TopicQuestion::ControlRecords,
         QT_TR_NOOP("Control record size"),
@@ -223,7 +223,7 @@ QVariant TopicQuestionModel::headerData(int section, Qt::Orientation orientation
     if (role == Qt::TextAlignmentRole && section == CountColumn) {
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
-    const QStringList titles{tr("Question"), tr("Found")};
+    const QStringList titles{tr("Check"), tr("Found")};
     return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

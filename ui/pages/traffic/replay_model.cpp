@@ -21,10 +21,11 @@ constexpr std::array kVerdictRows{VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "s
                                   VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "not sent"), StatusKind::Neutral}};
 constexpr std::array kReplayHeadings{
     QT_TRANSLATE_NOOP("ReplayModel", "No."), QT_TRANSLATE_NOOP("ReplayModel", "Request"),
-    QT_TRANSLATE_NOOP("ReplayModel", "Answer"), QT_TRANSLATE_NOOP("ReplayModel", "What differs")};
-constexpr std::array kDifferenceHeadings{
-    QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Path"), QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Recorded"),
-    QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Now"), QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Why it may differ")};
+    QT_TRANSLATE_NOOP("ReplayModel", "Response"), QT_TRANSLATE_NOOP("ReplayModel", "Differences")};
+constexpr std::array kDifferenceHeadings{QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Path"),
+                                         QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Recorded"),
+                                         QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Replayed"),
+                                         QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Possible cause")};
 
 const VerdictRow& verdictRow(const ReplayOutcome& outcome) {
     return kVerdictRows[static_cast<std::size_t>(verdictOf(outcome))];

@@ -54,7 +54,7 @@ StatisticsWindow::StatisticsWindow(const SchemaRegistry& registry, const Traffic
     , m_registry(registry)
     , m_model(model)
     , m_rows(new TextTable({tr("API"), tr("Exchanges"), tr("Errors"), tr("Requests"), tr("Responses"), tr("p50"),
-                            tr("p95"), tr("p99"), tr("max")},
+                            tr("p95"), tr("p99"), tr("Max")},
                            1, INT_MAX, this))
     , m_table(m_rows->makeView(tr("Exchanges by API"), this))
     , m_panel(new TitledPanel(tr("By API"), m_table, this))

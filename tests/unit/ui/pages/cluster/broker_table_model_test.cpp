@@ -49,7 +49,8 @@ TEST_F(BrokerTableModelTest, isEmptyWithoutACluster) {
     model.setSnapshot(twoBrokers());
     model.setSnapshot(nullptr);
     EXPECT_EQ(model.rowCount(), 0);
-    EXPECT_EQ(model.headerData(BrokerTableModel::LeaderColumn, Qt::Horizontal).toString(), QStringLiteral("Leads"));
+    EXPECT_EQ(model.headerData(BrokerTableModel::LeaderColumn, Qt::Horizontal).toString(),
+              QStringLiteral("Leader partitions"));
 }
 
 }  // namespace
