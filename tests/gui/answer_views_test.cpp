@@ -55,7 +55,7 @@ TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {
     EXPECT_FALSE(
         model.match(model.index(0, ComparisonModel::AfterColumn), Qt::DisplayRole, QStringLiteral("compact string"))
             .isEmpty());
-    ASSERT_TRUE(clickLast(m_inspector, QStringLiteral("Bytes side by side")));
+    ASSERT_TRUE(clickLast(m_inspector, QStringLiteral("Compare bytes")));
     EXPECT_TRUE(m_window.comparison().windowTitle().startsWith(u"Metadata v8"));
 
     compose(api_key::kApiVersions, 3);
@@ -68,7 +68,7 @@ TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {
 
 TEST_F(ViewsOfAnAnswer, ARequestWithoutAnAnswerIsTimedToo) {
     compose(api_key::kMetadata, 12);
-    chooseEntry(m_window.compose().tools(), "Truncate the body");
+    chooseEntry(m_window.compose().tools(), "Truncate body");
     ASSERT_NE(sendAndWait("Send Metadata"), nullptr);
     ASSERT_EQ(m_inspector.document(), nullptr);
     m_inspector.setView(m_views.timingView());

@@ -111,7 +111,7 @@ TEST_F(ToolsOfARequest, JsonIsCompletedAndSent) {
 TEST_F(ToolsOfARequest, ATruncatedProduceIsClosedOnAndUndone) {
     compose(api_key::kProduce, 9);
     const std::size_t whole = m_page.request().frame().size();
-    choose("Truncate the body");
+    choose("Truncate body");
     std::shared_ptr<const Exchange> sent;
     QObject::connect(&m_page, &ComposePage::answered, &m_page,
                      [&sent](const SendResult& result) { sent = result.exchange; });
@@ -127,7 +127,7 @@ TEST_F(ToolsOfARequest, ATruncatedProduceIsClosedOnAndUndone) {
 }
 
 TEST_F(ToolsOfARequest, TwoFramesInPiecesWithoutApiVersionsAreTwoAnsweredExchanges) {
-    choose("Twice in one write, same correlation id");
+    choose("Send twice in one write, same correlation ID");
     m_tools.delivery().showDelivery({{7, std::chrono::milliseconds(1)}, true});
     const auto sent = sendAndWait();
     ASSERT_NE(sent, nullptr);
@@ -137,7 +137,7 @@ TEST_F(ToolsOfARequest, TwoFramesInPiecesWithoutApiVersionsAreTwoAnsweredExchang
         EXPECT_EQ(*exchange->request, *sent->request);
         EXPECT_NE(exchange->response, nullptr);
     }
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("2 frames went out in one write."));
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("Sent 2 frames in one write."));
 }
 
 TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
@@ -146,7 +146,7 @@ TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
     std::ranges::copy(m_page.request().frame(), std::back_inserter(frames));
     m_page.request().editFrame(frames);
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("LeaveGroup changes the cluster."));
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("LeaveGroup modifies the cluster."));
 }
 
 TEST_F(ToolsOfARequest, MetadataThatWouldCreateATopicIsAskedAbout) {
@@ -313,7 +313,7 @@ TEST_F(ToolsOfARequest, AChangeUnderTheNameOfAHarmlessApiIsAskedAbout) {
     compose(api_key::kDescribeGroups, 0);
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.requestApiKey")), qlonglong{42});
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("DeleteGroups changes the cluster."));
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("DeleteGroups modifies the cluster."));
 }
 
 TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
@@ -348,7 +348,7 @@ TEST_F(ToolsOfARequest, AVariableThatIsTypedGetsTheValueOfTheEnvironment) {
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.clientId")),
                            QStringLiteral("id-{{name}}"));
     m_page.send();
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Put their values in and send")));
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Substitute and send")));
     ASSERT_TRUE(QSignalSpy(&m_page, &ComposePage::answered).wait());
     EXPECT_THAT(std::string(asText(m_page.request().frame())),
                 ::testing::AllOf(::testing::HasSubstr("id-of-the-file"), ::testing::HasSubstr("\x0cof-the-file")));
@@ -422,7 +422,7 @@ TEST_F(ToolsOfARequest, EditedBytesAreToldAsWhatTheyAre) {
         });
     };
     m_tools.malform(FrameFault::Twice);
-    EXPECT_TRUE(m_page.request().messages().cause().startsWith(u"These are 2 whole frames"));
+    EXPECT_TRUE(m_page.request().messages().cause().startsWith(u"These bytes contain 2 complete frames"));
     m_page.request().editFrame(*fromHex("0000000e 0003 0001 00000007 0000 ffffffff"));
     EXPECT_TRUE(m_page.request().messages().isHidden());
     EXPECT_TRUE(says(u"· v1 ·"));
@@ -478,7 +478,7 @@ TEST_F(ToolsOfARequest, AnotherDraftIsNoChangeOfVersion) {
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
     for (const ElidedLabel* label : m_page.request().findChildren<ElidedLabel*>()) {
-        EXPECT_FALSE(label->text().startsWith(u"marked"));
+        EXPECT_FALSE(label->text().startsWith(u"highlighted"));
     }
 }
 
@@ -487,7 +487,7 @@ TEST_F(ToolsOfARequest, AnAnswerThatComesAfterAChangeSaysSo) {
     m_page.send();
     choose("Add trailing bytes");
     ASSERT_TRUE(waitUntil([&] { return !answered.isEmpty(); }));
-    EXPECT_TRUE(m_page.messages().cause().contains(u"has changed since"));
+    EXPECT_TRUE(m_page.messages().cause().contains(u"was edited after it was sent"));
 }
 
 TEST_F(ToolsOfARequest, ASecretThatTrafficHidesDoesNotComeOutInCompose) {
@@ -542,7 +542,7 @@ TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("validateOnly")), false);
     m_page.send();
     EXPECT_TRUE(waitUntil([&] {
-        return m_page.messages().nextStep().contains(QStringLiteral("It goes to ") + fixtureBootstrap());
+        return m_page.messages().nextStep().contains(QStringLiteral("Target: ") + fixtureBootstrap());
     })) << m_page.messages().nextStep().toStdString();
     EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("broker 1"));
     for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
@@ -572,7 +572,7 @@ TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {
     ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Refresh and send again")));
     ASSERT_TRUE(answers.wait());
     EXPECT_EQ(m_page.target().value(), QStringLiteral("any"));
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send to the one that it is for")));
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send to the right broker")));
     ASSERT_TRUE(answers.wait());
     EXPECT_THAT(answers.last().first().value<SendResult>().routing, ::testing::HasSubstr("led-by-another"));
 }

@@ -309,7 +309,7 @@ TEST_F(ConnectedWindow, AnOpenedRequestTakesNothingAway) {
     EXPECT_NE(request.frame(), edited);
     MessageBar& messages = m_window.compose().messages();
     ASSERT_TRUE(messages.isVisible());
-    EXPECT_TRUE(clickLast(messages, QStringLiteral("Bring them back")));
+    EXPECT_TRUE(clickLast(messages, QStringLiteral("Restore bytes")));
     EXPECT_EQ(request.frame(), edited);
 }
 
@@ -361,7 +361,8 @@ TEST_F(ConnectedWindow, NothingConnectsAgainOnceDisconnected) {
     QTest::keyClick(&m_window, Qt::Key_L, Qt::ControlModifier);
     compose(kMetadata, 1);
     m_window.compose().send();
-    EXPECT_THAT(m_window.compose().messages().cause().toStdString(), ::testing::HasSubstr("no cluster"));
+    EXPECT_THAT(m_window.compose().messages().cause().toStdString(),
+                ::testing::HasSubstr("not connected to a cluster"));
     auto later = m_window.workbench().refresh();
     ASSERT_TRUE(waitUntil([&later] { return later.isFinished(); }));
     EXPECT_FALSE(later.result()) << "there is a cluster again";

@@ -60,13 +60,13 @@ void BlobEditor::setUpHead() {
     m_name->setFont(bold);
     m_name->setBuddy(m_text);
     // Not by what it says now, or the window would grow while somebody types.
-    m_size->setMinimumWidth(fontMetrics().horizontalAdvance(tr("not hex yet")));
+    m_size->setMinimumWidth(fontMetrics().horizontalAdvance(tr("invalid hex")));
     m_null->setAccessibleName(tr("%1 is null").arg(m_name->text()));
-    m_form->setAccessibleName(tr("How the %1 is written").arg(m_name->text().toLower()));
+    m_form->setAccessibleName(tr("Format of the %1").arg(m_name->text().toLower()));
     m_file->setIcon(icon(QStringLiteral("open")));
     m_file->setAutoRaise(true);
     m_file->setFocusPolicy(Qt::TabFocus);
-    m_file->setAccessibleName(tr("Take the %1 from a file").arg(m_name->text().toLower()));
+    m_file->setAccessibleName(tr("Load the %1 from a file").arg(m_name->text().toLower()));
     m_file->setToolTip(m_file->accessibleName());
     connect(m_null, &QCheckBox::clicked, this, &BlobEditor::setNull);
     connect(m_file, &QToolButton::clicked, this, &BlobEditor::takeFile);
@@ -137,12 +137,12 @@ void BlobEditor::showBytes() {
     m_text->setPlainText(isLong()
                              ? BytesEditor::written(m_bytes.toByteArray().first(kShownOfLong), form()) + QChar(0x2026)
                              : BytesEditor::written(m_bytes.toByteArray(), form()));
-    m_text->setPlaceholderText(isNull ? tr("null: type to make it a value") : tr("empty: 0 bytes"));
+    m_text->setPlaceholderText(isNull ? tr("null: type to set a value") : tr("empty: 0 bytes"));
     m_size->setText(isNull
                         ? QStringLiteral("null")
                         : countText(static_cast<std::uint64_t>(m_bytes.toByteArray().size()), tr("byte"), tr("bytes")));
     if (isLong()) {
-        m_size->setText(tr("%1, too many to be edited here").arg(m_size->text()));
+        m_size->setText(tr("%1, too large to edit here").arg(m_size->text()));
     }
 }
 
@@ -152,7 +152,7 @@ void BlobEditor::takeText() {
     }
     const auto read = BytesEditor::read(m_text->toPlainText(), form());
     if (!read) {
-        m_size->setText(tr("not %1 yet").arg(m_form->items().at(m_form->currentIndex()).toLower()));
+        m_size->setText(tr("invalid %1").arg(m_form->items().at(m_form->currentIndex()).toLower()));
         return;
     }
     m_bytes = read->isNull() ? QByteArray("") : *read;

@@ -42,7 +42,7 @@ std::optional<QByteArray> BytesEditor::read(const QString& text, Form form) {
 BytesEditor::BytesEditor(QWidget* parent)
     : QWidget(parent), m_form(new QComboBox), m_text(new QLineEdit), m_file(new QToolButton), m_drop(new QToolButton) {
     m_form->addItems({tr("hex"), tr("base64"), tr("text")});
-    m_form->setAccessibleName(tr("How the bytes are written"));
+    m_form->setAccessibleName(tr("Input format of the bytes"));
     m_form->setFocusPolicy(Qt::ClickFocus);
     followMonospaceFont(*m_text);
     keepWholeText(*m_text);
@@ -57,12 +57,12 @@ BytesEditor::BytesEditor(QWidget* parent)
     m_file->setIcon(icon(QStringLiteral("open")));
     m_file->setAutoRaise(true);
     m_file->setFocusPolicy(Qt::ClickFocus);
-    m_file->setAccessibleName(tr("Take the bytes of a file"));
+    m_file->setAccessibleName(tr("Load bytes from a file"));
     connect(m_file, &QToolButton::clicked, this, &BytesEditor::takeFile);
     m_drop->setIcon(icon(QStringLiteral("close")));
     m_drop->setAutoRaise(true);
     m_drop->setFocusPolicy(Qt::ClickFocus);
-    m_drop->setAccessibleName(tr("Drop these bytes"));
+    m_drop->setAccessibleName(tr("Discard these bytes"));
     m_drop->hide();
     connect(m_drop, &QToolButton::clicked, this, [this] {
         setBytes({});
@@ -116,7 +116,7 @@ void BytesEditor::showBytes() {
     m_text->setReadOnly(isLong);
     m_form->setVisible(!isLong);
     m_drop->setVisible(isLong);
-    m_text->setText(isLong ? tr("%1, too many to be written here")
+    m_text->setText(isLong ? tr("%1, too large to edit here")
                                  .arg(countText(static_cast<std::uint64_t>(m_bytes.size()), tr("byte"), tr("bytes")))
                            : written(m_bytes, form()));
 }
@@ -144,17 +144,17 @@ void BytesEditor::textChanged() {
 }
 
 std::optional<QByteArray> BytesEditor::askForFile(QWidget* parent, QString& failure) {
-    const QString path = QFileDialog::getOpenFileName(parent, tr("Take the bytes of a file"));
+    const QString path = QFileDialog::getOpenFileName(parent, tr("Load bytes from a file"));
     if (path.isEmpty()) {
         return std::nullopt;
     }
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
-        failure = tr("%1 cannot be read: %2.").arg(path, file.errorString());
+        failure = tr("Cannot read %1: %2.").arg(path, file.errorString());
         return std::nullopt;
     }
     if (file.size() > kLargestFile) {
-        failure = tr("%1 has more than %2 MiB.").arg(path).arg(kLargestFile / 1048576);
+        failure = tr("%1 is larger than %2 MiB.").arg(path).arg(kLargestFile / 1048576);
         return std::nullopt;
     }
     return file.readAll();

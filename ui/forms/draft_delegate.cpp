@@ -110,11 +110,11 @@ QString helpOf(DraftDelegate::Button button) {
         case DraftDelegate::Button::Add:
             return DraftDelegate::tr("Add (Insert)");
         case DraftDelegate::Button::Records:
-            return DraftDelegate::tr("Compose the records (Return)");
+            return DraftDelegate::tr("Edit records (Return)");
         case DraftDelegate::Button::Null:
-            return DraftDelegate::tr("Null or a value (Ctrl+0)");
+            return DraftDelegate::tr("Toggle null (Ctrl+0)");
         case DraftDelegate::Button::Default:
-            return DraftDelegate::tr("Back to the default (Ctrl+Backspace)");
+            return DraftDelegate::tr("Reset to default (Ctrl+Backspace)");
         case DraftDelegate::Button::Remove:
             return DraftDelegate::tr("Remove (Delete)");
         case DraftDelegate::Button::None:
@@ -243,7 +243,7 @@ void DraftDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, con
         editor->setProperty(kEdited, false);
     } else if (auto* draft = qobject_cast<DraftModel*>(model); draft != nullptr && editor->property(kEdited).toBool()) {
         Q_EMIT draft->editRefused(
-            index, tr("That is no value of %1 yet: it keeps the last one.").arg(editor->accessibleName()));
+            index, tr("Invalid value for %1. The previous value is kept.").arg(editor->accessibleName()));
     }
 }
 

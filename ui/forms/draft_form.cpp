@@ -48,7 +48,7 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
 }
 
 void DraftForm::setUpProblems() {
-    m_problems->setAccessibleName(tr("Problems of the request"));
+    m_problems->setAccessibleName(tr("Request problems"));
     connect(m_problems, &ProblemList::placeWanted, this, [this](const QVariant& path) {
         goTo(path.toString());
         m_tree->setFocus();

@@ -17,8 +17,8 @@ DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
     : QWidget(parent)
     , m_model(model)
     , m_editor(new JsonEditor(this))
-    , m_cover(
-          new EmptyPage({}, {}, tr("The request holds a secret, which its JSON would show."), tr("Show secrets"), this))
+    , m_cover(new EmptyPage({}, {}, tr("The JSON is hidden because the request contains a secret."), tr("Show secrets"),
+                            this))
     , m_messages(new MessageBar(this)) {
     m_editor->setFrameShape(QFrame::NoFrame);
     auto* layout = new QVBoxLayout(this);
@@ -79,7 +79,7 @@ void DraftJsonView::take(const ValueDraft* body) {
 void DraftJsonView::showProblem(const QString& sentence) {
     if (!m_editor->isReadable()) {
         m_messages->showMessage(StatusKind::Error, sentence,
-                                tr("The request is still the last text that could be read."));
+                                tr("The request keeps the values of the last valid JSON."));
     } else if (!sentence.isEmpty()) {
         m_messages->showMessage(StatusKind::Warning, sentence);
     } else if (const auto& problems = m_model.problems(); !problems.empty()) {

@@ -47,7 +47,7 @@ const QList<DraftTree::Command>& DraftTree::commands() {
     static const QList<Command> kCommands{
         {RowCommand::Add, tr("Add"), [](Model m, Row r) { return m.isArray(r) || m.canHoldTags(r) || m.isElement(r); },
          [](DraftTree& t, Row r) { t.add(t.m_model.isElement(r) ? r.parent() : r); }},
-        {RowCommand::AddMany, tr("Add many…"), [](Model m, Row r) { return m.isArray(r); },
+        {RowCommand::AddMany, tr("Add multiple…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftTree& t, Row r) { t.addMany(r); }},
         {RowCommand::PasteLines, tr("Paste lines as elements"), [](Model m, Row r) { return m.takesElements(r); },
          [](DraftTree& t, Row r) { t.m_model.addLines(r, QGuiApplication::clipboard()->text()); }},
@@ -62,20 +62,20 @@ const QList<DraftTree::Command>& DraftTree::commands() {
              return m.isElement(r) || r.data(RowKindRole).toInt() == static_cast<int>(RowKind::UnknownTag);
          },
          [](DraftTree& t, Row r) { t.m_model.removeElement(r); }},
-        {RowCommand::SwitchNull, tr("Null or a value"),
+        {RowCommand::SwitchNull, tr("Toggle null"),
          [](Model /*m*/, Row r) { return r.data(NullableRole).toBool() || r.data(IsNullRole).toBool(); },
          [](DraftTree& t, Row r) { t.setNullOf(r); }},
-        {RowCommand::ResetToDefault, tr("Back to the default"),
+        {RowCommand::ResetToDefault, tr("Reset to default"),
          [](Model /*m*/, Row r) {
              return r.data(TouchedRole).toBool() && r.data(RowKindRole).toInt() == static_cast<int>(RowKind::Field);
          },
          [](DraftTree& t, Row r) { t.m_model.resetToDefault(r); }},
-        {QKeySequence(Qt::Key_Return), tr("Compose the records…"), [](Model m, Row r) { return m.holdsRecords(r); },
+        {QKeySequence(Qt::Key_Return), tr("Edit records…"), [](Model m, Row r) { return m.holdsRecords(r); },
          [](DraftTree& t, Row r) { Q_EMIT t.recordsWanted(r); }},
-        {QKeySequence(Qt::Key_Return), tr("Write the structure within…"),
+        {QKeySequence(Qt::Key_Return), tr("Edit embedded structure…"),
          [](Model m, Row r) { return !StructureDialog::structuresOf(m, r).isEmpty(); },
          [](DraftTree& t, Row r) { t.askForStructure(r); }},
-        {RowCommand::WriteLength, tr("Write another length or count…"), [](Model m, Row r) { return m.hasLength(r); },
+        {RowCommand::WriteLength, tr("Override length or count…"), [](Model m, Row r) { return m.hasLength(r); },
          [](DraftTree& t, Row r) { t.askForLength(r); }},
         {QKeySequence(QKeySequence::Undo), tr("Undo"), [](Model m, Row /*r*/) { return m.canUndo(); },
          [](DraftTree& t, Row /*r*/) { t.m_model.undo(); }, false},
@@ -90,7 +90,7 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
     m_columns = new FieldColumns(*this);
     setItemDelegate(m_delegate);
     setEditTriggers(DoubleClicked | SelectedClicked | EditKeyPressed | AnyKeyPressed);
-    setAccessibleName(tr("Fields of the request"));
+    setAccessibleName(tr("Request fields"));
     connect(this, &QAbstractItemView::entered, this, [this](const QModelIndex& index) {
         setHoveredRow(index);
         Q_EMIT rowHovered(m_model.node(index));
@@ -200,8 +200,8 @@ void DraftTree::add(const QModelIndex& index) {
 
 void DraftTree::addMany(const QModelIndex& index) {
     bool taken = false;
-    const int count =
-        QInputDialog::getInt(this, tr("Add many"), tr("How many elements?"), 10, 1, kMostAtOnce, 1, &taken);
+    const int count = QInputDialog::getInt(this, tr("Add multiple elements"), tr("Number of elements:"), 10, 1,
+                                           kMostAtOnce, 1, &taken);
     if (taken) {
         m_model.addElements(index, count);
     }
@@ -209,7 +209,7 @@ void DraftTree::addMany(const QModelIndex& index) {
 
 void DraftTree::addTag(const QModelIndex& tags) {
     bool taken = false;
-    const int tag = QInputDialog::getInt(this, tr("Add a tag"), tr("Number of the tag:"), 99, 0, 2147483647, 1, &taken);
+    const int tag = QInputDialog::getInt(this, tr("Add tagged field"), tr("Tag number:"), 99, 0, 2147483647, 1, &taken);
     if (taken) {
         openNew(m_model.addTag(tags, static_cast<std::uint32_t>(tag), {}));
     }
@@ -223,7 +223,7 @@ void DraftTree::askForLength(const QModelIndex& field) {
         right = static_cast<int>(node.kind() == NodeKind::Array ? node.childCount() : node.content().size());
     }
     bool taken = false;
-    const int length = QInputDialog::getInt(this, tr("Length or count"), tr("What the prefix is to say (-1 is null):"),
+    const int length = QInputDialog::getInt(this, tr("Override length or count"), tr("Prefix value (-1 for null):"),
                                             right, INT32_MIN, INT32_MAX, 1, &taken);
     if (taken) {
         m_model.setWrittenLength(kept, length);

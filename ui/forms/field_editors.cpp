@@ -39,7 +39,7 @@ QWidget* makeText(QWidget* parent, const QModelIndex& /*index*/, const Edited& e
 
 QWidget* makeUuid(QWidget* parent, const QModelIndex& /*index*/, const Edited& edited) {
     QLineEdit* line = makeLine(parent, edited);
-    line->setPlaceholderText(QObject::tr("22 characters or 8-4-4-4-12 digits"));
+    line->setPlaceholderText(QObject::tr("22 base64 characters or 8-4-4-4-12 hex digits"));
     line->setProperty("isUuid", true);
     return line;
 }

@@ -42,10 +42,11 @@ void JsonEditor::showDraft(const ValueDraft& draft, int version) {
     setPlainText(QString::fromStdString(json.text));
     setExtraSelections({});
     m_isReadable = true;
-    Q_EMIT problemChanged(json.lost.empty()
-                              ? QString()
-                              : tr("%1 is no UTF-8, which JSON cannot say: an edit here changes its bytes.")
-                                    .arg(QString::fromStdString(json.lost.front())));
+    Q_EMIT problemChanged(
+        json.lost.empty()
+            ? QString()
+            : tr("%1 is not valid UTF-8 and cannot be represented in JSON. Editing here changes its bytes.")
+                  .arg(QString::fromStdString(json.lost.front())));
 }
 
 void JsonEditor::setVersion(int version) {

@@ -80,9 +80,8 @@ RecordComposer::RecordComposer(DraftRecordSet& set, QWidget* parent)
     columns->addWidget(records);
     keepSizes(*columns, "recordComposer/columns");
     makeSplit(*columns, {kBatchesWidth, kRecordsWidth});
-    auto* empty = new EmptyPage(QStringLiteral("table"), tr("No batch yet"),
-                                tr("The field holds no records. A batch of magic 2 is what brokers take today."),
-                                tr("Add a batch"));
+    auto* empty = new EmptyPage(QStringLiteral("table"), tr("No batches"),
+                                tr("This field has no records. Add a record batch (v2)."), tr("Add batch"));
     connect(empty, &EmptyPage::actionWanted, this, &RecordComposer::addBatch);
     m_pages->addWidget(columns);
     m_pages->addWidget(empty);
@@ -101,23 +100,23 @@ void RecordComposer::setUpBatches(QSplitter& column) {
     fitColumn(*m_batchTable, DraftBatchListModel::FormatColumn, QStringLiteral("bytes"));
     fitColumn(*m_batchTable, DraftBatchListModel::CodecColumn, QStringLiteral("snappy"));
     fitColumn(*m_batchTable, DraftBatchListModel::CountColumn, QStringLiteral("10 000"));
-    auto* tools = new ListTools(*m_batchTable,
-                                {{QStringLiteral("add"), tr("Add a batch"), RowCommand::Add, [this] { addBatch(); }},
-                                 {QStringLiteral("duplicate"), tr("Duplicate"), RowCommand::Duplicate,
-                                  [this] { chooseBatch(m_batchModel->duplicate(currentBatch())); }},
-                                 {QStringLiteral("move-up"), tr("Move up"), RowCommand::MoveUp,
-                                  [this] { chooseBatch(std::max(0, m_batchModel->move(currentBatch(), -1))); }},
-                                 {QStringLiteral("move-down"), tr("Move down"), RowCommand::MoveDown,
-                                  [this] {
-                                      const int moved = m_batchModel->move(currentBatch(), 1);
-                                      chooseBatch(moved >= 0 ? moved : currentBatch());
-                                  }},
-                                 {QStringLiteral("delete"), tr("Remove"), RowCommand::Remove,
-                                  [this] { chooseBatch(m_batchModel->remove(currentBatch())); }}});
+    auto* tools =
+        new ListTools(*m_batchTable, {{QStringLiteral("add"), tr("Add batch"), RowCommand::Add, [this] { addBatch(); }},
+                                      {QStringLiteral("duplicate"), tr("Duplicate"), RowCommand::Duplicate,
+                                       [this] { chooseBatch(m_batchModel->duplicate(currentBatch())); }},
+                                      {QStringLiteral("move-up"), tr("Move up"), RowCommand::MoveUp,
+                                       [this] { chooseBatch(std::max(0, m_batchModel->move(currentBatch(), -1))); }},
+                                      {QStringLiteral("move-down"), tr("Move down"), RowCommand::MoveDown,
+                                       [this] {
+                                           const int moved = m_batchModel->move(currentBatch(), 1);
+                                           chooseBatch(moved >= 0 ? moved : currentBatch());
+                                       }},
+                                      {QStringLiteral("delete"), tr("Remove"), RowCommand::Remove,
+                                       [this] { chooseBatch(m_batchModel->remove(currentBatch())); }}});
     auto* bar = new TitleBar(tr("Batches"));
     bar->addAfter(tools);
     column.addWidget(makePanel(bar, m_batchTable));
-    m_fieldTable = makeRecordTable(*m_fieldModel, tr("Fields of the batch"), this);
+    m_fieldTable = makeRecordTable(*m_fieldModel, tr("Batch fields"), this);
     fitColumn(*m_fieldTable, DraftBatchFieldModel::FieldColumn, QStringLiteral("PartitionLeaderEpoch ||"));
     fitColumn(*m_fieldTable, DraftBatchFieldModel::HandColumn, QStringLiteral("[box] computed"));
     m_fieldTable->horizontalHeader()->setStretchLastSection(false);
@@ -133,7 +132,7 @@ void RecordComposer::setUpBatches(QSplitter& column) {
 }
 
 void RecordComposer::setUpRecords(QSplitter& column) {
-    m_recordTable = makeRecordTable(*m_recordModel, tr("Records of the batch"), this);
+    m_recordTable = makeRecordTable(*m_recordModel, tr("Batch records"), this);
     m_recordTable->setSelectionMode(QAbstractItemView::ContiguousSelection);
     m_recordTable->horizontalHeader()->setStretchLastSection(false);
     m_recordTable->horizontalHeader()->setSectionResizeMode(DraftRecordTableModel::ValueColumn, QHeaderView::Stretch);
@@ -144,8 +143,8 @@ void RecordComposer::setUpRecords(QSplitter& column) {
     fitColumn(*m_recordTable, DraftRecordTableModel::HeadersColumn, QStringLiteral("10 headers"));
     auto* tools = new ListTools(
         *m_recordTable,
-        {{QStringLiteral("add"), tr("Add a record"), RowCommand::Add, [this] { addRecord(); }},
-         {QStringLiteral("table"), tr("Add many…"), RowCommand::AddMany, [this] { addManyRecords(); }},
+        {{QStringLiteral("add"), tr("Add record"), RowCommand::Add, [this] { addRecord(); }},
+         {QStringLiteral("table"), tr("Add multiple…"), RowCommand::AddMany, [this] { addManyRecords(); }},
          {QStringLiteral("duplicate"), tr("Duplicate"), RowCommand::Duplicate,
           [this] {
               if (m_recordModel->duplicate(currentRecord())) {
@@ -156,7 +155,7 @@ void RecordComposer::setUpRecords(QSplitter& column) {
           [this] { m_recordModel->move(currentRecord(), -1); }},
          {QStringLiteral("move-down"), tr("Move down"), RowCommand::MoveDown,
           [this] { m_recordModel->move(currentRecord(), 1); }},
-         {QStringLiteral("null"), tr("Null or a value"), RowCommand::SwitchNull, [this] { switchNull(); }},
+         {QStringLiteral("null"), tr("Toggle null"), RowCommand::SwitchNull, [this] { switchNull(); }},
          {QStringLiteral("delete"), tr("Remove"), RowCommand::Remove, [this] { removeRecords(); }}});
     m_recordBar = new TitleBar;
     m_recordBar->addAfter(tools);
@@ -243,8 +242,8 @@ void RecordComposer::addRecord() {
 
 void RecordComposer::addManyRecords() {
     bool taken = false;
-    const int count =
-        QInputDialog::getInt(this, tr("Add many"), tr("How many records?"), 10, 1, kMostRecordsAtOnce, 1, &taken);
+    const int count = QInputDialog::getInt(this, tr("Add multiple records"), tr("Number of records:"), 10, 1,
+                                           kMostRecordsAtOnce, 1, &taken);
     if (taken) {
         m_recordModel->add(currentRecord() + 1, count);
     }
@@ -296,11 +295,12 @@ void RecordComposer::explainRaw(int batch) {
         return;
     }
     m_messages->showMessage(
-        StatusKind::Info, tr("This entry is kept as bytes: %1.").arg(QString::fromStdString(m_set.batch(batch).whyRaw)),
-        m_set.batch(batch).canRead ? tr("Its fields can be taken over, but the bytes will be other ones.")
-                                   : tr("It can be edited as hex."));
+        StatusKind::Info,
+        tr("This entry is kept as raw bytes: %1.").arg(QString::fromStdString(m_set.batch(batch).whyRaw)),
+        m_set.batch(batch).canRead ? tr("You can convert it to fields, but its bytes will change.")
+                                   : tr("You can edit it as hex."));
     if (m_set.batch(batch).canRead) {
-        connect(m_messages->addAction(tr("Take over the fields")), &QPushButton::clicked, this,
+        connect(m_messages->addAction(tr("Convert to fields")), &QPushButton::clicked, this,
                 [this, batch] { m_batchModel->readAnyway(batch); });
     }
 }

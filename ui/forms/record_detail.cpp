@@ -77,14 +77,14 @@ void RecordDetail::setUpHeaders() {
 }
 
 void RecordDetail::setUpFields() {
-    m_fieldTable = makeRecordTable(*m_fieldModel, tr("Numbers of the record"), this);
+    m_fieldTable = makeRecordTable(*m_fieldModel, tr("Record fields"), this);
     fitColumn(*m_fieldTable, DraftBatchFieldModel::FieldColumn, QStringLiteral("TimestampDelta ||"));
     fitColumn(*m_fieldTable, DraftBatchFieldModel::ValueColumn, QStringLiteral("000000000"));
 }
 
 QWidget* RecordDetail::makeSide() {
-    auto* chooser = new SegmentedControl({tr("Headers"), tr("Numbers")}, this);
-    chooser->setAccessibleName(tr("What is shown of the record"));
+    auto* chooser = new SegmentedControl({tr("Headers"), tr("Fields")}, this);
+    chooser->setAccessibleName(tr("Record detail view"));
     auto* tools = new ListTools(*m_headerTable,
                                 {{QStringLiteral("add"), tr("Add"), RowCommand::Add,
                                   [this] {

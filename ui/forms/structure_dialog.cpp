@@ -47,7 +47,7 @@ StructureDialog::StructureDialog(const SchemaRegistry& registry, const QStringLi
     , m_structure(new QComboBox(this))
     , m_version(new QSpinBox(this))
     , m_editor(new JsonEditor(this)) {
-    setWindowTitle(tr("Structure within the bytes"));
+    setWindowTitle(tr("Embedded structure"));
     m_structure->addItems(structures);
     setUpLayout();
     if (std::ranges::none_of(structures, [&](const QString& structure) { return showBytes(structure, bytes); })) {

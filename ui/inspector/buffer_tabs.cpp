@@ -17,8 +17,8 @@ BufferTabs::BufferTabs(QWidget* parent)
     m_tabs->setExpanding(false);
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setElideMode(Qt::ElideRight);
-    m_tabs->setAccessibleName(tr("Buffers of the message"));
-    m_origin->setToolTip(tr("Where it came from: select the field whose bytes were decompressed"));
+    m_tabs->setAccessibleName(tr("Message buffers"));
+    m_origin->setToolTip(tr("Select the field that these bytes were decompressed from"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Spacing / 2, Metrics::Spacing / 2, Metrics::Spacing / 2, Metrics::Spacing / 2);
     layout->setSpacing(Metrics::Spacing);

@@ -187,11 +187,11 @@ void BytesPane::addLayoutMenu(QMenu& menu) {
         action->setChecked(m_hex->options() == options);
     };
     const HexOptions now = m_hex->options();
-    QMenu* columns = menu.addMenu(tr("Bytes in a row"));
+    QMenu* columns = menu.addMenu(tr("Bytes per row"));
     for (const int count : kHexRowLengths) {
         add(*columns, QString::number(count), {count, now.offsets});
     }
-    add(*columns, tr("As many as fit"), {0, now.offsets});
+    add(*columns, tr("Fit to width"), {0, now.offsets});
     QMenu* offsets = menu.addMenu(tr("Offsets"));
     add(*offsets, tr("Hexadecimal"), {now.columns, HexOffsets::Hex});
     add(*offsets, tr("Decimal"), {now.columns, HexOffsets::Decimal});

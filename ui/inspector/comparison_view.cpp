@@ -72,7 +72,7 @@ QWidget* ComparisonView::makeSide(Side& side, const SchemaRegistry& registry) {
     const auto number = static_cast<std::size_t>(&side - m_sides.data());
     side.link = std::make_unique<SelectionLink>();
     side.bytes = new BytesPane(registry, *side.link, this);
-    side.bytes->hexView().setAccessibleName(number == 0 ? tr("Bytes at the left") : tr("Bytes at the right"));
+    side.bytes->hexView().setAccessibleName(number == 0 ? tr("Left bytes") : tr("Right bytes"));
     connect(side.bytes, &BytesPane::pathHovered, this, &ComparisonView::pathHovered);
     connect(side.link.get(), &SelectionLink::selectionChanged, this,
             [this, number](const LinkedSelection& selection) { follow(number, selection); });
@@ -108,7 +108,7 @@ void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
     tellJob(*this, tr("comparing messages"), [this] {
         m_work.cancel();
         tellJob(*this, {});
-        m_bar->setFacts(tr("cancelled: nothing is known of differences"));
+        m_bar->setFacts(tr("comparison cancelled"));
     });
     m_work.start(
         this,
@@ -122,11 +122,11 @@ void ComparisonView::take(TreeDifferences found) {
     std::erase_if(found.differences,
                   [this](const TreeDifference& one) { return !m_passedOver.empty() && one.path == m_passedOver; });
     const QString count = countText(found.differences.size(), tr("difference"), tr("differences"));
-    const QString said = found.differences.empty() ? tr("both say the same")
-                         : found.isCut             ? tr("the first %1").arg(count)
+    const QString said = found.differences.empty() ? tr("no differences")
+                         : found.isCut             ? tr("first %1").arg(count)
                                                    : count;
-    const QString both = found.encodings.size() < kMostDifferences ? tr("%1 · %2 encoded otherwise")
-                                                                   : tr("%1 · %2 or more encoded otherwise");
+    const QString both = found.encodings.size() < kMostDifferences ? tr("%1 · %2 encoded differently")
+                                                                   : tr("%1 · %2 or more encoded differently");
     m_bar->setFacts(found.encodings.empty() ? said : both.arg(said).arg(found.encodings.size()));
     std::ranges::move(std::exchange(found.encodings, {}), std::back_inserter(found.differences));
     m_sides[0].bytes->setChanged(changedBytes(found, &TreeDifference::beforeBytes));

@@ -30,7 +30,7 @@ ComparisonWindow::ComparisonWindow(const SchemaRegistry& registry, QWidget* pare
 }
 
 void ComparisonWindow::compare(ComparedMessage left, ComparedMessage right) {
-    setWindowTitle(tr("%1 against %2").arg(left.title, right.title));
+    setWindowTitle(tr("%1 vs %2").arg(left.title, right.title));
     m_view->compare(std::move(left), std::move(right));
     show();
     raise();

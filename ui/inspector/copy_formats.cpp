@@ -35,7 +35,7 @@ QString copyFormatName(CopyFormat format, bool isMasked) {
     static constexpr const char* kNames[] = {QT_TRANSLATE_NOOP("CopyFormat", "Copy value"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy path"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as JSON"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Kafka's JSON"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Kafka JSON"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as hex"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as hex dump"),
                                              QT_TRANSLATE_NOOP("CopyFormat", "Copy as base64"),

@@ -49,8 +49,8 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
     , m_model(new ElementTableModel(FieldTexts(registry), this))
     , m_bar(new TitleBar({}, TitleBar::Height::Panel, this))
     , m_up(new QPushButton(tr("Up"), this))
-    , m_table(makePlainTable(*m_model, tr("Elements of the array"), this)) {
-    m_up->setToolTip(tr("Show what this is a part of"));
+    , m_table(makePlainTable(*m_model, tr("Array elements"), this)) {
+    m_up->setToolTip(tr("Go to the parent"));
     m_bar->addAfter(m_up);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSelectionBehavior(QAbstractItemView::SelectItems);
@@ -86,7 +86,7 @@ void ElementTablePane::showNode(const NodeRef& node) {
     m_table->resizeColumnsToContents();
     const QString path = node.isValid() ? QString::fromStdString(node.path()) : QString();
     m_bar->setHeading(path.isEmpty() ? tr("Body") : path);
-    m_bar->setFacts(tr("%1 · Enter opens a cell that holds more")
+    m_bar->setFacts(tr("%1 · Press Enter to expand a cell")
                         .arg(countText(static_cast<std::uint64_t>(m_model->rowCount()), tr("row"), tr("rows"))));
     m_up->setEnabled(tableAround(node).isValid());
 }

@@ -82,8 +82,8 @@ QString messageRemarksHtml(const NodeRef& root, ByteSpan span, const Palette& pa
 }
 
 QString hiddenHtml(const Palette& palette) {
-    return paragraph(coloured(ExplanationPane::tr("These bytes are a secret, or may hold one until they are opened. "
-                                                  "\u201cShow secrets\u201d shows them.")
+    return paragraph(coloured(ExplanationPane::tr("These bytes are a secret, or are not decoded yet and may contain "
+                                                  "one. Use \u201cShow secrets\u201d to reveal them.")
                                   .toHtmlEscaped(),
                               palette.muted));
 }
@@ -144,7 +144,7 @@ void ExplanationPane::changeEvent(QEvent* event) {
 void ExplanationPane::showAgain() {
     const Palette& palette = Palette::of(this->palette());
     if (m_document == nullptr || m_span.length == 0) {
-        setHtml(coloured(tr("Select a field or a byte to see how it is read.").toHtmlEscaped(), palette.muted));
+        setHtml(coloured(tr("Select a field or a byte to see how it is decoded.").toHtmlEscaped(), palette.muted));
         return;
     }
     setHtml(m_node.isValid() ? fieldHtml(palette) : rangeHtml(palette));
@@ -177,7 +177,7 @@ QString ExplanationPane::fieldHtml(const Palette& palette) const {
     if (isStruct) {
         // Its own byte is at most the marker that says whether it is null.
         std::erase_if(parts, [this](const Explanation& explained) { return explained.node != m_node; });
-        html += paragraph(tr("A structure of %1 at offset %2. Select a field to see how it is read.")
+        html += paragraph(tr("A structure of %1 at offset %2. Select a field to see how it is decoded.")
                               .arg(countText(m_span.length, tr("byte"), tr("bytes")))
                               .arg(m_span.offset)
                               .toHtmlEscaped());

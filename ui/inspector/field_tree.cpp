@@ -34,7 +34,7 @@ FieldTree::FieldTree(ValueTreeModel& model, SelectionLink& link, QWidget* parent
     setModel(&model);
     m_columns = new FieldColumns(*this);
     setItemDelegate(new FieldDelegate(this));
-    setAccessibleName(tr("Fields of the message"));
+    setAccessibleName(tr("Message fields"));
     setHorizontalScrollMode(ScrollPerPixel);
     connect(this, &QAbstractItemView::entered, this, [this](const QModelIndex& index) {
         setHoveredRow(index);
@@ -225,9 +225,9 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event) {
         Q_EMIT saveWanted(part != nullptr ? Document::span(*part, node) : ByteSpan());
     });
     menu.addSeparator();
-    menu.addAction(tr("Open all below"), this,
+    menu.addAction(tr("Expand all"), this,
                    [this] { open({currentIndex().siblingAtColumn(0)}, kMostRowsOpened, kMostRowsOpened); });
-    menu.addAction(tr("Close"), this, [this] { collapse(currentIndex().siblingAtColumn(0)); });
+    menu.addAction(tr("Collapse"), this, [this] { collapse(currentIndex().siblingAtColumn(0)); });
     menu.addSeparator();
     menu.addActions(actions());
     menu.exec(event->globalPos());

@@ -37,7 +37,7 @@ bool isOfFields(SearchMode mode) {
 FindBar::FindBar(QWidget* parent)
     : QWidget(parent), m_mode(new QComboBox), m_text(new QLineEdit), m_answer(new QLabel) {
     m_mode->addItems({tr("Text"), tr("Hex"), tr("Field"), tr("Value"), tr("Offset")});
-    m_mode->setAccessibleName(tr("What to find"));
+    m_mode->setAccessibleName(tr("Search mode"));
     m_text->setAccessibleName(tr("Find"));
     m_text->setClearButtonEnabled(true);
     followFont(*m_text, [this] { m_text->setMinimumWidth(kLeastLetters * m_text->fontMetrics().averageCharWidth()); });
@@ -102,10 +102,10 @@ void FindBar::setPosition(const LinkedSelection& selection) {
 }
 
 void FindBar::updatePlaceholder() {
-    const QString texts[] = {tr("text in the bytes"), tr("bytes such as 00 0b 6?, ? is any half byte"),
-                             tr("part of a field's name, also in what is opened"),
-                             tr("number, or part of a value as it is shown, also in what is opened"),
-                             tr("offset such as 43 or 0x2b")};
+    const QString texts[] = {tr("Text in the bytes"), tr("Hex bytes such as 00 0b 6? (? matches any digit)"),
+                             tr("Part of a field name (includes expanded content)"),
+                             tr("Number or part of a displayed value (includes expanded content)"),
+                             tr("Offset such as 43 or 0x2b")};
     m_text->setPlaceholderText(texts[m_mode->currentIndex()]);
     forget();
 }
@@ -138,7 +138,7 @@ void FindBar::showProgress() {
 void FindBar::stop() {
     if (isSearching()) {
         m_work.cancel();
-        say(tr("stopped at %1 %, nothing found so far").arg(*m_progress / kPerMilleToPercent));
+        say(tr("stopped at %1 %, no matches so far").arg(*m_progress / kPerMilleToPercent));
     }
 }
 
@@ -194,9 +194,10 @@ void FindBar::take(const Result<std::optional<SearchHit>>& hit) {
     if (!hit) {
         say(QString::fromStdString(hit.error().text()));
     } else if (!*hit) {
-        say(!isOfFields(static_cast<SearchMode>(m_mode->currentIndex()))    ? tr("not in these bytes")
-            : m_mode->currentIndex() == static_cast<int>(SearchMode::Value) ? tr("no such value in what is opened")
-                                                                            : tr("no such field in what is opened"));
+        say(!isOfFields(static_cast<SearchMode>(m_mode->currentIndex())) ? tr("no matches")
+            : m_mode->currentIndex() == static_cast<int>(SearchMode::Value)
+                ? tr("no matching value (collapsed content not searched)")
+                : tr("no matching field (collapsed content not searched)"));
     } else {
         // What is selected then may begin before the hit, and may lie in another buffer, which forgets what was said.
         const SearchPlace place = (*hit)->place;

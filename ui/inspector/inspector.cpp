@@ -56,7 +56,7 @@ void Inspector::setUpViews() {
     layout->addWidget(m_bar);
     layout->addWidget(m_stack, 1);
     layout->addWidget(&m_navigator->findBar());
-    m_switch->setAccessibleName(tr("View of the message"));
+    m_switch->setAccessibleName(tr("Message view"));
     connect(m_switch, &SegmentedControl::currentIndexChanged, this, [this] {
         updateShownPage();
         Q_EMIT pathHovered({});  // what was under the mouse is no longer seen
@@ -71,13 +71,13 @@ void Inspector::setUpViews() {
 
 void Inspector::setUpActions() {
     m_tree->addActions(m_navigator->actions());
-    auto* copies = new QMenu(tr("Copy the field"), this);
+    auto* copies = new QMenu(tr("Copy field"), this);
     connect(copies, &QMenu::aboutToShow, this, [this, copies] {
         copies->clear();
         m_tree->addCopyActions(*copies);
     });
     m_bytes->addAction(copies->menuAction());
-    m_firstError = new QAction(tr("Go to the first error"), this);
+    m_firstError = new QAction(tr("Go to first error"), this);
     m_firstError->setEnabled(false);
     connect(m_firstError, &QAction::triggered, this, &Inspector::goToFirstError);
     m_tree->addAction(m_firstError);
@@ -85,7 +85,8 @@ void Inspector::setUpActions() {
     connect(m_bar, &TitleBar::statusClicked, this, &Inspector::goToFirstError);
     m_secrets = new QAction(tr("Show secrets"), this);
     m_secrets->setCheckable(true);
-    m_secrets->setToolTip(tr("Passwords and other secrets are masked in the views, and in what is copied from them"));
+    m_secrets->setToolTip(
+        tr("Reveal passwords and other secrets, which are otherwise masked in views and copied text"));
     connect(m_secrets, &QAction::toggled, this, &Inspector::showSecrets);
     m_tree->addAction(m_secrets);
     m_bytes->addAction(m_secrets);
@@ -133,7 +134,7 @@ void Inspector::setDocument(std::shared_ptr<OpenDocument> document) {
     m_bytes->setDocument(document);
     const bool hasError = firstError().isValid();
     m_firstError->setEnabled(hasError);
-    m_bar->setStatusAction(hasError ? tr("Go to the first error") : QString());
+    m_bar->setStatusAction(hasError ? tr("Go to first error") : QString());
     m_json->setDocument(document);
     m_records->setDocument(document);
     // The same place in the next message stays selected; what it lacks is forgotten.

@@ -69,9 +69,8 @@ void JsonPane::write() {
     }
     const std::size_t size = m_document->message()->bytes->size();
     if (size > kLargestMessage) {
-        setPlainText(
-            tr("This message has %1 bytes, too many to lay out as one text. Copy a part of it as JSON from the tree.")
-                .arg(grouped(static_cast<std::int64_t>(size))));
+        setPlainText(tr("This message is too large to show as JSON (%1 bytes). Use Copy as JSON on a part of the tree.")
+                         .arg(grouped(static_cast<std::int64_t>(size))));
         return;
     }
     const int place = verticalScrollBar()->value();

@@ -142,7 +142,7 @@ void MessageNavigator::showBookmarks() {
 
 void MessageNavigator::listBookmarks() {
     m_bookmarkMenu->clear();
-    m_bookmarkMenu->addAction(tr("Set here, or take away"), this, &MessageNavigator::toggleBookmark);
+    m_bookmarkMenu->addAction(tr("Toggle bookmark"), this, &MessageNavigator::toggleBookmark);
     m_bookmarkMenu->addSeparator();
     for (const Bookmark& bookmark : m_bookmarks.all()) {
         const QString path = QString::fromStdString(bookmark.path);

@@ -20,7 +20,7 @@ Found searchOffset(const SearchedParts& parts, const SearchQuery& query) {
     const std::string text = query.text.toStdString();
     const auto offset = parseInteger(query.text.trimmed().toStdString());
     if (!offset) {
-        return failure(MessageId::InvalidValue, {"offset", text, "a number, decimal or with 0x"});
+        return failure(MessageId::InvalidValue, {"offset", text, "a decimal or 0x-prefixed hex number"});
     }
     const auto size = static_cast<std::int64_t>(bytesSearched(parts, query).size());
     if (*offset < 0 || *offset >= size) {

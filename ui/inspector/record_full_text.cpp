@@ -41,7 +41,7 @@ QString bytesInFull(ByteView bytes, RecordText form) {
     }
     return shown.size() == bytes.size()
                ? text
-               : FullRecord::tr("%1\n… the first %2 of %3").arg(text, sizeOf(shown.size()), sizeOf(bytes.size()));
+               : FullRecord::tr("%1\n… first %2 of %3").arg(text, sizeOf(shown.size()), sizeOf(bytes.size()));
 }
 
 // "null", "not read", or "3 B" with the bytes behind `gap`.

@@ -96,16 +96,16 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     , m_table(makeTable(*m_model, this))
     , m_chooser(new QComboBox(this))
     , m_form(new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, this))
-    , m_controls(new QCheckBox(tr("control records"), this))
-    , m_committed(new QCheckBox(tr("as read_committed"), this))
+    , m_controls(new QCheckBox(tr("Control records"), this))
+    , m_committed(new QCheckBox(tr("read_committed"), this))
     , m_text(new QPlainTextEdit(this)) {
     setUpBar(*m_bar);
     m_text->setReadOnly(true);
     m_text->setFrameShape(QFrame::NoFrame);
     followMonospaceFont(*m_text);
     m_text->document()->setDocumentMargin(Metrics::Margin);
-    m_text->setAccessibleName(tr("The chosen record"));
-    m_text->setPlaceholderText(tr("Choose a record to see its key, value and headers."));
+    m_text->setAccessibleName(tr("Selected record"));
+    m_text->setPlaceholderText(tr("Select a record to see its key, value and headers."));
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->addWidget(m_table);
     splitter->addWidget(m_text);
@@ -123,12 +123,13 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
 }
 
 void RecordsPane::setUpBar(TitleBar& bar) {
-    m_chooser->setAccessibleName(tr("Which records of the message"));
+    m_chooser->setAccessibleName(tr("Record set"));
     m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_form->setAccessibleName(tr("How keys and values are written"));
+    m_form->setAccessibleName(tr("Key and value format"));
     bar.addBefore(m_chooser);
-    m_controls->setToolTip(tr("Markers of transactions and what else brokers write for themselves"));
-    m_committed->setToolTip(tr("Only what consumers with isolation.level=read_committed are given of this answer"));
+    m_controls->setToolTip(tr("Show transaction markers and other control records"));
+    m_committed->setToolTip(
+        tr("Show only the records of this response that a consumer with isolation.level=read_committed receives"));
     m_controls->hide();
     m_committed->hide();
     bar.addAfter(m_controls);
@@ -278,7 +279,7 @@ void RecordsPane::showFacts() {
     const RecordTableModel::Counts& counts = m_model->counts();
     const ShownRecords& shown = m_model->shown();
     const QString count = countText(counts.records, tr("record"), tr("records"));
-    QStringList facts{list->isCut ? tr("the first %1").arg(count) : count};
+    QStringList facts{list->isCut ? tr("first %1").arg(count) : count};
     const auto add = [&facts](std::uint64_t number, const QString& one, const QString& many) {
         if (number > 0) {
             facts.append(countText(number, one, many));
@@ -287,16 +288,16 @@ void RecordsPane::showFacts() {
     if (shown.committed) {
         add(counts.aborted, tr("aborted record hidden"), tr("aborted records hidden"));
     } else {
-        add(counts.aborted, tr("of them aborted"), tr("of them aborted"));
+        add(counts.aborted, tr("aborted"), tr("aborted"));
     }
     if (shown.committed || !shown.controls) {
         add(counts.controls, tr("control record hidden"), tr("control records hidden"));
     } else {
         add(counts.controls, tr("control record"), tr("control records"));
     }
-    add(counts.remarks, tr("remark"), tr("remarks"));
+    add(counts.remarks, tr("diagnostic"), tr("diagnostics"));
     if (shown.committed && !m_abortsAreTold) {
-        facts.append(tr("the answer does not tell what was aborted"));
+        facts.append(tr("the response does not list aborted transactions"));
     }
     m_bar->setFacts(facts.join(QStringLiteral(" · ")));
     m_controls->setVisible(counts.controls > 0);

@@ -19,7 +19,7 @@ struct StatusLook {
 
 constexpr std::array<StatusLook, 5> Looks = {{
     {&Palette::muted, "", IconRole::Muted, ""},
-    {&Palette::ok, "ok", IconRole::Ok, QT_TRANSLATE_NOOP("StatusKind", "good")},
+    {&Palette::ok, "ok", IconRole::Ok, QT_TRANSLATE_NOOP("StatusKind", "OK")},
     {&Palette::accent, "info", IconRole::Accent, QT_TRANSLATE_NOOP("StatusKind", "note")},
     {&Palette::warning, "warning", IconRole::Warning, QT_TRANSLATE_NOOP("StatusKind", "warning")},
     {&Palette::error, "error", IconRole::Error, QT_TRANSLATE_NOOP("StatusKind", "error")},

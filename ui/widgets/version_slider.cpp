@@ -86,12 +86,12 @@ bool VersionSlider::isKnownToBroker(int version) const {
 void VersionSlider::updateTexts() {
     QStringList parts = {tr("version %1 of %2 to %3").arg(value()).arg(minimum()).arg(maximum())};
     if (m_broker && m_broker->lowest > m_broker->highest) {
-        parts << tr("the broker knows none");
+        parts << tr("the broker supports no version");
     } else if (m_broker) {
-        parts << tr("the broker knows %1 to %2").arg(m_broker->lowest).arg(m_broker->highest);
+        parts << tr("the broker supports %1 to %2").arg(m_broker->lowest).arg(m_broker->highest);
     }
     if (m_servedFrom) {
-        parts << tr("those below %1 are listed for old clients and refused").arg(*m_servedFrom);
+        parts << tr("versions below %1 are advertised for old clients but rejected").arg(*m_servedFrom);
     }
     if (m_firstFlexible) {
         parts << tr("flexible from %1").arg(*m_firstFlexible);

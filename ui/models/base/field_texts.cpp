@@ -193,7 +193,7 @@ QString FieldTexts::structure(const NodeRef& node) const {
     const MessageLayout* layout = layoutOf(node);
     if (isFramePart(node) && layout != nullptr) {
         const QString version =
-            layout->versionUnknown ? translated("version not known") : QStringLiteral("v%1").arg(layout->version);
+            layout->versionUnknown ? translated("unknown version") : QStringLiteral("v%1").arg(layout->version);
         return layout->spec->type == MessageType::Header
                    ? version
                    : QString::fromStdString(layout->spec->name) + QLatin1Char(' ') + version;
@@ -318,7 +318,7 @@ QString FieldTexts::text(const FieldSpec& field, const QString& value) const {
 QString FieldTexts::uuid(const Uuid& value) const {
     const QString text = QString::fromStdString(value.toString());
     if (value.isZero()) {
-        return withMeaning(text, translated("no id"));
+        return withMeaning(text, translated("no ID"));
     }
     const QString topic = m_names.topicById.value(text);
     return withMeaning(text, topic);

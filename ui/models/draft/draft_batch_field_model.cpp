@@ -18,7 +18,7 @@ QVariantList codecChoices() {
     QVariantList choices;
     for (int codec = 0; codec <= kCompressionMask; ++codec) {
         const auto known = compressionOf(codec);
-        const QString name = known ? latin(compressionName(*known)) : DraftBatchFieldModel::tr("no codec");
+        const QString name = known ? latin(compressionName(*known)) : DraftBatchFieldModel::tr("unknown codec");
         choices.append(QVariant::fromValue(Choice{codec, name}));
     }
     return choices;
@@ -179,7 +179,7 @@ QString DraftBatchFieldModel::valueText(int row) const {
     }
     const auto value = number(row);
     if (!value) {
-        return tr("within the compressed bytes");
+        return tr("in the compressed data");
     }
     const FieldSpec* known = spec(field);
     return known != nullptr ? numberText(*known, *value) : QString::number(*value);
@@ -189,7 +189,7 @@ QString DraftBatchFieldModel::handText(const BatchField& field) const {
     if (isBits(field.kind) || field.kind == BatchFieldKind::Bytes) {
         return {};
     }
-    return toldNumber(structure(), field) ? tr("by hand") : field.isComputed ? tr("computed") : tr("default");
+    return toldNumber(structure(), field) ? tr("manual") : field.isComputed ? tr("computed") : tr("default");
 }
 
 QVariant DraftBatchFieldModel::checkState(const QModelIndex& index) const {
@@ -292,7 +292,8 @@ bool DraftBatchFieldModel::setNumber(int row, std::optional<std::int64_t> number
     const FieldSpec* known = spec(field);
     const auto limits = integerLimits(known != nullptr ? known->type : FieldType::Int32);
     if (number && limits && (*number < limits->least || *number > limits->greatest)) {
-        Q_EMIT editRefused(tr("%1 takes %2 to %3.").arg(nameText(field)).arg(limits->least).arg(limits->greatest));
+        Q_EMIT editRefused(
+            tr("%1 must be between %2 and %3.").arg(nameText(field)).arg(limits->least).arg(limits->greatest));
         return false;
     }
     change(row, [&field, number](DraftStruct& draft) { tellNumber(draft, field, number); });
@@ -303,7 +304,7 @@ bool DraftBatchFieldModel::setNumberFrom(int row, const QVariant& value) {
     const auto number = value.typeId() == QMetaType::QString ? parseInteger(value.toString().trimmed().toStdString())
                                                              : std::optional<std::int64_t>(value.toLongLong());
     if (!number) {
-        Q_EMIT editRefused(tr("%1 takes a whole number, decimal or with 0x.").arg(nameText(fieldAt(row))));
+        Q_EMIT editRefused(tr("%1 must be an integer (decimal or 0x-prefixed hex).").arg(nameText(fieldAt(row))));
         return false;
     }
     const BatchField& field = fieldAt(row);
@@ -349,7 +350,7 @@ QVariant DraftBatchFieldModel::headerData(int section, Qt::Orientation orientati
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    const QString titles[] = {tr("Field"), tr("Value"), tr("Set")};
+    const QString titles[] = {tr("Field"), tr("Value"), tr("Override")};
     return section >= 0 && section < ColumnCount ? QVariant(titles[section]) : QVariant();
 }
 

@@ -158,7 +158,7 @@ QVariant DraftBatchListModel::data(const QModelIndex& index, int role) const {
             return text(index.row(), index.column());
         case Qt::ToolTipRole:
             return batch.whyRaw.empty() ? text(index.row(), index.column())
-                                        : tr("Kept as bytes: %1.").arg(QString::fromStdString(batch.whyRaw));
+                                        : tr("Kept as raw bytes: %1.").arg(QString::fromStdString(batch.whyRaw));
         case Qt::TextAlignmentRole:
             return batchAlignment(index.column());
         case Qt::EditRole:
@@ -193,7 +193,7 @@ bool DraftBatchListModel::setData(const QModelIndex& index, const QVariant& valu
             lost.append(QString::fromStdString(one));
         }
         Q_EMIT editRefused(
-            tr("Magic %1 has no place for %2: remove them first.").arg(format).arg(lost.join(tr(" and "))));
+            tr("Magic %1 does not support %2. Remove them first.").arg(format).arg(lost.join(tr(" and "))));
         return false;
     }
     m_set.replace(row, std::move(change.batch));

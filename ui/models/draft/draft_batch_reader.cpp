@@ -13,10 +13,10 @@
 namespace brokerscope {
 namespace {
 
-constexpr const char* kOtherCompression = "compressing its records again gives other bytes";
-constexpr const char* kNoExactFields = "no fields say these bytes";
-constexpr const char* kUnreadable = "its records cannot be read to their end";
-constexpr const char* kNoEntry = "it is no whole batch or message of magic 0, 1 or 2";
+constexpr const char* kOtherCompression = "recompressing its records produces different bytes";
+constexpr const char* kNoExactFields = "its fields do not re-encode to the same bytes";
+constexpr const char* kUnreadable = "its records cannot be fully decoded";
+constexpr const char* kNoEntry = "it is not a complete batch or message of magic 0, 1 or 2";
 
 using Names = std::initializer_list<std::string_view>;
 

@@ -140,7 +140,7 @@ const std::vector<Diagnostic>& DraftDocument::problems() const {
         if (m_header.headerVersion && std::min<int>(*m_header.headerVersion, 2) != std::min(usual, 2)) {
             m_problems->push_back({Severity::Warning,
                                    MessageId::Other,
-                                   {"brokers read header v" + std::to_string(usual) + " here"},
+                                   {"brokers expect header v" + std::to_string(usual) + " here"},
                                    {},
                                    "header"});
         }

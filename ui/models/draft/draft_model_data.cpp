@@ -133,7 +133,7 @@ QString DraftModel::valueText(const DraftRow& row) const {
     if (row.kind == RowKind::Section) {
         const QString version = QStringLiteral("v%1").arg(m_state->document->layoutVersion(row.isHeader));
         if (row.isHeader) {
-            return withMeaning(version, writtenHeader().headerVersion ? tr("by hand") : QString());
+            return withMeaning(version, writtenHeader().headerVersion ? tr("manual") : QString());
         }
         const QString message = QString::fromStdString(rows.message(row).name) + QLatin1Char(' ') + version;
         const std::size_t more = m_state->document->body().trailing.size();
@@ -188,10 +188,10 @@ QString DraftModel::typeText(const DraftRow& row) const {
 QString DraftModel::bytesText(const DraftRow& row) const {
     if (const MessageLayout* layout = m_state->document->layout(row.isHeader);
         layout != nullptr && layout->unknownBody) {
-        return tr("not known");
+        return tr("unknown");
     }
     if (!isInVersion(row)) {
-        return row.kind == RowKind::Section ? tr("no such version")
+        return row.kind == RowKind::Section ? tr("unknown version")
                                             : tr("not in v%1").arg(m_state->document->layoutVersion(row.isHeader));
     }
     const NodeRef node = nodeOf(row);
@@ -429,7 +429,7 @@ QVariant DraftModel::headerData(int section, Qt::Orientation orientation, int ro
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Bytes")};
+    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Position")};
     return section >= 0 && section < TreeColumn::Count ? QVariant(titles[section]) : QVariant();
 }
 

@@ -254,8 +254,7 @@ bool DraftModel::addLines(const QModelIndex& array, const QString& text) {
     DraftRow& row = *rowOf(array);
     auto values = elementsOfLines(*row.field, version(), text);
     if (!values || values->empty()) {
-        Q_EMIT editRefused(array,
-                           values ? tr("There is no line to paste.") : QString::fromStdString(values.error().text()));
+        Q_EMIT editRefused(array, values ? tr("No lines to paste.") : QString::fromStdString(values.error().text()));
         return false;
     }
     remember();

@@ -60,19 +60,19 @@ QString DraftModel::overrideText(const DraftRow& row) const {
     }
     QStringList parts;
     if (told->bytes && !showsSecrets() && isSecret(row)) {
-        parts.append(tr("written as other bytes"));
+        parts.append(tr("overridden with raw bytes"));
     } else if (told->bytes) {
-        parts.append(told->bytes->empty() ? tr("not written")
+        parts.append(told->bytes->empty() ? tr("omitted")
                                           : tr("written as %1").arg(hexText(*told->bytes, kShownForced)));
     }
     if (told->length) {
-        parts.append(tr("length %1 written").arg(*told->length));
+        parts.append(tr("length overridden: %1").arg(*told->length));
     }
     if (told->count) {
-        parts.append(tr("count %1 written").arg(*told->count));
+        parts.append(tr("count overridden: %1").arg(*told->count));
     }
     if (told->write) {
-        parts.append(isInVersion(row) ? tr("default written") : tr("written all the same"));
+        parts.append(isInVersion(row) ? tr("default written explicitly") : tr("written although not in this version"));
     }
     return parts.join(QStringLiteral(", "));
 }

@@ -239,7 +239,7 @@ bool DraftRecordTableModel::setNumber(const QModelIndex& index, const QVariant& 
     const qlonglong least = editorData(index.column(), LeastRole).toLongLong();
     const qlonglong greatest = editorData(index.column(), GreatestRole).toLongLong();
     if (!number || *number < least || *number > greatest) {
-        Q_EMIT editRefused(tr("%1 takes a whole number, %2 to %3.")
+        Q_EMIT editRefused(tr("%1 must be an integer between %2 and %3.")
                                .arg(headerData(index.column(), Qt::Horizontal).toString())
                                .arg(least)
                                .arg(greatest));

@@ -34,7 +34,7 @@ Result<DraftValue> integerFrom(const FieldSpec& field, const QVariant& given) {
         value = given.toLongLong();
     }
     if (!value) {
-        return invalid(field, given.toString(), "a whole number, decimal or with 0x");
+        return invalid(field, given.toString(), "an integer (decimal or 0x-prefixed hex)");
     }
     // A bool is a byte on the wire and may hold any.
     const IntegerLimits range = integerLimits(field.type).value_or(IntegerLimits{0, 255});
@@ -66,7 +66,7 @@ Result<DraftValue> realFrom(const FieldSpec& field, const QVariant& given) {
 Result<DraftValue> uuidFrom(const FieldSpec& field, const QVariant& given) {
     const auto value = Uuid::fromString(given.toString().trimmed().toStdString());
     return value ? Result<DraftValue>(DraftValue(*value))
-                 : invalid(field, given.toString(), "an id of 22 characters or 8-4-4-4-12 hexadecimal digits");
+                 : invalid(field, given.toString(), "a UUID (22 base64 characters or 8-4-4-4-12 hex digits)");
 }
 
 Result<DraftValue> bytesFrom(const FieldSpec& field, const QVariant& given) {
@@ -142,7 +142,7 @@ Result<DraftValue> draftValueFrom(const FieldSpec& field, const QVariant& given)
         case FieldType::Records:
             return bytesFrom(field, given);
         case FieldType::Struct:
-            return invalid(field, given.toString(), "fields of its own");
+            return invalid(field, given.toString(), "a structure");
         default:
             return integerFrom(field, given);
     }
@@ -198,8 +198,8 @@ QString emptyText(const std::string& says) {
 
 // Of another version than the one that says `instead`; empty: nothing.
 Choice greyedChoice(ListChoice choice, const std::string& label, int version, const std::string& instead) {
-    const QString why = instead.empty() ? draftTranslated("v%1 has no null").arg(version)
-                                        : draftTranslated("v%1 cannot say it: an empty list says %2 there")
+    const QString why = instead.empty() ? draftTranslated("Not nullable in v%1").arg(version)
+                                        : draftTranslated("Not available in v%1, where an empty list means %2")
                                               .arg(version)
                                               .arg(QString::fromStdString(instead));
     return {static_cast<qlonglong>(choice), QString::fromStdString(label), why};

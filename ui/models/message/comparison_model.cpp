@@ -83,7 +83,7 @@ QVariant ComparisonModel::data(const QModelIndex& index, int role) const {
         case ChangeColumn:
             return changeText(*one);
         case FieldColumn:
-            return one->path.empty() ? tr("the message") : QString::fromStdString(one->path);
+            return one->path.empty() ? tr("(whole message)") : QString::fromStdString(one->path);
         case BeforeColumn:
             return valueText(m_before.get(), one->before);
         default:

@@ -26,14 +26,14 @@ QString headerLine(const SnappyPiece& header, std::uint64_t at) {
                              .arg(piecesSize(header.bytes.size()))
                              .arg(header.version())
                              .arg(header.compatible());
-    return header.isLittleEndian() ? CompressionTexts::tr("%1; its version words are little-endian").arg(line) : line;
+    return header.isLittleEndian() ? CompressionTexts::tr("%1; its version fields are little-endian").arg(line) : line;
 }
 
 QString blockLine(const SnappyPiece& block, std::uint64_t at) {
     const auto claimed = block.claimed();
     const QString size = CompressionTexts::tr("byte %1: block of %2").arg(at).arg(piecesSize(block.bytes.size()));
-    return claimed ? CompressionTexts::tr("%1, says that it becomes %2").arg(size, piecesSize(*claimed))
-                   : CompressionTexts::tr("%1, which does not say what it becomes").arg(size);
+    return claimed ? CompressionTexts::tr("%1, declared uncompressed size %2").arg(size, piecesSize(*claimed))
+                   : CompressionTexts::tr("%1, no declared uncompressed size").arg(size);
 }
 
 QString pieceLine(const SnappyPiece& piece, std::uint64_t start) {
@@ -44,13 +44,13 @@ QString pieceLine(const SnappyPiece& piece, std::uint64_t start) {
         case SnappyPieceKind::Block:
             return blockLine(piece, at);
         case SnappyPieceKind::CutHeader:
-            return CompressionTexts::tr("byte %1: the data ends within a header").arg(at);
+            return CompressionTexts::tr("byte %1: truncated header").arg(at);
         case SnappyPieceKind::LongBlock:
-            return CompressionTexts::tr("byte %1: a block whose size reaches beyond the data").arg(at);
+            return CompressionTexts::tr("byte %1: block size exceeds the remaining data").arg(at);
         case SnappyPieceKind::Trailing:
             break;
     }
-    return CompressionTexts::tr("byte %1: %2 that are no block").arg(at).arg(piecesSize(piece.bytes.size()));
+    return CompressionTexts::tr("byte %1: %2, not a valid block").arg(at).arg(piecesSize(piece.bytes.size()));
 }
 
 }  // namespace
@@ -60,10 +60,10 @@ QStringList compressionLines(std::int64_t attributes, ByteView compressed, std::
         return {};
     }
     SnappyPieces pieces(compressed);
-    QStringList lines{pieces.isXerial()
-                          ? CompressionTexts::tr("snappy with xerial framing: a header, then blocks, each behind its "
-                                                 "size as int32")
-                          : CompressionTexts::tr("snappy without framing: one raw block")};
+    QStringList lines{
+        pieces.isXerial()
+            ? CompressionTexts::tr("snappy with xerial framing: a header, then blocks, each with an int32 size prefix")
+            : CompressionTexts::tr("snappy without framing: one raw block")};
     std::uint64_t more = 0;
     for (SnappyPiece piece; pieces.next(piece);) {
         if (lines.size() <= kMostPieces) {
@@ -74,7 +74,7 @@ QStringList compressionLines(std::int64_t attributes, ByteView compressed, std::
     }
     if (more > 0) {
         lines.append(CompressionTexts::tr("and %1").arg(
-            countText(more, CompressionTexts::tr("more piece"), CompressionTexts::tr("more pieces"))));
+            countText(more, CompressionTexts::tr("more chunk"), CompressionTexts::tr("more chunks"))));
     }
     return lines;
 }

@@ -63,12 +63,12 @@ struct AttributeBit {
     const char* unset;
 };
 constexpr std::array kBatchBits{
-    AttributeBit{3, QT_TRANSLATE_NOOP("RecordTexts", "timestamps are those of the append (LogAppendTime)"),
-                 QT_TRANSLATE_NOOP("RecordTexts", "timestamps are the producer's (CreateTime)")},
+    AttributeBit{3, QT_TRANSLATE_NOOP("RecordTexts", "timestamps set by the broker (LogAppendTime)"),
+                 QT_TRANSLATE_NOOP("RecordTexts", "timestamps set by the producer (CreateTime)")},
     AttributeBit{4, QT_TRANSLATE_NOOP("RecordTexts", "part of a transaction"),
                  QT_TRANSLATE_NOOP("RecordTexts", "not part of a transaction")},
     AttributeBit{5, QT_TRANSLATE_NOOP("RecordTexts", "control batch, never delivered to consumers"),
-                 QT_TRANSLATE_NOOP("RecordTexts", "records of producers, no control batch")},
+                 QT_TRANSLATE_NOOP("RecordTexts", "data batch, not a control batch")},
     AttributeBit{6, QT_TRANSLATE_NOOP("RecordTexts", "the base timestamp is the delete horizon"),
                  QT_TRANSLATE_NOOP("RecordTexts", "no delete horizon")},
 };
@@ -97,7 +97,7 @@ QString crcLine(const NodeRef& entry) {
     BatchIterator iterator(entry.tree().view(entry.node()));
     const auto crc = iterator.next(whole) ? checkCrc(whole) : std::nullopt;
     if (!crc) {
-        return RecordTexts::tr("The batch is cut off, so its checksum cannot be computed.");
+        return RecordTexts::tr("The batch is truncated, so its checksum cannot be computed.");
     }
     const std::uint64_t base = entry.span().offset;
     QString line =
@@ -107,7 +107,7 @@ QString crcLine(const NodeRef& entry) {
             .arg(base + crc->range.end - 1)
             .arg(countText(crc->range.end - crc->range.first, RecordTexts::tr("byte"), RecordTexts::tr("bytes")),
                  crcText(crc->computed), crcText(crc->stored),
-                 crc->isGood() ? RecordTexts::tr("equal") : RecordTexts::tr("not equal"));
+                 crc->isGood() ? RecordTexts::tr("match") : RecordTexts::tr("mismatch"));
     return line;
 }
 
@@ -127,7 +127,7 @@ QStringList deltaLines(const DocumentPart& part, const NodeRef& node, const std:
     if (!base || name != "timestampDelta") {
         return {};
     }
-    return {isAppendTime ? RecordTexts::tr("LogAppendTime: the timestamp is the batch's, %1").arg(recordTimeText(*base))
+    return {isAppendTime ? RecordTexts::tr("LogAppendTime: the batch timestamp applies, %1").arg(recordTimeText(*base))
                          : RecordTexts::tr("timestamp = base timestamp %1 + %2 = %3")
                                .arg(*base)
                                .arg(delta)

@@ -180,7 +180,7 @@ QString RecordTableModel::text(const RecordList::Row& row, int column) const {
             return grouped(static_cast<std::int64_t>(row.size));
         case StateColumn:
             return isRemark && row.record == 0             ? tr("not read")
-                   : isRemark                              ? tr("remark")
+                   : isRemark                              ? tr("diagnostic")
                    : row.kind == RecordList::Kind::Control ? tr("control record")
                    : row.state == CommittedState::Aborted  ? tr("aborted")
                                                            : QString();
@@ -196,8 +196,8 @@ QString RecordTableModel::tip(const RecordList::Row& row, int column) const {
     if (column == TimestampColumn) {
         return QString::number(row.timestamp);
     }
-    return row.kind == RecordList::Kind::Control  ? tr("A control record, never delivered to consumers")
-           : row.state == CommittedState::Aborted ? tr("Of an aborted transaction: committed readers are not given it")
+    return row.kind == RecordList::Kind::Control  ? tr("Control record, never delivered to consumers")
+           : row.state == CommittedState::Aborted ? tr("Aborted transaction: not delivered to read_committed consumers")
                                                   : text(row, column);
 }
 

@@ -41,7 +41,7 @@ QVariant ValueTreeModel::headerData(int section, Qt::Orientation orientation, in
         case TreeColumn::Type:
             return tr("Type");
         case TreeColumn::Bytes:
-            return tr("Bytes");
+            return tr("Position");
         default:
             return {};
     }
@@ -115,7 +115,7 @@ QString ValueTreeModel::valueText(const Row& row) const {
 QString ValueTreeModel::hiddenText(const Row& row) const {
     const QString size = countText(row.node.content().size(), tr("byte"), tr("bytes"));
     const bool isClosed = row.opened == nullptr && m_document->mayOpen(row.node);
-    return withMeaning(FieldTexts::hiddenText(), isClosed ? tr("%1 that may hold secrets").arg(size) : size);
+    return withMeaning(FieldTexts::hiddenText(), isClosed ? tr("%1 that may contain secrets").arg(size) : size);
 }
 
 // As on the wire, but for what is hidden in it; for a tool tip a long text is cut.

@@ -81,7 +81,8 @@ CollectionFileEditor::CollectionFileEditor(const SchemaRegistry& registry, const
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     if (m_read.size() != file.size() || !m_read.isValidUtf8()) {
-        m_messages->showMessage(StatusKind::Error, tr("The file cannot be read whole as UTF-8, and is left as it is."));
+        m_messages->showMessage(StatusKind::Error,
+                                tr("The file cannot be read completely as UTF-8 and will not be modified."));
         buttons->button(QDialogButtonBox::Save)->setEnabled(false);
     }
     auto* below = new QHBoxLayout;
@@ -97,7 +98,7 @@ CollectionFileEditor::CollectionFileEditor(const SchemaRegistry& registry, const
 }
 
 QWidget* CollectionFileEditor::makeSamples(const QStringList& lines) {
-    auto* button = new QPushButton(tr("Add a line"), this);
+    auto* button = new QPushButton(tr("Add line"), this);
     button->setAutoDefault(false);
     button->setMenu(new QMenu(button));
     for (const QString& line : lines) {
@@ -122,7 +123,7 @@ void CollectionFileEditor::addLine(const QString& line) {
 
 QString CollectionFileEditor::write() const {
     if (collectionFileBytes(m_path) != m_read) {
-        return tr("another program has changed the file");
+        return tr("the file was modified by another program");
     }
     // Plain text has blanks in the place of those that do not break.
     const QLatin1String lineEnd(m_read.contains("\r\n") ? "\r\n" : "\n");
@@ -146,7 +147,7 @@ void CollectionFileEditor::accept() {
     if (const QString problem = write(); problem.isEmpty()) {
         QDialog::accept();
     } else {
-        m_messages->showMessage(StatusKind::Error, tr("Nothing was saved: %1.").arg(problem));
+        m_messages->showMessage(StatusKind::Error, tr("Not saved: %1.").arg(problem));
     }
 }
 
@@ -156,8 +157,7 @@ void CollectionFileEditor::reject() {
         return;
     }
     m_text->document()->setModified(false);
-    m_messages->showMessage(StatusKind::Warning, tr("The changes are not saved."),
-                            tr("Cancel once more to drop them."));
+    m_messages->showMessage(StatusKind::Warning, tr("There are unsaved changes."), tr("Cancel again to discard them."));
 }
 
 }  // namespace brokerscope

@@ -17,7 +17,7 @@ struct OutcomeRow {
 // By RequestVerdict::Outcome.
 constexpr std::array kOutcomeRows{OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "passed"), StatusKind::Ok},
                                   OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "failed"), StatusKind::Error},
-                                  OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "no answer"), StatusKind::Error},
+                                  OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "no response"), StatusKind::Error},
                                   OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "not sent"), StatusKind::Error},
                                   OutcomeRow{QT_TRANSLATE_NOOP("CollectionModel", "skipped"), StatusKind::Neutral}};
 
@@ -120,7 +120,7 @@ void CollectionModel::addRequest(QStandardItem& folder, const std::string& file,
 
 // Files that are no requests at all: the others are there all the same.
 void CollectionModel::addUnreadable() {
-    auto* folder = new QStandardItem(tr("Cannot be read"));
+    auto* folder = new QStandardItem(tr("Unreadable"));
     folder->setFlags(Qt::ItemIsEnabled);
     for (const FileRemark& problem : m_read->prepared.problems) {
         if (!m_items.contains(problem.file)) {

@@ -105,9 +105,9 @@ CollectionPanel::~CollectionPanel() = default;
 
 QWidget* CollectionPanel::makeEmpty(bool isOpen) {
     auto* empty = new EmptyPage(QStringLiteral("files"), isOpen ? tr("No requests yet") : tr("No collection is open"),
-                                tr("A collection is a folder of text files, one request a file. Keep requests in it, "
-                                   "and run them with what you expect of the answers."),
-                                isOpen ? tr("Save the form…") : tr("Open folder…"), this);
+                                tr("A collection is a folder of text files, one per request. Save requests in it and "
+                                   "run them with assertions on their responses."),
+                                isOpen ? tr("Save request…") : tr("Open folder…"), this);
     connect(empty, &EmptyPage::actionWanted, this, [this, isOpen] { isOpen ? saveAs() : askForFolder(); });
     empty->setOtherAction(tr("Template…"));
     connect(empty, &EmptyPage::otherActionWanted, this,
@@ -116,7 +116,7 @@ QWidget* CollectionPanel::makeEmpty(bool isOpen) {
 }
 
 QMenu* CollectionPanel::makeTemplates() {
-    auto* menu = new QMenu(tr("Add a template"), this);
+    auto* menu = new QMenu(tr("Add template"), this);
     for (const CollectionTemplate& chain : collectionTemplates()) {
         menu->addAction(QString::fromStdString(chain.title), this, [this, &chain] { addTemplate(chain); });
     }
@@ -127,7 +127,7 @@ QWidget* CollectionPanel::makeBar() {
     auto* bar = new QWidget(this);
     m_environment = new QComboBox(bar);
     m_environment->setAccessibleName(tr("Environment"));
-    m_environment->setToolTip(tr("Variables that the requests are read and run with"));
+    m_environment->setToolTip(tr("Variables used to load and run the requests"));
     m_environment->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     connect(m_environment, &QComboBox::activated, this, [this] { read(chosenFile()); });
     m_run = new QPushButton(bar);
@@ -136,7 +136,7 @@ QWidget* CollectionPanel::makeBar() {
     more->setIcon(icon(QStringLiteral("more")));
     more->setAutoRaise(true);
     more->setPopupMode(QToolButton::InstantPopup);
-    more->setToolTip(tr("More about the collection"));
+    more->setToolTip(tr("Collection actions"));
     more->setAccessibleName(more->toolTip());
     auto* menu = new QMenu(more);
     const auto add = [&](const char* iconName, const QString& text, auto handler) {
@@ -144,14 +144,14 @@ QWidget* CollectionPanel::makeBar() {
     };
     add("open", tr("Open folder…"), [this] { askForFolder(); });
     menu->addMenu(makeTemplates());
-    add("refresh", tr("Read again"), [this] { read(chosenFile()); });
+    add("refresh", tr("Reload"), [this] { read(chosenFile()); });
     menu->addSeparator();
-    add("compose", tr("Open in the form"), [this] { openChosen(); });
-    add("note", tr("Edit expectations and text…"), [this] { editChosen(); });
-    add("", tr("Edit the environment's variables…"), [this] { editEnvironment(); });
+    add("compose", tr("Open in form"), [this] { openChosen(); });
+    add("note", tr("Edit assertions and text…"), [this] { editChosen(); });
+    add("", tr("Edit environment variables…"), [this] { editEnvironment(); });
     add("play", tr("Run this request"), [this] { runChosen(); });
-    add("save", tr("Save the form"), [this] { save(); });
-    add("", tr("Save the form as…"), [this] { saveAs(); });
+    add("save", tr("Save request"), [this] { save(); });
+    add("", tr("Save request as…"), [this] { saveAs(); });
     menu->addSeparator();
     add("", tr("Rename"), [this] { m_tree->edit(m_tree->currentIndex()); });
     add("delete", tr("Delete…"), [this] { askToDelete(); });
@@ -177,7 +177,7 @@ QWidget* CollectionPanel::makeParts() {
     m_tree->setItemDelegate(new TwoLineDelegate({CollectionModel::CornerRole, CollectionModel::SummaryRole,
                                                  CollectionModel::OutcomeRole, CollectionModel::OutcomeKindRole},
                                                 m_tree));
-    m_tree->setAccessibleName(tr("Requests of the collection"));
+    m_tree->setAccessibleName(tr("Collection requests"));
     m_tree->setHeaderHidden(true);
     m_tree->setRootIsDecorated(false);
     m_tree->setIndentation(0);
@@ -191,7 +191,7 @@ QWidget* CollectionPanel::makeParts() {
     m_resultTitle = new ElidedLabel({}, ElidedLabel::Rank::Muted, below);
     m_resultList = new QTreeView(below);
     m_resultList->setModel(m_results);
-    m_resultList->setAccessibleName(tr("What came of the request"));
+    m_resultList->setAccessibleName(tr("Request results"));
     m_resultList->setHeaderHidden(true);
     m_resultList->setRootIsDecorated(false);
     m_resultList->setIndentation(0);
@@ -207,8 +207,8 @@ QWidget* CollectionPanel::makeParts() {
     auto* title = new QHBoxLayout;
     title->setContentsMargins(Metrics::Margin, 0, Metrics::Margin, 0);
     title->addWidget(m_resultTitle, 1);
-    auto* edit = new QPushButton(tr("Expect…"), below);
-    edit->setToolTip(tr("Edit the file: what is expected of the answer, what it hands on, when it is sent again"));
+    auto* edit = new QPushButton(tr("Assertions…"), below);
+    edit->setToolTip(tr("Edit the request file: assertions, captured variables and retries"));
     connect(edit, &QPushButton::clicked, this, [this] { editText(chosenFile()); });
     title->addWidget(edit);
     layout->addLayout(title);
@@ -323,7 +323,7 @@ void CollectionPanel::showEnvironments() {
     const bool isFirst = m_environment->count() == 0;
     const QVariant chosen = isFirst ? m_preferred : m_environment->currentData();
     m_environment->clear();
-    m_environment->addItem(tr("no environment"), QString());
+    m_environment->addItem(tr("No environment"), QString());
     for (const std::string& name : m_read->collection->environments()) {
         m_environment->addItem(QString::fromStdString(name), QString::fromStdString(name));
     }
@@ -379,7 +379,7 @@ void CollectionPanel::showResults() {
     for (const FileRemark& problem : m_read->problemsOf(file)) {
         addResult(StatusKind::Error, sentenceOf(problem));
     }
-    m_resultTitle->setText(m_results->rowCount() > 0 ? tr("%1: what is wrong in the file").arg(requestTitle(file))
+    m_resultTitle->setText(m_results->rowCount() > 0 ? tr("%1: errors in the file").arg(requestTitle(file))
                                                      : tr("%1 was not run").arg(requestTitle(file)));
 }
 
@@ -418,13 +418,13 @@ void CollectionPanel::open(const std::string& file) {
             m_messages->showMessage(StatusKind::Error,
                                     opened.error().empty() ? tr("%1 cannot be opened.").arg(requestTitle(file))
                                                            : sentenceOf(opened.error().front()),
-                                    tr("The form is as it was. Mend the file and read the collection again."));
+                                    tr("The form is unchanged. Fix the file and reload the collection."));
             const std::string faulty = opened.error().empty() ? file : opened.error().front().file;
             const std::size_t line =
                 opened.error().empty() ? 1 : opened.error().front().place.value_or(TextPlace()).line;
             connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this,
                     [this, faulty, line] { editText(faulty, {}, line); });
-            connect(m_messages->addAction(tr("Read again")), &QPushButton::clicked, this, [this, file] {
+            connect(m_messages->addAction(tr("Reload")), &QPushButton::clicked, this, [this, file] {
                 m_messages->clear();
                 read(file);
             });
@@ -445,8 +445,9 @@ void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<con
     }
     if (!waiting.isEmpty()) {
         m_messages->showMessage(
-            StatusKind::Info, tr("Has no value yet: %1").arg(waiting.join(QStringLiteral(", "))),
-            tr("Run the requests before it, or put a value in. In numbers %1 stands for it.").arg(StandIn::kNumber));
+            StatusKind::Info, tr("Unresolved variables: %1").arg(waiting.join(QStringLiteral(", "))),
+            tr("Run the preceding requests or enter a value. Numeric fields show %1 as a placeholder.")
+                .arg(StandIn::kNumber));
     }
     const CollectedOutcome* outcome = m_model->outcome(file);
     if (outcome != nullptr && outcome->sent) {

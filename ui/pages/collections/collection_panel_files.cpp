@@ -25,15 +25,15 @@ void warnOfSaved(MessageBar& messages, const std::vector<std::string>& lost, boo
     std::ranges::transform(lost, std::back_inserter(paths), &QString::fromStdString);
     const QString ofSecret =
         hasSecret ? CollectionPanel::tr(
-                        "To keep the secret out of the file, write a variable such as {{password}} in its place.")
+                        "To keep the secret out of the file, replace it with a variable such as {{password}}.")
                   : QString();
     if (!paths.isEmpty()) {
         messages.showMessage(StatusKind::Warning,
-                             CollectionPanel::tr("Saved, but a text file cannot say all of it: %1.")
+                             CollectionPanel::tr("Saved, but the text format cannot represent: %1.")
                                  .arg(paths.join(QStringLiteral(", "))),
                              ofSecret);
     } else if (!ofSecret.isEmpty()) {
-        messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved, with a secret in the file."), ofSecret);
+        messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved. The file contains a secret."), ofSecret);
     }
 }
 
@@ -42,15 +42,14 @@ QString whatIsReplaced(const EditedRequest& edited, const ComposedRequest& reque
     const ComposedRequest& before = edited.request();
     const QString title = requestTitle(edited.path());
     if (request.raw) {
-        return before.raw
-                   ? QString()
-                   : CollectionPanel::tr("Bytes take the place of the fields of %1 and their comments.").arg(title);
+        return before.raw ? QString()
+                          : CollectionPanel::tr("Raw bytes will replace the fields and comments of %1.").arg(title);
     }
     if (before.raw || before.apiKey == request.apiKey) {
         return {};
     }
     const ApiInfo* api = registry.api(request.apiKey);
-    return CollectionPanel::tr("%1 is a request of another API: the form holds %2.")
+    return CollectionPanel::tr("%1 is a request for a different API. The form contains %2.")
         .arg(title, api ? QString::fromStdString(api->name) : CollectionPanel::tr("API %1").arg(request.apiKey));
 }
 
@@ -72,7 +71,7 @@ void CollectionPanel::save() {
 
 void CollectionPanel::askToReplace(const QString& what) {
     m_messages->showMessage(StatusKind::Warning, what);
-    connect(m_messages->addAction(tr("Replace it")), &QPushButton::clicked, this, [this] {
+    connect(m_messages->addAction(tr("Replace")), &QPushButton::clicked, this, [this] {
         m_messages->clear();
         if (m_edited) {
             saveOver();
@@ -96,9 +95,9 @@ void CollectionPanel::saveOver() {
     }
     if (!m_edited->isUnchanged()) {
         m_messages->showMessage(StatusKind::Warning,
-                                tr("%1 was changed by another program since it was opened; nothing was saved.")
+                                tr("Not saved: %1 was modified by another program after it was opened.")
                                     .arg(requestTitle(m_edited->path())),
-                                tr("Save the form under another name, or open the file again."));
+                                tr("Save the request under another name, or reopen the file."));
         addSaveAs();
         return;
     }
@@ -125,7 +124,7 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
         return;
     }
     if (m_messages->isHidden()) {
-        const QString sentence = isOtherFile && change.hasReplaced() ? tr("%1 is replaced.") : tr("%1 is saved.");
+        const QString sentence = isOtherFile && change.hasReplaced() ? tr("Replaced %1.") : tr("Saved %1.");
         m_messages->showMessage(StatusKind::Info, sentence.arg(requestTitle(file)));
     }
     offerUndo(change, [this, before, formBefore, file, collection = m_path] {
@@ -149,7 +148,7 @@ void CollectionPanel::offerUndo(const FileChange& change, std::function<void()> 
 
 QString CollectionPanel::folderToSaveIn() {
     if (m_path.isEmpty()) {
-        return QFileDialog::getExistingDirectory(this, tr("Folder of the collection"));
+        return QFileDialog::getExistingDirectory(this, tr("Select collection folder"));
     }
     const QFileInfo open(m_path);
     return open.isDir() ? m_path : open.path();
@@ -176,7 +175,7 @@ void CollectionPanel::saveAs() {
     }
     const QString first = m_edited ? QString::fromStdString(m_edited->path()) : folder + QStringLiteral("/new.request");
     const QString path =
-        askForSavePath(this, {tr("Save the request"), first, tr("Requests (*.request)"), QStringLiteral("request")});
+        askForSavePath(this, {tr("Save request"), first, tr("Requests (*.request)"), QStringLiteral("request")});
     if (!path.isEmpty()) {
         saveAs(path);
     }
@@ -237,7 +236,7 @@ void CollectionPanel::rename(const std::string& file, const QString& name) {
     if (!fileName) {
         tell(fileName.error());
     } else if (move(file, to)) {
-        m_messages->showMessage(StatusKind::Info, tr("%1 is now %2.").arg(requestTitle(file), requestTitle(to)));
+        m_messages->showMessage(StatusKind::Info, tr("Renamed %1 to %2.").arg(requestTitle(file), requestTitle(to)));
         connect(m_messages->addUndo(), &QPushButton::clicked, this, [move, file, to] { move(to, file); });
     }
 }
@@ -247,7 +246,7 @@ void CollectionPanel::askToDelete() {
     if (file.empty()) {
         return;
     }
-    m_messages->showMessage(StatusKind::Warning, tr("This deletes the file %1.").arg(QString::fromStdString(file)));
+    m_messages->showMessage(StatusKind::Warning, tr("Delete the file %1?").arg(QString::fromStdString(file)));
     connect(m_messages->addAction(tr("Delete %1").arg(requestTitle(file))), &QPushButton::clicked, this, [this, file] {
         m_messages->clear();
         FileChange change(file);
@@ -263,7 +262,7 @@ void CollectionPanel::askToDelete() {
         if (!change.finish()) {
             return;
         }
-        m_messages->showMessage(StatusKind::Info, tr("%1 is deleted.").arg(requestTitle(file)));
+        m_messages->showMessage(StatusKind::Info, tr("Deleted %1.").arg(requestTitle(file)));
         m_tree->setFocus();
         offerUndo(change, [this, edited, form = formText(), file] {
             if (!m_edited && form == formText()) {
@@ -284,15 +283,14 @@ void CollectionPanel::editText(const std::string& file, const QString& firstText
         return;
     }
     if (m_edited && m_edited->path() == file && formText() != m_formOfFile) {
-        m_messages->showMessage(StatusKind::Warning,
-                                tr("The form has changes that are not in %1.").arg(requestTitle(file)));
-        connect(m_messages->addAction(tr("Save them")), &QPushButton::clicked, this, [this, file] {
+        m_messages->showMessage(StatusKind::Warning, tr("%1 has unsaved changes.").arg(requestTitle(file)));
+        connect(m_messages->addAction(tr("Save changes")), &QPushButton::clicked, this, [this, file] {
             save();
             if (formText() == m_formOfFile) {
                 editText(file);
             }
         });
-        connect(m_messages->addAction(tr("Drop them")), &QPushButton::clicked, this, [this, file] {
+        connect(m_messages->addAction(tr("Discard changes")), &QPushButton::clicked, this, [this, file] {
             m_messages->clear();
             m_formOfFile = formText();
             editText(file);
@@ -322,7 +320,7 @@ void CollectionPanel::takeEdited(FileChange change) {
     m_messages->clear();
     follow();
     if (change.finish()) {
-        m_messages->showMessage(StatusKind::Info, tr("%1 is saved.").arg(requestTitle(file)));
+        m_messages->showMessage(StatusKind::Info, tr("Saved %1.").arg(requestTitle(file)));
         offerUndo(change, follow);
     }
 }

@@ -52,7 +52,7 @@ void CollectionPanel::run(const QString& file) {
         return;
     }
     if (m_state == ClusterState::Disconnected) {
-        m_messages->showMessage(StatusKind::Info, tr("Nothing was sent: there is no cluster to send it to."),
+        m_messages->showMessage(StatusKind::Info, tr("Nothing was sent: not connected to a cluster."),
                                 tr("Connect to a broker first."));
         connect(m_messages->addAction(tr("Connect…")), &QPushButton::clicked, this, &CollectionPanel::connectWanted);
         return;
@@ -83,13 +83,14 @@ void CollectionPanel::begin(const std::shared_ptr<const Collection>& collection,
         begin(collection, without);
     };
     if (!prepared.problems.empty()) {
-        m_messages->showMessage(StatusKind::Error,
-                                tr("%1 in the files. The first: %2")
-                                    .arg(countText(prepared.problems.size(), tr("error"), tr("errors")),
-                                         QString::fromStdString(prepared.problems.front().line())),
-                                tr("Nothing was sent. Requests with errors can be left out; each ends its folder."));
+        m_messages->showMessage(
+            StatusKind::Error,
+            tr("%1 in the files. First: %2")
+                .arg(countText(prepared.problems.size(), tr("error"), tr("errors")),
+                     QString::fromStdString(prepared.problems.front().line())),
+            tr("Nothing was sent. You can skip requests with errors; the rest of their folder is then skipped too."));
         m_question = m_messages->cause();
-        connect(m_messages->addAction(tr("Run the others")), &QPushButton::clicked, this, goOn);
+        connect(m_messages->addAction(tr("Run the rest")), &QPushButton::clicked, this, goOn);
         return;
     }
     if (prepared.changes.empty()) {
@@ -105,17 +106,18 @@ void CollectionPanel::askForChanges(const std::shared_ptr<const Collection>& col
     const QString sentence =
         tr("%1: %2.").arg(QString::fromStdString(first.path), QString::fromStdString(first.sentence));
     if (m_workbench.settings().readOnly) {
-        m_messages->showMessage(StatusKind::Error, sentence, tr("It is refused in read-only mode; nothing was sent."));
+        m_messages->showMessage(StatusKind::Error, sentence, tr("Not allowed in read-only mode. Nothing was sent."));
         return;
     }
     const QString others = countText(prepared.changes.size() - 1, tr("other request"), tr("other requests"));
     const QString cluster =
         m_view.snapshot ? QString::fromStdString(m_view.snapshot->answeredBy.toString()) : tr("the cluster");
     m_messages->showMessage(StatusKind::Warning, sentence,
-                            prepared.changes.size() > 1 ? tr("So may %1. They would change %2.").arg(others, cluster)
-                                                        : tr("It would change %1.").arg(cluster));
+                            prepared.changes.size() > 1
+                                ? tr("%1 may also make changes. This run would modify %2.").arg(others, cluster)
+                                : tr("This run would modify %1.").arg(cluster));
     m_question = m_messages->cause();
-    const QString yes = requestCount(*collection) > 1 ? tr("Run them") : tr("Run it");
+    const QString yes = requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request");
     QPushButton* sure = m_messages->addAction(yes);
     sure->setDefault(true);
     sure->setFocus(Qt::OtherFocusReason);
@@ -183,13 +185,13 @@ void CollectionPanel::finishRun() {
 
 void CollectionPanel::updateRunState() {
     const bool isRunning = m_running.isRunning();
-    tellJob(*this,
-            isRunning ? tr("running the collection: %1 of %2").arg(m_told).arg(requestCount(*m_runs)) : QString(),
+    tellJob(*this, isRunning ? tr("running collection: %1 of %2").arg(m_told).arg(requestCount(*m_runs)) : QString(),
             [this] { m_running.cancel(); });
     m_run->setText(isRunning ? tr("Stop") : tr("Run all"));
     m_run->setIcon(icon(isRunning ? QStringLiteral("stop") : QStringLiteral("play")));
     m_run->setEnabled(isRunning || (m_read != nullptr && !m_read->collection->isEmpty()));
-    m_run->setToolTip(isRunning ? tr("What was not sent yet is not sent") : tr("Send the requests in their order"));
+    m_run->setToolTip(isRunning ? tr("Stop the run and skip the remaining requests")
+                                : tr("Send the requests in order"));
     m_environment->setVisible(m_read != nullptr);
 }
 

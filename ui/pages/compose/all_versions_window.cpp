@@ -27,8 +27,8 @@ constexpr int kVersionOutcomeColumn = 4;
 
 AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
     : SeriesWindow(workbench, context, parent)
-    , m_rows(new TextTable({tr("Version"), tr("Request"), tr("Response"), tr("Latency"), tr("Outcome"), tr("Remark")},
-                           0, kVersionOutcomeColumn, this))
+    , m_rows(new TextTable({tr("Version"), tr("Request"), tr("Response"), tr("Latency"), tr("Outcome"), tr("Note")}, 0,
+                           kVersionOutcomeColumn, this))
     , m_side(new SegmentedControl({tr("Responses"), tr("Requests")}, this))
     , m_against(new QComboBox(this))
     , m_table(m_rows->makeView(tr("Versions"), this))
@@ -38,7 +38,7 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
     m_table->setItemDelegateForColumn(kVersionOutcomeColumn,
                                       new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
     m_comparison->passOver("header.correlationId");
-    addControl(tr("compare"), m_side);
+    addControl(tr("Compare"), m_side);
     addControl(tr("with"), m_against);
     auto* rows = new QSplitter(Qt::Vertical, this);
     rows->addWidget(m_table);
@@ -66,7 +66,7 @@ void AllVersionsWindow::clearResults() {
     m_rows->setRowCount(0);
     m_results.clear();
     m_against->clear();
-    m_against->addItem(tr("the version before"));
+    m_against->addItem(tr("previous version"));
     compare();
 }
 
@@ -110,7 +110,7 @@ void AllVersionsWindow::compare() {
     ComparedMessage right = messageOf(row);
     const bool hasBoth = left.document != nullptr && right.document != nullptr;
     const QString progress = tr("%1 of %2 versions").arg(m_results.size()).arg(count());
-    setProgress(hasBoth || row < 0 ? progress : tr("%1 · one of the two has no answer to compare").arg(progress));
+    setProgress(hasBoth || row < 0 ? progress : tr("%1 · cannot compare: a response is missing").arg(progress));
     m_comparison->setVisible(hasBoth);
     if (hasBoth) {
         m_comparison->compare(std::move(left), std::move(right));

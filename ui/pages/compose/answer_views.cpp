@@ -29,15 +29,14 @@ AnswerViews::AnswerViews(const SchemaRegistry& registry, Inspector& inspector)
     , m_inspector(inspector)
     , m_table(new ElementTablePane(registry, inspector))
     , m_diff(new QStackedWidget)
-    , m_times(new TextTable({tr("Time"), tr("Request"), tr("Broker"), tr("Connected"), tr("Queued"), tr("Sent"),
-                             tr("Waited"), tr("Read"), tr("Latency"), tr("Throttle"), tr("Outcome")},
+    , m_times(new TextTable({tr("Time"), tr("Request"), tr("Broker"), tr("Connect"), tr("Queue"), tr("Send"),
+                             tr("Wait"), tr("Receive"), tr("Latency"), tr("Throttle"), tr("Outcome")},
                             kFirstTimeColumn, kEndOfTimeColumns, this))
     , m_tableView(inspector.addView(tr("Table"), m_table))
     , m_diffView(inspector.addView(tr("Diff"), m_diff))
-    , m_timingView(inspector.addView(tr("Timing"), m_times->makeView(tr("Times of the last requests"), nullptr))) {
+    , m_timingView(inspector.addView(tr("Timing"), m_times->makeView(tr("Timing of recent requests"), nullptr))) {
     m_diff->addWidget(new EmptyPage(
-        {}, {}, tr("Send the request again, changed or at another version: what differs in its answer is listed here."),
-        {}));
+        {}, {}, tr("Send the request again, edited or at another version, to compare the responses."), {}));
     connect(&inspector, &Inspector::shownChanged, this, &AnswerViews::follow);
 }
 
@@ -94,7 +93,7 @@ void AnswerViews::compare() {
         return;
     }
     if (m_comparison == nullptr) {
-        auto* bytes = new QPushButton(icon(QStringLiteral("compare")), tr("Bytes side by side"));
+        auto* bytes = new QPushButton(icon(QStringLiteral("compare")), tr("Compare bytes"));
         connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_latest); });
         m_comparison = new ComparisonView(m_registry);
         m_comparison->hideBytes(bytes);

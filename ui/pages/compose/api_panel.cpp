@@ -40,7 +40,7 @@ ApiPanel::ApiPanel(const SchemaRegistry& registry, QWidget* parent)
 
 void ApiPanel::setUpFilter() {
     m_filter = new SearchField(tr("Name, key or field…"), this);
-    m_filter->setAccessibleName(tr("Filter the APIs by name, key or field"));
+    m_filter->setAccessibleName(tr("Filter APIs by name, key or field"));
     connect(m_filter, &QLineEdit::textChanged, this,
             [this](const QString& text) { keepChoice([this, &text] { m_filtered->setFilterText(text); }); });
     connect(m_filter, &SearchField::resultsWanted, this, &ApiPanel::goToList);
@@ -62,7 +62,7 @@ void ApiPanel::setUpView() {
     m_view->header()->setMinimumSectionSize(1);
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->expandAll();
-    new ListPlaceholder(*m_view, tr("No API is called so."));
+    new ListPlaceholder(*m_view, tr("No matching APIs."));
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& current) {
         const QVariant key = current.data(Role::ApiKeyRole);
         if (key.isValid() && !m_isKeepingChoice) {

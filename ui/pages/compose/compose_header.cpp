@@ -74,9 +74,9 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_version);
     layout->addSpacing(Metrics::Spacing);
     layout->addStretch(1);
-    layout->addWidget(caption(tr("target"), *m_target));
+    layout->addWidget(caption(tr("Target"), *m_target));
     layout->addWidget(m_target);
-    layout->addWidget(caption(tr("timeout"), *m_timeout));
+    layout->addWidget(caption(tr("Timeout"), *m_timeout));
     layout->addWidget(m_timeout);
     layout->addSpacing(Metrics::Spacing);
     layout->addWidget(m_send);
@@ -124,9 +124,9 @@ void ComposeHeader::setSendState(SendState state) {
     m_send->setText(inFlight ? tr("Cancel") : state == SendState::Problems ? tr("Send anyway") : tr("Send"));
     m_send->setIcon(icon(inFlight ? QStringLiteral("stop") : QStringLiteral("send"),
                          m_send->isDefault() ? IconRole::OnAccent : IconRole::Text));
-    m_send->setToolTip(inFlight ? tr("Give the request up")
+    m_send->setToolTip(inFlight ? tr("Cancel the request")
                        : state == SendState::Problems
-                           ? tr("Kafka would not send this; the problems are listed below the form")
+                           ? tr("Kafka clients would not send this request. See the problems below the form")
                            : tr("Send the request"));
 }
 
@@ -220,14 +220,14 @@ QString ComposeHeader::facts() const {
     if (m_view.versions) {
         const ApiUsability usable = apiUsability(m_registry, *m_view.versions, m_apiKey);
         facts.append(usable.advertised.isEmpty()
-                         ? tr("not listed by the broker")
-                         : tr("broker knows %1").arg(QString::fromStdString(usable.advertised.toString())));
+                         ? tr("not advertised by the broker")
+                         : tr("broker supports %1").arg(QString::fromStdString(usable.advertised.toString())));
         if (usable.state == ApiState::RefusedBelow) {
-            facts.append(tr("below %1 listed for old clients, refused").arg(usable.servedFrom));
+            facts.append(tr("versions below %1 advertised for old clients but rejected").arg(usable.servedFrom));
         }
     }
     if (Workbench::isMutating(m_apiKey)) {
-        facts.append(tr("changes the cluster"));
+        facts.append(tr("modifies the cluster"));
     }
     return facts.join(QStringLiteral(" · "));
 }

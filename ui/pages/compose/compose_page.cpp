@@ -119,8 +119,7 @@ void ComposePage::setUpConnections() {
     connect(&m_workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
     connect(m_collection, &CollectionPanel::requestOpened, this,
             [this](const std::shared_ptr<const OpenedRequestFile>& opened) {
-                openComposed(opened->request,
-                             tr("The request is one of the collection. Change it, save it, or send it."));
+                openComposed(opened->request, tr("Request loaded from the collection. Edit, save or send it."));
             });
     connect(m_collection, &CollectionPanel::answerWanted, this, [this](const SendResult& sent) {
         m_response->showResult(sent, tr("sent %1").arg(historyTimeText(sent.exchange->times.wallMs)));
@@ -149,7 +148,7 @@ void ComposePage::setUpConnections() {
     connect(m_request, &RequestPane::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::nextStepWanted, this, &ComposePage::send);
-    m_response->clear(tr("Fill in the request, then send it. Its answer appears here, byte by byte."), tr("Send"));
+    m_response->clear(tr("Fill in the request and send it. The response appears here."), tr("Send"));
 }
 
 void ComposePage::setCluster(const ClusterView& view) {
@@ -277,17 +276,16 @@ void ComposePage::offerBytes(const ByteBuffer& frame) {
     if (frame.empty() || frame == m_request->frame()) {
         return;
     }
-    m_messages->showMessage(
-        StatusKind::Info, tr("The bytes that you edited were set aside."),
-        tr("%1 are kept as long as this is shown.").arg(countText(frame.size(), tr("byte"), tr("bytes"))));
-    connect(m_messages->addAction(tr("Bring them back")), &QPushButton::clicked, this,
-            [this, frame, apiKey = m_apiKey] {
-                chooseApi(apiKey);
-                const ByteBuffer aside = ownBytes();
-                m_messages->clear();
-                m_request->editFrame(frame);
-                offerBytes(aside);
-            });
+    m_messages->showMessage(StatusKind::Info, tr("Your edited bytes were replaced."),
+                            tr("You can restore them (%1) while this message is shown.")
+                                .arg(countText(frame.size(), tr("byte"), tr("bytes"))));
+    connect(m_messages->addAction(tr("Restore bytes")), &QPushButton::clicked, this, [this, frame, apiKey = m_apiKey] {
+        chooseApi(apiKey);
+        const ByteBuffer aside = ownBytes();
+        m_messages->clear();
+        m_request->editFrame(frame);
+        offerBytes(aside);
+    });
 }
 
 void ComposePage::setVersion(int version) {
@@ -328,8 +326,8 @@ void ComposePage::showVersion() {
     const int apiKey = bytes.apiKey.value_or(m_apiKey);
     const int asked = bytes.apiVersion.value_or(version());
     const bool isKnown = edited == nullptr || m_context.registry().request(apiKey, asked);
-    const VersionStory story = isKnown ? versionStory(m_context.registry(), apiKey, asked)
-                                       : VersionStory{tr("v%1 is not known").arg(asked), {}};
+    const VersionStory story =
+        isKnown ? versionStory(m_context.registry(), apiKey, asked) : VersionStory{tr("v%1 is unknown").arg(asked), {}};
     m_story->setText(
         QStringLiteral("%1 · %2").arg(apiKey == m_apiKey ? m_header->facts() : tr("key %1").arg(apiKey), story.line));
     m_story->setToolTip(story.details);
@@ -347,11 +345,11 @@ void ComposePage::followVersion(int version) {
 
 void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) {
     openFrame(exchange, [this, exchange](const OpenedRequest& /*opened*/) {
-        m_response->clear(tr("The request is that of %1. Change it, or send it again.").arg(wallTimeText(*exchange)),
+        m_response->clear(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)),
                           tr("Send again"));
         if (exchange->isRequestMasked) {
-            m_messages->showMessage(StatusKind::Warning, tr("Secrets are * in this request."),
-                                    tr("Put them in, or open it again while Traffic shows them."));
+            m_messages->showMessage(StatusKind::Warning, tr("Secrets in this request are masked with *."),
+                                    tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
         }
     });
 }
@@ -367,8 +365,8 @@ void ComposePage::restoreExchange(const std::shared_ptr<const Exchange>& exchang
         showAge();
         if (isMasked) {
             m_messages->showMessage(StatusKind::Warning,
-                                    tr("The history keeps no secrets: they are * in this request."),
-                                    tr("Put them in again before you send it."));
+                                    tr("The history does not store secrets. They are masked with * in this request."),
+                                    tr("Enter them again before sending."));
         }
     });
 }
@@ -376,7 +374,7 @@ void ComposePage::restoreExchange(const std::shared_ptr<const Exchange>& exchang
 void ComposePage::openFrame(const std::shared_ptr<const Exchange>& exchange,
                             std::function<void(const OpenedRequest& opened)> then) {
     if (!exchange->request) {
-        report(tr("This exchange has no request: the answer came without one."));
+        report(tr("This exchange has a response but no request."));
         return;
     }
     m_opening = exchange;

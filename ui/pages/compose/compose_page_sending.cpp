@@ -30,10 +30,10 @@ bool isOfReaching(const Error& error) {
 QString foundText(const FoundTarget& found) {
     const QString address = QString::fromStdString(found.broker.endpoint.toString());
     if (!found.routing.empty()) {
-        return ComposePage::tr("It goes to %1: %2.").arg(address, QString::fromStdString(found.routing));
+        return ComposePage::tr("Target: %1 (%2).").arg(address, QString::fromStdString(found.routing));
     }
-    return found.broker.id < 0 ? ComposePage::tr("It goes to %1.").arg(address)
-                               : ComposePage::tr("It goes to %1, broker %2.").arg(address).arg(found.broker.id);
+    return found.broker.id < 0 ? ComposePage::tr("Target: %1.").arg(address)
+                               : ComposePage::tr("Target: %1 (broker %2).").arg(address).arg(found.broker.id);
 }
 
 }  // namespace
@@ -60,7 +60,7 @@ void ComposePage::followBytes() {
 
 std::optional<SendRequest> ComposePage::makeRequest() {
     if (m_state == ClusterState::Disconnected) {
-        m_messages->showMessage(StatusKind::Info, tr("The request was not sent: there is no cluster to send it to."),
+        m_messages->showMessage(StatusKind::Info, tr("The request was not sent: not connected to a cluster."),
                                 tr("Connect to a broker first."));
         m_connectButton = m_messages->addAction(tr("Connect…"));
         connect(m_connectButton, &QPushButton::clicked, this, &ComposePage::connectWanted);
@@ -68,7 +68,7 @@ std::optional<SendRequest> ComposePage::makeRequest() {
         return std::nullopt;
     }
     if (m_request->isShowingJson() && !m_request->json().editor().isReadable()) {
-        report(tr("The request was not sent: its JSON cannot be read. Mend it, or go back to the form."));
+        report(tr("The request was not sent: its JSON is invalid. Fix it, or switch back to the form."));
         connect(
             &m_request->json().editor(), &JsonEditor::problemChanged, this,
             [this, said = m_messages->cause()] {
@@ -122,10 +122,10 @@ void ComposePage::send() {
         return;
     }
     const QString api = change->what.empty() ? apiName(sentApiKey()) : QString::fromStdString(change->subject);
-    const QString question = change->what.empty() ? tr("%1 cannot be read here and may change the cluster.")
+    const QString question = change->what.empty() ? tr("%1 cannot be decoded and may modify the cluster.")
                              : api == apiName(api_key::kMetadata)
                                  ? tr("This %1 request would auto-create missing topics.")
-                                 : tr("%1 changes the cluster.");
+                                 : tr("%1 modifies the cluster.");
     askBeforeChange(api, question.arg(api));
 }
 
@@ -228,14 +228,15 @@ void ComposePage::start(SendRequest request) {
         m_sending, this,
         [this, sent = m_request->frame()](const Result<SendResult>& result) {
             if (sent != m_request->frame() && m_messages->isHidden()) {
-                m_messages->showMessage(StatusKind::Info,
-                                        tr("Below is what came of what was sent; the request has changed since."));
+                m_messages->showMessage(
+                    StatusKind::Info,
+                    tr("The request was edited after it was sent. The result below is for the earlier request."));
             }
             finish(result);
         },
         [this, number] {
             if (number == m_sendings) {
-                m_response->clear(tr("The request was given up. Its answer, if any, is in Traffic."), tr("Send again"));
+                m_response->clear(tr("The request was cancelled. Any response appears in Traffic."), tr("Send again"));
                 updateSendState();
             }
         });
@@ -259,7 +260,8 @@ void ComposePage::finish(const Result<SendResult>& result) {
         }
         report(QString::fromStdString(result.error().text()));
         if (isAway) {
-            m_messages->setNextStep(tr("The request is kept. Send it again when the broker is there, or to another."));
+            m_messages->setNextStep(
+                tr("The request is kept. Send it again when the broker is reachable, or select another target."));
         }
         return;
     }
@@ -289,10 +291,10 @@ void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, boo
         m_header->target().setValue(toItsBroker && exchange->brokerId >= 0 ? QString::number(exchange->brokerId)
                                                                            : QStringLiteral("auto"));
         if (exchange->isRequestMasked || exchange->saslMechanism) {
-            report(tr("The request was not sent: its secrets are masked, or those of another login. Those of this run "
-                      "are sent while Traffic shows them."));
+            report(tr("The request was not sent: its secrets are masked or belong to another login. To resend secrets "
+                      "from this session, turn on Show secrets in Traffic."));
         } else if (m_sending.isRunning()) {
-            report(tr("The request was not sent: the one before it is still on its way."));
+            report(tr("The request was not sent: the previous request is still in flight."));
         } else {
             send();
         }

@@ -16,7 +16,7 @@ ComposeSide::ComposeSide(const QList<List>& lists, QWidget* parent)
         m_lists->addWidget(list.widget);
     }
     m_choice->setItems(names);
-    m_choice->setAccessibleName(tr("Lists of requests"));
+    m_choice->setAccessibleName(tr("Request lists"));
     connect(m_choice, &SegmentedControl::currentIndexChanged, m_lists, &QStackedWidget::setCurrentIndex);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, Metrics::Spacing, 0, 0);

@@ -19,7 +19,7 @@ DeliveryBar::DeliveryBar(QWidget* parent)
     : QWidget(parent)
     , m_piece(new QSpinBox(this))
     , m_pause(new QSpinBox(this))
-    , m_first(new QCheckBox(tr("no ApiVersions first"), this)) {
+    , m_first(new QCheckBox(tr("Skip ApiVersions"), this)) {
     m_piece->setRange(0, WritePace::kLargestPiece);
     m_piece->setSpecialValueText(tr("all"));
     m_pause->setRange(0, static_cast<int>(WritePace::kLongestPause.count()));
@@ -27,12 +27,12 @@ DeliveryBar::DeliveryBar(QWidget* parent)
     m_pause->setSuffix(tr(" ms"));
     m_pause->setEnabled(false);
     connect(m_piece, &QSpinBox::valueChanged, this, [this](int bytes) { m_pause->setEnabled(bytes > 0); });
-    auto* usual = new QPushButton(tr("As usual"), this);
+    auto* usual = new QPushButton(tr("Use defaults"), this);
     connect(usual, &QPushButton::clicked, this, &QWidget::hide);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
-    for (const auto& [caption, box] : {std::pair{tr("Bytes a write"), m_piece}, {tr("pause"), m_pause}}) {
+    for (const auto& [caption, box] : {std::pair{tr("Bytes per write"), m_piece}, {tr("Pause"), m_pause}}) {
         box->setAccessibleName(caption);
         layout->addWidget(new QLabel(caption, this));
         layout->addWidget(box);

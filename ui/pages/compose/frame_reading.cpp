@@ -54,12 +54,12 @@ void leaveApiAndVersion(ValueDraft& header, const MessageLayout& body) {
 
 QString whyNoForm(const ValueTree& frame) {
     return frame.bytes->size() >= kKnownHeaderSize
-               ? translated("These bytes are of an API or version that no form is known for.")
-               : translated("These bytes are no request: not even its header can be read.");
+               ? translated("No form is available for the API or version of these bytes.")
+               : translated("These bytes are not a request: the header cannot be decoded.");
 }
 
 QString prefixLoss(std::int32_t size, const ByteBuffer& frame) {
-    return translated("The size prefix says %1, but %2 bytes follow. A form always writes the right one.")
+    return translated("The size prefix is %1, but %2 bytes follow. The form always writes the correct size.")
         .arg(size)
         .arg(frame.size() - kPrefixSize);
 }
@@ -85,7 +85,7 @@ FrameReading readFrame(const SchemaRegistry& registry, const std::shared_ptr<con
     }
     const auto again = encodeFrame(layouts[layouts.size() - 2], said->header, layouts.back(), said->body, said->size);
     if (*again->bytes != *frame->bytes) {
-        reading.loss = translated("No values of a form say exactly these bytes.");
+        reading.loss = translated("The form cannot reproduce these bytes exactly.");
     } else if (said->size) {
         reading.loss = prefixLoss(*said->size, *frame->bytes);
     }

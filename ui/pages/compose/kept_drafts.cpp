@@ -41,8 +41,7 @@ void KeptDrafts::open(const QString& path) {
             Q_EMIT opened(last);
         }
         if (!loaded->problems.empty()) {
-            Q_EMIT failed(
-                tr("A draft could not be read again: %1").arg(QString::fromStdString(loaded->problems.front())));
+            Q_EMIT failed(tr("Cannot restore a draft: %1").arg(QString::fromStdString(loaded->problems.front())));
         }
     });
 }
@@ -90,7 +89,7 @@ void KeptDrafts::save() {
         lock.tryLock(kDraftsLockTimeoutMs);
         const auto saved = mergeDrafts(path.toStdString(), *all, m_registry, m_saved);
         if (!std::exchange(m_hasFailed, !saved) && !saved) {
-            Q_EMIT failed(tr("Drafts are not saved: %1").arg(QString::fromStdString(saved.error().text())));
+            Q_EMIT failed(tr("Cannot save drafts: %1").arg(QString::fromStdString(saved.error().text())));
         }
     });
 }

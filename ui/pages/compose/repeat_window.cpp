@@ -29,9 +29,10 @@ RepeatWindow::RepeatWindow(Workbench& workbench, const ReadingContext& context, 
     m_times->setRange(1, kMostRepeats);
     m_times->setValue(kUsualRepeats);
     m_atOnce->setRange(1, kMostInFlight);
-    m_atOnce->setToolTip(tr("A broker answers the requests of a connection in turn: each waits for those before it"));
-    addControl(tr("times"), m_times);
-    addControl(tr("in flight"), m_atOnce);
+    m_atOnce->setToolTip(
+        tr("A broker processes the requests of a connection in order, so each waits for the previous ones"));
+    addControl(tr("Count"), m_times);
+    addControl(tr("In flight"), m_atOnce);
     setContent(m_latencies);
     m_showing.setSingleShot(true);
     m_showing.callOnTimeout(this, &RepeatWindow::showResults);
@@ -65,7 +66,7 @@ void RepeatWindow::take(const SendResult& result) {
     }
     if (m_statistics.errors() == 0 && hasProblem(exchange)) {
         messages().showMessage(StatusKind::Warning, summaryText(context().registry(), exchange),
-                               tr("That was the first problem; all exchanges are in Traffic."));
+                               tr("This is the first problem. All exchanges are in Traffic."));
     }
     m_lastNs = std::max(m_lastNs, exchange.times.lastByteNs);
     m_statistics.add(exchange);
@@ -79,7 +80,7 @@ void RepeatWindow::showResults() {
                       countText(m_statistics.errors(), tr("error"), tr("errors"))};
     if (m_lastNs > m_firstNs) {
         const double seconds = static_cast<double>(m_lastNs - m_firstNs) / kNsASecond;
-        facts.append(tr("%1 a second").arg(grouped(qRound64(static_cast<double>(m_statistics.count()) / seconds))));
+        facts.append(tr("%1/s").arg(grouped(qRound64(static_cast<double>(m_statistics.count()) / seconds))));
     }
     setProgress(facts.join(QStringLiteral(" · ")));
     m_latencies->showStatistics(m_statistics);

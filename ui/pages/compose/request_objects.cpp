@@ -28,8 +28,8 @@ constexpr std::array kKinds{
     ObjectKind{"topicName", QT_TRANSLATE_NOOP("RequestObjects", "topic"),
                QT_TRANSLATE_NOOP("RequestObjects", "topics")},
     ObjectKind{"groupId", QT_TRANSLATE_NOOP("RequestObjects", "group"), QT_TRANSLATE_NOOP("RequestObjects", "groups")},
-    ObjectKind{"transactionalId", QT_TRANSLATE_NOOP("RequestObjects", "transactional id"),
-               QT_TRANSLATE_NOOP("RequestObjects", "transactional ids")},
+    ObjectKind{"transactionalId", QT_TRANSLATE_NOOP("RequestObjects", "transactional ID"),
+               QT_TRANSLATE_NOOP("RequestObjects", "transactional IDs")},
     ObjectKind{"principal", QT_TRANSLATE_NOOP("RequestObjects", "principal"),
                QT_TRANSLATE_NOOP("RequestObjects", "principals")}};
 

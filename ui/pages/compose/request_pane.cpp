@@ -80,7 +80,7 @@ void RequestPane::setUpLeft() {
     m_left->addWidget(m_read);
     m_leftPanel = new TitledPanel(tr("Request"), m_left, this);
     m_leftPanel->addToTitle(m_mode);
-    m_mode->setAccessibleName(tr("What is edited"));
+    m_mode->setAccessibleName(tr("Edit mode"));
     connect(m_mode, &SegmentedControl::currentIndexChanged, this,
             [this](int mode) { mode == BytesMode ? setEditingBytes(true) : setShowingJson(mode == JsonMode); });
     connect(&m_draft, &DraftModel::stepped, this, &RequestPane::followStep);
@@ -101,7 +101,7 @@ void RequestPane::setUpSecrets() {
     m_secrets->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_secrets->setAutoRaise(true);
     m_secrets->setCheckable(true);
-    m_secrets->setToolTip(tr("Passwords and other secrets are masked, but in the editor of their field"));
+    m_secrets->setToolTip(tr("Passwords and other secrets are masked except while their field is being edited"));
     m_bytes->addToTitle(m_secrets);
     m_secrets->hide();
     connect(m_secrets, &QToolButton::clicked, &m_draft, &DraftModel::showSecrets);
@@ -266,10 +266,10 @@ void RequestPane::ask(const FrameReading& reading) {
     m_mode->setCurrentIndex(BytesMode);
     const bool canKeep = reading.drafts.has_value();
     m_messages->showMessage(StatusKind::Warning, reading.loss,
-                            canKeep ? tr("The form can take over all but that.")
-                                    : tr("The form can only be as it was before the bytes were edited."));
-    connect(m_messages->addAction(tr("Stay with the bytes")), &QPushButton::clicked, m_messages, &MessageBar::clear);
-    QPushButton* leave = m_messages->addAction(canKeep ? tr("Go to the form") : tr("Drop the edited bytes"));
+                            canKeep ? tr("Everything else carries over to the form.")
+                                    : tr("The form can only revert to its state before the bytes were edited."));
+    connect(m_messages->addAction(tr("Keep editing bytes")), &QPushButton::clicked, m_messages, &MessageBar::clear);
+    QPushButton* leave = m_messages->addAction(canKeep ? tr("Switch to form") : tr("Discard edited bytes"));
     connect(leave, &QPushButton::clicked, this, [this, canKeep] {
         FrameReading again;
         if (m_frameTree != nullptr && canKeep) {
@@ -322,7 +322,7 @@ void RequestPane::showBytes(const std::shared_ptr<const ValueTree>& frame) {
     showFrame(frame);
     m_mode->setCurrentIndex(BytesMode);
     m_left->setCurrentWidget(m_read);
-    m_leftPanel->setRemark(tr("what the bytes say; they are sent as they are"));
+    m_leftPanel->setRemark(tr("decoded from the bytes, which are sent as is"));
     m_byteTools->show();
     m_bytes->hexView().setEditing(true);
     if (!wasEditing) {
@@ -428,7 +428,7 @@ void RequestPane::markVersionChange(const std::shared_ptr<const ValueTree>& befo
          size = m_firstVersion->bytes->size()](const std::vector<ByteSpan>& changed) {
             m_bytes->setChanged(changed);
             m_leftPanel->setRemark(
-                tr("marked: not as in v%1 (%2)").arg(version).arg(countText(size, tr("byte"), tr("bytes"))));
+                tr("highlighted: differs from v%1 (%2)").arg(version).arg(countText(size, tr("byte"), tr("bytes"))));
         });
 }
 
@@ -446,12 +446,12 @@ void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
     m_messages->clear();
     if (!m_stray.empty()) {
         m_messages->showMessage(
-            StatusKind::Warning, tr("These bytes have the form's secret where nothing tells it as one."),
-            tr("It is masked here and stays out of the history. Copies, Traffic and recordings have it as it is."));
+            StatusKind::Warning, tr("A secret is outside a secret field in these bytes."),
+            tr("It is masked here and omitted from the history, but not masked in copies, Traffic or recordings."));
     } else if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1) {
         m_messages->showMessage(
-            StatusKind::Info, tr("These are %1 whole frames, which go out in one write.").arg(frames),
-            tr("The fields are those of the first, whose size prefix is right. Traffic will have each of them."));
+            StatusKind::Info, tr("These bytes contain %1 complete frames, sent in one write.").arg(frames),
+            tr("The fields show the first frame, whose size prefix is correct. Traffic lists each frame."));
     }
     showDocument(frame);
     Q_EMIT bytesEdited();

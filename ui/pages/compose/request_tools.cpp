@@ -118,13 +118,13 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     , m_delivery(new DeliveryBar(&page)) {
     setToolTip(tr("Paste, copy, malform or repeat the request"));
     auto* all = new QMenu(this);
-    all->addAction(tr("Paste a request"), this, &RequestTools::paste);
+    all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
     all->addSeparator();
     m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
     addFaults(*m_faults);
-    all->addAction(tr("Write in pieces, or without ApiVersions…"), this, &RequestTools::askForDelivery);
+    all->addAction(tr("Transport options…"), this, &RequestTools::askForDelivery);
     all->addSeparator();
     all->addAction(brokerscope::icon(QStringLiteral("compare")), tr("Send at all versions"), this,
                    &RequestTools::sendAtAllVersions);
@@ -135,14 +135,14 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
 
 void RequestTools::addFaults(QMenu& menu) {
     using enum FrameFault;
-    for (const auto& [fault, name] : {std::pair{CutBody, tr("Truncate the body")},
-                                      {CutFrame, tr("Truncate the body, keep the size prefix")},
+    for (const auto& [fault, name] : {std::pair{CutBody, tr("Truncate body")},
+                                      {CutFrame, tr("Truncate body, keep size prefix")},
                                       {TrailingBytes, tr("Add trailing bytes")},
                                       {NegativeSize, tr("Size prefix -1")},
                                       {HugeSize, tr("Size prefix 2 GiB")},
-                                      {BadUtf8, tr("Invalid UTF-8 in the first text")},
-                                      {UnknownVersion, tr("A version that nobody knows")},
-                                      {Twice, tr("Twice in one write, same correlation id")}}) {
+                                      {BadUtf8, tr("Invalid UTF-8 in first string")},
+                                      {UnknownVersion, tr("Unknown API version")},
+                                      {Twice, tr("Send twice in one write, same correlation ID")}}) {
         menu.addAction(name, this, [this, fault = fault] { malform(fault); });
     }
 }
@@ -157,8 +157,8 @@ void RequestTools::malform(FrameFault fault) {
         m_page.messages().clear();
         m_page.request().editFrame(std::move(*bytes));
     } else {
-        m_page.messages().showMessage(StatusKind::Info,
-                                      tr("Nothing changed: the request is so already, or has no such part."));
+        m_page.messages().showMessage(
+            StatusKind::Info, tr("Nothing changed: this fault is already applied or does not apply to the request."));
     }
 }
 
@@ -211,8 +211,8 @@ void RequestTools::paste() {
 void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
     if (!pasted) {
         m_page.messages().showMessage(
-            StatusKind::Error, tr("Nothing was pasted: %1.").arg(QString::fromStdString(pasted.error().text())),
-            tr("Copy hex, a hex dump, a byte literal, base64, JSON, or a line of a broker's request log."));
+            StatusKind::Error, tr("Cannot paste: %1.").arg(QString::fromStdString(pasted.error().text())),
+            tr("Copy hex, a hex dump, a byte literal, base64, JSON, or a line from a broker's request log."));
         return;
     }
     ComposedRequest request = pasted->request.clone();
@@ -221,7 +221,7 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
     if (request.raw) {
         request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
     }
-    m_page.openComposed(request, tr("The request was pasted. Change it, or send it."));
+    m_page.openComposed(request, tr("Request pasted. Edit or send it."));
     if (!m_page.request().areBytesMalformed()) {
         m_page.setEditingBytes(false);
     }
@@ -242,18 +242,18 @@ void RequestTools::remarkOn(const SendResult& result) {
         });
     }
     if (result.followers > 0) {
-        messages.showMessage(StatusKind::Info, tr("%1 frames went out in one write.").arg(result.followers + 1),
-                             tr("Below is what came of the first; all are in Traffic."));
+        messages.showMessage(StatusKind::Info, tr("Sent %1 frames in one write.").arg(result.followers + 1),
+                             tr("The result below is for the first frame. All are in Traffic."));
     } else if (const std::uint64_t missing = bytesWaitedFor(*result.exchange); missing > 0) {
         messages.showMessage(
             StatusKind::Info, tr("The broker was probably waiting for the rest of the frame."),
-            tr("Its size prefix announces %1 more than were sent.").arg(countText(missing, tr("byte"), tr("bytes"))));
+            tr("The size prefix declares %1 more than were sent.").arg(countText(missing, tr("byte"), tr("bytes"))));
     } else if (isOfOtherBroker(m_context.registry(), *result.exchange)) {
-        messages.showMessage(StatusKind::Info, tr("This broker is not the one for the request, or not yet."));
+        messages.showMessage(StatusKind::Info, tr("This broker is not, or not yet, the right target for the request."));
         connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this,
                 &RequestTools::refreshAndSend);
         if (const auto chosen = m_page.target().target(); chosen && chosen->kind != TargetKind::Auto) {
-            connect(messages.addAction(tr("Send to the one that it is for")), &QPushButton::clicked, this, [this] {
+            connect(messages.addAction(tr("Send to the right broker")), &QPushButton::clicked, this, [this] {
                 m_page.target().setValue(QStringLiteral("auto"));
                 refreshAndSend();
             });
@@ -294,13 +294,13 @@ void RequestTools::sendAtAllVersions() {
         return;
     }
     if (series->request.raw) {
-        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes, and previews, are of one version."),
-                                      tr("Go to the form of a released version first."));
+        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes and previews are tied to one version."),
+                                      tr("Switch to the form of a released version first."));
     } else if (series->versions.isEmpty()) {
-        m_page.messages().showMessage(StatusKind::Info,
-                                      tr("No version of %1 is known to both sides.").arg(series->name));
+        m_page.messages().showMessage(
+            StatusKind::Info, tr("The client and the broker have no version of %1 in common.").arg(series->name));
     } else {
-        series->change += u' ' + tr("Old versions may lack the field that keeps a request from changing anything.");
+        series->change += u' ' + tr("Older versions may lack the field that prevents the request from making changes.");
         allVersions().open(std::move(*series));
         allVersions().startOrStop();
     }
@@ -349,12 +349,12 @@ bool RequestTools::askAboutVariables() {
                                                                          : tl::unexpected(header->error()));
     MessageBar& messages = m_page.messages();
     const QString environment = m_page.collection().environment().currentData().toString();
-    const QString undo = tr("Undo brings them back afterwards.");
-    messages.showMessage(StatusKind::Info, tr("The request has variables."),
-                         *body ? (environment.isEmpty() ? undo : tr("The environment is %1. %2").arg(environment, undo))
+    const QString undo = tr("Undo restores the variables.");
+    messages.showMessage(StatusKind::Info, tr("The request contains variables."),
+                         *body ? (environment.isEmpty() ? undo : tr("Environment: %1. %2").arg(environment, undo))
                                : QString::fromStdString(body->error().text()));
     if (*body) {
-        connect(messages.addAction(tr("Put their values in and send")), &QPushButton::clicked, this,
+        connect(messages.addAction(tr("Substitute and send")), &QPushButton::clicked, this,
                 [this, &draft, header, body, json] {
                     if (typedJson(draft) == json) {
                         draft.adopt((*header)->clone(), (*body)->clone(), draft.version());

@@ -50,15 +50,16 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     m_inspector->titleBar().setFacts(facts);
     m_nextStep.clear();
     showNextStep();
-    m_inspector->setEmptyText(tr("This request is never answered (acks=0)."));
-    showFailure(m_inspector->emptyPage(), exchange, when.isEmpty() ? tr("The request is kept, above.") : QString());
+    m_inspector->setEmptyText(tr("No response is expected (acks=0)."));
+    showFailure(m_inspector->emptyPage(), exchange,
+                when.isEmpty() ? tr("The request is kept in the form above.") : QString());
     const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
     m_views->take(exchange, answer);
     m_inspector->setDocument(answer);
 }
 
 void ResponsePanel::showWaiting(const QString& what) {
-    clear(tr("Waiting for the answer…"));
+    clear(tr("Waiting for the response…"));
     m_inspector->titleBar().setFacts(what);
 }
 
@@ -94,7 +95,7 @@ bool ResponsePanel::isOfEarlierRequest() const {
 
 void ResponsePanel::showTitle() {
     const bool isEarlier = isOfEarlierRequest();
-    m_inspector->titleBar().setHeading(isEarlier ? tr("Earlier response") : tr("Response"));
+    m_inspector->titleBar().setHeading(isEarlier ? tr("Previous response") : tr("Response"));
     m_inspector->titleBar().setStatus(m_outcome, isEarlier ? StatusKind::Neutral : m_outcomeKind);
 }
 

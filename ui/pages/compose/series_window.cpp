@@ -101,7 +101,8 @@ void SeriesWindow::startOrStop() {
 // Each request is judged by its own bytes, and by the lock as it is then.
 void SeriesWindow::tellRefusal(const Error& error) {
     if (error.id != MessageId::ChangeNotAllowed) {
-        m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()), tr("Nothing more was sent."));
+        m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()),
+                                tr("No further requests were sent."));
         return;
     }
     m_messages->showMessage(StatusKind::Warning, QString::fromStdString(error.arguments.front() + '.'),

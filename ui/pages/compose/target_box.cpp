@@ -24,7 +24,7 @@ TargetBox::TargetBox(QWidget* parent) : QComboBox(parent) {
     setInsertPolicy(QComboBox::NoInsert);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     setAccessibleName(tr("Target"));
-    lineEdit()->setPlaceholderText(tr("id or HOST:PORT"));
+    lineEdit()->setPlaceholderText(tr("ID or HOST:PORT"));
     fill();
     connect(this, &QComboBox::currentTextChanged, this, [this] {
         setToolTip(explanation());
@@ -108,18 +108,17 @@ Result<RequestTarget> TargetBox::target() const {
 QString TargetBox::explanation() const {
     const auto chosen = target();
     if (!chosen) {
-        return tr("Choose auto, any broker, controller or a broker, or type a broker id or HOST:PORT.");
+        return tr("Select auto, any broker, controller or a broker, or enter a broker ID or HOST:PORT.");
     }
     switch (chosen->kind) {
         case TargetKind::Auto:
-            return m_routing.isEmpty() ? tr("Sent where the API needs it.")
-                                       : tr("This API goes to: %1.").arg(m_routing);
+            return m_routing.isEmpty() ? tr("Routed automatically for this API.") : tr("Routed to: %1.").arg(m_routing);
         case TargetKind::Any:
-            return tr("Sent to the first address that answers.");
+            return tr("Sent to the first address that responds.");
         case TargetKind::Controller:
-            return tr("Sent to the controller that the metadata names.");
+            return tr("Sent to the controller reported in the metadata.");
         case TargetKind::Address:
-            return tr("Sent to this address, whether the cluster knows it or not.");
+            return tr("Sent to this address, even if it is not in the cluster metadata.");
         default:
             return tr("Sent to %1.").arg(QString::fromStdString(chosen->describe()));
     }

@@ -25,7 +25,7 @@ QString historyOutcome(const SchemaRegistry& registry, const HistorySummary& sum
         const ErrorCodeInfo* known = registry.errorCode(*summary.error);
         return QString::fromStdString(known ? known->name : registry.errorName(*summary.error));
     }
-    return summary.noResponseByDesign ? HistoryModel::tr("never answered") : millisText(summary.totalMs);
+    return summary.noResponseByDesign ? HistoryModel::tr("no response expected") : millisText(summary.totalMs);
 }
 
 StatusKind historyOutcomeKind(const HistorySummary& summary) {

@@ -107,16 +107,16 @@ QWidget* HistoryPanel::makeFooter() {
     m_more->setIcon(icon(QStringLiteral("more")));
     m_more->setAutoRaise(true);
     m_more->setPopupMode(QToolButton::InstantPopup);
-    m_more->setToolTip(tr("More about the history"));
+    m_more->setToolTip(tr("History actions"));
     m_more->setAccessibleName(m_more->toolTip());
     auto* menu = new QMenu(m_more);
     menu->addAction(icon(QStringLiteral("compose")), tr("Open in Compose"), this, &HistoryPanel::openChosen);
-    QAction* remove = menu->addAction(icon(QStringLiteral("delete")), tr("Remove from the history"), this,
-                                      &HistoryPanel::removeChosen);
+    QAction* remove =
+        menu->addAction(icon(QStringLiteral("delete")), tr("Remove from history"), this, &HistoryPanel::removeChosen);
     remove->setShortcutContext(Qt::WidgetShortcut);
     RowKeys::follow(*remove, RowCommand::Remove, *m_list);
     menu->addSeparator();
-    menu->addAction(tr("Clear the history"), this, &HistoryPanel::removeAll);
+    menu->addAction(tr("Clear history"), this, &HistoryPanel::removeAll);
     m_more->setMenu(menu);
     m_list->addActions(menu->actions());
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -161,7 +161,7 @@ HistoryId HistoryPanel::newest() const {
 void HistoryPanel::tell(const QString& problem) {
     m_messages->showMessage(StatusKind::Warning, problem);
     if (!m_history.file() && !m_history.path().isEmpty()) {
-        connect(m_messages->addAction(tr("Try again")), &QPushButton::clicked, this, [this] {
+        connect(m_messages->addAction(tr("Retry")), &QPushButton::clicked, this, [this] {
             m_messages->clear();
             m_history.open(m_history.path());
             updateStatus();
@@ -212,25 +212,25 @@ QString HistoryPanel::status() const {
 
 void HistoryPanel::updateStatus() {
     const auto& file = m_history.file();
-    tellJob(*this, m_searching.isRunning() ? tr("searching the history") : QString(), [this] { setFilterText({}); });
+    tellJob(*this, m_searching.isRunning() ? tr("searching history") : QString(), [this] { setFilterText({}); });
     m_nothing->setText(m_searching.isRunning() || !file ? QString()
                        : m_filter->text().trimmed().isEmpty()
-                           ? tr("What you send appears here with its answer, and is kept from one run to the next.")
-                           : tr("No request passes the filter."));
+                           ? tr("Sent requests and their responses appear here and are saved between sessions.")
+                           : tr("No requests match the filter."));
     if (!file) {
-        m_status->setText(m_history.isOpening() ? tr("Reading the history…") : tr("Nothing is kept."));
+        m_status->setText(m_history.isOpening() ? tr("Loading history…") : tr("History is not being saved."));
         return;
     }
     const HistoryStatus kept = file->status();
-    QString text = tr("%1 of at most %2 · %3 of %4")
+    QString text = tr("%1 of max %2 · %3 of %4")
                        .arg(grouped(static_cast<std::int64_t>(kept.count)),
                             countText(kept.limits.count, tr("request"), tr("requests")), bytesCountText(kept.bytes),
                             bytesCountText(kept.limits.bytes));
     if (kept.evicted > 0) {
-        text += tr(" · the oldest %1 are gone").arg(grouped(static_cast<std::int64_t>(kept.evicted)));
+        text += tr(" · %1 oldest dropped").arg(grouped(static_cast<std::int64_t>(kept.evicted)));
     }
     if (m_searching.isRunning()) {
-        text = tr("looked at %1 of %2")
+        text = tr("searched %1 of %2")
                    .arg(grouped(static_cast<std::int64_t>(m_looked->count)),
                         countText(m_searched, tr("request"), tr("requests")));
     } else if (!m_filter->problem().isEmpty()) {
@@ -239,7 +239,7 @@ void HistoryPanel::updateStatus() {
         text = tr("%1 of %2").arg(grouped(m_model->rowCount()), countText(kept.count, tr("request"), tr("requests")));
     }
     m_status->setText(text);
-    m_status->setToolTip(tr("Kept in %1. Secrets are masked in it.").arg(m_history.path()));
+    m_status->setToolTip(tr("Stored in %1, with secrets masked.").arg(m_history.path()));
 }
 
 void HistoryPanel::openChosen() {
@@ -277,7 +277,7 @@ void HistoryPanel::remove(std::vector<HistoryId> ids) {
     }
     if (m_removals.empty()) {
         m_messages->showMessage(StatusKind::Info, removalText(ids.size()),
-                                tr("That is for good once this message, or the history, is closed."));
+                                tr("Removal becomes permanent when this message or the history is closed."));
         connect(m_messages->addUndo(), &QPushButton::clicked, this, &HistoryPanel::undoRemoval);
     }
     m_removedFrom = m_history.file();

@@ -77,9 +77,9 @@ QString RequestHistory::problem() const {
         return {};
     }
     const auto& error = m_file->status().error;
-    const QString count = countText(lost, tr("request is"), tr("requests are"));
-    return error ? tr("%1 not kept: %2").arg(count, QString::fromStdString(error->text()))
-                 : tr("%1 not kept: they came faster than they could be written.").arg(count);
+    const QString count = countText(lost, tr("request was"), tr("requests were"));
+    return error ? tr("%1 not saved: %2").arg(count, QString::fromStdString(error->text()))
+                 : tr("%1 not saved: requests arrived faster than they could be written.").arg(count);
 }
 
 }  // namespace brokerscope

@@ -32,7 +32,7 @@ QString errorsInWords(const Exchange& exchange) {
 
 // Those of the decode of the answer.
 QString remarksInWords(const Exchange& exchange) {
-    return countText(exchange.responseDiagnostics, Exchanges::tr("remark"), Exchanges::tr("remarks"));
+    return countText(exchange.responseDiagnostics, Exchanges::tr("diagnostic"), Exchanges::tr("diagnostics"));
 }
 
 }  // namespace
@@ -94,8 +94,8 @@ QString errorText(const SchemaRegistry& registry, const Exchange& exchange) {
 }
 
 QString noAnswerText(const Exchange& exchange) {
-    return exchange.saslMechanism ? Exchanges::tr("no answer by design")
-                                  : Exchanges::tr("no answer by design (acks=0)");
+    return exchange.saslMechanism ? Exchanges::tr("no response expected")
+                                  : Exchanges::tr("no response expected (acks=0)");
 }
 
 QString summaryText(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -110,7 +110,7 @@ QString summaryText(const SchemaRegistry& registry, const Exchange& exchange) {
         return noAnswerText(exchange);
     }
     if (exchange.unread > 0) {
-        return Exchanges::tr("%1 of the answer could not be read").arg(bytesCountText(exchange.unread));
+        return Exchanges::tr("%1 of the response could not be decoded").arg(bytesCountText(exchange.unread));
     }
     if (exchange.responseDiagnostics > 0) {
         return remarksInWords(exchange);
@@ -127,7 +127,7 @@ QString summaryBesideError(const SchemaRegistry& registry, const Exchange& excha
     }
     // Whom the error is about: the code has a column of its own.
     const QString field = QString::fromStdString(exchange.errors.findings.front().path);
-    const QString path = field == u"errorCode"           ? Exchanges::tr("refused as a whole")
+    const QString path = field == u"errorCode"           ? Exchanges::tr("top-level error")
                          : field.endsWith(u".errorCode") ? field.section(u'.', 0, -2)
                                                          : field;
     return exchange.notes.empty()
@@ -154,15 +154,15 @@ QString partsText(std::initializer_list<std::pair<QString, double>> parts) {
 
 QString timingText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
-    return partsText({{Exchanges::tr("sent"), timing.sendMs},
-                      {Exchanges::tr("waited"), timing.waitMs},
-                      {Exchanges::tr("read"), timing.receiveMs}});
+    return partsText({{Exchanges::tr("send"), timing.sendMs},
+                      {Exchanges::tr("wait"), timing.waitMs},
+                      {Exchanges::tr("receive"), timing.receiveMs}});
 }
 
 QString allTimingText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
     const QString before =
-        partsText({{Exchanges::tr("connected"), timing.connectMs}, {Exchanges::tr("queued"), timing.queuedMs}});
+        partsText({{Exchanges::tr("connect"), timing.connectMs}, {Exchanges::tr("queue"), timing.queuedMs}});
     const QString own = timingText(exchange);
     return before.isEmpty() || own.isEmpty() ? before + own : before + QLatin1String(", ") + own;
 }
@@ -171,7 +171,7 @@ QString timeBeforeText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
     const bool isQueued = timing.queuedMs >= kLeastMs;
     return partsText(
-        {{Exchanges::tr("connected"), timing.connectMs}, {Exchanges::tr("queued"), isQueued ? timing.queuedMs : -1.0}});
+        {{Exchanges::tr("connect"), timing.connectMs}, {Exchanges::tr("queue"), isQueued ? timing.queuedMs : -1.0}});
 }
 
 QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -182,7 +182,7 @@ QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange) {
         return noAnswerText(exchange);
     }
     if (exchange.unread > 0) {
-        return Exchanges::tr("%1 not read").arg(bytesCountText(exchange.unread));
+        return Exchanges::tr("%1 not decoded").arg(bytesCountText(exchange.unread));
     }
     if (exchange.errors.count == 0 && exchange.responseDiagnostics > 0) {
         return remarksInWords(exchange);
@@ -209,7 +209,7 @@ QString factsText(const Exchange& exchange) {
         const QString parts = timingText(exchange);
         texts.append(parts.isEmpty() ? millisText(total) : QStringLiteral("%1 (%2)").arg(millisText(total), parts));
         if (const QString before = timeBeforeText(exchange); !before.isEmpty()) {
-            texts.append(Exchanges::tr("before that %1 ms").arg(before));
+            texts.append(Exchanges::tr("%1 ms").arg(before));
         }
     }
     if (exchange.throttleMs.value_or(0) > 0) {
@@ -242,7 +242,7 @@ QString logLine(const Exchange& exchange) {
 QString failureText(const Exchange& exchange) {
     const QString line = logLine(exchange);
     return line.isEmpty() ? reasonText(exchange)
-                          : Exchanges::tr("%1 Look in the broker's log for: %2").arg(reasonText(exchange), line);
+                          : Exchanges::tr("%1 Search the broker log for: %2").arg(reasonText(exchange), line);
 }
 
 bool isOddlyRead(const Exchange& exchange) {

@@ -23,7 +23,7 @@ void showFailure(EmptyPage& page, const Exchange& exchange, const QString& after
     const QString line = logLine(exchange);
     page.setProblem(StatusKind::Error,
                     afterwards.isEmpty() ? reasonText(exchange) : reasonText(exchange) + u'\n' + afterwards,
-                    line.isEmpty() ? QString() : Failures::tr("In the broker's log, look for"), line);
+                    line.isEmpty() ? QString() : Failures::tr("Search the broker log for"), line);
 }
 
 }  // namespace brokerscope

@@ -10,7 +10,7 @@ QString latencyText(double ms) {
     return ms >= 0 && ms < 1 ? LatencyPanel::tr("%1 µs").arg(qRound(ms * 1000)) : millisText(ms);
 }
 
-LatencyPanel::LatencyPanel(QWidget* parent) : LatencyPanel(new HistogramChart(tr("answers")), parent) {}
+LatencyPanel::LatencyPanel(QWidget* parent) : LatencyPanel(new HistogramChart(tr("responses")), parent) {}
 
 LatencyPanel::LatencyPanel(HistogramChart* chart, QWidget* parent)
     : TitledPanel(tr("Latency"), chart, parent), m_chart(chart) {}
@@ -27,7 +27,7 @@ void LatencyPanel::showStatistics(const ExchangeStatistics& statistics) {
     }
     const auto at = [&statistics](int percent) { return latencyText(*statistics.latencyMs(percent)); };
     const QString facts =
-        counts.isEmpty() ? tr("no answers")
+        counts.isEmpty() ? tr("no responses")
                          : tr("min %1 · p50 %2 · p95 %3 · p99 %4 · max %5").arg(at(0), at(50), at(95), at(99), at(100));
     setRemark(facts);
     m_chart->setAccessibleDescription(facts);

@@ -64,7 +64,7 @@ void RecordsWindow::setUpLayout() {
     below->setChildrenCollapsible(false);
     below->setHandleWidth(Metrics::Spacing);
     below->addWidget(makeProblems());
-    m_bytes->setTitle(tr("Bytes of the batch"));
+    m_bytes->setTitle(tr("Batch bytes"));
     auto* box = new QFrame;
     box->setFrameShape(QFrame::StyledPanel);
     auto* boxLayout = new QVBoxLayout(box);
@@ -89,17 +89,17 @@ void RecordsWindow::setUpLayout() {
     layout->addWidget(rows, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    buttons->button(QDialogButtonBox::Close)->setToolTip(tr("Every change is in the request already"));
+    buttons->button(QDialogButtonBox::Close)->setToolTip(tr("Changes are already applied to the request"));
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout->addWidget(buttons);
     resize(firstSize(kFirstSize, *this));
 }
 
 QWidget* RecordsWindow::makeProblems() {
-    m_problems->setAccessibleName(tr("What a reader of the records finds"));
+    m_problems->setAccessibleName(tr("Record validation results"));
     connect(m_problems, &ProblemList::placeWanted, this,
             [this](const QVariant& batch) { m_composer->chooseBatch(batch.toInt()); });
-    return new TitledPanel(tr("What a reader finds"), m_problems);
+    return new TitledPanel(tr("Validation"), m_problems);
 }
 
 // The form's history, not one of its own.
@@ -185,7 +185,7 @@ void RecordsWindow::showRemarks() {
                       remark.batch});
     }
     if (found.isEmpty() && m_set.count() > 0) {
-        found.append({StatusKind::Ok, tr("Nothing wrong: checksums, lengths and counts fit."), {}});
+        found.append({StatusKind::Ok, tr("Checksums, lengths and counts are valid."), {}});
     }
     m_problems->setProblems(found);
 }

@@ -48,7 +48,7 @@ Result<ValueDraft> startingDraft(const Workbench& workbench, const SchemaRegistr
 Result<DraftPair> draftsOfFrame(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& frame) {
     auto draft = frameDraftFromTree(*frame);
     if (!draft || draft->size) {
-        return failure(MessageId::InvalidValue, {"frame", "bytes", "what a form can say"});
+        return failure(MessageId::InvalidValue, {"frame", "bytes", "representable in a form"});
     }
     const auto& layouts = frame->layouts;
     const MessageLayout& body = *layouts.back();
@@ -58,7 +58,7 @@ Result<DraftPair> draftsOfFrame(const SchemaRegistry& registry, const std::share
     }
     const auto again = encodeFrame(layouts[layouts.size() - 2], draft->header, layouts.back(), draft->body);
     if (*again->bytes != *frame->bytes) {
-        return failure(MessageId::InvalidValue, {"frame", "bytes", "what a form can say"});
+        return failure(MessageId::InvalidValue, {"frame", "bytes", "representable in a form"});
     }
     leaveToTheForm(draft->header, body);
     return DraftPair{std::move(draft->header), std::move(draft->body)};

@@ -87,14 +87,13 @@ VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int versio
     }
     const QString head = QStringLiteral("v%1").arg(version);
     if (version > api->request.max) {
-        return {
-            VersionTexts::tr("%1 is in no release yet. Its header is known and its body is not: add that under Bytes.")
-                .arg(head),
-            {}};
+        return {VersionTexts::tr("%1 is not in any release yet. Only its header is known: enter the body under Bytes.")
+                    .arg(head),
+                {}};
     }
     const QStringList noted = noteTexts(*api, version);
     if (version <= api->request.min) {
-        return {VersionTexts::tr("%1 · the first version that is known").arg(head) +
+        return {VersionTexts::tr("%1 · earliest known version").arg(head) +
                     (noted.isEmpty() ? QString() : QStringLiteral(" · ") + noted.join(QLatin1Char(' '))),
                 noted.join(QLatin1Char('\n'))};
     }

@@ -210,7 +210,7 @@ TEST_F(DraftFormTest, whatAListSaysIsChosenFromWords) {
     ASSERT_NE(words, nullptr);
     const auto* items = qobject_cast<QStandardItemModel*>(words->model());
     EXPECT_FALSE(items->item(1)->isEnabled());
-    EXPECT_TRUE(items->item(1)->toolTip().contains(QStringLiteral("v0 cannot say it")));
+    EXPECT_TRUE(items->item(1)->toolTip().contains(QStringLiteral("Not available in v0")));
     QTest::keyClick(words, Qt::Key_Down);
     EXPECT_EQ(model.rowCount(at("topics")), 1) << "the greyed one is passed over";
 }

@@ -70,7 +70,7 @@ TEST_F(ComparisonViewTest, TheSameMessagesSaySo) {
     view.compare({QStringLiteral("old"), testing::documentOf(answer("00000005001b"))},
                  {QStringLiteral("new"), testing::documentOf(answer("00000005001b"))});
     ASSERT_TRUE(QTest::qWaitFor([this] { return !view.isComparing(); }));
-    EXPECT_EQ(view.facts(), QStringLiteral("both say the same"));
+    EXPECT_EQ(view.facts(), QStringLiteral("no differences"));
     EXPECT_EQ(view.model().rowCount(), 0);
 }
 

@@ -66,7 +66,7 @@ TEST_F(FindBarTest, nothingIsSaidToBeMissingBeforeAllWasSearched) {
     EXPECT_THAT(answer(), StartsWith("searching…"));
     pool.release();
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "not in these bytes");
+    EXPECT_EQ(answer(), "no matches");
     EXPECT_FALSE(stopButton().isVisible());
 }
 
@@ -109,7 +109,7 @@ TEST_F(FindBarTest, anotherMessageMakesASearchStale) {
 TEST_F(FindBarTest, fieldsOfOpenedPartsAreFoundAndTheirBufferComesForth) {
     find(SearchMode::Field, "timestampDelta");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "no such field in what is opened");
+    EXPECT_EQ(answer(), "no matching field (collapsed content not searched)");
     const DocumentPart* set = inspector.document()->parts()[1];
     const NodeRef held = *NodeRef::root(set->tree).find("batches[0].records");
     inspector.document()->open(held);

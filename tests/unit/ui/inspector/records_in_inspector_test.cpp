@@ -165,7 +165,7 @@ TEST_F(RecordsInInspector, ChoosingTheChecksumMarksWhatItCovers) {
         EXPECT_THAT(inspector.findChild<ExplanationPane*>()->toPlainText().toStdString(),
                     ::testing::HasSubstr("over bytes " + std::to_string(base + 21) + " to " +
                                          std::to_string(base + 69) +
-                                         " (49 bytes): computed 0xe99b8dd8, stored 0xe99b8dd8: equal"));
+                                         " (49 bytes): computed 0xe99b8dd8, stored 0xe99b8dd8: match"));
         inspector.link()->select(inspector.document()->linkedTo(crc.parent()), nullptr);
         EXPECT_EQ(hex().covered().length, 0u);
     }
@@ -216,7 +216,7 @@ TEST_F(RecordsInInspector, RecordsAreShownAsACommittedReaderIsGivenThem) {
     RecordsPane& records = inspector.recordsPane();
     ASSERT_TRUE(QTest::qWaitFor([&] { return records.model().rowCount() == 2; })) << "markers are hidden";
     const auto facts = [&] { return records.titleBar().facts().toStdString(); };
-    EXPECT_EQ(facts(), "2 records · 1 of them aborted · 1 control record hidden");
+    EXPECT_EQ(facts(), "2 records · 1 aborted · 1 control record hidden");
     EXPECT_FALSE(records.table().isColumnHidden(RecordTableModel::StateColumn));
     records.controls().click();
     ASSERT_EQ(records.model().rowCount(), 3);
@@ -240,7 +240,7 @@ TEST_F(RecordsInInspector, ABatchThatCannotBeReadIsARowOfItsOwn) {
     inspector.setView(Inspector::View::Records);
     RecordsPane& records = inspector.recordsPane();
     ASSERT_TRUE(QTest::qWaitFor([&] { return records.model().rowCount() == 2; }));
-    EXPECT_EQ(records.titleBar().facts().toStdString(), "1 record · 1 remark");
+    EXPECT_EQ(records.titleBar().facts().toStdString(), "1 record · 1 diagnostic");
     EXPECT_FALSE(records.committed().isHidden()) << "of a Fetch answer";
     EXPECT_TRUE(records.controls().isHidden()) << "there are none";
     records.table().setCurrentIndex(records.model().index(0, 0));

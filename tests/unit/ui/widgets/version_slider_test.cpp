@@ -95,10 +95,10 @@ TEST_F(VersionSliderTest, KnowsWhatTheBrokerKnows) {
 TEST_F(VersionSliderTest, SaysAllThatItShows) {
     slider.setVersion(12);
     EXPECT_EQ(slider.accessibleDescription(),
-              QStringLiteral("version 12 of 0 to 13, the broker knows 2 to 11, flexible from 9"));
+              QStringLiteral("version 12 of 0 to 13, the broker supports 2 to 11, flexible from 9"));
     slider.setBrokerVersions(0, -1);
     slider.setFirstFlexible(std::nullopt);
-    EXPECT_EQ(slider.accessibleDescription(), QStringLiteral("version 12 of 0 to 13, the broker knows none"));
+    EXPECT_EQ(slider.accessibleDescription(), QStringLiteral("version 12 of 0 to 13, the broker supports no version"));
     slider.clearBrokerVersions();
     EXPECT_EQ(slider.accessibleDescription(), QStringLiteral("version 12 of 0 to 13"));
 }
@@ -125,7 +125,7 @@ TEST_F(VersionSliderTest, ListedAndRefused) {
     const QImage plain = slider.grab().toImage();
     slider.setServedFrom(3);
     EXPECT_TRUE(slider.accessibleDescription().contains(
-        QStringLiteral("those below 3 are listed for old clients and refused")));
+        QStringLiteral("versions below 3 are advertised for old clients but rejected")));
     const QImage marked = slider.grab().toImage();
     const auto colourAt = [this](const QImage& image, int version) {
         const qreal ratio = slider.devicePixelRatioF();
@@ -134,7 +134,7 @@ TEST_F(VersionSliderTest, ListedAndRefused) {
     EXPECT_NE(colourAt(marked, 1), colourAt(plain, 1));
     EXPECT_EQ(colourAt(marked, 8), colourAt(plain, 8));
     slider.clearBrokerVersions();
-    EXPECT_FALSE(slider.accessibleDescription().contains(QStringLiteral("refused")));
+    EXPECT_FALSE(slider.accessibleDescription().contains(QStringLiteral("rejected")));
 }
 
 TEST_F(VersionSliderTest, OneVersionOnly) {

@@ -218,13 +218,13 @@ TEST_F(DraftModelTest, listsWhoseNullOrEmptinessMeansSomethingSayIt) {
     model.setVersion(0);
     EXPECT_EQ(choicesOf(model, "topics"),
               (QStringList{QStringLiteral("all topics (empty)"),
-                           QStringLiteral("no topics: v0 cannot say it: an empty list says all topics there"),
+                           QStringLiteral("no topics: Not available in v0, where an empty list means all topics"),
                            QStringLiteral("a list")}));
     show("OffsetFetchRequest", 2);
     EXPECT_EQ(choicesOf(model, "topics"), (QStringList{QStringLiteral("all topics (null)"),
                                                        QStringLiteral("none (empty)"), QStringLiteral("a list")}));
     model.setVersion(1);
-    EXPECT_EQ(choicesOf(model, "topics"), (QStringList{QStringLiteral("all topics: v1 has no null"),
+    EXPECT_EQ(choicesOf(model, "topics"), (QStringList{QStringLiteral("all topics: Not nullable in v1"),
                                                        QStringLiteral("none (empty)"), QStringLiteral("a list")}));
     show("ListGroupsRequest", 5);
     EXPECT_EQ(choicesOf(model, "statesFilter"),
@@ -356,7 +356,8 @@ TEST_F(DraftModelTest, adoptedDraftsAreOneStepWithTheirVersion) {
     show("HeartbeatRequest", 4);
     model.adopt(model.writtenHeader().clone(), withWrongLength(model.body()), 3);
     EXPECT_EQ(model.version(), 3);
-    EXPECT_EQ(text("groupId"), QStringLiteral("g") + QChar(kMeaningSeparator) + QStringLiteral("length 300 written"));
+    EXPECT_EQ(text("groupId"),
+              QStringLiteral("g") + QChar(kMeaningSeparator) + QStringLiteral("length overridden: 300"));
     EXPECT_TRUE(at("groupId").siblingAtColumn(0).data(TouchedRole).toBool());
     model.undo();
     EXPECT_EQ(model.version(), 4);
@@ -369,7 +370,7 @@ TEST_F(DraftModelTest, theDefaultTakesAnOverrideBack) {
     show("HeartbeatRequest", 4);
     model.adopt(model.writtenHeader().clone(), withWrongLength(model.body()), 4);
     EXPECT_TRUE(model.setData(at("groupId"), QStringLiteral("h")));
-    EXPECT_TRUE(text("groupId").endsWith(QStringLiteral("length 300 written"))) << "it was meant so";
+    EXPECT_TRUE(text("groupId").endsWith(QStringLiteral("length overridden: 300"))) << "it was meant so";
     EXPECT_TRUE(model.resetToDefault(at("groupId")));
     EXPECT_EQ(text("groupId"), QStringLiteral("\"\""));
 }

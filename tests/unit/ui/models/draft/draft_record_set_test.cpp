@@ -70,7 +70,7 @@ TEST_F(DraftRecordSetTest, aComputedNumberIsSetByHandAndBack) {
     EXPECT_TRUE(fields.setData(crc, QStringLiteral("0x1234")));
     EXPECT_EQ(header().crc, 0x1234U);
     EXPECT_EQ(crc.data(), QStringLiteral("0x00001234"));
-    EXPECT_EQ(hand.data(), QStringLiteral("by hand"));
+    EXPECT_EQ(hand.data(), QStringLiteral("manual"));
     ASSERT_FALSE(testing::remarksOf(set).empty());
     EXPECT_EQ(testing::remarksOf(set)[0].diagnostic.severity, Severity::Error);
     EXPECT_EQ(batches.index(0, 0).data(SeverityRole).toInt(), static_cast<int>(Severity::Error));
@@ -243,7 +243,7 @@ TEST_F(DraftRecordSetTest, bytesThatItWroteComeBackWithWhatWasSetByHand) {
     records.setData(record(0, DraftRecordTableModel::ValueColumn), QByteArray("other"));
     set.setBytes(byHand);  // as undo does
     fields.showHead(0);
-    EXPECT_EQ(field("Crc", DraftBatchFieldModel::HandColumn).data(), QStringLiteral("by hand"));
+    EXPECT_EQ(field("Crc", DraftBatchFieldModel::HandColumn).data(), QStringLiteral("manual"));
 }
 
 TEST_F(DraftRecordSetTest, typingOnIsOneStep) {

@@ -92,7 +92,7 @@ TEST_F(HiddenBytesTest, RecordsThatMayHoldSecretsAreHiddenUntilTheyAreOpened) {
     show(fetched(kMetadataTopic, credentialsBatch()));
     const NodeRef field = at(kRecordsPath);
     EXPECT_TRUE(document->hides(field));
-    EXPECT_TRUE(text(field).contains(QStringLiteral("may hold secrets")));
+    EXPECT_TRUE(text(field).contains(QStringLiteral("may contain secrets")));
     EXPECT_NE(toJson(field, shownJson(*document)).find("\"***\""), std::string::npos);
     const NodeRef value = openToValue();
     EXPECT_FALSE(document->hides(field));

@@ -121,7 +121,7 @@ TEST_F(OpenDocumentTest, ChecksumAttributesAndDeltasAreExplained) {
         return recordFieldLines(*document->partOf(node), node).join(QLatin1Char('\n')).toStdString();
     };
     EXPECT_THAT(lines(child(batch, QStringLiteral("Crc"))), ::testing::HasSubstr("CRC-32C over bytes"));
-    EXPECT_THAT(lines(child(batch, QStringLiteral("Crc"))), ::testing::EndsWith(": equal"));
+    EXPECT_THAT(lines(child(batch, QStringLiteral("Crc"))), ::testing::EndsWith(": match"));
     EXPECT_THAT(lines(child(batch, QStringLiteral("Attributes"))), ::testing::HasSubstr("bit 4 = 0"));
     const QModelIndex held = open(child(batch, QStringLiteral("Records")));
     EXPECT_THAT(lines(child(model.index(0, 0, held), QStringLiteral("OffsetDelta"))),
@@ -143,14 +143,14 @@ TEST_F(OpenDocumentTest, C055_C056_SnappyFramingIsExplained) {
     EXPECT_EQ(xerial[1].toStdString(),
               "byte " + std::to_string(at) + ": xerial header of 16 bytes, version 1, compatible from version 1");
     EXPECT_EQ(xerial[2].toStdString(),
-              "byte " + std::to_string(at + 20) + ": block of 11 bytes, says that it becomes 9 bytes");
+              "byte " + std::to_string(at + 20) + ": block of 11 bytes, declared uncompressed size 9 bytes");
     const auto [raw, rawAt] = linesOfRecords(testing::kC055_1);
     ASSERT_EQ(raw.size(), 2);
     EXPECT_EQ(raw[0], QStringLiteral("snappy without framing: one raw block"));
     EXPECT_EQ(raw[1].toStdString(),
-              "byte " + std::to_string(rawAt) + ": block of 11 bytes, says that it becomes 9 bytes");
+              "byte " + std::to_string(rawAt) + ": block of 11 bytes, declared uncompressed size 9 bytes");
     EXPECT_THAT(linesOfRecords(testing::kC056_0).first[1].toStdString(),
-                ::testing::EndsWith("version 1, compatible from version 1; its version words are little-endian"));
+                ::testing::EndsWith("version 1, compatible from version 1; its version fields are little-endian"));
     EXPECT_TRUE(linesOfRecords(testing::kC059_0).first.isEmpty()) << "gzip";
 }
 

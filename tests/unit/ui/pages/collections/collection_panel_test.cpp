@@ -157,7 +157,7 @@ TEST_F(CollectionPanelTest, AnotherApiIsNotSavedOverARequestUnasked) {
     composed->body = ValueDraft::fromDefaults((*SchemaRegistry::embedded().request(12, 4))->spec);
     panel.save();
     EXPECT_EQ(textOf("1-brokers.request"), before);
-    press(QStringLiteral("Replace it"));
+    press(QStringLiteral("Replace"));
     ASSERT_TRUE(settled());
     EXPECT_NE(textOf("1-brokers.request").find("api: Heartbeat\n"), std::string::npos);
 }
@@ -209,7 +209,7 @@ TEST_F(CollectionPanelTest, BytesReplaceABodyOnlyWhenTheyAreLetTo) {
     composed->raw = ByteBuffer{0, 0, 0, 2, 0, 255};
     panel.save();
     EXPECT_EQ(textOf("1-brokers.request"), before);
-    press(QStringLiteral("Replace it"));
+    press(QStringLiteral("Replace"));
     ASSERT_TRUE(settled());
     EXPECT_NE(textOf("1-brokers.request").find("raw: 0000000200ff\n"), std::string::npos);
 }
@@ -270,7 +270,7 @@ TEST_F(CollectionPanelTest, AQuestionAboutAClusterEndsWithIt) {
     panel.setState(ClusterState::Connected);
     panel.run();
     ASSERT_TRUE(settled());
-    EXPECT_TRUE(panel.messages().nextStep().startsWith(QStringLiteral("It would change ")))
+    EXPECT_TRUE(panel.messages().nextStep().startsWith(QStringLiteral("This run would modify ")))
         << panel.messages().cause().toStdString();
     panel.leaveCluster();
     EXPECT_EQ(panel.messages().cause(), QString());
@@ -307,7 +307,7 @@ TEST_F(CollectionPanelTest, WithoutAClusterNothingIsSent) {
     openFolder();
     panel.run();
     EXPECT_FALSE(panel.isRunning());
-    EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("no cluster")))
+    EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("not connected to a cluster")))
         << panel.messages().cause().toStdString();
 }
 
@@ -315,7 +315,7 @@ TEST_F(CollectionPanelTest, EverySampleLineIsOneThatFilesMayHave) {
     write("4-join.request", "api: JoinGroup\r\n\r\n{\"groupId\": \"\u00a0\"}\r\n");
     openFolder();
     openRequest("4-join.request");
-    press(QStringLiteral("Expect…"));
+    press(QStringLiteral("Assertions…"));
     auto& editor = *panel.findChild<CollectionFileEditor*>();
     std::string lines;
     for (QAction* sample : editor.findChild<QMenu*>()->actions()) {
@@ -332,7 +332,7 @@ TEST_F(CollectionPanelTest, EverySampleLineIsOneThatFilesMayHave) {
 
 TEST_F(CollectionPanelTest, TheEditorLosesNeitherItsTextNorThatOfAnotherProgram) {
     openFolder();
-    press(QStringLiteral("Expect…"));
+    press(QStringLiteral("Assertions…"));
     auto& editor = *panel.findChild<CollectionFileEditor*>();
     QTest::keyClicks(editor.findChild<QPlainTextEdit*>(), QStringLiteral("#"));
     write("1-brokers.request", "api: Fetch\n");
@@ -347,9 +347,9 @@ TEST_F(CollectionPanelTest, ChangesOfTheFormAreAskedAboutBeforeItsFileIsEdited) 
     openRequest("1-brokers.request");
     composed = opened->request.clone();
     composed->target = "controller";
-    press(QStringLiteral("Expect…"));
+    press(QStringLiteral("Assertions…"));
     ASSERT_EQ(panel.findChild<QPlainTextEdit*>(), nullptr);
-    press(QStringLiteral("Save them"));
+    press(QStringLiteral("Save changes"));
     ASSERT_NE(panel.findChild<QPlainTextEdit*>(), nullptr);
     EXPECT_TRUE(panel.findChild<QPlainTextEdit*>()->toPlainText().contains(u"target: controller"));
 }
@@ -379,7 +379,7 @@ TEST_F(CollectionPanelTest, SavingUnderAnotherNameIsUndone) {
     composed = opened->request.clone();
     const std::string replaced = textOf("2-wrong.request");
     panel.saveAs(QString::fromStdString(fileOf("2-wrong.request")));
-    EXPECT_EQ(panel.messages().cause(), QStringLiteral("2-wrong is replaced."));
+    EXPECT_EQ(panel.messages().cause(), QStringLiteral("Replaced 2-wrong."));
     ASSERT_NE(textOf("2-wrong.request"), replaced);
     ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
     EXPECT_EQ(textOf("2-wrong.request"), replaced);
@@ -434,7 +434,7 @@ TEST_F(CollectionPanelTest, ASecretThatAVariableStandsForIsNoneOfTheFile) {
     ASSERT_NE(opened, nullptr);
     composed = opened->request.clone();
     panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
-    EXPECT_EQ(panel.messages().cause(), QStringLiteral("5-copy is saved."));
+    EXPECT_EQ(panel.messages().cause(), QStringLiteral("Saved 5-copy."));
 }
 
 TEST_F(CollectionPanelTest, UndoingASaveElsewhereComesBackToTheCollection) {

@@ -143,13 +143,13 @@ TEST_F(RequestPaneTest, aWrongSizePrefixIsNeverDroppedSilently) {
     EXPECT_TRUE(pane.isEditingBytes());
     EXPECT_EQ(pane.frame(), edited);
     EXPECT_TRUE(pane.messages().isVisible());
-    EXPECT_THAT(pane.messages().cause().toStdString(), HasSubstr("size prefix says 255"));
-    click("Stay with the bytes");
+    EXPECT_THAT(pane.messages().cause().toStdString(), HasSubstr("size prefix is 255"));
+    click("Keep editing bytes");
     EXPECT_TRUE(pane.isEditingBytes());
     EXPECT_FALSE(pane.messages().isVisible());
     EXPECT_EQ(pane.frame(), edited);
     pane.setEditingBytes(false);
-    click("Go to the form");
+    click("Switch to form");
     EXPECT_FALSE(pane.isEditingBytes());
     EXPECT_EQ(text("topics[0].name"), QStringLiteral("Orders"));
 }
@@ -161,8 +161,8 @@ TEST_F(RequestPaneTest, bytesThatNoFormKnowsAreDroppedOnlyWhenAsked) {
     pane.replaceByte(kVersionByte, 99);
     pane.setEditingBytes(false);
     EXPECT_TRUE(pane.isEditingBytes());
-    EXPECT_THAT(pane.messages().cause().toStdString(), HasSubstr("no form"));
-    click("Drop the edited bytes");
+    EXPECT_THAT(pane.messages().cause().toStdString(), HasSubstr("No form is available"));
+    click("Discard edited bytes");
     EXPECT_FALSE(pane.isEditingBytes());
     EXPECT_EQ(pane.frame(), before);
 }
@@ -325,7 +325,7 @@ TEST_F(SecretInRequestPane, staysMaskedWhereOtherBytesAreWrittenForIt) {
     pane.setSizePrefix();
     pane.setEditingBytes(false);
     EXPECT_THAT(value(kPath).data().toString().toStdString(),
-                ::testing::AllOf(HasSubstr("***"), HasSubstr("other bytes")));
+                ::testing::AllOf(HasSubstr("***"), HasSubstr("overridden with raw bytes")));
 }
 
 TEST_F(SecretInRequestPane, staysMaskedAtAVersionThatHasNoBytes) {
@@ -396,7 +396,7 @@ TEST_F(SecretInRequestPane, isNotFoundWhileItIsMasked) {
         EXPECT_TRUE(QTest::qWaitFor([&] { return !bar.isSearching(); }));
         return bar.answer().toStdString();
     };
-    EXPECT_EQ(find("hunt"), "not in these bytes");
+    EXPECT_EQ(find("hunt"), "no matches");
     model.addElement(at("resources"));
     model.setData(value("resources[1].resourceName"), QStringLiteral("hunt"));
     EXPECT_EQ(find("hunt"), "at offset " + std::to_string(offsetOf("resources[1].resourceName") + 1)) << "behind it";

@@ -35,10 +35,10 @@ TEST_F(ResponsePanelTest, AnAnswerToSomethingElseSaysSo) {
     EXPECT_EQ(heading(), "Response");
     panel.setFormRequest(0, 13);
     EXPECT_TRUE(panel.isOfEarlierRequest());
-    EXPECT_EQ(heading(), "Earlier response");
+    EXPECT_EQ(heading(), "Previous response");
     EXPECT_THAT(panel.inspector().titleBar().facts().toStdString(), ::testing::StartsWith("Heartbeat v0"));
     panel.setFormRequest(12, 4);
-    EXPECT_EQ(heading(), "Earlier response");
+    EXPECT_EQ(heading(), "Previous response");
     panel.clear(QStringLiteral("Nothing was sent."));
     EXPECT_EQ(heading(), "Response");
 }

@@ -69,7 +69,7 @@ TEST_F(HistoryPanelTest, WhatIsSentComesAtTheTopAndOutlivesTheProgram) {
     EXPECT_EQ(textAt(0, HistoryModel::OutcomeRole), QStringLiteral("CONNECTION_CLOSED"));
     EXPECT_EQ(textAt(0, HistoryModel::TargetRole), QStringLiteral("broker 1 · kafka-1:9092"));
     EXPECT_EQ(textAt(1), QStringLiteral("Heartbeat v0"));
-    EXPECT_TRUE(panel->status().startsWith(QStringLiteral("2 of at most %1 requests").arg(grouped(10'000))))
+    EXPECT_TRUE(panel->status().startsWith(QStringLiteral("2 of max %1 requests").arg(grouped(10'000))))
         << panel->status().toStdString();
     // Another run of the program.
     store = std::make_shared<ExchangeStore>();
@@ -80,13 +80,14 @@ TEST_F(HistoryPanelTest, WhatIsSentComesAtTheTopAndOutlivesTheProgram) {
 
 TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
     const auto* placeholder = panel->findChild<ListPlaceholder*>();
-    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text().startsWith(u"What you send appears here"); }));
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] { return placeholder->text().startsWith(u"Sent requests and their responses appear here"); }));
     send(testing::heartbeat());
     ASSERT_TRUE(waitForRows(1));
     panel->setFilterText(QStringLiteral("api:Fetch"));
     EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
     ASSERT_TRUE(waitForRows(0));
-    EXPECT_EQ(placeholder->text(), QStringLiteral("No request passes the filter."));
+    EXPECT_EQ(placeholder->text(), QStringLiteral("No requests match the filter."));
 }
 
 TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
@@ -161,7 +162,7 @@ TEST_F(HistoryPanelTest, AnotherProgramThatHasItOpenIsSaid) {
     second.open(history->path());
     ASSERT_TRUE(QTest::qWaitFor([&] { return !second.problem().isEmpty(); }));
     EXPECT_EQ(shown.messages().cause(), second.problem());
-    EXPECT_EQ(shown.status(), QStringLiteral("Nothing is kept."));
+    EXPECT_EQ(shown.status(), QStringLiteral("History is not being saved."));
 }
 
 }  // namespace

@@ -43,9 +43,9 @@ TEST(ExchangeTexts, outcomeOfAGoodAnswer) {
     EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("no error"));
     EXPECT_EQ(outcomeKind(exchange), StatusKind::Ok);
     EXPECT_FALSE(hasProblem(exchange));
-    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr("broker 1 · 3.0 ms (sent 0.1, waited 2.8"));
+    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr("broker 1 · 3.0 ms (send 0.1, wait 2.8"));
     // What was before the request went is no part of that time.
-    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr("before that queued 0.1 ms"));
+    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr(") · queue 0.1 ms"));
     EXPECT_THAT(resultText(testing::registry(), exchange).toStdString(), HasSubstr("· no error"));
 }
 
@@ -63,12 +63,12 @@ TEST(ExchangeTexts, outcomeOfWhatCouldNotBeRead) {
     Exchange exchange = answeredMetadata();
     exchange.responseDiagnostics = 1;
     EXPECT_EQ(outcomeKind(exchange), StatusKind::Warning);
-    EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("1 remark"));
-    EXPECT_EQ(errorText(testing::registry(), exchange), QStringLiteral("1 remark"));
+    EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("1 diagnostic"));
+    EXPECT_EQ(errorText(testing::registry(), exchange), QStringLiteral("1 diagnostic"));
     EXPECT_TRUE(isOddlyRead(exchange));
     exchange.unread = 12;
     EXPECT_EQ(outcomeKind(exchange), StatusKind::Error);
-    EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("12 B not read"));
+    EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("12 B not decoded"));
     EXPECT_EQ(errorText(testing::registry(), exchange), QStringLiteral("malformed"));
     EXPECT_FALSE(isOddlyRead(answeredMetadata()));
     EXPECT_FALSE(isOddlyRead(closedMetadata()));
@@ -81,8 +81,7 @@ TEST(ExchangeTexts, aFailureIsSaidOnceWithItsLogLineBesideIt) {
     EXPECT_EQ(reason, "kafka-1:9092 closed the connection without an answer: the broker does not know it.");
     EXPECT_EQ(summaryBesideError(testing::registry(), exchange), summaryText(testing::registry(), exchange));
     EXPECT_EQ(logLine(exchange), QStringLiteral("UnsupportedVersionException"));
-    EXPECT_EQ(failureText(exchange).toStdString(),
-              reason + " Look in the broker's log for: UnsupportedVersionException");
+    EXPECT_EQ(failureText(exchange).toStdString(), reason + " Search the broker log for: UnsupportedVersionException");
     EXPECT_THAT(factsText(exchange).toStdString(), Not(HasSubstr(" B ·")));
     EXPECT_TRUE(failureText(answeredMetadata()).isEmpty());
 }

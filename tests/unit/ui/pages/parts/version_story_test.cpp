@@ -32,7 +32,7 @@ TEST(VersionStory, saysNothingTwice) {
 }
 
 TEST(VersionStory, theFirstVersionHasNothingBeforeIt) {
-    EXPECT_THAT(line(0), StartsWith("v0 · the first version that is known"));
+    EXPECT_THAT(line(0), StartsWith("v0 · earliest known version"));
 }
 
 TEST(VersionStory, detailsListEveryChangeOfBothSides) {
