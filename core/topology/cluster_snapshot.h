@@ -32,6 +32,8 @@ struct PartitionInfo {
     std::vector<std::int32_t> replicas;
     std::vector<std::int32_t> inSync;
     std::int16_t errorCode = 0;
+
+    bool operator==(const PartitionInfo&) const = default;
 };
 
 struct TopicInfo {
@@ -40,6 +42,8 @@ struct TopicInfo {
     bool internal = false;
     std::int16_t errorCode = 0;
     std::vector<PartitionInfo> partitions;  // ascending by index
+
+    bool operator==(const TopicInfo&) const = default;
 };
 
 // Whether two ids may be of one topic: a zero id was not told.

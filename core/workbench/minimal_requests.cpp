@@ -197,6 +197,15 @@ MinimalRequests MinimalRequests::parse(std::string_view json) {
         }
         table.m_rows.push_back(std::move(*read));
     }
+    for (const QJsonValue& value : file.value(u"examples").toArray()) {
+        QJsonObject row = value.toObject();
+        row.insert(u"expect", QJsonArray());
+        auto read = readRow(row, states);
+        if (!read) {
+            return {};
+        }
+        table.m_examples.push_back(std::move(*read));
+    }
     return table;
 }
 
@@ -209,6 +218,12 @@ const MinimalRequest* MinimalRequests::find(int apiKey, int version, bool onCont
         }
     }
     return nullptr;
+}
+
+const MinimalRequest* MinimalRequests::findExample(int apiKey, int version, bool onController) const {
+    const auto example = std::ranges::find_if(
+        m_examples, [&](const MinimalRequest& row) { return row.apiKey == apiKey && row.versions.contains(version); });
+    return example != m_examples.end() && !onController ? &*example : find(apiKey, version, onController);
 }
 
 bool MinimalRequests::actsOnBroker(int apiKey) const {

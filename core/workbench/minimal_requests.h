@@ -45,6 +45,8 @@ public:
 
     // The first row that fits; null: none, an empty body is sent then.
     const MinimalRequest* find(int apiKey, int version, bool onController) const;
+    // What a form starts with: the example for that version, else as find(). Its `expect` may be empty.
+    const MinimalRequest* findExample(int apiKey, int version, bool onController) const;
     // Whether the API acts on the broker itself, at some version on some listener.
     bool actsOnBroker(int apiKey) const;
     // Whether a body of that API has values of the cluster in it.
@@ -53,6 +55,7 @@ public:
 
 private:
     std::vector<MinimalRequest> m_rows;
+    std::vector<MinimalRequest> m_examples;
 };
 
 // JSON text of a row's body with its variables filled in. Null: "{}".

@@ -219,6 +219,11 @@ private:
     void take(ExchangeSource& source) {
         CaptureOutput output = source.take();
         for (CapturedExchange& captured : output.exchanges) {
+            if (!captured.client.host.empty()) {
+                m_client = m_client && *m_client == captured.client ? m_client
+                                                                    : std::make_shared<const Endpoint>(captured.client);
+                captured.exchange.client = m_client;
+            }
             m_store.append(std::move(captured.exchange));
         }
         for (const CaptureDiagnostic& remark : output.diagnostics) {
@@ -239,6 +244,7 @@ private:
     QPromise<CapturePiece>& m_promise;
     ExchangeStore& m_store;
     CapturePiece m_piece;
+    std::shared_ptr<const Endpoint> m_client;  // of the previous exchange, which is mostly that of the next
     bool m_isWhole = false;
 };
 
