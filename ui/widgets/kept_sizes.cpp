@@ -1,5 +1,6 @@
 #include "ui/widgets/kept_sizes.h"
 
+#include "ui/widgets/released_titles.h"
 #include "ui/widgets/topmost.h"
 
 #include <QEvent>
@@ -63,7 +64,12 @@ protected:
         } else if (event->type() == QEvent::MouseButtonRelease) {
             m_isDragging = false;
         } else if (const KeptSizes* kept = event->type() == QEvent::Show ? KeptSizes::above(m_table) : nullptr) {
-            m_widths = QJsonDocument::fromJson(kept->all().value(name())).object();
+            for (const QString& table : storedTitlesOf(m_table.accessibleName())) {
+                m_widths = QJsonDocument::fromJson(kept->all().value(QStringLiteral("columns/") + table)).object();
+                if (!m_widths.isEmpty()) {
+                    break;
+                }
+            }
             restoreAll();
         }
         return false;
@@ -88,7 +94,10 @@ private:
         }
     }
     void restore(int column) {
-        const int width = m_widths.isEmpty() ? 0 : m_widths.value(titleOf(column)).toInt();
+        int width = 0;
+        for (const QString& title : m_widths.isEmpty() ? QStringList() : storedTitlesOf(titleOf(column))) {
+            width = width > 0 ? width : m_widths.value(title).toInt();
+        }
         if (width > 0 && hasOwnWidth(column)) {
             m_header.resizeSection(column,
                                    std::clamp(width, m_header.minimumSectionSize(), m_header.maximumSectionSize()));

@@ -64,6 +64,12 @@ TEST(KeptSizes, WhatWasDraggedIsThereAgainInAnotherRun) {
     EXPECT_EQ(tomorrow.table->columnWidth(1), 140) << "the program does not take it back";
 }
 
+TEST(KeptSizes, AWidthStoredUnderAReleasedTitleIsRestored) {
+    const WindowOfARun run({{QStringLiteral("columns/Things"), R"({"Took":133})"}},
+                           {QStringLiteral("Duration"), QStringLiteral("b"), QStringLiteral("c")});
+    EXPECT_EQ(run.table->columnWidth(0), 133);
+}
+
 TEST(KeptSizes, WhatCannotBeReadIsPassedOver) {
     const WindowOfARun usual({});
     const WindowOfARun odd(
