@@ -6,6 +6,7 @@
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/widgets/popup_click.h"
 #include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
@@ -63,6 +64,7 @@ QComboBox* makeCombo(QWidget* parent, const Edited& edited) {
     combo->setInsertPolicy(QComboBox::NoInsert);
     combo->completer()->setFilterMode(Qt::MatchContains);
     combo->completer()->setCompletionMode(QCompleter::PopupCompletion);
+    passClicksToButtons(*combo->completer()->popup());
     QObject::connect(combo->lineEdit(), &QLineEdit::textEdited, combo, [edited] { edited(); });
     QObject::connect(combo, &QComboBox::activated, combo, [edited] { edited(); });
     return combo;

@@ -7,6 +7,7 @@
 #include "core/value/json_reader.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/popup_click.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -31,6 +32,7 @@ JsonEditor::JsonEditor(QWidget* parent)
     followMonospaceFont(*this);
     m_completer->setWidget(this);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
+    passClicksToButtons(*m_completer->popup());
     connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this, &JsonEditor::takeOffer);
     connect(this, &QPlainTextEdit::textChanged, this, &JsonEditor::read);
 }
