@@ -142,7 +142,10 @@ open_window() {
     bootstrap=$(sed -n 's/^bootstrap.servers=//p' "${arguments[1]}")
   fi
   if has_display; then
-    [ $start_kafka = 0 ] || start_workload
+    if [ $start_kafka = 1 ]; then
+      start_workload
+      arguments+=(--page groups)
+    fi
     say "opening the window${bootstrap:+, connected to $bootstrap}"
     "$programs/gui/brokerscope" ${arguments[@]+"${arguments[@]}"} 8>&-
   elif [ -z "$bootstrap" ]; then

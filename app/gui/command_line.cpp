@@ -5,6 +5,8 @@
 #include <QHash>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace brokerscope {
 
 namespace {
@@ -24,6 +26,7 @@ QString helpText() {
         "  --bootstrap HOST:PORT[,…]    bootstrap servers; connects to the first that responds\n"
         "  --profile NAME               connect with a saved profile\n"
         "  --config FILE                connect with a client configuration file for Kafka's tools or kcat\n"
+        "  --page NAME                  open on cluster, compose, traffic, groups, topics, files or reference\n"
         "  --theme NAME                 colour theme: light, dark, high-contrast-light, high-contrast-dark or system\n"
         "  --schemas PATH               additional message definitions: a folder, jar or source checkout (repeatable)\n"
         "  --first-steps                send a Metadata request, print the request and response, and exit\n"
@@ -45,6 +48,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOptions({{QStringLiteral("bootstrap"), {}, QStringLiteral("addresses")},
                        {QStringLiteral("profile"), {}, QStringLiteral("name")},
                        {QStringLiteral("config"), {}, QStringLiteral("file")},
+                       {QStringLiteral("page"), {}, QStringLiteral("name")},
                        {QStringLiteral("theme"), {}, QStringLiteral("theme")},
                        {QStringLiteral("schemas"), {}, QStringLiteral("path")},
                        {QStringLiteral("picture"), {}, QStringLiteral("file")},
@@ -54,6 +58,32 @@ void addOptions(QCommandLineParser& parser) {
                        {QStringLiteral("timing"), {}},
                        {QStringLiteral("help"), {}},
                        {QStringLiteral("version"), {}}});
+}
+
+// Reads --theme and --page. Returns the error message; empty: both are valid.
+QString readLook(const QCommandLineParser& parser, CommandLine& line) {
+    if (parser.isSet(QStringLiteral("theme"))) {
+        const QHash<QString, Theme> themes{{QStringLiteral("light"), Theme::Light},
+                                           {QStringLiteral("dark"), Theme::Dark},
+                                           {QStringLiteral("high-contrast-light"), Theme::HighContrastLight},
+                                           {QStringLiteral("high-contrast-dark"), Theme::HighContrastDark},
+                                           {QStringLiteral("system"), Theme::System}};
+        const QString name = parser.value(QStringLiteral("theme"));
+        if (!themes.contains(name)) {
+            return text("Unknown theme \"%1\". Use light, dark, high-contrast-light, high-contrast-dark or system.")
+                .arg(name);
+        }
+        line.theme = themes.value(name);
+    }
+    if (parser.isSet(QStringLiteral("page"))) {
+        const QString name = parser.value(QStringLiteral("page"));
+        const auto page = std::ranges::find(kPages, name, pageName);
+        if (page == kPages.end()) {
+            return text("Unknown page \"%1\".").arg(name);
+        }
+        line.page = *page;
+    }
+    return {};
 }
 
 // What cannot be together, as a sentence; empty where all is well.
@@ -110,19 +140,8 @@ CommandLine parseCommandLine(const QStringList& arguments) {
         }
         line.pictureSize = QSize(match.captured(1).toInt(), match.captured(2).toInt());
     }
-    if (parser.isSet(QStringLiteral("theme"))) {
-        const QHash<QString, Theme> themes{{QStringLiteral("light"), Theme::Light},
-                                           {QStringLiteral("dark"), Theme::Dark},
-                                           {QStringLiteral("high-contrast-light"), Theme::HighContrastLight},
-                                           {QStringLiteral("high-contrast-dark"), Theme::HighContrastDark},
-                                           {QStringLiteral("system"), Theme::System}};
-        const QString name = parser.value(QStringLiteral("theme"));
-        if (!themes.contains(name)) {
-            return usageError(
-                text("Unknown theme \"%1\". Use light, dark, high-contrast-light, high-contrast-dark or system.")
-                    .arg(name));
-        }
-        line.theme = themes.value(name);
+    if (const QString invalid = readLook(parser, line); !invalid.isEmpty()) {
+        return usageError(invalid);
     }
     const QString wrong = contradiction(line);
     return wrong.isEmpty() ? line : usageError(wrong);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/shell/page.h"
 #include "ui/shell/window_settings.h"
 
 #include <QSize>
@@ -16,6 +17,7 @@ struct CommandLine {
     QString profile;
     QString config;
     std::optional<Theme> theme;
+    std::optional<Page> page;
     QStringList schemas;
     QStringList files;  // and folders to open
     bool firstSteps = false;

@@ -83,6 +83,9 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     if (line.timing) {
         new FirstPaint(window, sinceStart);
     }
+    if (line.page) {
+        window.showPage(*line.page);
+    }
     window.show();
     if (!line.bootstrap.isEmpty() && line.config.isEmpty()) {
         window.connectTo(line.bootstrap);

@@ -13,6 +13,7 @@ const QString kPage = QStringLiteral("window/page");
 const QString kTheme = QStringLiteral("window/theme");
 const QString kBootstrap = QStringLiteral("connection/bootstrap");
 const QString kCollection = QStringLiteral("compose/collection");
+const QString kRecentFiles = QStringLiteral("files/recent");
 const QString kFontSize = QStringLiteral("window/fontSize");
 const QString kHexColumns = QStringLiteral("bytes/columns");
 const QString kHexDecimal = QStringLiteral("bytes/decimalOffsets");
@@ -45,6 +46,7 @@ QVariantHash keysOf(const WindowSettings& settings) {
                       {kTheme, static_cast<int>(settings.theme)},
                       {kBootstrap, settings.bootstrap},
                       {kCollection, settings.collection},
+                      {kRecentFiles, settings.recentFiles},
                       {kHexColumns, settings.hex.columns},
                       {kHexDecimal, settings.hex.offsets == HexOffsets::Decimal},
                       {kFontSize, settings.fontSize}};
@@ -63,6 +65,7 @@ WindowSettings readStoredSettings() {
     settings.page = stored.value(kPage).toString();
     settings.bootstrap = stored.value(kBootstrap).toString();
     settings.collection = stored.value(kCollection).toString();
+    settings.recentFiles = stored.value(kRecentFiles).toStringList();
     const int theme = stored.value(kTheme, static_cast<int>(Theme::System)).toInt();
     settings.theme = static_cast<Theme>(std::clamp(theme, 0, static_cast<int>(Theme::HighContrastDark)));
     settings.hex.columns = std::clamp(stored.value(kHexColumns, settings.hex.columns).toInt(), 0, kMostColumns);

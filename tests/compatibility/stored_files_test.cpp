@@ -6,9 +6,11 @@
 #include "core/value/draft_json.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/history/request_history.h"
+#include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
 
 #include <QAction>
+#include <QFile>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
@@ -112,7 +114,18 @@ TEST_F(ReleasedFiles, Settings) {
     EXPECT_FALSE(settings.layouts.value(QStringLiteral("compose/rows")).isEmpty());
 }
 
-// Shortcuts are stored under the label of their action, so a reworded label needs a migration.
+TEST_F(ReleasedFiles, EveryKeyOfAStoredShortcutStillNamesAnAction) {
+    QFile file(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/released_shortcut_keys.txt"));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    QWidget window;
+    const std::vector<Shortcut> shortcuts = Actions(window).shortcuts();
+    const QStringList keys = QString::fromUtf8(file.readAll()).split(u'\n', Qt::SkipEmptyParts);
+    ASSERT_GT(keys.size(), 100);
+    for (const QString& key : keys) {
+        EXPECT_EQ(std::ranges::count(shortcuts, key, &Shortcut::id), 1) << key.toStdString();
+    }
+}
+
 TEST_F(ReleasedFiles, TheWindowStartsFromThem) {
     WindowSettings settings = readStoredSettings();
     settings.collection = path("collection");

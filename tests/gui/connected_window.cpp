@@ -5,6 +5,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/shell/actions.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -100,7 +101,11 @@ HexView& ConnectedWindow::hexOf(QWidget& widget) {
     return *widget.findChild<HexView*>();
 }
 
-void ConnectedWindow::pressAndNameFile(QWidget& window, const char* keys, const QString& path) {
+void ConnectedWindow::trigger(const QWidget& window, ActionId id) {
+    window.findChild<Actions*>()->action(id)->trigger();
+}
+
+void ConnectedWindow::triggerAndNameFile(QWidget& window, ActionId id, const QString& path) {
     window.activateWindow();
     ASSERT_TRUE(waitUntil([&] { return window.isActiveWindow(); }));
     QTimer::singleShot(0, &window, [path] {
@@ -110,7 +115,7 @@ void ConnectedWindow::pressAndNameFile(QWidget& window, const char* keys, const 
         name->setText(path);
         static_cast<QDialog*>(dialog)->accept();
     });
-    QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
+    trigger(window, id);
 }
 
 QString ConnectedWindow::selectedPath(Inspector& inspector) {

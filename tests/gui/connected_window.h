@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/shell/action_id.h"
 #include "ui/shell/main_window.h"
 
 #include <gtest/gtest.h>
@@ -29,8 +30,9 @@ protected:
     // Clicks the newest button with that text, which need not be shown yet; false: there is none.
     static bool clickLast(const QWidget& within, const QString& text);
     static void chooseEntry(const QWidget& within, const char* entry);  // of any of its menus
-    // Presses the keys, which must ask for a file, and names it.
-    static void pressAndNameFile(QWidget& window, const char* keys, const QString& path);
+    static void trigger(const QWidget& window, ActionId id);
+    // Triggers an action that asks for a file, and names it.
+    static void triggerAndNameFile(QWidget& window, ActionId id, const QString& path);
     static QString selectedPath(Inspector& inspector);
 
     MainWindow m_window{nullptr, WindowSettings{}};

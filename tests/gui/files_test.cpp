@@ -65,7 +65,7 @@ TEST_F(FilesOfTheWindow, ADroppedSegmentShowsItsBatchesAndARecordItsBytes) {
     FilesPage& page = m_window.files();
     FileView& view = page.view();
     ASSERT_TRUE(waitUntil([&] { return view.batches().rowCount() > 0 && !view.isReading(); }));
-    EXPECT_GT(page.model().rowCount(), 1) << "the other files of the folder";
+    EXPECT_GT(page.model().fileCount(), 1U) << "the other files of the folder";
     EXPECT_EQ(view.batches().problems(), 0u);
     view.table().setCurrentIndex(view.batches().index(view.batches().rowCount() - 1, 0));
     ASSERT_TRUE(waitUntil([&] { return view.inspector().tree() != nullptr; }));
@@ -94,7 +94,7 @@ TEST_F(FilesOfTheWindow, ADroppedCaptureOpensInTraffic) {
     EXPECT_TRUE(waitUntil([&] { return page.inspector().tree() != nullptr; }));
     page.sources().showLive();
     EXPECT_FALSE(page.sources().isCapture());
-    EXPECT_GT(page.model().rowCount(), 0) << "the exchanges of the run";
+    EXPECT_GT(page.model().hiddenCount(), 0U) << "the background requests of the run";
 }
 
 TEST_F(FilesOfTheWindow, WhatCannotBeReadIsSaidOnThePage) {

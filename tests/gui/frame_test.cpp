@@ -15,7 +15,8 @@
 #include "ui/shell/cut_texts.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/quick_go.h"
-#include "ui/shell/shortcuts_dialog.h"
+#include "ui/shell/settings_dialog.h"
+#include "ui/shell/shortcuts_panel.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/window_set.h"
 #include "ui/widgets/message_bar.h"
@@ -83,11 +84,11 @@ TEST_F(FrameOfTheWindow, ColoursAndTheSizeOfTextAreChosenByKeyOrInThePalette) {
     const int usual = m_window.fontInfo().pixelSize();
     QTest::keyClick(&m_window, Qt::Key_Plus, Qt::ControlModifier);
     EXPECT_TRUE(waitUntil([&] { return m_window.fontInfo().pixelSize() == usual + 1; }));
-    goTo("theme contrast dark", "Ctrl+Alt+Shift+D");
+    goTo("theme contrast dark", "command");
     EXPECT_TRUE(waitUntil([&] { return m_window.palette().color(QPalette::Base).lightness() < 20; }));
     EXPECT_EQ(m_window.settings().theme, Theme::HighContrastDark);
     QTest::keyClick(&m_window, Qt::Key_0, Qt::ControlModifier);
-    QTest::keyClick(&m_window, Qt::Key_L, Qt::ControlModifier | Qt::AltModifier);
+    trigger(m_window, ActionId::ThemeLight);
     EXPECT_TRUE(waitUntil([&] { return m_window.palette().color(QPalette::Base).lightness() > 235; }));
     EXPECT_EQ(m_window.fontInfo().pixelSize(), usual);
     goTo("traffic", "page");
@@ -97,11 +98,11 @@ TEST_F(FrameOfTheWindow, ColoursAndTheSizeOfTextAreChosenByKeyOrInThePalette) {
 TEST_F(FrameOfTheWindow, AClassicGroupIsJoinedStepByStep) {
     CollectionPanel& panel = m_window.compose().collection();
     panel.open(m_folder.path());
-    goTo("join a classic", "chain");
+    goTo("join a classic", "template");
     for (int step = 0; step < 5; ++step) {
         ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         panel.tree().setCurrentIndex(panel.model().index(step, 0, panel.model().index(0, 0)));
-        chooseEntry(panel, "Open in the form");
+        chooseEntry(panel, "Open in form");
         ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         EXPECT_EQ(asText(m_window.compose().request().frame()).find("{{"), std::string_view::npos) << step;
         ASSERT_EQ(runChosen(panel), "1 of 1 request passed.") << step;
@@ -174,12 +175,12 @@ TEST_F(FrameOfTheWindow, WorkOfAnotherPageIsInTheStatusLineWhileItRuns) {
 
 TEST_F(FrameOfTheWindow, AShortcutIsTakenFromAnotherAction) {
     QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
-    auto* dialog = m_window.findChild<ShortcutsDialog*>();
+    auto* dialog = m_window.findChild<ShortcutsPanel*>();
     ASSERT_NE(dialog, nullptr);
     QTest::keyClicks(dialog->findChild<SearchField*>(), QStringLiteral("Ctrl+7"));
     QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_3, Qt::ControlModifier);
-    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("“Traffic” had these keys, and has none now."));
-    dialog->accept();
+    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("Shortcut removed from “Traffic”."));
+    m_window.findChild<SettingsDialog*>()->accept();
     MainWindow tomorrow(nullptr, m_window.settings());
     tomorrow.show();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&tomorrow));
@@ -192,13 +193,13 @@ TEST_F(FrameOfTheWindow, ACommandOfRowsGetsOtherKeysInFormsAndListsAlike) {
     compose(m_window.registry().apiByName("DescribeGroups")->key, 5);
     page.showHistory();
     QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
-    auto* dialog = m_window.findChild<ShortcutsDialog*>();
+    auto* dialog = m_window.findChild<ShortcutsPanel*>();
     ASSERT_NE(dialog, nullptr);
-    QTest::keyClicks(dialog->findChild<SearchField*>(), QStringLiteral("Remove the row"));
+    QTest::keyClicks(dialog->findChild<SearchField*>(), QStringLiteral("Remove row"));
     QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_D, Qt::ControlModifier);
     EXPECT_EQ(dialog->messages().cause(),
-              QStringLiteral("“Set or take away bookmark” and “Duplicate the row” had these keys, and have none now."));
-    dialog->accept();
+              QStringLiteral("Shortcut removed from “Toggle bookmark” and “Duplicate row”."));
+    m_window.findChild<SettingsDialog*>()->accept();
 
     DraftModel& draft = page.draft();
     const QPersistentModelIndex groups = draft.indexOfPath(QStringLiteral("groups")).siblingAtColumn(0);
@@ -215,9 +216,9 @@ TEST_F(FrameOfTheWindow, ACommandOfRowsGetsOtherKeysInFormsAndListsAlike) {
 
 TEST_F(FrameOfTheWindow, ACommandOfRowsGetsItsUsualKeysBackAtNobodysCost) {
     QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
-    auto* dialog = m_window.findChild<ShortcutsDialog*>();
+    auto* dialog = m_window.findChild<ShortcutsPanel*>();
     ASSERT_NE(dialog, nullptr);
-    for (const auto& [name, usual] : {std::pair{"Remove the row", "Del"}, {"Duplicate the row", "Ctrl+D"}}) {
+    for (const auto& [name, usual] : {std::pair{"Remove row", "Del"}, {"Duplicate row", "Ctrl+D"}}) {
         dialog->findChild<SearchField*>()->setText(QLatin1String(name));
         QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_F12);
         EXPECT_EQ(dialog->changed().size(), 1) << name;
@@ -252,7 +253,7 @@ TEST_F(FrameOfTheWindow, AProfileHasAWindowAConnectionAndAHistoryOfItsOwn) {
     ASSERT_TRUE(clickLast(first, QStringLiteral("Profiles…")));
     auto* dialog = first.findChild<ProfilesDialog*>();
     clickLast(*dialog, QStringLiteral("Connect"));
-    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("A profile needs a name of its own."));
+    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("Enter a unique profile name."));
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("staging"));
     dialog->findChild<QCheckBox*>()->click();
     clickLast(*dialog, QStringLiteral("Connect"));
@@ -270,7 +271,9 @@ TEST_F(FrameOfTheWindow, AProfileHasAWindowAConnectionAndAHistoryOfItsOwn) {
     EXPECT_TRUE(QSignalSpy(&second.compose(), &ComposePage::answered).wait(10'000));
     EXPECT_TRUE(second.windowTitle().startsWith(QLatin1String("staging")));
     second.connectTo(QStringLiteral("127.0.0.1:1"));
-    EXPECT_EQ(second.windowTitle(), QStringLiteral("Brokerscope")) << "another address is not the profile's";
+    waitUntil([&] { return second.windowTitle().startsWith(u"127"); });
+    EXPECT_EQ(second.windowTitle(), QStringLiteral("127.0.0.1:1 – Brokerscope"))
+        << "another address is not the profile's";
 }
 
 TEST_F(FrameOfTheWindow, TheProfilesDialogReportsAndKeepsUnknownKeys) {
@@ -299,15 +302,16 @@ TEST_F(FrameOfTheWindow, DialogsUndoTheirLastChange) {
         QTest::keySequence(&focused, QKeySequence::Undo);
     };
     QTest::keyClick(&m_window, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
-    auto& shortcuts = *m_window.findChild<ShortcutsDialog*>();
+    auto& settings = *m_window.findChild<SettingsDialog*>();
+    auto& shortcuts = *m_window.findChild<ShortcutsPanel*>();
     QTest::keyClick(shortcuts.findChild<QKeySequenceEdit*>(), Qt::Key_3, Qt::ControlModifier);
     const ChangedShortcuts changed = shortcuts.changed();
     ASSERT_EQ(changed.size(), 2);
-    ASSERT_TRUE(clickLast(shortcuts, QStringLiteral("Restore Defaults")));
+    ASSERT_TRUE(clickLast(settings, QStringLiteral("Restore Defaults")));
     ASSERT_TRUE(shortcuts.changed().isEmpty());
-    undo(shortcuts, *shortcuts.findChild<QTableView*>());
+    undo(settings, *shortcuts.findChild<QTableView*>());
     EXPECT_EQ(shortcuts.changed(), changed);
-    shortcuts.reject();
+    settings.reject();
 
     const QString file = m_folder.filePath(QStringLiteral("profiles.json"));
     ProfilesDialog profiles(file, QStringLiteral("127.0.0.1:9092"));

@@ -187,7 +187,7 @@ TEST_F(GroupsOfTheWindow, AWatchFromEarlierHasWhatWasOverBefore) {
     m_window.groups().chooseGroup(QStringLiteral("over"));
     m_window.showPage(Page::Traffic);
     const auto isChosen = [this] {
-        QTest::keyClick(&m_window, Qt::Key_Comma, Qt::ControlModifier);
+        QTest::keyClick(&m_window, Qt::Key_BracketLeft, Qt::ControlModifier);
         return m_window.groups().timeline().selection().rebalance > 0;
     };
     EXPECT_TRUE(waitUntil(isChosen)) << "from any page, and without the focus in the timeline";

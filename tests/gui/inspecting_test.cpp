@@ -72,7 +72,7 @@ TEST_F(Inspecting, APlaceIsFoundMarkedAndComeBackTo) {
     press(Qt::Key_D);
     EXPECT_EQ(ask(Qt::Key_G, QStringLiteral("0x5"), bar), "at offset 5");
     EXPECT_EQ(selectedPath(m_answer), QStringLiteral("header.correlationId"));
-    press(Qt::Key_Down, Qt::AltModifier);
+    press(Qt::Key_Down, Qt::ShiftModifier);
     EXPECT_EQ(selectedPath(m_answer), QStringLiteral("brokers[0].host"));
 }
 
@@ -163,7 +163,7 @@ TEST_F(Inspecting, ComparingAndCountingAreCancelledFromTheStatusLine) {
     ComparisonView& comparison = m_window.comparison().view();
     comparison.compare({{}, m_request.bytes().document()}, {{}, m_answer.document()});
     EXPECT_TRUE(cancel(u"comparing"));
-    EXPECT_TRUE(comparison.facts().startsWith(u"cancelled"));
+    EXPECT_TRUE(comparison.facts().endsWith(u"cancelled"));
     EXPECT_EQ(comparison.model().rowCount(), 0);
 
     m_window.traffic().tools().showStatistics();

@@ -63,9 +63,8 @@ protected:
         compose(api_key::kProduce, kByName);
         set("acks", -1);
         set("timeoutMs", 5000);
-        draft().addElement(at("topicData"));
         set("topicData[0].name", m_topic);
-        draft().addElement(at("topicData[0].partitionData"));
+        set(kRecords, QByteArray());
         openRecords();
         auto* empty = composer().findChild<EmptyPage*>();
         ASSERT_TRUE(empty != nullptr && empty->isVisible());

@@ -88,7 +88,7 @@ TEST_F(ReferenceOfTheWindow, FromComposeAndBackAtTheSameVersion) {
     m_window.showPage(Page::Compose);
     m_window.compose().chooseApi(12);
     m_window.compose().setVersion(2);
-    press(Qt::Key_I, Qt::ControlModifier | Qt::AltModifier);
+    press(Qt::Key_F1, Qt::ShiftModifier);
     EXPECT_EQ(m_window.page(), Page::Reference);
     EXPECT_EQ(page().target().name, QStringLiteral("Heartbeat"));
     EXPECT_EQ(definition().version(), 2);

@@ -36,6 +36,7 @@
 #include "ui/widgets/title_bar.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QDir>
@@ -146,13 +147,14 @@ TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
     std::ranges::copy(m_page.request().frame(), std::back_inserter(frames));
     m_page.request().editFrame(frames);
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("LeaveGroup modifies the cluster."));
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("These bytes contain LeaveGroup, which modifies the cluster."));
+    EXPECT_EQ(m_page.messages().findChild<QCheckBox*>(), nullptr) << "no waiver covers several frames";
 }
 
 TEST_F(ToolsOfARequest, MetadataThatWouldCreateATopicIsAskedAbout) {
     m_page.request().editFrame(*fromHex("00000014 0003 0001 00000001 ffff 00000001 0004 7479706f"));
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("This Metadata request would auto-create missing topics."));
+    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("Auto-create topic typo if missing?"));
     for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
         EXPECT_TRUE(exchange->internal);
     }
@@ -280,7 +282,7 @@ TEST_F(ToolsOfARequest, AnExchangeOfTrafficIsSentAgain) {
     std::shared_ptr<const Exchange> again;
     QObject::connect(&m_page, &ComposePage::answered, &m_page,
                      [&again](const SendResult& result) { again = result.exchange; });
-    QTest::keyClick(&m_window, Qt::Key_A, Qt::ControlModifier | Qt::AltModifier);
+    trigger(m_window, ActionId::SendAgain);
     ASSERT_TRUE(waitUntil([&] { return again != nullptr; }));
     EXPECT_EQ(again->apiKey, api_key::kMetadata);
     auto masked = std::make_shared<Exchange>(*first);
@@ -313,7 +315,7 @@ TEST_F(ToolsOfARequest, AChangeUnderTheNameOfAHarmlessApiIsAskedAbout) {
     compose(api_key::kDescribeGroups, 0);
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.requestApiKey")), qlonglong{42});
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("DeleteGroups modifies the cluster."));
+    EXPECT_TRUE(m_page.messages().cause().startsWith(u"Delete group "));
 }
 
 TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
@@ -425,8 +427,8 @@ TEST_F(ToolsOfARequest, EditedBytesAreToldAsWhatTheyAre) {
     EXPECT_TRUE(m_page.request().messages().cause().startsWith(u"These bytes contain 2 complete frames"));
     m_page.request().editFrame(*fromHex("0000000e 0003 0001 00000007 0000 ffffffff"));
     EXPECT_TRUE(m_page.request().messages().isHidden());
-    EXPECT_TRUE(says(u"· v1 ·"));
-    EXPECT_FALSE(says(u"· v12 ·"));
+    EXPECT_TRUE(says(u"v1: "));
+    EXPECT_FALSE(says(u"v12: "));
 }
 
 TEST_F(ToolsOfARequest, AFrameThatLacksBytesIsSaidToBeWaitedFor) {
@@ -513,7 +515,7 @@ TEST_F(ToolsOfARequest, TheQuestionNamesATopicThatIsGivenByItsId) {
     ASSERT_TRUE(
         draft.addLines(draft.indexOfPath(QStringLiteral("topics")), QStringLiteral("x\tAAAAAAAAAAAAAAAAAAAAAg")));
     m_page.send();
-    EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
+    EXPECT_THAT(m_page.messages().cause().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
 }
 
 TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
@@ -521,7 +523,7 @@ TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
     m_page.send();
     DraftModel& draft = m_page.draft();
     ASSERT_TRUE(draft.addLines(draft.indexOfPath(QStringLiteral("groupsNames")), QStringLiteral("payments")));
-    EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("payments"));
+    EXPECT_THAT(m_page.messages().cause().toStdString(), ::testing::HasSubstr("payments"));
 }
 
 TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {

@@ -127,7 +127,7 @@ TEST_F(TopicsOfTheWindow, ARecordOfAGroupAndBack) {
     page().detail().writing().setCurrentIndex(1);
     EXPECT_TRUE(waitUntil([&] { return page().detail().text().contains(QLatin1String("\"offset\": 43")); }));
 
-    QTest::keyClick(&m_window, Qt::Key_G, Qt::ControlModifier | Qt::AltModifier);
+    trigger(m_window, ActionId::GroupOfRecord);
     EXPECT_EQ(m_window.page(), Page::Groups);
     ASSERT_TRUE(waitUntil([&] { return m_window.groups().group().toStdString() == group; }));
     QTest::keyClick(&m_window, Qt::Key_G, Qt::ControlModifier | Qt::ShiftModifier);

@@ -13,6 +13,7 @@
 #include "ui/style/palette.h"
 
 #include <QAbstractItemView>
+#include <QCheckBox>
 #include <QCompleter>
 #include <QLineEdit>
 #include <QTableView>
@@ -54,6 +55,7 @@ TEST_F(ConnectedWindow, AnErrorIsFoundPinnedAndCounted) {
 TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     m_window.showPage(Page::Traffic);
     TrafficPage& page = m_window.traffic();
+    page.background().click();
     ASSERT_TRUE(waitUntil([&] { return page.model().rowCount() >= 2; }));
     chooseEntry(page.tools(), "Colour rules…");
     auto* dialog = page.findChild<ColourRulesDialog*>();

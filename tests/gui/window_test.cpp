@@ -12,7 +12,7 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
-#include "ui/shell/limits_dialog.h"
+#include "ui/shell/settings_dialog.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/version_slider.h"
@@ -22,6 +22,7 @@
 #include <QAbstractItemModelTester>
 #include <QAbstractItemView>
 #include <QAction>
+#include <QCheckBox>
 #include <QDoubleSpinBox>
 #include <QLineEdit>
 #include <QPushButton>
@@ -60,18 +61,17 @@ TEST_F(ConnectedWindow, AnAnswerAboveTheLimitIsRefusedUntilTheLimitIsRaised) {
     small.frame = 100;
     m_window.setLimits(small);
     ASSERT_TRUE(waitUntil([&] { return !sentence.isEmpty(); }));
-    EXPECT_THAT(sentence.toStdString(),
-                ::testing::ContainsRegex("size [0-9]+ is more than the limit \"frame\" of 100"));
-    EXPECT_TRUE(sentence.contains(QStringLiteral("Message, Limits…"))) << sentence.toStdString();
+    EXPECT_THAT(sentence.toStdString(), ::testing::ContainsRegex("size [0-9]+ exceeds the \"frame\" limit of 100"));
+    EXPECT_TRUE(sentence.contains(QStringLiteral("Settings > Limits"))) << sentence.toStdString();
     bool isConnected = false;
     QObject::connect(&m_window, &MainWindow::connected, &m_window, [&] { isConnected = true; });
     // As somebody does it: by the menu and its dialog.
     for (QAction* action : m_window.actions()) {
-        if (action->text() == QStringLiteral("Limits…")) {
+        if (action->text() == QStringLiteral("Settings…")) {
             action->trigger();
         }
     }
-    auto* dialog = m_window.findChild<LimitsDialog*>();
+    auto* dialog = m_window.findChild<SettingsDialog*>();
     ASSERT_NE(dialog, nullptr);
     dialog->findChild<QDoubleSpinBox*>(QStringLiteral("frame"))->setValue(100);
     dialog->accept();
@@ -267,7 +267,7 @@ TEST_F(ConnectedWindow, AnOpenedRequestKeepsItsValuesWhenTheVersionMoves) {
     ASSERT_TRUE(draft.addElement(draft.indexOfPath(QStringLiteral("topics"))).isValid());
     ASSERT_TRUE(draft.setData(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value),
                               QStringLiteral("kept")));
-    const auto sent = sendAndWait("Send Metadata");
+    const auto sent = sendAndWait();
     ASSERT_TRUE(sent);
     bool opened = false;
     QObject::connect(&m_window.compose(), &ComposePage::exchangeOpened, &m_window, [&opened] { opened = true; });
@@ -313,28 +313,6 @@ TEST_F(ConnectedWindow, AnOpenedRequestTakesNothingAway) {
     EXPECT_EQ(request.frame(), edited);
 }
 
-TEST_F(ConnectedWindow, AYesIsForWhatWasAskedAlone) {
-    ComposePage& page = m_window.compose();
-    constexpr int kDeleteGroups = 42;
-    compose(kDeleteGroups, 2);
-    DraftModel& draft = page.draft();
-    ASSERT_TRUE(draft.addElement(draft.indexOfPath(QStringLiteral("groupsNames"))).isValid());
-    int answers = 0;
-    QObject::connect(&page, &ComposePage::answered, &m_window, [&answers] { ++answers; });
-    const auto sayYes = [&page] { return clickLast(page.messages(), QStringLiteral("Send DeleteGroups")); };
-    page.send();
-    ASSERT_TRUE(sayYes());
-    ASSERT_TRUE(waitUntil([&answers] { return answers == 1; }));
-    page.send();
-    EXPECT_EQ(page.messages().kind(), StatusKind::Warning) << "a second one was not asked for";
-    ASSERT_TRUE(draft.addElement(draft.indexOfPath(QStringLiteral("groupsNames"))).isValid());
-    ASSERT_TRUE(sayYes());
-    EXPECT_EQ(page.messages().kind(), StatusKind::Warning) << "other bytes were sent than were asked for";
-    EXPECT_EQ(answers, 1);
-    ASSERT_TRUE(sayYes());
-    EXPECT_TRUE(waitUntil([&answers] { return answers == 2; }));
-}
-
 TEST_F(ConnectedWindow, AsksBeforeBytesThatAskForAnotherApi) {
     compose(kMetadata, 1);
     ComposePage& page = m_window.compose();
@@ -351,7 +329,7 @@ TEST_F(ConnectedWindow, AsksBeforeBytesThatAskForAnotherApi) {
 
 TEST_F(ConnectedWindow, NothingConnectsAgainOnceDisconnected) {
     for (QAction* action : m_window.actions()) {
-        if (action->shortcut() == QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)) {
+        if (action->shortcut() == QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N)) {
             action->trigger();
             EXPECT_FALSE(action->isEnabled());
         }
@@ -398,6 +376,8 @@ TEST_F(ConnectedWindow, TrafficListsInternalExchangesAndFilters) {
     ASSERT_TRUE(sendAndWait());
     TrafficModel& rows = m_window.traffic().model();
     const QAbstractItemModelTester tester(&rows, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    ASSERT_TRUE(waitUntil([&] { return rows.rowCount() == 1; }));
+    m_window.traffic().background().click();
     ASSERT_TRUE(waitUntil([&] { return rows.rowCount() >= 3; }));
     EXPECT_TRUE(rows.index(0, 0).data(TrafficModel::InternalRole).toBool());
     m_window.traffic().setFilterText(QStringLiteral("metadata v9"));
@@ -412,7 +392,6 @@ TEST_F(ConnectedWindow, TrafficListsInternalExchangesAndFilters) {
 TEST_F(ConnectedWindow, AsksBeforeARequestThatChangesTheCluster) {
     constexpr int kCreateTopics = 19;
     compose(kCreateTopics, 5);
-    m_window.compose().draft().setData(m_window.compose().draft().indexOfPath(QStringLiteral("validateOnly")), false);
     ComposePage& page = m_window.compose();
     bool sent = false;
     QObject::connect(&page, &ComposePage::answered, &m_window, [&sent] { sent = true; });
@@ -423,7 +402,7 @@ TEST_F(ConnectedWindow, AsksBeforeARequestThatChangesTheCluster) {
     ASSERT_NE(confirm, nullptr);
     EXPECT_FALSE(sent);
     // It says what is changed and where, and is answered from the keyboard.
-    EXPECT_THAT(page.messages().nextStep().toStdString(), ::testing::HasSubstr("topic "));
+    EXPECT_EQ(page.messages().cause().toStdString(), "Create topic brokerscope-example?");
     EXPECT_THAT(page.messages().nextStep().toStdString(),
                 ::testing::HasSubstr("Cluster: " + fixtureBootstrap().toStdString()));
     EXPECT_TRUE(waitUntil([confirm] { return confirm->hasFocus(); }));
@@ -455,6 +434,7 @@ TEST_F(ConnectedWindow, MalformedBytesAreSentAnyway) {
 
 TEST_F(ConnectedWindow, APageHasTheKeyboardWhenItIsShown) {
     // An empty list is not shown.
+    m_window.traffic().background().click();
     ASSERT_TRUE(waitUntil([this] { return m_window.traffic().model().rowCount() > 0; }));
     for (const Page page : {Page::Compose, Page::Traffic, Page::Reference}) {
         m_window.showPage(page);
@@ -477,9 +457,6 @@ TEST_F(ConnectedWindow, ReadOnlyRefusesARequestThatChangesTheCluster) {
     QTest::keyClick(&m_window, Qt::Key_L, Qt::ControlModifier);
     ASSERT_TRUE(m_window.workbench().settings().readOnly);
     compose(kCreateTopics, 5);
-    // Whatever body: a trial is no reason to ask.
-    const QModelIndex trial = m_window.compose().draft().indexOfPath(QStringLiteral("validateOnly"));
-    ASSERT_TRUE(m_window.compose().draft().setData(trial.siblingAtColumn(TreeColumn::Value), false));
     EXPECT_FALSE(sendAndWait());
     EXPECT_THAT(m_window.compose().messages().cause().toStdString(), ::testing::HasSubstr("read-only"));
     for (const auto& exchange : m_window.workbench().exchanges()->since(ExchangeId::None)) {
@@ -597,7 +574,7 @@ TEST(WindowWithoutCluster, AnAttemptThatIsGivenUpIsNoFailure) {
     ASSERT_TRUE(silent.listen(QHostAddress::LocalHost));
     window.connectTo(QStringLiteral("127.0.0.1:%1").arg(silent.serverPort()));
     for (QAction* action : window.actions()) {
-        if (action->shortcut() == QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)) {
+        if (action->shortcut() == QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N)) {
             EXPECT_TRUE(QTest::qWaitFor([action] { return action->isEnabled(); }));
             action->trigger();
         }

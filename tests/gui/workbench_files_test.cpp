@@ -27,6 +27,7 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QCheckBox>
 #include <QListView>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -173,6 +174,7 @@ TEST_F(KeptRequests, SavingOverAFileIsTakenBackUnlessThatHasChangedSince) {
 }
 
 TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
+    m_window.traffic().background().click();
     compose(api_key::kMetadata, 12);
     const auto sent = sendAndWait();
     ASSERT_NE(sent, nullptr);
@@ -205,7 +207,7 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     rows.setNote(rows.index(0, 0), QStringLiteral("not saved"));
     press("Close");
     EXPECT_EQ(traffic.sources().path(), path("pinned.bsrec")) << "it asks first";
-    press("Drop them");
+    press("Discard");
     EXPECT_FALSE(traffic.sources().isCapture());
     traffic.openCapture(path("marked.bsrec"));
     press("Close");
@@ -399,7 +401,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     EXPECT_EQ(today.compose().version(), 12);
 
     CollectionPanel& collection = today.compose().collection();
-    pressAndNameFile(today, "Ctrl+Shift+S", path("checks/brokers.request"));
+    triggerAndNameFile(today, ActionId::SaveRequestAs, path("checks/brokers.request"));
     ASSERT_TRUE(waitUntil([&] { return !collection.isReading() && collection.tree().currentIndex().isValid(); }));
     EXPECT_TRUE(collection.isVisible()) << "or nobody would read what came of saving";
     today.activateWindow();
@@ -412,9 +414,9 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     press(today, "Ctrl+Shift+T");
     QTest::keyClicks(today.focusWidget(), QStringLiteral("api:Metadata version:12"));
     ASSERT_TRUE(waitUntil([&] { return traffic.model().rowCount() == 1 && traffic.model().hiddenCount() > 0; }));
-    pressAndNameFile(today, "Ctrl+Alt+W", path("one.bsrec"));
+    triggerAndNameFile(today, ActionId::SaveRecording, path("one.bsrec"));
     ASSERT_TRUE(waitUntil([&] { return traffic.messages().kind() == StatusKind::Ok; }));
-    pressAndNameFile(m_window, "Ctrl+Shift+E", path("one.bsrec"));
+    triggerAndNameFile(m_window, ActionId::OpenTraffic, path("one.bsrec"));
     TrafficPage& colleagues = m_window.traffic();
     ASSERT_TRUE(waitUntil([&] { return colleagues.sources().isCapture() && colleagues.model().rowCount() == 1; }));
     EXPECT_EQ(colleagues.model().index(0, TrafficModel::VersionColumn).data().toString(), QStringLiteral("v12"));
@@ -422,6 +424,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
 
 #ifndef _WIN32
 TEST_F(KeptRequests, AFullDiskIsSaidAndLeavesEachFileAsItWas) {
+    m_window.traffic().background().click();
     const std::string before = "api: Metadata\nversion: 12\n\n{}\n";
     for (const char* name : {"kept.request", "kept.bsrec", "kept.jsonl", "kept.json"}) {
         write(name, before);

@@ -30,7 +30,7 @@ FieldCell::Ground groundOf(const QModelIndex& row, bool hovered) {
     if (loss == Loss::Refused || (own && severity == static_cast<int>(Severity::Error))) {
         return FieldCell::Ground::Error;
     }
-    if (loss == Loss::Dropped || (own && severity == static_cast<int>(Severity::Warning))) {
+    if (own && severity == static_cast<int>(Severity::Warning)) {
         return FieldCell::Ground::Warning;
     }
     if (row.data(RowKindRole).toInt() == static_cast<int>(RowKind::Section)) {
@@ -73,7 +73,7 @@ FieldCell cellOf(const QModelIndex& index, bool hovered) {
         describeValue(cell, row, kind);
     } else {
         cell.muted = true;
-        cell.isType = index.column() == TreeColumn::Type;
+        cell.alignment = index.column() == TreeColumn::Type ? Qt::AlignLeft : Qt::AlignRight;
     }
     return cell;
 }

@@ -2,6 +2,7 @@
 
 #include "ui/forms/draft_tree.h"
 #include "ui/forms/severity_kind.h"
+#include "ui/forms/single_record_bar.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/base/value_format.h"
 #include "ui/style/metrics.h"
@@ -30,6 +31,9 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_tree, 1);
+    auto* record = new SingleRecordBar(model, this);
+    connect(record, &SingleRecordBar::recordsWanted, this, &DraftForm::recordsWanted);
+    layout->addWidget(record);
     layout->addWidget(m_refusal);
     layout->addWidget(m_problems);
     m_refusal->setContentsMargins(Metrics::Margin, 2, Metrics::Margin, 2);
@@ -44,6 +48,12 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
         m_refusal->show();
     });
     connect(&model, &DraftModel::draftChanged, this, &DraftForm::updateProblems);
+    connect(m_tree->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
+            [this](QWidget* /*editor*/, QAbstractItemDelegate::EndEditHint hint) {
+                if (hint == QAbstractItemDelegate::RevertModelCache) {
+                    m_refusal->hide();  // Escape withdrew the input
+                }
+            });
     updateProblems();
 }
 
@@ -62,6 +72,9 @@ void DraftForm::updateProblems() {
     QList<ProblemList::Problem> shown;
     const auto& problems = m_model.problems();
     for (const Diagnostic& problem : problems) {
+        if (problem.id == MessageId::FieldDropped) {
+            continue;  // its row says so
+        }
         if (shown.size() == kMostProblems) {
             const auto rest = static_cast<std::int64_t>(problems.size()) - kMostProblems;
             shown.append({StatusKind::Info, tr("%1 more problems").arg(grouped(rest)), {}});
@@ -75,6 +88,14 @@ void DraftForm::updateProblems() {
     }
     m_problems->setProblems(shown);
     m_problems->setVisible(!shown.isEmpty());
+}
+
+QString DraftForm::takeRefusal() {
+    QString refusal = m_refusal->isHidden() ? QString() : m_refusal->text();
+    if (!m_tree->isPersistentEditorOpen(m_tree->currentIndex().siblingAtColumn(TreeColumn::Value))) {
+        m_refusal->hide();
+    }
+    return refusal;
 }
 
 QTreeView* DraftForm::view() const {

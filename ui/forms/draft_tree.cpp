@@ -22,7 +22,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kMostAtOnce = 100000;
-constexpr int kRowsOfHeaderAndBody = 9;
+constexpr int kMaxOpenedRows = 60;
 constexpr int kMostMeasuredRows = 100;
 
 }  // namespace
@@ -117,40 +117,25 @@ void DraftTree::setUpReset() {
             m_beforeReset.restore(*this);
         } else {
             openFirstRows();
-            foldHeaderWhereLow();
             scrollToTop();
         }
     });
     openFirstRows();
 }
 
+// The header is right as it is, and stays closed.
 void DraftTree::openFirstRows() {
-    expandToDepth(0);
-    // Single structures are part of the message; arrays and tag sections are opened when wanted.
-    for (int section = 0; section < m_model.rowCount(); ++section) {
-        const QModelIndex above = m_model.index(section, 0);
-        for (int row = 0; row < m_model.rowCount(above); ++row) {
-            const QModelIndex index = m_model.index(row, 0, above);
-            if (!m_model.canHoldTags(index)) {
-                expand(index);
+    QModelIndexList pending{m_model.index(m_model.rowCount() - 1, 0)};
+    for (int opened = 0; !pending.isEmpty() && pending.front().isValid() && opened < kMaxOpenedRows;) {
+        const QModelIndex parent = pending.takeFirst();
+        expand(parent);
+        opened += m_model.rowCount(parent);
+        for (int row = 0; row < std::min(m_model.rowCount(parent), kMaxOpenedRows); ++row) {
+            const QModelIndex child = m_model.index(row, 0, parent);
+            if (!m_model.canHoldTags(child) && child.data(InVersionRole).toBool()) {
+                pending.append(child);
             }
         }
-    }
-}
-
-// Where the body would be out of sight the header, which is right as it is, gives way.
-void DraftTree::foldHeaderWhereLow() {
-    if (isVisible() && m_model.rowCount() > 1 &&
-        viewport()->height() < kRowsOfHeaderAndBody * brokerscope::rowHeight()) {
-        collapse(m_model.index(0, 0));
-    }
-}
-
-void DraftTree::showEvent(QShowEvent* event) {
-    QTreeView::showEvent(event);
-    if (!std::exchange(m_wasShown, true)) {
-        // Its height is known once the window is laid out.
-        QMetaObject::invokeMethod(this, &DraftTree::foldHeaderWhereLow, Qt::QueuedConnection);
     }
 }
 
@@ -397,8 +382,7 @@ void DraftTree::resizeEvent(QResizeEvent* event) {
 }
 
 void DraftTree::sizeColumns() {
-    m_columns->fit(std::max(fontMetrics().horizontalAdvance(tr("not in v%1").arg(99)),
-                            fontMetrics().horizontalAdvance(QStringLiteral("9999+9999"))));
+    m_columns->fit(fontMetrics().horizontalAdvance(QStringLiteral("99999")));
 }
 
 }  // namespace brokerscope

@@ -36,7 +36,6 @@ protected:
     bool viewportEvent(QEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void showEvent(QShowEvent* event) override;
 
 private:
     struct Command;
@@ -46,7 +45,6 @@ private:
 
     void setUpReset();
     void openFirstRows();
-    void foldHeaderWhereLow();
     void sizeColumns();
     void setHoveredRow(const QModelIndex& index);
     void setNullOf(const QModelIndex& index);
@@ -61,7 +59,6 @@ private:
     DraftDelegate* m_delegate;
     FieldColumns* m_columns;
     TreeViewState m_beforeReset;
-    bool m_wasShown = false;
     const MessageSpec* m_shown = nullptr;  // the message whose rows were open
 };
 

@@ -57,7 +57,7 @@ FieldCell cellOf(const QModelIndex& index, bool hovered) {
             break;
         default:
             cell.muted = true;
-            cell.isType = index.column() == TreeColumn::Type;
+            cell.alignment = index.column() == TreeColumn::Type ? Qt::AlignLeft : Qt::AlignRight;
             break;
     }
     return cell;
@@ -67,14 +67,12 @@ bool isRemark(const QModelIndex& index) {
     return index.data(RowKindRole).toInt() == static_cast<int>(RowKind::Remark);
 }
 
-RemarkRow remarkOf(const QModelIndex& index, const QTreeView* view, bool hovered) {
+RemarkRow remarkOf(const QModelIndex& index, bool hovered) {
     const auto severity = static_cast<Severity>(index.data(SeverityRole).toInt());
     return {severity == Severity::Error     ? StatusKind::Error
             : severity == Severity::Warning ? StatusKind::Warning
                                             : StatusKind::Info,
-            index.siblingAtColumn(TreeColumn::Value).data().toString(),
-            index.siblingAtColumn(TreeColumn::Bytes).data().toString(),
-            view != nullptr ? view->header()->sectionSize(TreeColumn::Bytes) : 0, groundOf(index, hovered)};
+            index.siblingAtColumn(TreeColumn::Value).data().toString(), groundOf(index, hovered)};
 }
 
 }  // namespace
@@ -82,7 +80,7 @@ RemarkRow remarkOf(const QModelIndex& index, const QTreeView* view, bool hovered
 void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const bool hovered = m_hovered.isValid() && m_hovered == index.siblingAtColumn(0);
     if (isRemark(index)) {
-        paintRemarkRow(*painter, option, remarkOf(index, qobject_cast<const QTreeView*>(option.widget), hovered));
+        paintRemarkRow(*painter, option, remarkOf(index, hovered));
         return;
     }
     const FieldCell cell = cellOf(index, hovered);
@@ -91,14 +89,8 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 }
 
 QSize FieldDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    const QSize size = QStyledItemDelegate::sizeHint(option, index);
-    const auto* view = qobject_cast<const QTreeView*>(option.widget);
-    if (view != nullptr && isRemark(index)) {
-        const int width = view->header()->length() - view->indentation();
-        // It spans all columns: none has to be as wide as its words.
-        return {0, remarkOf(index, view, false).height(width, QFontMetrics(option.font))};
-    }
-    return {size.width() + 20, rowHeight()};
+    // A diagnostic spans all columns: none has to be as wide as its message.
+    return {isRemark(index) ? 0 : QStyledItemDelegate::sizeHint(option, index).width() + 20, rowHeight()};
 }
 
 }  // namespace brokerscope

@@ -23,8 +23,8 @@ QString kindOfMessage(const std::shared_ptr<const ValueTree>& tree) {
 
 // Of the widest "offset+size" of a message.
 int widthOfBytes(const QFontMetrics& metrics, std::uint64_t size) {
-    const QString digits = QString::number(std::max<std::uint64_t>(size, 999));
-    return metrics.horizontalAdvance(digits + QLatin1Char('+') + digits);
+    const QString digits = QString::number(std::max<std::uint64_t>(size, 99999));
+    return metrics.horizontalAdvance(digits);
 }
 
 }  // namespace
@@ -75,7 +75,6 @@ void FieldTree::showRemarksWhole() {
     while (m_model.index(remarks, 0).data(RowKindRole).toInt() == static_cast<int>(RowKind::Remark)) {
         setFirstColumnSpanned(remarks++, {}, true);
     }
-    setUniformRowHeights(remarks == 0);
 }
 
 void FieldTree::openUntilFull() {
@@ -189,9 +188,6 @@ void FieldTree::resizeEvent(QResizeEvent* event) {
 void FieldTree::sizeColumns() {
     const std::uint64_t size = m_model.tree() != nullptr ? m_model.tree()->bytes->size() : 0;
     m_columns->fit(widthOfBytes(fontMetrics(), size));
-    if (!uniformRowHeights()) {
-        scheduleDelayedItemsLayout();  // a sentence may need other lines now
-    }
 }
 
 void FieldTree::copy(int format) {

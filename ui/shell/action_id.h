@@ -2,7 +2,7 @@
 
 namespace brokerscope {
 
-// The actions of the window, in the order of its menu; Actions has their names and keys.
+// The actions of the window; actionSpecs() has their labels, menus and shortcuts.
 enum class ActionId : int {
     Connect,
     EditProfiles,
@@ -30,7 +30,7 @@ enum class ActionId : int {
     CopyField,
     SaveBytes,
     ShowSecrets,
-    ChangeLimits,
+    EditSettings,
     ThemeSystem,
     ThemeLight,
     ThemeDark,
@@ -103,7 +103,10 @@ enum class ActionId : int {
     OpenFolder,
     PasteHex,
     FilterReference,
-    ShowInReference
+    ShowInReference,
+    ClearRecentFiles,
+    ShowUserGuide,
+    ShowAbout
 };
 
 }  // namespace brokerscope

@@ -14,11 +14,13 @@
 #include <vector>
 
 class QMenu;
+class QMenuBar;
 class QWidget;
 
 namespace brokerscope {
 
 class RowKeys;
+struct MenuSpec;
 
 // What chooses each theme.
 inline constexpr std::array kThemeActions{
@@ -35,8 +37,8 @@ struct Shortcut {
     QKeySequence keys;
 };
 
-// Every action of the window: its name, icon, shortcut and place in the menu stand in one table; what it does is given
-// by the window as a typed handler. The actions belong to this object and work in the whole of `window`.
+// Every action of the window: its label, icon, shortcut and place in the menu bar are in actionSpecs(); what it does is
+// given by the window as a typed handler. The actions belong to this object and work in the whole of `window`.
 class Actions : public QObject {
     Q_OBJECT
 
@@ -48,13 +50,17 @@ public:
     QString withKeys(ActionId id, const QString& text) const;  // "Connect (Ctrl+O)"
     // Calls `handler` whenever the action is triggered, as long as `context` lives.
     void on(ActionId id, const QObject* context, std::function<void()> handler);
-    // All of them as one menu with a submenu for each group.
-    QMenu* makeMenu(QWidget* parent) const;
+    QMenuBar& menuBar() const { return *m_menuBar; }     // a child of the window, for its layout
+    QMenu& menuOf(ActionId id) const;                    // the menu or submenu that has the action
     std::vector<Shortcut> shortcuts() const;             // in the order of the menu, then those of rows
     void setShortcuts(const ChangedShortcuts& changed);  // all others have their usual ones
 
 private:
+    QMenu& menuFor(const MenuSpec& spec);  // created at first use
+
     std::map<ActionId, QAction*> m_actions;
+    std::map<const MenuSpec*, QMenu*> m_menus;
+    QMenuBar* m_menuBar;
     RowKeys* m_rowKeys;
 };
 

@@ -13,7 +13,6 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QMenu>
 #include <QPainter>
 #include <QToolButton>
 
@@ -45,20 +44,11 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     , m_actions(actions)
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_security(new QToolButton(this))
-    , m_lock(new QToolButton(this))
-    , m_menu(new QToolButton(this)) {
+    , m_lock(new QToolButton(this)) {
     setUpChip();
     m_lock->setDefaultAction(m_actions.action(ActionId::ReadOnly));
     m_lock->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_lock->setAutoRaise(true);
-    m_menu->setObjectName(QStringLiteral("menu"));
-    m_menu->setIcon(icon(QStringLiteral("more")));
-    m_menu->setAutoRaise(true);
-    m_menu->setPopupMode(QToolButton::InstantPopup);
-    m_menu->setMenu(m_actions.makeMenu(m_menu));
-    m_menu->setShortcut(Qt::Key_F10);
-    m_menu->setAccessibleName(tr("Menu"));
-    m_menu->setToolTip(tr("Menu (F10)"));
     quickGo.setParent(this);
     followFont(*this, [this] { setFixedHeight(headerBarHeight()); });
     followFontWidth(quickGo, kQuickGoWidth);
@@ -72,7 +62,6 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     layout->addWidget(m_facts, 1);
     layout->addWidget(&quickGo);
     layout->addWidget(m_lock);
-    layout->addWidget(m_menu);
     setState(ClusterState::Disconnected, {});
     setReadOnly(false);
 }
@@ -114,22 +103,24 @@ void ConnectionBar::setSecurity(const SecuritySettings& security) {
 
 void ConnectionBar::setState(ClusterState state, const QString& sentence) {
     m_state = state;
+    m_health = StatusKind::Ok;
     updateDot();
     if (state == ClusterState::Disconnected) {
-        m_chip->setText(tr("not connected"));
+        m_chip->setText(tr("Not connected"));
         setSecurity({});
     }
     if (state != ClusterState::Connected) {
         // Why an attempt failed is said where one tries again.
         m_facts->setText(state == ClusterState::Disconnected ? QString()
-                         : state == ClusterState::Failed     ? tr("could not connect")
+                         : state == ClusterState::Failed     ? tr("Connection failed")
                                                              : sentence);
     }
 }
 
 void ConnectionBar::updateDot() {
     m_profile->setDotColour(Palette::of(palette()).tintFor(m_tint));
-    m_chip->setDotColour(statusColour(Palette::of(palette()), kindOf(m_state)));
+    m_chip->setDotColour(
+        statusColour(Palette::of(palette()), m_state == ClusterState::Connected ? m_health : kindOf(m_state)));
 }
 
 void ConnectionBar::changeEvent(QEvent* event) {
@@ -141,7 +132,18 @@ void ConnectionBar::changeEvent(QEvent* event) {
 
 void ConnectionBar::setCluster(const QString& address, const QString& facts) {
     m_chip->setText(address);
-    m_facts->setText(facts);
+    m_description = facts;
+    if (m_health == StatusKind::Ok) {
+        m_facts->setText(facts);
+    }
+}
+
+void ConnectionBar::setHealth(StatusKind health, const QString& message) {
+    m_health = health;
+    m_facts->setText(health == StatusKind::Ok      ? m_description
+                     : health == StatusKind::Error ? tr("Cluster unreachable: %1").arg(message)
+                                                   : tr("Broker unreachable: %1").arg(message));
+    updateDot();
 }
 
 void ConnectionBar::setReadOnly(bool readOnly) {
@@ -151,11 +153,10 @@ void ConnectionBar::setReadOnly(bool readOnly) {
     action->setIcon(readOnly ? icon(QStringLiteral("lock"), IconRole::Warning)
                              : icon(QStringLiteral("unlock"), IconRole::Muted));
     // On the button alone: in the menu the action keeps its name and has a check mark.
-    action->setIconText(readOnly ? tr("read-only") : tr("read-write"));
+    action->setIconText(readOnly ? tr("Read-only") : tr("Read-write"));
     action->setToolTip(
-        readOnly ? m_actions.withKeys(ActionId::ReadOnly, tr("Requests that change the cluster are refused"))
-                 : m_actions.withKeys(ActionId::ReadOnly,
-                                      tr("All requests are sent. Lock to refuse those that change the cluster")));
+        readOnly ? m_actions.withKeys(ActionId::ReadOnly, tr("Requests that modify the cluster are blocked"))
+                 : m_actions.withKeys(ActionId::ReadOnly, tr("Click to block requests that modify the cluster")));
 }
 
 void ConnectionBar::paintEvent(QPaintEvent*) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
+#include "ui/widgets/status_kind.h"
 
 #include <QWidget>
 
@@ -22,6 +23,8 @@ public:
     ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* parent = nullptr);
 
     void setState(ClusterState state, const QString& sentence);
+    // Of a connected cluster, as ConnectionMonitor reports it.
+    void setHealth(StatusKind health, const QString& message);
     // "localhost:9092" and "3 brokers · Kafka 4.4".
     void setCluster(const QString& address, const QString& facts);
     // Shows the protocol unless it is PLAINTEXT, and a warning where verification is off.
@@ -40,13 +43,14 @@ private:
 
     const Actions& m_actions;
     ClusterState m_state = ClusterState::Disconnected;
+    StatusKind m_health = StatusKind::Ok;
+    QString m_description;
     int m_tint = 0;
     Chip* m_profile = nullptr;
     Chip* m_chip = nullptr;
     ElidedLabel* m_facts = nullptr;
     QToolButton* m_security = nullptr;
     QToolButton* m_lock = nullptr;
-    QToolButton* m_menu = nullptr;
 };
 
 }  // namespace brokerscope

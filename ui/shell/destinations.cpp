@@ -95,11 +95,11 @@ void Destinations::addOfCluster(std::vector<Destination>& all) const {
 
 void Destinations::addOfCompose(std::vector<Destination>& all) const {
     for (QAction* fault : m_window.compose().tools().faults().actions()) {
-        all.push_back({tr("Malform: %1").arg(fault->text()), tr("action"), QStringLiteral("warning"),
+        all.push_back({tr("Malform: %1").arg(fault->text()), tr("command"), QStringLiteral("warning"),
                        onPageOf(m_window, Page::Compose, [fault](MainWindow&) { fault->trigger(); })});
     }
     for (const CollectionTemplate& chain : collectionTemplates()) {
-        all.push_back({tr("Template: %1").arg(QString::fromStdString(chain.title)), tr("chain"),
+        all.push_back({tr("Template: %1").arg(QString::fromStdString(chain.title)), tr("template"),
                        pageIcon(Page::Compose), onPageOf(m_window, Page::Compose, [&chain](MainWindow& at) {
                            at.compose().showCollection();
                            at.compose().collection().addTemplate(chain);
@@ -151,9 +151,8 @@ void Destinations::give() {
     for (QAction* action : m_window.actions()) {
         if (action->isEnabled() && std::ranges::count(kPages, action->text(), pageTitle) == 0) {
             const QString keys = action->shortcut().toString(QKeySequence::NativeText);
-            const QString detail = keys.isEmpty() ? tr("action") : keys;
-            all.push_back({action->text(), action->actionGroup() != nullptr ? tr("theme · %1").arg(detail) : detail,
-                           QStringLiteral("chevron-right"), [action] { action->trigger(); }});
+            const QString detail = keys.isEmpty() ? tr("command") : keys;
+            all.push_back({action->text(), detail, QStringLiteral("chevron-right"), [action] { action->trigger(); }});
         }
     }
     addOfReference(all);

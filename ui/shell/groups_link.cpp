@@ -155,6 +155,10 @@ void GroupsLink::open(const QStringList& paths) {
     connect(m_file.get(), &FileGroupsFeed::progressed, &bar,
             [this, &bar] { bar.setProgress(m_file->isReading() ? std::min(m_file->progress().percent(), 99) : 100); });
     m_page.setFeed(m_file.get());
+    for (const QString& path : paths) {
+        Q_EMIT opened(path);
+    }
+    Q_EMIT sourceChanged();
 }
 
 // What the cluster said meanwhile is asked for anew.
@@ -178,6 +182,7 @@ void GroupsLink::closeFile() {
     m_page.setFeed(nullptr);
     m_file.reset();
     m_page.sourceBar().setFile({});
+    Q_EMIT sourceChanged();
 }
 
 void GroupsLink::toggleRecording() {

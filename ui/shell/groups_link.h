@@ -51,6 +51,10 @@ public:
     bool isRecording() const { return m_recording != nullptr; }
     const FileGroupsFeed* file() const { return m_file.get(); }  // null: the cluster is shown
 
+Q_SIGNALS:
+    void opened(const QString& path);
+    void sourceChanged();  // file() is another
+
 private:
     void connectSourceBar();
     void start();

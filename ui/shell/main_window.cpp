@@ -17,6 +17,7 @@
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/reference/reference_page.h"
+#include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/replay_window.h"
 #include "ui/pages/traffic/traffic_model.h"
@@ -25,23 +26,27 @@
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/connection_bar.h"
+#include "ui/shell/connection_monitor.h"
 #include "ui/shell/destinations.h"
+#include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
-#include "ui/shell/limits_dialog.h"
 #include "ui/shell/quick_go.h"
-#include "ui/shell/shortcuts_dialog.h"
 #include "ui/shell/status_line.h"
+#include "ui/shell/window_title.h"
 #include "ui/style/application_style.h"
+#include "ui/style/icons.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/page_focus.h"
 #include "ui/widgets/page_rail.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QGridLayout>
+#include <QMenuBar>
 #include <QMimeData>
 #include <QStackedWidget>
 #include <QTableView>
@@ -86,7 +91,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     , m_settings(std::move(settings))
     , m_context(*m_registry, m_settings.limits)
     , m_workbench(std::make_shared<ExchangeStore>(kKeptOfARun)) {
-    setWindowTitle(tr("Brokerscope"));
+    setWindowIcon(applicationIcon());
     setObjectName(QStringLiteral("window"));
     m_sizes = new KeptSizes(m_settings.layouts, *this);
     m_actions = new Actions(*this);
@@ -106,6 +111,8 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     m_topics = new TopicsPage(m_workbench, m_context, this);
     m_files = new FilesPage(m_context, this);
     m_reference = new ReferencePage(*m_registry, this);
+    m_monitor = new ConnectionMonitor(m_workbench, this);
+    m_launcher = new FileLauncher(*this, *m_actions);
     setUpLayout();
     setUpActions();
     setUpPages();
@@ -136,11 +143,11 @@ void MainWindow::retire() {
     hide();
     ++m_attempt;
     m_workbench.disconnect(this);
+    delete std::exchange(m_monitor, nullptr);
     m_workbench.disconnectFromCluster();
     delete std::exchange(m_groupsLink, nullptr);
     delete std::exchange(m_replay, nullptr);
-    delete m_pages;
-    m_pages = nullptr;
+    delete std::exchange(m_pages, nullptr);
     m_workbench.exchanges()->evictAll();
 }
 
@@ -157,6 +164,7 @@ void MainWindow::setUpLayout() {
     auto* layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->setMenuBar(&m_actions->menuBar());
     layout->addWidget(m_bar, 0, 0, 1, 2);
     layout->addWidget(m_rail, 1, 0);
     layout->addWidget(m_pages, 1, 1);
@@ -168,6 +176,7 @@ void MainWindow::setUpLayout() {
 void MainWindow::setUpPages() {
     connect(m_rail, &PageRail::currentPageChanged, this, [this](int page) { showPage(static_cast<Page>(page)); });
     new Destinations(*this, *m_quickGo, *m_directory);
+    connect(m_directory, &EntityDirectory::changed, m_compose, &ComposePage::renewExample);
     connect(m_cluster, &ClusterPage::composeWanted, this, [this](int apiKey) {
         showPage(Page::Compose);
         m_compose->chooseApi(apiKey);
@@ -175,10 +184,10 @@ void MainWindow::setUpPages() {
     connect(m_cluster, &ClusterPage::connectRequested, this, &MainWindow::connectTo);
     connect(m_cluster, &ClusterPage::profilesRequested, this, &MainWindow::profilesWanted);
     connect(m_cluster, &ClusterPage::disconnectRequested, m_actions->action(ActionId::Disconnect), &QAction::trigger);
-    connect(m_cluster, &ClusterPage::openFilesRequested, m_actions->action(ActionId::OpenFiles), &QAction::trigger);
     connect(m_cluster, &ClusterPage::exchangeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
         showPage(Page::Traffic);
         m_traffic->sources().showLive();
+        m_traffic->background().setChecked(true);
         m_traffic->choose(exchange->id);
     });
     connect(m_traffic, &TrafficPage::composeWanted, this, &MainWindow::openInCompose);
@@ -208,6 +217,8 @@ void MainWindow::setUpFiles() {
     connect(m_files, &FilesPage::statusChanged, this, &MainWindow::showStatus);
     connect(&m_traffic->sources(), &TrafficSources::chosen, this, &MainWindow::showStatus);
     connect(&m_traffic->sources(), &TrafficSources::grew, this, &MainWindow::showStatus);
+    connect(m_groupsLink, &GroupsLink::sourceChanged, this, &MainWindow::showStatus);
+    connect(&m_topics->picker(), &TopicPicker::chosenChanged, this, &MainWindow::showStatus);
     connect(m_files, &FilesPage::troublesFound, this, [this] { showPage(Page::Files); });
     connect(m_files, &FilesPage::captureWanted, this, [this](const QString& path) {
         showPage(Page::Traffic);
@@ -219,8 +230,26 @@ void MainWindow::setUpWorkbench() {
     connect(&m_workbench, &Workbench::stateChanged, this, &MainWindow::showState);
     connect(&m_workbench, &Workbench::clusterChanged, this, &MainWindow::showCluster);
     connect(&m_workbench, &Workbench::exchangesAppended, this, [this] {
+        for (const auto& exchange : m_workbench.exchanges()->since(m_counted)) {
+            m_counted = exchange->id;
+            m_warnings += hasProblem(*exchange) ? 1 : 0;
+            m_monitor->observe(*exchange);
+        }
         m_traffic->takeNew();
         showStatus();
+    });
+    connect(m_monitor, &ConnectionMonitor::healthChanged, this, [this] {
+        if (m_state == ClusterState::Connected) {
+            m_bar->setHealth(m_monitor->health(), m_monitor->message());
+            m_cluster->showOutage(m_monitor->health() == StatusKind::Error ? m_monitor->message() : QString());
+        }
+    });
+    connect(m_status, &StatusLine::warningsClicked, this, [this] {
+        if (page() != Page::Traffic) {
+            m_traffic->sources().showLive();
+        }
+        showPage(Page::Traffic);
+        m_traffic->showWarnings();
     });
 }
 
@@ -241,6 +270,7 @@ void MainWindow::restore() {
     m_reference->restoreState(m_settings.layouts.value(kReferenceState));
     m_traffic->tools().restoreState(m_settings.layouts.value(kTrafficState));
     m_cluster->setAddress(m_settings.bootstrap);
+    m_launcher->setRecentFiles(m_settings.recentFiles);
     if (!m_settings.dataFolder.isEmpty()) {
         m_compose->history().open(m_settings.dataFolder + QStringLiteral("/history.bsrec"));
         m_compose->keptDrafts().open(m_settings.dataFolder + QStringLiteral("/drafts.jsonl"));
@@ -267,6 +297,7 @@ WindowSettings MainWindow::settings() const {
     settings.geometry = saveGeometry();
     settings.page = pageName(page());
     settings.layouts = m_sizes->all();
+    settings.recentFiles = m_launcher->recentFiles();
     settings.collection = m_compose->collection().path();
     for (const auto& [name, sized] : m_handSized) {
         settings.layouts.insert(name, sized->handState());
@@ -309,7 +340,7 @@ void MainWindow::connectTo(const QString& bootstrap) {
     const bool skipsLogin = security.skipsLogin;
     m_bar->setSecurity(security);
     leaveCluster();
-    setWindowTitle(profile.name.isEmpty() ? tr("Brokerscope") : tr("%1 – Brokerscope").arg(profile.name));
+    m_monitor->reset();
     m_bar->setProfile(profile.name, profile.colour);
     m_bar->setCluster(bootstrap, {});
     ClusterSettings settings = std::move(*read);
@@ -329,7 +360,7 @@ void MainWindow::connectTo(const QString& bootstrap) {
     const auto connecting =
         skipsLogin ? m_workbench.reachCluster(std::move(settings)) : m_workbench.connectToCluster(std::move(settings));
     if (skipsLogin) {
-        showState(ClusterState::Connecting, tr("connecting"));
+        showState(ClusterState::Connecting, tr("Connecting…"));
     }
     whenDone(connecting, this, [this, attempt, skipsLogin](const Result<ClusterView>& view) {
         if (attempt != m_attempt) {
@@ -344,7 +375,8 @@ void MainWindow::connectTo(const QString& bootstrap) {
             showCluster({});
             Q_EMIT connectFailed(problem);
         } else if (skipsLogin) {
-            m_bar->setCluster(m_settings.bootstrap, tr("login skipped: send SaslHandshake and SaslAuthenticate"));
+            m_bar->setCluster(m_settings.bootstrap,
+                              tr("Authentication skipped: send SaslHandshake and SaslAuthenticate"));
             showPage(Page::Compose);
         }
     });
@@ -374,18 +406,10 @@ void MainWindow::setReadOnly(bool readOnly) {
     m_workbench.setReadOnly(readOnly);
 }
 
-void MainWindow::askForShortcuts() {
-    auto* dialog = new ShortcutsDialog(m_actions->shortcuts(), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, dialog] {
-        WindowSettings look = m_settings;
-        look.shortcuts = dialog->changed();
-        takeLook(look);
-    });
-    dialog->open();
-}
-
 void MainWindow::takeLook(const WindowSettings& other) {
+    if (other.recentFiles != m_launcher->recentFiles()) {
+        m_launcher->setRecentFiles(other.recentFiles);
+    }
     if (other.shortcuts != m_settings.shortcuts) {
         m_settings.shortcuts = other.shortcuts;
         m_actions->setShortcuts(other.shortcuts);
@@ -395,13 +419,6 @@ void MainWindow::takeLook(const WindowSettings& other) {
         m_settings.fontSize = other.fontSize;
         setTheme(other.theme);
     }
-}
-
-void MainWindow::askForLimits() {
-    auto* dialog = new LimitsDialog(m_settings.limits, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, dialog] { setLimits(dialog->limits()); });
-    dialog->open();
 }
 
 void MainWindow::setLimits(const Limits& limits) {
@@ -419,6 +436,13 @@ void MainWindow::showState(ClusterState state, const QString& sentence) {
     if (state == ClusterState::Failed && m_state == ClusterState::Disconnected) {
         return;  // the end of an attempt that was given up
     }
+    if (m_state == ClusterState::Connected && !m_announcing &&
+        (state == ClusterState::Failed || state == ClusterState::Connected)) {
+        if (state == ClusterState::Failed) {
+            m_monitor->reportRefreshFailure(sentence);
+        }
+        return;  // the result of a refresh: the cluster remains that of the window
+    }
     m_state = state;
     for (const ActionId id : {ActionId::Disconnect, ActionId::Refresh}) {
         m_actions->action(id)->setEnabled(state != ClusterState::Disconnected);
@@ -426,13 +450,17 @@ void MainWindow::showState(ClusterState state, const QString& sentence) {
     m_bar->setState(state, sentence);
     m_compose->setState(state);
     m_cluster->setState(state, sentence);
-    m_status->setActivity(state == ClusterState::Connecting ? sentence : tr("ready"));
+    m_status->setActivity(state == ClusterState::Connecting ? sentence : tr("Ready"));
     if (state == ClusterState::Disconnected) {
         showCluster({});
     }
+    showStatus();
 }
 
 void MainWindow::showCluster(const ClusterView& view) {
+    if (!m_monitor->setSnapshot(view.snapshot)) {
+        return;
+    }
     m_cluster->setCluster(view);
     m_directory->setCluster(view);
     m_compose->setCluster(view);
@@ -457,14 +485,25 @@ void MainWindow::showCluster(const ClusterView& view) {
 }
 
 void MainWindow::showStatus() {
-    for (const auto& exchange : m_workbench.exchanges()->since(m_counted)) {
-        m_counted = exchange->id;
-        m_warnings += hasProblem(*exchange) ? 1 : 0;
+    if (m_pages == nullptr) {
+        return;  // retired
     }
-    m_status->setStatus(m_workbench.exchanges()->status(), m_warnings);
-    m_status->setOpened(page() == Page::Files     ? m_files->status()
-                        : page() == Page::Traffic ? m_traffic->sources().status()
-                                                  : QString());
+    const TrafficSources& sources = m_traffic->sources();
+    const QString opened = page() == Page::Files     ? m_files->status()
+                           : page() == Page::Traffic ? sources.status()
+                                                     : QString();
+    m_status->setStatus(m_workbench.exchanges()->status());
+    m_status->setOpened(opened);
+    m_status->setWarnings(opened.isEmpty() ? m_warnings : page() == Page::Traffic ? sources.warnings() : 0);
+    m_monitor->setPolling(m_state == ClusterState::Connected && (page() == Page::Cluster || page() == Page::Topics));
+
+    const bool isOfProfile = !m_settings.profile.name.isEmpty() && m_settings.bootstrap == m_settings.profile.bootstrap;
+    const QString address = m_state != ClusterState::Disconnected ? m_settings.bootstrap : QString();
+    setWindowTitle(windowTitleOf(*this, isOfProfile ? m_settings.profile.name : address));
+}
+
+bool MainWindow::isUnused() const {
+    return m_attempt == 0 && !m_launcher->hasOpenedFile();
 }
 
 void MainWindow::openInCompose(const std::shared_ptr<const Exchange>& exchange) {

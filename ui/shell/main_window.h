@@ -38,7 +38,8 @@ public:
     void openFiles(const QStringList& paths);
     void showPage(Page page);
     Page page() const;
-    void takeLook(const WindowSettings& other);  // theme, font size and shortcuts
+    bool isUnused() const;                       // it has never had a cluster or a file
+    void takeLook(const WindowSettings& other);  // theme, font size, shortcuts and recent files
     void setTheme(Theme theme);
     void setFontSize(int pixels);  // of plain text; 0: as the desktop has it
     void setHexOptions(const HexOptions& options);
@@ -96,8 +97,7 @@ private:
     void showRecordsOf(const QString& group);
     void openInCompose(const std::shared_ptr<const Exchange>& exchange);
     void showInReference();
-    void askForShortcuts();
-    void askForLimits();
+    void setUpFrameActions();
     void disconnectFromCluster();
     Inspector* inspector() const;
     bool isRequestMeant() const;
@@ -128,6 +128,8 @@ private:
     PageRail* m_rail = nullptr;
     QStackedWidget* m_pages = nullptr;
     StatusLine* m_status = nullptr;
+    ConnectionMonitor* m_monitor = nullptr;
+    FileLauncher* m_launcher = nullptr;
     ClusterPage* m_cluster = nullptr;
     ComposePage* m_compose = nullptr;
     EntityDirectory* m_directory = nullptr;

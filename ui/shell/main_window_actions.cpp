@@ -28,8 +28,10 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/help_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/quick_go.h"
+#include "ui/shell/settings_dialog.h"
 #include "ui/shell/status_line.h"
 #include "ui/style/fonts.h"
 #include "ui/widgets/message_bar.h"
@@ -37,18 +39,14 @@
 
 #include <QApplication>
 #include <QMenu>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QTableView>
 #include <QUndoStack>
 
 #include <algorithm>
 
 namespace brokerscope {
-
-namespace {
-
-constexpr int kSmallestFontSize = 9;
-
-}  // namespace
 
 void MainWindow::onPage(Page page, ActionId id, std::function<void()> handler) {
     m_actions->on(id, this, [this, page, handler = std::move(handler)] {
@@ -65,9 +63,7 @@ void MainWindow::setUpActions() {
     });
     on(ActionId::Disconnect, [this] { disconnectFromCluster(); });
     on(ActionId::Refresh, [this] { m_workbench.refresh(); });
-    on(ActionId::ReadOnly, [this] { setReadOnly(!m_readOnly); });
     on(ActionId::EditProfiles, [this] { Q_EMIT profilesWanted(); });
-    on(ActionId::EditShortcuts, [this] { askForShortcuts(); });
     on(ActionId::Quit, &QApplication::closeAllWindows);
     on(ActionId::ShowCluster, [this] { showPage(Page::Cluster); });
     on(ActionId::ShowCompose, [this] { showPage(Page::Compose); });
@@ -79,11 +75,58 @@ void MainWindow::setUpActions() {
         m_quickGo->setFocus(Qt::ShortcutFocusReason);
         m_quickGo->selectAll();
     });
+    setUpFrameActions();
     setUpMessageActions();
     setUpViewActions();
     setUpRequestActions();
     setUpKeepingActions();
     setUpTrafficActions();
+}
+
+void MainWindow::setUpFrameActions() {
+    const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
+    const auto openSettings = [this](SettingsDialog::Tab tab) {
+        auto* dialog = new SettingsDialog(settings(), *m_actions, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, [this, dialog] {
+            const WindowSettings edited = dialog->settings();
+            takeLook(edited);
+            setHexOptions(edited.hex);
+            setLimits(edited.limits);
+        });
+        dialog->showTab(tab);
+        dialog->open();
+    };
+    on(ActionId::EditSettings, [=] { openSettings(SettingsDialog::Tab::Appearance); });
+    on(ActionId::EditShortcuts, [=] { openSettings(SettingsDialog::Tab::Shortcuts); });
+    on(ActionId::ShowAbout, [this] { showAboutBox(*this); });
+    on(ActionId::ShowUserGuide, [this] {
+        auto* help = findChild<HelpWindow*>();
+        help = help != nullptr ? help : new HelpWindow(this);
+        help->show();
+        help->activateWindow();
+    });
+    on(ActionId::ReadOnly, [this, hasAsked = std::make_shared<bool>(false)] {
+        const bool asks = m_readOnly && !*hasAsked;
+        setReadOnly(asks || !m_readOnly);
+        if (!asks) {
+            return;
+        }
+        auto* box = new QMessageBox(QMessageBox::Warning, tr("Read-only"), tr("Leave read-only mode?"),
+                                    QMessageBox::Cancel, this);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->setInformativeText(tr("This window will be able to send requests that modify the cluster."));
+        connect(box->addButton(tr("Allow writes"), QMessageBox::AcceptRole), &QPushButton::clicked, this,
+                [this, hasAsked] {
+                    *hasAsked = true;
+                    if (m_compose->messages().kind() == StatusKind::Error) {
+                        m_compose->messages().clear();  // the refusal
+                    }
+                    setReadOnly(false);
+                });
+        box->setDefaultButton(QMessageBox::Cancel);
+        box->open();
+    });
 }
 
 // Of the message that the shown page has.
@@ -124,7 +167,6 @@ void MainWindow::setUpMessageActions() {
             }
         }
     });
-    on(ActionId::ChangeLimits, [this] { askForLimits(); });
 }
 
 void MainWindow::setUpViewActions() {
@@ -136,6 +178,20 @@ void MainWindow::setUpViewActions() {
         const auto next = std::ranges::upper_bound(kHexRowLengths, m_settings.hex.columns);
         setHexOptions({next != kHexRowLengths.end() ? *next : 0, m_settings.hex.offsets});
     });
+    QMenu& rowLengths = m_actions->menuOf(ActionId::NextRowLength);
+    QAction* const separator = rowLengths.insertSeparator(m_actions->action(ActionId::NextRowLength));
+    const auto offer = [this, &rowLengths, separator](const QString& label, int length) {
+        auto* action = new QAction(label, &rowLengths);
+        action->setCheckable(true);
+        rowLengths.insertAction(separator, action);
+        connect(action, &QAction::triggered, this, [this, length] { setHexOptions({length, m_settings.hex.offsets}); });
+        connect(&rowLengths, &QMenu::aboutToShow, action,
+                [this, action, length] { action->setChecked(m_settings.hex.columns == length); });
+    };
+    for (const int length : kHexRowLengths) {
+        offer(QString::number(length), length);
+    }
+    offer(tr("Fit to width"), 0);
     on(ActionId::SwitchOffsets, [this] {
         const bool isHex = m_settings.hex.offsets == HexOffsets::Hex;
         setHexOptions({m_settings.hex.columns, isHex ? HexOffsets::Decimal : HexOffsets::Hex});
@@ -212,8 +268,12 @@ void MainWindow::setUpTrafficActions() {
     onTraffic(ActionId::NoteExchange, [this] { m_traffic->tools().askForNote(); });
     onTraffic(ActionId::NextError, [this] { m_traffic->tools().stepToProblem(false); });
     onTraffic(ActionId::PreviousError, [this] { m_traffic->tools().stepToProblem(true); });
-    onTraffic(ActionId::FollowTraffic, [this] { m_traffic->tools().following().trigger(); });
-    onTraffic(ActionId::GroupTraffic, [this] { m_traffic->tools().grouping().trigger(); });
+    for (const auto& [id, own] : {std::pair{ActionId::FollowTraffic, &m_traffic->tools().following()},
+                                  std::pair{ActionId::GroupTraffic, &m_traffic->tools().grouping()}}) {
+        onTraffic(id, [own = own] { own->trigger(); });
+        m_actions->action(id)->setChecked(own->isChecked());
+        connect(own, &QAction::toggled, m_actions->action(id), &QAction::setChecked);
+    }
     onTraffic(ActionId::EditColourRules, [this] { m_traffic->tools().askForRules(); });
     onTraffic(ActionId::ChooseColumns, [this] { m_traffic->tools().askForColumns(); });
     onTraffic(ActionId::ExportTraffic, [this] { m_traffic->askForExportForm(); });
@@ -315,7 +375,7 @@ void MainWindow::showInReference() {
 void MainWindow::chooseForComparison() {
     if (ComparedMessage shown = shownMessage(); shown.document != nullptr) {
         m_compared = std::move(shown);
-        m_status->setPath(tr("%1 is chosen. Show another message and press %2.")
+        m_status->setPath(tr("%1 selected for comparison. Open another message and press %2.")
                               .arg(m_compared.title, m_actions->keys(ActionId::CompareWithChosen)));
     }
 }
@@ -323,7 +383,7 @@ void MainWindow::chooseForComparison() {
 void MainWindow::compareWithChosen() {
     const ComparedMessage shown = shownMessage();
     if (shown.document == nullptr) {
-        m_status->setPath(tr("No message is shown that could be compared."));
+        m_status->setPath(tr("Open a message to compare."));
     } else if (m_compared.document == nullptr) {
         chooseForComparison();  // who asks to compare begins with this one
     } else {
@@ -354,6 +414,7 @@ ReplayWindow& MainWindow::replay() {
 // All that are there now; the one that shows records of a request is made later, and takes over those of the request.
 void MainWindow::setHexOptions(const HexOptions& options) {
     m_settings.hex = options;
+    m_actions->action(ActionId::SwitchOffsets)->setChecked(options.offsets == HexOffsets::Decimal);
     for (HexView* view : findChildren<HexView*>()) {
         view->setOptions(options);
     }

@@ -16,7 +16,7 @@ namespace {
 constexpr int kOffsetDigits = 20;
 
 Error unwritable(const QString& path) {
-    return {MessageId::FileUnwritable, {path.toStdString(), "it cannot be made"}, std::nullopt, {}};
+    return {MessageId::FileUnwritable, {path.toStdString(), "it cannot be created"}, std::nullopt, {}};
 }
 
 }  // namespace

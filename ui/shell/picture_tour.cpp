@@ -71,7 +71,7 @@ PictureTour::PictureTour(MainWindow& window, QString directory, QSize size, QStr
 
 void PictureTour::begin() {
     if (!QDir().mkpath(m_directory)) {
-        fail(tr("The folder %1 could not be made.").arg(m_directory));
+        fail(tr("The folder %1 could not be created.").arg(m_directory));
         return;
     }
     m_window.resize(m_size);
@@ -84,17 +84,18 @@ void PictureTour::makeSteps() {
         addStep([this, key] { send(key); });
     }
     addScene(QStringLiteral("compose"), [this] {
-        m_window.compose().request().form().goTo(QStringLiteral("header.clientId"));
+        m_window.compose().request().form().goTo(QStringLiteral("allowAutoTopicCreation"));
         choosePlace(QStringLiteral("brokers[0].host"));
     });
     addScene(QStringLiteral("compose-bytes"), [this] { m_window.compose().setEditingBytes(true); });
     addScene(QStringLiteral("compose-refused"), [this] { refuse(); });
     addScene(QStringLiteral("compose-error"), [this] {
         m_window.compose().setEditingBytes(false);
-        send(kHeartbeat);
+        m_window.compose().chooseApi(kHeartbeat);
+        m_window.compose().sendNow(false);
     });
     addStep([this] { choosePlace(QStringLiteral("errorCode")); });
-    addStep([this] { sendLongAnswer(); });
+    addStep([this] { send(kDescribeConfigs); });
     addScene(QStringLiteral("compose-long"), [this] { choosePlace(QStringLiteral("results[0].configs[0].value")); });
     addStep([this] { sendUnknownVersion(); });
     addScene(QStringLiteral("compose-remark"), [this] { choosePlace(QStringLiteral("errorCode")); });
@@ -149,13 +150,11 @@ void PictureTour::makeComposerSteps() {
 void PictureTour::composeRecords() {
     m_window.compose().chooseApi(api_key::kProduce);
     DraftModel& draft = m_window.compose().draft();
-    draft.addElement(draft.indexOfPath(QStringLiteral("topicData")));
-    draft.addElement(draft.indexOfPath(QStringLiteral("topicData[0].partitionData")));
     const QString records = QStringLiteral("topicData[0].partitionData[0].records");
     m_window.compose().request().form().goTo(records);
     RecordsWindow& window = m_window.compose().request().records();
     window.edit(draft.indexOfPath(records));
-    window.set().insert(0, DraftBatch::empty(2, kComposedTime));
+    window.set().replace(0, DraftBatch::empty(2, kComposedTime));
     window.set().insert(1, DraftBatch::empty(1));
     window.set().change(0, {}, [](DraftBatch& batch) {
         constexpr std::array kValues{"{\"order\":4711,\"state\":\"paid\"}", "{\"order\":4712,\"state\":\"open\"}",
@@ -399,14 +398,6 @@ void PictureTour::refuse() {
     m_window.compose().send();
 }
 
-// Every setting of a topic instead of the one that the minimal request asks for.
-void PictureTour::sendLongAnswer() {
-    m_window.compose().chooseApi(kDescribeConfigs);
-    DraftModel& draft = m_window.compose().draft();
-    draft.setNull(draft.indexOfPath(QStringLiteral("resources[0].configurationKeys")), true);
-    m_window.compose().send();
-}
-
 // Brokers answer ApiVersions of any version, as the oldest: the answer has a remark.
 void PictureTour::sendUnknownVersion() {
     m_window.compose().chooseApi(api_key::kApiVersions);
@@ -460,7 +451,7 @@ void PictureTour::next() {
         if (m_cut.isEmpty()) {
             Q_EMIT finished(0);
         } else {
-            fail(tr("Texts are cut:\n%1").arg(m_cut.join(u'\n')));
+            fail(tr("Labels are truncated:\n%1").arg(m_cut.join(u'\n')));
         }
         return;
     }

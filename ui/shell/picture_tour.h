@@ -65,7 +65,6 @@ private:
     void composeRecords();
     void send(int apiKey);
     void refuse();
-    void sendLongAnswer();
     void sendUnknownVersion();
     void makeProblems();
     void choosePlace(const QString& path);

@@ -22,7 +22,7 @@
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
-#include "ui/shell/shortcuts_dialog.h"
+#include "ui/shell/settings_dialog.h"
 
 #include <QTableView>
 
@@ -135,7 +135,8 @@ void PictureTour::makeFrameSteps() {
         auto* profiles = new ProfilesDialog(file, {}, &m_window);
         addWindowScene(QStringLiteral("profiles"), *profiles, [profiles] { profiles->show(); });
     }
-    auto* shortcuts = new ShortcutsDialog(m_window.findChild<Actions*>()->shortcuts(), &m_window);
+    auto* shortcuts = new SettingsDialog(m_window.settings(), *m_window.findChild<Actions*>(), &m_window);
+    shortcuts->showTab(SettingsDialog::Tab::Shortcuts);
     addWindowScene(QStringLiteral("shortcuts"), *shortcuts, [shortcuts] { shortcuts->show(); });
 }
 

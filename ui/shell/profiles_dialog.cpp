@@ -143,7 +143,7 @@ QWidget* ProfilesDialog::makeFields() {
     form->addRow(QString(), m_readOnly);
     m_security = new SecurityFields(*form);
     m_clientId = field(new QLineEdit, tr("Client ID"), QString::fromStdString(ClusterSettings().clientId));
-    m_environment = field(new QLineEdit, tr("Collection environment"), tr("NAME in environments/NAME.json"));
+    m_environment = field(new QLineEdit, tr("Collection environment"), tr("Environment name, such as staging"));
     m_resolve = field(new QPlainTextEdit, tr("Address mapping"),
                       tr("advertised=reachable, one per line: kafka-1:9092=127.0.0.1:19092"));
     m_schemas = field(new QPlainTextEdit, tr("Definitions"), tr("Folders, jars or source checkouts, one per line"));

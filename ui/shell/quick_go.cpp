@@ -19,7 +19,7 @@ constexpr std::size_t kMostOffered = 200;
 }  // namespace
 
 QuickGo::QuickGo(QWidget* parent)
-    : SearchField(tr("Go to API, field, topic, group, action…"), parent)
+    : SearchField(tr("Search APIs, groups, topics, commands"), parent)
     , m_entries(new QStandardItemModel(this))
     , m_completer(new QCompleter(m_entries, this)) {
     m_completer->setWidget(this);
@@ -75,7 +75,7 @@ void QuickGo::offer() {
             new QStandardItem(icon(one->icon, IconRole::Muted), QStringLiteral("%1 · %2").arg(one->name, one->detail)));
     }
     if (items.isEmpty() && !words.isEmpty()) {
-        items.append(new QStandardItem(tr("Nothing is called so")));
+        items.append(new QStandardItem(tr("No matches")));
         items.last()->setEnabled(false);
     }
     m_entries->clear();

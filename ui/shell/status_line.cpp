@@ -3,6 +3,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/style/fonts.h"
+#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
@@ -14,7 +15,8 @@
 
 namespace brokerscope {
 
-StatusLine::StatusLine(QWidget* parent) : QWidget(parent), m_left(new QLabel(this)), m_right(new QLabel(this)) {
+StatusLine::StatusLine(QWidget* parent)
+    : QWidget(parent), m_left(new QLabel(this)), m_right(new QLabel(this)), m_warnings(new QToolButton(this)) {
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, 1, Metrics::Margin, 0);
     layout->setSpacing(Metrics::Margin);
@@ -23,18 +25,28 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent), m_left(new QLabel(thi
         label->setForegroundRole(QPalette::PlaceholderText);
     }
     // Their names are their texts, which are what is to be read.
-    m_left->setAccessibleDescription(tr("What goes on, or stands under the mouse"));
+    m_left->setAccessibleDescription(tr("Status"));
     m_left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(m_left, 1);
     layout->addWidget(m_right);
+    layout->addWidget(m_warnings);
+    m_warnings->setObjectName(QStringLiteral("warnings"));
+    m_warnings->setAutoRaise(true);
+    m_warnings->setIcon(icon(QStringLiteral("warning"), IconRole::Warning));
+    m_warnings->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_warnings->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    m_warnings->setToolTip(tr("Show the exchanges with an error, a diagnostic or no response"));
+    m_warnings->hide();
+    connect(m_warnings, &QToolButton::clicked, this, &StatusLine::warningsClicked);
     followFont(*this, [this] {
         setFixedHeight(statusLineHeight());
+        m_warnings->setFont(smallFont());
         for (QLabel* label : {m_left, m_right}) {
             label->setFont(smallFont());
         }
     });
-    setActivity(tr("ready"));
-    setStatus({}, 0);
+    setActivity(tr("Ready"));
+    setStatus({});
 }
 
 void StatusLine::setPath(const QString& path) {
@@ -57,15 +69,18 @@ void StatusLine::showLeft() {
     m_left->setText(m_path.isEmpty() ? sentence : m_path);
 }
 
-void StatusLine::setStatus(const ExchangeStoreStatus& status, std::uint64_t warnings) {
-    QStringList parts{countText(status.kept, tr("exchange"), tr("exchanges")),
-                      tr("%1 kept").arg(bytesCountText(status.keptBytes))};
+void StatusLine::setStatus(const ExchangeStoreStatus& status) {
+    QStringList parts{countText(status.kept, tr("exchange"), tr("exchanges")), bytesCountText(status.keptBytes)};
     if (status.evicted > 0) {
         parts.append(tr("%1 dropped").arg(grouped(static_cast<std::int64_t>(status.evicted))));
     }
-    parts.append(warnings == 0 ? tr("no warnings") : countText(warnings, tr("warning"), tr("warnings")));
     m_run = parts.join(QStringLiteral(" · "));
     showRight();
+}
+
+void StatusLine::setWarnings(std::uint64_t count) {
+    m_warnings->setText(countText(count, tr("warning"), tr("warnings")));
+    m_warnings->setVisible(count > 0);
 }
 
 void StatusLine::setOpened(const QString& sentence) {
@@ -75,7 +90,7 @@ void StatusLine::setOpened(const QString& sentence) {
 
 void StatusLine::showRight() {
     m_right->setText(m_opened.isEmpty() ? m_run : m_opened);
-    m_right->setAccessibleDescription(m_opened.isEmpty() ? tr("Kept of this run") : tr("Found in what was opened"));
+    m_right->setAccessibleDescription(m_opened.isEmpty() ? tr("Traffic in memory") : tr("Open files"));
 }
 
 void StatusLine::paintEvent(QPaintEvent*) {

@@ -24,11 +24,15 @@ public:
     void setPath(const QString& path);          // empty: nothing is under the mouse
     void setActivity(const QString& sentence);  // shown while nothing is under the mouse
     void setProblem(const QString& sentence);   // one that lasts, in place of the activity; empty: none
-    void setStatus(const ExchangeStoreStatus& status, std::uint64_t warnings);
+    void setStatus(const ExchangeStoreStatus& status);
+    void setWarnings(std::uint64_t count);    // a button; hidden at zero
     void setOpened(const QString& sentence);  // stands in place of the run's; empty: no files are shown
 
     void showJob(QObject& owner, const QString& text,
                  std::function<void()> cancel) override;  // told, with a way to cancel it, whenever it runs
+
+Q_SIGNALS:
+    void warningsClicked();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -39,6 +43,7 @@ private:
 
     QLabel* m_left = nullptr;
     QLabel* m_right = nullptr;
+    QToolButton* m_warnings = nullptr;
     QString m_path;
     QString m_activity;
     QString m_problem;

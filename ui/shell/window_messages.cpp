@@ -20,10 +20,10 @@ constexpr std::array kMessages{
         QT_TRANSLATE_NOOP("WindowMessages", "checksum mismatch: stored {0}, computed {1} over bytes {2} to {3}")},
     WindowMessage{
         MessageId::LimitExceeded,
-        QT_TRANSLATE_NOOP("WindowMessages", "{1} exceeds the \"{0}\" limit of {2} (raise it in Message > Limits…)")},
+        QT_TRANSLATE_NOOP("WindowMessages", "{1} exceeds the \"{0}\" limit of {2} (raise it in Settings > Limits)")},
     WindowMessage{MessageId::FrameSizeTooLarge,
                   QT_TRANSLATE_NOOP("WindowMessages",
-                                    "size {0} exceeds the \"frame\" limit of {1} (raise it in Message > Limits…)")},
+                                    "size {0} exceeds the \"frame\" limit of {1} (raise it in Settings > Limits)")},
 };
 
 std::string windowTemplate(MessageId id, std::string_view english) {

@@ -1,5 +1,7 @@
 #include "ui/shell/window_set.h"
 
+#include "ui/pages/cluster/cluster_page.h"
+#include "ui/pages/cluster/start_page.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/secret_prompt.h"
@@ -72,6 +74,7 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
         m_open.push_back(window);
         m_told[window] = window->settings();
         window->installEventFilter(this);
+        offerProfiles(*window);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
         connect(window, &MainWindow::importWanted, this,
                 [this, window](const QString& path) { askForProfile(*window).importFileAsNew(path); });
@@ -85,12 +88,46 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
     return window;
 }
 
+void WindowSet::offerProfiles(MainWindow& window) {
+    const auto profiles = loadProfiles(m_profilesFile);
+    std::vector<StartPage::Entry> entries{
+        {profiles ? QStringLiteral("add") : QStringLiteral("warning"), tr("Manage profiles…"),
+         profiles ? tr("Save a connection; set up TLS and SASL") : QString::fromStdString(profiles.error().text()),
+         [this, &window] { askForProfile(window); }}};
+    for (const Profile& profile : profiles.value_or(QList<Profile>())) {
+        entries.push_back({pageIcon(Page::Cluster), profile.name,
+                           profile.bootstrap.isEmpty() ? profile.config : profile.bootstrap, [this, &window, profile] {
+                               if (const auto shown = show(profile, window); !shown) {
+                                   window.cluster().showUnreadableAddress(QString::fromStdString(shown.error().text()),
+                                                                          false);
+                               }
+                           }});
+    }
+    window.cluster().start().setEntries(StartPage::Section::Profiles, entries);
+}
+
+Result<MainWindow*> WindowSet::show(const Profile& profile, MainWindow& from) {
+    remember(from);
+    return open(profile).map([&from](MainWindow* window) {
+        window->show();
+        window->raise();
+        window->activateWindow();
+        if (window != &from && from.isUnused()) {
+            QTimer::singleShot(0, &from, &QWidget::close);
+        }
+        return window;
+    });
+}
+
 ProfilesDialog& WindowSet::askForProfile(MainWindow& window) {
     remember(window);
     auto* dialog = new ProfilesDialog(m_profilesFile, window.settings().bootstrap, &window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->choose(window.settings().profile.name);
     connect(dialog, &ProfilesDialog::saved, this, [this](const QList<Profile>& profiles) {
+        for (MainWindow* one : m_open) {
+            offerProfiles(*one);
+        }
         // A lock holds at once; all else from the next connection on.
         for (const Profile& profile : profiles) {
             MainWindow* own = windowOf(profile);
@@ -99,11 +136,9 @@ ProfilesDialog& WindowSet::askForProfile(MainWindow& window) {
             }
         }
     });
-    connect(dialog, &ProfilesDialog::connectWanted, this, [this, dialog](const Profile& profile) {
-        if (const auto opened = open(profile)) {
-            (*opened)->show();
+    connect(dialog, &ProfilesDialog::connectWanted, this, [this, dialog, &window](const Profile& profile) {
+        if (const auto opened = show(profile, window)) {
             dialog->accept();
-            (*opened)->raise();
             (*opened)->activateWindow();
         } else {
             dialog->messages().showMessage(StatusKind::Error, QString::fromStdString(opened.error().text()));

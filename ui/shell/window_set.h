@@ -40,6 +40,9 @@ Q_SIGNALS:
 private:
     MainWindow* windowOf(const Profile& profile) const;  // null: none is open
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
+    void offerProfiles(MainWindow& window);  // on its start page
+    // Brings the profile's window to the front, in place of `from` if that is unused.
+    Result<MainWindow*> show(const Profile& profile, MainWindow& from);
     ProfilesDialog& askForProfile(MainWindow& window);
     void remember(const MainWindow& window);
     void retire(MainWindow& window);

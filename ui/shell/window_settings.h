@@ -7,7 +7,7 @@
 
 #include <QByteArray>
 #include <QHash>
-#include <QString>
+#include <QStringList>
 
 namespace brokerscope {
 
@@ -22,6 +22,7 @@ struct WindowSettings {
     QHash<QString, QByteArray> layouts;  // splitters and columns by their name
     QString bootstrap;                   // the last address that was connected to
     QString collection;                  // the folder of requests that was open; empty: none
+    QStringList recentFiles;             // absolute paths, the latest first
     Theme theme = Theme::System;
     Limits limits;
     HexOptions hex;

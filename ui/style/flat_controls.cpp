@@ -127,6 +127,15 @@ void spinBox(const QStyleOptionSpinBox& option, QPainter& painter, const QStyle&
     step(QStyle::SC_SpinBoxDown, QAbstractSpinBox::StepDownEnabled, Chevron::Down);
 }
 
+void menuBarItem(const QStyleOption& option, QPainter& painter, const Palette& palette) {
+    const bool isActive = option.state.testFlag(QStyle::State_Selected);
+    painter.fillRect(option.rect, isActive ? palette.selection : palette.surface);
+    if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(&option)) {
+        painter.setPen(palette.text);
+        painter.drawText(option.rect, Qt::AlignCenter | Qt::TextHideMnemonic, item->text);
+    }
+}
+
 }  // namespace
 
 bool drawFlatControl(QStyle::ControlElement element, const QStyleOption& option, QPainter& painter) {
@@ -135,6 +144,10 @@ bool drawFlatControl(QStyle::ControlElement element, const QStyleOption& option,
         case QStyle::CE_HeaderSection:
         case QStyle::CE_HeaderEmptyArea:
             headerSection(option, painter, palette);
+            return true;
+        case QStyle::CE_MenuBarItem:
+        case QStyle::CE_MenuBarEmptyArea:
+            menuBarItem(option, painter, palette);
             return true;
         case QStyle::CE_TabBarTabShape:
             tabShape(option, painter, palette);

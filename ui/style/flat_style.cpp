@@ -45,6 +45,8 @@ const QMap<QStyle::PixelMetric, int>& pixelMetrics() {
         {QStyle::PM_ButtonShiftHorizontal, 0},
         {QStyle::PM_ButtonShiftVertical, 0},
         {QStyle::PM_MenuPanelWidth, 1},
+        {QStyle::PM_MenuBarHMargin, 4},
+        {QStyle::PM_MenuBarItemSpacing, 0},
         {QStyle::PM_MenuVMargin, 3},
         {QStyle::PM_MenuHMargin, 0},
         {QStyle::PM_LayoutLeftMargin, Metrics::Margin},
@@ -75,6 +77,7 @@ const QMap<QStyle::StyleHint, int>& styleHints() {
         {QStyle::SH_ScrollView_FrameOnlyAroundContents, 0},
         {QStyle::SH_ScrollBar_LeftClickAbsolutePosition, 1},
         {QStyle::SH_ComboBox_Popup, 0},
+        {QStyle::SH_UnderlineShortcut, 0},
         {QStyle::SH_TabBar_Alignment, Qt::AlignLeft},
         {QStyle::SH_Header_ArrowAlignment, Qt::AlignRight | Qt::AlignVCenter},
     };
@@ -119,6 +122,9 @@ int FlatStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidg
 QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option, const QSize& size,
                                   const QWidget* widget) const {
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
+    if (type == CT_MenuBarItem) {
+        return result + QSize(Metrics::Margin, 2);
+    }
     const int height = heightFor(type);
     if (height == 0) {
         return result;

@@ -5,6 +5,7 @@
 namespace brokerscope {
 
 inline constexpr int kStandardFontSize = 13;  // pixels, of plain text
+inline constexpr int kSmallestFontSize = 9;
 inline constexpr int kLargestFontSize = 32;
 
 // What the desktop asks for, but never less than the standard size: who has large text there has it here too.

@@ -4,6 +4,8 @@
 
 #include <QDir>
 #include <QFile>
+#include <QPainter>
+#include <QSvgRenderer>
 
 // Resources of a static library are linked only where something asks for them by name, outside of any namespace.
 static void initialiseIconResources() {
@@ -25,6 +27,21 @@ QIcon icon(const QString& name, IconRole role) {
         return {};
     }
     return QIcon(new LineIconEngine(path, role));
+}
+
+// Rendered here because Qt's SVG icon plugin may not be installed.
+QIcon applicationIcon() {
+    QSvgRenderer renderer(QStringLiteral(":/brokerscope.svg"));
+    QIcon rendered;
+    for (const int size : {16, 32, 48, 64, 128, 256}) {
+        QPixmap pixmap(size, size);
+        pixmap.fill(Qt::transparent);
+        QPainter painter(&pixmap);
+        renderer.render(&painter);
+        painter.end();
+        rendered.addPixmap(pixmap);
+    }
+    return rendered;
 }
 
 QStringList iconNames() {

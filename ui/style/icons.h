@@ -14,6 +14,9 @@ enum class IconRole : std::uint8_t { Text, Muted, Accent, Ok, Warning, Error, On
 // at any size and pixel ratio, and follows a theme change. A name that does not exist gives a null icon.
 QIcon icon(const QString& name, IconRole role = IconRole::Text);
 
+// resources/brokerscope.svg, at the sizes that desktops ask for.
+QIcon applicationIcon();
+
 // All names, sorted.
 QStringList iconNames();
 

@@ -5,8 +5,8 @@
 
 namespace brokerscope {
 
-// A few short facts beside a title, each on a chip. Those that do not fit are left out; the tooltip has all. GUI
-// thread.
+// A few short facts beside a title, each on a chip. The last that has room is elided; the tooltip has all.
+// GUI thread.
 class ChipRow : public QWidget {
     Q_OBJECT
 
@@ -15,6 +15,8 @@ public:
 
     void setChips(const QStringList& chips);  // the most important first
     const QStringList& chips() const { return m_chips; }
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;

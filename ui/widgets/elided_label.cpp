@@ -2,7 +2,6 @@
 
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/fitted_text.h"
 
 #include <QEvent>
 #include <QFontMetrics>
@@ -17,7 +16,6 @@ ElidedLabel::ElidedLabel(const QString& text, Rank rank, QWidget* parent) : QWid
 
 void ElidedLabel::setText(const QString& text) {
     m_text = text;
-    m_heights.clear();
     setAccessibleName(text);
     updateToolTip();
     updateGeometry();
@@ -28,38 +26,8 @@ QFont ElidedLabel::rankFont() const {
     return m_rank == Rank::Heading ? headingFont() : font();
 }
 
-void ElidedLabel::setMostLines(int lines) {
-    m_mostLines = lines;
-    m_heights.clear();
-    QSizePolicy policy = sizePolicy();
-    policy.setHeightForWidth(lines > 1);
-    setSizePolicy(policy);
-    updateGeometry();
-    update();
-}
-
-FittedText ElidedLabel::fitted() const {
-    if (m_mostLines == 1 && m_rank != Rank::Heading) {
-        return FittedText::in(size(), m_text, font());
-    }
-    return {m_text, rankFont(), wrappedLines(m_text, rankFont(), width(), m_mostLines)};
-}
-
-QStringList ElidedLabel::shownLines() const {
-    return fitted().lines;
-}
-
-int ElidedLabel::heightForWidth(int width) const {
-    int& height = m_heights[width];
-    if (height == 0) {
-        const auto lines = static_cast<int>(wrappedLines(m_text, rankFont(), width, m_mostLines).size());
-        height = lines * QFontMetrics(rankFont()).height() + 2;
-    }
-    return height;
-}
-
 bool ElidedLabel::isElided() const {
-    return fitted().isCut();
+    return QFontMetrics(rankFont()).horizontalAdvance(m_text) > width();
 }
 
 void ElidedLabel::updateToolTip() {
@@ -79,14 +47,9 @@ void ElidedLabel::paintEvent(QPaintEvent* /*event*/) {
     QPainter painter(this);
     const Palette& palette = Palette::of(this->palette());
     painter.setPen(!isEnabled() ? palette.disabled : m_rank == Rank::Muted ? palette.muted : palette.text);
-    fitted().paint(painter, rect());
-}
-
-void ElidedLabel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::FontChange) {
-        m_heights.clear();
-    }
-    QWidget::changeEvent(event);
+    painter.setFont(rankFont());
+    painter.drawText(contentsRect(), Qt::AlignVCenter | Qt::TextSingleLine,
+                     painter.fontMetrics().elidedText(m_text, Qt::ElideRight, contentsRect().width()));
 }
 
 void ElidedLabel::resizeEvent(QResizeEvent* event) {

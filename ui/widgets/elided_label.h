@@ -7,10 +7,7 @@
 
 namespace brokerscope {
 
-struct FittedText;
-
-// Plain text that gives way, as FittedText does, and the tool tip shows all of what is cut. Takes whatever width it is
-// given, and asks for one line unless more are allowed: then for as many as its width needs.
+// One line of plain text, elided at its end; the tooltip then has all of it. Takes whatever width it is given.
 class ElidedLabel : public QWidget {
     Q_OBJECT
 
@@ -22,29 +19,20 @@ public:
     void setText(const QString& text);
     const QString& text() const { return m_text; }
     bool isElided() const;
-    void setMostLines(int lines);
-    // The lines as they are shown, the last with its ellipsis.
-    QStringList shownLines() const;
 
-    bool hasHeightForWidth() const override { return m_mostLines > 1; }
-    int heightForWidth(int width) const override;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void changeEvent(QEvent* event) override;
 
 private:
     QFont rankFont() const;
     void updateToolTip();
-    FittedText fitted() const;
 
     QString m_text;
-    int m_mostLines = 1;
     Rank m_rank;
-    mutable QHash<int, int> m_heights;  // by width: layouts ask again whenever a neighbour changes
 };
 
 }  // namespace brokerscope

@@ -19,8 +19,7 @@ constexpr int kBarHeight = 14;
 constexpr int kBarGap = 7;
 constexpr int kPadding = 6;
 constexpr int kPartGap = 8;
-constexpr int kMostFittedWidths = 3;  // of its cell: a longer text is not tried
-constexpr int kFewestLetters = 4;     // of what is known about a value
+constexpr int kFewestLetters = 4;  // of what is known about a value
 
 QColor groundColour(const Palette& palette, const QStyleOptionViewItem& option, FieldCell::Ground ground) {
     if ((option.state & QStyle::State_Selected) != 0) {
@@ -57,43 +56,9 @@ QColor partColour(const Palette& palette, const FieldCell& cell, qsizetype part)
     return part > 0 || cell.muted ? palette.muted : palette.text;
 }
 
-// What follows a dot is no word of the type.
-QString lastWordsOfType(const QString& type, const QFontMetrics& metrics, int room) {
-    const qsizetype adjectives = type.section(QStringLiteral(" · "), 0, 0).count(u' ');
-    QString shown = type;
-    for (int dropped = 1; dropped <= adjectives && metrics.horizontalAdvance(shown) > room; ++dropped) {
-        shown = QStringLiteral("…") + type.section(u' ', dropped);
-    }
-    return shown;
-}
-
-// What is too long for a line, where a smaller font shows all of it.
-std::optional<FittedText> fittedWhole(const QRect& area, const QFont& font, int width, const FieldCell& cell,
-                                      ShapedTexts& texts) {
-    if (cell.monospace || cell.alignment != Qt::AlignLeft || width <= area.width() ||
-        width > kMostFittedWidths * area.width()) {
-        return std::nullopt;
-    }
-    FittedText text = texts.fitted(area.size(), cell.text, font);
-    return text.isCut() ? std::nullopt : std::optional(std::move(text));
-}
-
-QString elidedPart(const QString& part, const QFontMetrics& metrics, int room, bool isType) {
-    return metrics.elidedText(isType ? lastWordsOfType(part, metrics, room) : part,
-                              isType && !part.contains(u' ') ? Qt::ElideLeft : Qt::ElideRight, room);
-}
-
 // Draws the parts one after the other, as far as there is room; gives the first free x.
 int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFont& base, const FieldCell& cell,
                ShapedTexts& texts) {
-    QFont widest = base;
-    widest.setBold(cell.bold || cell.isError);
-    const int width = texts.width(cell.text, widest);
-    if (const auto whole = fittedWhole(area, widest, width, cell, texts)) {
-        painter.setPen(partColour(palette, cell, 0));
-        whole->paint(painter, area, cell.text.indexOf(FieldCell::kPartSeparator), partColour(palette, cell, 1));
-        return area.left() + whole->width() + kPartGap;
-    }
     const QStringList parts = cell.text.split(QChar(FieldCell::kPartSeparator));
     for (qsizetype i = 0; i < parts.size() && area.width() > 0; ++i) {
         QFont font = base;
@@ -106,7 +71,7 @@ int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFon
         if (i > 0 && room < kFewestLetters * metrics.averageCharWidth() && room < whole) {
             break;  // an ellipsis alone says nothing
         }
-        const QString shown = whole < room ? parts[i] : elidedPart(parts[i], metrics, room, cell.isType);
+        const QString shown = whole < room ? parts[i] : metrics.elidedText(parts[i], Qt::ElideRight, room);
         painter.setPen(partColour(palette, cell, i));
         texts.paint(painter, area, cell.alignment, shown, font);
         area.setLeft(area.left() + texts.width(shown, font) + kPartGap);
@@ -140,7 +105,7 @@ void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOption
         }
         rest.setLeft(rest.left() + kBarWidth + kBarGap);
     }
-    const QFont font = cell.monospace ? monospaceFont() : option.font;
+    const QFont font = cell.monospace ? monospaceFont(QFontInfo(option.font).pixelSize()) : option.font;
     if (cell.framed) {
         const QRectF frame = QRectF(area).adjusted(1.5, 1.5, -4.5, -2.5);
         painter.setPen(palette.border);

@@ -24,7 +24,6 @@ struct FieldCell {
     int tint = -1;             // a bar before the text; -1: none
     bool roomForTint = false;  // keeps the place of the bar, so that texts stand in line
     bool muted = false;
-    bool isType = false;  // where room is short its first words go: "… string" says more than "compact nu…"
     bool disabled = false;
     bool bold = false;
     bool isError = false;  // a Kafka error code: value and name in the colour of errors

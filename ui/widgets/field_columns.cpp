@@ -20,9 +20,10 @@ constexpr int kIndentation = 16;
 constexpr int kRoomBesideName = 24;  // for a badge, and the mark of a field's kind
 // Letters below which a column is of little use.
 constexpr int kLeastFieldLetters = 18;
-constexpr int kLeastValueLetters = 15;
-constexpr int kLeastTypeLetters = 13;  // "compact string"
-constexpr int kFieldShare = 43;        // percent of what the bytes leave
+constexpr int kLeastValueLetters = 18;
+constexpr int kSpareLetters = 14;      // for deep names and long values, before offsets and lengths are shown
+constexpr int kLeastTypeLetters = 15;  // "compact string"
+constexpr int kFieldShare = 40;        // percent of what the bytes leave
 constexpr int kFieldShareAlone = 58;   // where there are no types
 constexpr int kTypeShare = 24;
 constexpr int kWidestFieldLetters = 60;
@@ -33,8 +34,8 @@ constexpr int kWidestTypeLetters = 32;
 FieldColumnWidths FieldColumnWidths::share(int width, int bytes, int letter, int names, int types) {
     const int least = (kLeastFieldLetters + kLeastValueLetters) * letter;
     const int leastType = kLeastTypeLetters * letter;
-    const bool hasBytes = width - bytes >= least;
-    const bool hasTypes = width - bytes >= least + leastType;
+    const bool hasTypes = width >= least + leastType;
+    const bool hasBytes = width - bytes >= least + leastType + kSpareLetters * letter;
     const int rest = std::max(0, hasBytes ? width - bytes : width);
     const int mostType = std::clamp(rest * kTypeShare / 100, leastType, kWidestTypeLetters * letter);
     const int type = !hasTypes ? 0 : types == 0 ? mostType : std::clamp(types, kLeastSection, mostType);
@@ -99,12 +100,14 @@ void FieldColumns::fit(int bytesWidth) {
     m_isFitting = true;
     m_names = widest(FieldColumnOrder::Field, m_names);
     m_types = widest(FieldColumnOrder::Type, m_types);
-    const FieldColumnWidths widths =
-        FieldColumnWidths::share(m_view.viewport()->width(), bytesWidth + Metrics::CellRoom,
-                                 m_view.fontMetrics().averageCharWidth(), m_names, m_types);
+    const int numbers = std::max(bytesWidth + Metrics::CellRoom,
+                                 m_view.header()->sectionSizeHint(static_cast<int>(FieldColumnOrder::Length)));
+    const FieldColumnWidths widths = FieldColumnWidths::share(
+        m_view.viewport()->width(), 2 * numbers, m_view.fontMetrics().averageCharWidth(), m_names, m_types);
     for (const auto& [column, size] :
          {std::pair(FieldColumnOrder::Field, widths.field), std::pair(FieldColumnOrder::Type, widths.type),
-          std::pair(FieldColumnOrder::Bytes, widths.bytes)}) {
+          std::pair(FieldColumnOrder::Offset, widths.bytes / 2),
+          std::pair(FieldColumnOrder::Length, widths.bytes / 2)}) {
         m_view.setColumnHidden(static_cast<int>(column), size == 0);
         if (size > 0) {
             m_view.header()->resizeSection(static_cast<int>(column), size);

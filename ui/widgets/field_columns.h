@@ -8,16 +8,16 @@ class QTreeView;
 
 namespace brokerscope {
 
-// The columns of trees of fields: name, value, type, bytes, in this order.
-enum class FieldColumnOrder : int { Field, Value, Type, Bytes };
+// The columns of trees of fields: name, value, type, offset, length.
+enum class FieldColumnOrder : int { Field, Value, Type, Offset, Length };
 
 // How the columns of a tree of fields share its width, in pixels. The value takes what the others leave. Where names
-// and values could no longer be read beside them there are no types, and then no bytes either: the hex view tells
-// those.
+// and values could no longer be read beside them there are no offsets and lengths, which the hex view shows, and then
+// no types either.
 struct FieldColumnWidths {
     int field = 0;
     int type = 0;   // 0: no room for it
-    int bytes = 0;  // 0: no room for them
+    int bytes = 0;  // offset and length together; 0: no room for them
     int value = 0;
 
     // `width` is that of the view, `bytes` what the bytes column needs, `letter` the width of a letter as most are,
@@ -36,7 +36,7 @@ class FieldColumns : public QObject, public HandSized {
 public:
     explicit FieldColumns(QTreeView& view);
 
-    // `bytesWidth` is that of the widest text in the bytes column.
+    // `bytesWidth` is that of the widest offset or length.
     void fit(int bytesWidth);
     QByteArray handState() const override;
     void restoreHandState(const QByteArray& state) override;

@@ -4,8 +4,10 @@
 #include "ui/style/palette.h"
 
 #include <QAccessible>
+#include <QCheckBox>
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
@@ -88,6 +90,17 @@ QPushButton* MessageBar::addAction(const QString& text) {
     m_actions->addWidget(button);
     setTabOrder(m_close->previousInFocusChain(), button);  // before the cross
     return button;
+}
+
+QCheckBox* MessageBar::addOption(const QString& text) {
+    auto* box = new QCheckBox(text, this);
+    m_actions->addWidget(box);
+    setTabOrder(m_close->previousInFocusChain(), box);
+    return box;
+}
+
+void MessageBar::keyPressEvent(QKeyEvent* event) {
+    event->key() == Qt::Key_Escape ? clear() : QFrame::keyPressEvent(event);
 }
 
 QPushButton* MessageBar::addUndo() {

@@ -4,6 +4,7 @@
 
 #include <QFrame>
 
+class QCheckBox;
 class QHBoxLayout;
 class QLabel;
 class QPushButton;
@@ -26,6 +27,7 @@ public:
     void showMessage(StatusKind kind, const QString& cause, const QString& nextStep = {});
     // Adds a button that offers the next step; the caller connects to its clicked().
     QPushButton* addAction(const QString& text);
+    QCheckBox* addOption(const QString& text);  // beside the buttons, and removed with them
     // As addAction(), for taking back what the message tells of.
     QPushButton* addUndo();
     bool offersUndo() const { return m_undo != nullptr; }
@@ -46,6 +48,7 @@ Q_SIGNALS:
     void cleared();  // dismissed, or about to say something else
 
 protected:
+    void keyPressEvent(QKeyEvent* event) override;  // Escape dismisses
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;

@@ -3,6 +3,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/line_delegate.h"
 
 #include <QHeaderView>
 #include <QScrollBar>
@@ -46,6 +47,7 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
                            DraggedWidths widths) {
     auto* table = new WholeRowTable(parent);
     table->setModel(&model);
+    table->setItemDelegate(new LineDelegate(table));
     table->setAccessibleName(accessibleName);
     table->setSelectionBehavior(QAbstractItemView::SelectRows);
     table->setSelectionMode(QAbstractItemView::SingleSelection);

@@ -12,19 +12,24 @@ namespace brokerscope {
 namespace {
 
 constexpr std::array kRowCommands{
-    RowKeys::Spec{RowCommand::Add, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add a row"), "Ins"},
-    RowKeys::Spec{RowCommand::AddMany, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add many rows…"), "Shift+Ins"},
+    RowKeys::Spec{RowCommand::Add, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add row"), "Ins", "Add a row"},
+    RowKeys::Spec{RowCommand::AddMany, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add rows…"), "Shift+Ins",
+                  "Add many rows…"},
     RowKeys::Spec{RowCommand::PasteLines, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Paste lines as elements"),
-                  "Ctrl+V"},
-    RowKeys::Spec{RowCommand::Duplicate, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Duplicate the row"), "Ctrl+D"},
-    RowKeys::Spec{RowCommand::MoveUp, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move the row up"), "Alt+Up"},
-    RowKeys::Spec{RowCommand::MoveDown, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move the row down"), "Alt+Down"},
-    RowKeys::Spec{RowCommand::Remove, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Remove the row"), "Del"},
-    RowKeys::Spec{RowCommand::SwitchNull, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Null or a value"), "Ctrl+0"},
-    RowKeys::Spec{RowCommand::ResetToDefault, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Back to the default"),
-                  "Ctrl+Backspace"},
-    RowKeys::Spec{RowCommand::WriteLength, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Write another length or count…"),
-                  "Alt+L"},
+                  "Ctrl+V", "Paste lines as elements"},
+    RowKeys::Spec{RowCommand::Duplicate, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Duplicate row"), "Ctrl+D",
+                  "Duplicate the row"},
+    RowKeys::Spec{RowCommand::MoveUp, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row up"), "Alt+Up",
+                  "Move the row up"},
+    RowKeys::Spec{RowCommand::MoveDown, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row down"), "Alt+Down",
+                  "Move the row down"},
+    RowKeys::Spec{RowCommand::Remove, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Remove row"), "Del", "Remove the row"},
+    RowKeys::Spec{RowCommand::SwitchNull, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Toggle null"), "Ctrl+0",
+                  "Null or a value"},
+    RowKeys::Spec{RowCommand::ResetToDefault, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Reset to default"),
+                  "Ctrl+Backspace", "Back to the default"},
+    RowKeys::Spec{RowCommand::WriteLength, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Override length or count…"),
+                  "Alt+L", "Write another length or count…"},
 };
 
 const RowKeys* rowKeysAbove(const QObject& part) {

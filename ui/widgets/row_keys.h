@@ -34,8 +34,9 @@ class RowKeys : public QObject {
 public:
     struct Spec {
         RowCommand command;
-        const char* name;   // not translated: tr() of this class does that
-        const char* usual;  // portable text
+        const char* name;         // not translated: tr() of this class does that
+        const char* usual;        // portable text
+        const char* settingsKey;  // under which other keys are stored
     };
 
     explicit RowKeys(QObject& top) : QObject(&top) {}

@@ -32,8 +32,6 @@ struct ShapedTexts::Line {
     }
 
     QTextLayout layout;
-    QSize room;  // that `fitted` is for; invalid: none yet
-    FittedText fitted;
 };
 
 ShapedTexts::ShapedTexts() : m_lines(kMostLetters) {}
@@ -64,15 +62,6 @@ void ShapedTexts::paint(QPainter& painter, const QRect& area, Qt::Alignment alig
                                                                 : 0;
     const qreal above = alignment.testFlag(Qt::AlignTop) ? 0 : (area.height() - line.ascent() - line.descent()) / 2;
     line.draw(&painter, QPointF(area.left() + indent, area.top() + above));
-}
-
-FittedText ShapedTexts::fitted(QSize room, const QString& text, const QFont& font) {
-    Line& line = lineOf(text, font);
-    if (line.room != room) {
-        line.room = room;
-        line.fitted = FittedText::in(room, text, font);
-    }
-    return line.fitted;
 }
 
 }  // namespace brokerscope

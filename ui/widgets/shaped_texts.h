@@ -1,10 +1,11 @@
 #pragma once
 
-#include "ui/widgets/fitted_text.h"
-
 #include <QCache>
 #include <QFont>
+#include <QRect>
 #include <QString>
+
+class QPainter;
 
 namespace brokerscope {
 
@@ -21,8 +22,6 @@ public:
     // As QPainter::drawText() with Qt::TextSingleLine and the painter's pen; in the middle of the height of `area`
     // unless at its top. The text must fit: nothing is clipped.
     void paint(QPainter& painter, const QRect& area, Qt::Alignment alignment, const QString& text, const QFont& font);
-    // FittedText::in().
-    FittedText fitted(QSize room, const QString& text, const QFont& font);
 
     qsizetype count() const { return m_lines.count(); }  // of lines that are kept
 

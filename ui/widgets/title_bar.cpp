@@ -2,6 +2,7 @@
 
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 
@@ -34,7 +35,9 @@ TitleBar::TitleBar(const QString& heading, Height height, QWidget* parent)
     , m_layout(new QHBoxLayout(this))
     , m_heading(makeLabel(this))
     , m_status(makeLabel(this))
-    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
+    , m_summary(new ElidedLabel({}, ElidedLabel::Rank::Plain, this))
+    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_chips(new ChipRow(this)) {
     followFont(*this, [this, height] {
         setFixedHeight(height == Height::Panel ? controlHeight() + kRoomAroundControls : headerHeight());
     });
@@ -43,7 +46,12 @@ TitleBar::TitleBar(const QString& heading, Height height, QWidget* parent)
     m_layout->setSpacing(Metrics::Margin);
     m_layout->addWidget(m_heading);
     m_layout->addWidget(m_status);
+    m_layout->addWidget(m_summary);
     m_layout->addWidget(m_facts, 1);
+    m_layout->addWidget(m_chips, 1);
+    m_chips->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_summary->hide();
+    m_chips->hide();
     setHeading(heading);
     setStatus({});
 }
@@ -84,7 +92,20 @@ QString TitleBar::status() const {
     return m_status->text();
 }
 
+void TitleBar::setSummary(const QString& summary) {
+    m_summary->setText(summary);
+    m_summary->setVisible(!summary.isEmpty());
+}
+
+QString TitleBar::summary() const {
+    return m_summary->text();
+}
+
 void TitleBar::setFacts(const QString& facts) {
+    const QStringList chips = facts.split(QStringLiteral(" · "), Qt::SkipEmptyParts);
+    m_chips->setChips(chips);
+    m_chips->setVisible(chips.size() > 1);
+    m_facts->setVisible(chips.size() <= 1);
     m_facts->setText(facts);
 }
 

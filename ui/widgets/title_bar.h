@@ -9,6 +9,7 @@ class QLabel;
 
 namespace brokerscope {
 
+class ChipRow;
 class ElidedLabel;
 
 // The line above a panel: a heading, a word of status in its colour, facts in muted text that give way where room is
@@ -30,7 +31,9 @@ public:
     QString status() const;
     // A click on the status then says statusClicked(); empty: it is plain text.
     void setStatusAction(const QString& toolTip);
-    void setFacts(const QString& facts);
+    void setSummary(const QString& summary);  // beside the status, in plain text; empty: none
+    QString summary() const;
+    void setFacts(const QString& facts);  // several, joined by " · ", become chips
     QString facts() const;
     void addBefore(QWidget* widget);  // left of the heading
     void addAfter(QWidget* widget);   // at the right end
@@ -49,7 +52,9 @@ private:
     QHBoxLayout* m_layout = nullptr;
     QLabel* m_heading = nullptr;
     QLabel* m_status = nullptr;
+    ElidedLabel* m_summary = nullptr;
     ElidedLabel* m_facts = nullptr;
+    ChipRow* m_chips = nullptr;
     StatusKind m_kind = StatusKind::Neutral;
     bool m_updating = false;
 };

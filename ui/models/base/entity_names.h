@@ -14,6 +14,7 @@ struct EntityNames {
 };
 
 // Names that an editor offers for a field, by entityType: topicName, brokerId, groupId, producerId, transactionalId.
+// Groups are also listed by type: "groupId:classic", "groupId:consumer".
 struct EntityOffers {
     QHash<QString, QStringList> byEntity;
     QStringList of(const QString& entityType) const { return byEntity.value(entityType); }

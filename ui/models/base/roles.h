@@ -54,7 +54,7 @@ enum class Support { NotConnected, Supported, NotSupported, UnknownHere };
 
 // Columns of the models of trees and drafts.
 struct TreeColumn {
-    enum Name : int { Field, Value, Type, Bytes, Count };
+    enum Name : int { Field, Value, Type, Offset, Length, Count };
 };
 
 }  // namespace brokerscope

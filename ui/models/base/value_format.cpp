@@ -1,6 +1,7 @@
 #include "ui/models/base/value_format.h"
 
 #include "core/text/hex_dump.h"
+#include "ui/models/base/roles.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -45,6 +46,10 @@ QString bytesText(ByteView bytes) {
     const QString size = countText(bytes.size(), QCoreApplication::translate("ValueFormat", "byte"),
                                    QCoreApplication::translate("ValueFormat", "bytes"));
     return withMeaning(size, hexText(bytes, kShownBytes));
+}
+
+QString spanText(const ByteSpan& span, int column) {
+    return QString::number(column == TreeColumn::Offset ? span.offset : span.length);
 }
 
 QString realText(double value) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/base/diagnostic.h"
 
 #include <QString>
 #include <cstdint>
@@ -22,6 +23,8 @@ QString countText(std::uint64_t count, const QString& one, const QString& many);
 QString bytesText(ByteView bytes);
 // As core/text/hex_dump.h says, for the window.
 QString hexText(ByteView bytes, std::size_t limit);
+// The offset or the length, as `column` (a TreeColumn) asks.
+QString spanText(const ByteSpan& span, int column);
 QString realText(double value);
 // The local time of a record, ms since 1970, which may lie before it. Empty: -1, there is none. A number that no
 // calendar of four digits reaches stands for itself.

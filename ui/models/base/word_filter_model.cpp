@@ -10,10 +10,10 @@ void WordFilterModel::setFilterText(const QString& text) {
 }
 
 bool WordFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex& sourceParent) const {
-    if (isRecursiveFilteringEnabled() && !sourceParent.isValid()) {
+    const QModelIndex row = sourceModel()->index(sourceRow, 0, sourceParent);
+    if (isHeading(row)) {
         return false;
     }
-    const QModelIndex row = sourceModel()->index(sourceRow, 0, sourceParent);
     if (m_words.isEmpty() || !acceptsAtAll(row)) {
         return acceptsAtAll(row);
     }

@@ -20,6 +20,9 @@ protected:
     virtual QString searchedText(const QModelIndex& row) const = 0;
     // Whether a row is shown if it has the words.
     virtual bool acceptsAtAll(const QModelIndex& /*row*/) const { return true; }
+    virtual bool isHeading(const QModelIndex& row) const {
+        return isRecursiveFilteringEnabled() && !row.parent().isValid();
+    }
     bool filterAcceptsRow(int sourceRow, const QModelIndex& sourceParent) const final;
 
 private:

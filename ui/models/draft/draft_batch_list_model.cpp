@@ -122,7 +122,7 @@ QString DraftBatchListModel::text(int row, int column) const {
         case CountColumn:
             return isRaw ? QString() : grouped(batch.recordCount());
         default:
-            return QStringLiteral("%1+%2").arg(m_set.offsetOf(row)).arg(m_set.tree(row)->bytes->size());
+            return tr("%1 B").arg(m_set.tree(row)->bytes->size());
     }
 }
 
@@ -207,7 +207,7 @@ QVariant DraftBatchListModel::headerData(int section, Qt::Orientation orientatio
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    const QString titles[] = {tr("#"), tr("Magic"), tr("Compression"), tr("Records"), tr("Bytes")};
+    const QString titles[] = {tr("#"), tr("Magic"), tr("Compression"), tr("Records"), tr("Size")};
     return section >= 0 && section < ColumnCount ? QVariant(titles[section]) : QVariant();
 }
 

@@ -132,7 +132,7 @@ private:
     QString valueText(const DraftRow& row) const;
     bool isSecret(const DraftRow& row) const;
     QString typeText(const DraftRow& row) const;
-    QString bytesText(const DraftRow& row) const;
+    QString absenceText(const DraftRow& row) const;  // why the row has no bytes; empty: it has
     Loss lossOf(const DraftRow& row) const;
     ListChoice listChoiceOf(const DraftRow& row) const;
     EditorKind editorOf(const DraftRow& row) const;

@@ -185,7 +185,7 @@ QString DraftModel::typeText(const DraftRow& row) const {
     return versions.isEmpty() ? type : type + QStringLiteral(" · ") + versions;
 }
 
-QString DraftModel::bytesText(const DraftRow& row) const {
+QString DraftModel::absenceText(const DraftRow& row) const {
     if (const MessageLayout* layout = m_state->document->layout(row.isHeader);
         layout != nullptr && layout->unknownBody) {
         return tr("unknown");
@@ -194,8 +194,7 @@ QString DraftModel::bytesText(const DraftRow& row) const {
         return row.kind == RowKind::Section ? tr("unknown version")
                                             : tr("not in v%1").arg(m_state->document->layoutVersion(row.isHeader));
     }
-    const NodeRef node = nodeOf(row);
-    return node.isValid() ? QStringLiteral("%1+%2").arg(node.span().offset).arg(node.span().length) : QString();
+    return {};
 }
 
 QString DraftModel::text(const DraftRow& row, int column) const {
@@ -205,9 +204,10 @@ QString DraftModel::text(const DraftRow& row, int column) const {
         case TreeColumn::Value:
             return valueText(row);
         case TreeColumn::Type:
-            return typeText(row);
+            return absenceText(row).isEmpty() ? typeText(row) : absenceText(row);
         default:
-            return bytesText(row);
+            return absenceText(row).isEmpty() && nodeOf(row).isValid() ? spanText(nodeOf(row).span(), column)
+                                                                       : QString();
     }
 }
 
@@ -429,7 +429,7 @@ QVariant DraftModel::headerData(int section, Qt::Orientation orientation, int ro
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Position")};
+    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Offset"), tr("Length")};
     return section >= 0 && section < TreeColumn::Count ? QVariant(titles[section]) : QVariant();
 }
 

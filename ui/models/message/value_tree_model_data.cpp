@@ -40,8 +40,10 @@ QVariant ValueTreeModel::headerData(int section, Qt::Orientation orientation, in
             return tr("Value");
         case TreeColumn::Type:
             return tr("Type");
-        case TreeColumn::Bytes:
-            return tr("Position");
+        case TreeColumn::Offset:
+            return tr("Offset");
+        case TreeColumn::Length:
+            return tr("Length");
         default:
             return {};
     }
@@ -61,7 +63,7 @@ QString ValueTreeModel::prefixText(const Row& row, int column) const {
         case TreeColumn::Type:
             return QStringLiteral("int%1").arg(row.prefix->span.length * 8);
         default:
-            return QStringLiteral("%1+%2").arg(row.prefix->span.offset).arg(row.prefix->span.length);
+            return spanText(row.prefix->span, column);
     }
 }
 
@@ -73,10 +75,9 @@ QString ValueTreeModel::remarkText(const Row& row, int column) const {
                                                                : tr("Note");
         case TreeColumn::Value:
             return QString::fromStdString(row.remark->text());
-        case TreeColumn::Bytes:
-            return row.remark->span.length == 0
-                       ? QString()
-                       : QStringLiteral("%1+%2").arg(row.remark->span.offset).arg(row.remark->span.length);
+        case TreeColumn::Offset:
+        case TreeColumn::Length:
+            return row.remark->span.length == 0 ? QString() : spanText(row.remark->span, column);
         default:
             return {};
     }
@@ -156,7 +157,7 @@ QString ValueTreeModel::text(const Row& row, int column) const {
             return m_texts.type(row.node);
         default: {
             const ByteSpan span = row.node.span();
-            return QStringLiteral("%1+%2").arg(span.offset).arg(span.length);
+            return spanText(span, column);
         }
     }
 }
@@ -187,7 +188,8 @@ QString ValueTreeModel::toolTip(const Row& row, int column) const {
         }
         case TreeColumn::Value:
             return (remarks(row, OwnRemarksRole).toStringList() << rawText(row.node, true)).join(QLatin1Char('\n'));
-        case TreeColumn::Bytes:
+        case TreeColumn::Offset:
+        case TreeColumn::Length:
             return tr("offset %1, %2")
                 .arg(row.node.span().offset)
                 .arg(countText(row.node.span().length, tr("byte"), tr("bytes")));

@@ -5,10 +5,10 @@
 #include "ui/pages/cluster/connection_story.h"
 #include "ui/pages/cluster/diagnosis_dialog.h"
 #include "ui/pages/cluster/matrix_delegate.h"
+#include "ui/pages/cluster/start_page.h"
 #include "ui/pages/parts/titled_panel.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
@@ -31,7 +31,8 @@ namespace brokerscope {
 
 namespace {
 
-constexpr int kAddressWidth = 320;
+constexpr int kAddressWidth = 360;
+constexpr int kStartWidth = 1020;
 const QString kUsualAddress = QStringLiteral("localhost:9092");
 constexpr int kApiNameWidth = 230;
 constexpr int kApiFilterWidth = 220;
@@ -42,7 +43,7 @@ constexpr int kFeatureNumberWidth = 92;
 constexpr int kStoryStepWidth = 210;
 constexpr int kStoryTimeWidth = 84;
 constexpr int kFewBrokers = 1;
-constexpr int kBrokerVersionsWidth = 170;  // "0-13, refused below 3"
+constexpr int kBrokerVersionsWidth = 180;  // "3–13 (advertises 0–13)"
 constexpr int kMostRows = 9;               // of a table that is as high as its rows
 
 enum StoryRole : int { StoryStepRole = Qt::UserRole + 1 };
@@ -88,12 +89,14 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     m_columns->setStretchFactor(1, kMatrixWidth);
     keepSizes(*m_columns, "cluster/columns");
     m_columns->setSizes({kFactsWidth, kMatrixWidth});
-    m_stack->addWidget(makeEmpty());
+    m_heading = makeStartHeading(this);
+    m_start = new StartPage(this);
+    m_stack->addWidget(m_start);
     m_stack->addWidget(m_columns);
 
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_heading);
     layout->addWidget(makeAddressBar());
     layout->addWidget(m_messages);
     layout->addWidget(m_stack, 1);
@@ -103,23 +106,35 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     setState(ClusterState::Disconnected, {});
 }
 
-QWidget* ClusterPage::makeEmpty() {
-    m_empty = new EmptyPage(QStringLiteral("cluster"), tr("Not connected"),
-                            tr("Enter the address of a broker above and connect. Several addresses with commas are "
-                               "tried in turn. Captures, recordings and segments open without a broker."),
-                            tr("Connect to %1").arg(kUsualAddress), this);
-    m_empty->setPrimary(false);
-    m_empty->setOtherAction(tr("Open files…"));
-    connect(m_empty, &EmptyPage::actionWanted, this, [this] { Q_EMIT connectRequested(kUsualAddress); });
-    connect(m_empty, &EmptyPage::otherActionWanted, this, &ClusterPage::openFilesRequested);
-    return m_empty;
+// The start page is a centred column; a cluster takes the whole width.
+void ClusterPage::showStart(bool shown) {
+    m_stack->setCurrentWidget(shown ? static_cast<QWidget*>(m_start) : m_columns);
+    m_heading->setVisible(shown);
+    const int side = shown ? std::max(Metrics::Margin, (width() - scaledToFont(kStartWidth)) / 2) : Metrics::Margin;
+    // Margins count towards the minimum width, which must not follow the width itself.
+    layout()->setSizeConstraint(QLayout::SetNoConstraint);
+    setMinimumWidth(kAddressWidth);
+    layout()->setContentsMargins(side, shown ? height() / 10 : Metrics::Spacing, side, Metrics::Margin);
+}
+
+void ClusterPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    showStart(m_stack->currentWidget() == m_start);
+}
+
+void ClusterPage::showOutage(const QString& message) {
+    if (message.isEmpty()) {
+        m_messages->clear();
+    } else if (message != m_messages->cause()) {
+        m_messages->showMessage(StatusKind::Error, message, tr("The details below may be out of date."));
+    }
 }
 
 QWidget* ClusterPage::makeAddressBar() {
     auto* bar = new QWidget(this);
     m_address = new QLineEdit(bar);
-    m_address->setPlaceholderText(tr("HOST:PORT, several with commas"));
-    m_address->setAccessibleName(tr("Address of a broker"));
+    m_address->setPlaceholderText(tr("Bootstrap servers (host:port, …)"));
+    m_address->setAccessibleName(tr("Bootstrap servers"));
     m_address->setObjectName(QStringLiteral("address"));
     followFontWidth(*m_address, kAddressWidth);
     m_connect = new QPushButton(icon(QStringLiteral("connect"), IconRole::OnAccent), tr("Connect"), bar);
@@ -146,7 +161,7 @@ QWidget* ClusterPage::makeAddressBar() {
     connect(m_diagnose, &QPushButton::clicked, this, &ClusterPage::diagnose);
     layout->addWidget(m_diagnose);
     auto* profiles = new QPushButton(tr("Profiles…"), bar);
-    profiles->setToolTip(tr("Clusters by name, each in a window of its own"));
+    profiles->setToolTip(tr("Saved connections, with TLS and SASL settings"));
     connect(profiles, &QPushButton::clicked, this, &ClusterPage::profilesRequested);
     layout->addWidget(profiles);
     layout->addStretch(1);
@@ -158,9 +173,9 @@ QWidget* ClusterPage::makeFacts() {
     brokers->setColumnWidth(BrokerTableModel::IdColumn, 44);
     brokers->setColumnWidth(BrokerTableModel::AddressColumn, 150);
     brokers->setColumnWidth(BrokerTableModel::RackColumn, 64);
-    brokers->setColumnWidth(BrokerTableModel::LeaderColumn, 64);
+    brokers->setColumnWidth(BrokerTableModel::LeaderColumn, 130);
     stretchColumn(*brokers, BrokerTableModel::RoleColumn);
-    m_storyTable = makePlainTable(*m_story, tr("How the connection came about"), this);
+    m_storyTable = makePlainTable(*m_story, tr("Connection steps"), this);
     connect(m_storyTable, &QTableView::activated, this, [this](const QModelIndex& index) {
         const auto exchange = index.siblingAtColumn(0).data(StoryStepRole).value<std::shared_ptr<const Exchange>>();
         if (exchange) {
@@ -170,7 +185,7 @@ QWidget* ClusterPage::makeFacts() {
     m_featureTable = makePlainTable(*m_features, tr("Features"), this);
     m_brokerPanel = new TitledPanel(tr("Brokers"), brokers, this);
     auto* story = new TitledPanel(tr("Connection"), m_storyTable, this);
-    story->setRemark(tr("Enter opens a step in Traffic"));
+    story->setRemark(tr("Double-click a step to open it in Traffic"));
     m_featurePanel = new TitledPanel(tr("Features"), m_featureTable, this);
     m_facts = new QSplitter(Qt::Vertical, this);
     for (TitledPanel* panel : {m_brokerPanel, story, m_featurePanel}) {
@@ -191,7 +206,7 @@ QWidget* ClusterPage::makeMatrix() {
     table->setItemDelegate(new MatrixDelegate(table));
     table->setColumnWidth(VersionMatrixModel::KeyColumn, 48);
     table->setColumnWidth(VersionMatrixModel::NameColumn, kApiNameWidth);
-    table->setColumnWidth(VersionMatrixModel::OursColumn, 96);
+    table->setColumnWidth(VersionMatrixModel::OursColumn, 120);
     table->horizontalHeader()->setStretchLastSection(false);
     connect(m_matrix, &QAbstractItemModel::modelReset, table, [table, this] {
         for (int column = VersionMatrixModel::FirstBrokerColumn; column < m_matrix->columnCount(); ++column) {
@@ -208,7 +223,7 @@ QWidget* ClusterPage::makeMatrix() {
     connect(table, &QTableView::activated, this, [this](const QModelIndex& index) {
         Q_EMIT composeWanted(index.data(VersionMatrixModel::ApiKeyRole).toInt());
     });
-    auto* filter = new SearchField(tr("Filter: name, key, state…"), this);
+    auto* filter = new SearchField(tr("Filter APIs"), this);
     followFontWidth(*filter, kApiFilterWidth);
     connect(filter, &QLineEdit::textChanged, m_matrixFilter, &QSortFilterProxyModel::setFilterFixedString);
     m_matrixPanel = new TitledPanel(tr("API versions"), table, this);
@@ -222,8 +237,7 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
         m_address->setFocus(Qt::OtherFocusReason);
     }
     const bool known = m_view.snapshot != nullptr;
-    m_stack->setCurrentWidget(known && state != ClusterState::Disconnected ? static_cast<QWidget*>(m_columns)
-                                                                           : m_empty);
+    showStart(!known || state == ClusterState::Disconnected);
     m_disconnect->setVisible(state == ClusterState::Connected || state == ClusterState::Connecting);
     m_diagnose->setVisible(state == ClusterState::Connected || state == ClusterState::Failed);
     m_disconnect->setText(state == ClusterState::Connecting ? tr("Cancel") : tr("Disconnect"));
@@ -246,9 +260,9 @@ void ClusterPage::diagnose() {
 }
 
 void ClusterPage::showUnreadableAddress(const QString& sentence, bool isOfAddress) {
-    m_messages->showMessage(StatusKind::Error, sentence,
-                            isOfAddress ? tr("Write HOST:PORT, such as %1; several with commas.").arg(kUsualAddress)
-                                        : QString());
+    m_messages->showMessage(
+        StatusKind::Error, sentence,
+        isOfAddress ? tr("Enter host:port, such as %1. Separate several with commas.").arg(kUsualAddress) : QString());
     m_address->setFocus(Qt::OtherFocusReason);
 }
 
@@ -263,6 +277,7 @@ void ClusterPage::showConnecting() {
 }
 
 void ClusterPage::beginConnecting(const QString& bootstrap) {
+    m_story->setRowCount(0);
     m_connectingTo = bootstrap;
     m_connecting.start();
     m_storyBegin = static_cast<ExchangeId>(m_workbench.exchanges()->status().appended);
@@ -271,13 +286,16 @@ void ClusterPage::beginConnecting(const QString& bootstrap) {
 void ClusterPage::setCluster(const ClusterView& view) {
     m_view = view;
     m_brokers->setSnapshot(view.snapshot);
-    m_stack->setCurrentWidget(view.snapshot ? static_cast<QWidget*>(m_columns) : m_empty);
+    showStart(view.snapshot == nullptr);
     if (view.snapshot) {
         m_brokerPanel->setRemark(view.snapshot->clusterId.empty()
                                      ? QString()
                                      : tr("cluster %1").arg(QString::fromStdString(view.snapshot->clusterId)));
     }
-    showStory();
+    // Later snapshots are from refreshes, which are no part of connecting.
+    if (!view.snapshot || m_story->rowCount() == 0) {
+        showStory();
+    }
     showFeatures();
     fitFacts();
     if (view.versions) {
@@ -316,9 +334,8 @@ void ClusterPage::askVersions() {
 void ClusterPage::showMatrix(VersionMatrixModel::Brokers brokers) {
     const bool any = !brokers.empty();
     m_matrix->setBrokers(std::move(brokers));
-    m_matrixPanel->setRemark(
-        any ? tr("%1 of %2 usable · Enter composes a request").arg(m_matrix->usableCount(0)).arg(m_matrix->rowCount())
-            : QString());
+    m_matrixPanel->setRemark(any ? tr("%1 of %2 supported").arg(m_matrix->usableCount(0)).arg(m_matrix->rowCount())
+                                 : QString());
 }
 
 void ClusterPage::showStory() {
@@ -360,14 +377,14 @@ void ClusterPage::showFeatures() {
         m_features->appendRow(
             {textItem(QString::fromStdString(feature.name)),
              numberItem(feature.finalized ? QString::number(*feature.finalized) : tr("no")),
-             numberItem(feature.supported.isEmpty() ? tr("not told")
+             numberItem(feature.supported.isEmpty() ? tr("not reported")
                                                     : QString::fromStdString(feature.supported.toString())),
              textItem(level ? QString::fromStdString(*level) : QString())});
     }
     QString remark =
         versions.finalizedFeaturesEpoch >= 0 ? tr("epoch %1").arg(versions.finalizedFeaturesEpoch) : QString();
     if (!versions.featuresComplete) {
-        remark += tr(" · this version of ApiVersions leaves some out");
+        remark += tr(" · incomplete at this ApiVersions version");
     }
     m_featurePanel->setRemark(remark);
 }

@@ -18,8 +18,8 @@ class QTimer;
 namespace brokerscope {
 
 class BrokerTableModel;
-class EmptyPage;
 class MessageBar;
+class StartPage;
 class TitledPanel;
 
 // The cluster as it was found: brokers, the story of the connection, features, and which versions each broker lists.
@@ -38,21 +38,26 @@ public:
     void beginConnecting(const QString& bootstrap);
     // What was typed is no address, or the client configuration is invalid: nothing was connected.
     void showUnreadableAddress(const QString& sentence, bool isOfAddress = true);
+    // Of a cluster that was connected; empty: it responds again.
+    void showOutage(const QString& message);
+    StartPage& start() const { return *m_start; }
     QSplitter& columns() const { return *m_columns; }
 
 Q_SIGNALS:
     void connectRequested(const QString& bootstrap);
     void disconnectRequested();
-    void openFilesRequested();
     void profilesRequested();
     void composeWanted(int apiKey);
     void exchangeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     QWidget* makeAddressBar();
     QWidget* makeFacts();
     QWidget* makeMatrix();
-    QWidget* makeEmpty();
+    void showStart(bool shown);
     void showConnecting();
     void diagnose();
     void askVersions();
@@ -86,7 +91,8 @@ private:
     QSplitter* m_columns = nullptr;
     QSplitter* m_facts = nullptr;
     bool m_isFitting = true;  // the facts to what they hold
-    EmptyPage* m_empty = nullptr;
+    QWidget* m_heading = nullptr;
+    StartPage* m_start = nullptr;
     QStackedWidget* m_stack = nullptr;
 };
 

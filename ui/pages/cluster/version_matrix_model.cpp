@@ -54,7 +54,7 @@ QString VersionMatrixModel::cellText(const ApiUsability& api) {
         case ApiState::Usable:
             return listed;
         case ApiState::RefusedBelow:
-            return tr("%1 (rejects below %2)").arg(listed).arg(api.servedFrom);
+            return tr("%1-%2 (advertises %3)").arg(api.servedFrom).arg(api.advertised.max).arg(listed);
         case ApiState::Hidden:
             return tr("hidden");
         case ApiState::Unknown:

@@ -49,20 +49,20 @@ public:
     explicit ResultDelegate(QTreeView& view) : QStyledItemDelegate(&view), m_view(view) {}
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        paintRemarkRow(*painter, option, rowOf(index));
+        const auto kind = static_cast<StatusKind>(index.data(kResultKindRole).toInt());
+        paintRemarkRow(*painter, option, {kind, {}});
+        painter->setPen(option.palette.color(QPalette::Text));
+        painter->drawText(option.rect.marginsRemoved(kTextMargins), Qt::TextWordWrap, index.data().toString());
     }
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const int width = m_view.viewport()->width();
-        return {width, rowOf(index).height(width, QFontMetrics(option.font))};
+        const QRect room = QRect(0, 0, m_view.viewport()->width(), rowHeight()).marginsRemoved(kTextMargins);
+        const QRect text = option.fontMetrics.boundingRect(room, Qt::TextWordWrap, index.data().toString());
+        return {m_view.viewport()->width(), text.marginsAdded(kTextMargins).height()};
     }
 
 private:
-    static RemarkRow rowOf(const QModelIndex& index) {
-        RemarkRow row;
-        row.kind = static_cast<StatusKind>(index.data(kResultKindRole).toInt());
-        row.sentence = index.data().toString();
-        return row;
-    }
+    static constexpr QMargins kTextMargins{28, 4, 6, 4};  // the icon is at the left
+
     const QTreeView& m_view;
 };
 

@@ -10,7 +10,6 @@
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/text_table.h"
-#include "ui/widgets/wrapping_delegate.h"
 
 #include <QComboBox>
 #include <QSplitter>
@@ -34,7 +33,6 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
     , m_table(m_rows->makeView(tr("Versions"), this))
     , m_comparison(new ComparisonView(context.registry(), this)) {
     setWindowTitle(tr("All versions"));
-    new WrappingDelegate(*m_table);
     m_table->setItemDelegateForColumn(kVersionOutcomeColumn,
                                       new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
     m_comparison->passOver("header.correlationId");

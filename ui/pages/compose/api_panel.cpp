@@ -54,7 +54,8 @@ void ApiPanel::setUpView() {
     m_view->setRootIsDecorated(false);
     m_view->setIndentation(0);
     m_view->setFrameShape(QFrame::NoFrame);
-    new ApiDelegate(*m_view);
+    m_view->setItemDelegate(new ApiDelegate(m_view));
+    m_view->setUniformRowHeights(true);
     m_view->setExpandsOnDoubleClick(true);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(0, QHeaderView::Stretch);

@@ -3,9 +3,11 @@
 #include "core/text/layout_diff.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/pages/parts/request_draft.h"
+#include "ui/pages/parts/version_story.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/shortcut_tip.h"
@@ -65,6 +67,14 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
         Q_EMIT versionChosen(version);
     });
     setUpSend();
+    m_factsRow = new QWidget(parent);
+    m_chips = new ChipRow(m_factsRow);
+    m_story = new ElidedLabel({}, ElidedLabel::Rank::Muted, m_factsRow);
+    m_story->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto* facts = new QHBoxLayout(m_factsRow);
+    facts->setContentsMargins(0, 0, 0, 0);
+    facts->addWidget(m_chips);
+    facts->addWidget(m_story, 1);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -215,21 +225,22 @@ void ComposeHeader::updateVersion() {
     m_version->setText((isPreview ? tr("v%1 preview") : tr("v%1")).arg(m_bytesVersion.value_or(version())));
 }
 
-QString ComposeHeader::facts() const {
-    QStringList facts{tr("key %1").arg(m_apiKey)};
+void ComposeHeader::showFacts(int apiKey, const VersionStory& story) {
+    QStringList chips{tr("API key %1").arg(apiKey)};
     if (m_view.versions) {
-        const ApiUsability usable = apiUsability(m_registry, *m_view.versions, m_apiKey);
-        facts.append(usable.advertised.isEmpty()
-                         ? tr("not advertised by the broker")
-                         : tr("broker supports %1").arg(QString::fromStdString(usable.advertised.toString())));
-        if (usable.state == ApiState::RefusedBelow) {
-            facts.append(tr("versions below %1 advertised for old clients but rejected").arg(usable.servedFrom));
-        }
+        const ApiUsability usable = apiUsability(m_registry, *m_view.versions, apiKey);
+        const VersionRange& advertised = usable.advertised;
+        const int min = usable.state == ApiState::RefusedBelow ? usable.servedFrom : advertised.min;
+        chips.append(advertised.isEmpty()    ? tr("Not supported by the broker")
+                     : min == advertised.max ? tr("Broker supports v%1").arg(min)
+                                             : tr("Broker supports v%1–%2").arg(min).arg(advertised.max));
     }
-    if (Workbench::isMutating(m_apiKey)) {
-        facts.append(tr("modifies the cluster"));
+    if (Workbench::isMutating(apiKey)) {
+        chips.append(tr("Modifies the cluster"));
     }
-    return facts.join(QStringLiteral(" · "));
+    m_chips->setChips(chips);
+    m_story->setText(story.headline);
+    m_factsRow->setToolTip(story.details.isEmpty() ? story.line : story.details);
 }
 
 }  // namespace brokerscope

@@ -13,7 +13,9 @@ class QSpinBox;
 
 namespace brokerscope {
 
+class ChipRow;
 class ElidedLabel;
+struct VersionStory;
 class TargetBox;
 class VersionSlider;
 
@@ -33,8 +35,9 @@ public:
     void setVersion(int version);
     // What the edited bytes ask for in place of the form; nothing: no bytes are edited, or they say nothing.
     void setBytesFacts(std::optional<std::int16_t> apiKey, std::optional<std::int16_t> version);
-    // "key 12 · broker knows 0-4 · changes the cluster".
-    QString facts() const;
+    // Chips about the API and a line about the version, for the owner to place. `apiKey` is that of the bytes to send.
+    QWidget& factsRow() const { return *m_factsRow; }
+    void showFacts(int apiKey, const VersionStory& story);
     // A question about this request is open elsewhere, whose button is the one to press; until that question ends, or
     // another one has begun. The button is not looked into.
     void beginQuestion(const QObject* button);
@@ -71,6 +74,9 @@ private:
     QSpinBox* m_timeout = nullptr;
     QList<QLabel*> m_captions;
     QPushButton* m_send = nullptr;
+    QWidget* m_factsRow = nullptr;
+    ChipRow* m_chips = nullptr;
+    ElidedLabel* m_story = nullptr;
 };
 
 }  // namespace brokerscope

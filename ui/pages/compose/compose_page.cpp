@@ -13,6 +13,7 @@
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/pages/history/history_model.h"
 #include "ui/pages/history/history_panel.h"
@@ -21,11 +22,11 @@
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/version_story.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QDateTime>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTreeView>
@@ -37,9 +38,8 @@ namespace brokerscope {
 
 namespace {
 
-constexpr int kRequestShare = 460;  // of the height
-constexpr int kResponseShare = 540;
-constexpr int kStoryLines = 3;
+constexpr int kRequestShare = 510;  // of the height
+constexpr int kResponseShare = 490;
 constexpr int kComposeShare = 4;  // of the width, the list of APIs one
 
 }  // namespace
@@ -58,14 +58,12 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_side(new ComposeSide({{tr("APIs"), m_apis}, {tr("History"), m_historyPanel}, {tr("Collection"), m_collection}},
                              this))
     , m_header(new ComposeHeader(context.registry(), this))
-    , m_story(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_tools(new RequestTools(*this, workbench, context))
     , m_messages(new MessageBar(this))
     , m_request(new RequestPane(context, m_draft, this))
     , m_response(new ResponsePanel(context, this)) {
-    m_story->setMostLines(kStoryLines);
-    // Most versions have two lines to tell: what is below stays where it is while one steps through them.
-    followFont(*m_story, [this] { m_story->setMinimumHeight(2 * m_story->fontMetrics().lineSpacing()); });
+    m_confirmation = new SendConfirmation(*this, *m_header, workbench, context,
+                                          [this](RequestTarget target) { return requestTo(std::move(target)); });
     setUpLayout();
     setUpConnections();
     m_apis->choose(api_key::kMetadata);
@@ -92,8 +90,8 @@ void ComposePage::setUpLayout() {
     workLayout->setSpacing(Metrics::Spacing);
     workLayout->addWidget(m_header);
     auto* story = new QHBoxLayout;
-    story->addWidget(m_story, 1);
-    story->addWidget(m_tools, 0, Qt::AlignTop);
+    story->addWidget(&m_header->factsRow(), 1);
+    story->addWidget(m_tools);
     workLayout->addLayout(story);
     workLayout->addWidget(&m_tools->delivery());
     workLayout->addWidget(m_messages);
@@ -148,12 +146,12 @@ void ComposePage::setUpConnections() {
     connect(m_request, &RequestPane::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::nextStepWanted, this, &ComposePage::send);
-    m_response->clear(tr("Fill in the request and send it. The response appears here."), tr("Send"));
 }
 
 void ComposePage::setCluster(const ClusterView& view) {
     const bool wasKnown = m_view.versions != nullptr;
     m_view = view;
+    m_confirmation->setSnapshot(view.snapshot);
     m_collection->setCluster(view);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
@@ -172,6 +170,9 @@ void ComposePage::setCluster(const ClusterView& view) {
 
 void ComposePage::setState(ClusterState state) {
     m_state = state;
+    if (state == ClusterState::Connecting || state == ClusterState::Disconnected) {
+        m_confirmation->leaveCluster();
+    }
     m_collection->setState(state);
 }
 
@@ -187,6 +188,7 @@ void ComposePage::chooseApi(int apiKey) {
     if (apiKey == m_apiKey) {
         return;
     }
+    const bool isOtherApi = m_draft.isEmpty() || m_draft.body().spec->apiKey != apiKey;
     m_kept.keepPresent();
     m_opening = nullptr;
     m_apiKey = apiKey;
@@ -195,6 +197,9 @@ void ComposePage::chooseApi(int apiKey) {
     m_header->setApi(apiKey, version);
     m_apis->choose(apiKey);
     m_messages->clear();
+    if (isOtherApi) {
+        m_response->clear(tr("Send the request to see its response."), tr("Send"));
+    }
     if (kept) {
         takeDrafts({std::move(*kept->header), std::move(*kept->body)}, version);
         if (kept->raw) {
@@ -202,11 +207,30 @@ void ComposePage::chooseApi(int apiKey) {
         }
         return;
     }
-    auto draft = startingDraft(m_workbench, m_context.registry(), apiKey, version);
+    auto draft = example(apiKey, version);
     if (draft) {
         takeStartingDraft(std::move(*draft), version);
     } else {
         report(QString::fromStdString(draft.error().text()));
+    }
+}
+
+Result<ValueDraft> ComposePage::example(int apiKey, int version) {
+    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+    if (apiKey == api_key::kProduce) {
+        m_automaticTimes.insert(now);
+    }
+    return startingDraft({m_view.snapshot.get(), m_draft.offers(), now}, m_context.registry(), apiKey, version);
+}
+
+// Requests that modify the cluster keep their example: it must not come to name another topic unnoticed.
+void ComposePage::renewExample() {
+    if (m_draft.isEmpty() || !isUntouched() || m_isIdSpent || Workbench::isMutating(m_apiKey) ||
+        m_request->isAncestorOf(focusWidget())) {
+        return;
+    }
+    if (auto fresh = example(m_apiKey, version())) {
+        m_draft.setDraft(std::move(*fresh), version());
     }
 }
 
@@ -295,8 +319,7 @@ void ComposePage::setVersion(int version) {
     m_header->setVersion(version);
     // The minimal request of one version may be refused at another (null topics), so one that nobody edited is made
     // anew.
-    auto fresh = isUntouched() ? startingDraft(m_workbench, m_context.registry(), m_apiKey, version)
-                               : Result<ValueDraft>(failure(MessageId::Other));
+    auto fresh = isUntouched() ? example(m_apiKey, version) : Result<ValueDraft>(failure(MessageId::Other));
     if (fresh) {
         m_draft.setDraft(std::move(*fresh), version);
     } else {
@@ -326,11 +349,9 @@ void ComposePage::showVersion() {
     const int apiKey = bytes.apiKey.value_or(m_apiKey);
     const int asked = bytes.apiVersion.value_or(version());
     const bool isKnown = edited == nullptr || m_context.registry().request(apiKey, asked);
-    const VersionStory story =
-        isKnown ? versionStory(m_context.registry(), apiKey, asked) : VersionStory{tr("v%1 is unknown").arg(asked), {}};
-    m_story->setText(
-        QStringLiteral("%1 · %2").arg(apiKey == m_apiKey ? m_header->facts() : tr("key %1").arg(apiKey), story.line));
-    m_story->setToolTip(story.details);
+    const QString unknown = tr("v%1 is unknown").arg(asked);
+    m_header->showFacts(apiKey, isKnown ? versionStory(m_context.registry(), apiKey, asked)
+                                        : VersionStory{unknown, {}, unknown});
     updateSendState();
     showAge();
 }
@@ -420,8 +441,7 @@ void ComposePage::openComposed(const ComposedRequest& request, const QString& or
         return;
     }
     const auto headerSpec = registry.spec("RequestHeader");
-    auto body = request.body ? Result<ValueDraft>(request.body->clone())
-                             : startingDraft(m_workbench, registry, request.apiKey, request.version);
+    auto body = request.body ? Result<ValueDraft>(request.body->clone()) : example(request.apiKey, request.version);
     if (!headerSpec || !body) {
         report(QString::fromStdString((body ? headerSpec.error() : body.error()).text()));
         return;

@@ -12,6 +12,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 
 class QPushButton;
 
@@ -21,13 +22,13 @@ class ApiPanel;
 class CollectionPanel;
 class ComposeHeader;
 class ComposeSide;
-class ElidedLabel;
 class HistoryPanel;
 class MessageBar;
 class RequestHistory;
 class RequestPane;
 class RequestTools;
 class ResponsePanel;
+class SendConfirmation;
 class TargetBox;
 
 // Makes a request of any API at any version, shows its bytes while it is made, sends it, and shows the answer. Drafts
@@ -47,21 +48,21 @@ public:
     int version() const;
     void stepVersion(int by);
     void chooseNewestVersion();
+    void renewExample();  // with the topics and groups that are known now, unless it was edited or sent
     // A request that was sent before, to be changed and sent again. What no form can say is opened as bytes.
     // exchangeOpened follows when the frame has been read.
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
     void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
     // The same with its target and the answer that it got. `isMasked`: secrets of the request are '*', which is said.
     void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
-
-    // In the place of what is being made of its API; `origin` stands where the answer will.
-    void openComposed(const ComposedRequest& request, const QString& origin);
-    std::optional<ComposedRequest> composed() const;  // what is being made, for a request file
+    void openComposed(const ComposedRequest& request, const QString& origin);  // `origin` is shown for a response
+    std::optional<ComposedRequest> composed() const;                           // what is being made, for a request file
 
     void send();
-    void sendNow(bool isConfirmed);                          // without that question
-    std::optional<SendRequest> makeRequest();                // nothing: it cannot be sent, and the page says why
-    QString whatIsChanged(const QString& where = {}) const;  // empty: as the target is chosen
+    void sendNow(bool isConfirmed);            // without that question
+    std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
+    QString whatIsChanged() const;             // which topics and groups, where, and of which cluster
+    QString sentApiName() const;  // edited bytes and header fields may name another API than the selected one
     TargetBox& target() const;
     void setEditingBytes(bool editing);
     bool isEditingBytes() const;
@@ -99,21 +100,20 @@ private:
     bool isUntouched() const;
     void takeStartingDraft(ValueDraft body, int version);
     void takeDrafts(DraftPair drafts, int version);
+    Result<ValueDraft> example(int apiKey, int version);
+    void stampRecords();
+    bool reportInvalidInput();
     void beginDraft();
     void renewAutomatic();
     void showVersion();
     void followVersion(int version);
     void updateSendState();
-    void askBeforeChange(const QString& api, const QString& question);
-    void nameBrokerInQuestion(QPushButton& sure);
     SendRequest requestTo(RequestTarget target) const;
     void followBytes();
     void openFrame(const std::shared_ptr<const Exchange>& exchange,
                    std::function<void(const OpenedRequest& opened)> then);
     void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
-    int sentApiKey() const;
     bool isSentAsBytes() const;
-    QString apiName(int apiKey) const;
     void start(SendRequest request);
     void finish(const Result<SendResult>& result);
     void showAge();
@@ -126,25 +126,25 @@ private:
     DraftModel m_draft;
     KeptDrafts m_kept;
     int m_apiKey = -1;
-    bool m_isStartingDraft = false;             // the draft is the minimal request, edits aside
+    bool m_isStartingDraft = false;             // the draft is the example request, edits aside
     std::shared_ptr<const Exchange> m_opening;  // is being read; null: none
     std::int32_t m_correlationId = 1'000'001;   // apart from those that connections count from 1
     bool m_isIdSpent = false;                   // it is that of the last request, which is still shown above its answer
     QPointer<QPushButton> m_connectButton;      // of the message that there is no cluster
     QFuture<Result<SendResult>> m_sending;
     std::uint64_t m_sendings = 0;
-
+    std::set<std::int64_t> m_automaticTimes;  // record timestamps that the user did not enter
     ApiPanel* m_apis = nullptr;
     RequestHistory* m_history = nullptr;
     HistoryPanel* m_historyPanel = nullptr;
     CollectionPanel* m_collection = nullptr;
     ComposeSide* m_side = nullptr;
     ComposeHeader* m_header = nullptr;
-    ElidedLabel* m_story = nullptr;
     RequestTools* m_tools = nullptr;
     MessageBar* m_messages = nullptr;
     RequestPane* m_request = nullptr;
     ResponsePanel* m_response = nullptr;
+    SendConfirmation* m_confirmation = nullptr;
 };
 
 }  // namespace brokerscope

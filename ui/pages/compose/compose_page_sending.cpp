@@ -1,9 +1,11 @@
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
 #include "core/workbench/raw_request.h"
+#include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/models/draft/draft_records.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
@@ -11,29 +13,26 @@
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/parts/cluster_names.h"
+#include "ui/pages/parts/exchange_texts.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QDateTime>
 #include <QPushButton>
+#include <QTimer>
 
 #include <algorithm>
 
 namespace brokerscope {
 namespace {
 
+constexpr std::chrono::milliseconds kMetadataDelay{500};
+
 bool isOfReaching(const Error& error) {
     return error.id == MessageId::ConnectRefused || error.id == MessageId::NoBroker || error.id == MessageId::TimedOut;
-}
-
-QString foundText(const FoundTarget& found) {
-    const QString address = QString::fromStdString(found.broker.endpoint.toString());
-    if (!found.routing.empty()) {
-        return ComposePage::tr("Target: %1 (%2).").arg(address, QString::fromStdString(found.routing));
-    }
-    return found.broker.id < 0 ? ComposePage::tr("Target: %1.").arg(address)
-                               : ComposePage::tr("Target: %1 (broker %2).").arg(address).arg(found.broker.id);
 }
 
 }  // namespace
@@ -109,34 +108,33 @@ void ComposePage::send() {
         m_sending.cancel();
         return;
     }
-    if (m_tools->askAboutVariables()) {
+    if (reportInvalidInput() || m_tools->askAboutVariables()) {
         return;
     }
-    // The rule of the command line and of read-only mode, which refuses by itself.
-    const bool mayAsk = m_state != ClusterState::Disconnected && !m_workbench.settings().readOnly;
-    const auto change = mayAsk
-                            ? changeByRawBytes(m_context.registry(), m_request->frame(), {{}, true}, m_context.limits())
-                            : std::nullopt;
-    if (!change) {
+    // Read-only mode refuses by itself.
+    if (m_state != ClusterState::Disconnected && !m_workbench.settings().readOnly) {
+        m_confirmation->sendOrAsk();
+    } else {
         sendNow(false);
-        return;
     }
-    const QString api = change->what.empty() ? apiName(sentApiKey()) : QString::fromStdString(change->subject);
-    const QString question = change->what.empty() ? tr("%1 cannot be decoded and may modify the cluster.")
-                             : api == apiName(api_key::kMetadata)
-                                 ? tr("This %1 request would auto-create missing topics.")
-                                 : tr("%1 modifies the cluster.");
-    askBeforeChange(api, question.arg(api));
 }
 
-QString ComposePage::apiName(int apiKey) const {
-    const ApiInfo* api = m_context.registry().api(apiKey);
-    return api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
+// The draft then holds the field's previous value, which is not what the user means to send.
+bool ComposePage::reportInvalidInput() {
+    const QString refusal = m_request->form().takeRefusal();
+    if (!refusal.isEmpty()) {
+        report(tr("The request was not sent. %1").arg(refusal));
+    }
+    return !refusal.isEmpty();
 }
 
 void ComposePage::sendNow(bool isConfirmed) {
+    if (reportInvalidInput()) {
+        return;
+    }
     if (!isEditingBytes()) {
         renewAutomatic();
+        stampRecords();
     }
     if (auto request = makeRequest()) {
         m_isIdSpent = true;
@@ -152,67 +150,30 @@ bool ComposePage::isSentAsBytes() const {
 }
 
 // Edited bytes, and the header's fields, may ask for another API than the one that was chosen.
-int ComposePage::sentApiKey() const {
+QString ComposePage::sentApiName() const {
     const auto frame = m_request->tree();
-    return frame != nullptr ? frameFacts(*frame->bytes).apiKey.value_or(m_apiKey) : m_apiKey;
+    const int apiKey = frame != nullptr ? frameFacts(*frame->bytes).apiKey.value_or(m_apiKey) : m_apiKey;
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    return api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
 }
 
-// A yes holds for what the question was about: other bytes, another target or cluster are another question.
-void ComposePage::askBeforeChange(const QString& api, const QString& question) {
-    m_messages->showMessage(StatusKind::Warning, question, whatIsChanged());
-    QPushButton* sure = m_messages->addAction(tr("Send %1").arg(api));
-    sure->setDefault(true);
-    sure->setFocus(Qt::OtherFocusReason);
-    m_header->beginQuestion(sure);
-    connect(sure, &QObject::destroyed, m_header, [header = m_header, sure] { header->endQuestion(sure); });
-    connect(sure, &QPushButton::clicked, this, [this, frame = m_request->frame(), asked = whatIsChanged()] {
-        if (frame == m_request->frame() && asked == whatIsChanged()) {
-            sendNow(true);
-        } else {
-            send();
-        }
-    });
-    const auto follow = [this, question] {
-        if (m_messages->cause() == question) {
-            m_messages->setNextStep(whatIsChanged());
-        }
-    };
-    connect(&m_draft, &DraftModel::draftChanged, sure, follow);
-    connect(m_request, &RequestPane::bytesEdited, sure, follow);
-    nameBrokerInQuestion(*sure);
-}
-
-// Nobody has to wait for it, and what cannot be looked up now is said when the request is sent.
-void ComposePage::nameBrokerInQuestion(QPushButton& sure) {
-    auto target = m_header->target().target();
-    // Without ApiVersions the request is meant to be the first thing that the cluster hears.
-    if (!target || target->kind == TargetKind::Address || m_tools->delivery().delivery().skipsApiVersions) {
+void ComposePage::stampRecords() {
+    if (m_apiKey != api_key::kProduce) {
         return;
     }
-    whenDone(m_workbench.findTarget(requestTo(std::move(*target))), &sure,
-             [this, asked = m_messages->nextStep()](const Result<FoundTarget>& found) {
-                 if (found && m_messages->nextStep() == asked && whatIsChanged() == asked) {
-                     m_messages->setNextStep(whatIsChanged(foundText(*found)));
-                 }
-             });
+    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+    const bool wasUntouched = isUntouched();
+    restampRecords(m_draft, m_automaticTimes, now, m_context.limits());
+    m_automaticTimes.insert(now);
+    if (wasUntouched) {
+        m_draft.setDraft(m_draft.body().clone(), version());  // it remains the example, which is not saved
+    }
 }
 
-// Which topics and groups, where, and of which cluster.
-QString ComposePage::whatIsChanged(const QString& where) const {
-    QStringList parts;
+QString ComposePage::whatIsChanged() const {
     const auto tree = m_request->tree();
-    if (const QString objects =
-            tree ? requestObjects(NodeRef::root(tree), entityNames(m_view.snapshot.get())) : QString();
-        !objects.isEmpty()) {
-        parts.append(objects + u'.');
-    }
-    parts.append(where.isEmpty() ? m_header->target().explanation() : where);
-    QStringList addresses;
-    for (const Endpoint& address : m_workbench.settings().bootstrap) {
-        addresses.append(QString::fromStdString(address.toString()));
-    }
-    parts.append(tr("Cluster: %1.").arg(addresses.join(QLatin1String(", "))));
-    return parts.join(u' ');
+    const QString objects = tree ? requestObjects(NodeRef::root(tree), entityNames(m_view.snapshot.get())) : QString();
+    return (objects.isEmpty() ? QString() : objects + QStringLiteral(". ")) + m_confirmation->destination();
 }
 
 void ComposePage::start(SendRequest request) {
@@ -226,7 +187,16 @@ void ComposePage::start(SendRequest request) {
     const std::uint64_t number = ++m_sendings;
     whenDone(
         m_sending, this,
-        [this, sent = m_request->frame()](const Result<SendResult>& result) {
+        [this, sent = m_request->frame(), apiKey = m_apiKey](const Result<SendResult>& result) {
+            if (apiKey != m_apiKey && result) {
+                updateSendState();
+                m_messages->showMessage(StatusKind::Info,
+                                        tr("%1: %2.").arg(apiText(m_context.registry(), *result->exchange),
+                                                          outcomeText(m_context.registry(), *result->exchange)),
+                                        tr("The response is in the history."));
+                Q_EMIT answered(*result);
+                return;
+            }
             if (sent != m_request->frame() && m_messages->isHidden()) {
                 m_messages->showMessage(
                     StatusKind::Info,
@@ -255,15 +225,25 @@ void ComposePage::finish(const Result<SendResult>& result) {
     if (!result) {
         m_response->clear(tr("The request was not sent."));
         if (result.error().id == MessageId::ChangeNotAllowed) {
-            askBeforeChange(apiName(sentApiKey()), QString::fromStdString(result.error().arguments.front()) + u'.');
+            m_confirmation->askBecause(QString::fromStdString(result.error().arguments.front()) + u'.');
             return;
         }
         report(QString::fromStdString(result.error().text()));
-        if (isAway) {
-            m_messages->setNextStep(
-                tr("The request is kept. Send it again when the broker is reachable, or select another target."));
+        if (result.error().id == MessageId::ReadOnlyRefused) {
+            m_messages->setNextStep(tr("Turn off Connection > Read-only to send it."));
+        } else if (isAway) {
+            m_messages->setNextStep(tr("Send it again when the broker is reachable, or select another target."));
         }
         return;
+    }
+    const std::int16_t apiKey = result->exchange->apiKey.value_or(-1);
+    if (apiKey == api_key::kCreateTopics || apiKey == api_key::kDeleteTopics || apiKey == api_key::kCreatePartitions) {
+        // Brokers learn of the change a moment after the controller has responded.
+        QTimer::singleShot(kMetadataDelay, this, [this] {
+            if (m_state == ClusterState::Connected) {
+                m_workbench.refresh();
+            }
+        });
     }
     m_response->showResult(*result);
     showAge();

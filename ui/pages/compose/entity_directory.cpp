@@ -32,6 +32,10 @@ void gatherEntities(const NodeRef& node, EntityOffers& found) {
             isText ? QString::fromStdString(node.text())
                    : QString::number(integerField(node.parent(), node.field()->spec->jsonName, -1)));
     }
+    if (isText && node.field() != nullptr && entityOf(*node.field()->spec) == "groupId") {
+        const QString type = QString::fromStdString(textField(node.parent(), "groupType").value_or("classic"));
+        found.byEntity[QLatin1String("groupId:") + type.toLower()].append(QString::fromStdString(node.text()));
+    }
     for (std::size_t i = 0; i < node.childCount(); ++i) {
         gatherEntities(node.child(i), found);
     }
@@ -54,7 +58,8 @@ void EntityDirectory::setCluster(const ClusterView& view) {
 }
 
 void EntityDirectory::askForDraft() {
-    if (!m_draft.isEmpty() && namesListedEntity(m_draft.body().spec->root)) {
+    if (!m_draft.isEmpty() &&
+        (namesListedEntity(m_draft.body().spec->root) || m_draft.body().spec->apiKey == api_key::kFindCoordinator)) {
         ask();
     }
 }

@@ -3,6 +3,7 @@
 #include "core/text/missing_acl.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/answer_views.h"
+#include "ui/pages/compose/request_outcome.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/failure_notice.h"
@@ -34,8 +35,7 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
                         .arg(exchange.apiVersion.value_or(-1))
                         .arg(factsText(exchange));
     if (!result.routing.empty()) {
-        facts.insert(facts.indexOf(QStringLiteral(" · ")),
-                     QStringLiteral(" · ") + QString::fromStdString(result.routing));
+        facts += QStringLiteral(" · ") + QString::fromStdString(result.routing);
     }
     if (!when.isEmpty()) {
         facts = QStringLiteral("%1 · %2").arg(when, facts);
@@ -48,6 +48,7 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     m_outcomeKind = outcomeKind(exchange);
     showTitle();
     m_inspector->titleBar().setFacts(facts);
+    m_inspector->titleBar().setSummary(responseSummary(result.request, result.response, m_names));
     m_nextStep.clear();
     showNextStep();
     m_inspector->setEmptyText(tr("No response is expected (acks=0)."));
@@ -68,6 +69,7 @@ void ResponsePanel::clear(const QString& reason, const QString& nextStep) {
     m_outcome.clear();
     showTitle();
     m_inspector->titleBar().setFacts({});
+    m_inspector->titleBar().setSummary({});
     m_inspector->emptyPage().clearProblem();
     m_inspector->setEmptyText(reason);
     m_nextStep = nextStep;
@@ -100,6 +102,7 @@ void ResponsePanel::showTitle() {
 }
 
 void ResponsePanel::setNames(const EntityNames& names) {
+    m_names = names;
     m_inspector->setNames(names);
 }
 

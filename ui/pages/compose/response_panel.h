@@ -51,6 +51,7 @@ private:
     ReadingContext m_context;
     Inspector* m_inspector = nullptr;
     AnswerViews* m_views = nullptr;
+    EntityNames m_names;
     Request m_inForm;
     std::optional<Request> m_answered;  // nothing: there is no result
     QString m_outcome;

@@ -4,21 +4,31 @@
 
 namespace brokerscope {
 
+FileFilterModel::FileFilterModel(QObject* parent) : WordFilterModel(parent) {
+    setRecursiveFilteringEnabled(true);
+}
+
 void FileFilterModel::setShowsEmpty(bool shown) {
     m_showsEmpty = shown;
     invalidateFilter();
 }
 
 QString FileFilterModel::searchedText(const QModelIndex& row) const {
-    QStringList texts;
-    for (const int column : {FileListModel::FolderColumn, FileListModel::NameColumn, FileListModel::KindColumn}) {
-        texts.append(row.siblingAtColumn(column).data().toString());
+    QStringList texts{row.siblingAtColumn(FileListModel::KindColumn).data().toString()};
+    for (QModelIndex level = row; level.isValid(); level = level.parent()) {
+        if (level == row || !level.data(FileListModel::PathRole).isValid()) {
+            texts.append(level.data().toString());
+        }
     }
     return texts.join(QLatin1Char('\n')).toLower();
 }
 
 bool FileFilterModel::acceptsAtAll(const QModelIndex& row) const {
     return m_showsEmpty || !row.data(FileListModel::EmptyRole).toBool();
+}
+
+bool FileFilterModel::isHeading(const QModelIndex& row) const {
+    return !row.data(FileListModel::PathRole).isValid();
 }
 
 }  // namespace brokerscope

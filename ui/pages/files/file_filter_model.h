@@ -10,16 +10,17 @@ class FileFilterModel : public WordFilterModel {
     Q_OBJECT
 
 public:
-    using WordFilterModel::WordFilterModel;
+    explicit FileFilterModel(QObject* parent = nullptr);
 
     void setShowsEmpty(bool shown);
 
 protected:
     QString searchedText(const QModelIndex& row) const override;
     bool acceptsAtAll(const QModelIndex& row) const override;
+    bool isHeading(const QModelIndex& row) const override;
 
 private:
-    bool m_showsEmpty = true;
+    bool m_showsEmpty = false;
 };
 
 }  // namespace brokerscope

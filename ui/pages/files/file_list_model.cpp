@@ -4,9 +4,23 @@
 #include "ui/pages/parts/exchange_texts.h"
 
 #include <algorithm>
-#include <set>
+#include <filesystem>
 
 namespace brokerscope {
+namespace {
+
+QStandardItem& cellBeside(const QStandardItem& name, int column) {
+    return *name.model()->itemFromIndex(name.index().siblingAtColumn(column));
+}
+
+QStandardItem& appendFileRow(QStandardItem& parent, const QString& name) {
+    const QList<QStandardItem*> cells{new QStandardItem(name), new QStandardItem, new QStandardItem};
+    cells.back()->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    parent.appendRow(cells);
+    return *cells.front();
+}
+
+}  // namespace
 
 QString fileName(const FileEntry& file) {
     const QString name = QString::fromStdString(file.name);
@@ -26,146 +40,126 @@ QString fileKind(const FileEntry& file) {
     return phrase;
 }
 
-void FileListModel::add(const std::vector<FileEntry>& files) {
-    std::vector<FileEntry> added;
-    std::ranges::copy_if(files, std::back_inserter(added),
-                         [this](const FileEntry& file) { return !indexOf(file.path).isValid(); });
-    if (added.empty()) {
-        return;
+FileListModel::FileListModel(QObject* parent) : QStandardItemModel(parent) {
+    setHorizontalHeaderLabels({tr("File"), tr("Type"), tr("Size")});
+    horizontalHeaderItem(SizeColumn)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
+}
+
+QStandardItem& FileListModel::folder(QStandardItem& parent, const std::string& key, const QString& name) {
+    QStandardItem*& item = m_folders[key];
+    if (item == nullptr) {
+        item = &appendFileRow(parent, name);
+        item->setToolTip(QString::fromStdString(key));
     }
-    const int first = rowCount();
-    beginInsertRows({}, first, first + static_cast<int>(added.size()) - 1);
-    m_files.insert(m_files.end(), added.begin(), added.end());
-    endInsertRows();
+    return *item;
+}
+
+QStandardItem& FileListModel::parentOf(const FileEntry& file) {
+    if (!file.partition) {
+        return *invisibleRootItem();
+    }
+    std::filesystem::path path(file.path);
+    const std::string directory = path.parent_path().string() + '/';
+    if (const auto segment = m_files.find(path.replace_extension(".log").string()); segment != m_files.end()) {
+        return *segment->second.item;
+    }
+    const std::string& topic = file.partition->topic;
+    return folder(folder(*invisibleRootItem(), topic, QString::fromStdString(topic)), directory,
+                  QString::fromStdString(file.partition->text()));
+}
+
+void FileListModel::add(const std::vector<FileEntry>& files) {
+    // Segments first: their indexes go below them.
+    for (const bool segments : {true, false}) {
+        for (const FileEntry& file : files) {
+            if ((file.partition && file.name.ends_with(".log")) == segments && !m_files.contains(file.path)) {
+                QStandardItem& item = appendFileRow(parentOf(file), QString::fromStdString(file.name));
+                item.setData(QString::fromStdString(file.path), PathRole);
+                show(m_files[file.path] = {file, &item});
+            }
+        }
+    }
+}
+
+void FileListModel::show(const Listed& file) {
+    const FileEntry& entry = file.entry;
+    file.item->setToolTip(QString::fromStdString(entry.remark ? entry.path + '\n' + entry.remark->text() : entry.path));
+    file.item->setData(std::ranges::all_of(entry.first, [](std::uint8_t byte) { return byte == 0; }), EmptyRole);
+    QStandardItem& kind = cellBeside(*file.item, KindColumn);
+    kind.setText(file.problems == 0 ? fileKind(entry) : countText(file.problems, tr("problem"), tr("problems")));
+    kind.setData(file.problems > 0, ProblemRole);
+    cellBeside(*file.item, SizeColumn).setText(bytesCountText(entry.size));
+    // Preallocated indexes would add 20 MB to every partition.
+    countSize(*file.item, entry.content == FileContent::Batches ? entry.size : 0);
+}
+
+void FileListModel::countSize(const QStandardItem& name, qulonglong size) {
+    QStandardItem& own = cellBeside(name, SizeColumn);
+    const qulonglong before = own.data(SizeRole).toULongLong();
+    own.setData(size, SizeRole);
+    for (const QStandardItem* above = name.parent(); above != nullptr; above = above->parent()) {
+        if (file(above->index()) == nullptr) {
+            QStandardItem& cell = cellBeside(*above, SizeColumn);
+            const qulonglong total = cell.data(SizeRole).toULongLong() + size - before;
+            cell.setData(total, SizeRole);
+            cell.setText(bytesCountText(total));
+        }
+    }
+}
+
+void FileListModel::forget(const QStandardItem& name) {
+    for (int row = 0; row < name.rowCount(); ++row) {
+        forget(*name.child(row));
+    }
+    if (file(name.index()) != nullptr) {
+        countSize(name, 0);
+        m_files.erase(name.data(PathRole).toString().toStdString());
+    } else {
+        std::erase_if(m_folders, [&name](const auto& known) { return known.second == &name; });
+    }
 }
 
 void FileListModel::remove(const QModelIndex& index) {
-    if (file(index) == nullptr) {
-        return;
+    QModelIndex top = index.siblingAtColumn(NameColumn);
+    while (top.parent().isValid() && rowCount(top.parent()) == 1 && file(top.parent()) == nullptr) {
+        top = top.parent();
     }
-    beginRemoveRows({}, index.row(), index.row());
-    m_problems.erase(file(index)->path);
-    m_files.erase(m_files.begin() + index.row());
-    endRemoveRows();
+    if (top.isValid()) {
+        forget(*itemFromIndex(top));
+        removeRow(top.row(), top.parent());
+    }
 }
 
 void FileListModel::replace(const FileEntry& entry) {
-    const QModelIndex row = indexOf(entry.path);
-    if (row.isValid()) {
-        m_files[static_cast<std::size_t>(row.row())] = entry;
-        m_problems.erase(entry.path);
-        Q_EMIT dataChanged(row, row.siblingAtColumn(ColumnCount - 1));
+    if (const auto listed = m_files.find(entry.path); listed != m_files.end()) {
+        show(listed->second = {entry, listed->second.item});
     }
 }
 
-std::size_t FileListModel::folders() const {
-    std::set<std::string> names;
-    for (const FileEntry& file : m_files) {
-        names.insert(file.partition ? file.partition->text() : std::string());
+void FileListModel::setFound(const std::string& path, std::uint64_t size, std::uint64_t problems) {
+    if (const auto listed = m_files.find(path); listed != m_files.end()) {
+        listed->second.entry.size = size;
+        listed->second.problems = problems;
+        show(listed->second);
     }
-    return names.size();
 }
 
 std::uint64_t FileListModel::problems() const {
     std::uint64_t count = 0;
-    for (const auto& [path, problems] : m_problems) {
-        count += problems;
+    for (const auto& [path, listed] : m_files) {
+        count += listed.problems;
     }
     return count;
 }
 
-void FileListModel::setFound(const std::string& path, std::uint64_t size, std::uint64_t problems) {
-    const QModelIndex row = indexOf(path);
-    if (!row.isValid()) {
-        return;
-    }
-    FileEntry& entry = m_files[static_cast<std::size_t>(row.row())];
-    if (entry.size == size && problemsOf(entry) == problems) {
-        return;
-    }
-    entry.size = size;
-    if (problems > 0) {
-        m_problems[path] = problems;
-    } else {
-        m_problems.erase(path);
-    }
-    Q_EMIT dataChanged(row, row.siblingAtColumn(ColumnCount - 1));
-}
-
-std::uint64_t FileListModel::problemsOf(const FileEntry& file) const {
-    const auto found = m_problems.find(file.path);
-    return found != m_problems.end() ? found->second : 0;
-}
-
-QString FileListModel::kindText(const FileEntry& file) const {
-    const std::uint64_t problems = problemsOf(file);
-    return problems == 0 ? fileKind(file)
-                         : tr("%1 · %2").arg(fileKind(file), countText(problems, tr("problem"), tr("problems")));
-}
-
 const FileEntry* FileListModel::file(const QModelIndex& index) const {
-    return index.isValid() && index.row() < rowCount() ? &m_files[static_cast<std::size_t>(index.row())] : nullptr;
+    const auto listed = m_files.find(index.siblingAtColumn(NameColumn).data(PathRole).toString().toStdString());
+    return listed != m_files.end() ? &listed->second.entry : nullptr;
 }
 
 QModelIndex FileListModel::indexOf(const std::string& path) const {
-    const auto found = std::ranges::find(m_files, path, &FileEntry::path);
-    return found == m_files.end() ? QModelIndex() : index(static_cast<int>(found - m_files.begin()), 0);
-}
-
-int FileListModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_files.size());
-}
-
-int FileListModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QString FileListModel::cellText(const FileEntry& file, int column) const {
-    switch (column) {
-        case FolderColumn:
-            return file.partition ? QString::fromStdString(file.partition->text()) : QString();
-        case NameColumn:
-            return QString::fromStdString(file.name);
-        case KindColumn:
-            return kindText(file);
-        default:
-            return bytesCountText(file.size);
-    }
-}
-
-QVariant FileListModel::data(const QModelIndex& index, int role) const {
-    const FileEntry* entry = file(index);
-    if (entry == nullptr) {
-        return {};
-    }
-    switch (role) {
-        case Qt::DisplayRole:
-            return cellText(*entry, index.column());
-        case Qt::ToolTipRole:
-            return entry->remark ? QString::fromStdString(entry->path + '\n' + entry->remark->text())
-                                 : QString::fromStdString(entry->path);
-        case Qt::AccessibleDescriptionRole:
-            return kindText(*entry);
-        case EmptyRole:
-            return std::ranges::all_of(entry->first, [](std::uint8_t byte) { return byte == 0; });
-        case ProblemRole:
-            return problemsOf(*entry) > 0;
-        case Qt::TextAlignmentRole:
-            return index.column() == SizeColumn ? QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
-        default:
-            return {};
-    }
-}
-
-QVariant FileListModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && section == SizeColumn) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    const QStringList titles{tr("Folder"), tr("File"), tr("Type"), tr("Size")};
-    return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
+    const auto listed = m_files.find(path);
+    return listed != m_files.end() ? listed->second.item->index() : QModelIndex();
 }
 
 }  // namespace brokerscope

@@ -2,7 +2,7 @@
 
 #include "core/workbench/files/file_entry.h"
 
-#include <QAbstractTableModel>
+#include <QStandardItemModel>
 
 #include <map>
 #include <string>
@@ -10,44 +10,49 @@
 
 namespace brokerscope {
 
-// The files that were opened, in the order in which they were: the folder of their partition, name, what each is, size,
-// and how many problems were found in those that were read. GUI thread.
-class FileListModel : public QAbstractTableModel {
+// The open files as a tree: topic, partition, segment, and below a segment its indexes. Files outside a partition's
+// folder are at the top level. GUI thread.
+class FileListModel : public QStandardItemModel {
     Q_OBJECT
 
 public:
-    enum Column : int { FolderColumn, NameColumn, KindColumn, SizeColumn, ColumnCount };
+    enum Column : int { NameColumn, KindColumn, SizeColumn, ColumnCount };
     enum Role : int {
         ProblemRole = Qt::UserRole + 1,  // bool: problems were found
-        EmptyRole                        // bool: it has no bytes, or begins with nothing but zeros, made in advance
+        EmptyRole,                       // bool: it has no bytes, or starts with only zeros, as preallocated files do
+        PathRole,                        // QString, of the name column; empty for topics and partitions
+        SizeRole                         // qulonglong, of the size column: bytes of record batches
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit FileListModel(QObject* parent = nullptr);
 
-    // Those that are in the list already stay where they are.
+    // Those that are listed already stay where they are.
     void add(const std::vector<FileEntry>& files);
-    void remove(const QModelIndex& index);
+    void remove(const QModelIndex& index);  // with the rows below it, and parents that become empty
     // The same file as it is now.
     void replace(const FileEntry& entry);
-    // What reading a file has told: its size, which may have changed meanwhile, and how many problems it has.
+    // What reading a file found: its size, which may have changed meanwhile, and how many problems it has.
     void setFound(const std::string& path, std::uint64_t size, std::uint64_t problems);
-    const FileEntry* file(const QModelIndex& index) const;  // null: no such row
-    QModelIndex indexOf(const std::string& path) const;     // invalid: it is not in the list
-    std::size_t folders() const;                            // of partitions, that files are in
-    std::uint64_t problems() const;                         // of all files
-
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    const FileEntry* file(const QModelIndex& index) const;  // null: the row is no file
+    QModelIndex indexOf(const std::string& path) const;     // invalid: it is not listed
+    std::size_t fileCount() const { return m_files.size(); }
+    std::uint64_t problems() const;  // of all files
 
 private:
-    std::uint64_t problemsOf(const FileEntry& file) const;
-    QString kindText(const FileEntry& file) const;
-    QString cellText(const FileEntry& file, int column) const;
+    struct Listed {
+        FileEntry entry;
+        QStandardItem* item = nullptr;
+        std::uint64_t problems = 0;
+    };
 
-    std::vector<FileEntry> m_files;
-    std::map<std::string, std::uint64_t> m_problems;  // by path; none are left out
+    QStandardItem& parentOf(const FileEntry& file);
+    QStandardItem& folder(QStandardItem& parent, const std::string& key, const QString& name);
+    void show(const Listed& file);
+    void countSize(const QStandardItem& name, qulonglong size);  // towards the folders above it
+    void forget(const QStandardItem& name);
+
+    std::map<std::string, Listed> m_files;            // by path
+    std::map<std::string, QStandardItem*> m_folders;  // topics by name, partitions by path
 };
 
 // "orders-0/00000000000000000000.log" for a file in a partition's folder, its name for any other.

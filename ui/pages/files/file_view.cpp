@@ -36,9 +36,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::array kUsualTexts{
-    "999 999 999", "1000000 to 1000000", "Records",  "1 000 000", "2000-00-00 00:00:00.000 UTC",
-    "snappy",      "transactional",      "10000/10", "Epoch"};
+constexpr std::array kUsualTexts{"99 999 999", "100000 to 100000", "Records",  "999 999", "2000-00-00 00:00:00.000 UTC",
+                                 "snappy",     "transactional",    "10000/10", "Epoch"};
 constexpr std::chrono::milliseconds kLookEvery{1000};
 // How the height is shared: a few batches, and as many of the chosen one's bytes as there is room for.
 constexpr int kBatchesShare = 300;

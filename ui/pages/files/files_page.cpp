@@ -17,7 +17,6 @@
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/plain_table.h"
 #include "ui/widgets/row_keys.h"
 #include "ui/widgets/search_field.h"
 
@@ -29,6 +28,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTreeView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -37,8 +37,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kListWidth = 400;
-constexpr int kViewWidth = 960;
+constexpr int kListWidth = 450;
+constexpr int kViewWidth = 910;
 constexpr qsizetype kMostTroubles = 5;  // sentences at once
 
 }  // namespace
@@ -48,12 +48,12 @@ FilesPage::FilesPage(const ReadingContext& context, QWidget* parent)
     , m_context(context)
     , m_model(new FileListModel(this))
     , m_filtered(new FileFilterModel(this))
-    , m_table(makePlainTable(*m_filtered, tr("Files"), this))
+    , m_tree(new QTreeView(this))
     , m_view(new FileView(context, this))
     , m_messages(new MessageBar(this))
     , m_columns(new QSplitter(Qt::Horizontal, this)) {
     m_filtered->setSourceModel(m_model);
-    setUpTable();
+    setUpTree();
     m_list = makeList();
     m_columns->addWidget(m_list);
     m_columns->addWidget(m_view);
@@ -111,13 +111,15 @@ QWidget* FilesPage::makeList() {
     auto* list = new QWidget(this);
     m_filter = new SearchField(tr("Filter: folder, name, type…"), list);
     m_showsEmpty = new QCheckBox(tr("Show empty files"), list);
-    m_showsEmpty->setChecked(true);
     m_showsEmpty->setToolTip(tr("Include zero-length files and files that start with only zeros"));
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_filtered->setFilterText(text);
+        if (!text.isEmpty()) {
+            m_tree->expandToDepth(1);
+        }
         updateShown();
     });
-    connect(m_filter, &SearchField::resultsWanted, m_table, [this] { m_table->setFocus(Qt::ShortcutFocusReason); });
+    connect(m_filter, &SearchField::resultsWanted, m_tree, [this] { m_tree->setFocus(Qt::ShortcutFocusReason); });
     connect(m_showsEmpty, &QCheckBox::toggled, this, [this](bool shown) {
         m_filtered->setShowsEmpty(shown);
         updateShown();
@@ -130,7 +132,7 @@ QWidget* FilesPage::makeList() {
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addLayout(bar);
-    layout->addWidget(m_table, 1);
+    layout->addWidget(m_tree, 1);
     return list;
 }
 
@@ -171,27 +173,30 @@ QWidget* FilesPage::makeEmpty() {
     return empty;
 }
 
-void FilesPage::setUpTable() {
-    const QFontMetrics metrics = m_table->fontMetrics();
-    m_table->horizontalHeader()->setStretchLastSection(false);
-    m_table->horizontalHeader()->setSectionResizeMode(FileListModel::NameColumn, QHeaderView::Stretch);
-    m_table->setColumnWidth(FileListModel::FolderColumn,
-                            metrics.horizontalAdvance(QLatin1String("offsets-36")) + Metrics::CellRoom);
-    m_table->setColumnWidth(FileListModel::KindColumn,
-                            metrics.horizontalAdvance(QLatin1String("log segment")) + Metrics::CellRoom);
-    m_table->setItemDelegate(new RemarkDelegate(FileListModel::ProblemRole, m_table, FileListModel::KindColumn));
-    m_table->setColumnWidth(FileListModel::SizeColumn,
-                            metrics.horizontalAdvance(QLatin1String("999 999 B")) + Metrics::CellRoom);
-    // The ends tell them apart: the number of a partition, the last digits of an offset and what stands behind.
-    m_table->setTextElideMode(Qt::ElideLeft);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FilesPage::showChosen);
-    connect(m_table, &QTableView::activated, this, &FilesPage::showChosen);
-    auto* close = new QAction(tr("Close file"), m_table);
-    RowKeys::follow(*close, RowCommand::Remove, *m_table);
+void FilesPage::setUpTree() {
+    m_tree->setModel(m_filtered);
+    m_tree->setAccessibleName(tr("Files"));
+    m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_tree->setUniformRowHeights(true);
+    m_tree->setAllColumnsShowFocus(true);
+    m_tree->setItemDelegate(new RemarkDelegate(FileListModel::ProblemRole, m_tree, FileListModel::KindColumn));
+    m_tree->header()->setStretchLastSection(false);
+    m_tree->header()->setSectionResizeMode(FileListModel::NameColumn, QHeaderView::Stretch);
+    followFont(*m_tree, [this] {
+        const QFontMetrics metrics = m_tree->fontMetrics();
+        m_tree->setColumnWidth(FileListModel::KindColumn,
+                               metrics.horizontalAdvance(QLatin1String("log segment")) + Metrics::CellRoom);
+        m_tree->setColumnWidth(FileListModel::SizeColumn,
+                               metrics.horizontalAdvance(QLatin1String("999.9 MB")) + Metrics::CellRoom);
+    });
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FilesPage::showChosen);
+    connect(m_tree, &QTreeView::activated, this, &FilesPage::showChosen);
+    auto* close = new QAction(tr("Close file"), m_tree);
+    RowKeys::follow(*close, RowCommand::Remove, *m_tree);
     close->setShortcutContext(Qt::WidgetShortcut);
     connect(close, &QAction::triggered, this, &FilesPage::closeChosen);
-    m_table->addAction(close);
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_tree->addAction(close);
+    m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
 }
 
 void FilesPage::open(const QStringList& paths) {
@@ -235,12 +240,17 @@ void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& 
                                 : QString::fromStdString(files.error().text()));
         return;
     }
+    // Filtering again after each of thousands of rows would take long.
+    m_filtered->setDynamicSortFilter(false);
     m_model->add(*files);
+    m_filtered->setDynamicSortFilter(true);
+    m_filtered->invalidate();
     updateShown();
+    Q_EMIT opened(path);
     if (std::exchange(m_choosesNext, false)) {
-        const auto first = std::ranges::find(*files, FileContent::Batches, &FileEntry::content);
-        const bool isFolder = files->size() > 1 && first != files->end();
-        choose((isFolder ? *first : files->front()).path);
+        const auto first = std::ranges::find_if(
+            *files, [](const FileEntry& file) { return file.kind == LogFileKind::Log && file.size > 0; });
+        choose((first != files->end() ? *first : files->front()).path);
     }
     Q_EMIT listed();
 }
@@ -253,7 +263,8 @@ void FilesPage::choose(const std::string& path) {
         m_showsEmpty->setChecked(true);
         row = m_filtered->mapFromSource(m_model->indexOf(path));
     }
-    m_table->setCurrentIndex(row);
+    m_tree->setCurrentIndex(row);
+    m_tree->scrollTo(row);
 }
 
 // All at once when the last path was looked at.
@@ -290,7 +301,7 @@ void FilesPage::showPasted(const Result<PastedBytes>& pasted) {
     }
     m_messages->clear();
     m_hasText = true;
-    m_table->setCurrentIndex({});
+    m_tree->setCurrentIndex({});
     updateShown();
     m_view->showDocument(tr("Pasted bytes"), pasted->what,
                          std::make_shared<OpenDocument>(pasted->tree, m_context.document()));
@@ -323,7 +334,7 @@ void FilesPage::cancel() {
 }
 
 const FileEntry* FilesPage::chosen() const {
-    return m_model->file(m_filtered->mapToSource(m_table->currentIndex()));
+    return m_model->file(m_filtered->mapToSource(m_tree->currentIndex()));
 }
 
 void FilesPage::showChosen() {
@@ -332,6 +343,7 @@ void FilesPage::showChosen() {
         return;
     }
     m_hasText = false;
+    Q_EMIT statusChanged();
     if (file->content == FileContent::Capture) {
         m_view->clear(fileName(*file),
                       tr("This %1 is open in Traffic. Any problems are reported there.").arg(fileKind(*file)));
@@ -355,11 +367,15 @@ void FilesPage::watchChosen(const QString& path) {
 }
 
 void FilesPage::closeChosen() {
-    m_model->remove(m_filtered->mapToSource(m_table->currentIndex()));
-    if (!m_table->currentIndex().isValid()) {
+    m_model->remove(m_filtered->mapToSource(m_tree->currentIndex()));
+    if (chosen() == nullptr) {
         m_view->clear({}, tr("Select a file."));
     }
     updateShown();
+}
+
+QString FilesPage::shownName() const {
+    return chosen() != nullptr ? fileName(*chosen()) : QString();
 }
 
 QString FilesPage::status() const {
@@ -367,7 +383,7 @@ QString FilesPage::status() const {
     if (m_model->rowCount() == 0) {
         return {};
     }
-    const QString files = countText(static_cast<std::uint64_t>(m_model->rowCount()), tr("file"), tr("files"));
+    const QString files = countText(m_model->fileCount(), tr("file"), tr("files"));
     return tr("%1 open · %2")
         .arg(files,
              all == 0 ? tr("no problems found so far") : countText(all, tr("problem found"), tr("problems found")));
@@ -378,11 +394,7 @@ void FilesPage::updateShown() {
     m_empty->setVisible(isEmpty);
     m_columns->setVisible(!isEmpty);
     m_list->setVisible(m_model->rowCount() > 0);
-    m_table->setColumnHidden(FileListModel::FolderColumn, m_model->folders() < 2);
-    QString count = countText(static_cast<std::uint64_t>(m_model->rowCount()), tr("file"), tr("files"));
-    if (const int hidden = m_model->rowCount() - m_filtered->rowCount(); hidden > 0) {
-        count += tr(" · %1 hidden by the filter").arg(grouped(hidden));
-    }
+    const QString count = countText(m_model->fileCount(), tr("file"), tr("files"));
     m_count->setText(isEmpty ? QString() : count);
     Q_EMIT statusChanged();
 }

@@ -16,7 +16,7 @@
 class QCheckBox;
 class QProgressBar;
 class QSplitter;
-class QTableView;
+class QTreeView;
 
 namespace brokerscope {
 
@@ -52,15 +52,17 @@ public:
     QWidget& listing() const { return *m_busy; }
 
     FileListModel& model() const { return *m_model; }
-    QTableView& table() const { return *m_table; }
+    QTreeView& tree() const { return *m_tree; }
     FileView& view() const { return *m_view; }
     MessageBar& messages() const { return *m_messages; }
     SearchField& filter() const { return *m_filter; }
     void focusFilter();
     // "bad.log: 4 problems · in all files: 6"; of what was read so far.
     QString status() const;
+    QString shownName() const;  // of the selected file; empty: none
 
 Q_SIGNALS:
+    void opened(const QString& path);  // a file or folder that was asked for
     void statusChanged();
     void troublesFound();  // something could not be opened: the page says what
     void captureWanted(const QString& path);
@@ -78,7 +80,7 @@ private:
     QWidget* makeBar();
     QWidget* makeList();
     QWidget* makeEmpty();
-    void setUpTable();
+    void setUpTree();
     void showPasted(const Result<PastedBytes>& pasted);
     void showTroubles();
     void takeListed();
@@ -101,7 +103,7 @@ private:
     LatestWork m_describing;  // the chosen file, which is another one now
     FileListModel* m_model = nullptr;
     FileFilterModel* m_filtered = nullptr;
-    QTableView* m_table = nullptr;
+    QTreeView* m_tree = nullptr;
     SearchField* m_filter = nullptr;
     QCheckBox* m_showsEmpty = nullptr;
     QWidget* m_list = nullptr;

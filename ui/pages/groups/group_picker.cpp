@@ -15,7 +15,7 @@ GroupPicker::GroupPicker(QWidget* parent)
     : QWidget(parent)
     , m_model(new GroupListModel(this))
     , m_filtered(new GroupFilterModel(this))
-    , m_filter(new SearchField(tr("Filter: name, type, state…"), this))
+    , m_filter(new SearchField(tr("Filter groups"), this))
     , m_list(new QTreeView(this)) {
     m_filtered->setSourceModel(m_model);
     setUpList();

@@ -27,6 +27,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QFileDialog>
+#include <QLabel>
 #include <QSplitter>
 #include <QTimeZone>
 #include <QTimer>
@@ -41,8 +42,9 @@ namespace {
 constexpr int kGroupListWidth = 220;
 constexpr int kLeastListWidth = 200;
 constexpr int kGroupWidth = 1000;
-constexpr int kTimelineShare = 640;
-constexpr int kTablesShare = 240;
+constexpr int kTimelineShare = 620;
+constexpr int kTablesShare = 260;
+constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
 constexpr int kWhyShare = 420;
 constexpr int kEvidenceSearchMs = 1500;
 constexpr int kTickMs = 16;               // the view goes on
@@ -116,8 +118,10 @@ QWidget* GroupsPage::makeGroupSide() {
     m_noNews = new EmptyPage({}, {}, {}, {}, side);
     m_lag = new LineChart(tr("Lag"), side);
     m_lags = std::make_unique<GroupLags>(*m_lag);
-    m_sources = new ElidedLabel({}, ElidedLabel::Rank::Muted, side);
-    m_sources->setMostLines(3);
+    m_sources = new QLabel(side);
+    m_sources->setTextFormat(Qt::PlainText);
+    m_sources->setForegroundRole(QPalette::PlaceholderText);
+    m_sources->setWordWrap(true);
     m_why = new WhyPanel(side);
     auto* below = new QSplitter(Qt::Horizontal, side);
     below->addWidget(m_why);
@@ -125,6 +129,7 @@ QWidget* GroupsPage::makeGroupSide() {
     below->setChildrenCollapsible(false);
     below->setHandleWidth(Metrics::Spacing);
     keepSizes(*below, "groups/below");
+    below->setMinimumHeight(kMinTablesHeight);
     below->setSizes({kWhyShare, kGroupWidth - kWhyShare});
     auto* above = new QWidget(side);
     auto* timeline = new QVBoxLayout(above);

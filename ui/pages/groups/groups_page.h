@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 
+class QLabel;
 class QSplitter;
 class QTimer;
 class QTreeView;
@@ -121,7 +122,7 @@ private:
     LineChart* m_lag = nullptr;  // hidden where no lag was told
     std::unique_ptr<GroupLags> m_lags;
     EmptyPage* m_noNews = nullptr;  // in place of the timeline
-    ElidedLabel* m_sources = nullptr;
+    QLabel* m_sources = nullptr;
     MessageBar* m_problemBar = nullptr;
     std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
     WhyPanel* m_why = nullptr;

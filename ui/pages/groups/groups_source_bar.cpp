@@ -18,7 +18,7 @@ namespace brokerscope {
 GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     : QWidget(parent)
     , m_open(new QPushButton(icon(QStringLiteral("open")), tr("Open…"), this))
-    , m_record(new QPushButton(icon(QStringLiteral("save")), tr("Save recording…"), this))
+    , m_record(new QPushButton(this))
     , m_live(new QPushButton(icon(QStringLiteral("play")), tr("Live"), this)) {
     m_open->setToolTip(tr("Load groups from a recording, a packet capture or __consumer_offsets segments"));
     auto* menu = new QMenu(m_open);
@@ -35,7 +35,7 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     buttons->setSpacing(Metrics::Spacing);
     buttons->addWidget(m_open, 1);
     buttons->addWidget(m_live, 1);
-    buttons->addWidget(m_record, 1);
+    buttons->addWidget(m_record);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -135,7 +135,7 @@ void GroupsSourceBar::setWatching(bool isWatching) {
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {
     const QSignalBlocker quiet(m_record);
     m_record->setChecked(isRecording);
-    m_record->setText(isRecording ? tr("Stop recording") : tr("Save recording…"));
+    m_record->setText(isRecording ? tr("Stop recording") : tr("Record…"));
     m_record->setIcon(icon(isRecording ? QStringLiteral("stop") : QStringLiteral("save")));
     m_record->setToolTip(
         tip.isEmpty()

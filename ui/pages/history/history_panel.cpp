@@ -29,7 +29,6 @@ namespace {
 
 constexpr int kHistoryTypingMs = 250;
 constexpr int kHistoryTickMs = 200;
-constexpr int kHistoryStatusLines = 2;
 
 using LoadedExchange = Result<RecordedExchange>;
 
@@ -102,7 +101,6 @@ void HistoryPanel::setUpList() {
 QWidget* HistoryPanel::makeFooter() {
     auto* footer = new QWidget(this);
     m_status = new ElidedLabel({}, ElidedLabel::Rank::Muted, footer);
-    m_status->setMostLines(kHistoryStatusLines);
     m_more = new QToolButton(footer);
     m_more->setIcon(icon(QStringLiteral("more")));
     m_more->setAutoRaise(true);
@@ -239,7 +237,7 @@ void HistoryPanel::updateStatus() {
         text = tr("%1 of %2").arg(grouped(m_model->rowCount()), countText(kept.count, tr("request"), tr("requests")));
     }
     m_status->setText(text);
-    m_status->setToolTip(tr("Stored in %1, with secrets masked.").arg(m_history.path()));
+    m_status->setToolTip(tr("%1\nStored in %2, with secrets masked.").arg(text, m_history.path()));
 }
 
 void HistoryPanel::openChosen() {

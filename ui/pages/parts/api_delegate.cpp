@@ -1,7 +1,6 @@
 #include "ui/pages/parts/api_delegate.h"
 
 #include "ui/models/base/roles.h"
-#include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
@@ -34,17 +33,19 @@ QColor colourOf(const QModelIndex& index, const Palette& palette) {
 }  // namespace
 
 void ApiDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
-    WrappingDelegate::initStyleOption(option, index);
+    LineDelegate::initStyleOption(option, index);
     const QColor colour = colourOf(index, Palette::of(option->palette));
     option->palette.setColor(QPalette::Text, colour);
     option->palette.setColor(QPalette::HighlightedText, colour);
     if (isFamily(index)) {
-        option->font = smallFont();
         option->font.setWeight(QFont::DemiBold);
     } else if (index.column() == 1) {
-        option->font = smallFont();
         option->displayAlignment = Qt::AlignRight | Qt::AlignVCenter;
     }
+}
+
+QSize ApiDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    return {option.fontMetrics.horizontalAdvance(index.data().toString()) + Metrics::CellRoom, rowHeight()};
 }
 
 void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
@@ -58,10 +59,6 @@ void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     text.backgroundBrush = Qt::NoBrush;
     text.rect.adjust(index.column() == 0 ? kInset : 0, 0, index.column() == 0 ? 0 : -kInset, 0);
     style->drawControl(QStyle::CE_ItemViewItem, &text, painter, option.widget);
-}
-
-int ApiDelegate::inset() const {
-    return kInset;
 }
 
 }  // namespace brokerscope

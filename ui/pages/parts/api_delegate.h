@@ -1,21 +1,20 @@
 #pragma once
 
-#include "ui/widgets/wrapping_delegate.h"
+#include "ui/widgets/line_delegate.h"
 
 namespace brokerscope {
 
-// Paints rows of the API list: family headings small and muted, what the broker does not support faint, keys and
-// versions in the second column small.
-class ApiDelegate : public WrappingDelegate {
+// Paints rows of the API list: family headings bold and muted, what the broker does not support faint.
+class ApiDelegate : public LineDelegate {
     Q_OBJECT
 
 public:
-    using WrappingDelegate::WrappingDelegate;
+    using LineDelegate::LineDelegate;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
-    int inset() const override;
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 };
 

@@ -53,6 +53,21 @@ QString brokerText(const Exchange& exchange) {
                                   : QString::fromStdString(exchange.broker.toString());
 }
 
+QString clientIdText(const Exchange& exchange) {
+    // After the size, API key, version and correlation id: an int16 length in every header version that has a client
+    // id.
+    constexpr std::size_t kLengthAt = 12;
+    constexpr std::size_t kTextAt = kLengthAt + 2;
+    if (exchange.saslMechanism || exchange.requestBytes() < kTextAt) {
+        return {};
+    }
+    const ByteBuffer& frame = *exchange.request;
+    const auto length = static_cast<std::int16_t>(frame[kLengthAt] << 8 | frame[kLengthAt + 1]);
+    return length > 0 && kTextAt + static_cast<std::size_t>(length) <= frame.size()
+               ? QString::fromUtf8(asText(frame).substr(kTextAt).data(), length)
+               : QString();
+}
+
 QString wallTimeText(const Exchange& exchange) {
     if (exchange.times.wallMs <= 0) {
         return {};
@@ -71,11 +86,18 @@ QString millisText(double ms) {
 }
 
 QString bytesCountText(std::uint64_t bytes) {
-    constexpr double kMega = 1'000'000;
-    if (bytes < 1'000'000) {
-        return Exchanges::tr("%1 B").arg(grouped(static_cast<std::int64_t>(bytes)));
+    constexpr double kStep = 1000;
+    if (bytes < 1000) {
+        return Exchanges::tr("%1 B").arg(bytes);
     }
-    return Exchanges::tr("%1 MB").arg(static_cast<double>(bytes) / kMega, 0, 'f', 1);
+    const QStringList units{Exchanges::tr("%1 kB"), Exchanges::tr("%1 MB"), Exchanges::tr("%1 GB"),
+                            Exchanges::tr("%1 TB")};
+    double size = static_cast<double>(bytes) / kStep;
+    qsizetype unit = 0;
+    for (; size >= kStep - 0.05 && unit + 1 < units.size(); ++unit) {
+        size /= kStep;
+    }
+    return units[unit].arg(size, 0, 'f', 1);
 }
 
 QString errorText(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -206,8 +228,7 @@ QString factsText(const Exchange& exchange) {
     }
     texts.append(brokerText(exchange));
     if (const double total = timingOf(exchange.times).totalMs; total >= 0) {
-        const QString parts = timingText(exchange);
-        texts.append(parts.isEmpty() ? millisText(total) : QStringLiteral("%1 (%2)").arg(millisText(total), parts));
+        texts.append(millisText(total));
         if (const QString before = timeBeforeText(exchange); !before.isEmpty()) {
             texts.append(Exchanges::tr("%1 ms").arg(before));
         }

@@ -13,9 +13,10 @@ namespace brokerscope {
 QString apiText(const SchemaRegistry& registry, const Exchange& exchange);  // "Metadata", "API 4711", "?"
 // "broker 1" or the address where the broker has no id yet.
 QString brokerText(const Exchange& exchange);
+QString clientIdText(const Exchange& exchange);  // from the request header; empty: null or unreadable
 QString wallTimeText(const Exchange& exchange);  // local, "10:41:07.204"; empty where it is not known
 QString millisText(double ms);                   // "3.1 ms", "12 s"; "–" where it is not known
-QString bytesCountText(std::uint64_t bytes);     // "142 B", "1 204 B", "14.2 MB"
+QString bytesCountText(std::uint64_t bytes);     // "142 B", "1.2 kB", "14.2 MB"
 
 // "NOT_COORDINATOR", "NOT_COORDINATOR + 2", or the code of our own failure: "CONNECTION_CLOSED"; else whether the
 // answer could be read: "malformed" where bytes of it could not, "1 remark"; empty: all is well.
@@ -27,11 +28,11 @@ QString summaryBesideError(const SchemaRegistry& registry, const Exchange& excha
 // How it went: "no error", "2 errors", "CONNECTION_CLOSED", "never answered"; and how good that is.
 QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange);
 StatusKind outcomeKind(const Exchange& exchange);
-// "142 B · broker 1 · 3.1 ms (queued 0.1, sent 0.0, waited 2.9, read 0.1)", with what was throttled or not read.
+// "142 B · broker 1 · 3.1 ms", with what was throttled or not read.
 QString factsText(const Exchange& exchange);
-// Both in one line: "142 B · broker 1 · 3.1 ms (queued 0.1, sent 0.0, waited 2.9, read 0.1) · no error".
+// Both in one line: "142 B · broker 1 · 3.1 ms · no error".
 QString resultText(const SchemaRegistry& registry, const Exchange& exchange);
-// The part of it in brackets: "sent 0.0, waited 2.9, read 0.1"; empty where nothing is known.
+// The phases of the latency: "sent 0.0, waited 2.9, read 0.1"; empty where nothing is known.
 QString timingText(const Exchange& exchange);
 // With the times of connecting and of the queue before it, however short.
 QString allTimingText(const Exchange& exchange);

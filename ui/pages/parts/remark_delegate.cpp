@@ -16,8 +16,4 @@ bool RemarkDelegate::isRemark(const QModelIndex& index) const {
     return index.column() == (m_column < 0 ? index.model()->columnCount() - 1 : m_column);
 }
 
-bool RemarkDelegate::isFitted(const QModelIndex& index) const {
-    return isRemark(index);
-}
-
 }  // namespace brokerscope

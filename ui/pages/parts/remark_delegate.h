@@ -1,20 +1,19 @@
 #pragma once
 
-#include "ui/widgets/fitting_delegate.h"
+#include "ui/widgets/line_delegate.h"
 
 namespace brokerscope {
 
 // Paints one column of a table in the colour of errors where a role of the row is true. GUI thread.
-class RemarkDelegate : public FittingDelegate {
+class RemarkDelegate : public LineDelegate {
     Q_OBJECT
 
 public:
     // `column`: the one that is painted; -1: the last.
     explicit RemarkDelegate(int problemRole, QObject* parent = nullptr, int column = -1)
-        : FittingDelegate(parent), m_role(problemRole), m_column(column) {}
+        : LineDelegate(parent), m_role(problemRole), m_column(column) {}
 
 protected:
-    bool isFitted(const QModelIndex& index) const override;
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:

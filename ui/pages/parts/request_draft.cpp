@@ -2,7 +2,10 @@
 
 #include "core/codec/encoder.h"
 #include "core/value/json_reader.h"
+#include "core/workbench/minimal_requests.h"
+#include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/models/draft/draft_batch.h"
 
 #include <algorithm>
 
@@ -28,21 +31,47 @@ void leaveToTheForm(ValueDraft& header, const MessageLayout& body) {
     leave("correlationId", std::nullopt);
 }
 
+// Produce takes message format 0 up to v1, 1 at v2 and record batches from v3.
+QString exampleRecords(int produceVersion, std::int64_t timeMs) {
+    DraftBatch batch = DraftBatch::empty(2, timeMs);
+    DraftStruct record = batch.newRecord();
+    const std::string_view value = "Hello, Kafka";
+    setDraftField(record, "key", DraftNull{});
+    setDraftField(record, "value", ByteBuffer(value.begin(), value.end()));
+    batch.insertRecord(0, std::move(record));
+    const auto tree = composeDraftBatch(withFormat(batch, std::clamp(produceVersion - 1, 0, 2)).batch);
+    return QString::fromLatin1(arrayOf(*tree->bytes).toBase64());
+}
+
+RequestVariables exampleVariables(const ExampleSource& source, int version) {
+    RequestVariables variables = requestVariables(source.snapshot);
+    const TopicInfo* topic = source.snapshot != nullptr ? firstOwnTopic(*source.snapshot) : nullptr;
+    variables.insert(QStringLiteral("morePartitions"),
+                     topic != nullptr ? static_cast<int>(topic->partitions.size()) + 1 : 2);
+    variables.insert(QStringLiteral("records"), exampleRecords(version, source.recordTimeMs));
+    for (const auto& [name, entity] : {std::pair{"anyGroup", "groupId"},
+                                       {"classicGroup", "groupId:classic"},
+                                       {"consumerGroup", "groupId:consumer"},
+                                       {"shareGroup", "groupId:share"},
+                                       {"streamsGroup", "groupId:streams"},
+                                       {"anyTransactionalId", "transactionalId"}}) {
+        variables.insert(QLatin1String(name),
+                         source.offers.of(QLatin1String(entity)).value(0, QStringLiteral("brokerscope-example")));
+    }
+    return variables;
+}
+
 }  // namespace
 
-Result<ValueDraft> startingDraft(const Workbench& workbench, const SchemaRegistry& registry, int apiKey, int version) {
+Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegistry& registry, int apiKey, int version) {
     const auto layout = registry.request(apiKey, version);
     if (!layout) {
         return tl::unexpected(layout.error());
     }
-    const auto json = workbench.minimalBody(apiKey, version);
-    if (json) {
-        auto read = draftFromJson((*layout)->spec, *json);
-        if (read) {
-            return std::move(read->draft);
-        }
-    }
-    return ValueDraft::fromDefaults((*layout)->spec);
+    const bool onController = source.snapshot != nullptr && source.snapshot->fromController;
+    const MinimalRequest* example = MinimalRequests::embedded().findExample(apiKey, version, onController);
+    auto read = draftFromJson((*layout)->spec, minimalBodyText(example, exampleVariables(source, version)));
+    return read ? std::move(read->draft) : ValueDraft::fromDefaults((*layout)->spec);
 }
 
 Result<DraftPair> draftsOfFrame(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& frame) {

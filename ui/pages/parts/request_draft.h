@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
+#include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
 
 #include <QFuture>
@@ -11,9 +12,15 @@ namespace brokerscope {
 
 // Where the drafts of the Compose page come from. The registry must be the one that the workbench uses.
 
-// The minimal request of an API at a version, with the definition's defaults where no minimal one is known.
+// What an example request is filled from.
+struct ExampleSource {
+    const ClusterSnapshot* snapshot = nullptr;  // null: no cluster
+    EntityOffers offers = {};
+    std::int64_t recordTimeMs = 0;  // the timestamp of Produce's record
+};
+// The example request of an API at a version, with the definition's defaults where none is known.
 // Errors: UnknownApiKey, NoVersions, UnknownVersion.
-Result<ValueDraft> startingDraft(const Workbench& workbench, const SchemaRegistry& registry, int apiKey, int version);
+Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegistry& registry, int apiKey, int version);
 
 // Header and body of a frame that was sent, to be edited again; the correlation id is left to the form. Errors:
 // UnknownApiKey, NoVersions, UnknownVersion as its definition lacks it; InvalidValue where drafts do not give exactly

@@ -78,9 +78,7 @@ QStringList noteTexts(const ApiInfo& api, int version) {
     return texts;
 }
 
-}  // namespace
-
-VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int version) {
+VersionStory changesOfVersion(const SchemaRegistry& registry, int apiKey, int version) {
     const ApiInfo* api = registry.api(apiKey);
     if (!api) {
         return {};
@@ -125,6 +123,20 @@ VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int versio
         details.append(VersionTexts::tr("response  %1").arg(change));
     }
     return {parts.join(QStringLiteral(" · ")), (details + noted).join(QLatin1Char('\n'))};
+}
+
+}  // namespace
+
+VersionStory versionStory(const SchemaRegistry& registry, int apiKey, int version) {
+    VersionStory story = changesOfVersion(registry, apiKey, version);
+    const ApiInfo* api = registry.api(apiKey);
+    const QStringList notes = api != nullptr ? noteTexts(*api, version) : QStringList();
+    const QString changes =
+        story.line.section(QStringLiteral(" · "), 1).replace(QStringLiteral(" · "), QStringLiteral("; "));
+    story.headline = changes.isEmpty()
+                         ? story.line
+                         : QStringLiteral("v%1: %2").arg(version).arg(notes.isEmpty() ? changes : notes.join(u' '));
+    return story;
 }
 
 }  // namespace brokerscope

@@ -1,15 +1,15 @@
 #pragma once
 
-#include "ui/widgets/wrapping_delegate.h"
+#include "ui/widgets/line_delegate.h"
 
 namespace brokerscope {
 
 // Paints rows of a LayoutTreeModel: messages bold on a ground of their own, all but names and types muted.
-class LayoutDelegate : public WrappingDelegate {
+class LayoutDelegate : public LineDelegate {
     Q_OBJECT
 
 public:
-    using WrappingDelegate::WrappingDelegate;
+    using LineDelegate::LineDelegate;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;

@@ -8,6 +8,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/badge.h"
+#include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/version_slider.h"
@@ -23,8 +24,6 @@
 namespace brokerscope {
 
 namespace {
-
-constexpr int kReferenceStoryLines = 6;
 
 constexpr int kReferenceSliderWidth = 260;
 const QString kPreview = QStringLiteral("preview");
@@ -48,7 +47,7 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     , m_registry(registry)
     , m_title(new QLabel(this))
     , m_mark(new Badge({}, StatusKind::Warning, this))
-    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_facts(new ChipRow(this))
     , m_compose(new QPushButton(icon(QStringLiteral("compose")), tr("Compose request"), this))
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
@@ -72,7 +71,6 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     layout->setSpacing(Metrics::Spacing / 2);
     layout->addLayout(makeTitleRow());
     layout->addLayout(makeVersionRow());
-    m_story->setMostLines(kReferenceStoryLines);
     layout->addWidget(m_story);
 }
 
@@ -172,7 +170,7 @@ QString ReferenceHeader::title() const {
 }
 
 QString ReferenceHeader::facts() const {
-    return m_facts->text();
+    return m_facts->chips().join(QStringLiteral(" · "));
 }
 
 QString ReferenceHeader::mark() const {
@@ -212,13 +210,13 @@ void ReferenceHeader::updateFacts() {
             facts.append(QString::fromStdString((*spec)->component));
         }
     }
-    m_facts->setText(facts.join(QStringLiteral(" · ")));
+    m_facts->setChips(facts);
     m_version->setText(m_versions.isEmpty() ? QStringLiteral("–") : QStringLiteral("v%1").arg(version()));
     const VersionStory story = m_api != nullptr ? versionStory(m_registry, m_api->key, version()) : VersionStory{};
     const QString releases = m_api != nullptr ? releasesText(m_api->key, version()) : QString();
-    const QString line = releases.isEmpty() ? story.line : QStringLiteral("%1 · %2").arg(releases, story.line);
+    const QString line = releases.isEmpty() ? story.headline : QStringLiteral("%1 [%2]").arg(story.headline, releases);
     m_story->setText(m_versions.isEmpty() ? tr("Not available in this release.") : line);
-    m_story->setToolTip(story.details);
+    m_story->setToolTip((line + u'\n' + story.details).trimmed());
     m_compose->setEnabled(m_api != nullptr && m_api->request.contains(version()));
     m_mark->setText(mark());
     m_mark->setVisible(!mark().isEmpty());

@@ -14,6 +14,7 @@ class QPushButton;
 namespace brokerscope {
 
 class Badge;
+class ChipRow;
 class ElidedLabel;
 class VersionSlider;
 
@@ -59,7 +60,7 @@ private:
     VersionRange m_versions;
     QLabel* m_title = nullptr;
     Badge* m_mark = nullptr;
-    ElidedLabel* m_facts = nullptr;
+    ChipRow* m_facts = nullptr;
     QPushButton* m_compose = nullptr;
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;

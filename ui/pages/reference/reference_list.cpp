@@ -53,7 +53,8 @@ void ReferenceList::setUpView() {
     m_view->setHeaderHidden(true);
     m_view->setIndentation(kSectionIndent);
     m_view->setFrameShape(QFrame::NoFrame);
-    new ApiDelegate(*m_view);
+    m_view->setItemDelegate(new ApiDelegate(m_view));
+    m_view->setUniformRowHeights(true);
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(0, QHeaderView::Stretch);

@@ -74,6 +74,11 @@ void TopicDirectory::setCluster(std::shared_ptr<const ClusterSnapshot> snapshot)
     m_isFirstPass = true;
 }
 
+void TopicDirectory::refreshSizes() {
+    m_hasAsked = false;
+    askSizes();
+}
+
 void TopicDirectory::askSizes() {
     if (m_snapshot != nullptr && !m_snapshot->fromController && !std::exchange(m_hasAsked, true)) {
         askSizesOf(0, std::make_shared<TopicSizes>());

@@ -36,7 +36,8 @@ public:
 
     // Null: no cluster. What was asked of another cluster is forgotten; what is known of this one stays.
     void setCluster(std::shared_ptr<const ClusterSnapshot> snapshot);
-    void askSizes();  // once a cluster, and again when it has more topics
+    void refreshSizes();  // also where they are known
+    void askSizes();      // once a cluster, and again when it has more topics
     // The transactional id of a producer, asked once: empty until it is known, and for those that have none.
     QString transactionalId(std::int64_t producerId);
     void askHanging();

@@ -169,9 +169,9 @@ QString stabilityText(const TopicReadingStatus& status, const QString& transacti
     if (parts.isEmpty() && status.partitions.size() == 1 && status.partitions.front().highWatermark >= 0) {
         const TopicPartitionStatus& only = status.partitions.front();
         const QString offsets =
-            TopicWords::tr("offsets %1 to %2")
+            TopicWords::tr("Log start %1 · HWM %2")
                 .arg(grouped(std::max<std::int64_t>(only.logStartOffset, 0)), grouped(only.highWatermark));
-        return only.lastStableOffset < 0 ? offsets : TopicWords::tr("%1, no open transactions").arg(offsets);
+        return only.lastStableOffset < 0 ? offsets : TopicWords::tr("%1 · no open transactions").arg(offsets);
     }
     return parts.join(QStringLiteral("; "));
 }

@@ -53,7 +53,7 @@ KeyHistoryPanel::KeyHistoryPanel(QWidget* parent)
 }
 
 void KeyHistoryPanel::setUpTable() {
-    m_table = makePlainTable(*m_model, tr("Records about the same"), this);
+    m_table = makePlainTable(*m_model, tr("Records with this key"), this);
     m_table->setItemDelegate(new ChangeDelegate(KeyRecordModel::ChosenRole, m_table));
     m_table->horizontalHeader()->setStretchLastSection(false);
     followFont(*this, [this] { fitColumns(); });

@@ -22,8 +22,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kStateObjectsWidth = 380;
-constexpr int kStateFactsWidth = 760;
+constexpr int kStateObjectsWidth = 370;
+constexpr int kStateFactsWidth = 770;
 
 // What is worked out for one request.
 struct MadeMoment {
@@ -67,14 +67,21 @@ StatePanel::StatePanel(QWidget* parent)
 
 void StatePanel::setUpTables() {
     m_objectTable = makePlainTable(*m_objects, tr("Objects of the state"), this);
-    m_factTable = makePlainTable(*m_facts, tr("Facts of the chosen object"), this);
+    m_factTable = makePlainTable(*m_facts, tr("Fields of the selected object"), this);
     m_objectTable->setItemDelegate(new ChangeDelegate(StateObjectModel::ChangedRole, m_objectTable));
     m_factTable->setItemDelegate(new ChangeDelegate(StateFactModel::ChangedRole, m_factTable));
     m_objectTable->horizontalHeader()->setStretchLastSection(false);
     m_objectTable->horizontalHeader()->setSectionResizeMode(StateObjectModel::ObjectColumn, QHeaderView::Stretch);
     m_factTable->horizontalHeader()->setStretchLastSection(false);
     m_factTable->horizontalHeader()->setSectionResizeMode(StateFactModel::ValueColumn, QHeaderView::Stretch);
-    m_factTable->horizontalHeader()->setSectionResizeMode(StateFactModel::BeforeColumn, QHeaderView::Stretch);
+    // Values have the whole width unless there is an earlier one to show.
+    connect(m_facts, &QAbstractItemModel::modelReset, this, [this] {
+        bool hasBefore = false;
+        for (int row = 0; row < m_facts->rowCount() && !hasBefore; ++row) {
+            hasBefore = !m_facts->index(row, StateFactModel::BeforeColumn).data().toString().isEmpty();
+        }
+        m_factTable->setColumnHidden(StateFactModel::BeforeColumn, !hasBefore);
+    });
     followFont(*this, [this] { fitColumns(); });
     connect(m_objectTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &StatePanel::showObject);
     connect(m_factTable, &QTableView::activated, this, [this](const QModelIndex& fact) {
@@ -96,6 +103,7 @@ void StatePanel::fitColumns() {
     m_objectTable->setColumnWidth(StateObjectModel::KindColumn, width("transactionalId"));
     m_objectTable->setColumnWidth(StateObjectModel::ChangeColumn, width("changed"));
     m_factTable->setColumnWidth(StateFactModel::FactColumn, width("members[consumer-1].assignment"));
+    m_factTable->setColumnWidth(StateFactModel::BeforeColumn, width("orders-0, orders-1"));
     m_factTable->setColumnWidth(StateFactModel::FromColumn, width("Set by record"));
 }
 
@@ -218,16 +226,16 @@ void StatePanel::showMomentFacts() {
                           .arg(m_history->partition())
                           .arg(m_offset));
     QStringList facts;
-    const QString changed = grouped(static_cast<std::int64_t>(m_moment->differences.size()));
+    const QString changed = countText(m_moment->differences.size(), tr("change"), tr("changes"));
     switch (static_cast<ComparedWith>(m_comparison->currentIndex())) {
         case ComparedWith::RecordBefore:
-            facts.append(tr("%1 changed").arg(changed));
+            facts.append(changed);
             break;
         case ComparedWith::Beginning:
-            facts.append(tr("%1 changed since the start").arg(changed));
+            facts.append(tr("%1 since the start").arg(changed));
             break;
         case ComparedWith::Mark:
-            facts.append(tr("%1 changed against the bookmark at %2").arg(changed, grouped(m_mark.value_or(-1))));
+            facts.append(tr("%1 since the bookmark at %2").arg(changed, grouped(m_mark.value_or(-1))));
             break;
     }
     facts.append(countText(m_moment->objects.size(), tr("object"), tr("objects")));

@@ -78,8 +78,8 @@ TopicAnswersPanel::TopicAnswersPanel(QWidget* parent)
 }
 
 void TopicAnswersPanel::setUpTables() {
-    m_questionTable = makePlainTable(*m_questions, tr("Questions"), this);
-    m_answerTable = makePlainTable(*m_answers, tr("The answer to the chosen question"), this);
+    m_questionTable = makePlainTable(*m_questions, tr("Checks"), this);
+    m_answerTable = makePlainTable(*m_answers, tr("Check results"), this);
     m_questionTable->setItemDelegate(new ChangeDelegate(TopicQuestionModel::ProblemRole, m_questionTable));
     m_answerTable->setItemDelegate(new ChangeDelegate(TopicAnswerModel::ProblemRole, m_answerTable));
     m_questionTable->horizontalHeader()->setStretchLastSection(false);

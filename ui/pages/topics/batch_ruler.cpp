@@ -49,7 +49,7 @@ void BatchRuler::setBatches(std::vector<RulerBatch> batches, int current) {
 }
 
 QString BatchRuler::label() const {
-    return m_batches.empty() ? tr("no batches") : tr("batches of partition %1").arg(m_batches.front().head().partition);
+    return m_batches.empty() ? tr("No batches") : tr("Batches in partition %1").arg(m_batches.front().head().partition);
 }
 
 void BatchRuler::layOut() {

@@ -28,7 +28,6 @@ TopicPicker::TopicPicker(QWidget* parent)
     m_table->sortByColumn(TopicListModel::NameColumn, Qt::AscendingOrder);
     m_table->horizontalHeader()->setStretchLastSection(false);
     m_table->horizontalHeader()->setSectionResizeMode(TopicListModel::NameColumn, QHeaderView::Stretch);
-    m_table->setTextElideMode(Qt::ElideMiddle);
     followFont(*this, [this] { fitColumns(); });
     connect(m_filter, &QLineEdit::textChanged, this, &TopicPicker::setFilter);
     connect(m_filter, &SearchField::resultsWanted, m_table, [this] { m_table->setFocus(Qt::ShortcutFocusReason); });

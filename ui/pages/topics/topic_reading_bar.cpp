@@ -97,7 +97,6 @@ void TopicReadingBar::addButtons() {
     m_pause = new QPushButton(icon(QStringLiteral("pause")), tr("Pause"), this);
     m_pause->setCheckable(true);
     m_pause->setToolTip(tr("Pause consuming; no records are lost"));
-    addShortcutToTip(*m_pause, "Ctrl+Alt+P");
     m_cancel = new QPushButton(icon(QStringLiteral("stop")), tr("Cancel"), this);
     m_cancel->setToolTip(tr("Stop consuming and keep the records listed so far"));
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);

@@ -1,5 +1,6 @@
 #include "ui/pages/topics/topic_record_panel.h"
 
+#include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
@@ -11,13 +12,13 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/segmented_control.h"
-#include "ui/widgets/shortcut_tip.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStackedWidget>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -56,7 +57,6 @@ QWidget* TopicRecordPanel::makeTextSide() {
     m_writing->setAccessibleName(tr("Key and value format"));
     m_toGroup = new QPushButton(icon(QStringLiteral("groups")), tr("Group"), m_bar);
     m_toGroup->setToolTip(tr("Show this record's group"));
-    addShortcutToTip(*m_toGroup, "Ctrl+Alt+G");
     m_bar->addAfter(m_toGroup);
     m_bar->addAfter(m_writing);
     m_text = new QPlainTextEdit(side);
@@ -79,7 +79,7 @@ QWidget* TopicRecordPanel::makeTextSide() {
 // Every view has a bar of its own, and the choice of views stands at the left of each.
 void TopicRecordPanel::addView(View view, QWidget* widget, TitleBar& bar) {
     auto* choice =
-        new SegmentedControl({tr("Record"), tr("Bytes"), tr("State"), tr("History"), tr("Diagnostics")}, widget);
+        new SegmentedControl({tr("Record"), tr("Inspector"), tr("State"), tr("History"), tr("Diagnostics")}, widget);
     choice->setAccessibleName(tr("Record view"));
     choice->setCurrentIndex(static_cast<int>(view));
     bar.addBefore(choice);
@@ -133,10 +133,14 @@ QString TopicRecordPanel::text() const {
 void TopicRecordPanel::show(const TopicRowsModel::Place& place, const TopicRowContext& context, TransactionState state,
                             const std::deque<SharedTopicPiece>& pieces) {
     m_work.cancel();
+    const bool isOtherKind = context.decodedAs.empty() != m_context.decodedAs.empty();
     m_place = place;
     m_context = context;
     m_reading = {};
     m_document.reset();
+    if (isOtherKind) {
+        setView(context.decodedAs.empty() ? View::Record : View::Bytes);
+    }
     m_inspector->clear();
     m_text->clear();
     m_shared = historyOf(place, context, pieces);
@@ -212,6 +216,14 @@ void TopicRecordPanel::selectRecord() {
         }
     }
     m_inspector->link()->select(m_document->linkedTo(shown), this);
+    if (!m_context.decodedAs.empty()) {
+        FieldTree& tree = m_inspector->fieldTree();
+        tree.expand(tree.currentIndex().siblingAtColumn(0));
+        // Once the value's rows are laid out.
+        QTimer::singleShot(0, &tree, [&tree] {
+            tree.scrollTo(tree.indexAbove(tree.currentIndex().siblingAtColumn(0)), QAbstractItemView::PositionAtTop);
+        });
+    }
 }
 
 }  // namespace brokerscope

@@ -36,11 +36,4 @@ void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     }
 }
 
-bool TopicRowDelegate::isFitted(const QModelIndex& index) const {
-    const int column = index.column();
-    return (column == TopicRowsModel::TypeColumn || column == TopicRowsModel::AboutColumn ||
-            column == TopicRowsModel::SaysColumn) &&
-           !index.siblingAtColumn(TopicRowsModel::TypeColumn).data().toString().isEmpty();
-}
-
 }  // namespace brokerscope

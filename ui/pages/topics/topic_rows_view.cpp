@@ -29,6 +29,23 @@ constexpr int kRulerMs = 60;
 constexpr std::array kUsualTopicRow{
     "Part. 0", "1 000 000", "2000-00-00 00:00:00.000 UTC", "ConsumerGroupCurrent", "", "", "999 999", "committed ,"};
 
+// The one group whose records can pass the filter; empty: there is no such group.
+QString requiredGroup(const FilterNode* node) {
+    if (node == nullptr) {
+        return {};
+    }
+    for (const FilterNode& child : node->children) {
+        if (QString group = node->kind == FilterNode::Kind::And ? requiredGroup(&child) : QString(); !group.isEmpty()) {
+            return group;
+        }
+    }
+    const FilterTest& test = node->test;
+    const bool isOfGroup = node->kind == FilterNode::Kind::Test && test.column && test.op == FilterOperator::Equal &&
+                           topicRowVocabulary().columns.at(*test.column).name == "group";
+    const QString text = QString::fromStdString(test.literal.text);
+    return isOfGroup && (test.literal.isQuoted || !text.contains(u'*')) ? text : QString();
+}
+
 }  // namespace
 
 TopicRowsView::TopicRowsView(QWidget* parent)
@@ -77,10 +94,7 @@ void TopicRowsView::setUpTable() {
     for (const int column : {TopicRowsModel::AboutColumn, TopicRowsModel::SaysColumn}) {
         m_table->horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
     }
-    followFont(*this, [this] {
-        fitColumns();
-        fitRows();
-    });
+    followFont(*this, [this] { fitColumns(); });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& row) {
         Q_EMIT placeChosen(m_model->place(row));
         drawRulerSoon();
@@ -93,12 +107,6 @@ void TopicRowsView::drawRulerSoon() {
     if (!m_rulerDue.isActive()) {
         m_rulerDue.start();
     }
-}
-
-// Types and keys of internal records mostly take two lines.
-void TopicRowsView::fitRows() {
-    const bool isInternal = !m_table->isColumnHidden(TopicRowsModel::TypeColumn);
-    m_table->verticalHeader()->setDefaultSectionSize(rowHeight() + (isInternal ? Metrics::Spacing : 0));
 }
 
 void TopicRowsView::fitColumns() {
@@ -116,7 +124,6 @@ void TopicRowsView::begin(TopicRowContext context, bool isFollowing) {
     m_follower->setEnabled(isFollowing);
     context.zone = localZone();
     m_table->setColumnHidden(TopicRowsModel::TypeColumn, context.decodedAs.empty());
-    fitRows();
     m_model->begin(std::move(context));
     Q_EMIT placeChosen({});
     readFilter();
@@ -142,7 +149,11 @@ void TopicRowsView::readFilter() {
     auto filter = parseRowFilter(m_filter->text().toStdString(), context);
     m_filter->setProblem(filter ? nullptr : &filter.error());
     if (filter) {
+        const QString group = requiredGroup(filter->root());
         m_model->setFilter(std::move(*filter));
+        if (group != std::exchange(m_group, group) && !group.isEmpty()) {
+            Q_EMIT groupFiltered(group);
+        }
     }
     showCount();
 }

@@ -39,12 +39,12 @@ public:
     const QString& stability() const;
 
 Q_SIGNALS:
+    void groupFiltered(const QString& group);  // the filter now admits the records of this group only
     void placeChosen(const brokerscope::TopicRowsModel::Place& place);  // invalid: none
 
 private:
     void setUpTable();
     void fitColumns();
-    void fitRows();
     void readFilter();
     void showCount();
     void drawRulerSoon();
@@ -60,6 +60,7 @@ private:
     QTimer m_typing;  // the filter is looked for once typing pauses
     QTimer m_rulerDue;
     EndFollower* m_follower = nullptr;
+    QString m_group;
 };
 
 }  // namespace brokerscope

@@ -28,6 +28,7 @@
 #include <QFileInfo>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -38,6 +39,7 @@ namespace {
 
 constexpr int kPickerWidth = 315;
 constexpr int kRecordsWidth = 950;
+constexpr std::chrono::seconds kSizesInterval{30};
 
 }  // namespace
 
@@ -62,6 +64,13 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     layout->addWidget(m_columns, 1);
     layout->addWidget(m_empty, 1);
     connectParts();
+    auto* sizes = new QTimer(this);
+    sizes->callOnTimeout(this, [this] {
+        if (isVisible()) {
+            m_directory->refreshSizes();
+        }
+    });
+    sizes->start(kSizesInterval);
     showTopic();
     updateShown();
 }
@@ -85,7 +94,7 @@ QWidget* TopicsPage::makeRecordSide() {
     m_parts->setChildrenCollapsible(false);
     m_parts->setHandleWidth(Metrics::Spacing);
     keepSizes(*m_parts, "topics/parts");
-    m_parts->setSizes({PageMetrics::kDetailsShare, PageMetrics::kListShare});
+    m_parts->setSizes({PageMetrics::kDetailsShare, PageMetrics::kDetailsShare});
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -124,6 +133,7 @@ void TopicsPage::connectParts() {
         m_detail->show(place, model.context(), place.isValid() ? model.state(place.batch()) : TransactionState::None,
                        model.pieces());
     });
+    connect(m_rows, &TopicRowsView::groupFiltered, this, &TopicsPage::followGroupFilter, Qt::QueuedConnection);
     connect(m_detail, &TopicRecordPanel::groupWanted, this, &TopicsPage::groupWanted);
     connect(m_detail, &TopicRecordPanel::recordWanted, m_rows, &TopicRowsView::chooseRecord);
     connect(m_detail, &TopicRecordPanel::filterWanted, m_rows, &TopicRowsView::setFilterText);
@@ -140,6 +150,9 @@ void TopicsPage::connectParts() {
     connect(m_directory, &TopicDirectory::filesListed, this,
             [this](const QString& path, const std::vector<FileTopic>& topics) {
                 m_picker->addFiles(path, topics);
+                if (topics.size() == 1 && m_wantedGroup.isEmpty() && isVisible()) {
+                    read();
+                }
                 readGroup(std::exchange(m_wantedGroup, {}), TopicOrigin::Files, path);
                 updateShown();
             });
@@ -188,6 +201,7 @@ void TopicsPage::open(const QString& path) {
     m_messages->clear();
     m_wantedGroup.clear();
     m_directory->open(path);
+    Q_EMIT opened(path);
 }
 
 void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled) {
@@ -270,6 +284,25 @@ void TopicsPage::readGroup(const QString& group, TopicOrigin origin, const QStri
     }
 }
 
+// While one partition of __consumer_offsets is read, it is that of the group in the filter.
+void TopicsPage::followGroupFilter(const QString& group) {
+    const ListedTopic* topic = m_picker->chosen();
+    const auto start = m_bar->start();
+    if (m_reading == nullptr || topic == nullptr || !topic->isOfCluster() ||
+        topic->name.toStdString() != kOffsetsTopic || !start || !start->partition) {
+        return;
+    }
+    const std::int32_t partition = groupPartition(group.toStdString(), topic->partitions);
+    if (partition != *start->partition) {
+        ReadingStart moved;
+        moved.partition = partition;
+        moved.follow = start->follow;
+        m_bar->setStart(moved);
+        read();
+        widenUnlessFound(group, partition);
+    }
+}
+
 void TopicsPage::widenUnlessFound(const QString& group, std::int32_t partition) {
     m_locating.start(
         this,
@@ -293,6 +326,7 @@ void TopicsPage::widenUnlessFound(const QString& group, std::int32_t partition) 
 void TopicsPage::showTopic() {
     cancel();
     m_reading.reset();
+    m_rows->setFilterText({});
     m_rows->begin({&m_context.registry(), {}, {}, m_context.limits()}, false);
     m_rows->setStability({});
     m_bar->setTopic(m_picker->chosen());

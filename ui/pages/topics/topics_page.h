@@ -65,6 +65,7 @@ public:
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
+    void opened(const QString& path);
     void groupWanted(const QString& group);
     void connectWanted();
     void pathHovered(const QString& text);
@@ -79,6 +80,7 @@ private:
     void connectParts();
     void showTopic();
     void readGroup(const QString& group, TopicOrigin origin, const QString& path);
+    void followGroupFilter(const QString& group);
     void widenUnlessFound(const QString& group, std::int32_t partition);
     void takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled);
     void begin(std::unique_ptr<TopicSource> source, bool isFollowing);

@@ -24,7 +24,7 @@ bool wereInFlightTogether(const ExchangeTimes& one, const ExchangeTimes& other) 
 }  // namespace
 
 TrafficDelegate::TrafficDelegate(const SchemaRegistry& registry, const TrafficModel& model, QTableView& table)
-    : FittingDelegate(&table), m_registry(registry), m_model(model), m_table(table) {
+    : LineDelegate(&table), m_registry(registry), m_model(model), m_table(table) {
     connect(table.selectionModel(), &QItemSelectionModel::currentRowChanged, table.viewport(),
             qOverload<>(&QWidget::update));
 }
@@ -51,7 +51,7 @@ void TrafficDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     if (const auto tint = tintOf(exchange)) {
         painter->fillRect(option.rect, palette.tintFill(*tint));
     }
-    FittingDelegate::paint(painter, option, index);
+    LineDelegate::paint(painter, option, index);
     const auto chosen = m_model.exchange(m_table.currentIndex());
     if (option.rect.left() <= 0 && chosen != nullptr && chosen->connection == exchange->connection) {
         const bool isPair = chosen == exchange || wereInFlightTogether(chosen->times, exchange->times);
@@ -80,12 +80,6 @@ void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModel
         option->features |= QStyleOptionViewItem::HasDecoration;
         option->icon = icon(QStringLiteral("pin"));
     }
-}
-
-bool TrafficDelegate::isFitted(const QModelIndex& index) const {
-    const int column = index.column();
-    return column == TrafficModel::ApiColumn || column == TrafficModel::ErrorColumn ||
-           column == TrafficModel::SummaryColumn;
 }
 
 }  // namespace brokerscope

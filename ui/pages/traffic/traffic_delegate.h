@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/pages/traffic/colour_rule.h"
-#include "ui/widgets/fitting_delegate.h"
+#include "ui/widgets/line_delegate.h"
 
 #include <optional>
 #include <vector>
@@ -16,7 +16,7 @@ class TrafficModel;
 // give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection;
 // it is wide from its request to its answer, beside what was in flight with it. Belongs to the table. GUI thread. Model
 // and registry must outlive it.
-class TrafficDelegate : public FittingDelegate {
+class TrafficDelegate : public LineDelegate {
     Q_OBJECT
 
 public:
@@ -27,7 +27,6 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
-    bool isFitted(const QModelIndex& index) const override;
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:

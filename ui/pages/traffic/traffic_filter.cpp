@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/traffic_filter.h"
 
+#include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/filter_texts.h"
 
 #include <QCoreApplication>
@@ -13,7 +14,7 @@ namespace {
 
 using namespace std::string_view_literals;
 
-constexpr std::array kNotKept{"client"sv, "connection"sv, "frame"sv};
+constexpr std::array kNotKept{"connection"sv, "frame"sv};
 
 struct TrafficFilterWords {
     Q_DECLARE_TR_FUNCTIONS(TrafficFilterWords)
@@ -38,7 +39,9 @@ const std::vector<std::size_t>& columnsOfCaptures() {
 class TrafficFields : public FieldSource {
 public:
     TrafficFields(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row)
-        : m_row(row), m_captured{exchange, {}, {}, {}}, m_fields(registry, m_captured, {}, {}) {}
+        : m_row(row)
+        , m_captured{exchange, exchange.client ? *exchange.client : Endpoint(), {}, {}}
+        , m_fields(registry, m_captured, {}, {}) {}
 
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override {
         const auto& kept = columnsOfCaptures();
@@ -46,6 +49,8 @@ public:
             m_fields.visitColumn(kept[column], visit);
         } else if (column == kept.size()) {
             visit({static_cast<std::int64_t>(m_captured.exchange.connection), {}});
+        } else if (column == kept.size() + 1) {
+            visit({hasProblem(m_captured.exchange), {}});
         } else {
             visit({std::string_view(m_row), {}});
         }
@@ -87,6 +92,8 @@ FilterVocabulary trafficVocabulary(const SchemaRegistry& registry) {
     }
     vocabulary.columns.push_back(
         {"connection", FilterKind::Integer, TrafficFilterWords::tr("connection number").toStdString()});
+    vocabulary.columns.push_back({"warning", FilterKind::Flag,
+                                  TrafficFilterWords::tr("has an error, a diagnostic or no response").toStdString()});
     vocabulary.columns.push_back(
         {"row", FilterKind::Text, TrafficFilterWords::tr("any text in the row").toStdString()});
     return vocabulary;

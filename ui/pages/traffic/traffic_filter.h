@@ -12,9 +12,10 @@
 namespace brokerscope {
 
 // The columns that Traffic's filter knows: those of captures (exchangeVocabulary) without the ones that the list does
-// not keep (client, frame), and
+// not keep (frame), and
 //
 //   connection  number of the connection, as the list shows it
+//   warning     what the status bar counts: an error code, a failure, a diagnostic
 //   row         any text that the list shows of the exchange; words without a column are looked for here too
 FilterVocabulary trafficVocabulary(const SchemaRegistry& registry);
 

@@ -15,8 +15,9 @@ namespace brokerscope {
 
 namespace {
 
-constexpr qint64 kSliceMs = 8;     // half a frame
-constexpr qint64 kInsertMs = 100;  // views lay out and paint again for each batch
+constexpr qint64 kSliceMs = 8;                 // half a frame
+constexpr qint64 kInsertMs = 100;              // views lay out and paint again for each batch
+constexpr std::size_t kMaxSingleInserts = 32;  // more are merged, which makes views lay out every row
 constexpr std::size_t kRowsAtOnce = 256;
 // Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
 constexpr std::size_t kRowsAsked = 256;
@@ -66,21 +67,32 @@ void TrafficModel::lookOn() {
 void TrafficModel::insertFound() {
     std::erase_if(m_found, std::bind_front(&TrafficModel::isGone, this));
     const auto order = std::bind_front(&TrafficModel::isBefore, this);
-    if (m_isGrouped) {
-        std::ranges::sort(m_found, order);
-    }
+    std::ranges::sort(m_found, order);
     const bool isBetween = !m_rows.empty() && !m_found.empty() && order(m_found.front(), m_rows.back());
-    showRows(m_rows.size(), m_found);
-    if (isBetween) {
-        reorder([&] { std::ranges::inplace_merge(m_rows, m_rows.end() - std::ssize(m_found), order); });
+    if (isBetween && m_found.size() <= kMaxSingleInserts) {
+        for (const Row& row : m_found) {
+            showRows(positionOf(row), {row});
+        }
+    } else {
+        showRows(m_rows.size(), m_found);
+        if (isBetween) {
+            reorder([&] {
+                const auto added = m_rows.end() - std::ssize(m_found);
+                std::inplace_merge(std::upper_bound(m_rows.begin(), added, *added, order), added, m_rows.end(), order);
+            });
+        }
     }
     m_found.clear();
     m_inserted.start();
 }
 
 bool TrafficModel::isBefore(const Row& first, const Row& second) const {
-    return m_isGrouped && first->connection != second->connection ? first->connection < second->connection
-                                                                  : first->id < second->id;
+    // The store has exchanges in the order in which they ended.
+    const auto key = [this](const Exchange& one) {
+        return std::tuple(m_isGrouped ? one.connection : ConnectionId::None, one.times.wallMs, one.times.sentNs,
+                          one.id);
+    };
+    return key(*first) < key(*second);
 }
 
 bool TrafficModel::isGone(const Row& row) const {
@@ -193,8 +205,9 @@ void TrafficModel::dropEvicted() {
         return;
     }
     const auto gone = std::bind_front(&TrafficModel::isGone, this);
-    const auto end =
-        m_isGrouped ? m_rows.end() : std::ranges::upper_bound(m_rows, ExchangeId{m_evicted}, {}, &Exchange::id);
+    // An evicted row behind a long poll that is still stored goes when that one does.
+    const auto isStored = [this](const Row& row) { return numberOf(row->id) > m_evicted; };
+    const auto end = m_isGrouped ? m_rows.end() : std::ranges::find_if(m_rows, isStored);
     if (!std::is_partitioned(m_rows.begin(), end, gone)) {
         reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
     }
@@ -292,9 +305,7 @@ void TrafficModel::reload() {
         }
     }
     lookAtSome();
-    if (m_isGrouped) {
-        std::ranges::sort(m_found, std::bind_front(&TrafficModel::isBefore, this));
-    }
+    std::ranges::sort(m_found, std::bind_front(&TrafficModel::isBefore, this));
     m_rows.assign(m_found.begin(), m_found.end());
     m_found.clear();
     m_inserted.start();
@@ -371,9 +382,7 @@ std::size_t TrafficModel::positionOf(const Row& wanted) const {
 
 std::vector<std::shared_ptr<const Exchange>> TrafficModel::shown() const {
     std::vector<Row> rows(m_rows.begin(), m_rows.end());
-    if (m_isGrouped) {
-        std::ranges::sort(rows, {}, &Exchange::id);
-    }
+    std::ranges::sort(rows, {}, &Exchange::id);
     return rows;
 }
 
@@ -422,6 +431,10 @@ QString TrafficModel::text(const Exchange& exchange, int column) const {
             return exchange.throttleMs.value_or(0) > 0 ? millisText(*exchange.throttleMs) : QString();
         case ErrorColumn:
             return errorText(m_context.registry(), exchange);
+        case ClientIdColumn:
+            return clientIdText(exchange);
+        case ClientColumn:
+            return exchange.client ? QString::fromStdString(exchange.client->toString()) : QString();
         case SummaryColumn:
             return note(exchange.id).isEmpty() ? summary(exchange)
                                                : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
@@ -478,9 +491,9 @@ QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole) {
         return {};
     }
-    const QStringList titles{tr("Time"),    tr("Conn."),       tr("Broker"),  tr("API"),
-                             tr("Version"), tr("Correlation"), tr("Request"), tr("Response"),
-                             tr("Latency"), tr("Throttle"),    tr("Error"),   tr("Summary")};
+    const QStringList titles{tr("Time"),        tr("Conn."),     tr("Broker"),   tr("API"),     tr("Version"),
+                             tr("Correlation"), tr("Request"),   tr("Response"), tr("Latency"), tr("Throttle"),
+                             tr("Error"),       tr("Client ID"), tr("Client"),   tr("Summary")};
     return titles.value(section);
 }
 

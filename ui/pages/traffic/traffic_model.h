@@ -23,12 +23,12 @@ namespace brokerscope {
 
 class ExchangeDigests;
 
-// The exchanges of a store as rows, oldest first: those that the store keeps and the filter lets through. They are
-// looked at for a few milliseconds at a time, at once when append() is called or the filter changes and then whenever
-// the event loop has nothing else to do, and inserted in batches; what the store evicted is removed. A filter of more
-// than words is asked on a thread of the pool. What a good exchange was about is read there too and follows a little
-// later; a row that the filter lets through only then is inserted then. GUI thread. The registry must outlive it and
-// the work of the pool.
+// The exchanges of a store as rows, by the time of their requests: those that the store keeps and the filter lets
+// through. They are looked at for a few milliseconds at a time, at once when append() is called or the filter changes
+// and then whenever the event loop has nothing else to do, and inserted in batches; what the store evicted is removed.
+// A filter of more than words is asked on a thread of the pool. What a good exchange was about is read there too and
+// follows a little later; a row that the filter lets through only then is inserted then. GUI thread. The registry must
+// outlive it and the work of the pool.
 class TrafficModel : public QAbstractTableModel {
     Q_OBJECT
 
@@ -45,6 +45,8 @@ public:
         LatencyColumn,
         ThrottleColumn,
         ErrorColumn,
+        ClientIdColumn,
+        ClientColumn,  // its address
         SummaryColumn,
         ColumnCount
     };
@@ -76,7 +78,7 @@ public:
     QModelIndex nextProblem(const QModelIndex& from, bool backwards) const;
 
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
-    std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, oldest first
+    std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in store order
     std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
     bool hasUnsavedMarks() const { return m_marks.isUnsaved; }                 // of the store that is shown
     bool showsAllMarks() const;                                                // the filter hides no row with a note

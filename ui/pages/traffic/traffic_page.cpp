@@ -10,6 +10,7 @@
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/traffic/assumed_request_box.h"
+#include "ui/pages/traffic/cell_filter.h"
 #include "ui/pages/traffic/traffic_exporter.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_sources.h"
@@ -52,6 +53,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     , m_model(new TrafficModel(context, store, this))
     , m_sources(new TrafficSources(context, store, this))
     , m_table(makePlainTable(*m_model, tr("Exchanges"), this, DraggedWidths::OfOwner)) {
+    m_model->setShowInternal(false);
     m_messages = new MessageBar(this);
     m_exporter = new TrafficExporter(this);
     setUpTable();
@@ -81,7 +83,10 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(m_empty, 1);
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
     m_sources->setBeforeClosing(std::bind_front(&TrafficPage::askAboutMarks, this));
-    connect(m_sources, &TrafficSources::grew, m_model, &TrafficModel::append);
+    connect(m_sources, &TrafficSources::grew, this, [this] {
+        m_tools->setShowsClients(m_sources->hasClients());
+        m_model->append();
+    });
     connect(m_exporter, &TrafficExporter::finished, this, [this](bool isGood, const QString& sentence) {
         tellJob(*m_exporter, {});
         if (isGood && m_recorded.lock() == m_sources->store()) {
@@ -124,17 +129,18 @@ void TrafficPage::showSource() {
     showExchange(nullptr);
     // A capture is read from its beginning, what goes on now from its end.
     m_model->setStore(m_sources->store());
+    // A recording of a group watch has nothing else.
+    m_internal->setChecked(m_sources->isCapture());
+    m_tools->setShowsClients(m_sources->hasClients());
     m_table->scrollToTop();
     m_tools->setFollowing(!m_sources->isCapture());
 }
 
 QWidget* TrafficPage::makeBar() {
     auto* bar = new QWidget(this);
-    m_filter =
-        new FilterField(tr("Filter: api:Fetch error!=NONE, any text…"), trafficVocabulary(m_context.registry()), bar);
+    m_filter = new FilterField(tr("Filter: api:Fetch error!=NONE"), trafficVocabulary(m_context.registry()), bar);
     followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
     m_internal = new QCheckBox(tr("Show background requests"), bar);
-    m_internal->setChecked(true);
     m_internal->setToolTip(
         tr("Include requests that Brokerscope sends automatically: ApiVersions, Metadata, FindCoordinator"));
     m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
@@ -152,19 +158,34 @@ QWidget* TrafficPage::makeBar() {
     layout->addWidget(m_count, 1);
     m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
     layout->addWidget(m_tools);
+    addCellFilter();
     auto* open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), bar);
     open->setToolTip(tr("Open a recording or a packet capture"));
-    addShortcutToTip(*open, "Ctrl+Shift+E");
     connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
     m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
     m_replay->setToolTip(tr("Resend the shown requests and compare the responses"));
-    addShortcutToTip(*m_replay, "Ctrl+Alt+Y");
     connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
     m_export = makeExport(bar);
     for (QPushButton* button : {open, m_replay, m_export}) {
         layout->addWidget(button);
     }
     return bar;
+}
+
+void TrafficPage::addCellFilter() {
+    QMenu& menu = *m_tools->menu();
+    auto* action = new QAction(icon(QStringLiteral("filter")), tr("Filter by this value"), &menu);
+    menu.insertAction(menu.actions().constFirst(), action);
+    connect(&menu, &QMenu::aboutToShow, action,
+            [this, action] { action->setEnabled(!m_table->currentIndex().data().toString().isEmpty()); });
+    connect(action, &QAction::triggered, this,
+            [this] { setFilterText(narrowedToCell(m_filter->text(), *m_model, m_table->currentIndex())); });
+}
+
+void TrafficPage::showWarnings() {
+    showExchange(nullptr);
+    m_internal->setChecked(true);
+    setFilterText(QStringLiteral("warning:true"));
 }
 
 QPushButton* TrafficPage::makeExport(QWidget* bar) {
@@ -309,7 +330,7 @@ void TrafficPage::updateCount() {
     }
     QString text = countText(shown, tr("exchange"), tr("exchanges"));
     if (m_model->hiddenCount() > 0) {
-        text += tr(" · %1 hidden by the filter").arg(grouped(static_cast<std::int64_t>(m_model->hiddenCount())));
+        text += tr(" · %1 hidden").arg(grouped(static_cast<std::int64_t>(m_model->hiddenCount())));
     }
     if (waiting > 0) {
         text += tr(" · %1 not filtered yet").arg(grouped(static_cast<std::int64_t>(waiting)));
@@ -321,9 +342,10 @@ void TrafficPage::updateCount() {
         text = m_filter->problem();
     }
     m_count->setText(nothing ? QString() : text);
-    m_nothing->setText(waiting > 0                  ? tr("Filtering exchanges…")
-                       : m_model->hiddenCount() > 0 ? tr("No exchanges match the filter.")
-                                                    : tr("No exchanges."));
+    m_nothing->setText(waiting > 0                   ? tr("Filtering exchanges…")
+                       : m_model->hiddenCount() == 0 ? tr("No exchanges.")
+                       : m_filter->text().isEmpty()  ? tr("Only background requests so far. Send a request in Compose.")
+                                                     : tr("No exchanges match the filter."));
 }
 
 void TrafficPage::focusFilter() {
@@ -358,7 +380,7 @@ void TrafficPage::openInCompose() {
 void TrafficPage::showChosen() {
     const QModelIndex current = m_table->currentIndex();
     if (current.isValid() && !m_table->selectionModel()->isRowSelected(current.row())) {
-        m_table->selectRow(current.row());
+        m_table->selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     }
     showExchange(m_model->exchange(m_table->currentIndex()));
 }

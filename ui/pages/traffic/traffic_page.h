@@ -49,6 +49,8 @@ public:
     void openCapture(const QString& path);
     void focusFilter();
     void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
+    void showWarnings();                      // filters for them, background requests included
+    QCheckBox& background() const { return *m_internal; }
     FilterField& filter() const { return *m_filter; }
     void choose(ExchangeId id);  // nothing where the list does not show it
     // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
@@ -86,6 +88,7 @@ private:
     QPushButton* makeExport(QWidget* bar);
     QWidget* makeDetails();
     void setUpTable();
+    void addCellFilter();
     void readFilter();
     void afterLooking();
     void updateCount();

@@ -22,8 +22,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kSourceFactLines = 3;
-
 // Of one capture: more than of a run, since a file does not go on for days.
 constexpr ExchangeStoreLimits kCaptureLimits{1'000'000, std::uint64_t{1} << 30};
 
@@ -42,7 +40,6 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     , m_again(new QPushButton(tr("Reload"), this))
     , m_close(new QPushButton(tr("Close"), this)) {
     m_chooser->addItem(tr("This session"));
-    m_facts->setMostLines(kSourceFactLines);
     m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_chooser->setAccessibleName(tr("Traffic source"));
     followFontWidth(*m_progress, PageMetrics::kProgressWidth);
@@ -73,6 +70,7 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
 TrafficSources::~TrafficSources() = default;
 
 void TrafficSources::openCapture(const QString& path) {
+    Q_EMIT opened(path);
     const auto open = std::ranges::find_if(m_captures, [&path](const auto& capture) { return capture->path == path; });
     if (open != m_captures.end()) {
         m_chooser->setCurrentIndex(static_cast<int>(open - m_captures.begin()) + 1);
@@ -151,10 +149,16 @@ QString TrafficSources::status() const {
     if (capture == nullptr) {
         return {};
     }
-    return tr("%1: %2 · %3")
-        .arg(QFileInfo(capture->path).fileName(), countText(capture->last.exchanges, tr("exchange"), tr("exchanges")),
-             capture->problems == 0 ? tr("no problems")
-                                    : tr("%1 with issues").arg(grouped(static_cast<std::int64_t>(capture->problems))));
+    return tr("%1: %2").arg(QFileInfo(capture->path).fileName(),
+                            countText(capture->last.exchanges, tr("exchange"), tr("exchanges")));
+}
+
+std::uint64_t TrafficSources::warnings() const {
+    return isCapture() ? shownCapture()->problems : 0;
+}
+
+bool TrafficSources::hasClients() const {
+    return isCapture() && shownCapture()->last.packets > 0;
 }
 
 QString TrafficSources::factsOf(const Capture& capture) const {

@@ -37,14 +37,17 @@ public:
     bool isReading() const;  // the one that is shown
     QString facts() const;
     QString name() const;  // of what is shown: "This run", or the file's
-    // "orders.pcapng: 291 exchanges · 11 with an error or without an answer"; empty: the run is shown.
+    // "orders.pcapng: 291 exchanges"; empty: the run is shown.
     QString status() const;
-    void cancel();  // all of them
+    std::uint64_t warnings() const;  // of the file that is shown
+    bool hasClients() const;         // it is a packet capture
+    void cancel();                   // all of them
     // Is asked before a button closes the capture that is shown, or reads it again; `go` does that, at once or later.
     using BeforeClosing = std::function<void(std::function<void()> go)>;
     void setBeforeClosing(BeforeClosing ask) { m_beforeClosing = std::move(ask); }
 
 Q_SIGNALS:
+    void opened(const QString& path);
     void chosen();  // another one is shown
     void grew();    // the one that is shown has more exchanges, or is at its end
 

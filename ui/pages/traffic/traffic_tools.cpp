@@ -27,8 +27,9 @@ namespace {
 constexpr int kLeastSummaryLetters = 26;
 // Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
 constexpr std::array kUsualRow{
-    "00:00:00.000", "Conn.",    "127.0.0.1:00000", "AddPartitionsToTxn",        "Version", "Correlation", "999 999 B",
-    "Response",     "999.9 ms", "Throttle",        "UNKNOWN_TOPIC_OR_PARTITION"};
+    "00:00:00.000",           "Connection",       "127.0.0.1:00000",  "AddPartitionsToTxn", "Version",
+    "Correlation ID",         "999.9 MB",         "Response",         "999.9 ms",           "Throttle",
+    "NOT_LEADER_OR_FOLLOWER", "consumer-group-1", "192.168.0.1:00000"};
 
 // Exchanges the marks of a row for others, and back.
 class MarkChange : public QUndoCommand {
@@ -123,6 +124,9 @@ void TrafficTools::setUpHeader() {
     m_columns = menu()->addMenu(brokerscope::icon(QStringLiteral("table")), tr("Columns"));
     connect(m_columns, &QMenu::aboutToShow, this, [this] { fillColumns(*m_columns); });
     QHeaderView* header = m_table.horizontalHeader();
+    // Their numbers come last because stored widths go by number.
+    header->moveSection(TrafficModel::ClientIdColumn, 1);
+    header->moveSection(TrafficModel::ClientColumn, 2);
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header, &QWidget::customContextMenuRequested, this,
             [this, header](QPoint at) { m_columns->popup(header->mapToGlobal(at)); });
@@ -168,6 +172,11 @@ void TrafficTools::setRoom(int width) {
     fitColumns();
 }
 
+void TrafficTools::setShowsClients(bool shown) {
+    m_showsClients = shown;
+    fitColumns();
+}
+
 void TrafficTools::fitColumns() {
     const QScopedValueRollback fitting(m_isFitting, true);
     const QFontMetrics metrics = m_table.fontMetrics();
@@ -179,12 +188,13 @@ void TrafficTools::fitColumns() {
                               ? m_widths[column]
                               : metrics.horizontalAdvance(QLatin1String(kUsualRow[at])) + Metrics::CellRoom;
         m_table.setColumnWidth(column, width);
-        wished[at] = m_chosen.contains(column) && !m_chosen[column] ? 0 : width;
+        const bool isOfClient = column == TrafficModel::ClientIdColumn || column == TrafficModel::ClientColumn;
+        wished[at] = (m_chosen.contains(column) ? m_chosen[column] : !isOfClient || m_showsClients) ? width : 0;
     }
     const auto hidden = TrafficColumns::hidden(m_room, wished);
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
-        m_table.setColumnHidden(column, m_chosen.contains(column) ? !m_chosen[column]
-                                                                  : hidden[static_cast<std::size_t>(column)]);
+        const auto at = static_cast<std::size_t>(column);
+        m_table.setColumnHidden(column, wished[at] == 0 || (hidden[at] && !m_chosen.contains(column)));
     }
 }
 

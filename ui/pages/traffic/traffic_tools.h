@@ -29,6 +29,7 @@ public:
 
     void setRoom(int width);            // pixels that the columns have; those that nobody chose give way to the summary
     void setFollowing(bool following);  // the end of the list
+    void setShowsClients(bool shown);   // their two columns, unless the user has decided
     void togglePin();                   // of the chosen exchange
     void askForNote();
     QUndoStack& changes() const { return *m_changes; }  // of marks, rules and columns, until other rows are listed
@@ -66,6 +67,7 @@ private:
     std::map<int, bool> m_chosen;  // columns that were switched on or off by hand
     std::map<int, int> m_widths;   // that were dragged
     int m_room = 0;
+    bool m_showsClients = false;
     bool m_isFitting = false;
 };
 

@@ -109,7 +109,7 @@ TEST_F(InspectorTest, showsJsonWhenAsked) {
     EXPECT_TRUE(json->toPlainText().contains(QStringLiteral("\"heartbeatIntervalMs\": 5000")));
 }
 
-// Half of a small window: the sentence has as many lines as it needs, and all columns but that of the bytes.
+// It has one line across all columns; the tooltip has the whole message.
 TEST_F(InspectorTest, aRemarkOnTheMessageIsReadableAtAnyWidth) {
     // Metadata v99 is not known here.
     inspector.setDocument(testing::documentOf(
@@ -121,13 +121,13 @@ TEST_F(InspectorTest, aRemarkOnTheMessageIsReadableAtAnyWidth) {
     const QString sentence = remark.siblingAtColumn(TreeColumn::Value).data().toString();
     ASSERT_GT(sentence.size(), 30);
     EXPECT_TRUE(remark.data(Qt::AccessibleTextRole).toString().endsWith(sentence));
+    EXPECT_EQ(remark.data(Qt::ToolTipRole).toString(), sentence);
     for (const int width : {1100, 700, 560}) {
         inspector.resize(width, 600);
         QTest::qWait(20);
         const QRect row = tree.visualRect(remark);
         EXPECT_GT(row.width(), tree.viewport()->width() - 40) << width;
-        const int lines = row.height() / tree.fontMetrics().height();
-        EXPECT_GE(lines * row.width(), tree.fontMetrics().horizontalAdvance(sentence)) << width;
+        EXPECT_EQ(row.height(), tree.visualRect(tree.model()->index(1, 0)).height()) << width;
         EXPECT_GE(tree.visualRect(tree.model()->index(1, 0)).top(), row.bottom()) << width;
     }
     // The bytes that it is about say it as well.

@@ -27,13 +27,13 @@ TEST(FieldColumnWidths, HalfAWindowHasRoomForTypes) {
     EXPECT_GE(widths.type, 13 * kUsualLetter);
     EXPECT_GE(widths.value, 15 * kUsualLetter);
     EXPECT_GE(widths.field, 18 * kUsualLetter);
-    EXPECT_EQ(widths.bytes, kBytesColumn);
+    EXPECT_EQ(widths.bytes, 0);
+    EXPECT_EQ(widthsAt(700).bytes, kBytesColumn);
 }
 
 TEST(FieldColumnWidths, NamesAndValuesAreWorthMoreThanTypes) {
     const FieldColumnWidths some = widthsAt(340);
     EXPECT_EQ(some.type, 0);
-    EXPECT_EQ(some.bytes, kBytesColumn);
     EXPECT_GE(some.value, 14 * kUsualLetter);
     // What a window of 1024 pixels leaves beside the bytes.
     const FieldColumnWidths few = widthsAt(290);

@@ -50,13 +50,6 @@ TEST(ShapedTexts, AreMeasuredAndDrawnAsQtDoes) {
     }
 }
 
-TEST(ShapedTexts, AreFittedAnewInAnotherRoom) {
-    ShapedTexts texts;
-    const QString name = QStringLiteral("IncludeClusterAuthorizedOperations");
-    EXPECT_FALSE(texts.fitted({1'000, 24}, name, QFont()).isCut());
-    EXPECT_TRUE(texts.fitted({40, 10}, name, QFont()).isCut());
-}
-
 TEST(ShapedTexts, AreKeptOnceAndNotForEver) {
     ShapedTexts texts;
     texts.width(QStringLiteral("a"), QFont());

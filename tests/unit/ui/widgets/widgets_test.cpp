@@ -230,30 +230,6 @@ TEST_F(WidgetsTest, MessageBarOffersActionsOfTheCurrentMessageOnly) {
     EXPECT_EQ(bar.cause(), QString());
 }
 
-TEST_F(WidgetsTest, AnElidedLabelOfSeveralLinesCutsTheLastOnly) {
-    const QString text = QStringLiteral("v13 · request: same layout as v12 · response: errorCode added · Same bytes.");
-    ElidedLabel label(text);
-    label.setMostLines(3);
-    label.show();
-    const int whole = QFontMetrics(label.font()).horizontalAdvance(text);
-    label.resize(whole + 10, 20);
-    EXPECT_EQ(label.shownLines(), QStringList{text});
-    EXPECT_FALSE(label.isElided());
-    const int oneLine = label.heightForWidth(whole + 10);
-
-    label.resize(whole * 2 / 3, 40);
-    EXPECT_EQ(label.shownLines().size(), 2);
-    EXPECT_EQ(label.shownLines().join(u' '), text);
-    EXPECT_FALSE(label.isElided());
-    EXPECT_GT(label.heightForWidth(whole * 2 / 3), oneLine);
-
-    label.resize(whole / 5, 60);
-    EXPECT_EQ(label.shownLines().size(), 3);
-    EXPECT_TRUE(label.shownLines().constLast().endsWith(u'\x2026'));
-    EXPECT_TRUE(label.isElided());
-    EXPECT_EQ(label.toolTip(), text);
-}
-
 TEST_F(WidgetsTest, ATextThatIsTooLongForItsFieldEndsInAnEllipsisUntilItIsEdited) {
     QWidget window;
     auto* other = new QPushButton(QStringLiteral("other"), &window);

@@ -51,14 +51,14 @@ protected:
 
 TEST_F(ValueTreeModelTest, showsAFrameAsSizeHeaderAndBody) {
     model.setDocument(testing::documentOf(heartbeatAnswer()));
-    EXPECT_EQ(modelText(model), "Size | 12 bytes follow | int32 | 0+4\n"
-                                "Response header | v1 |  | 4+5\n"
-                                "  CorrelationId | 18 | int32 | 4+4\n"
-                                "  tagged fields | none | tagged fields | 8+1\n"
-                                "Body | HeartbeatResponse v4 |  | 9+7\n"
-                                "  ThrottleTimeMs | 0 ms | int32 | 9+4\n"
-                                "  ErrorCode | 27~REBALANCE_IN_PROGRESS | int16 | 13+2\n"
-                                "  tagged fields | none | tagged fields | 15+1\n");
+    EXPECT_EQ(modelText(model), "Size | 12 bytes follow | int32 | 0 | 4\n"
+                                "Response header | v1 |  | 4 | 5\n"
+                                "  CorrelationId | 18 | int32 | 4 | 4\n"
+                                "  tagged fields | none | tagged fields | 8 | 1\n"
+                                "Body | HeartbeatResponse v4 |  | 9 | 7\n"
+                                "  ThrottleTimeMs | 0 ms | int32 | 9 | 4\n"
+                                "  ErrorCode | 27~REBALANCE_IN_PROGRESS | int16 | 13 | 2\n"
+                                "  tagged fields | none | tagged fields | 15 | 1\n");
 }
 
 TEST_F(ValueTreeModelTest, tellsErrorCodesApart) {
@@ -213,7 +213,7 @@ TEST(ValueTreeModel, rowsHaveTheHelpOfTheirFields) {
     ASSERT_FALSE(help.isEmpty());
     EXPECT_EQ(errorCode.data(Qt::ToolTipRole).toString(), QStringLiteral("ErrorCode\n") + help);
     EXPECT_TRUE(model.index(0, 0).data(HelpRole).toString().isEmpty());
-    EXPECT_EQ(errorCode.siblingAtColumn(TreeColumn::Bytes).data(Qt::ToolTipRole).toString(),
+    EXPECT_EQ(errorCode.siblingAtColumn(TreeColumn::Offset).data(Qt::ToolTipRole).toString(),
               QStringLiteral("offset 13, 2 bytes"));
 }
 

@@ -83,7 +83,7 @@ TEST_F(ReferenceListTest, FiltersByNameNumberFieldAndWord) {
     EXPECT_TRUE(shownFor("joingr").contains(QStringLiteral("JoinGroup")));
     EXPECT_EQ(shownFor("autotopiccreation"), QStringList{QStringLiteral("Metadata")});
     EXPECT_TRUE(shownFor("75").contains(QStringLiteral("DescribeTopicPartitions")));
-    EXPECT_TRUE(shownFor("zigzag").contains(QStringLiteral("How numbers are written")));
+    EXPECT_TRUE(shownFor("zigzag").contains(QStringLiteral("How numbers are encoded")));
     EXPECT_TRUE(shownFor("compact_string").contains(QStringLiteral("Primitive types")));
     EXPECT_TRUE(shownFor("nosuchthingatall").isEmpty());
 }

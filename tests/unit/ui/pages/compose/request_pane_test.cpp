@@ -213,8 +213,7 @@ TEST_F(RequestPaneTest, wrongJsonSaysWhereAndLeavesTheRequestAlone) {
     pane.setShowingJson(true);
     const QString typed = QStringLiteral("{\n  \"topcs\": []\n}");
     pane.json().editor().setPlainText(typed);
-    EXPECT_THAT(pane.json().messages().cause().toStdString(),
-                HasSubstr("line 2, column 3: no field is called \"topcs\""));
+    EXPECT_THAT(pane.json().messages().cause().toStdString(), HasSubstr("line 2, column 3: unknown field \"topcs\""));
     EXPECT_EQ(pane.frame(), before);
     model.setAutomatic(QStringLiteral("me"), 8);
     EXPECT_EQ(pane.json().editor().toPlainText(), typed);

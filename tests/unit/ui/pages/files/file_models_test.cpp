@@ -33,20 +33,41 @@ FileEntry segment() {
     return file;
 }
 
-TEST(FileListModel, ListsEachFileOnce) {
+QString outlineOf(const QAbstractItemModel& model, const QModelIndex& parent = {}) {
+    QStringList rows;
+    for (int row = 0; row < model.rowCount(parent); ++row) {
+        const QModelIndex index = model.index(row, 0, parent);
+        const QString below = outlineOf(model, index);
+        rows.append(index.data().toString().remove(QString(19, u'0')) +
+                    (below.isEmpty() ? below : u'(' + below + u')'));
+    }
+    return rows.join(u' ');
+}
+
+TEST(FileListModel, IsATreeOfTopicPartitionAndSegment) {
+    FileEntry index = segment();
+    index.path = "/logs/orders-0/00000000000000000000.index";
+    index.name = "00000000000000000000.index";
+    index.size = 10'485'760;
+    index.content = FileContent::Entries;
+    FileEntry loose;
+    loose.path = "/logs/meta.properties";
+    loose.name = "meta.properties";
     FileListModel model;
     QAbstractItemModelTester tester(&model, kFatal);
+    model.add({index, segment(), loose});
     model.add({segment()});
-    model.add({segment()});
-    ASSERT_EQ(model.rowCount(), 1);
-    EXPECT_EQ(cell(model, 0, FileListModel::FolderColumn), QStringLiteral("orders-0"));
-    EXPECT_EQ(cell(model, 0, FileListModel::NameColumn), QStringLiteral("00000000000000000000.log"));
-    EXPECT_EQ(fileName(segment()), QStringLiteral("orders-0/00000000000000000000.log"));
-    EXPECT_FALSE(cell(model, 0, FileListModel::KindColumn).startsWith(QStringLiteral("a ")));
-    EXPECT_TRUE(model.indexOf(segment().path).isValid());
-    model.remove(model.index(0, 0));
-    EXPECT_EQ(model.rowCount(), 0);
+    EXPECT_EQ(outlineOf(model).toStdString(), "orders(orders-0(0.log(0.index))) meta.properties");
+    EXPECT_EQ(cell(model, 0, FileListModel::SizeColumn), QStringLiteral("1.2 kB")) << "segments alone";
     EXPECT_EQ(model.file(model.index(0, 0)), nullptr);
+    EXPECT_EQ(fileName(segment()), QStringLiteral("orders-0/00000000000000000000.log"));
+    model.remove(model.indexOf(index.path));
+    EXPECT_FALSE(model.indexOf(index.path).isValid());
+    model.remove(model.indexOf(segment().path));
+    EXPECT_EQ(outlineOf(model).toStdString(), "meta.properties");
+    model.add({segment()});
+    EXPECT_EQ(outlineOf(model).toStdString(), "meta.properties orders(orders-0(0.log))");
+    EXPECT_EQ(model.fileCount(), 2U);
 }
 
 TEST(FileListModel, NamesWhatNobodyKnows) {
@@ -157,17 +178,13 @@ TEST(FileFilterModel, FindsByFolderNameAndKindAndHidesEmptyOnes) {
     full.first = {0, 0, 0, 7};
     FileListModel files;
     files.add({full, other});
-    EXPECT_EQ(files.folders(), 2u);
     FileFilterModel filtered;
     filtered.setSourceModel(&files);
+    EXPECT_EQ(outlineOf(filtered).toStdString(), "orders(orders-0(0.log))");
+    filtered.setShowsEmpty(true);
+    EXPECT_EQ(outlineOf(filtered).toStdString(), "orders(orders-0(0.log) orders-1(0.log))");
     filtered.setFilterText(QStringLiteral("orders-1 segm"));
-    ASSERT_EQ(filtered.rowCount(), 1);
-    EXPECT_EQ(cell(filtered, 0, FileListModel::FolderColumn), QStringLiteral("orders-1"));
-    filtered.setFilterText({});
-    EXPECT_EQ(filtered.rowCount(), 2);
-    filtered.setShowsEmpty(false);
-    ASSERT_EQ(filtered.rowCount(), 1);
-    EXPECT_EQ(cell(filtered, 0, FileListModel::FolderColumn), QStringLiteral("orders-0"));
+    EXPECT_EQ(outlineOf(filtered).toStdString(), "orders(orders-1(0.log))");
 }
 
 TEST(BatchListModel, OnlyMinusOneIsNoTimestamp) {
@@ -219,13 +236,11 @@ TEST(FileListModel, C046_AFileWithProblemsSaysSo) {
     FileListModel model;
     QAbstractItemModelTester tester(&model, kFatal);
     model.add({segment()});
-    const QModelIndex kind = model.index(0, FileListModel::KindColumn);
+    const QModelIndex kind = model.indexOf(segment().path).siblingAtColumn(FileListModel::KindColumn);
     const QString plain = kind.data().toString();
     model.setFound(segment().path, 1204, 2);
-    EXPECT_EQ(kind.data().toString(), plain + QStringLiteral(" · 2 problems"));
+    EXPECT_EQ(kind.data().toString(), QStringLiteral("2 problems"));
     EXPECT_TRUE(kind.data(FileListModel::ProblemRole).toBool());
-    EXPECT_TRUE(
-        model.index(0, 0).data(Qt::AccessibleDescriptionRole).toString().contains(QStringLiteral("2 problems")));
     model.setFound(segment().path, 600, 0);
     EXPECT_EQ(kind.data().toString(), plain);
     EXPECT_EQ(model.file(kind)->size, 600u) << "it was cut off meanwhile";

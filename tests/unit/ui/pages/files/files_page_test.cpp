@@ -19,6 +19,7 @@
 #include <QSignalSpy>
 #include <QTableView>
 #include <QTest>
+#include <QTreeView>
 
 #include <gmock/gmock.h>
 
@@ -53,7 +54,7 @@ TEST_F(FilesPageTest, ShowsThatAFolderIsBeingListed) {
         openLogs();
         EXPECT_TRUE(page.listing().isVisible());
     }
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().rowCount() == 2; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().fileCount() == 2; }));
     EXPECT_FALSE(page.listing().isVisible());
 }
 
@@ -68,7 +69,7 @@ TEST_F(FilesPageTest, AListingCanBeCancelledAndTheNextOneIsWhole) {
     EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("was cancelled after 0 files"));
     EXPECT_FALSE(page.listing().isVisible());
     openLogs();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().rowCount() == 2; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().fileCount() == 2; }));
 }
 
 // The list comes from headers alone; the checksums are verified once it is there.
@@ -88,7 +89,11 @@ TEST_F(FilesPageTest, C046_AWrongChecksumIsFoundAfterTheListIsThere) {
     EXPECT_EQ(view.batches().problems(), 1u);
     const QModelIndex remark = view.batches().index(2, BatchListModel::RemarkColumn);
     EXPECT_THAT(remark.data().toString().toStdString(), HasSubstr("computed"));
-    EXPECT_TRUE(page.model().index(0, FileListModel::KindColumn).data(FileListModel::ProblemRole).toBool());
+    EXPECT_TRUE(page.tree()
+                    .currentIndex()
+                    .siblingAtColumn(FileListModel::KindColumn)
+                    .data(FileListModel::ProblemRole)
+                    .toBool());
     EXPECT_THAT(view.status().toStdString(), HasSubstr("1 problem"));
     // What was mended meanwhile is no problem any more.
     std::filesystem::remove_all(logs.path() + "/broken-0");
@@ -97,7 +102,11 @@ TEST_F(FilesPageTest, C046_AWrongChecksumIsFoundAfterTheListIsThere) {
     ASSERT_TRUE(QTest::qWaitFor([&] {
         return view.batches().rowCount() == 1 && view.status().contains(QStringLiteral("checksums verified"));
     }));
-    EXPECT_FALSE(page.model().index(0, FileListModel::KindColumn).data(FileListModel::ProblemRole).toBool());
+    EXPECT_FALSE(page.tree()
+                     .currentIndex()
+                     .siblingAtColumn(FileListModel::KindColumn)
+                     .data(FileListModel::ProblemRole)
+                     .toBool());
 }
 
 // A broker writes on; what was chosen stays. A file that is cut off and filled anew is read from its beginning.
@@ -136,7 +145,7 @@ TEST_F(FilesPageTest, AFileIsFollowedWhileItGrowsAndWhenItIsCutOff) {
 TEST_F(FilesPageTest, TheNextFileAndPastedBytesHaveNoTitleOfABatch) {
     openLogs();
     FileView& view = page.view();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return view.batches().rowCount() == 1 && page.model().rowCount() == 2; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return view.batches().rowCount() == 1 && page.model().fileCount() == 2; }));
     const auto chooseBatch = [&] {
         view.table().setCurrentIndex({});
         view.table().setCurrentIndex(view.batches().index(0, 0));
@@ -144,7 +153,8 @@ TEST_F(FilesPageTest, TheNextFileAndPastedBytesHaveNoTitleOfABatch) {
     };
     ASSERT_TRUE(chooseBatch());
     QSignalSpy hovered(&page, &FilesPage::pathHovered);
-    page.table().setCurrentIndex(page.table().model()->index(1, 0));
+    const QAbstractItemModel& rows = *page.tree().model();
+    page.tree().setCurrentIndex(rows.index(0, 0, rows.index(1, 0, rows.index(0, 0))));
     EXPECT_EQ(view.inspector().titleBar().heading(), QString());
     EXPECT_EQ(view.inspector().titleBar().facts(), QString());
     ASSERT_FALSE(hovered.isEmpty());
@@ -166,13 +176,13 @@ TEST_F(FilesPageTest, FilesStandInTheOrderInWhichTheyWereNamed) {
     page.open({folder + QStringLiteral("/orders-1") + segment, folder + QStringLiteral("/nothing"),
                folder + QStringLiteral("/orders-0") + segment});
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isListing(); }));
-    ASSERT_EQ(page.model().rowCount(), 2);
+    ASSERT_EQ(page.model().fileCount(), 2U);
     const auto folderOf = [&](int row) {
-        return page.model().index(row, FileListModel::FolderColumn).data().toString();
+        return page.model().index(row, 0, page.model().index(0, 0)).data().toString();
     };
     EXPECT_EQ(folderOf(0), QStringLiteral("orders-1"));
     EXPECT_EQ(folderOf(1), QStringLiteral("orders-0"));
-    EXPECT_EQ(page.table().currentIndex().row(), 0) << "the first one is shown";
+    EXPECT_EQ(page.shownName(), QStringLiteral("orders-1") + segment) << "the first one is shown";
     EXPECT_EQ(troubles.count(), 1);
 }
 

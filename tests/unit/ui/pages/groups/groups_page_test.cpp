@@ -37,6 +37,7 @@
 #include <QApplication>
 #include <QFile>
 #include <QImage>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -417,11 +418,10 @@ TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     Q_EMIT live.sourcesChanged({{QStringLiteral("live 4.0/s"), {}}});
-    const auto labels = page.findChildren<ElidedLabel*>();
+    const auto labels = page.findChildren<QLabel*>();
     EXPECT_TRUE(std::ranges::none_of(
-        labels, [](const ElidedLabel* label) { return label->text().contains(QLatin1String("live 4.0/s")); }));
-    EXPECT_TRUE(
-        std::ranges::any_of(labels, [&](const ElidedLabel* label) { return label->text().contains(feed.name()); }));
+        labels, [](const QLabel* label) { return label->text().contains(QLatin1String("live 4.0/s")); }));
+    EXPECT_TRUE(std::ranges::any_of(labels, [&](const QLabel* label) { return label->text().contains(feed.name()); }));
     page.setFeed(nullptr);
 }
 

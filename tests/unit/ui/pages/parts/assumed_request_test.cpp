@@ -81,17 +81,17 @@ TEST_F(AssumedRequestTest, ALoneAnswerIsReadAsSomebodySaysThatItIs) {
     ASSERT_TRUE(waitForBody(true));
     EXPECT_EQ(tree()->unread, 0u);
     EXPECT_FALSE(tree()->hasErrors());
-    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("ApiVersions v0, as you say"));
-    EXPECT_TRUE(facts().startsWith(QStringLiteral("its request was not seen"))) << facts().toStdString();
+    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("ApiVersions v0 (assumed)"));
+    EXPECT_TRUE(facts().startsWith(QStringLiteral("request not captured"))) << facts().toStdString();
     // Another guess is seen to be wrong.
     assume("Metadata", "v1");
     ASSERT_TRUE(QTest::qWaitFor([&] { return tree() != nullptr && tree()->hasErrors(); }));
-    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("Metadata v1, as you say"));
+    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("Metadata v1 (assumed)"));
     // And it is not known again.
     page.assumedRequest().api().setCurrentIndex(0);
     ASSERT_TRUE(waitForBody(false));
     EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("?"));
-    EXPECT_FALSE(facts().contains(QStringLiteral("was not seen")));
+    EXPECT_FALSE(facts().contains(QStringLiteral("not captured")));
 }
 
 TEST_F(AssumedRequestTest, WhatWasSaidIsRememberedForThatAnswerAlone) {
@@ -104,7 +104,7 @@ TEST_F(AssumedRequestTest, WhatWasSaidIsRememberedForThatAnswerAlone) {
     EXPECT_FALSE(page.assumedRequest().isVisible()) << "its request was captured";
     choose(0);
     ASSERT_TRUE(QTest::qWaitFor(
-        [&] { return page.inspector().titleBar().heading() == QStringLiteral("ApiVersions v0, as you say"); }));
+        [&] { return page.inspector().titleBar().heading() == QStringLiteral("ApiVersions v0 (assumed)"); }));
     EXPECT_EQ(page.assumedRequest().request(), (AssumedRequest{18, 0}));
 }
 

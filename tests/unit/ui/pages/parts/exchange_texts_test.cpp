@@ -43,9 +43,10 @@ TEST(ExchangeTexts, outcomeOfAGoodAnswer) {
     EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("no error"));
     EXPECT_EQ(outcomeKind(exchange), StatusKind::Ok);
     EXPECT_FALSE(hasProblem(exchange));
-    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr("broker 1 · 3.0 ms (send 0.1, wait 2.8"));
+    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr("broker 1 · 3.0 ms"));
+    EXPECT_THAT(timingText(exchange).toStdString(), HasSubstr("send 0.1, wait 2.8"));
     // What was before the request went is no part of that time.
-    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr(") · queue 0.1 ms"));
+    EXPECT_THAT(factsText(exchange).toStdString(), HasSubstr("ms · queue 0.1 ms"));
     EXPECT_THAT(resultText(testing::registry(), exchange).toStdString(), HasSubstr("· no error"));
 }
 
@@ -78,7 +79,7 @@ TEST(ExchangeTexts, aFailureIsSaidOnceWithItsLogLineBesideIt) {
     const Exchange exchange = closedMetadata();
     EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("CONNECTION_CLOSED"));
     const std::string reason = reasonText(exchange).toStdString();
-    EXPECT_EQ(reason, "kafka-1:9092 closed the connection without an answer: the broker does not know it.");
+    EXPECT_EQ(reason, "kafka-1:9092 closed the connection without a response: the broker does not know it.");
     EXPECT_EQ(summaryBesideError(testing::registry(), exchange), summaryText(testing::registry(), exchange));
     EXPECT_EQ(logLine(exchange), QStringLiteral("UnsupportedVersionException"));
     EXPECT_EQ(failureText(exchange).toStdString(), reason + " Search the broker log for: UnsupportedVersionException");

@@ -24,7 +24,7 @@ TEST(VersionStory, saysWhatTheLayoutGainedAndLost) {
 // Notes of both sides are told once, and a note about the same bytes is enough.
 TEST(VersionStory, saysNothingTwice) {
     const std::string produce = versionStory(SchemaRegistry::embedded(), 0, 13).line.toStdString();
-    const std::string said = "Topics are given by id instead of name";
+    const std::string said = "Topics are identified by ID instead of name";
     ASSERT_THAT(produce, HasSubstr(said));
     EXPECT_EQ(produce.find(said), produce.rfind(said));
     EXPECT_THAT(versionStory(SchemaRegistry::embedded(), 0, 4).line.toStdString(),

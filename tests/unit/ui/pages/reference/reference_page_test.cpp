@@ -11,6 +11,7 @@
 #include "ui/pages/reference/reference_partition.h"
 #include "ui/pages/reference/reference_primitives.h"
 #include "ui/style/application_style.h"
+#include "ui/style/metrics.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -241,18 +242,15 @@ TEST_F(ReferencePageTest, IsThereAgainAsItWasLeft) {
     EXPECT_EQ(odd.target().name, QStringLiteral("ApiVersions"));
 }
 
-TEST_F(ReferencePageTest, MeaningsTakeTheLinesThatTheyNeed) {
+TEST_F(ReferencePageTest, ALongDescriptionHasOneLine) {
     QTreeView& view = *page.definition().findChild<QTreeView*>();
     page.definition().showTarget({ShownKind::Api, QStringLiteral("Metadata"), 10});
     page.definition().showField(QStringLiteral("AllowAutoTopicCreation"), false);
     const QModelIndex meaning = view.currentIndex().siblingAtColumn(LayoutTreeModel::HelpColumn);
     ASSERT_TRUE(meaning.isValid());
     page.resize(950, 700);
-    EXPECT_TRUE(QTest::qWaitFor([&] {
-        const QRect cell = view.visualRect(meaning);
-        return cell.contains(view.fontMetrics().boundingRect(cell, Qt::TextWrapAnywhere, meaning.data().toString())) &&
-               cell.right() < view.viewport()->width();
-    }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return view.visualRect(meaning).right() < view.viewport()->width(); }));
+    EXPECT_EQ(view.visualRect(meaning).height(), rowHeight());
 }
 
 }  // namespace

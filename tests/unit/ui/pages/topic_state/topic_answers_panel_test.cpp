@@ -56,7 +56,7 @@ TEST_F(TopicAnswersPanelTest, WhatHangsIsAskedOfTheClusterOnce) {
     panel.setHanging({{{{"orders", 2, 4711, 12, 3, 1000, 0}}}, {}});
     ASSERT_TRUE(QTest::qWaitFor([this] { return panel.answers().rowCount() == 1; }));
     const auto cell = [this](int column) { return panel.answers().index(0, column).data().toString().toStdString(); };
-    EXPECT_THAT(facts(), HasSubstr("transactions of others look as if they hung"));
+    EXPECT_THAT(facts(), HasSubstr("other transactions may appear to be hanging"));
     EXPECT_EQ(cell(0), "4711");
     EXPECT_EQ(cell(2), "orders");
     EXPECT_EQ(cell(4), "12");

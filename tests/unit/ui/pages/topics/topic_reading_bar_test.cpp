@@ -53,9 +53,9 @@ TEST(TopicWords, NothingIsDecidedWhereTheLastStableOffsetWasNotTold) {
     status.partitions.resize(1);
     status.partitions[0].logStartOffset = 3;
     status.partitions[0].highWatermark = 9;
-    EXPECT_EQ(stabilityText(status, {}).toStdString(), "offsets 3 to 9");
+    EXPECT_EQ(stabilityText(status, {}).toStdString(), "Log start 3 · HWM 9");
     status.partitions[0].lastStableOffset = 9;
-    EXPECT_EQ(stabilityText(status, {}).toStdString(), "offsets 3 to 9, no open transactions");
+    EXPECT_EQ(stabilityText(status, {}).toStdString(), "Log start 3 · HWM 9 · no open transactions");
 }
 
 }  // namespace

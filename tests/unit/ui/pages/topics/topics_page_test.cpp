@@ -309,16 +309,15 @@ TEST_F(TopicsPageTest, TheStateIsComparedWithAMoment) {
     StatePanel& state = page.detail().state();
     page.rows().table().setCurrentIndex(rows().index(0, 0));
     const auto facts = [&] { return state.titleBar().facts().toStdString(); };
-    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find(" changed · ") != std::string::npos; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find(" change") != std::string::npos; }));
     EXPECT_FALSE(state.comparison().isItemEnabled(2));
     QTest::mouseClick(&state.moments().mark(), Qt::LeftButton);
     ASSERT_TRUE(
-        QTest::qWaitFor([&] { return facts().find("0 changed against the bookmark at 0") != std::string::npos; }));
+        QTest::qWaitFor([&] { return facts().find("0 changes since the bookmark at 0") != std::string::npos; }));
     QLineEdit& field = state.moments().field();
     QTest::keyClicks(&field, QStringLiteral("3\r"));
-    ASSERT_TRUE(QTest::qWaitFor([&] {
-        return facts().find("2 changed against the bookmark at 0") != std::string::npos;
-    })) << facts();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find("2 changes since the bookmark at 0") != std::string::npos; }))
+        << facts();
     EXPECT_EQ(state.objects().rowCount(), 2);
     field.setText(QStringLiteral("99"));
     QTest::keyClick(&field, Qt::Key_Return);
@@ -327,9 +326,8 @@ TEST_F(TopicsPageTest, TheStateIsComparedWithAMoment) {
     const QString time = QDateTime::fromMSecsSinceEpoch(100'000).toString(QStringLiteral("HH:mm:ss"));
     field.setText(time);
     QTest::keyClick(&field, Qt::Key_Return);
-    ASSERT_TRUE(QTest::qWaitFor([&] {
-        return facts().find("1 changed against the bookmark at 0") != std::string::npos;
-    })) << facts();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find("1 change since the bookmark at 0") != std::string::npos; }))
+        << facts();
     EXPECT_THAT(state.titleBar().heading().toStdString(), HasSubstr("@ 2"));
     EXPECT_EQ(field.toolTip(), QString());
     field.setText(QStringLiteral("noon"));

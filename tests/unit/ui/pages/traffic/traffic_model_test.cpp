@@ -3,6 +3,7 @@
 #include "core/exchange/exchange_store.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/pages/sample_exchanges.h"
+#include "ui/pages/traffic/cell_filter.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
@@ -54,6 +55,41 @@ TEST_F(TrafficModelTest, aRowSaysWhatWasSentAndWhatCameBack) {
     EXPECT_TRUE(text(0, TrafficModel::ErrorColumn).isEmpty());
     EXPECT_FALSE(model.index(0, 0).data(TrafficModel::ProblemRole).toBool());
     EXPECT_EQ(model.headerData(TrafficModel::ApiColumn, Qt::Horizontal).toString(), QStringLiteral("API"));
+}
+
+TEST_F(TrafficModelTest, aLongPollIsListedWhereItWasSent) {
+    for (const std::int64_t sentMs : {2000, 3000, 1000}) {
+        Exchange exchange = answeredMetadata();
+        exchange.times.wallMs = sentMs;
+        store->append(exchange);
+        model.append();
+    }
+    const auto idAt = [this](int row) { return model.index(row, 0).data(TrafficModel::ExchangeIdRole).toInt(); };
+    EXPECT_EQ((std::array{idAt(0), idAt(1), idAt(2)}), (std::array{3, 1, 2}));
+    EXPECT_EQ(model.indexOf(ExchangeId{3}).row(), 0);
+    EXPECT_EQ(model.shown().front()->id, ExchangeId{1}) << "exports keep the store's order";
+}
+
+TEST_F(TrafficModelTest, theFilterOfACellKeepsItsRow) {
+    Exchange captured = answeredMetadata();
+    captured.client = std::make_shared<const Endpoint>(Endpoint{"10.0.0.7", 40112});
+    store->append(captured);
+    store->append(closedMetadata());
+    store->append(heartbeat());
+    model.append();
+    EXPECT_EQ(narrowedToCell(QStringLiteral("a or b"), model,
+                             model.indexOf(ExchangeId{1}).siblingAtColumn(TrafficModel::ClientColumn)),
+              QStringLiteral("(a or b) client:\"10.0.0.7:40112\""));
+    for (const ExchangeId id : {ExchangeId{1}, ExchangeId{2}, ExchangeId{3}}) {
+        for (int column = 0; column < TrafficModel::ColumnCount; ++column) {
+            model.setFilter({});
+            const QString filter = narrowedToCell({}, model, model.indexOf(id).siblingAtColumn(column));
+            const auto parsed = TrafficFilter::parse(SchemaRegistry::embedded(), filter);
+            ASSERT_TRUE(parsed) << filter.toStdString();
+            model.setFilter(*parsed);
+            EXPECT_TRUE(QTest::qWaitFor([&] { return model.indexOf(id).isValid(); })) << filter.toStdString();
+        }
+    }
 }
 
 TEST_F(TrafficModelTest, aFailureIsAProblemWithTheReasonAtHand) {
@@ -154,7 +190,7 @@ TEST(TrafficFilter, T017_SaysWhatItDoesNotUnderstand) {
     const auto unknown = TrafficFilter::parse(registry, QStringLiteral("apy:Fetch"));
     ASSERT_FALSE(unknown);
     EXPECT_THAT(unknown.error().text(), ::testing::HasSubstr("apy"));
-    EXPECT_FALSE(TrafficFilter::parse(registry, QStringLiteral("client:127.0.0.1"))) << "the list does not keep it";
+    EXPECT_FALSE(TrafficFilter::parse(registry, QStringLiteral("frame:1"))) << "the list does not keep it";
     EXPECT_TRUE(TrafficFilter::parse(registry, QStringLiteral("api:Fetch version>=12 error!=NONE latency>100ms")));
     EXPECT_EQ(filterOf(QStringLiteral("two WORDS")).words.size(), 2u);
 }

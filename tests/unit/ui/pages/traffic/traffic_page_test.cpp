@@ -57,7 +57,7 @@ TEST_F(TrafficPageTest, aLineJoinsAConnectionAndIsWideBetweenARequestAndItsAnswe
     EXPECT_EQ(lineWidthAt(2), 0) << "another connection";
     EXPECT_EQ(lineWidthAt(3), 4) << "sent before the answer came";
     EXPECT_EQ(page.model().index(1, TrafficModel::LatencyColumn).data(Qt::ToolTipRole).toString().toStdString(),
-              "queued 1.0, sent 0.0, waited 20.0, read 0.0");
+              "queue 1.0, send 0.0, wait 20.0, receive 0.0");
 }
 
 TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {

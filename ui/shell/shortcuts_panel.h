@@ -2,7 +2,7 @@
 
 #include "ui/shell/actions.h"
 
-#include <QDialog>
+#include <QWidget>
 
 class QTableView;
 
@@ -11,21 +11,23 @@ namespace brokerscope {
 class MessageBar;
 class TextTable;
 
-// Every action with its keys, to be changed. Keys that another action has are taken from it, which is said. GUI thread.
-class ShortcutsDialog : public QDialog {
+// The Shortcuts tab of the Settings dialog. A shortcut that is in use is taken from its action, with a warning. GUI
+// thread.
+class ShortcutsPanel : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ShortcutsDialog(std::vector<Shortcut> shortcuts, QWidget* parent = nullptr);
+    explicit ShortcutsPanel(std::vector<Shortcut> shortcuts, QWidget* parent = nullptr);
 
     ChangedShortcuts changed() const;
+    void restoreDefaults();
     QTableView& table() const { return *m_table; }
     MessageBar& messages() const { return *m_messages; }
 
 private:
     QWidget* makeFilter();
     QLayout* makeEditor();
-    void assign(const QKeySequence& keys);  // to the chosen action
+    void assign(const QKeySequence& keys);  // to the selected action
     void offerUndo(const std::vector<Shortcut>& before);
     void setKeys(int row, const QKeySequence& keys);
 

@@ -1,11 +1,9 @@
-#include "ui/shell/shortcuts_dialog.h"
+#include "ui/shell/shortcuts_panel.h"
 
-#include "ui/widgets/first_size.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/text_table.h"
 
-#include <QDialogButtonBox>
 #include <QKeyEvent>
 #include <QKeySequenceEdit>
 #include <QLabel>
@@ -16,7 +14,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr QSize kShortcutsSize(620, 620);
 constexpr int kKeysColumn = 2;
 
 // Others are needed for typing and for moving about.
@@ -28,7 +25,7 @@ bool mayBeShortcut(QKeyCombination keys) {
 // Takes the first combination at once, and leaves Return and Escape to the dialog.
 class ShortcutField : public QKeySequenceEdit {
 public:
-    // `usual`: the keys that the chosen action has by itself, which are taken whatever they are.
+    // `usual`: the keys that the selected action has by itself, which are taken whatever they are.
     ShortcutField(std::function<QKeySequence()> usual, QWidget* parent)
         : QKeySequenceEdit(parent), m_usual(std::move(usual)) {}
 
@@ -50,12 +47,11 @@ private:
 
 }  // namespace
 
-ShortcutsDialog::ShortcutsDialog(std::vector<Shortcut> shortcuts, QWidget* parent)
-    : QDialog(parent)
+ShortcutsPanel::ShortcutsPanel(std::vector<Shortcut> shortcuts, QWidget* parent)
+    : QWidget(parent)
     , m_shortcuts(std::move(shortcuts))
-    , m_rows(new TextTable({tr("Menu"), tr("Action"), tr("Keys")}, 0, 0, this))
+    , m_rows(new TextTable({tr("Menu"), tr("Action"), tr("Shortcut")}, 0, 0, this))
     , m_messages(new MessageBar(this)) {
-    setWindowTitle(tr("Shortcuts"));
     m_messages->takeUndoKey();
     for (const Shortcut& shortcut : m_shortcuts) {
         m_rows->addTexts({shortcut.menu, shortcut.name, shortcut.keys.toString(QKeySequence::NativeText)});
@@ -67,23 +63,18 @@ ShortcutsDialog::ShortcutsDialog(std::vector<Shortcut> shortcuts, QWidget* paren
     layout->addWidget(m_table, 1);
     layout->addLayout(makeEditor());
     layout->addWidget(m_messages);
-    auto* buttons =
-        new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel | QDialogButtonBox::RestoreDefaults, this);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(buttons->button(QDialogButtonBox::RestoreDefaults), &QPushButton::clicked, this, [this] {
-        m_messages->showMessage(StatusKind::Info, tr("All actions have their usual keys."));
-        offerUndo(m_shortcuts);
-        for (int row = 0; row < m_rows->rowCount(); ++row) {
-            setKeys(row, m_shortcuts[static_cast<std::size_t>(row)].usual);
-        }
-    });
-    layout->addWidget(buttons);
-    resize(firstSize(kShortcutsSize, *this));
 }
 
-QWidget* ShortcutsDialog::makeFilter() {
-    auto* filter = new SearchField(tr("Filter by action or keys"), this);
+void ShortcutsPanel::restoreDefaults() {
+    m_messages->showMessage(StatusKind::Info, tr("Default shortcuts restored."));
+    offerUndo(m_shortcuts);
+    for (int row = 0; row < m_rows->rowCount(); ++row) {
+        setKeys(row, m_shortcuts[static_cast<std::size_t>(row)].usual);
+    }
+}
+
+QWidget* ShortcutsPanel::makeFilter() {
+    auto* filter = new SearchField(tr("Filter by action or shortcut"), this);
     connect(filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         for (int row = m_rows->rowCount() - 1; row >= 0; --row) {
             const Shortcut& one = m_shortcuts[static_cast<std::size_t>(row)];
@@ -98,18 +89,18 @@ QWidget* ShortcutsDialog::makeFilter() {
     return filter;
 }
 
-QLayout* ShortcutsDialog::makeEditor() {
+QLayout* ShortcutsPanel::makeEditor() {
     auto* field = new ShortcutField(
         [this] { return m_shortcuts[static_cast<std::size_t>(m_table->currentIndex().row())].usual; }, this);
-    field->setAccessibleName(tr("New keys"));
-    field->setToolTip(tr("With Ctrl or Alt, or a function key"));
+    field->setAccessibleName(tr("New shortcut"));
+    field->setToolTip(tr("Press a key with Ctrl or Alt, or a function key"));
     connect(field, &QKeySequenceEdit::editingFinished, this, [this, field] {
         if (const QKeySequence keys = field->keySequence(); !keys.isEmpty()) {
             field->clear();
             assign(keys);
         }
     });
-    auto* none = new QPushButton(tr("No keys"), this);
+    auto* none = new QPushButton(tr("Remove shortcut"), this);
     none->setAutoDefault(false);
     connect(none, &QPushButton::clicked, this, [this] { assign({}); });
     auto* row = new QHBoxLayout;
@@ -119,37 +110,35 @@ QLayout* ShortcutsDialog::makeEditor() {
     return row;
 }
 
-void ShortcutsDialog::setKeys(int row, const QKeySequence& keys) {
+void ShortcutsPanel::setKeys(int row, const QKeySequence& keys) {
     m_shortcuts[static_cast<std::size_t>(row)].keys = keys;
     m_rows->item(row, kKeysColumn)->setText(keys.toString(QKeySequence::NativeText));
 }
 
-void ShortcutsDialog::assign(const QKeySequence& keys) {
-    const int chosen = m_table->currentIndex().row();
-    const bool isUsual = keys == m_shortcuts[static_cast<std::size_t>(chosen)].usual;
+void ShortcutsPanel::assign(const QKeySequence& keys) {
+    const int selected = m_table->currentIndex().row();
+    const bool isUsual = keys == m_shortcuts[static_cast<std::size_t>(selected)].usual;
     const std::vector<Shortcut> before = m_shortcuts;
     QStringList others;
     for (int row = 0; row < m_rows->rowCount() && !keys.isEmpty(); ++row) {
         const Shortcut& other = m_shortcuts[static_cast<std::size_t>(row)];
         // A command of rows may share its usual keys with an action.
-        if (other.keys == keys && row != chosen && !(isUsual && other.usual == keys)) {
+        if (other.keys == keys && row != selected && !(isUsual && other.usual == keys)) {
             others.append(other.name);
             setKeys(row, {});
         }
     }
     if (others.isEmpty()) {
         m_messages->showMessage(StatusKind::Info,
-                                tr("The keys of “%1” are changed.").arg(before[static_cast<std::size_t>(chosen)].name));
+                                tr("Shortcut of “%1” changed.").arg(before[static_cast<std::size_t>(selected)].name));
     } else {
-        const QString said = others.size() == 1 ? tr("“%1” had these keys, and has none now.")
-                                                : tr("“%1” had these keys, and have none now.");
-        m_messages->showMessage(StatusKind::Warning, said.arg(others.join(tr("” and “"))));
+        m_messages->showMessage(StatusKind::Warning, tr("Shortcut removed from “%1”.").arg(others.join(tr("” and “"))));
     }
     offerUndo(before);
-    setKeys(chosen, keys);
+    setKeys(selected, keys);
 }
 
-void ShortcutsDialog::offerUndo(const std::vector<Shortcut>& before) {
+void ShortcutsPanel::offerUndo(const std::vector<Shortcut>& before) {
     connect(m_messages->addUndo(), &QPushButton::clicked, this, [this, before] {
         m_messages->clear();
         for (int row = 0; row < m_rows->rowCount(); ++row) {
@@ -158,7 +147,7 @@ void ShortcutsDialog::offerUndo(const std::vector<Shortcut>& before) {
     });
 }
 
-ChangedShortcuts ShortcutsDialog::changed() const {
+ChangedShortcuts ShortcutsPanel::changed() const {
     ChangedShortcuts all;
     for (const Shortcut& shortcut : m_shortcuts) {
         if (shortcut.keys != shortcut.usual) {

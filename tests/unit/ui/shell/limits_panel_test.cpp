@@ -1,43 +1,41 @@
-#include "ui/shell/limits_dialog.h"
+#include "ui/shell/limits_panel.h"
 
 #include "core/base/error.h"
 #include "ui/shell/window_messages.h"
 #include "ui/shell/window_settings.h"
 
-#include <QDialogButtonBox>
 #include <QDoubleSpinBox>
-#include <QPushButton>
 #include <QTest>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
 namespace {
 
-QDoubleSpinBox& boxOf(LimitsDialog& dialog, const char* name) {
-    return *dialog.findChild<QDoubleSpinBox*>(QLatin1String(name));
+QDoubleSpinBox& boxOf(LimitsPanel& panel, const char* name) {
+    return *panel.findChild<QDoubleSpinBox*>(QLatin1String(name));
 }
 
-TEST(LimitsDialog, SaysTheLimitsByTheirNames) {
-    LimitsDialog dialog{Limits()};
-    EXPECT_EQ(boxOf(dialog, "frame").value(), 100.0) << "MiB";
-    EXPECT_EQ(boxOf(dialog, "decompressed").value(), 256.0);
-    EXPECT_EQ(boxOf(dialog, "depth").value(), 64.0);
-    boxOf(dialog, "frame").setValue(20);
-    EXPECT_EQ(dialog.limits().frame, 20971520u);
-    EXPECT_EQ(dialog.limits().depth, 64u);
+TEST(LimitsPanel, SaysTheLimitsByTheirNames) {
+    LimitsPanel panel{Limits()};
+    EXPECT_EQ(boxOf(panel, "frame").value(), 100.0) << "MiB";
+    EXPECT_EQ(boxOf(panel, "decompressed").value(), 256.0);
+    EXPECT_EQ(boxOf(panel, "depth").value(), 64.0);
+    boxOf(panel, "frame").setValue(20);
+    EXPECT_EQ(panel.limits().frame, 20971520u);
+    EXPECT_EQ(panel.limits().depth, 64u);
 }
 
 // A limit that the box cannot say to the byte stays what it was, unless somebody changes it.
-TEST(LimitsDialog, WhatNobodyChangedStaysExactlyAsItWas) {
+TEST(LimitsPanel, WhatNobodyChangedStaysExactlyAsItWas) {
     Limits given;
     given.frame = 20971589;
     given.schemaFile = 7;
-    LimitsDialog dialog(given);
-    EXPECT_EQ(dialog.limits().frame, 20971589u);
-    EXPECT_EQ(dialog.limits().schemaFile, 7u) << "the window does not ask for it";
-    dialog.findChild<QDialogButtonBox*>()->button(QDialogButtonBox::RestoreDefaults)->click();
-    EXPECT_EQ(dialog.limits().frame, Limits().frame);
-    EXPECT_EQ(dialog.limits().schemaFile, 7u);
+    LimitsPanel panel(given);
+    EXPECT_EQ(panel.limits().frame, 20971589u);
+    EXPECT_EQ(panel.limits().schemaFile, 7u) << "the window does not ask for it";
+    panel.restoreDefaults();
+    EXPECT_EQ(panel.limits().frame, Limits().frame);
+    EXPECT_EQ(panel.limits().schemaFile, 7u);
 }
 
 TEST(WindowSettings, OnlyLimitsThatWereChangedAreStored) {
@@ -57,9 +55,9 @@ TEST(WindowMessages, ARefusalSaysWhereTheLimitIsChanged) {
     EXPECT_THAT(refused.text(), ::testing::HasSubstr("--limit frame="));
     installWindowMessages();
     EXPECT_EQ(refused.text(),
-              "size 104857601 exceeds the \"frame\" limit of 104857600 (raise it in Message > Limits…)");
+              "size 104857601 exceeds the \"frame\" limit of 104857600 (raise it in Settings > Limits)");
     EXPECT_EQ(failure(MessageId::LimitExceeded, {"ratio", "30000", "20000"}).value().text(),
-              "30000 exceeds the \"ratio\" limit of 20000 (raise it in Message > Limits…)");
+              "30000 exceeds the \"ratio\" limit of 20000 (raise it in Settings > Limits)");
     EXPECT_EQ(failure(MessageId::UnknownApiKey, {"95"}).value().text().find("Limits"), std::string::npos);
     installMessageTranslator(nullptr);
 }

@@ -1,0 +1,178 @@
+#include "ui/pages/cluster/cluster_page.h"
+#include "ui/pages/files/files_page.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/topics/topic_picker.h"
+#include "ui/pages/topics/topics_page.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_page.h"
+#include "ui/pages/traffic/traffic_sources.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/help_window.h"
+#include "ui/shell/main_window.h"
+#include "ui/shell/settings_dialog.h"
+#include "ui/shell/window_set.h"
+
+#include <QComboBox>
+#include <QListWidget>
+#include <QMenuBar>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QTextBrowser>
+#include <QToolButton>
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kFrameWaitMs = 30'000;
+
+class WindowFrame : public ::testing::Test {
+protected:
+    void SetUp() override { m_window.show(); }
+
+    QAction& action(ActionId id) { return *m_window.findChild<Actions*>()->action(id); }
+    static void clickOnStartPage(MainWindow& window, const char* title) {
+        for (QAbstractButton* button : window.cluster().findChildren<QAbstractButton*>()) {
+            if (!button->isHidden() && button->text() == QString::fromUtf8(title)) {
+                button->click();
+                return;
+            }
+        }
+        FAIL() << "no entry " << title;
+    }
+
+    MainWindow m_window{nullptr, WindowSettings{}};
+};
+
+TEST_F(WindowFrame, EveryActionIsInTheMenuBarAndNoShortcutIsSharedOrReserved) {
+    const QMenuBar& bar = m_window.findChild<Actions*>()->menuBar();
+    QStringList titles;
+    for (const QAction* menu : bar.actions()) {
+        titles.append(menu->text().remove(u'&'));
+    }
+    EXPECT_EQ(titles.join(u' ').toStdString(), "File Edit View Connection Request Tools Help");
+    QList<QAction*> inMenus;
+    for (const QMenu* menu : bar.findChildren<QMenu*>()) {
+        inMenus += menu->actions();
+    }
+    std::set<QString> shortcuts;
+    ASSERT_GT(m_window.actions().size(), 90);
+    for (const QAction* one : m_window.actions()) {
+        const QString keys = one->shortcut().toString();
+        EXPECT_TRUE(inMenus.contains(one)) << one->text().toStdString();
+        EXPECT_TRUE(keys.isEmpty() || shortcuts.insert(keys).second) << keys.toStdString();
+        EXPECT_FALSE(keys.contains(u"Ctrl+Alt")) << keys.toStdString();
+    }
+    EXPECT_EQ(action(ActionId::OpenFiles).shortcut(), QKeySequence(QKeySequence::Open));
+}
+
+TEST_F(WindowFrame, AStoredShortcutWinsOverANewDefault) {
+    WindowSettings settings;
+    settings.shortcuts.insert(QStringLiteral("Set or take away bookmark"), QStringLiteral("Ctrl+N"));
+    m_window.takeLook(settings);
+    EXPECT_EQ(action(ActionId::ToggleBookmark).shortcut().toString(), QStringLiteral("Ctrl+N"));
+    EXPECT_TRUE(action(ActionId::Connect).shortcut().isEmpty());
+}
+
+TEST_F(WindowFrame, TheRestartSampleShowsItsGroups) {
+    clickOnStartPage(m_window, "Rolling restart");
+    EXPECT_EQ(m_window.page(), Page::Groups);
+    EXPECT_TRUE(QTest::qWaitFor([this] { return m_window.groups().group() == u"fulfilment"; }, kFrameWaitMs));
+    EXPECT_EQ(m_window.windowTitle(), QStringLiteral("rolling-restart.bsrec – Brokerscope"));
+    EXPECT_TRUE(m_window.settings().recentFiles.isEmpty());
+}
+
+TEST_F(WindowFrame, TheOffsetsSampleOpensInTopics) {
+    clickOnStartPage(m_window, "Offsets log");
+    ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().hasReading(); }, kFrameWaitMs));
+    EXPECT_EQ(m_window.topics().picker().chosen()->name, QStringLiteral("__consumer_offsets"));
+}
+
+TEST_F(WindowFrame, TheCaptureSampleNamesItsClientsAndTheWarningCountOpensItsError) {
+    clickOnStartPage(m_window, "Client capture");
+    TrafficPage& page = m_window.traffic();
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return !page.sources().isReading() && page.model().rowCount() > 20; }, kFrameWaitMs));
+    const auto cell = [&page](int column) { return page.model().index(0, column).data().toString(); };
+    EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::ClientColumn));
+    EXPECT_EQ(cell(TrafficModel::ClientIdColumn), QStringLiteral("invoice-writer"));
+    EXPECT_TRUE(cell(TrafficModel::ClientColumn).startsWith(u"127.0.0.1:"));
+    const auto warnings = static_cast<int>(page.sources().warnings());
+    m_window.findChild<QToolButton*>(QStringLiteral("warnings"))->click();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().rowCount() == warnings; }, kFrameWaitMs));
+    EXPECT_EQ(cell(TrafficModel::ErrorColumn), QStringLiteral("MESSAGE_TOO_LARGE"));
+}
+
+TEST_F(WindowFrame, ARecentFileIsOfferedInTheNextRun) {
+    const QString path = QStringLiteral(BROKERSCOPE_SOURCE_DIR "/resources/samples/client-capture.pcap");
+    m_window.traffic().openCapture(path);
+    m_window.traffic().openCapture(path + QStringLiteral(".missing"));
+    EXPECT_EQ(m_window.settings().recentFiles, QStringList{path});
+    MainWindow next(nullptr, m_window.settings());
+    clickOnStartPage(next, "client-capture.pcap");
+    EXPECT_TRUE(QTest::qWaitFor([&] { return next.traffic().sources().path() == path; }, kFrameWaitMs));
+    action(ActionId::ClearRecentFiles).trigger();
+    EXPECT_TRUE(m_window.settings().recentFiles.isEmpty());
+}
+
+TEST_F(WindowFrame, AProfileOnTheStartPageReplacesTheUnusedWindow) {
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("profiles.json"));
+    Profile staging;
+    staging.name = staging.id = QStringLiteral("staging");
+    staging.bootstrap = QStringLiteral("127.0.0.1:1");
+    ASSERT_TRUE(saveProfiles(file, {staging}));
+    WindowSet windows({}, {}, file);
+    MainWindow& start = **windows.open({});
+    start.show();
+    clickOnStartPage(start, "staging");
+    ASSERT_TRUE(QTest::qWaitFor([&] { return windows.windows().size() == 1; }, kFrameWaitMs));
+    EXPECT_EQ(windows.windows().front()->windowTitle(), QStringLiteral("staging – Brokerscope"));
+}
+
+TEST_F(WindowFrame, LeavingReadOnlyModeAsksOnce) {
+    QAction& readOnly = action(ActionId::ReadOnly);
+    readOnly.trigger();
+    readOnly.trigger();
+    EXPECT_TRUE(readOnly.isChecked());
+    for (QAbstractButton* button : m_window.findChild<QMessageBox*>()->buttons()) {
+        if (button->text() == u"Allow writes") {
+            button->click();
+        }
+    }
+    EXPECT_FALSE(readOnly.isChecked());
+    readOnly.trigger();
+    readOnly.trigger();
+    EXPECT_FALSE(readOnly.isChecked());
+}
+
+TEST_F(WindowFrame, SettingsApplyWhenAccepted) {
+    action(ActionId::EditSettings).trigger();
+    auto* dialog = m_window.findChild<SettingsDialog*>();
+    for (QComboBox* box : dialog->findChildren<QComboBox*>()) {
+        if (box->accessibleName() == u"Bytes per row") {
+            box->setCurrentText(QStringLiteral("32"));
+        }
+    }
+    EXPECT_EQ(m_window.settings().hex.columns, 16);
+    dialog->accept();
+    EXPECT_EQ(m_window.settings().hex.columns, 32);
+    EXPECT_EQ(m_window.settings().fontSize, 0) << "still that of the system";
+}
+
+TEST_F(WindowFrame, HelpShowsTheEmbeddedManual) {
+    action(ActionId::ShowUserGuide).trigger();
+    const auto* help = m_window.findChild<HelpWindow*>();
+    EXPECT_TRUE(help->browser().toPlainText().contains(u"Read a group's timeline"));
+    help->browser().setSource(QUrl(QStringLiteral("filter_language.md#records")));
+    EXPECT_EQ(help->findChild<QListWidget*>()->currentIndex().data().toString(), QStringLiteral("Records"));
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "core/workbench/workbench.h"
+#include "ui/models/base/reading_context.h"
+
+#include <QPointer>
+#include <QSet>
+
+#include <functional>
+
+class QPushButton;
+
+namespace brokerscope {
+
+class ComposeHeader;
+class ComposePage;
+
+// Asks, in the page's message bar, before Compose sends what modifies the cluster. The question follows edits of the
+// request and its target, so its button always sends what the question describes. GUI thread.
+class SendConfirmation : public QObject {
+    Q_OBJECT
+
+public:
+    using RequestTo = std::function<SendRequest(RequestTarget)>;
+
+    SendConfirmation(ComposePage& page, ComposeHeader& header, Workbench& workbench, const ReadingContext& context,
+                     RequestTo requestTo);
+
+    void setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot) { m_snapshot = std::move(snapshot); }
+    void leaveCluster();  // withdraws the question, and asks about every API again
+    // Sends the page's request: at once if it changes nothing or the user has waived the question, else after asking.
+    void sendOrAsk();
+    // For a change that only the cluster could reveal, such as an internal topic that would be created.
+    void askBecause(const QString& reason);
+    // The cluster, and `target` or else the selected one, as sentences.
+    QString destination(const QString& target = {}) const;
+
+private:
+    struct Change {
+        QString api;
+        QString caveat = {};  // why the bytes may do more than one request of that API; then no waiver applies
+        bool operator==(const Change&) const = default;
+    };
+
+    std::optional<Change> change() const;
+    void ask(const Change& asked);
+    void follow();
+    QString question(std::int32_t brokerId) const;
+
+    ComposePage& m_page;
+    ComposeHeader& m_header;
+    Workbench& m_workbench;
+    ReadingContext m_context;
+    RequestTo m_requestTo;
+    std::shared_ptr<const ClusterSnapshot> m_snapshot;
+    QSet<QString> m_waivedApis;
+    QPointer<QPushButton> m_button;  // null: no question is shown
+    Change m_asked;
+    QString m_reason;             // of askBecause(); empty: the request itself is the reason
+    std::uint64_t m_lookups = 0;  // of the target; only the latest counts
+};
+
+}  // namespace brokerscope

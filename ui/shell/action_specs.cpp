@@ -1,0 +1,203 @@
+#include "ui/shell/action_specs.h"
+
+#include <QtGlobal>
+
+#include <array>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kCheckable = ActionSpec::kCheckable;
+constexpr int kNewSection = ActionSpec::kNewSection;
+
+constexpr MenuSpec kFileMenu{QT_TR_NOOP("&File")};
+constexpr MenuSpec kFileOpenInMenu{QT_TR_NOOP("Open in"), &kFileMenu};
+constexpr MenuSpec kFileOpenRecentMenu{QT_TR_NOOP("Open recent"), &kFileMenu};
+constexpr MenuSpec kEditMenu{QT_TR_NOOP("&Edit")};
+constexpr MenuSpec kEditFilterMenu{QT_TR_NOOP("Filter"), &kEditMenu};
+constexpr MenuSpec kViewMenu{QT_TR_NOOP("&View")};
+constexpr MenuSpec kViewThemeMenu{QT_TR_NOOP("Theme"), &kViewMenu};
+constexpr MenuSpec kViewBytesPerRowMenu{QT_TR_NOOP("Bytes per row"), &kViewMenu};
+constexpr MenuSpec kConnectionMenu{QT_TR_NOOP("&Connection")};
+constexpr MenuSpec kRequestMenu{QT_TR_NOOP("&Request")};
+constexpr MenuSpec kRequestCollectionMenu{QT_TR_NOOP("Collection"), &kRequestMenu};
+constexpr MenuSpec kToolsMenu{QT_TR_NOOP("&Tools")};
+constexpr MenuSpec kToolsTrafficMenu{QT_TR_NOOP("Traffic"), &kToolsMenu};
+constexpr MenuSpec kToolsGroupsMenu{QT_TR_NOOP("Groups"), &kToolsMenu};
+constexpr MenuSpec kToolsTopicsMenu{QT_TR_NOOP("Topics"), &kToolsMenu};
+constexpr MenuSpec kHelpMenu{QT_TR_NOOP("&Help")};
+
+constexpr std::array kActionSpecs{
+    ActionSpec{ActionId::OpenFiles, &kFileMenu, QT_TR_NOOP("Open file…"), "open", "Ctrl+O", 0, "Open files…"},
+    ActionSpec{ActionId::OpenFolder, &kFileMenu, QT_TR_NOOP("Open folder…"), "files", "Ctrl+Shift+O"},
+    ActionSpec{ActionId::OpenTraffic, &kFileOpenInMenu, QT_TR_NOOP("Open in Traffic…"), "open", "", 0,
+               "Open recording or capture…"},
+    ActionSpec{ActionId::OpenGroupsFile, &kFileOpenInMenu, QT_TR_NOOP("Open in Groups…"), "open", "", 0,
+               "Open recording, capture or segment…"},
+    ActionSpec{ActionId::OpenTopicFile, &kFileOpenInMenu, QT_TR_NOOP("Open file in Topics…"), "traffic", "", 0,
+               "Open capture, recording or segment…"},
+    ActionSpec{ActionId::OpenLogFolder, &kFileOpenInMenu, QT_TR_NOOP("Open log directory in Topics…"), "open", "", 0,
+               "Open log folder…"},
+    ActionSpec{ActionId::ClearRecentFiles, &kFileOpenRecentMenu, QT_TR_NOOP("Clear recent files"), "", ""},
+    ActionSpec{ActionId::OpenCollection, &kFileMenu, QT_TR_NOOP("Open collection…"), "open", "", kNewSection},
+    ActionSpec{ActionId::SaveRequest, &kFileMenu, QT_TR_NOOP("Save request"), "save", "Ctrl+S", 0,
+               "Save to the collection"},
+    ActionSpec{ActionId::SaveRequestAs, &kFileMenu, QT_TR_NOOP("Save request as…"), "", "Ctrl+Shift+S", 0,
+               "Save to the collection as…"},
+    ActionSpec{ActionId::SaveRecording, &kFileMenu, QT_TR_NOOP("Save traffic as recording…"), "save", "", kNewSection,
+               "Save as a recording…"},
+    ActionSpec{ActionId::ExportTraffic, &kFileMenu, QT_TR_NOOP("Export traffic…"), "export", "", 0,
+               "Export what is shown as…"},
+    ActionSpec{ActionId::SaveBytes, &kFileMenu, QT_TR_NOOP("Save selected bytes…"), "save", "", 0,
+               "Save the chosen bytes…"},
+    ActionSpec{ActionId::EditSettings, &kFileMenu, QT_TR_NOOP("Settings…"), "settings", "Ctrl+,", kNewSection,
+               "Limits…"},
+    ActionSpec{ActionId::Quit, &kFileMenu, QT_TR_NOOP("Quit"), "", "Ctrl+Q"},
+    ActionSpec{ActionId::UndoChange, &kEditMenu, QT_TR_NOOP("Undo"), "undo", "Ctrl+Z"},
+    ActionSpec{ActionId::RedoChange, &kEditMenu, QT_TR_NOOP("Redo"), "redo", "Ctrl+Shift+Z"},
+    ActionSpec{ActionId::CopyField, &kEditMenu, QT_TR_NOOP("Copy selected bytes as…"), "copy", "Ctrl+Shift+C",
+               kNewSection, "Copy the chosen bytes as…"},
+    ActionSpec{ActionId::PasteRequest, &kEditMenu, QT_TR_NOOP("Paste request"), "", "Ctrl+Shift+V", 0,
+               "Paste a request"},
+    ActionSpec{ActionId::PasteHex, &kEditMenu, QT_TR_NOOP("Paste hex"), "bytes", ""},
+    ActionSpec{ActionId::FindInMessage, &kEditMenu, QT_TR_NOOP("Find in message…"), "search", "Ctrl+F", kNewSection},
+    ActionSpec{ActionId::GoToOffset, &kEditMenu, QT_TR_NOOP("Go to offset…"), "bytes", "Ctrl+G"},
+    ActionSpec{ActionId::FirstError, &kEditMenu, QT_TR_NOOP("Go to first error"), "error", "F8", 0,
+               "Go to the first error"},
+    ActionSpec{ActionId::GoToOrigin, &kEditMenu, QT_TR_NOOP("Go to compressed bytes"), "", "", 0,
+               "Go to the origin of decompressed bytes"},
+    ActionSpec{ActionId::FilterApis, &kEditFilterMenu, QT_TR_NOOP("Filter APIs"), "filter", "Ctrl+Shift+F", 0,
+               "Filter the API list"},
+    ActionSpec{ActionId::FilterTraffic, &kEditFilterMenu, QT_TR_NOOP("Filter traffic"), "filter", "Ctrl+Shift+T", 0,
+               "Filter the traffic"},
+    ActionSpec{ActionId::FilterGroups, &kEditFilterMenu, QT_TR_NOOP("Filter groups"), "filter", "Ctrl+Shift+J", 0,
+               "Filter the groups"},
+    ActionSpec{ActionId::FilterRecords, &kEditFilterMenu, QT_TR_NOOP("Filter records"), "filter", "Ctrl+Shift+R", 0,
+               "Filter the records"},
+    ActionSpec{ActionId::FilterReference, &kEditFilterMenu, QT_TR_NOOP("Filter reference"), "filter", "", 0,
+               "Filter the reference"},
+    ActionSpec{ActionId::ToggleBookmark, &kEditMenu, QT_TR_NOOP("Toggle bookmark"), "pin", "Ctrl+D", kNewSection,
+               "Set or take away bookmark"},
+    ActionSpec{ActionId::NextBookmark, &kEditMenu, QT_TR_NOOP("Next bookmark"), "", "Ctrl+Shift+Down"},
+    ActionSpec{ActionId::PreviousBookmark, &kEditMenu, QT_TR_NOOP("Previous bookmark"), "", "Ctrl+Shift+Up"},
+    ActionSpec{ActionId::ShowCluster, &kViewMenu, QT_TR_NOOP("Cluster"), "cluster", "Ctrl+1"},
+    ActionSpec{ActionId::ShowCompose, &kViewMenu, QT_TR_NOOP("Compose"), "compose", "Ctrl+2"},
+    ActionSpec{ActionId::ShowTraffic, &kViewMenu, QT_TR_NOOP("Traffic"), "traffic", "Ctrl+3"},
+    ActionSpec{ActionId::ShowGroups, &kViewMenu, QT_TR_NOOP("Groups"), "groups", "Ctrl+4"},
+    ActionSpec{ActionId::ShowTopics, &kViewMenu, QT_TR_NOOP("Topics"), "topics", "Ctrl+5"},
+    ActionSpec{ActionId::ShowFiles, &kViewMenu, QT_TR_NOOP("Files"), "files", "Ctrl+6"},
+    ActionSpec{ActionId::ShowReference, &kViewMenu, QT_TR_NOOP("Reference"), "reference", "Ctrl+7"},
+    ActionSpec{ActionId::QuickGo, &kViewMenu, QT_TR_NOOP("Search everywhere…"), "search", "Ctrl+K", 0,
+               "Go to anything…"},
+    ActionSpec{ActionId::ThemeSystem, &kViewThemeMenu, QT_TR_NOOP("System theme"), "", "", kCheckable | kNewSection,
+               "Colours of the desktop"},
+    ActionSpec{ActionId::ThemeLight, &kViewThemeMenu, QT_TR_NOOP("Light theme"), "", "", kCheckable, "Light"},
+    ActionSpec{ActionId::ThemeDark, &kViewThemeMenu, QT_TR_NOOP("Dark theme"), "", "", kCheckable, "Dark"},
+    ActionSpec{ActionId::ThemeHighContrastLight, &kViewThemeMenu, QT_TR_NOOP("High-contrast light theme"), "", "",
+               kCheckable, "High contrast, light"},
+    ActionSpec{ActionId::ThemeHighContrastDark, &kViewThemeMenu, QT_TR_NOOP("High-contrast dark theme"), "", "",
+               kCheckable, "High contrast, dark"},
+    ActionSpec{ActionId::LargerText, &kViewMenu, QT_TR_NOOP("Zoom in"), "", "Ctrl++", 0, "Larger text"},
+    ActionSpec{ActionId::SmallerText, &kViewMenu, QT_TR_NOOP("Zoom out"), "", "Ctrl+-", 0, "Smaller text"},
+    ActionSpec{ActionId::DesktopText, &kViewMenu, QT_TR_NOOP("Reset zoom"), "", "Ctrl+0", 0,
+               "Text as large as the desktop's"},
+    ActionSpec{ActionId::NextRowLength, &kViewBytesPerRowMenu, QT_TR_NOOP("Next row length"), "bytes", "F9",
+               kNewSection, "Next number of bytes in a row"},
+    ActionSpec{ActionId::SwitchOffsets, &kViewMenu, QT_TR_NOOP("Decimal offsets"), "", "Shift+F9", kCheckable,
+               "Offsets in decimal, or hexadecimal"},
+    ActionSpec{ActionId::ShowSecrets, &kViewMenu, QT_TR_NOOP("Show or hide secrets"), "lock", "Ctrl+Shift+H"},
+    ActionSpec{ActionId::Connect, &kConnectionMenu, QT_TR_NOOP("Connect…"), "connect", "Ctrl+N"},
+    ActionSpec{ActionId::EditProfiles, &kConnectionMenu, QT_TR_NOOP("Profiles…"), "cluster", "Ctrl+Shift+P"},
+    ActionSpec{ActionId::Disconnect, &kConnectionMenu, QT_TR_NOOP("Disconnect"), "disconnect", "Ctrl+Shift+N"},
+    ActionSpec{ActionId::Refresh, &kConnectionMenu, QT_TR_NOOP("Refresh metadata"), "refresh", "F5", kNewSection},
+    ActionSpec{ActionId::ReadOnly, &kConnectionMenu, QT_TR_NOOP("Read-only"), "lock", "Ctrl+L", kCheckable},
+    ActionSpec{ActionId::Send, &kRequestMenu, QT_TR_NOOP("Send"), "send", "Ctrl+Return"},
+    ActionSpec{ActionId::SendAtAllVersions, &kRequestMenu, QT_TR_NOOP("Send at all versions"), "compare",
+               "Ctrl+Shift+Return"},
+    ActionSpec{ActionId::RepeatRequest, &kRequestMenu, QT_TR_NOOP("Repeat…"), "timing", "Ctrl+Shift+Y", 0,
+               "Repeat the request…"},
+    ActionSpec{ActionId::NextVersion, &kRequestMenu, QT_TR_NOOP("Next version"), "", "Ctrl+Right", kNewSection},
+    ActionSpec{ActionId::PreviousVersion, &kRequestMenu, QT_TR_NOOP("Previous version"), "", "Ctrl+Left"},
+    ActionSpec{ActionId::NewestVersion, &kRequestMenu, QT_TR_NOOP("Latest common version"), "", "Ctrl+Up", 0,
+               "Newest common version"},
+    ActionSpec{ActionId::EditBytes, &kRequestMenu, QT_TR_NOOP("Edit bytes"), "bytes", "Ctrl+B",
+               kCheckable | kNewSection, "Edit the bytes"},
+    ActionSpec{ActionId::EditJson, &kRequestMenu, QT_TR_NOOP("Switch between form and JSON"), "", "Ctrl+Shift+B", 0,
+               "Edit as JSON, or in the form"},
+    ActionSpec{ActionId::ShowRequestTools, &kRequestMenu, QT_TR_NOOP("Request tools…"), "copy", "Ctrl+T", 0,
+               "Tools of the request…"},
+    ActionSpec{ActionId::MalformRequest, &kRequestMenu, QT_TR_NOOP("Malform request…"), "warning", "Ctrl+Shift+A", 0,
+               "Malform the request…"},
+    ActionSpec{ActionId::SetSizePrefix, &kRequestMenu, QT_TR_NOOP("Fix size prefix"), "bytes", "", 0,
+               "Set the size prefix of edited bytes"},
+    ActionSpec{ActionId::WriteInPieces, &kRequestMenu, QT_TR_NOOP("Transport options…"), "warning", "Ctrl+Shift+W", 0,
+               "Write in pieces, or without ApiVersions…"},
+    ActionSpec{ActionId::ShowHistory, &kRequestMenu, QT_TR_NOOP("Show history"), "history", "Ctrl+H", kNewSection,
+               "History of what was sent"},
+    ActionSpec{ActionId::ClearHistory, &kRequestMenu, QT_TR_NOOP("Clear history"), "delete", "", 0,
+               "Clear the history"},
+    ActionSpec{ActionId::ShowCollection, &kRequestCollectionMenu, QT_TR_NOOP("Show collection"), "files", "Ctrl+J", 0,
+               "Collection"},
+    ActionSpec{ActionId::RunCollection, &kRequestCollectionMenu, QT_TR_NOOP("Run or stop collection"), "play", "", 0,
+               "Run the collection, or stop"},
+    ActionSpec{ActionId::RunRequest, &kRequestCollectionMenu, QT_TR_NOOP("Run selected request"), "play", "F6", 0,
+               "Run the chosen request of the collection"},
+    ActionSpec{ActionId::EditExpectations, &kRequestCollectionMenu, QT_TR_NOOP("Edit assertions…"), "note", "Shift+F6",
+               0, "Edit its expectations and text…"},
+    ActionSpec{ActionId::EditEnvironment, &kRequestCollectionMenu, QT_TR_NOOP("Edit environment…"), "", "", 0,
+               "Edit the environment's variables…"},
+    ActionSpec{ActionId::OpenInCompose, &kToolsTrafficMenu, QT_TR_NOOP("Open in Compose"), "compose", "Ctrl+E"},
+    ActionSpec{ActionId::SendAgain, &kToolsTrafficMenu, QT_TR_NOOP("Send again"), "send", ""},
+    ActionSpec{ActionId::PinExchange, &kToolsTrafficMenu, QT_TR_NOOP("Toggle pin"), "pin", "Ctrl+P", 0,
+               "Pin or unpin the exchange"},
+    ActionSpec{ActionId::NoteExchange, &kToolsTrafficMenu, QT_TR_NOOP("Edit note…"), "note", "", 0,
+               "Note on the exchange…"},
+    ActionSpec{ActionId::NextError, &kToolsTrafficMenu, QT_TR_NOOP("Next error"), "error", "F7", 0,
+               "Next exchange with an error"},
+    ActionSpec{ActionId::PreviousError, &kToolsTrafficMenu, QT_TR_NOOP("Previous error"), "", "Shift+F7", 0,
+               "Previous exchange with an error"},
+    ActionSpec{ActionId::FollowTraffic, &kToolsTrafficMenu, QT_TR_NOOP("Auto-scroll"), "", "F4",
+               kCheckable | kNewSection, "Follow the end, or stop"},
+    ActionSpec{ActionId::GroupTraffic, &kToolsTrafficMenu, QT_TR_NOOP("Group by connection"), "", "Shift+F4",
+               kCheckable, "Group by connection, or stop"},
+    ActionSpec{ActionId::EditColourRules, &kToolsTrafficMenu, QT_TR_NOOP("Colour rules…"), "", "Ctrl+Shift+D"},
+    ActionSpec{ActionId::ChooseColumns, &kToolsTrafficMenu, QT_TR_NOOP("Columns…"), "table", "Ctrl+Shift+I"},
+    ActionSpec{ActionId::ShowStatistics, &kToolsTrafficMenu, QT_TR_NOOP("Statistics…"), "timing", "Ctrl+I"},
+    ActionSpec{ActionId::ReplayRecording, &kToolsTrafficMenu, QT_TR_NOOP("Replay traffic…"), "play", "", 0,
+               "Replay what is shown…"},
+    ActionSpec{ActionId::NextRebalance, &kToolsGroupsMenu, QT_TR_NOOP("Next rebalance"), "", "Ctrl+]"},
+    ActionSpec{ActionId::PreviousRebalance, &kToolsGroupsMenu, QT_TR_NOOP("Previous rebalance"), "", "Ctrl+["},
+    ActionSpec{ActionId::RecordsOfGroup, &kToolsGroupsMenu, QT_TR_NOOP("View group in __consumer_offsets"), "topics",
+               "Ctrl+Shift+G", 0, "Records of the group"},
+    ActionSpec{ActionId::RecordGroups, &kToolsGroupsMenu, QT_TR_NOOP("Start or stop recording"), "save", "", 0,
+               "Record the watch, or stop"},
+    ActionSpec{ActionId::NotifyOfRebalances, &kToolsGroupsMenu, QT_TR_NOOP("Notify on rebalance of the selected group"),
+               "", "", kCheckable, "Notify when the chosen group rebalances"},
+    ActionSpec{ActionId::ReadTopic, &kToolsTopicsMenu, QT_TR_NOOP("Consume topic"), "play", "Ctrl+R", 0,
+               "Read the topic"},
+    ActionSpec{ActionId::PauseReading, &kToolsTopicsMenu, QT_TR_NOOP("Pause or resume consuming"), "pause", "", 0,
+               "Pause reading, or go on"},
+    ActionSpec{ActionId::CancelReading, &kToolsTopicsMenu, QT_TR_NOOP("Stop consuming"), "stop", "", 0,
+               "Cancel reading"},
+    ActionSpec{ActionId::GroupOfRecord, &kToolsTopicsMenu, QT_TR_NOOP("Show group of record"), "groups", "", 0,
+               "Group of the record"},
+    ActionSpec{ActionId::CompareWithBrokers, &kToolsTopicsMenu, QT_TR_NOOP("Compare state with brokers…"), "compare",
+               "", 0, "Compare the state with the brokers…"},
+    ActionSpec{ActionId::ChooseForComparison, &kToolsMenu, QT_TR_NOOP("Select for comparison"), "", "Ctrl+M",
+               kNewSection, "Choose for comparison"},
+    ActionSpec{ActionId::CompareWithChosen, &kToolsMenu, QT_TR_NOOP("Compare with selected message"), "",
+               "Ctrl+Shift+M", 0, "Compare with the chosen message"},
+    ActionSpec{ActionId::ShowUserGuide, &kHelpMenu, QT_TR_NOOP("User guide"), "reference", "F1"},
+    ActionSpec{ActionId::ShowInReference, &kHelpMenu, QT_TR_NOOP("Show in Reference"), "reference", "Shift+F1"},
+    ActionSpec{ActionId::EditShortcuts, &kHelpMenu, QT_TR_NOOP("Keyboard shortcuts…"), "settings", "Ctrl+Shift+K", 0,
+               "Shortcuts…"},
+    ActionSpec{ActionId::ShowAbout, &kHelpMenu, QT_TR_NOOP("About Brokerscope"), "info", "", kNewSection},
+};
+
+}  // namespace
+
+std::span<const ActionSpec> actionSpecs() {
+    return kActionSpecs;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,46 @@
+#pragma once
+
+#include <QObject>
+#include <QStringList>
+#include <QTemporaryDir>
+
+#include <optional>
+
+class QMenu;
+
+namespace brokerscope {
+
+class Actions;
+class MainWindow;
+
+// Offers recent files and the built-in samples, in the File menu and on the start page. GUI thread.
+class FileLauncher : public QObject {
+    Q_OBJECT
+
+public:
+    static constexpr int kMaxRecentFiles = 10;
+
+    FileLauncher(MainWindow& window, const Actions& actions);
+
+    const QStringList& recentFiles() const { return m_recentFiles; }  // absolute paths, the latest first
+    void setRecentFiles(const QStringList& paths);
+    bool hasOpenedFile() const { return m_hasOpenedFile; }  // or a sample, on any page of the window
+
+private:
+    struct Sample;
+
+    void offerSamples(QMenu& fileMenu, QMenu& recentMenu);
+    void openSample(const Sample& sample);
+    void addRecentFile(const QString& path);  // samples are ignored
+    bool isSample(const QString& path) const;
+    // Readers need real files. Returns the path of the copy; empty: it could not be written.
+    QString extract(const QString& name);
+
+    MainWindow& m_window;
+    const Actions& m_actions;
+    QStringList m_recentFiles;
+    bool m_hasOpenedFile = false;
+    std::optional<QTemporaryDir> m_sampleFolder;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <QWidget>
+
+class QListWidget;
+class QTextBrowser;
+
+namespace brokerscope {
+
+// The embedded manual (docs/), opened at the user guide, with the headings of the current page beside it. GUI thread.
+class HelpWindow : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit HelpWindow(QWidget* parent = nullptr);
+
+    QTextBrowser& browser() const { return *m_browser; }
+
+private:
+    void formatPage(const QUrl& url);
+    void scrollToBlock(int number);
+
+    QListWidget* m_contents;
+    QTextBrowser* m_browser;
+};
+
+// Opens the About box: version, licence and the Qt in use.
+void showAboutBox(QWidget& parent);
+
+}  // namespace brokerscope

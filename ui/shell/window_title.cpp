@@ -1,0 +1,42 @@
+#include "ui/shell/window_title.h"
+
+#include "ui/pages/files/files_page.h"
+#include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/topics/topic_picker.h"
+#include "ui/pages/topics/topics_page.h"
+#include "ui/pages/traffic/traffic_page.h"
+#include "ui/pages/traffic/traffic_sources.h"
+#include "ui/shell/groups_link.h"
+#include "ui/shell/main_window.h"
+
+#include <QFileInfo>
+
+namespace brokerscope {
+namespace {
+
+QString shownFileOf(const MainWindow& window) {
+    const FileGroupsFeed* groups = window.groupsLink().file();
+    const ListedTopic* topic = window.topics().picker().chosen();
+    switch (window.page()) {
+        case Page::Traffic:
+            return QFileInfo(window.traffic().sources().path()).fileName();
+        case Page::Groups:
+            return groups != nullptr ? groups->name() : QString();
+        case Page::Topics:
+            return topic != nullptr ? QFileInfo(topic->path()).fileName() : QString();
+        case Page::Files:
+            return window.files().shownName();
+        default:
+            return {};
+    }
+}
+
+}  // namespace
+
+QString windowTitleOf(const MainWindow& window, const QString& cluster) {
+    QStringList parts{shownFileOf(window), cluster, MainWindow::tr("Brokerscope")};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" – "));
+}
+
+}  // namespace brokerscope
