@@ -39,10 +39,11 @@ QString otherSettingsText(const QMap<QString, QString>& properties) {
 
 }  // namespace
 
+constexpr const char* kSecurityProtocols = "PLAINTEXT SSL SASL_PLAINTEXT SASL_SSL";
+
 SecurityFields::SecurityFields(QFormLayout& form) : QObject(&form), m_form(form) {
     static constexpr auto kSpecs = std::to_array<Spec>({
-        {"security.protocol", QT_TR_NOOP("Security protocol"), Spec::Choice, "",
-         "PLAINTEXT SSL SASL_PLAINTEXT SASL_SSL"},
+        {"security.protocol", QT_TR_NOOP("Security protocol"), Spec::Choice, "", kSecurityProtocols},
         {"ssl.truststore.location", QT_TR_NOOP("Truststore"), Spec::Path, "SSL",
          QT_TR_NOOP("PEM, PKCS#12 or JKS; default: system roots")},
         {"ssl.truststore.password", QT_TR_NOOP("Truststore password"), Spec::Secret, "SSL", ""},

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/limits.h"
 #include "ui/models/draft/draft_batch.h"
 
 #include <QModelIndex>
