@@ -39,7 +39,8 @@ std::string GroupTimelines::mostActive(const std::vector<GroupListing>& groups) 
     const auto found = std::ranges::max_element(groups, {}, [this](const GroupListing& listing) {
         const SharedTimeline known = timeline(listing.group);
         const bool hasRebalanced = known != nullptr && !known->rebalances.empty();
-        return std::pair(hasRebalanced ? known->rebalances.back().span.fromMs : 0, listing.row.members);
+        return std::tuple(listing.row.members > 0, hasRebalanced ? known->rebalances.back().span.fromMs : 0,
+                          listing.row.members);
     });
     return found == groups.end() ? std::string() : found->group;
 }

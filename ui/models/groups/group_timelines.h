@@ -33,7 +33,7 @@ public:
     const std::map<std::string, SharedTimeline, std::less<>>& all() const { return m_timelines; }
     // How many rebalances were seen, and how many of them began at `fromMs` or later. 0: none, or no timeline.
     int rebalances(const std::string& group, std::int64_t fromMs = 0) const;
-    // The group that rebalanced last, else the largest; empty for an empty list.
+    // Of the groups with members, if any, the one that rebalanced last, else the largest; empty for an empty list.
     std::string mostActive(const std::vector<GroupListing>& groups) const;
     bool isFlapping(const std::string& group, std::int64_t nowMs) const;
 

@@ -47,6 +47,7 @@ constexpr int kTablesShare = 260;
 constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
 constexpr int kWhyShare = 420;
 constexpr int kEvidenceSearchMs = 1500;
+constexpr std::int64_t kProvisionalMs = 60'000;
 constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
 constexpr std::int64_t kNewsMs = 60'000;  // what is older is told by a watch of the past
@@ -271,8 +272,14 @@ void GroupsPage::takeListings(const SharedListings& groups) {
     if (m_group.empty() || !m_wanted.isEmpty()) {
         chooseGroup(m_wanted);
     }
-    if (m_group.empty() && m_wanted.isEmpty()) {
-        m_picker->choose(QString::fromStdString(m_timelines->mostActive(*groups)));
+    if (m_wanted.isEmpty() && (m_group.empty() || nowMs() < m_provisionalUntilMs)) {
+        const std::string active = m_timelines->mostActive(*groups);
+        const bool hasMembers = std::ranges::any_of(*groups, [](const auto& one) { return one.row.members > 0; });
+        if (m_group.empty() || hasMembers) {
+            m_picker->choose(QString::fromStdString(active));
+            // Consumers that start with the window need a moment to join.
+            m_provisionalUntilMs = hasMembers || !m_feed->isLive() ? 0 : nowMs() + kProvisionalMs;
+        }
     }
     refreshFacts();
     updateShown();
@@ -290,6 +297,7 @@ void GroupsPage::showChosen(const QString& group) {
         return;
     }
     m_group = group.toStdString();
+    m_provisionalUntilMs = 0;
     if (m_feed) {
         m_feed->watch(m_group);
     }

@@ -100,6 +100,18 @@ TEST_F(GroupsPageTest, withoutAFeedItSaysWhatToDo) {
     EXPECT_EQ(wanted.count(), 1);
 }
 
+TEST_F(GroupsPageTest, anEmptyGroupThatThePageSelectedGivesWayToOneWithMembers) {
+    StoryFeed feed;
+    page.setFeed(&feed);
+    feed.list({listingOf("billing", GroupType::Classic, "Empty", 0)});
+    EXPECT_EQ(page.group(), u"billing");
+    listAll(feed);
+    EXPECT_EQ(page.group(), u"search-index");
+    page.chooseGroup(QStringLiteral("billing"));
+    listAll(feed);
+    EXPECT_EQ(page.group(), u"billing") << "the user's selection stays";
+}
+
 TEST_F(GroupsPageTest, saysWhatItWaitsFor) {
     StoryFeed feed;
     page.setFeed(&feed);
