@@ -6,7 +6,7 @@ brokerscope_library(FOLDER core/value LINKS core_schema)
 brokerscope_library(FOLDER core/codec LINKS core_value)
 
 # Folders join as they come to hold sources.
-foreach(folder security records internal_topics document log_files query topology exchange groups capture collections text)
+foreach(folder notation security records internal_topics document log_files query topology exchange groups capture identify collections text)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

@@ -23,9 +23,7 @@ struct PastedDump {
     ByteBuffer bytes;
 };
 
-// The bytes that a text stands for. A text that is both hex and base64 is hex. The text column of a dump is passed over
-// only where it says what the line's bytes say, and offsets must follow each other: no line is lost unnoticed.
-// Errors: InvalidValue with the line or element, InvalidHex, HexOddDigits, LimitExceeded (frame). Any thread.
+// The most usual reading of readNotation(), with its errors. Any thread.
 Result<PastedDump> readDump(std::string_view text, const Limits& limits);
 
 }  // namespace brokerscope

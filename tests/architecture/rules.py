@@ -1,7 +1,7 @@
 """The include table: what each folder may include besides itself and the standard library."""
 
 OFFLINE = [
-    "core/base", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
+    "core/base", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
     "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/capture", "core/collections", "core/text",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
@@ -14,6 +14,7 @@ EXCHANGE = ["core/base", "core/schema", "core/value", "core/codec", "core/record
 # folder -> (folders, libraries)
 MAY_INCLUDE = {
     "core/base": ([], []),
+    "core/notation": (["core/base"], []),
     "core/security": (["core/base"], ["nlohmann", "openssl"]),
     "core/schema": (["core/base"], ["nlohmann", "zip"]),
     "core/value": (["core/base", "core/schema"], ["nlohmann"]),
@@ -27,7 +28,8 @@ MAY_INCLUDE = {
     "core/exchange": (EXCHANGE, []),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
     "core/capture": (EXCHANGE + ["core/exchange", "core/security"], []),
-    "core/collections": (["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
+    "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
+    "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
     "core/text": (OFFLINE, ["nlohmann"]),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),

@@ -46,7 +46,7 @@ TEST(PastedDump, WhatWouldGiveOtherBytesIsRefusedWithItsPlace) {
               "line 2 of the dump: \"0004: 05\" is not at offset 2, where the previous line ends");
     EXPECT_THAT(dumped("0000000 0000 1000 1200\n0000006"), ::testing::HasSubstr("hexdump -C"));
     EXPECT_THAT(dumped("[1, 256]"), ::testing::StartsWith("element 1: \"256\""));
-    EXPECT_THAT(dumped("[00 10]"), ::testing::StartsWith("element 0: \"00\""));
+    EXPECT_THAT(dumped("[0, 010]"), ::testing::StartsWith("element 1: \"010\""));
     EXPECT_THAT(dumped("b'ab"), ::testing::StartsWith("byte 2: "));
     EXPECT_EQ(readDump("0000001", {}).error().id, MessageId::HexOddDigits);
     EXPECT_EQ(readDump("some words in a line", {}).error().id, MessageId::InvalidHex);

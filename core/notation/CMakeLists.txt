@@ -1,0 +1,1 @@
+brokerscope_library(FOLDER core/notation LINKS core_base)

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "core/base/error.h"
+
+#include <charconv>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+// Text helpers that the tokenisers of this folder share.
+namespace brokerscope::notation {
+
+inline constexpr std::string_view kBlanks = " \t\r\n";
+inline constexpr std::string_view kEllipsis = "...";
+inline constexpr std::string_view kHexDigits = "0123456789abcdefABCDEF";
+
+// The non-empty pieces between any of the separators.
+std::vector<std::string_view> split(std::string_view text, std::string_view separators);
+std::string_view trimmed(std::string_view text, std::string_view characters = kBlanks);
+// `part` is a view into `text`.
+std::string_view before(std::string_view text, std::string_view part);
+std::string_view after(std::string_view text, std::string_view part);
+
+bool isHexDigits(std::string_view word);  // one or more, and nothing else
+bool isAlphanumeric(char character);
+
+template <typename Number>
+std::optional<Number> parseNumber(std::string_view digits, int base) {
+    Number number = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number, base);
+    return error == std::errc() && end == digits.data() + digits.size() ? std::optional(number) : std::nullopt;
+}
+
+// InvalidValue: `place`: "text" is not `expected`.
+tl::unexpected<Error> invalidAt(std::string place, std::string_view text, std::string expected);
+// The note for text around the bytes: ignored "DEBUG sent:".
+std::string ignoredNote(std::string_view text);
+
+}  // namespace brokerscope::notation

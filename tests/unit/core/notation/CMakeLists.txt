@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/notation LINKS core_notation)
