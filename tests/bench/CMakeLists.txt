@@ -40,3 +40,7 @@ if(TARGET ui_pages)
   add_executable(tail_bench tail_bench.cpp)
   target_link_libraries(tail_bench PRIVATE ui_pages brokerscope_qt_config)
 endif()
+
+# Rates of `bscope decode` without a name; scripts/bench.sh identify.
+add_executable(identify_bench identify_bench.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
+target_link_libraries(identify_bench PRIVATE core_identify nlohmann_json::nlohmann_json zstd::libzstd_shared brokerscope_config)

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "core/identify/candidate.h"
+#include "core/notation/notation_reading.h"
+
+#include <optional>
+
+namespace brokerscope {
+
+// The answer to "what are these bytes?".
+struct Identification {
+    NotationReadings readings;  // that of the first candidate comes first
+    // Best first. Of several frames the best candidate of each comes first, in the order of the bytes.
+    std::vector<Candidate> candidates;
+    std::size_t frames = 1;               // the number of those leading candidates
+    std::optional<std::string> notKafka;  // "a TLS alert (handshake_failure)"
+    std::vector<std::string> notes;       // about the packet around the bytes, and other readings that decode too
+
+    const NotationReading& reading() const { return readings.front(); }
+    // The description of a candidate, with its position or notation where that differs between candidates.
+    std::string describe(const Candidate& candidate) const;
+};
+
+// Identifies a message, several frames, a record set or a packet in any of the readings, of which there is at least
+// one. Any thread.
+Identification identify(const IdentifyContext& context, NotationReadings readings);
+
+// What the bytes are if they belong to another protocol: TLS, HTTP, SSH, a bare GSSAPI token.
+std::optional<std::string> otherProtocol(ByteView bytes);
+
+}  // namespace brokerscope

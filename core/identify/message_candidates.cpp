@@ -1,0 +1,254 @@
+#include "core/identify/message_candidates.h"
+
+#include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
+#include "core/identify/plausibility.h"
+#include "core/records/batch_crc.h"
+#include "core/records/record_trees.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+using SharedBytes = std::shared_ptr<const ByteBuffer>;
+using SharedTree = std::shared_ptr<const ValueTree>;
+
+constexpr std::size_t kPrefixBytes = 2;
+constexpr std::size_t kMaxCandidates = 10;
+// In bits, as all costs.
+constexpr double kMaxBehindBest = 40;
+constexpr double kMissingFramingCost = 4;
+constexpr double kOlderVersionCost = 0.01;  // among equals, the newest version comes first
+
+int int16At(ByteView bytes, std::size_t at) {
+    return static_cast<int>(readInteger(FieldType::Int16, bytes.data() + at));
+}
+
+// The definition of a record key whose type is the prefix; releases before 4.0 call the type a version.
+const DefinitionHead* keyDefinition(const SchemaRegistry& registry, std::string_view name) {
+    const auto& heads = registry.definitions();
+    const auto found = std::ranges::find_if(heads, [name](const DefinitionHead& head) {
+        return head.name == name && head.type == MessageType::CoordinatorKey && head.apiKey;
+    });
+    return found == heads.end() ? nullptr : &*found;
+}
+
+bool isMemberPayload(std::string_view name) {
+    return (name.starts_with("ConsumerProtocol") || name.starts_with("Connect")) &&
+           (name.ends_with("Subscription") || name.ends_with("Assignment"));
+}
+
+bool haveSameLayout(const Candidate& a, const Candidate& b) {
+    const auto isSame = [](const Node& x, const Node& y) {
+        return x.kind == y.kind && x.offset == y.offset && x.size == y.size &&
+               (x.field == nullptr || y.field == nullptr || x.field->spec->name == y.field->spec->name);
+    };
+    return a.name == b.name && a.framing == b.framing && std::ranges::equal(a.tree->nodes, b.tree->nodes, isSame);
+}
+
+class CandidateSearch {
+public:
+    CandidateSearch(const IdentifyContext& context, SharedBytes bytes, std::string_view name)
+        : m_context(context), m_bytes(std::move(bytes)), m_name(name), m_rawCost(rawCost(*m_bytes)) {
+        const std::int64_t size =
+            m_bytes->size() < kFrameSizeBytes ? 0 : readInteger(FieldType::Int32, m_bytes->data());
+        m_isWholeFrame = size >= kLeastFrameSize && kFrameSizeBytes + static_cast<std::size_t>(size) == m_bytes->size();
+        m_mayBeFrame = size >= kLeastFrameSize && static_cast<std::uint64_t>(size) <= context.limits.frame;
+    }
+
+    std::vector<Candidate> run() {
+        if (m_mayBeFrame) {
+            tryRequest(Framing::Frame);
+        }
+        tryRequest(Framing::Header);
+        tryRecords();
+        // A whole request that names itself leaves no doubt, and the search through all definitions is the slow part.
+        constexpr double kCertainSaving = 32;
+        if (std::ranges::none_of(m_found, [this](const Candidate& one) {
+                return !one.isGuess && one.isComplete() && (one.framing == Framing::Frame || !m_isWholeFrame) &&
+                       one.cost + kCertainSaving < m_rawCost;
+            })) {
+            for (const ApiInfo& api : m_context.registry.apis()) {
+                tryApi(api);
+            }
+            tryVersioned();
+        }
+        return ranked();
+    }
+
+private:
+    bool isWanted(std::string_view name) const { return m_name.empty() || m_name == name; }
+    ByteSpan all() const { return {BufferId::Main, 0, m_bytes->size()}; }
+
+    void add(SharedTree tree, Framing framing, double extraCost, bool isGuess = true) {
+        const MessageLayout& layout = *tree->layouts.back();
+        Candidate candidate{
+            layout.spec->name, layout.version, layout.version, framing, std::move(tree), 0, isGuess, 0, all()};
+        // Without a size prefix or a request header, any definition fits the first few bytes.
+        const bool isAnchored = !isGuess || framing == Framing::Frame || framing == Framing::Header;
+        const bool isHeaderOnly = layout.spec->type == MessageType::Header;
+        if (isHeaderOnly || !isWanted(candidate.name) || (!candidate.isComplete() && !isAnchored)) {
+            return;
+        }
+        candidate.cost = treeCost(m_context.registry, candidate.tree) + extraCost +
+                         definitionCost(m_context.registry, *layout.spec) - kOlderVersionCost * layout.version;
+        const bool isNamedFrame = !isGuess && m_isWholeFrame;
+        const double allowance = !candidate.isComplete() ? 0 : framing == Framing::Frame ? m_rawCost : 12;
+        if (isNamedFrame || !m_name.empty() || candidate.cost < m_rawCost + allowance) {
+            m_found.push_back(std::move(candidate));
+        }
+    }
+
+    void tryRequest(Framing framing) {
+        const auto& [registry, choice, limits] = m_context;
+        SharedTree tree = framing == Framing::Frame ? decodeRequestFrame(registry, m_bytes, choice, limits)
+                                                    : decodeRequestWithin(registry, m_bytes, all(), choice, limits);
+        if (tree->layouts.size() < 2) {
+            return;
+        }
+        // A response has its correlation id where a request has key and version: all small ids read as Produce.
+        const std::size_t at = framing == Framing::Frame ? kFrameSizeBytes : 0;
+        const bool isNamed = !tree->hasErrors() || (int16At(*m_bytes, at) != 0 && framing == Framing::Frame);
+        // The key and the version are paid for as the choice of the definition; a cut frame is not wrong twice.
+        const double paid = std::log2(int16At(*m_bytes, at) + 1.0) + std::log2(int16At(*m_bytes, at + 2) + 1.0) + 6;
+        add(std::move(tree), framing, (framing == Framing::Frame ? 0 : kMissingFramingCost) - paid, !isNamed);
+    }
+
+    void tryApi(const ApiInfo& api) {
+        const auto& [registry, choice, limits] = m_context;
+        for (int version = api.response.min; isWanted(api.name + "Response") && version <= api.response.max;
+             ++version) {
+            const auto layout = registry.response(api.key, version, choice);
+            if (!layout) {
+                continue;
+            }
+            if (m_mayBeFrame) {
+                addResponse(decodeResponseFrame(registry, api.key, version, m_bytes, choice, limits), Framing::Frame,
+                            version);
+            }
+            addResponse(decodeResponseWithin(registry, api.key, version, m_bytes, all(), choice, limits),
+                        Framing::Header, version);
+            add(decodeMessage(*layout, m_bytes, limits), Framing::Body, kMissingFramingCost);
+        }
+        for (int version = api.request.min; isWanted(api.name + "Request") && version <= api.request.max; ++version) {
+            if (const auto layout = registry.request(api.key, version, choice)) {
+                add(decodeMessage(*layout, m_bytes, limits), Framing::Body, kMissingFramingCost);
+            }
+        }
+    }
+
+    void addResponse(SharedTree tree, Framing framing, int version) {
+        // ApiVersions falls back to v0, which is tried anyway.
+        const bool isCutFrame = framing == Framing::Frame;
+        if (tree->layouts.size() > 1 && tree->layouts.back()->version == version &&
+            (isCutFrame || !tree->hasErrors())) {
+            add(std::move(tree), framing, isCutFrame ? 0 : kMissingFramingCost);
+        }
+    }
+
+    void tryVersioned() {
+        std::set<std::string> names{"ConnectAssignment", "ConnectSubscription"};
+        for (const DefinitionHead& head : m_context.registry.definitions()) {
+            if (head.type == MessageType::CoordinatorKey || head.type == MessageType::CoordinatorValue ||
+                isMemberPayload(head.name)) {
+                names.insert(head.name);
+            }
+        }
+        for (const std::string& name : names) {
+            if (auto candidate =
+                    isWanted(name) ? decodeVersioned(m_context, name, m_bytes) : failure(MessageId::Other)) {
+                add(std::move(candidate->tree), Framing::Versioned, kMissingFramingCost);
+            }
+        }
+    }
+
+    void tryRecords() {
+        constexpr std::size_t kBatchHeaderBytes = 61;
+        BatchIterator batches(*m_bytes);
+        BatchEntry first;
+        if (!isWanted("RecordSet") || !batches.next(first)) {
+            return;
+        }
+        const auto crc = checkCrc(first);
+        const bool isVerified = crc && crc->isGood();
+        const bool hasBatchHeader = first.magic == 2 && first.offset >= 0 && first.offset < (1LL << 48) &&
+                                    first.wholeSize >= kBatchHeaderBytes && first.wholeSize <= m_context.limits.frame;
+        if (isVerified || (hasBatchHeader && !m_isWholeFrame)) {
+            const double cost = isVerified ? m_rawCost / 4 : m_rawCost - 16;
+            m_found.push_back({"RecordSet", 0, 0, Framing::Records, openRecordSet(m_bytes, all(), m_context.limits),
+                               cost, !isVerified, 0, all()});
+        }
+    }
+
+    std::vector<Candidate> ranked() {
+        std::ranges::stable_sort(m_found, {}, &Candidate::cost);
+        std::vector<Candidate> best;
+        bool hasComplete = false;
+        for (Candidate& candidate : m_found) {
+            const auto same =
+                std::ranges::find_if(best, [&](const Candidate& one) { return haveSameLayout(one, candidate); });
+            if (same != best.end()) {
+                same->minVersion = std::min(same->minVersion, candidate.version);
+                same->version = std::max(same->version, candidate.version);
+            } else if (best.size() < kMaxCandidates && (candidate.isComplete() || !hasComplete) &&
+                       (best.empty() || !m_name.empty() || candidate.cost < best.front().cost + kMaxBehindBest)) {
+                hasComplete = hasComplete || candidate.isComplete();
+                best.push_back(std::move(candidate));
+            }
+        }
+        return best;
+    }
+
+    const IdentifyContext& m_context;
+    SharedBytes m_bytes;
+    std::string_view m_name;
+    double m_rawCost;
+    bool m_isWholeFrame = false;
+    bool m_mayBeFrame = false;
+    std::vector<Candidate> m_found;
+};
+
+}  // namespace
+
+std::vector<Candidate> messageCandidates(const IdentifyContext& context, const SharedBytes& bytes,
+                                         std::string_view name) {
+    return bytes->empty() ? std::vector<Candidate>() : CandidateSearch(context, bytes, name).run();
+}
+
+bool hasVersionPrefix(const MessageSpec& spec) {
+    return spec.type == MessageType::CoordinatorKey || spec.type == MessageType::CoordinatorValue ||
+           isMemberPayload(spec.name) ||
+           (spec.component.ends_with("coordinator") && (spec.name.ends_with("Key") || spec.name.ends_with("Value")));
+}
+
+Result<Candidate> decodeVersioned(const IdentifyContext& context, std::string_view name, const SharedBytes& bytes) {
+    if (bytes->size() < kPrefixBytes) {
+        return failure(MessageId::TruncatedValue, {std::to_string(kPrefixBytes), std::to_string(bytes->size())});
+    }
+    const int prefix = int16At(*bytes, 0);
+    const DefinitionHead* key = keyDefinition(context.registry, name);
+    if (key != nullptr && key->apiKey != prefix) {
+        return failure(MessageId::InvalidValue, {"record type", std::to_string(prefix), "that of " + key->name});
+    }
+    auto layout = key != nullptr ? context.registry.layout(name, key->validVersions.min, {key->release, key->isPreview})
+                                 : context.registry.layout(name, prefix, context.choice);
+    if (!layout) {
+        return tl::unexpected(std::move(layout.error()));
+    }
+    const int version = (*layout)->version;
+    const ByteSpan body{BufferId::Main, kPrefixBytes, bytes->size() - kPrefixBytes};
+    return Candidate{std::string(name),
+                     version,
+                     version,
+                     Framing::Versioned,
+                     decodeWithin(std::move(*layout), bytes, body, context.limits),
+                     0,
+                     false,
+                     0,
+                     {BufferId::Main, 0, bytes->size()}};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,27 @@
+// Any text or file: read in every notation, identified, and given hints as a failed decode.
+#include "core/identify/decode_hints.h"
+#include "core/identify/identification.h"
+#include "core/notation/read_notation.h"
+
+#include <cstdlib>
+
+using namespace brokerscope;
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    IdentifyContext context{SchemaRegistry::embedded()};
+    context.limits.frame = 65536;
+    auto readings = readNotationOrBinary(asText(ByteView(data, size)), context.limits);
+    if (!readings) {
+        return 0;
+    }
+    const Identification found = identify(context, std::move(*readings));
+    for (const Candidate& candidate : found.candidates) {
+        if (candidate.span.end() > found.readings.at(candidate.reading).bytes.size() ||
+            found.describe(candidate).empty()) {
+            std::abort();
+        }
+    }
+    decodeHints(context, {"MetadataResponse", 12, Framing::Frame},
+                std::make_shared<const ByteBuffer>(found.reading().bytes));
+    return 0;
+}
