@@ -6,6 +6,7 @@
 #include "core/schema/default_value.h"
 
 #include <array>
+#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -20,6 +21,22 @@ tl::unexpected<Error> failureAt(const std::string& path, MessageId id, std::vect
 std::string shortened(std::string_view text) {
     constexpr std::size_t kShown = 60;
     return text.size() <= kShown ? std::string(text) : displayUtf8(asBytes(text.substr(0, kShown))) + "…";
+}
+
+// 3, 3.0 or "3". From 2^53 on, a number with a fraction or exponent may have been rounded.
+std::optional<std::int64_t> wholeNumber(const JsonValue& json) {
+    constexpr double kMaxExact = 9007199254740992.0;
+    if (const auto* real = json.as<double>();
+        real != nullptr && std::abs(*real) < kMaxExact && std::trunc(*real) == *real) {
+        return static_cast<std::int64_t>(*real);
+    }
+    if (const auto* text = json.as<std::string>()) {
+        std::int64_t value = 0;
+        const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), value);
+        return error == std::errc() && end == text->data() + text->size() ? std::optional(value) : std::nullopt;
+    }
+    const auto* integer = json.as<std::int64_t>();
+    return integer != nullptr ? std::optional(*integer) : std::nullopt;
 }
 
 Result<DraftValue> boolFromJson(const JsonValue& json, const std::string& path) {
@@ -96,7 +113,7 @@ tl::unexpected<Error> wrongType(const std::string& path, std::string expected, c
 Result<std::int64_t> integerFromJson(const JsonValue& json, std::int64_t least, std::int64_t greatest,
                                      const std::string& path) {
     std::string digits;
-    if (const auto* value = json.as<std::int64_t>()) {
+    if (const auto value = wholeNumber(json)) {
         if (*value >= least && *value <= greatest) {
             return *value;
         }
@@ -104,7 +121,7 @@ Result<std::int64_t> integerFromJson(const JsonValue& json, std::int64_t least, 
     } else if (const auto* big = json.as<JsonBigInteger>()) {
         digits = shortened(big->digits);
     } else if (json.as<double>() != nullptr) {
-        return failureAt(path, MessageId::JsonWrongType, {path, "an integer", "a number with a fraction or exponent"});
+        return failureAt(path, MessageId::JsonWrongType, {path, "an integer", "a number that is not exactly whole"});
     } else {
         return wrongType(path, "an integer", json);
     }

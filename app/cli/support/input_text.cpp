@@ -1,6 +1,7 @@
 #include "app/cli/support/input_text.h"
 
 #include "core/base/saturated.h"
+#include "core/collections/commented_json.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -30,6 +31,24 @@ Result<std::string> readText(std::istream& in, const std::string& name, const In
         return failure(MessageId::FileUnreadable, {name, "read error"});
     }
     return text;
+}
+
+// Blanks for comments and trailing commas, so that errors keep their line and column.
+Result<std::string> strictJson(const std::string& text) {
+    return withoutComments(text).map([](std::string json) {
+        bool isInString = false;
+        char previous = ',';
+        for (std::size_t at = 0; at < json.size(); ++at) {
+            if (!isInString && json[at] == ',' && std::string_view("[{,").find(previous) == std::string_view::npos) {
+                const std::size_t next = json.find_first_not_of(" \t\r\n", at + 1);
+                json[at] = next != std::string::npos && (json[next] == ']' || json[next] == '}') ? ' ' : ',';
+            }
+            previous = std::isspace(static_cast<unsigned char>(json[at])) != 0 ? previous : json[at];
+            isInString = isInString != (json[at] == '"');
+            at += isInString && json[at] == '\\' ? 1 : 0;
+        }
+        return json;
+    });
 }
 
 }  // namespace
@@ -63,16 +82,18 @@ Result<std::string> readJsonOption(const std::string& option, std::istream& in, 
         return failure(MessageId::Other, {"the JSON is empty; use {} for all defaults"});
     }
     std::error_code code;
-    const bool looksLikeJson = std::string_view("{[\"").find(option.front()) != std::string_view::npos;
+    const std::size_t start = std::min(option.find_first_not_of(" \t\r\n"), option.size() - 1);
+    const bool looksLikeJson = std::string_view("{[\"").find(option[start]) != std::string_view::npos ||
+                               option.starts_with("/*") || option.starts_with("// ");
     if (looksLikeJson || (nlohmann::json::accept(option) && !std::filesystem::exists(option, code))) {
-        return option;
+        return strictJson(option);
     }
     auto text = readInput(option, in, {"jsonInput", limits.jsonInput});
     if (text && text->find_first_not_of(" \t\r\n") == std::string::npos) {
         return failure(MessageId::FileUnreadable,
                        {option == "-" ? "standard input" : option, "it is empty; use {} for all defaults"});
     }
-    return text;
+    return text.and_then(strictJson);
 }
 
 }  // namespace brokerscope

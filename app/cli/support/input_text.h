@@ -23,7 +23,7 @@ Result<std::string> readInput(const std::string& path, std::istream& in, const I
 
 // The text of an option that takes FILE, "-" or the JSON itself: what begins like an object, an array or a string, and
 // other JSON that no file is called. Nothing at all, and a file without content, is an error: whoever should have
-// written it has failed. Errors: as readInput.
+// written it has failed. Comments and trailing commas become blanks. Errors: as readInput, JsonSyntax.
 Result<std::string> readJsonOption(const std::string& option, std::istream& in, const Limits& limits);
 
 }  // namespace brokerscope

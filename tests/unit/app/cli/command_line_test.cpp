@@ -67,7 +67,7 @@ TEST(CommandLine, ABodyWithoutContentIsNoBody) {
 }
 
 TEST(CommandLine, BrokenBodiesAreSaidWithLineColumnAndName) {
-    const CliRun broken = encodeMetadata("{\n  \"topics\": [\n    {\"name\":\"orders\",}]}");
+    const CliRun broken = encodeMetadata("{\n  \"topics\": [\n    {\"name\":\"orders\",,}]}");
     EXPECT_EQ(broken.status, 2);
     EXPECT_THAT(broken.err, HasSubstr("line 3, column "));
     const CliRun unknown = encodeMetadata(R"({"topics":[{"nmae":"orders"}]})");

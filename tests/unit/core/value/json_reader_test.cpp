@@ -152,8 +152,8 @@ TEST(JsonReader, WrongTypes) {
               "JSON_WRONG_TYPE topics[0]: topics[0]: expected an object, found a string");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"name":1}]})"),
               "JSON_WRONG_TYPE topics[0].name: topics[0].name: expected a string, found a number");
-    EXPECT_EQ(errorOf("ProduceRequest", R"({"acks":1.0})"),
-              "JSON_WRONG_TYPE acks: acks: expected an integer, found a number with a fraction or exponent");
+    EXPECT_EQ(errorOf("ProduceRequest", R"({"acks":1.5})"),
+              "JSON_WRONG_TYPE acks: acks: expected an integer, found a number that is not exactly whole");
     EXPECT_EQ(errorOf("ProduceRequest", R"({"acks":true})"),
               "JSON_WRONG_TYPE acks: acks: expected an integer, found true or false");
     EXPECT_EQ(errorOf("MetadataRequest", R"({"topics":[{"topicId":"short"}]})"),
