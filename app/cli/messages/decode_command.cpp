@@ -1,85 +1,82 @@
 #include "app/cli/messages/decode_command.h"
 
+#include "app/cli/messages/decode_input.h"
+#include "app/cli/messages/identification_output.h"
 #include "app/cli/messages/message_decoding.h"
-#include "app/cli/output/tree_output.h"
 #include "app/cli/support/count_option.h"
-#include "app/cli/support/input_text.h"
 #include "app/cli/support/message_choice.h"
-#include "core/base/hex.h"
+#include "core/identify/decode_hints.h"
+#include "core/identify/message_candidates.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <istream>
 
 namespace brokerscope {
 namespace {
 
 constexpr const char* kDecodeFooter =
-    R"(NAME is MetadataRequest, Metadata (a request), an API key number, or any other definition, including Brokerscope's own
+    R"(Without NAME and --frame, the bytes are identified: the best candidate is decoded and the others are listed. They come
+from the arguments, --file or standard input.
+
+BYTES is text as programs print it: hex, a hex dump, a list of numbers, an escaped string or base64. A file may also be
+binary. The notation is reported unless it is plain hex.
+
+NAME is MetadataRequest, Metadata (a request), an API key number, or any other definition, including Brokerscope's own
 such as RecordBatch, OffsetIndex or ConnectAssignment. With --frame and without --version, NAME can be omitted: a
-request header contains the API key and version. HEX can be split over several arguments.
+request header contains the API key and version. Bytes that start with their version (OffsetCommitValue,
+ConsumerProtocolAssignment) need no --version. If a decode fails, a hint says what would fit.
 
 Formats: text; annotated (every byte with its meaning); json (the result object of batch); kafka-json (only its "json").
-The exit status is 1 if the bytes are malformed or a response contains an error code.
+The exit status is 1 if the bytes are malformed or not identified, or a response contains an error code.
 
 Examples:
+  bscope decode '[0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1]'
   bscope decode ApiVersionsRequest --version 3 04 6b7078 04 312e30 00
   bscope decode --frame 000000170012000300000065000361646d00046b707804312e3000
   bscope decode --frame ApiVersionsResponse --version 3 0000001300000001000002001200000004000000000000
   bscope decode FetchResponse --version 12 --file response.bin --format annotated)";
 
 struct DecodeOptions {
-    std::vector<std::string> words;  // NAME and HEX as they stand
+    // The parser splits "[1,2]" when it fills a vector, so the first two words have options of their own.
+    std::optional<std::string> first;
+    std::optional<std::string> second;
+    std::vector<std::string> rest;
     std::optional<int> version;
     bool frame = false;
     std::string file;
     bool hex = false;
-};
 
-bool isHexWord(const std::string& word) {
-    return std::all_of(word.begin(), word.end(),
-                       [](unsigned char c) { return std::isxdigit(c) != 0 || c == ':' || c == ','; }) ||
-           word.starts_with("0x");
-}
+    // NAME and BYTES as they stand.
+    std::vector<std::string> words() const {
+        std::vector<std::string> all;
+        for (const auto& word : {first, second}) {
+            if (word) {
+                all.push_back(*word);
+            }
+        }
+        all.insert(all.end(), rest.begin(), rest.end());
+        return all;
+    }
+};
 
 // An API key in decimal. The bytes of a frame begin with its size, whose first digit is 0.
 bool isApiKey(const std::string& word) {
-    const bool isNumber = std::all_of(word.begin(), word.end(), [](unsigned char c) { return std::isdigit(c) != 0; });
-    return isNumber && word.size() <= 5 && (word == "0" || word.front() != '0');
+    const bool isNumber = std::ranges::all_of(word, [](unsigned char c) { return std::isdigit(c) != 0; });
+    return !word.empty() && isNumber && word.size() <= 5 && (word == "0" || word.front() != '0');
 }
 
-// Whether the first word is a NAME. It must be, but for a request's frame, which says its name itself.
+// Letters that are neither hex nor base64 of a message, which starts with zero bits ("AA").
+bool looksLikeName(const std::string& word) {
+    return std::ranges::all_of(word, [](unsigned char c) { return std::isalpha(c) != 0; }) &&
+           !std::ranges::all_of(word, [](unsigned char c) { return std::isxdigit(c) != 0; }) && !word.starts_with("AA");
+}
+
 bool hasName(const DecodeOptions& options) {
-    if (options.words.empty()) {
+    if (!options.first) {
         return false;
     }
-    const std::string& first = options.words.front();
-    const bool isAlone = options.words.size() == 1 && options.file.empty();
-    return !options.frame || options.version || !isHexWord(first) || (isApiKey(first) && !isAlone);
-}
-
-Result<ByteBuffer> readBytes(const CommandContext& context, const DecodeOptions& options, std::size_t firstWord) {
-    const bool hasHex = firstWord < options.words.size();
-    if (hasHex == !options.file.empty()) {
-        return failure(MessageId::Other,
-                       {hasHex ? "specify HEX or --file, not both" : "no input; specify HEX or --file"});
-    }
-    if (hasHex) {
-        std::string digits;
-        for (std::size_t i = firstWord; i < options.words.size(); ++i) {
-            digits += options.words[i];
-        }
-        return fromHex(digits);
-    }
-    const auto text = readInput(options.file, context.streams.in, messageInput(context.limits));
-    if (!text) {
-        return tl::unexpected<Error>(text.error());
-    }
-    if (options.hex) {
-        return fromHex(*text);
-    }
-    const ByteView bytes = asBytes(*text);
-    return ByteBuffer(bytes.begin(), bytes.end());
+    const bool isKey = options.frame && isApiKey(*options.first) && options.second;
+    return options.version || !options.file.empty() || isKey || looksLikeName(*options.first);
 }
 
 // Whether the bytes are the frame of a request, or are to be.
@@ -88,52 +85,118 @@ bool saysVersion(const CommandContext& context, const DecodeOrder& order) {
     return order.frame && (order.name.empty() || !spec || (*spec)->type != MessageType::Response);
 }
 
-int runDecode(const CommandContext& context, const DecodeOptions& options) {
-    const auto format = context.format({"text", "annotated", "json", "kafka-json"});
-    if (!format) {
-        return context.fail(format.error());
+// A reading of the input, decoded as asked.
+struct Attempt {
+    const NotationReading* reading = nullptr;
+    std::shared_ptr<const ByteBuffer> bytes;
+    Result<std::shared_ptr<const ValueTree>> tree;
+
+    bool fits() const { return tree && !(*tree)->hasErrors(); }
+};
+
+// The first reading that decodes, else the most usual one. A binary file that happens to be text goes first.
+Attempt chooseAttempt(const CommandContext& context, const NotationReadings& readings, const DecodeOrder& order,
+                      bool isVersioned) {
+    std::vector<Attempt> attempts;
+    for (const NotationReading& reading : readings) {
+        const auto bytes = std::make_shared<const ByteBuffer>(reading.bytes);
+        auto tree = isVersioned
+                        ? decodeVersioned({context.registry(), context.choice(), context.limits}, order.name, bytes)
+                              .map([](const Candidate& one) { return one.tree; })
+                        : decodeOrder(context.registry(), context.choice(), context.limits, order, bytes);
+        attempts.push_back({&reading, bytes, std::move(tree)});
     }
+    const bool isBinary = attempts.back().reading->notation == Notation::Binary && attempts.back().fits();
+    const auto fitting = isBinary ? attempts.end() - 1 : std::ranges::find_if(attempts, &Attempt::fits);
+    const Attempt& chosen = fitting == attempts.end() ? attempts.front() : *fitting;
+    const NotationReading& reading = *chosen.reading;
+    const bool isPlain = (reading.notation == Notation::Hex && reading.notes.empty() && !reading.truncated) ||
+                         reading.notation == Notation::Binary;
+    if (!isPlain) {
+        context.remark("read as " + reading.description());
+    }
+    for (const Attempt& other : attempts) {
+        if (&other != &chosen && other.fits()) {
+            context.remark("the input also decodes as " + other.reading->description() +
+                           (isPlain ? "; read as " + std::string(notationName(reading.notation)) : ""));
+        }
+    }
+    return chosen;
+}
+
+int runNamedDecode(const CommandContext& context, const DecodeOptions& options, const std::string& format) {
     DecodeOrder order{{}, options.version, options.frame};
+    const std::vector<std::string> words = options.words();
     const bool named = hasName(options);
     if (named) {
-        const auto name = definitionNamed(context.registry(), context.choice(), options.words.front());
+        const auto name = definitionNamed(context.registry(), context.choice(), words.front());
         if (!name) {
             return context.fail(name.error());
         }
         order.name = *name;
     }
-    if (options.words.empty() && options.file.empty()) {
+    const auto spec = context.registry().spec(order.name, context.choice());
+    const bool isVersioned = !options.version && !options.frame && spec && hasVersionPrefix(**spec);
+    if (!options.version && !isVersioned && !saysVersion(context, order)) {
         return context.fail(kUsageError,
-                            "nothing to decode; specify NAME, --version N and HEX (see bscope help decode)");
+                            "no version specified; use --version N, or omit the name to identify the bytes");
     }
-    if (!options.version && !saysVersion(context, order)) {
-        return context.fail(kUsageError,
-                            "no version specified; use --version N (only a request frame contains its version)");
+    const auto readings = readDecodeInput(context, std::span(words).subspan(named ? 1 : 0), options.file, options.hex);
+    if (!readings) {
+        return context.fail(readings.error());
     }
-    auto bytes = readBytes(context, options, named ? 1 : 0);
-    if (!bytes) {
-        return context.fail(bytes.error());
+    const Attempt attempt = chooseAttempt(context, *readings, order, isVersioned);
+    if (!attempt.tree) {
+        return context.fail(attempt.tree.error());
     }
-    const auto tree = decodeOrder(context.registry(), context.choice(), context.limits, order,
-                                  std::make_shared<const ByteBuffer>(std::move(*bytes)));
-    if (!tree) {
-        return context.fail(tree.error());
+    const int status = printDecoded(context, *attempt.tree, format);
+    if (!attempt.fits() && !attempt.reading->truncated) {
+        const NamedDecode asked{order.name, order.version.value_or(0),
+                                options.frame ? Framing::Frame
+                                : isVersioned ? Framing::Versioned
+                                              : Framing::Body};
+        context.streams.out.flush();
+        for (const std::string& hint :
+             decodeHints({context.registry(), context.choice(), context.limits}, asked, attempt.bytes)) {
+            context.remark("hint: " + hint);
+        }
     }
-    const bool isGood = printTree(context, NodeRef::root(*tree), *format);
-    return isGood ? statusOf(NodeRef::root(*tree)) : kDataError;
+    return status;
+}
+
+int runDecode(const CommandContext& context, const DecodeOptions& options) {
+    const auto format = context.format({"text", "annotated", "json", "kafka-json"});
+    if (!format) {
+        return context.fail(format.error());
+    }
+    if (hasName(options) || options.frame || options.version) {
+        return runNamedDecode(context, options, *format);
+    }
+    const bool readsStandardInput = !options.first && options.file.empty();
+    auto readings = readDecodeInput(context, options.words(), readsStandardInput ? "-" : options.file, options.hex);
+    if (!readings) {
+        return context.fail(readings.error());
+    }
+    if (readings->front().bytes.empty()) {
+        return context.fail(kUsageError, "nothing to decode; specify BYTES or --file (see bscope help decode)");
+    }
+    return printIdentification(
+        context, identify({context.registry(), context.choice(), context.limits}, std::move(*readings)), *format);
 }
 
 }  // namespace
 
 void addDecodeCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<DecodeOptions>();
-    CLI::App* command = app.add_subcommand("decode", "Decode bytes into a field tree");
+    CLI::App* command = app.add_subcommand("decode", "Identify bytes, or decode them as a named message");
     command->footer(kDecodeFooter);
-    command->add_option("NAME HEX", options->words, "Message name, and the bytes in hex");
+    command->add_option("NAME", options->first, "Message name; omit it to identify the bytes");
+    command->add_option("BYTES", options->second, "The bytes in any notation");
+    command->add_option("MORE", options->rest, "More of the bytes");
     command->add_option("--version", options->version, "Message version")->type_name("N")->check(checkVersion);
     command->add_flag("--frame", options->frame, "The bytes start with the size prefix and header");
     command->add_option("--file", options->file, "Read the bytes from a file, or - for standard input")->type_name("F");
-    command->add_flag("--hex", options->hex, "Read the file as hex text");
+    command->add_flag("--hex", options->hex, "Read the file as text, never as binary");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runDecode(context, *options); }; });
 }

@@ -52,10 +52,11 @@ void tellRemarks(const CommandContext& context, const NodeRef& root, const Neste
 
 }  // namespace
 
-bool printTree(const CommandContext& context, const NodeRef& root, const std::string& format) {
+bool printTree(const CommandContext& context, const NodeRef& root, const std::string& format,
+               const NestedContext& known) {
     const auto line = [&context](std::string_view text) { context.line(text); };
     const NestedOpener opener(context.registry(), context.choice(), context.limits);
-    const NestedView nested{&opener, {}};
+    const NestedView nested{&opener, known};
     const bool areStructuresGood = canBeRead(root, nested);
     if (format == "text") {
         writeTree(root, context.readable(), line, nested);

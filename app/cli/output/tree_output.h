@@ -13,7 +13,8 @@ namespace brokerscope {
 // are masked unless --unmask is given. Text shows records; the other formats leave them as bytes, and all but
 // "kafka-json" say what is wrong with them. False where bytes of records or of structures within bytes fields are
 // malformed, whatever the format: a wrong checksum, what could not be read.
-bool printTree(const CommandContext& context, const NodeRef& root, const std::string& format);
+bool printTree(const CommandContext& context, const NodeRef& root, const std::string& format,
+               const NestedContext& known = {});
 
 // The bytes of a tree with what they say, and the remarks on it and on its records.
 void printAnnotated(const CommandContext& context, const NodeRef& root, const NestedView& nested,

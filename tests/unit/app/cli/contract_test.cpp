@@ -111,7 +111,7 @@ TEST(Contract, SecretsInTheSettingsOfNewTopicsAreMasked) {
 TEST(Contract, AnAnswersFrameNeedsAVersion) {
     const CliRun run = runBscope({"decode", "--frame", "MetadataResponse", "00"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: no version specified; use --version N (only a request frame contains its version)\n");
+    EXPECT_EQ(run.err, "bscope: no version specified; use --version N, or omit the name to identify the bytes\n");
 }
 
 TEST(Contract, BatchLinesSayWhatWasFound) {

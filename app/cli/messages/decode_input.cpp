@@ -1,0 +1,28 @@
+#include "app/cli/messages/decode_input.h"
+
+#include "app/cli/support/input_text.h"
+#include "core/base/hex.h"
+#include "core/notation/read_notation.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+
+Result<NotationReadings> readDecodeInput(const CommandContext& context, std::span<const std::string> words,
+                                         const std::string& file, bool isText) {
+    if (words.empty() == file.empty()) {
+        return failure(MessageId::Other,
+                       {words.empty() ? "no input; specify BYTES or --file" : "specify BYTES or --file, not both"});
+    }
+    if (file.empty()) {
+        auto readings = readNotation(fmt::format("{}", fmt::join(words, " ")), context.limits);
+        // Hex may be split between the two digits of a byte.
+        auto digits = fromHex(fmt::format("{}", fmt::join(words, "")));
+        return readings || !digits ? readings : NotationReadings{{Notation::Hex, std::move(*digits)}};
+    }
+    return readInput(file, context.streams.in, messageInput(context.limits)).and_then([&](const std::string& content) {
+        return isText ? readNotation(content, context.limits) : readNotationOrBinary(content, context.limits);
+    });
+}
+
+}  // namespace brokerscope

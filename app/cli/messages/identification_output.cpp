@@ -1,0 +1,108 @@
+#include "app/cli/messages/identification_output.h"
+
+#include "app/cli/output/tree_output.h"
+#include "core/base/hex.h"
+#include "core/identify/decode_hints.h"
+#include "core/text/decode_answer.h"
+#include "core/text/json_object.h"
+#include "core/value/json_text.h"
+#include "core/value/json_writer.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+void appendCandidate(std::string& out, const CommandContext& context, const Identification& found,
+                     const Candidate& candidate) {
+    JsonObject object(out);
+    object.add("name", candidate.name);
+    object.add("version", candidate.version);
+    object.add("minVersion", candidate.minVersion);
+    object.add("framing", framingName(candidate.framing));
+    object.add("notation", notationName(found.readings.at(candidate.reading).notation));
+    object.add("offset", candidate.span.offset);
+    object.add("size", candidate.span.length);
+    object.add("guess", candidate.isGuess);
+    object.add("ok", candidate.isComplete());
+    object.add("unread", candidate.tree->unread);
+    const NodeRef root = NodeRef::root(candidate.tree);
+    for (const auto& [key, node] : {std::pair{"header", headerNode(root)}, std::pair{"json", bodyNode(root)}}) {
+        object.addJson(key, node.isValid() ? toJson(node, context.json()) : "null");
+    }
+}
+
+std::string identificationJson(const CommandContext& context, const Identification& found) {
+    std::string out;
+    {
+        JsonObject object(out);
+        object.add("notation", notationName(found.reading().notation));
+        object.add("hex", toHex(found.reading().bytes));
+        object.add("truncated", found.reading().truncated);
+        object.addKey("candidates");
+        {
+            JsonArray array(out);
+            for (const Candidate& candidate : found.candidates) {
+                array.next();
+                appendCandidate(out, context, found, candidate);
+            }
+        }
+        object.addTextOrNull("notKafka", found.notKafka.value_or(""));
+        object.addKey("notes");
+        JsonArray array(out);
+        for (const auto* notes : {&found.reading().notes, &found.notes}) {
+            for (const std::string& note : *notes) {
+                array.next();
+                appendJsonString(out, note);
+            }
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+int printDecoded(const CommandContext& context, const std::shared_ptr<const ValueTree>& tree,
+                 const std::string& format) {
+    const NodeRef root = NodeRef::root(tree);
+    const auto assumed = format == "kafka-json"
+                             ? std::nullopt
+                             : assumedConsumerContext({context.registry(), context.choice(), context.limits}, root);
+    if (assumed) {
+        context.remark(kAssumedConsumerNote);
+    }
+    return printTree(context, root, format, assumed.value_or(NestedContext())) ? statusOf(root) : kDataError;
+}
+
+int printIdentification(const CommandContext& context, const Identification& found, const std::string& format) {
+    const std::size_t leading = std::min(found.frames, found.candidates.size());
+    int status = leading == 0 ? kDataError : kDone;
+    if (format == "json") {
+        context.line(identificationJson(context, found));
+        for (std::size_t i = 0; i < leading; ++i) {
+            status = std::max(status, statusOf(NodeRef::root(found.candidates[i].tree)));
+        }
+        return status;
+    }
+    const auto say = [&](const std::string& text) {
+        format == "kafka-json" ? context.remark(text) : context.line(text);
+    };
+    say("Notation: " + found.reading().description());
+    for (const std::string& note : found.notes) {
+        say("Note: " + note);
+    }
+    if (leading == 0) {
+        say(found.notKafka ? "Not Kafka: " + *found.notKafka
+                           : "No Kafka message fits these bytes. To see where one fails, specify NAME and --version.");
+    }
+    for (std::size_t i = 0; i < leading; ++i) {
+        say("Identified: " + found.describe(found.candidates[i]));
+        status = std::max(status, printDecoded(context, found.candidates[i].tree, format));
+    }
+    for (std::size_t i = leading; i < found.candidates.size(); ++i) {
+        say("Also possible: " + found.describe(found.candidates[i]));
+    }
+    return status;
+}
+
+}  // namespace brokerscope
