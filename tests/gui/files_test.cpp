@@ -16,6 +16,8 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QCheckBox>
+#include <QClipboard>
+#include <QComboBox>
 #include <QDir>
 #include <QDropEvent>
 #include <QMimeData>
@@ -56,6 +58,14 @@ protected:
         QCoreApplication::sendEvent(&m_window, &dropped);
     }
 };
+
+TEST_F(FilesOfTheWindow, PasteOutsideATextFieldIdentifiesTheClipboard) {
+    QGuiApplication::clipboard()->setText(QStringLiteral("[0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1]"));
+    m_window.showPage(Page::Traffic);
+    QTest::keyClick(m_window.traffic().findChild<QTableView*>(), Qt::Key_V, Qt::ControlModifier);
+    EXPECT_EQ(m_window.page(), Page::Files);
+    EXPECT_TRUE(waitUntil([&] { return m_window.files().candidates().currentText() == u"ApiVersionsRequest v0"; }));
+}
 
 TEST_F(FilesOfTheWindow, ADroppedSegmentShowsItsBatchesAndARecordItsBytes) {
     const QString folder = metadataFolder();

@@ -59,7 +59,7 @@ constexpr std::array kActionSpecs{
                kNewSection, "Copy the chosen bytes as…"},
     ActionSpec{ActionId::PasteRequest, &kEditMenu, QT_TR_NOOP("Paste request"), "", "Ctrl+Shift+V", 0,
                "Paste a request"},
-    ActionSpec{ActionId::PasteHex, &kEditMenu, QT_TR_NOOP("Paste hex"), "bytes", ""},
+    ActionSpec{ActionId::PasteHex, &kEditMenu, QT_TR_NOOP("Paste and identify bytes"), "bytes", "", 0, "Paste hex"},
     ActionSpec{ActionId::FindInMessage, &kEditMenu, QT_TR_NOOP("Find in message…"), "search", "Ctrl+F", kNewSection},
     ActionSpec{ActionId::GoToOffset, &kEditMenu, QT_TR_NOOP("Go to offset…"), "bytes", "Ctrl+G"},
     ActionSpec{ActionId::FirstError, &kEditMenu, QT_TR_NOOP("Go to first error"), "error", "F8", 0,

@@ -46,6 +46,7 @@
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QMenuBar>
 #include <QMimeData>
 #include <QStackedWidget>
@@ -543,6 +544,16 @@ void MainWindow::dropEvent(QDropEvent* event) {
     if (!paths.isEmpty()) {
         event->acceptProposedAction();
         openFiles(paths);
+    }
+}
+
+// Paste gets here only if the focus has no use for it. A shortcut would compete with those of text fields and forms.
+void MainWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Paste)) {
+        showPage(Page::Files);
+        m_files->paste();
+    } else {
+        QWidget::keyPressEvent(event);
     }
 }
 

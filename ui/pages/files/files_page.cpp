@@ -1,5 +1,6 @@
 #include "ui/pages/files/files_page.h"
 
+#include "core/identify/decode_hints.h"
 #include "core/workbench/files/file_listing.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
@@ -22,9 +23,11 @@
 
 #include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QHeaderView>
+#include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSplitter>
@@ -98,12 +101,26 @@ QWidget* FilesPage::makeBar() {
         &FilesPage::askForFiles);
     add(QStringLiteral("files"), tr("Open folder…"), tr("A partition folder or a whole log directory"),
         &FilesPage::askForFolder);
-    add(QStringLiteral("bytes"), tr("Paste hex"), tr("A request frame or record batches from the clipboard"),
-        &FilesPage::paste);
+    add(QStringLiteral("bytes"), tr("Paste bytes"),
+        tr("Identify the bytes on the clipboard: hex, a dump, a list, an escaped string or base64"), &FilesPage::paste);
+    layout->addWidget(makeCandidates());
     m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
     layout->addWidget(m_count, 1);
     layout->addWidget(makeListing());
     return bar;
+}
+
+QWidget* FilesPage::makeCandidates() {
+    m_candidatesBar = new QWidget(this);
+    m_candidates = new QComboBox(m_candidatesBar);
+    m_candidates->setAccessibleName(tr("Read the pasted bytes as"));
+    m_candidates->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    connect(m_candidates, &QComboBox::activated, this, &FilesPage::showCandidate);
+    auto* layout = new QHBoxLayout(m_candidatesBar);
+    layout->setContentsMargins(Metrics::Spacing, 0, 0, 0);
+    layout->addWidget(new QLabel(tr("Read as"), m_candidatesBar));
+    layout->addWidget(m_candidates);
+    return m_candidatesBar;
 }
 
 // The files with what narrows them down.
@@ -167,7 +184,7 @@ void FilesPage::showListing() {
 QWidget* FilesPage::makeEmpty() {
     auto* empty = new EmptyPage(QStringLiteral("files"), tr("No files yet"),
                                 tr("Drop a segment, index, checkpoint, packet capture or log directory here, or paste "
-                                   "hex. The file type is detected automatically."),
+                                   "bytes. The file type is detected automatically."),
                                 tr("Open files…"), this);
     connect(empty, &EmptyPage::actionWanted, this, &FilesPage::askForFiles);
     return empty;
@@ -285,26 +302,49 @@ void FilesPage::showTroubles() {
 void FilesPage::openText(const QString& hex) {
     m_pasting.start(
         this, [context = m_context.frozen(), hex](const CancelToken& /*cancel*/) { return readPasted(context, hex); },
-        [this](const Result<PastedBytes>& pasted) { showPasted(pasted); });
+        [this](const Result<Identification>& pasted) { showPasted(pasted); });
 }
 
-void FilesPage::showPasted(const Result<PastedBytes>& pasted) {
+void FilesPage::showPasted(const Result<Identification>& pasted) {
     if (!pasted) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(pasted.error().text()),
-                                tr("Copy a request frame with its size prefix, or record batches, as hex."));
+                                tr("Copy a Kafka message or record batches as hex, a hex dump, a list of numbers, an "
+                                   "escaped string or base64."));
         // Bytes that were pasted before are not those that were meant.
-        if (std::exchange(m_hasText, false)) {
+        if (std::exchange(m_pasted, nullptr)) {
             m_view->clear({}, tr("Nothing was pasted. Select a file, or paste again."));
         }
         updateShown();
         return;
     }
     m_messages->clear();
-    m_hasText = true;
     m_tree->setCurrentIndex({});
+    m_pasted = std::make_shared<const Identification>(*pasted);
+    m_candidates->clear();
+    for (const Candidate& candidate : pasted->candidates) {
+        m_candidates->addItem(QString::fromStdString(pasted->describe(candidate)));
+    }
     updateShown();
-    m_view->showDocument(tr("Pasted bytes"), pasted->what,
-                         std::make_shared<OpenDocument>(pasted->tree, m_context.document()));
+    showCandidate(0);
+}
+
+void FilesPage::showCandidate(int index) {
+    const Candidate& candidate = m_pasted->candidates.at(static_cast<std::size_t>(index));
+    QStringList facts{QString::fromStdString(m_pasted->readings.at(candidate.reading).description())};
+    if (m_pasted->frames > 1) {
+        facts.append(tr("%1 frames").arg(m_pasted->frames));
+    }
+    for (const std::string& note : m_pasted->notes) {
+        facts.append(QString::fromStdString(note));
+    }
+    DocumentContext context = m_context.document();
+    if (auto assumed =
+            assumedConsumerContext({m_context.registry(), {}, m_context.limits()}, NodeRef::root(candidate.tree))) {
+        context.nested = std::move(*assumed);
+        facts.append(QString::fromStdString(std::string(kAssumedConsumerNote)));
+    }
+    m_view->showDocument(tr("Pasted bytes"), facts.join(QStringLiteral(" · ")),
+                         std::make_shared<OpenDocument>(candidate.tree, std::move(context)));
 }
 
 void FilesPage::askForFiles() {
@@ -342,7 +382,8 @@ void FilesPage::showChosen() {
     if (file == nullptr) {
         return;
     }
-    m_hasText = false;
+    m_pasted = nullptr;
+    m_candidatesBar->hide();
     Q_EMIT statusChanged();
     if (file->content == FileContent::Capture) {
         m_view->clear(fileName(*file),
@@ -390,12 +431,13 @@ QString FilesPage::status() const {
 }
 
 void FilesPage::updateShown() {
-    const bool isEmpty = m_model->rowCount() == 0 && !m_hasText;
+    const bool isEmpty = m_model->rowCount() == 0 && m_pasted == nullptr;
+    m_candidatesBar->setVisible(m_pasted != nullptr);
     m_empty->setVisible(isEmpty);
     m_columns->setVisible(!isEmpty);
     m_list->setVisible(m_model->rowCount() > 0);
     const QString count = countText(m_model->fileCount(), tr("file"), tr("files"));
-    m_count->setText(isEmpty ? QString() : count);
+    m_count->setText(m_model->rowCount() == 0 ? QString() : count);
     Q_EMIT statusChanged();
 }
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 class QCheckBox;
+class QComboBox;
 class QProgressBar;
 class QSplitter;
 class QTreeView;
@@ -26,9 +27,9 @@ class FileListModel;
 class FileView;
 class MessageBar;
 class SearchField;
-struct PastedBytes;
+struct Identification;
 
-// Files of a broker's disk, packet captures and pasted hex: opened by dialog, drop or command line, recognised by
+// Files of a broker's disk, packet captures and pasted bytes: opened by dialog, drop or command line, recognised by
 // content, listed with kind and size; the chosen one shows at the right. Captures are handed on: they open in Traffic.
 // GUI thread. The registry must outlive it and the work of the pool.
 class FilesPage : public QWidget {
@@ -55,6 +56,7 @@ public:
     QTreeView& tree() const { return *m_tree; }
     FileView& view() const { return *m_view; }
     MessageBar& messages() const { return *m_messages; }
+    QComboBox& candidates() const { return *m_candidates; }  // of the pasted bytes
     SearchField& filter() const { return *m_filter; }
     void focusFilter();
     // "bad.log: 4 problems · in all files: 6"; of what was read so far.
@@ -78,10 +80,12 @@ private:
     };
 
     QWidget* makeBar();
+    QWidget* makeCandidates();
     QWidget* makeList();
     QWidget* makeEmpty();
     void setUpTree();
-    void showPasted(const Result<PastedBytes>& pasted);
+    void showPasted(const Result<Identification>& pasted);
+    void showCandidate(int index);
     void showTroubles();
     void takeListed();
     void take(const QString& path, const Result<std::vector<FileEntry>>& files, bool isCancelled);
@@ -113,7 +117,9 @@ private:
     QSplitter* m_columns = nullptr;
     QWidget* m_busy = nullptr;  // while something is listed
     QWidget* m_empty = nullptr;
-    bool m_hasText = false;  // pasted bytes are shown
+    std::shared_ptr<const Identification> m_pasted;  // null: no pasted bytes are shown
+    QComboBox* m_candidates = nullptr;
+    QWidget* m_candidatesBar = nullptr;
 };
 
 }  // namespace brokerscope

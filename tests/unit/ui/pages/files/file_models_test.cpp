@@ -270,11 +270,10 @@ TEST(PastedBytes, AreBatchesOrARequest) {
     const auto batches = readPasted(
         context, QString::fromLatin1(testing::kC028_0.data(), static_cast<qsizetype>(testing::kC028_0.size())));
     ASSERT_TRUE(batches);
-    EXPECT_EQ(batches->what, QStringLiteral("record batches"));
+    EXPECT_EQ(batches->candidates.front().description(), "RecordSet");
     const auto request = readPasted(context, QStringLiteral("00 00 00 0c 00 12 00 00 00 00 00 07 00 02 61 62"));
     ASSERT_TRUE(request);
-    EXPECT_EQ(request->what, QStringLiteral("ApiVersions request v0"));
-    ASSERT_NE(request->tree, nullptr);
+    EXPECT_EQ(request->candidates.front().description(), "ApiVersionsRequest v0");
 }
 
 // A Metadata request for ten topics.
@@ -288,10 +287,10 @@ TEST(PastedBytes, AreReadWithinTheLimits) {
     const auto saysNodes = [](const NodeDiagnostic& entry) {
         return entry.diagnostic.text().find("\"nodes\"") != std::string::npos;
     };
-    EXPECT_TRUE(std::ranges::any_of(request->tree->diagnostics, saysNodes));
+    EXPECT_TRUE(std::ranges::any_of(request->candidates.front().tree->diagnostics, saysNodes));
     const auto whole = readPasted(testing::reading(), hex);
     ASSERT_TRUE(whole);
-    EXPECT_TRUE(std::ranges::none_of(whole->tree->diagnostics, saysNodes));
+    EXPECT_TRUE(std::ranges::none_of(whole->candidates.front().tree->diagnostics, saysNodes));
 }
 
 TEST(PastedBytes, SayWhatTheyAreNot) {
@@ -301,7 +300,7 @@ TEST(PastedBytes, SayWhatTheyAreNot) {
     EXPECT_FALSE(readPasted(testing::reading(), QStringLiteral("no hex")));
     const auto nothing = readPasted(testing::reading(), QString());
     ASSERT_FALSE(nothing);
-    EXPECT_THAT(nothing.error().text(), ::testing::HasSubstr("no hex"));
+    EXPECT_THAT(nothing.error().text(), ::testing::HasSubstr("no bytes"));
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include "ui/widgets/title_bar.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -162,11 +163,26 @@ TEST_F(FilesPageTest, TheNextFileAndPastedBytesHaveNoTitleOfABatch) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return view.batches().rowCount() == 1; }));
     ASSERT_TRUE(chooseBatch());
     page.openText(QStringLiteral("0000000d00120002000000010003753033"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return view.status().contains(QStringLiteral("ApiVersions")); }));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return page.candidates().currentText().contains(QStringLiteral("ApiVersions")); }));
     EXPECT_EQ(view.inspector().titleBar().heading(), QString());
     page.openText(QStringLiteral("00zz"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.messages().cause().isEmpty(); }));
     EXPECT_EQ(view.inspector().tree(), nullptr) << "bytes that were pasted before";
+}
+
+TEST_F(FilesPageTest, ChoosingAnotherCandidateSwitchesTheReading) {
+    page.openText(
+        QStringLiteral("0000000e0012000000000001000464656d6f00000020000c000100000004000464656d6f000762696c6c696e67"
+                       "0000000500036d2d31"));
+    const auto shownName = [&] {
+        const auto tree = page.view().inspector().tree();
+        return tree != nullptr ? tree->layouts.back()->spec->name : std::string();
+    };
+    ASSERT_TRUE(QTest::qWaitFor([&] { return shownName() == "ApiVersionsRequest"; }));
+    EXPECT_EQ(page.candidates().itemText(1), QStringLiteral("HeartbeatRequest v1, at byte 18"));
+    QTest::keyClick(&page.candidates(), Qt::Key_Down);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return shownName() == "HeartbeatRequest"; }));
 }
 
 TEST_F(FilesPageTest, FilesStandInTheOrderInWhichTheyWereNamed) {
