@@ -379,3 +379,6 @@ BROKERSCOPE_MESSAGE(OlderLayout, "OLDER_LAYOUT",
 // {0} the usual definition
 BROKERSCOPE_MESSAGE(OtherLayout, "OTHER_LAYOUT",
                     "not the Java client's layout of {0}; decoded with a layout that matches exactly (inferred)")
+
+BROKERSCOPE_MESSAGE(Lz4LinkedBlocks, "LZ4_LINKED_BLOCKS",
+                    "the LZ4 frame has linked blocks, which brokers and Java clients reject; use independent blocks")

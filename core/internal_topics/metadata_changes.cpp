@@ -265,6 +265,7 @@ void MetadataChanges::clearElr(Change& change) {
             if (!partition.eligibleLeaderReplicas.value.empty() || !partition.lastKnownElr.value.empty()) {
                 partition.eligibleLeaderReplicas.set({}, change.place);
                 partition.lastKnownElr.set({}, change.place);
+                partition.partitionEpoch.set(partition.partitionEpoch.value + 1, change.place);
             }
         }
     }

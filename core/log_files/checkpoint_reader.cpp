@@ -40,6 +40,9 @@ CheckpointReader::CheckpointReader(LogFileKind kind, ByteBuffer text, const Limi
     m_columns = kind == LogFileKind::LeaderEpochCheckpoint ? std::span<const Column>(kEpochColumns)
                                                            : std::span<const Column>(kOffsetColumns);
     m_last.resize(m_columns.size());
+    if (m_text.empty()) {
+        return;  // brokers create the file before they have an entry for it
+    }
     TextLine line;
     const auto version = readHead("version", line);
     if (version && *version != kVersion) {

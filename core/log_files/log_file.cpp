@@ -97,6 +97,19 @@ LogFileKind kindByContent(LogFileKind byName, const ByteSource& source, ByteView
     return textKind(asText(first));
 }
 
+// Why a file that ends in .log without a base offset in its name is no segment; empty: it may be a damaged one.
+std::string foreignLogReason(std::string_view name, ByteView first) {
+    constexpr std::int64_t kMaxPlausibleOffset = std::int64_t{1} << 48;
+    BatchEntry entry;
+    const bool hasOffset = BatchIterator(first).next(entry) && entry.wholeSize != 0;
+    if (name.ends_with("-v1.log") && std::ranges::count(name, '-') == 2) {
+        return "not a Kafka segment: it looks like a segment of Redpanda, which has its own format";
+    }
+    return hasOffset && (entry.offset < 0 || entry.offset >= kMaxPlausibleOffset)
+               ? "not a Kafka segment: the first batch is invalid and has no plausible offset"
+               : "";
+}
+
 }  // namespace
 
 Result<RecognizedFile> recognizeFile(std::string_view name, const ByteSource& source, const Limits& limits) {
@@ -115,6 +128,13 @@ Result<RecognizedFile> recognizeFile(std::string_view name, const ByteSource& so
         file.kind = LogFileKind::Unknown;
         file.isCapture = true;
         return file;
+    }
+    if (byContent == LogFileKind::Unknown && file.kind == LogFileKind::Log && !file.name.offset && !isText(*first)) {
+        if (std::string reason = foreignLogReason(name, *first); !reason.empty()) {
+            file.kind = LogFileKind::Unknown;
+            file.remark = Diagnostic{Severity::Error, MessageId::Other, {std::move(reason)}, {}, {}};
+            return file;
+        }
     }
     // Text can be no segment and no index, whatever its name.
     const bool isForeignText = byContent == LogFileKind::Unknown && file.name.kind != LogFileKind::Lock &&

@@ -60,6 +60,7 @@ constexpr std::array kEndings{
     NameRow{".txnindex", TransactionIndex},
     NameRow{".snapshot", ProducerSnapshot},
     NameRow{".checkpoint", MetadataSnapshot},
+    NameRow{".leader_epoch_checkpoint", LeaderEpochCheckpoint},
 };
 constexpr std::array<std::string_view, 5> kSuffixes{"deleted", "cleaned", "swap", "tmp", "part"};
 constexpr std::array<std::string_view, 3> kFolderSuffixes{"delete", "future", "stray"};
@@ -71,6 +72,14 @@ std::optional<Number> numberOf(std::string_view text) {
     const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), number);
     const bool isWhole = !text.empty() && fault == std::errc() && end == text.data() + text.size() && text[0] != '-';
     return isWhole ? std::optional(number) : std::nullopt;
+}
+
+// Tiered storage appends "-" and a segment or topic id: 22 base64 characters, of which the last holds two bits.
+std::string_view withoutTieredId(std::string_view name) {
+    constexpr std::size_t kSuffixLength = 23;
+    const bool hasId = name.size() > kSuffixLength && name[name.size() - kSuffixLength] == '-' &&
+                       std::string_view("AQgw").find(name.back()) != std::string_view::npos;
+    return name.substr(0, name.size() - (hasId ? kSuffixLength : 0));
 }
 
 }  // namespace
@@ -104,7 +113,7 @@ LogFileName readLogFileName(std::string_view name) {
             continue;
         }
         found.kind = ending.kind;
-        std::string_view stem = name.substr(0, name.size() - ending.name.size());
+        std::string_view stem = withoutTieredId(name.substr(0, name.size() - ending.name.size()));
         if (const std::size_t dash = stem.find('-'); found.kind == MetadataSnapshot && dash != std::string_view::npos) {
             found.epoch = numberOf<std::int32_t>(stem.substr(dash + 1));
             stem = stem.substr(0, dash);
@@ -116,6 +125,7 @@ LogFileName readLogFileName(std::string_view name) {
 
 std::optional<PartitionName> readPartitionName(std::string_view name) {
     PartitionName found;
+    name = withoutTieredId(name);
     for (const std::string_view suffix : kFolderSuffixes) {
         const std::size_t dash = name.rfind('-');
         const std::size_t dot = name.rfind('.');

@@ -33,6 +33,7 @@ std::string_view logFileKindPhrase(LogFileKind kind);
 // What a file's name says.
 //
 //   segment file    => offset "." ("log" | "index" | "timeindex" | "txnindex" | "snapshot") [suffix]   20 digits
+//   tiered storage  => offset "-" segment id, then one of those endings or ".leader_epoch_checkpoint"
 //   metadata        => offset "-" epoch ".checkpoint" [suffix]                                  20 and 10 digits
 //   suffix          => ".deleted" | ".cleaned" | ".swap" | ".tmp" | ".part"   what is about to become of it
 struct LogFileName {

@@ -24,7 +24,8 @@ void addEntry(LogFolder& folder, const fs::directory_entry& entry) {
         }
         return;
     }
-    if (entry.is_regular_file(code)) {
+    // macOS adds these to folders that it copies or archives.
+    if (entry.is_regular_file(code) && !name.starts_with("._") && name != ".DS_Store") {
         const std::uint64_t size = entry.file_size(code);
         if (!code) {
             folder.files.push_back({std::move(name), entry.path().string(), size});

@@ -9,6 +9,11 @@
 #include <string_view>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kLz4LinkedBlocks;
+}  // namespace message
+
 namespace {
 
 constexpr std::array<std::uint8_t, 4> kLz4Magic{0x04, 0x22, 0x4d, 0x18};
@@ -115,6 +120,11 @@ bool Lz4Codec::beginFrame(CodecRun& run) {
     m_frame = m_at;
     m_gained = run.output.size();
     m_headerAt = 0;
+    constexpr std::uint8_t kIndependentBlocks = 0x20;
+    if (!m_skipsChecksums && isFrame(rest) && rest.size() > kLz4Magic.size() &&
+        (rest[kLz4Magic.size()] & kIndependentBlocks) == 0) {
+        run.say(Severity::Warning, message::kLz4LinkedBlocks, {}, m_at + kLz4Magic.size(), 1);
+    }
     m_headerEnd = mendHeader(run);
     return true;
 }

@@ -39,7 +39,12 @@ Result<std::string> readEntry(zip_t* archive, const zip_stat_t& entry, const std
     const ArchiveFile opened(zip_fopen_index(archive, entry.index, 0));
     std::string text(entry.size, '\0');
     if (!opened || zip_fread(opened.get(), text.data(), text.size()) != static_cast<zip_int64_t>(text.size())) {
-        return schemaUnreadable(file, zip_strerror(archive));
+        return schemaUnreadable(file, opened ? zip_file_strerror(opened.get()) : zip_strerror(archive));
+    }
+    // libzip verifies the CRC only in a read that reaches the end.
+    char beyond = 0;
+    if (const zip_int64_t read = zip_fread(opened.get(), &beyond, 1); read != 0) {
+        return schemaUnreadable(file, read < 0 ? zip_file_strerror(opened.get()) : "longer than the jar declares");
     }
     return text;
 }

@@ -71,6 +71,12 @@ FileOutcome FileDump::dump(const std::string& path) {
         return unreadable(file.error());
     }
     const PrintedFile printed{path, file->kind};
+    if (file->remark && file->kind == LogFileKind::Unknown) {
+        return unreadable({MessageId::FileUnreadable,
+                           {path, file->remark->text() + "; the file starts with " + spacedHex(file->first)},
+                           std::nullopt,
+                           {}});
+    }
     if (file->remark) {
         m_entries.printFile(printed, {}, {*file->remark});
     }

@@ -72,8 +72,8 @@ TEST(CheckpointText, EpochsAscend) {
 }
 
 TEST(CheckpointText, WhatIsMissingIsSaid) {
-    EXPECT_THAT(textsOf(remarksOf(*readCheckpointText(LogFileKind::OffsetCheckpoint, ""))),
-                ElementsAre("line 1, column 1: the version is missing", "line 2, column 1: the count is missing"));
+    EXPECT_THAT(textsOf(remarksOf(*readCheckpointText(LogFileKind::OffsetCheckpoint, "0\n"))),
+                ElementsAre("line 2, column 1: the count is missing"));
     EXPECT_THAT(textsOf(remarksOf(*readCheckpointText(LogFileKind::OffsetCheckpoint, "0\nmany\n"))),
                 ElementsAre("line 2, column 1: \"many\" is not a valid count"));
     const auto newer = readCheckpointText(LogFileKind::OffsetCheckpoint, "1\n1\nx y z\n");

@@ -1,0 +1,74 @@
+#!/usr/bin/env python3
+"""Broker files and jars as people copy them."""
+
+import tempfile
+import unittest
+import zipfile
+from pathlib import Path
+
+import logs
+from bscope import bscope
+
+DATA = Path(__file__).parent / "data" / "copied"
+
+
+class CopiedFiles(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, name, content):
+        path = self.root / name
+        path.parent.mkdir(exist_ok=True)
+        path.write_bytes(content)
+        return path
+
+    def test_empty_checkpoints_have_no_entries(self):
+        self.write("cleaner-offset-checkpoint", b"")
+        self.write("orders-0/leader-epoch-checkpoint", b"")
+        result = bscope("dump", self.root)
+        self.assertEqual((result.returncode, result.stdout.count("0 entries")), (0, 2), result.stdout)
+
+    def test_apple_double_files_are_skipped(self):
+        self.write("__consumer_offsets-7/00000000000000000000.log", logs.batch(0, *logs.offset_commit("billing", "orders")))
+        self.write("__consumer_offsets-7/._00000000000000000000.log", b"\0\5\x16\7\0\2\0\0Mac OS X" + bytes(48))
+        result = bscope("offsets", "--file", self.root, "--state")
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("group billing", result.stdout)
+
+    def test_tiered_storage_names(self):
+        result = bscope("dump", DATA / "tiered-names")
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        self.assertIn("offsets 100 to 101", result.stdout)
+
+    def test_a_foreign_segment_is_refused_under_any_name(self):
+        redpanda = DATA / "foreign-segment" / "4-1-v1.log"
+        for path, reason in ((redpanda, "Redpanda"), (self.write("x.log", redpanda.read_bytes()), "not a Kafka segment")):
+            result = bscope("dump", path)
+            self.assertEqual((result.returncode, result.stdout), (2, ""))
+            self.assertIn(reason, result.stderr)
+
+    def test_linked_lz4_blocks_get_a_warning(self):
+        result = bscope("dump", *(DATA / "lz4-blocks" / "orders-0").glob("*.log"), "--format", "json")
+        self.assertIn("LZ4_LINKED_BLOCKS", result.stdout)
+
+    def test_clear_elr_raises_the_partition_epoch(self):
+        result = bscope("offsets", "--file", DATA / "clear-elr" / "__cluster_metadata-0", "--state")
+        self.assertRegex(result.stdout, r"partitionEpoch +6 ")
+
+    def test_a_damaged_jar_is_noticed(self):
+        jar = self.root / "own.jar"
+        with zipfile.ZipFile(jar, "w") as archive:
+            archive.writestr(
+                "common/message/Own.json",
+                '{"type":"data","name":"Own","validVersions":"0","flexibleVersions":"none",'
+                '"fields":[{"name":"Count","type":"int32","versions":"0+"}]}',
+            )
+        self.assertEqual(bscope("--schemas", jar, "schema", "Own").returncode, 0)
+        jar.write_bytes(jar.read_bytes().replace(b"int32", b"int64"))
+        result = bscope("--schemas", jar, "schema", "Own")
+        self.assertEqual(result.returncode, 2)
+        self.assertIn("CRC", result.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
