@@ -133,7 +133,10 @@ void KafkaConversation::incomplete(StreamSide side, CapturedFrame frame, std::st
 // --- Where frames begin
 
 bool KafkaConversation::goesOn(const RequestCheck& check) const {
-    return !m_clientId.empty() && check.clientId == m_clientId && check.correlationId > m_lastCorrelationId;
+    // Correlation ids wrap around.
+    const auto distance = static_cast<std::int32_t>(static_cast<std::uint32_t>(check.correlationId) -
+                                                    static_cast<std::uint32_t>(m_lastCorrelationId));
+    return !m_clientId.empty() && check.clientId == m_clientId && distance > 0;
 }
 
 KafkaConversation::Place KafkaConversation::requestAt(const FrameSearch& search, std::size_t at) const {
@@ -144,11 +147,15 @@ KafkaConversation::Place KafkaConversation::requestAt(const FrameSearch& search,
     if (check.look == RequestLook::Unfinished) {
         return search.isFinal ? Place::Rejected : Place::Awaited;
     }
-    const bool isNamed = !check.clientId.empty();
+    const bool isNamed = check.hasTextClientId || (!m_clientId.empty() && check.clientId == m_clientId);
     const bool isAtBorder = search.isSegmentBorder(at);
     const bool isWhole = check.look == RequestLook::Whole && (isNamed || isAtBorder);
     const bool isRest = check.look == RequestLook::Begins && search.isFinal && isNamed && isAtBorder;
-    if (isWhole || isRest || (check.look != RequestLook::Whole && goesOn(check))) {
+    // A body with trailing bytes does not confirm the size prefix, so a segment boundary has to.
+    const bool isPadded = check.hasTrailingBytes &&
+                          (search.isSegmentBorder(at + static_cast<std::size_t>(check.size)) ? isNamed || isAtBorder
+                                                                                             : isNamed && isAtBorder);
+    if (isWhole || isPadded || isRest || (check.look != RequestLook::Whole && goesOn(check))) {
         return Place::Found;
     }
     const bool isAwaited = check.look == RequestLook::Begins && !search.isFinal &&
@@ -170,7 +177,7 @@ KafkaConversation::Place KafkaConversation::answerAt(const FrameSearch& search, 
         isComplete && isBorder && search.isSegmentBorder(at + static_cast<std::size_t>(head->size));
     if (asked == m_pending.end()) {
         // What answers a request that was not captured can be told by its borders alone.
-        return isBetweenBorders && head->correlationId >= 0 ? Place::Found : Place::Rejected;
+        return isBetweenBorders ? Place::Found : Place::Rejected;
     }
     if (isComplete) {
         const ByteView frame = rest.first(static_cast<std::size_t>(head->size));
@@ -207,7 +214,7 @@ void KafkaConversation::request(CapturedFrame frame, std::optional<Diagnostic> i
                     frame.end(), std::move(frame.packets), std::move(incomplete)};
     if (!pending.incomplete) {
         const RequestCheck check = checkRequest(m_registry, *frame.bytes, m_facts.limits.frame);
-        if (check.look == RequestLook::Whole) {
+        if (check.look == RequestLook::Whole || check.hasTrailingBytes) {
             m_clientId = check.clientId;
             m_lastCorrelationId = check.correlationId;
         }

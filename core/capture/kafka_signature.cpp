@@ -22,10 +22,13 @@ bool isPlainText(ByteView text) {
 struct FaultSink : NullSink {
     bool isFaulty = false;
 
-    void diagnose(const Diagnostic& remark, bool) { isFaulty = isFaulty || remark.severity == Severity::Error; }
+    // Bytes left over are not a fault here: the walk returns their number.
+    void diagnose(const Diagnostic& remark, bool) {
+        isFaulty = isFaulty || (remark.severity == Severity::Error && remark.id != MessageId::BytesLeft);
+    }
 };
 
-RequestLook lookOfBody(const SchemaRegistry& registry, ByteView bytes, const RequestCheck& check, bool isKnownVersion) {
+RequestLook lookOfBody(const SchemaRegistry& registry, ByteView bytes, RequestCheck& check, bool isKnownVersion) {
     if (bytes.size() < check.size) {
         return isKnownVersion ? RequestLook::Begins : RequestLook::Vague;
     }
@@ -37,6 +40,7 @@ RequestLook lookOfBody(const SchemaRegistry& registry, ByteView bytes, const Req
     const std::uint64_t unread =
         FrameWalk<FaultSink>(bytes.first(static_cast<std::size_t>(check.size)), 0, sink, limits)
             .requestFrame(registry, {});
+    check.hasTrailingBytes = unread > 0 && !sink.isFaulty;
     return unread == 0 && !sink.isFaulty ? RequestLook::Whole : RequestLook::Vague;
 }
 
@@ -53,15 +57,13 @@ RequestLook readClientId(ByteView bytes, RequestCheck& check) {
     if (length < 0 || begin + static_cast<std::size_t>(length) > check.size) {
         return RequestLook::NotOne;
     }
-    const std::size_t here = std::min<std::size_t>(static_cast<std::size_t>(length), bytes.size() - begin);
-    const ByteView text = bytes.subspan(begin, here);
-    const bool isAllHere = here == static_cast<std::size_t>(length);
-    if (!isAllHere) {
-        const bool mayBe = std::ranges::none_of(text, [](std::uint8_t c) { return c < 0x20 || c == 0x7f; });
-        return mayBe ? RequestLook::Unfinished : RequestLook::NotOne;
+    if (bytes.size() < begin + static_cast<std::size_t>(length)) {
+        return RequestLook::Unfinished;
     }
+    const ByteView text = bytes.subspan(begin, static_cast<std::size_t>(length));
     check.clientId = asText(text);
-    return isPlainText(text) ? RequestLook::Begins : RequestLook::NotOne;
+    check.hasTextClientId = !text.empty() && isPlainText(text);
+    return RequestLook::Begins;
 }
 
 }  // namespace
@@ -79,9 +81,6 @@ RequestCheck checkRequest(const SchemaRegistry& registry, ByteView bytes, std::u
         return check;
     }
     if (bytes.size() >= kFrameSizeBytes + 2 && registry.api(static_cast<std::int16_t>(head.u16(4))) == nullptr) {
-        return check;
-    }
-    if (bytes.size() >= kLeastRequestBytes && static_cast<std::int32_t>(head.u32(8)) < 0) {
         return check;
     }
     if (bytes.size() < kLeastRequestBytes) {

@@ -22,15 +22,17 @@ struct RequestCheck {
     RequestLook look = RequestLook::NotOne;
     std::uint64_t size = 0;  // of the frame, prefix included; from Begins on
     std::int32_t correlationId = 0;
-    std::string clientId;  // empty: null, empty, or a header without one
+    std::string clientId;           // empty: null, empty, or a header without one
+    bool hasTextClientId = false;   // not empty, and UTF-8 without control characters: other data rarely looks so
+    bool hasTrailingBytes = false;  // of Vague: the complete body decodes without errors, but bytes are left over
 };
 
 // Whether a request begins here, from the bytes alone:
 //   - the size is at least a header's and at most `frameLimit`;
 //   - the API key is known to the registry; so is the version, or else the look is Vague at most;
-//   - the correlation id is not negative (clients count from 0 or 1);
-//   - the client id is null, or ends within the frame and is UTF-8 without control characters;
+//   - the client id is null, or ends within the frame;
 //   - the body decodes whole.
+// Like a broker, it accepts any correlation id (the Java client's wraps to negative) and any bytes as the client id.
 RequestCheck checkRequest(const SchemaRegistry& registry, ByteView bytes, std::uint64_t frameLimit);
 
 // Whether a whole response frame to that API and version begins here and decodes without errors and leftovers. `bytes`

@@ -1,7 +1,9 @@
 #include "core/capture/stream_recognizer.h"
 
+#include "core/capture/endian_reader.h"
 #include "core/capture/tls_hello.h"
 #include "core/exchange/peer_guess.h"
+#include "core/schema/api_keys.h"
 
 #include <algorithm>
 
@@ -110,8 +112,9 @@ void StreamRecognizer::decide(std::size_t side) {
         settle({StreamContent::Kafka, side, {}, {}});
         return;
     }
-    if (run.bytes.empty() || decideByGreeting(side) || (m_opener && side != *m_opener) ||
-        (m_forcedClient && side != *m_forcedClient)) {
+    // Without the SYN, a side whose start is known sent the SYN-ACK.
+    const bool isServer = m_opener ? side != *m_opener : run.isFromStart && !m_forcedClient;
+    if (run.bytes.empty() || decideByGreeting(side) || isServer || (m_forcedClient && side != *m_forcedClient)) {
         return;
     }
     const Answer answer = run.isFromStart ? beginsAsKafka(side) : holdsRequest(side) ? Answer::Yes : Answer::NotYet;
@@ -126,6 +129,15 @@ void StreamRecognizer::decide(std::size_t side) {
 bool StreamRecognizer::isAnswered(std::size_t side, std::int32_t correlationId) const {
     const auto head = responseHead(m_runs[1 - side].bytes, m_frameLimit);
     return head && head->correlationId == correlationId && m_runs[1 - side].isFromStart;
+}
+
+// Whether that side's bytes start with a complete response to `request`, which is a complete frame.
+bool StreamRecognizer::startsWithResponse(std::size_t side, ByteView request) const {
+    const ByteView bytes = m_runs[side].bytes;
+    const auto head = responseHead(bytes, m_frameLimit);
+    const EndianReader header(request);
+    return head && head->size <= bytes.size() && head->correlationId == static_cast<std::int32_t>(header.u32(8)) &&
+           isWholeResponse(m_registry, bytes.first(static_cast<std::size_t>(head->size)), header.u16(4), header.u16(6));
 }
 
 StreamRecognizer::Answer StreamRecognizer::beginsAsKafka(std::size_t side) const {
@@ -144,7 +156,8 @@ StreamRecognizer::Answer StreamRecognizer::beginsAsKafka(std::size_t side) const
             case RequestLook::Vague:
                 break;
         }
-        if (isAnswered(side, check.correlationId) || (isComplete && vague == kEnoughVague)) {
+        if ((check.hasTrailingBytes && check.hasTextClientId) || isAnswered(side, check.correlationId) ||
+            (isComplete && vague == kEnoughVague)) {
             return Answer::Yes;
         }
         if (!isComplete) {
@@ -157,11 +170,19 @@ StreamRecognizer::Answer StreamRecognizer::beginsAsKafka(std::size_t side) const
 StreamRecognizer::Answer StreamRecognizer::requestAt(std::size_t side, std::size_t at) const {
     const ByteView rest = ByteView(m_runs[side].bytes).subspan(at);
     const RequestCheck check = checkRequest(m_registry, rest, m_frameLimit);
-    if (check.look == RequestLook::Whole) {
+    if (check.look == RequestLook::Whole || check.hasTrailingBytes) {
         const ByteView next = rest.subspan(static_cast<std::size_t>(check.size));
-        const bool isSure = !check.clientId.empty() || isAnswered(side, check.correlationId) ||
-                            checkRequest(m_registry, next, m_frameLimit).look == RequestLook::Whole;
-        return isSure ? Answer::Yes : Answer::No;
+        // The small correlation id of a response reads as the key and a version of Produce, and a topic as a client id.
+        const bool isPadded = next.empty() && EndianReader(rest).u16(4) != api_key::kProduce;
+        if ((check.hasTextClientId && (!check.hasTrailingBytes || isPadded)) || isAnswered(side, check.correlationId) ||
+            startsWithResponse(1 - side, rest)) {
+            return Answer::Yes;
+        }
+        const RequestCheck second = checkRequest(m_registry, next, m_frameLimit);
+        if (second.look == RequestLook::Whole) {
+            return Answer::Yes;
+        }
+        return next.empty() ? Answer::NotYet : Answer::No;
     }
     const bool isAwaited =
         check.look == RequestLook::Unfinished || (check.look == RequestLook::Begins && check.size <= kLargestHello);

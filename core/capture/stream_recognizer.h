@@ -33,12 +33,12 @@ struct Recognition {
 
 // Tells from the bytes of both directions, whatever the ports, what a connection carries. A wrong guess is worse than
 // none, so the rule for Kafka is strict:
-//   - A stream captured from its SYN: its opener's first frame is a request that decodes whole (checkRequest). Where
-//   the
-//     frame is not complete, its version is not known, or a gap has cut it behind its header: the other side's first
-//     frame has its correlation id, or, of complete frames, two more follow.
-//   - A stream whose beginning is missing: some byte of one direction begins a request with a client id that decodes
-//     whole; without a client id a second one must follow it.
+//   - A stream captured from its SYN: its opener's first frame is a request that decodes whole (checkRequest), or with
+//     trailing bytes and a text client id. Otherwise, or where a gap has cut it behind its header: the other side's
+//     first frame has its correlation id, or, of complete frames, two more follow.
+//   - A stream whose beginning is missing: some byte of one direction begins a request with a text client id that
+//     decodes whole, or has trailing bytes and ends with its segment. With any other client id, a second request must
+//     follow it, or the other direction must begin with its response.
 // TLS and other protocols are told by their first bytes, and only where these were captured; TLS also by two records
 // that follow each other. Until then everything is held, up to the limit `unsettled`; what is beyond is let go and the
 // search goes on with what follows, four times. Not thread safe.
@@ -88,6 +88,7 @@ private:
     Answer requestAt(std::size_t side, std::size_t at) const;
     bool holdsRequest(std::size_t side);
     bool isAnswered(std::size_t side, std::int32_t correlationId) const;
+    bool startsWithResponse(std::size_t side, ByteView request) const;
     void letAllGo();
     void settle(Recognition recognition) { m_result = std::move(recognition); }
 
