@@ -1,5 +1,6 @@
 #include "core/capture/capture_reader.h"
 
+#include "core/capture/tunnel.h"
 #include "core/exchange/topic_names.h"
 
 #include <algorithm>
@@ -95,30 +96,31 @@ void CaptureReader::packet(const CapturedPacket& packet) {
     m_statistics.last = stamp;
     m_statistics.cutPackets += packet.originalLength > packet.bytes.size() ? 1 : 0;
     const LinkPayload payload = linkPayload(packet.linkType, packet.bytes, packet.originalLength);
-    switch (payload.content) {
-        case LinkContent::Ip:
-            network(payload, stamp);
-            break;
-        case LinkContent::Other:
-            ++m_statistics.otherPackets;
-            break;
-        case LinkContent::TooShort:
-            unreadable(stamp, "the link header", "truncated");
-            break;
-        case LinkContent::UnknownLink:
-            unreadable(stamp, "the link header", "link type " + std::to_string(packet.linkType) + " is not supported");
-            break;
+    if (payload.content == LinkContent::UnknownLink) {
+        unreadable(stamp, "the link header", "link type " + std::to_string(packet.linkType) + " is not supported");
+    } else {
+        link(payload, stamp, 0);
     }
 }
 
-void CaptureReader::network(const LinkPayload& payload, PacketStamp stamp) {
+void CaptureReader::link(const LinkPayload& payload, PacketStamp stamp, int depth) {
+    if (payload.content == LinkContent::Ip) {
+        network(payload, stamp, depth);
+    } else if (payload.content == LinkContent::Other) {
+        ++m_statistics.otherPackets;
+    } else {
+        unreadable(stamp, depth == 0 ? "the link header" : "the tunnel header", std::string(payload.reason));
+    }
+}
+
+void CaptureReader::network(const LinkPayload& payload, PacketStamp stamp, int depth) {
     const IpReading reading = readIp(payload.bytes, payload.original);
     if (!reading.packet) {
         unreadable(stamp, "the IP packet", std::string(reading.problem));
         return;
     }
     if (!reading.packet->fragment) {
-        transport(*reading.packet, stamp);
+        transport(*reading.packet, stamp, depth);
         return;
     }
     const auto whole = m_fragments.add(*reading.packet);
@@ -126,7 +128,7 @@ void CaptureReader::network(const LinkPayload& payload, PacketStamp stamp) {
         return;
     }
     if (const IpReading read = readWhole(*whole); read.packet) {
-        transport(*read.packet, stamp);
+        transport(*read.packet, stamp, depth);
     } else {
         unreadable(stamp, "the IP packet", std::string(read.problem));
     }
@@ -147,9 +149,20 @@ void CaptureReader::sayFragments() {
     }
 }
 
-void CaptureReader::transport(const IpPacket& packet, PacketStamp stamp) {
-    if (packet.protocol != kTcpProtocol) {
+void CaptureReader::tunnel(const IpPacket& packet, PacketStamp stamp, int depth) {
+    const auto inner = tunnelPayload(packet);
+    if (!inner) {
         ++m_statistics.otherPackets;
+    } else if (depth == kMaxTunnelDepth) {
+        unreadable(stamp, "the tunnel header", "more than " + std::to_string(kMaxTunnelDepth) + " nested tunnels");
+    } else {
+        link(*inner, stamp, depth + 1);
+    }
+}
+
+void CaptureReader::transport(const IpPacket& packet, PacketStamp stamp, int depth) {
+    if (packet.protocol != kTcpProtocol) {
+        tunnel(packet, stamp, depth);
         return;
     }
     const auto segment = readTcp(packet);

@@ -33,8 +33,8 @@ struct CaptureStatistics {
 
 // A capture as exchanges, in one pass and with bounded memory: bytes of a pcap or pcapng file go in, in any pieces (a
 // file, one that still grows, a pipe); exchanges, remarks and connections come out, to be taken after each piece.
-//   file -> CaptureFileParser -> linkPayload -> readIp, IpFragments -> readTcp -> TcpConnections -> StreamAssembler
-//        -> StreamRecognizer -> KafkaConversation -> ConnectionDecoder
+//   file -> CaptureFileParser -> linkPayload -> readIp, IpFragments (-> tunnelPayload -> readIp ...) -> readTcp
+//        -> TcpConnections -> StreamAssembler -> StreamRecognizer -> KafkaConversation -> ConnectionDecoder
 // Exchanges come in the order in which their answers do. Topic names are shared by all connections. Not thread safe.
 class CaptureReader {
 public:
@@ -61,8 +61,11 @@ public:
 private:
     void readPackets();
     void packet(const CapturedPacket& packet);
-    void network(const LinkPayload& payload, PacketStamp stamp);
-    void transport(const IpPacket& packet, PacketStamp stamp);
+    // `depth`: the number of tunnels around it.
+    void link(const LinkPayload& payload, PacketStamp stamp, int depth);
+    void network(const LinkPayload& payload, PacketStamp stamp, int depth);
+    void transport(const IpPacket& packet, PacketStamp stamp, int depth);
+    void tunnel(const IpPacket& packet, PacketStamp stamp, int depth);
     void unreadable(PacketStamp stamp, const char* layer, std::string reason);
     void sayFragments();
 

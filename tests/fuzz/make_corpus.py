@@ -192,8 +192,8 @@ def ip_packet(side, flags, offset, payload):
     return head + bytes([10, 0, 0, 1 + side, 10, 0, 0, 2 - side]) + tcp
 
 
-def pcap(packets):
-    out = bytes.fromhex("d4c3b2a1020004000000000000000000ffff000065000000")
+def pcap(packets, link_type=101):
+    out = bytes.fromhex("d4c3b2a1020004000000000000000000ffff0000") + link_type.to_bytes(4, "little")
     for number, packet in enumerate(packets):
         out += b"".join(value.to_bytes(4, "little") for value in (1700000000, number, len(packet), len(packet))) + packet
     return out
@@ -216,7 +216,27 @@ def pcapng(packets, order):
     return out + block(4, names, order) + block(3, (4).to_bytes(4, order) + b"abcd", order) + block(10, bytes(8), order)
 
 
+# Link type, protocol of the outer IP header (0: none), and the headers in front of the inner packet.
+ETHERNET = "02" * 12
+ENCAPSULATIONS = {
+    "vxlan": (101, 17, f"c00012b500000000 0800000000000100 {ETHERNET} 0800"),
+    "geneve": (101, 17, "c00017c100000000 0100080000000100 01028000"),
+    "erspan": (101, 47, f"100022eb00000001 200000010000000000000000 {ETHERNET} 0800"),
+    "mpls-pppoe": (1, 0, f"{ETHERNET} 8847 00064140 00000000 {ETHERNET} 8864 1100000100400021"),
+    "nflog": (239, 0, "02000005 0800010008000100 ff000900"),
+    "pktap": (258, 0, "0c000000 01000000 0c000000"),
+}
+
+
+def encapsulate(protocol, headers, packet):
+    payload = bytes.fromhex(headers) + packet
+    outer = bytes.fromhex(f"4500 {20 + len(payload):04x} 00000000 40{protocol:02x} 0000 0a000008 0a000009")
+    return outer + payload if protocol else payload
+
+
 def captures():
+    for name, (link_type, protocol, headers) in ENCAPSULATIONS.items():
+        write("pcap", name, pcap([encapsulate(protocol, headers, ip_packet(*segment)) for segment in EXCHANGE], link_type))
     for name, segments in CAPTURES.items():
         packets = [ip_packet(*segment) for segment in segments]
         write("pcap", name, pcap(packets))
