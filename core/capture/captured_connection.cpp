@@ -35,6 +35,7 @@ void CapturedConnection::open(std::size_t side, const TcpSegment& segment) {
         m_recognizer->openedBy(side);
     }
     m_summary.isFromStart = true;
+    m_preamble.startSeen();
     m_client = m_context.options.port ? m_client : segment.hasAck ? 1 - side : side;
 }
 
@@ -84,7 +85,33 @@ void CapturedConnection::piece(std::size_t side, const StreamPiece& piece) {
     if (isDelayed(side)) {
         delay({side, std::nullopt, ByteBuffer(piece.bytes.begin(), piece.bytes.end()), piece.offset,
                PacketStamp{piece.packet, piece.timeNs}});
-    } else if (!m_tls) {
+    } else if (m_preamble.isDone(side)) {
+        payload(side, piece);
+    } else {
+        ByteBuffer storage;
+        if (const StreamPiece rest = m_preamble.strip(side, piece, storage); !rest.bytes.empty()) {
+            payload(side, rest);
+        }
+    }
+}
+
+void CapturedConnection::stopPreamble(std::size_t side) {
+    if (m_preamble.isDone(side)) {
+        return;
+    }
+    ByteBuffer storage;
+    if (const StreamPiece rest = m_preamble.stop(side, storage); !rest.bytes.empty()) {
+        payload(side, rest);
+    }
+}
+
+Endpoint CapturedConnection::endpointOf(std::size_t side) const {
+    const ProxyInfo& proxy = m_preamble.info();
+    return (side == proxy.clientSide ? proxy.client : proxy.target).value_or(m_addresses[side].toEndpoint());
+}
+
+void CapturedConnection::payload(std::size_t side, const StreamPiece& piece) {
+    if (!m_tls) {
         deliver(side, piece);
     } else if (const ByteBuffer plain = m_tls->feed(side == m_client, piece.bytes); !plain.empty()) {
         m_plainOffsets[side] += plain.size();
@@ -104,7 +131,10 @@ void CapturedConnection::deliver(std::size_t side, const StreamPiece& piece) {
 void CapturedConnection::gap(std::size_t side, const StreamGap& gap) {
     if (isDelayed(side)) {
         delay({side, gap, {}, gap.offset, PacketStamp{gap.packet, gap.timeNs}});
-    } else if (m_tls) {
+        return;
+    }
+    stopPreamble(side);
+    if (m_tls) {
         m_tls->stop(side == m_client, "bytes are missing from the capture");
         deliver(side, StreamGap{m_plainOffsets[side], gap.length, gap.reason, gap.packet, gap.timeNs});
         m_plainOffsets[side] += gap.length;
@@ -203,13 +233,12 @@ void CapturedConnection::beginKafka(std::size_t client, StreamRecognizer& recogn
     m_client = client;
     ConnectionFacts facts;
     facts.id = m_summary.id;
-    facts.broker = m_addresses[1 - client].toEndpoint();
+    facts.broker = endpointOf(1 - client);
     facts.limits = m_context.options.messageLimits;
     facts.schemas = m_context.options.schemas;
     facts.topicNames = m_context.topicNames;
-    m_kafka =
-        std::make_unique<KafkaConversation>(m_context.registry, std::move(facts), m_addresses[client].toEndpoint(),
-                                            m_context.options.limits, m_context.output);
+    m_kafka = std::make_unique<KafkaConversation>(m_context.registry, std::move(facts), endpointOf(client),
+                                                  m_context.options.limits, m_context.output);
     for (std::size_t side = 0; side < m_addresses.size(); ++side) {
         if (!m_startSeen[side] || recognizer.letGo() > 0) {
             m_kafka->startMidway(roleOf(side));
@@ -247,8 +276,8 @@ void CapturedConnection::remarkOnContent() {
                                             m_summary.last.number,
                                             m_summary.id,
                                             false,
-                                            m_addresses[m_client].toEndpoint(),
-                                            m_addresses[1 - m_client].toEndpoint()});
+                                            endpointOf(m_client),
+                                            endpointOf(1 - m_client)});
 }
 
 void CapturedConnection::finish(ConnectionEnd end) {
@@ -256,6 +285,8 @@ void CapturedConnection::finish(ConnectionEnd end) {
     m_assemblers[m_client].end();
     handOnDelayed();
     m_assemblers[1 - m_client].end();
+    stopPreamble(m_client);
+    stopPreamble(1 - m_client);
     // The end of the ciphertext may begin the recognition of its plaintext.
     for (int round = 0; round < 2 && m_recognizer; ++round) {
         m_recognizer->end();
@@ -283,8 +314,12 @@ void CapturedConnection::remarkOnCount(MessageId id, std::uint64_t fromClient, s
 }
 
 void CapturedConnection::summarize() {
-    m_summary.client = m_addresses[m_client].toEndpoint();
-    m_summary.server = m_addresses[1 - m_client].toEndpoint();
+    m_summary.client = endpointOf(m_client);
+    m_summary.server = endpointOf(1 - m_client);
+    m_summary.proxyProtocol = m_preamble.info().protocol;
+    if (!m_summary.proxyProtocol.empty()) {
+        m_summary.socket = connectionName(m_addresses[m_client].toEndpoint(), m_addresses[1 - m_client].toEndpoint());
+    }
     m_summary.fromClient = m_assemblers[m_client].counts();
     m_summary.fromServer = m_assemblers[1 - m_client].counts();
     if (m_kafka) {

@@ -3,6 +3,7 @@
 #include "core/capture/capture_options.h"
 #include "core/capture/captured_exchange.h"
 #include "core/capture/kafka_conversation.h"
+#include "core/capture/proxy_preamble.h"
 #include "core/capture/stream_assembler.h"
 #include "core/capture/stream_recognizer.h"
 #include "core/security/tls_decryptor.h"
@@ -27,7 +28,8 @@ struct CaptureContext {
 
 // One TCP connection: its two directions put in order, then recognised, then read. Side 0 is the one whose packet was
 // seen first. While bytes of the client are waited for, what the server sent meanwhile waits too: an answer is never
-// read before its request. With a key log, TLS is decrypted and its plaintext is recognised in turn. Not thread safe.
+// read before its request. Proxy preambles are removed first. With a key log, TLS is decrypted and its plaintext is
+// recognised in turn. Not thread safe.
 class CapturedConnection {
 public:
     // `context` and what it refers to must outlive it.
@@ -65,6 +67,9 @@ private:
     void piece(std::size_t side, const StreamPiece& piece);
     void gap(std::size_t side, const StreamGap& gap);
     void repeat(std::size_t side, std::uint64_t offset, std::uint64_t length, std::uint64_t packet);
+    void payload(std::size_t side, const StreamPiece& piece);
+    void stopPreamble(std::size_t side);
+    Endpoint endpointOf(std::size_t side) const;
     void deliver(std::size_t side, const StreamPiece& piece);
     void deliver(std::size_t side, const StreamGap& gap);
     void beginTls(StreamRecognizer& recognizer);
@@ -84,6 +89,7 @@ private:
     ConnectionSummary m_summary;
     std::array<Direction, 2> m_directions;
     std::array<StreamAssembler, 2> m_assemblers;
+    ProxyPreamble m_preamble;
     std::unique_ptr<StreamRecognizer> m_recognizer;  // null: settled
     std::unique_ptr<KafkaConversation> m_kafka;
     std::unique_ptr<TlsDecryptor> m_tls;  // null: the bytes are not decrypted

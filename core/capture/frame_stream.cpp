@@ -39,10 +39,11 @@ void FrameStream::restart(std::uint64_t offset) {
 void FrameStream::piece(const StreamPiece& piece) {
     m_marks.push_back({piece.offset, {piece.packet, piece.timeNs}});
     m_packet = piece.packet;
-    m_end = piece.end();
-    if (m_buffer.empty() && m_state == State::Searching) {
+    // After a proxy preamble, the first frame is not at offset 0.
+    if (m_end == 0 || (m_buffer.empty() && m_state == State::Searching)) {
         m_frameOffset = piece.offset;
     }
+    m_end = piece.end();
     run(piece.bytes, piece.offset, false);
 }
 

@@ -234,7 +234,20 @@ def encapsulate(protocol, headers, packet):
     return outer + payload if protocol else payload
 
 
+# What the client and the server send before the first request.
+PREAMBLES = {
+    "proxy-v1": (b"PROXY TCP4 203.0.113.7 10.0.0.2 41000 9092\r\n", b""),
+    "proxy-v2": (bytes.fromhex("0d0a0d0a000d0a515549540a 2111000c cb007107 0a000002 a028 2384"), b""),
+    "http-connect": (b"CONNECT kafka:9092 HTTP/1.1\r\n\r\n" * 2, b"HTTP/1.1 407 No\r\nContent-Length: 1\r\n\r\nxHTTP/1.1 200 OK\r\n\r\n"),
+    "socks5": (bytes.fromhex("050102 0101750170 05010003016b2384"), bytes.fromhex("0502 0100 05000001000000000000")),
+}
+
+
 def captures():
+    for name, sent in PREAMBLES.items():
+        segments = EXCHANGE[:2] + [(side, 24, 0, sent[side]) for side in (0, 1)]
+        segments += [(side, flags, offset + len(sent[side]), payload) for side, flags, offset, payload in EXCHANGE[2:]]
+        write("pcap", name, pcap([ip_packet(*segment) for segment in segments]))
     for name, (link_type, protocol, headers) in ENCAPSULATIONS.items():
         write("pcap", name, pcap([encapsulate(protocol, headers, ip_packet(*segment)) for segment in EXCHANGE], link_type))
     for name, segments in CAPTURES.items():

@@ -34,6 +34,9 @@ std::string connectionLine(const ConnectionSummary& connection) {
     if (connection.serverName) {
         line += " (server name " + escapedControls(*connection.serverName, LineBreaks::Escaped) + ')';
     }
+    if (!connection.proxyProtocol.empty()) {
+        line += fmt::format(" via {} on {}", connection.proxyProtocol, connection.socket);
+    }
     // A recording has no packets, and does not know how its connections ended.
     const std::string exchanges = counted(connection.exchanges, "exchange", "exchanges");
     line += connection.packets > 0 ? fmt::format(", {}, {}, {}", counted(connection.packets, "packet", "packets"),
@@ -188,6 +191,8 @@ std::string CaptureSummary::connectionsJson() const {
             } else {
                 object.addNull("serverName");
             }
+            object.addTextOrNull("proxyProtocol", connection.proxyProtocol);
+            object.addTextOrNull("socket", connection.socket);
             object.add("end", endName(connection.end));
             object.add("isFromStart", connection.isFromStart);
             object.add("packets", connection.packets);
