@@ -382,3 +382,12 @@ BROKERSCOPE_MESSAGE(OtherLayout, "OTHER_LAYOUT",
 
 BROKERSCOPE_MESSAGE(Lz4LinkedBlocks, "LZ4_LINKED_BLOCKS",
                     "the LZ4 frame has linked blocks, which brokers and Java clients reject; use independent blocks")
+
+// Traffic that a capture reader skips.
+// {0} packets, {1} reasons with their counts
+BROKERSCOPE_MESSAGE(PacketsSkipped, "PACKETS_SKIPPED", "{0:packets} skipped: {1}")
+// {0} connections, {1} reasons with their counts
+BROKERSCOPE_MESSAGE(ConnectionsSkipped, "CONNECTIONS_SKIPPED", "{0:connections} skipped: {1}")
+// {0} bytes
+BROKERSCOPE_MESSAGE(UnrecognizedBytesSkipped, "UNRECOGNIZED_BYTES_SKIPPED",
+                    "{0:bytes} skipped before the connection was recognized as Kafka")

@@ -6,13 +6,56 @@
 #include <algorithm>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kConnectionsSkipped;
+extern const MessageId kPacketsSkipped;
+}  // namespace message
+
 namespace {
 
 // Packets of a large piece are handed out before the next part is copied.
 constexpr std::size_t kLargestPiece = 1048576;
 constexpr std::uint32_t kTlsKeyLogSecrets = 0x544c534b;
 
+std::string ipProtocolName(std::uint8_t protocol) {
+    switch (protocol) {
+        case 1:
+        case 58:
+            return "ICMP";
+        case 17:
+            return "UDP";
+        case 50:
+            return "encrypted by IPsec (ESP)";
+        default:
+            return "IP protocol " + std::to_string(protocol);
+    }
+}
+
 }  // namespace
+
+std::vector<Diagnostic> skippedTraffic(const CaptureStatistics& statistics) {
+    std::vector<Diagnostic> notes;
+    const auto add = [&notes](MessageId id, const SkipCounts& counts) {
+        if (counts.total() > 0) {
+            notes.push_back({Severity::Note, id, {std::to_string(counts.total()), counts.text()}, {}, {}});
+        }
+    };
+    add(message::kConnectionsSkipped, statistics.skippedConnections);
+    add(message::kPacketsSkipped, statistics.skippedPackets);
+    return notes;
+}
+
+std::string noKafkaReason(const CaptureStatistics& statistics) {
+    std::string reason;
+    for (const Diagnostic& note : skippedTraffic(statistics)) {
+        reason += (reason.empty() ? "" : ". ") + note.text();
+    }
+    if (!reason.empty()) {
+        return reason;
+    }
+    return statistics.packets == 0 ? "the capture is empty" : "no packet has a TCP payload";
+}
 
 CaptureReader::CaptureReader(const SchemaRegistry& registry, CaptureOptions options)
     : m_options(std::move(options))
@@ -76,11 +119,17 @@ CaptureStatistics CaptureReader::statistics() const {
     statistics.namedAddresses = m_parser.names().size();
     statistics.secrets = m_parser.secrets().size();
     statistics.connections = m_connections.count();
+    statistics.skippedPackets.add("corrupt pcapng block", m_parser.unreadablePackets());
+    statistics.skippedPackets.add("missing IP fragments", statistics.droppedFragments);
+    statistics.skippedConnections = m_connections.skipped();
     return statistics;
 }
 
 void CaptureReader::unreadable(PacketStamp stamp, const char* layer, std::string reason) {
     ++m_statistics.unreadablePackets;
+    m_statistics.skippedPackets.add(m_isPacketCut && reason.starts_with("truncated")
+                                        ? "headers truncated by the snap length"
+                                        : messageText(MessageId::PacketUnreadable, {layer, reason}));
     if (m_saidUnreadable.insert(layer + reason).second) {
         m_output.diagnostics.push_back(
             {{Severity::Warning, MessageId::PacketUnreadable, {layer, std::move(reason)}, {}, {}},
@@ -94,7 +143,8 @@ void CaptureReader::packet(const CapturedPacket& packet) {
     const PacketStamp stamp{packet.number, packet.timeNs};
     m_statistics.first = m_statistics.first.number == 0 ? stamp : m_statistics.first;
     m_statistics.last = stamp;
-    m_statistics.cutPackets += packet.originalLength > packet.bytes.size() ? 1 : 0;
+    m_isPacketCut = packet.originalLength > packet.bytes.size();
+    m_statistics.cutPackets += m_isPacketCut ? 1 : 0;
     const LinkPayload payload = linkPayload(packet.linkType, packet.bytes, packet.originalLength);
     if (payload.content == LinkContent::UnknownLink) {
         unreadable(stamp, "the link header", "link type " + std::to_string(packet.linkType) + " is not supported");
@@ -108,6 +158,7 @@ void CaptureReader::link(const LinkPayload& payload, PacketStamp stamp, int dept
         network(payload, stamp, depth);
     } else if (payload.content == LinkContent::Other) {
         ++m_statistics.otherPackets;
+        m_statistics.skippedPackets.add(payload.reason.empty() ? "not IP" : payload.reason);
     } else {
         unreadable(stamp, depth == 0 ? "the link header" : "the tunnel header", std::string(payload.reason));
     }
@@ -153,6 +204,7 @@ void CaptureReader::tunnel(const IpPacket& packet, PacketStamp stamp, int depth)
     const auto inner = tunnelPayload(packet);
     if (!inner) {
         ++m_statistics.otherPackets;
+        m_statistics.skippedPackets.add(ipProtocolName(packet.protocol));
     } else if (depth == kMaxTunnelDepth) {
         unreadable(stamp, "the tunnel header", "more than " + std::to_string(kMaxTunnelDepth) + " nested tunnels");
     } else {
@@ -171,7 +223,10 @@ void CaptureReader::transport(const IpPacket& packet, PacketStamp stamp, int dep
         return;
     }
     ++m_statistics.tcpSegments;
-    m_connections.segment(packet.source, packet.destination, *segment, stamp);
+    const std::string_view skipReason = m_connections.segment(packet.source, packet.destination, *segment, stamp);
+    if (!skipReason.empty()) {
+        m_statistics.skippedPackets.add(skipReason);
+    }
 }
 
 }  // namespace brokerscope

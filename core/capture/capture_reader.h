@@ -29,7 +29,14 @@ struct CaptureStatistics {
     std::uint64_t recordedRuns = 0;       // of a recording, which has no packets; 0: a capture
     PacketStamp first;
     PacketStamp last;
+    SkipCounts skippedPackets = {};      // that reached no connection; an incomplete datagram counts as one
+    SkipCounts skippedConnections = {};  // that have ended and were not decoded as Kafka
 };
+
+// One note for the skipped connections and one for the skipped packets, where there are any.
+std::vector<Diagnostic> skippedTraffic(const CaptureStatistics& statistics);
+// Why a finished capture has no Kafka connection; never empty.
+std::string noKafkaReason(const CaptureStatistics& statistics);
 
 // A capture as exchanges, in one pass and with bounded memory: bytes of a pcap or pcapng file go in, in any pieces (a
 // file, one that still grows, a pipe); exchanges, remarks and connections come out, to be taken after each piece.
@@ -78,6 +85,7 @@ private:
     CaptureStatistics m_statistics;
     std::set<std::string> m_saidUnreadable;  // each reason once
     std::size_t m_secretsTaken = 0;
+    bool m_isPacketCut = false;  // the present one, by the snap length
     bool m_isFinished = false;
 };
 

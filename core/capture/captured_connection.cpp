@@ -4,6 +4,10 @@
 
 namespace brokerscope {
 
+namespace message {
+extern const MessageId kUnrecognizedBytesSkipped;
+}  // namespace message
+
 CapturedConnection::CapturedConnection(ConnectionId id, std::array<SocketAddress, 2> addresses,
                                        const CaptureContext& context)
     : m_context(context)
@@ -121,7 +125,9 @@ void CapturedConnection::payload(std::size_t side, const StreamPiece& piece) {
 
 void CapturedConnection::deliver(std::size_t side, const StreamPiece& piece) {
     if (m_recognizer) {
+        m_hasPayload = true;
         m_recognizer->piece(side, piece);
+        m_isRejected = m_recognizer->result() && m_summary.isFromStart && !m_isCut && m_recognizer->letGo() == 0;
         settle();
     } else if (m_kafka) {
         m_kafka->piece(roleOf(side), piece);
@@ -145,6 +151,8 @@ void CapturedConnection::gap(std::size_t side, const StreamGap& gap) {
 
 void CapturedConnection::deliver(std::size_t side, const StreamGap& gap) {
     if (m_recognizer) {
+        m_hasPayload = true;
+        m_isCut = m_isCut || gap.reason == GapReason::SnapLength;
         m_recognizer->gap(side, gap);
         settle();
     } else if (m_kafka) {
@@ -248,6 +256,9 @@ void CapturedConnection::beginKafka(std::size_t client, StreamRecognizer& recogn
         m_kafka->serverSeen();
     }
     m_summary.skipped = recognizer.letGo();
+    m_summary.client = endpointOf(client);
+    m_summary.server = endpointOf(1 - client);
+    remarkOnCount(message::kUnrecognizedBytesSkipped, m_summary.skipped, 0);
     for (const HeldEvent& event : recognizer.takeHeld()) {
         if (!m_tls) {
             handOn(event);
@@ -313,6 +324,38 @@ void CapturedConnection::remarkOnCount(MessageId id, std::uint64_t fromClient, s
                                             m_summary.server});
 }
 
+std::string CapturedConnection::skipReason() const {
+    if (!m_preamble.info().failure.empty()) {
+        return m_preamble.info().failure;
+    }
+    if (m_summary.content == StreamContent::Other) {
+        return m_summary.says;
+    }
+    if (m_summary.content == StreamContent::Tls) {
+        return m_tls ? "TLS from which no Kafka request was decrypted" : "TLS without keys";
+    }
+    if (!m_hasPayload) {
+        return m_isSeen[1 - m_client] ? "no payload was captured" : "no reply and no payload were captured";
+    }
+    if (!m_isSeen[m_client]) {
+        return "only one direction was captured (responses cannot be decoded without their requests)";
+    }
+    if (m_isRejected) {
+        return "the first bytes are not a Kafka request";
+    }
+    if (m_isCut) {
+        return "packets are truncated by the snap length (capture with tcpdump -s 0)";
+    }
+    if (!m_isSeen[1 - m_client]) {
+        return "only one direction was captured, and it has no Kafka request";
+    }
+    if (m_summary.fromClient.lost + m_summary.fromServer.lost > 0) {
+        return "packets are missing, and the rest has no complete Kafka request";
+    }
+    return m_summary.isFromStart ? "no complete Kafka request was sent"
+                                 : "the start was not captured, and the rest has no complete Kafka request";
+}
+
 void CapturedConnection::summarize() {
     m_summary.client = endpointOf(m_client);
     m_summary.server = endpointOf(1 - m_client);
@@ -325,6 +368,8 @@ void CapturedConnection::summarize() {
     if (m_kafka) {
         m_summary.exchanges = m_kafka->exchanges();
         m_summary.skipped += m_kafka->skippedBytes();
+    } else {
+        m_summary.skipReason = skipReason();
     }
     remarkOnCount(MessageId::StreamConflict, m_summary.fromClient.conflicts, m_summary.fromServer.conflicts);
     remarkOnCount(MessageId::StreamStrays, m_summary.fromClient.strays, m_summary.fromServer.strays);

@@ -82,6 +82,7 @@ private:
     void remarkOnContent();
     void remarkOnCount(MessageId id, std::uint64_t fromClient, std::uint64_t fromServer);
     void summarize();
+    std::string skipReason() const;
     StreamSide roleOf(std::size_t side) const { return side == m_client ? StreamSide::Client : StreamSide::Server; }
 
     const CaptureContext& m_context;
@@ -101,6 +102,9 @@ private:
     std::array<bool, 2> m_isSeen{};       // packets of that side, with bytes or without
     std::optional<std::size_t> m_closer;  // whose FIN or RST was the first
     std::size_t m_client = 0;
+    bool m_hasPayload = false;  // bytes or gaps beyond the preamble
+    bool m_isCut = false;       // by the snap length
+    bool m_isRejected = false;  // its first bytes are not Kafka
 };
 
 }  // namespace brokerscope

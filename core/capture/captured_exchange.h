@@ -79,7 +79,8 @@ struct ConnectionSummary {
     std::uint64_t skipped = 0;  // bytes of a Kafka connection that no frame was found in
     // Of a connection with a proxy preamble, such as "PROXY v1". `client` or `server` is then the one it names.
     std::string proxyProtocol = {};
-    std::string socket = {};  // only with a preamble: the connectionName of the addresses in the packets
+    std::string socket = {};      // only with a preamble: the connectionName of the addresses in the packets
+    std::string skipReason = {};  // why it was not decoded; empty for Kafka
 };
 
 // Where the connections of a capture put what they found, in the order in which it was.

@@ -19,6 +19,7 @@ constexpr std::size_t kVersionEnd = 8;  // of a request's API key and version
 constexpr std::size_t kMostGivenUp = 1000;
 // A repeated packet is worth naming; a storm of them is not.
 constexpr std::size_t kMostPackets = 10'000;
+constexpr const char* kConnectionEndedEarly = "the connection ended early";
 
 // Some packets have no time.
 std::int64_t knownNs(const PacketStamp& stamp) {
@@ -40,6 +41,20 @@ std::vector<std::string> incompleteArguments(const CapturedFrame& frame, std::st
 
 TransportError transportError(MessageId id, std::vector<std::string> arguments) {
     return {Error{id, std::move(arguments), std::nullopt, {}}, std::nullopt};
+}
+
+// The decoder takes a short request for one that was not sent completely; here only the capture lacks the rest.
+void removeUnsentBytesClaim(Exchange& exchange) {
+    const std::string claim = exchange.request ? missingBytes(*exchange.request) : std::string();
+    if (claim.empty()) {
+        return;
+    }
+    std::erase_if(exchange.notes, [&](const Diagnostic& d) { return d.arguments == std::vector{claim}; });
+    if (exchange.failure && exchange.failure->text().find(claim) != std::string::npos) {
+        exchange.failure =
+            transportError(MessageId::ConnectionClosed, {exchange.failure->error.arguments.front(),
+                                                         "the cause is unknown because the request is truncated"});
+    }
 }
 
 }  // namespace
@@ -99,6 +114,9 @@ void KafkaConversation::remark(StreamSide side, Diagnostic diagnostic, std::uint
 
 void KafkaConversation::skipped(StreamSide side, std::uint64_t offset, std::uint64_t bytes, std::uint64_t packet) {
     m_skipped += bytes;
+    if (side == StreamSide::Server && m_peerError) {
+        return;
+    }
     remark(side,
            {Severity::Warning,
             MessageId::StreamSkipped,
@@ -110,6 +128,9 @@ void KafkaConversation::skipped(StreamSide side, std::uint64_t offset, std::uint
 
 void KafkaConversation::broken(StreamSide side, const Error& error, std::uint64_t offset, std::uint64_t packet) {
     noteLoss(side);
+    if (side == StreamSide::Server && error.id == MessageId::NotKafka && !m_hasResponse) {
+        m_peerError = error;
+    }
     remark(side, {Severity::Error, error.id, error.arguments, {BufferId::Main, offset, kFrameSizeBytes}, {}}, packet);
 }
 
@@ -117,6 +138,8 @@ void KafkaConversation::frame(StreamSide side, CapturedFrame frame) {
     if (side == StreamSide::Client) {
         request(std::move(frame), std::nullopt);
     } else {
+        m_hasResponse = true;
+        m_peerError.reset();
         answer(std::move(frame));
     }
 }
@@ -393,6 +416,9 @@ void KafkaConversation::collect(const CapturedFrame* answer, bool isPartial) {
         if (exchange.token != 0 && pending != m_pending.end()) {
             requestPackets = std::move(pending->packets);
             if (pending->incomplete) {
+                if (pending->incomplete->arguments.back() != kConnectionEndedEarly) {
+                    removeUnsentBytesClaim(exchange);
+                }
                 exchange.notes.push_back(std::move(*pending->incomplete));
                 exchange.malformed.reset();  // it is cut, which was said
                 exchange.requestDiagnostics = 0;
@@ -427,12 +453,14 @@ void KafkaConversation::emit(Exchange exchange, std::vector<std::uint64_t> reque
 
 void KafkaConversation::end(ConnectionEnd end, bool isClosedByClient) {
     const bool isOver = end == ConnectionEnd::Closed || end == ConnectionEnd::Reset;
-    const char* cut = isOver ? "the connection ended early" : "the capture ended early";
+    const char* cut = isOver ? kConnectionEndedEarly : "the capture ended early";
     m_answers.end(cut);
     m_requests.end(cut);
     TransportError error = transportError(MessageId::AnswerNotCaptured, {"the capture ended first"});
     if (!m_serverSeen) {
         error.error.arguments = {"only requests were captured"};
+    } else if (m_peerError) {
+        error.error = *m_peerError;
     } else if (m_answersLost) {
         error.error.arguments = {"response bytes are missing"};
     } else if (isOver && isClosedByClient) {

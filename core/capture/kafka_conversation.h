@@ -105,6 +105,8 @@ private:
     std::uint64_t m_skipped = 0;
     std::string m_clientId;  // of the last whole request
     std::int32_t m_lastCorrelationId = -1;
+    std::optional<Error> m_peerError;  // the server uses another protocol, and has sent no frame
+    bool m_hasResponse = false;
     bool m_requestsLost = false;  // bytes of requests are missing
     bool m_answersLost = false;
     bool m_serverSeen = false;

@@ -22,23 +22,26 @@ TcpConnections::Entry TcpConnections::begin(const SocketAddress& from, const Soc
 void TcpConnections::end(Entry& entry, ConnectionEnd reason) {
     if (!std::exchange(entry.isFinished, true)) {
         entry.connection->finish(reason);
+        if (const std::string& skipReason = m_context.output.connections.back().skipReason; !skipReason.empty()) {
+            m_skipped.add(skipReason);
+        }
     }
 }
 
-void TcpConnections::segment(const IpAddress& source, const IpAddress& destination, const TcpSegment& segment,
-                             PacketStamp stamp) {
+std::string_view TcpConnections::segment(const IpAddress& source, const IpAddress& destination,
+                                         const TcpSegment& segment, PacketStamp stamp) {
     const SocketAddress from{source, segment.sourcePort};
     const SocketAddress to{destination, segment.destinationPort};
     const auto& port = m_context.options.port;
     if (port && from.port != *port && to.port != *port) {
-        return;
+        return "excluded by the port filter";
     }
     const Key key = from < to ? Key(from, to) : Key(to, from);
     auto found = m_entries.find(key);
     if (found == m_entries.end()) {
         // What carries nothing tells nothing.
         if (!segment.isSyn && segment.size() == 0) {
-            return;
+            return {};
         }
         if (m_entries.size() >= m_context.options.limits.connections) {
             evict();
@@ -53,12 +56,13 @@ void TcpConnections::segment(const IpAddress& source, const IpAddress& destinati
         side = 0;
     }
     if (entry->isFinished) {
-        return;
+        return segment.size() > 0 ? "TCP data after the end of its connection" : "";
     }
     entry->connection->packet(side, segment, stamp);
     if (entry->connection->isOver()) {
         end(*entry, ConnectionEnd::Closed);
     }
+    return {};
 }
 
 void TcpConnections::evict() {

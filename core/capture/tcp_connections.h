@@ -1,11 +1,13 @@
 #pragma once
 
 #include "core/capture/captured_connection.h"
+#include "core/capture/skip_counts.h"
 
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <string_view>
 #include <utility>
 
 namespace brokerscope {
@@ -17,11 +19,14 @@ class TcpConnections {
 public:
     explicit TcpConnections(CaptureContext context) : m_context(std::move(context)) {}
 
-    void segment(const IpAddress& source, const IpAddress& destination, const TcpSegment& segment, PacketStamp stamp);
+    // Returns why the segment was skipped, as static text; empty if it was used or carries nothing.
+    std::string_view segment(const IpAddress& source, const IpAddress& destination, const TcpSegment& segment,
+                             PacketStamp stamp);
     // The capture is over: every connection is ended, the oldest first.
     void finish();
 
-    std::uint64_t count() const { return m_count; }  // begun so far
+    std::uint64_t count() const { return m_count; }          // begun so far
+    const SkipCounts& skipped() const { return m_skipped; }  // ended without being decoded
     const std::shared_ptr<TopicNames>& topicNames() const { return m_context.topicNames; }
 
 private:
@@ -40,6 +45,7 @@ private:
     const CaptureContext m_context;
     std::map<Key, Entry> m_entries;
     std::uint64_t m_count = 0;
+    SkipCounts m_skipped;
 };
 
 }  // namespace brokerscope

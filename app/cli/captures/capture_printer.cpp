@@ -91,10 +91,15 @@ void CapturePrinter::finish(const CaptureStatistics& statistics) {
     flush();
     if (!m_hasKafka && statistics.recordedRuns == 0) {
         m_context.remark(
-            fmt::format("no Kafka traffic found in {} and {}{}", counted(statistics.packets, "packet", "packets"),
+            fmt::format("no Kafka traffic found in {} and {}{}: {}", counted(statistics.packets, "packet", "packets"),
                         counted(statistics.connections, "TCP connection", "TCP connections"),
                         m_printing.port ? fmt::format(" on port {}; --port excludes all other ports", *m_printing.port)
-                                        : std::string()));
+                                        : std::string(),
+                        noKafkaReason(statistics)));
+    } else if (!m_printing.isSummary) {
+        for (const Diagnostic& note : skippedTraffic(statistics)) {
+            m_context.remark(note.text());
+        }
     }
     if (m_printing.isSummary && m_printing.isJson) {
         m_context.line(m_summary.json(m_context, statistics));

@@ -53,6 +53,20 @@ void addTimes(JsonObject& object, const PacketStamp& first, const PacketStamp& l
     object.add("last", captureTime(last.timeNs));
 }
 
+std::string skipCountsJson(const SkipCounts& counts) {
+    std::string out;
+    {
+        JsonArray array(out);
+        for (const auto& [reason, count] : counts.byReason()) {
+            array.next();
+            JsonObject object(out);
+            object.add("reason", reason);
+            object.add("count", count);
+        }
+    }
+    return out;
+}
+
 void printPackets(const CommandContext& context, const CaptureStatistics& statistics) {
     context.line(fmt::format("{} TCP segments, {} other packets, {} unreadable, {} truncated by the snap length",
                              statistics.tcpSegments, statistics.otherPackets, statistics.unreadablePackets,
@@ -60,6 +74,9 @@ void printPackets(const CommandContext& context, const CaptureStatistics& statis
     if (statistics.droppedFragments > 0) {
         context.line(
             fmt::format("{} with missing IP fragments", counted(statistics.droppedFragments, "datagram", "datagrams")));
+    }
+    for (const Diagnostic& note : skippedTraffic(statistics)) {
+        context.line(note.text());
     }
     if (statistics.namedAddresses > 0) {
         context.line(
@@ -198,6 +215,7 @@ std::string CaptureSummary::connectionsJson() const {
             object.add("packets", connection.packets);
             object.add("exchanges", connection.exchanges);
             object.add("skipped", connection.skipped);
+            object.addTextOrNull("skipReason", connection.skipReason);
             addTimes(object, connection.first, connection.last);
         }
     }
@@ -216,6 +234,8 @@ std::string CaptureSummary::json(const CommandContext& context, const CaptureSta
         object.add("unreadablePackets", statistics.unreadablePackets);
         object.add("cutPackets", statistics.cutPackets);
         object.add("droppedFragments", statistics.droppedFragments);
+        object.addJson("skippedPackets", skipCountsJson(statistics.skippedPackets));
+        object.addJson("skippedConnections", skipCountsJson(statistics.skippedConnections));
         object.add("namedAddresses", statistics.namedAddresses);
         object.add("secrets", statistics.secrets);
         object.add("recordedRuns", statistics.recordedRuns);

@@ -501,6 +501,23 @@ TEST(Capture, WithoutKafkaOneRemarkClosesIt) {
     EXPECT_THAT(runBscope({"capture", "-", "--filter", "api:Fetch"}, asInput(metadataTalk())).err, IsEmpty());
 }
 
+TEST(Capture, SkippedTrafficIsReportedWithItsReason) {
+    TestTalk talk = metadataTalk();
+    talk.file.packet(1'700'000'001, 0, testing::ipv4Bytes(ByteBuffer(20), {1, 2, 17}));
+    EXPECT_EQ(runBscope({"capture", "-"}, asInput(talk)).err, "1 packet skipped: UDP\n");
+    const CliRun summary = runBscope({"capture", "-", "--summary", "--format", "json"}, asInput(talk));
+    EXPECT_EQ(objectsOf(summary).at(0)["skippedPackets"], json::parse(R"([{"reason":"UDP","count":1}])"));
+    TestTalk responses;
+    responses.server(*fromHex("00000010 00000001 00000000 ffffffff 00000000"));
+    EXPECT_THAT(runBscope({"capture", "-"}, asInput(responses)).err, HasSubstr("only one direction was captured"));
+}
+
+TEST(Capture, TheHeadingCountsBytesThatTheSnapLengthCut) {
+    TestTalk talk = metadataTalk();
+    talk.cut(0, *fromHex("00000011 0003 0001 00000003 0003 617070 ffffffff"), 3);
+    EXPECT_THAT(runBscope({"capture", "-"}, asInput(talk)).out, HasSubstr("correlation id 3, 21 bytes sent"));
+}
+
 TEST(Capture, ASaslTokenWithoutAnAnswerIsNotCalledAcks) {
     TestTalk talk = talkOf("00000015 0011 0000 00000001 0003 753033 0006 475353415049",
                            "00000012 00000001 0000 00000001 0006 475353415049");
