@@ -237,6 +237,16 @@ std::optional<Diagnostic> CaptureFileParser::finish() {
     return Diagnostic{Severity::Warning, MessageId::CaptureTruncated, {std::to_string(left)}, span, {}};
 }
 
+void CaptureFileParser::nextFile() {
+    m_format = Format::Unknown;
+    m_buffer.clear();
+    m_at = 0;
+    m_position = 0;
+    m_isWhole = false;
+    m_damage.reset();
+    m_interfaces.clear();
+}
+
 std::optional<CapturedPacket> CaptureFileParser::nextRecord() {
     const ByteView bytes = rest();
     if (bytes.size() < kRecordHeader) {

@@ -54,6 +54,8 @@ public:
     void noMore() { m_isWhole = true; }
     // When all packets are taken: a remark when bytes are left over, or when there was nothing at all.
     std::optional<Diagnostic> finish();
+    // After finish(): the next bytes start another file. Packet numbers, names and secrets continue; positions restart.
+    void nextFile();
 
     // Why it cannot be read on: CaptureNotKnown, CaptureUnreadable. What came before stays good.
     const std::optional<Error>& error() const { return m_error; }

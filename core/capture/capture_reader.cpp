@@ -95,6 +95,19 @@ void CaptureReader::readPackets() {
     }
 }
 
+void CaptureReader::nextFile() {
+    if (m_isFinished || m_parser.error()) {
+        return;
+    }
+    m_parser.noMore();
+    readPackets();
+    if (const auto left = m_parser.finish()) {
+        m_output.diagnostics.push_back({*left, m_statistics.last.number, ConnectionId::None, false});
+    }
+    m_earlierBytes += m_parser.position();
+    m_parser.nextFile();
+}
+
 void CaptureReader::finish() {
     if (std::exchange(m_isFinished, true)) {
         return;
@@ -112,7 +125,7 @@ void CaptureReader::finish() {
 
 CaptureStatistics CaptureReader::statistics() const {
     CaptureStatistics statistics = m_statistics;
-    statistics.bytes = m_parser.position();
+    statistics.bytes = m_earlierBytes + m_parser.position();
     statistics.packets = m_parser.packets();
     statistics.unreadablePackets += m_parser.unreadablePackets();
     statistics.droppedFragments = m_fragments.dropped() + m_fragments.waiting();

@@ -52,6 +52,9 @@ public:
 
     // More of the file. Ignored once error() is set, and after finish().
     void feed(ByteView bytes);
+    // The file is complete, and the next bytes start another one that continues its connections, as rotated files do.
+    // Ignored like feed().
+    void nextFile();
     // Nothing more comes: everything under way is ended.
     void finish();
 
@@ -84,6 +87,7 @@ private:
     TcpConnections m_connections;
     CaptureStatistics m_statistics;
     std::set<std::string> m_saidUnreadable;  // each reason once
+    std::uint64_t m_earlierBytes = 0;        // of the files before the present one
     std::size_t m_secretsTaken = 0;
     bool m_isPacketCut = false;  // the present one, by the snap length
     bool m_isFinished = false;

@@ -36,6 +36,9 @@ public:
     CapturePieces(const SchemaRegistry& registry, const CaptureOptions& options, Next next)
         : m_reader(registry, options), m_next(std::move(next)) {}
 
+    // See CaptureReader::nextFile.
+    void nextFile() { m_reader.nextFile(); }
+
     bool readMore() override;
     void finish() override { m_reader.finish(); }
     CaptureOutput take() override { return m_reader.take(); }

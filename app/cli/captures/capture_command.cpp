@@ -9,7 +9,10 @@
 #include "core/exchange/recording_format.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <chrono>
+#include <filesystem>
+#include <map>
 #include <thread>
 
 namespace brokerscope {
@@ -20,6 +23,7 @@ constexpr const char* kCaptureFooter =
 any port; --port specifies the broker's. Prints one line per exchange when its response arrives. Unreadable data is
 reported on stderr, or as an object in the output with --format json. Recordings made with --record can be read too:
 "frame" is then the exchange number, and "connection:3" stands for the client of the third connection.
+Several capture files, such as rotated ones, are read as one stream in the order of their first packets.
 
 --filter takes space-separated conditions: api:Fetch version>=12 error!=NONE latency>100ms topic:orders, negation
 -( ... ), and paths such as response.topics[].errorCode:3. --fields takes keys of the JSON object (frame, time,
@@ -34,6 +38,7 @@ with --summary, or with --fields that omit diagnostics. Ctrl+C ends --follow wit
 Examples:
   bscope capture kafka.pcap
   bscope capture kafka.pcap --summary
+  bscope capture kafka.pcap0 kafka.pcap1
   bscope capture kafka.pcap --filter 'api:Metadata error!=NONE' --verbose
   bscope capture kafka.pcap --fields frame,time,api,api.version,request.topics[].name
   bscope capture run.bsrec --filter error!=NONE
@@ -43,7 +48,7 @@ Examples:
 constexpr std::chrono::milliseconds kFollowPause{100};
 
 struct CaptureCommandOptions {
-    std::string file;
+    std::vector<std::string> files;
     std::string filter;
     std::optional<std::string> fields;
     bool summary = false;
@@ -90,7 +95,7 @@ Result<std::unique_ptr<ExchangeSource>> openSource(const CommandContext& context
     capture.messageLimits = context.limits;
     capture.schemas = context.choice();
     capture.port = options.port;
-    auto keys = KeyLog::forCapture(options.file, context.connection.keyLog);
+    auto keys = KeyLog::forCapture(options.files.front(), context.connection.keyLog);
     if (!keys) {
         return tl::unexpected(keys.error());
     }
@@ -105,7 +110,7 @@ Result<std::unique_ptr<ExchangeSource>> openSource(const CommandContext& context
     if (!pieces.mayGrow()) {
         return failure(MessageId::Other, {"a recording cannot be read from standard input; pass its file name"});
     }
-    auto file = FileByteSource::open(options.file);
+    auto file = FileByteSource::open(options.files.front());
     if (!file) {
         return tl::unexpected<Error>(file.error());
     }
@@ -134,8 +139,64 @@ bool readAll(PieceReader& pieces, bool follow, ExchangeSource& source, CapturePr
             printer.flush();
         }
     }
-    source.finish();
     return interruption && interruption->isAsked();
+}
+
+// The time of a capture file's first packet; the maximum if it has none.
+Result<std::int64_t> firstPacketNs(const CommandContext& context, const std::string& path) {
+    auto pieces = PieceReader::open(path, context.streams.in);
+    if (!pieces) {
+        return tl::unexpected<Error>(pieces.error());
+    }
+    CaptureFileParser parser;
+    for (ByteView bytes = pieces->next(); !bytes.empty(); bytes = pieces->next()) {
+        parser.feed(bytes);
+        if (const auto packet = parser.next()) {
+            return packet->timeNs;
+        }
+        if (parser.error()) {
+            return failure(MessageId::FileUnreadable, {path, parser.error()->text()});
+        }
+    }
+    return INT64_MAX;
+}
+
+// Names do not give the order of rotated files: a ring buffer reuses them, and a shell puts 10 before 2. Pipes cannot
+// be read twice, so with one among the files the order stays as given.
+Result<std::vector<std::string>> inCaptureOrder(const CommandContext& context, std::vector<std::string> files) {
+    const auto isPipe = [](const std::string& path) {
+        std::error_code ignored;
+        return path == "-" || std::filesystem::is_other(path, ignored);
+    };
+    if (files.size() == 1 || std::ranges::any_of(files, isPipe)) {
+        return files;
+    }
+    std::map<std::string, std::int64_t> times;
+    for (const std::string& path : files) {
+        const auto time = firstPacketNs(context, path);
+        if (!time) {
+            return tl::unexpected<Error>(time.error());
+        }
+        times[path] = *time;
+    }
+    std::ranges::stable_sort(files, {}, [&times](const std::string& path) { return times.at(path); });
+    return files;
+}
+
+// Makes `pieces`, from which `source` reads, continue with another file.
+Result<void> continueWith(const CommandContext& context, const std::string& path, PieceReader& pieces,
+                          ExchangeSource& source) {
+    auto* capture = dynamic_cast<CapturePieces*>(&source);
+    if (capture == nullptr) {
+        return failure(MessageId::FileUnreadable, {path, "a recording cannot be combined with other files"});
+    }
+    auto next = PieceReader::open(path, context.streams.in);
+    if (!next) {
+        return tl::unexpected<Error>(next.error());
+    }
+    pieces = std::move(*next);
+    capture->nextFile();
+    return {};
 }
 
 int runCapture(const CommandContext& context, const CaptureCommandOptions& options) {
@@ -143,7 +204,11 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
     if (!printing) {
         return context.fail(printing.error());
     }
-    auto pieces = PieceReader::open(options.file, context.streams.in);
+    const auto files = inCaptureOrder(context, options.files);
+    if (!files) {
+        return context.fail(files.error());
+    }
+    auto pieces = PieceReader::open(files->front(), context.streams.in);
     if (!pieces) {
         return context.fail(pieces.error());
     }
@@ -153,9 +218,18 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
     }
     CapturePrinter printer(context, std::move(*printing),
                            isLive(*pieces, options.follow) ? 0 : OrderedWork::workersOfMachine());
-    const bool isStopped = readAll(*pieces, options.follow, **source, printer);
+    std::size_t index = 0;
+    bool isStopped = readAll(*pieces, options.follow && files->size() == 1, **source, printer);
+    while (index + 1 < files->size() && !(*source)->error() && !pieces->hasFailed()) {
+        if (const auto opened = continueWith(context, (*files)[++index], *pieces, **source); !opened) {
+            printer.flush();
+            return context.fail(opened.error());
+        }
+        isStopped = readAll(*pieces, options.follow && index + 1 == files->size(), **source, printer);
+    }
+    (*source)->finish();
     printer.flush();
-    const std::string name = options.file == "-" ? "standard input" : options.file;
+    const std::string name = (*files)[index] == "-" ? "standard input" : (*files)[index];
     if (pieces->hasFailed()) {
         return context.fail({MessageId::FileUnreadable, {name, "read error"}, std::nullopt, {}});
     }
@@ -167,6 +241,9 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
             {MessageId::FileUnreadable, {name, "the file is empty or its header is truncated"}, std::nullopt, {}});
     }
     printer.print((*source)->take());
+    for (++index; index < files->size(); ++index) {
+        context.remark(messageText(MessageId::FileUnreadable, {(*files)[index], "reading stopped in " + name}));
+    }
     printer.finish((*source)->statistics());
     return printer.hasError() && !isStopped ? kDataError : kDone;
 }
@@ -177,7 +254,8 @@ void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     auto options = std::make_shared<CaptureCommandOptions>();
     CLI::App* command = app.add_subcommand("capture", "List the Kafka exchanges in a packet capture or recording");
     command->footer(kCaptureFooter);
-    command->add_option("FILE", options->file, "pcap or pcapng file, - for standard input, or a recording")->required();
+    command->add_option("FILE", options->files, "pcap or pcapng files, - for standard input, or a recording")
+        ->required();
     command->add_option("--filter", options->filter, "Show only exchanges that match the filter")->type_name("FILTER");
     auto* fields =
         command->add_option("--fields", options->fields, "Print only these fields (comma-separated names or paths)")

@@ -518,6 +518,31 @@ TEST(Capture, TheHeadingCountsBytesThatTheSnapLengthCut) {
     EXPECT_THAT(runBscope({"capture", "-"}, asInput(talk)).out, HasSubstr("correlation id 3, 21 bytes sent"));
 }
 
+TEST(Capture, RotatedFilesAreOneStreamInTheOrderOfTheirPackets) {
+    const std::string firstPath = temporaryPath("rotated.pcap1").string();
+    const std::string secondPath = temporaryPath("rotated.pcap0").string();
+    TestTalk talk;
+    talk.open();
+    talk.client(*fromHex("00000011 0003 0001 0000"));
+    // The first file ends in a truncated packet.
+    std::ofstream(firstPath, std::ios::binary) << asInput(talk) << "cut";
+    talk.file = PcapWriter(101, true);
+    talk.client(*fromHex("0001 0003 617070 ffffffff"));
+    talk.server(*fromHex("00000010 00000001 00000000 ffffffff 00000000"));
+    std::ofstream(secondPath, std::ios::binary) << asInput(talk);
+    const CliRun run = runBscope({"capture", secondPath, firstPath});
+    EXPECT_EQ(run.status, 0);
+    EXPECT_THAT(run.out, HasSubstr("correlation id 1, 21 bytes sent, 20 received"));
+    EXPECT_THAT(run.err, HasSubstr("truncated packet (3 bytes)"));
+
+    std::ofstream(secondPath, std::ios::binary) << "not a capture";
+    const CliRun refused = runBscope({"capture", firstPath, secondPath});
+    EXPECT_EQ(refused.status, 2);
+    EXPECT_THAT(refused.err, HasSubstr(secondPath));
+    std::filesystem::remove(firstPath);
+    std::filesystem::remove(secondPath);
+}
+
 TEST(Capture, ASaslTokenWithoutAnAnswerIsNotCalledAcks) {
     TestTalk talk = talkOf("00000015 0011 0000 00000001 0003 753033 0006 475353415049",
                            "00000012 00000001 0000 00000001 0006 475353415049");
