@@ -235,6 +235,11 @@ private:
         m_piece.exchanges += output.exchanges.size();
         m_piece.packets = statistics.packets;
         m_piece.connections = statistics.connections;
+        if (m_isWhole && m_piece.exchanges == 0 && statistics.recordedRuns == 0) {
+            m_piece.skipped = {"no Kafka traffic: " + noKafkaReason(statistics)};
+        } else if (m_isWhole) {
+            std::ranges::transform(skippedTraffic(statistics), std::back_inserter(m_piece.skipped), &Diagnostic::text);
+        }
         // What is left over at the end has been read too.
         m_piece.progress.read = m_isWhole ? m_piece.progress.size : statistics.bytes;
         m_piece.progress.size = std::max(m_piece.progress.size, m_piece.progress.read);

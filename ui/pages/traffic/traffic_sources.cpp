@@ -172,6 +172,9 @@ QString TrafficSources::factsOf(const Capture& capture) const {
         texts.append(countText(last.packets, tr("packet"), tr("packets")));
     }
     texts.append(countText(last.connections, tr("connection"), tr("connections")));
+    for (const std::string& skipped : last.skipped) {
+        texts.append(QString::fromStdString(skipped));
+    }
     if (last.remarks > 0) {
         texts.append(countText(last.remarks, tr("capture diagnostic"), tr("capture diagnostics")));
         std::ranges::transform(last.firstRemarks, std::back_inserter(texts), &QString::fromStdString);
