@@ -583,7 +583,7 @@ TEST_F(ToolsOfARequest, ABrokerThatCannotBeReachedMakesTheWindowLookAtTheCluster
     QSignalSpy states(&m_window.workbench(), &Workbench::stateChanged);
     m_page.target().setValue(QStringLiteral("127.0.0.1:1"));
     EXPECT_EQ(sendAndWait(), nullptr);
-    EXPECT_TRUE(m_page.messages().nextStep().startsWith(u"The request is kept."));
+    EXPECT_TRUE(m_page.messages().nextStep().startsWith(u"Send it again when the broker is reachable"));
     EXPECT_TRUE(waitUntil([&] { return !states.isEmpty(); }));
 }
 
