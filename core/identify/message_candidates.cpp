@@ -18,6 +18,7 @@ using SharedTree = std::shared_ptr<const ValueTree>;
 
 constexpr std::size_t kPrefixBytes = 2;
 constexpr std::size_t kMaxCandidates = 10;
+constexpr std::size_t kMaxAccidentalFit = 32;  // bytes
 // In bits, as all costs.
 constexpr double kMaxBehindBest = 40;
 constexpr double kMissingFramingCost = 4;
@@ -96,7 +97,9 @@ private:
         candidate.cost = treeCost(m_context.registry, candidate.tree) + extraCost +
                          definitionCost(m_context.registry, *layout.spec) - kOlderVersionCost * layout.version;
         const bool isNamedFrame = !isGuess && m_isWholeFrame;
-        const double allowance = !candidate.isComplete() ? 0 : framing == Framing::Frame ? m_rawCost : 12;
+        // An exact fit is rarely an accident where it spans a whole frame or many bytes, however odd the values are.
+        const bool isLongFit = framing == Framing::Frame || m_bytes->size() > kMaxAccidentalFit;
+        const double allowance = !candidate.isComplete() ? 0 : isLongFit ? 2 * m_rawCost : 12;
         if (isNamedFrame || !m_name.empty() || candidate.cost < m_rawCost + allowance) {
             m_found.push_back(std::move(candidate));
         }
