@@ -187,9 +187,11 @@ Result<NotationReadings> tokenised(std::string_view text, bool isPlainHex, const
     std::erase_if(word, [&found](const NotationReading& one) {
         return !found->empty() && !one.notes.empty() && one.bytes.size() <= found->front().bytes.size();
     });
-    const bool isWordFirst = !word.empty() && !word.front().notes.empty();
-    addReadings(isWordFirst ? word : *found, isWordFirst ? NotationReadings() : std::move(word));
-    return isWordFirst ? word : found;
+    if (!word.empty() && !word.front().notes.empty()) {
+        return word;
+    }
+    addReadings(*found, std::move(word));
+    return found;
 }
 
 }  // namespace

@@ -96,15 +96,12 @@ TEST(ReadNotation, RandomBytesComeBackFromEveryNotation) {
 
 TEST(ReadNotation, WhatSurroundsTheBytesIsIgnored) {
     for (const char* text :
-         {"\xef\xbb\xbf"
-          "0000000400ff0a0b\r\n",
-          "`0000000400ff0a0b`", "\x1b[1;32m00 00 00 04\x1b[0m\r00 ff 0a 0b", "Request 2\n00 00 00 04\n00 ff 0a 0b\n",
-          "level=debug hex=\"0000000400ff0a0b\" len=8",
-          "0000\xc2\xa0"
-          "0004 00ff 0a0b",
-          "[a] 00 00 00 04 00 ff\n[a] 0a 0b", "%00%00%00%04%00%ff%0a%0b", "00 00 00 04 // size\n00 ff 0a 0b",
-          R"({"msg":"got b'\\x00\\x00\\x00\\x04\\x00\\xff\\n\\x0b'"})", "<<0,0,0,4,0,255,\"\\n\\v\">>",
-          "Array[Byte](0, 0, 0, 4, 0, 0xff.toByte, 10, 11)", "[0u8, 0, 0, 4, 0, 255, 10, 11]"}) {
+         {"\ufeff0000000400ff0a0b\r\n", "`0000000400ff0a0b`", "\x1b[1;32m00 00 00 04\x1b[0m\r00 ff 0a 0b",
+          "Request 2\n00 00 00 04\n00 ff 0a 0b\n", "level=debug hex=\"0000000400ff0a0b\" len=8",
+          "0000\u00a00004 00ff 0a0b", "[a] 00 00 00 04 00 ff\n[a] 0a 0b", "%00%00%00%04%00%ff%0a%0b",
+          "00 00 00 04 // size\n00 ff 0a 0b", R"({"msg":"got b'\\x00\\x00\\x00\\x04\\x00\\xff\\n\\x0b'"})",
+          "<<0,0,0,4,0,255,\"\\n\\v\">>", "Array[Byte](0, 0, 0, 4, 0, 0xff.toByte, 10, 11)",
+          "[0u8, 0, 0, 4, 0, 255, 10, 11]"}) {
         EXPECT_EQ(readingsOf(text).front(), "0000000400ff0a0b") << text;
     }
     EXPECT_THAT(readingsOf(std::string_view("\xff\xfe"

@@ -130,6 +130,14 @@ TEST(FileReading, ACaptureFillsAStore) {
     EXPECT_EQ(pieces.back().progress.read, pieces.back().progress.size);
 }
 
+TEST(FileReading, ACaptureWithoutKafkaSaysWhy) {
+    const std::string path = temporaryPath("empty.pcap").string();
+    write(path, ByteBuffer{0xd4, 0xc3, 0xb2, 0xa1, 2, 0, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 4, 0, 1, 0, 0, 0});
+    const auto pieces = piecesOf(readCapture(path, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
+    ASSERT_EQ(pieces.back().skipped.size(), 1U);
+    EXPECT_TRUE(pieces.back().skipped.front().starts_with("no Kafka traffic: "));
+}
+
 TEST(FileReading, WhatIsNoCaptureIsSaid) {
     const std::string path = temporaryPath("no.pcap").string();
     write(path, asBytes("this is no capture at all"));
