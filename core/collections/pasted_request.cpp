@@ -50,6 +50,14 @@ Result<PastedRequest> requestOfDump(const SchemaRegistry& registry, std::string_
     return pasted;
 }
 
+// A dump or a literal may show the JSON that records hold, while JSON and log lines may hold words that pass for bytes.
+bool holdsBytesItself(const SchemaRegistry& registry, std::string_view text, const Limits& limits) {
+    const auto dump = readDump(text, limits);
+    return dump && (dump->shape == DumpShape::HexDump ||
+                    (dump->shape == DumpShape::Escaped && text.find('\\') < text.find('{')) ||
+                    (dump->shape == DumpShape::Array && isWholeRequest(registry, dump->bytes, limits)));
+}
+
 std::string withoutSpelling(std::string_view name) {
     std::string letters = asciiLowered(name);
     std::erase(letters, '_');
@@ -251,13 +259,13 @@ std::optional<std::string> jsonObjectWithin(std::string_view text) {
 Result<PastedRequest> readPastedRequest(const SchemaRegistry& registry, std::string_view text, PastePlace place,
                                         const Limits& limits) {
     auto object = jsonObjectWithin(text);
-    // Bytes first: the text column of a dump shows the JSON that records hold.
     auto dumped = requestOfDump(registry, text, limits);
-    if (!dumped && text.find("RequestData(") != std::string_view::npos && !object) {
+    const bool isBytes = dumped && holdsBytesItself(registry, text, limits);
+    if (!isBytes && text.find("RequestData(") != std::string_view::npos && !object) {
         return failure(MessageId::Other, {"Java's toString() output is ambiguous and cannot be parsed; paste the JSON "
                                           "from the broker's request log (kafka.request.logger)"});
     }
-    if (dumped || !object) {
+    if (isBytes || !object) {
         return dumped;
     }
     return CommentedJson::parse(std::move(*object), limits).and_then([&](const CommentedJson& json) {
