@@ -52,6 +52,16 @@ std::size_t literalLength(std::string_view text) {
                : 0;
 }
 
+// Up to the next separator, bracket, comment or type suffix.
+std::size_t wordLength(std::string_view text, std::size_t at) {
+    constexpr std::string_view kEnds = " \t\r\n,;{}[]()<>";
+    std::size_t end = at + 1;
+    while (end < text.size() && kEnds.find(text[end]) == std::string_view::npos && decorationLength(text, end) == 0) {
+        ++end;
+    }
+    return end - at;
+}
+
 // The digits after 0x, 16# or &H; empty: the element has no such prefix.
 std::string_view prefixedDigits(std::string_view element) {
     for (const std::string_view prefix : {"0x", "0X", "16#", "&H"}) {
@@ -176,15 +186,43 @@ std::vector<Elements> enclosedWords(std::string_view text) {
             isOpen = isOpening;
         } else if (length == 0 && isOpen && kListSeparators.find(character) == std::string_view::npos) {
             length = literalLength(text.substr(at));
-            if (length == 0) {
-                const std::string_view word = text.substr(at, text.find_first_of(" \t\r\n,;{}[]()<>", at) - at);
-                length = std::max<std::size_t>(std::min({word.find(".toByte"), word.find("/*"), word.size()}), 1);
-            }
+            length = length != 0 ? length : wordLength(text, at);
             lists.back().push_back(text.substr(at, length));
         }
         at += std::max<std::size_t>(length, 1);
     }
     return lists;
+}
+
+// ['0x0', '0xbd'] and ["00", "bd"] hold numbers, not strings.
+void unquoteNumbers(Elements& words) {
+    const auto content = [](std::string_view word) { return word.substr(1, word.size() - 2); };
+    const auto isQuotedNumber = [&](std::string_view word) {
+        return word.size() >= 4 && (word.front() == '"' || word.front() == '\'') && isElement(content(word));
+    };
+    if (words.size() > 1 && std::ranges::all_of(words, isQuotedNumber)) {
+        std::ranges::transform(words, words.begin(), content);
+    }
+}
+
+// The line without a timestamp, which would pass for hex pairs, and what precedes it; and without "(193 bytes)".
+std::string_view withoutLogFields(std::string_view line) {
+    constexpr std::size_t kMaxPrefixLength = 80;
+    std::size_t start = 0;
+    for (const std::string_view word : split(line.substr(0, kMaxPrefixLength), " \t")) {
+        std::string shape(word);
+        std::ranges::replace_if(
+            shape, [](char c) { return c >= '0' && c <= '9'; }, '9');
+        const bool isDate = shape.starts_with("9999-99-99") || shape.starts_with("9999/99/99");
+        const bool isTime = shape == "99:99:99" || shape.starts_with("99:99:99.") || shape.starts_with("99:99:99,9");
+        const std::string_view rest = trimmed(after(line, word));
+        if ((isDate || isTime) && !rest.empty() && rest.size() < after(line, word).size() &&
+            (isDate || rest.find(':') != 2)) {
+            start = before(line, rest).size();
+        }
+    }
+    const std::size_t remark = line.ends_with(')') ? line.rfind(" (") : std::string_view::npos;
+    return line.substr(start, remark > start ? remark - start : std::string_view::npos);
 }
 
 // The elements at the end of a line. What stands before them is a prefix, unless it looks like bytes with a typo.
@@ -263,6 +301,7 @@ Result<NotationReadings> readEnclosedList(std::string_view text) {
     std::size_t lists = 0;
     bool isBuffer = false;
     for (Elements& words : enclosedWords(text)) {
+        unquoteNumbers(words);
         if (!words.empty() && words.front() == "Buffer") {
             words.erase(words.begin());
             isBuffer = true;
@@ -294,7 +333,7 @@ Result<NotationReadings> readBareList(std::string_view text) {
             repeats.emplace_back(all.size(), width);
             continue;
         }
-        auto elements = lineElements(line, ++number);
+        auto elements = lineElements(withoutLogFields(line), ++number);
         if (!elements) {
             return tl::unexpected(std::move(elements.error()));
         }

@@ -58,6 +58,10 @@ void readRowBytes(DumpRow& row, std::string_view line, std::span<const std::stri
             row.isCut = words[i] == kEllipsis;
             // The text column of a full row may be redacted, or in another encoding.
             row.isDamaged = !row.isCut && row.bytes.size() != kUsualRowBytes;
+            // The same letters in another order: xxd -e.
+            const std::string shown = columnLetters(asBytes(line.substr(before(line, words[i]).size())));
+            const std::string letters = columnLetters(row.bytes);
+            row.isSwapped = row.isSwapped || (shown != letters && std::ranges::is_permutation(shown, letters));
             return;
         }
         row.bytes.insert(row.bytes.end(), group->begin(), group->end());
@@ -131,6 +135,20 @@ std::optional<DumpStart> findDumpStart(const std::vector<std::string_view>& line
     return std::nullopt;
 }
 
+// Rows without offsets are certain only if each has its text column.
+NotationReadings readColumnRows(const std::vector<std::string_view>& lines) {
+    NotationReading reading{Notation::HexDump, {}};
+    for (const std::string_view line : lines) {
+        DumpRow row;
+        readRowBytes(row, line, split(line.substr(0, kMaxRowLength), " \t"));
+        if (!row.hasTextColumn) {
+            return {};
+        }
+        reading.bytes.insert(reading.bytes.end(), row.bytes.begin(), row.bytes.end());
+    }
+    return reading.bytes.size() < kUsualRowBytes ? NotationReadings() : NotationReadings{std::move(reading)};
+}
+
 class DumpReader {
 public:
     DumpReader(const DumpStart& start, const Limits& limits) : m_start(start), m_maxBytes(limits.frame) {}
@@ -197,7 +215,7 @@ Result<NotationReadings> readOffsetDump(std::string_view text, const Limits& lim
     const std::vector<std::string_view> lines = split(text, "\n");
     const auto start = findDumpStart(lines);
     if (!start) {
-        return NotationReadings();
+        return readColumnRows(lines);
     }
     for (std::size_t i = 0; i < start->line; ++i) {
         const auto rows = possibleRows(lines[i]);

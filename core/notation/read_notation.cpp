@@ -87,6 +87,10 @@ std::string normalised(std::string_view pasted) {
             text = text.substr(literal, text.rfind('\'') + 1 - literal);
         }
     }
+    if (const std::string_view whole = trimmed(text);
+        whole.size() > 4 && whole.starts_with("\\x") && isHexDigits(whole.substr(2))) {
+        return std::string(whole.substr(2));  // PostgreSQL's bytea
+    }
     return withoutFences(text);
 }
 

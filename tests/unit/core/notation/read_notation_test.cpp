@@ -75,6 +75,7 @@ std::vector<std::string> printedForms(ByteView bytes) {
             "```text\n" + toBase64(bytes) + "\n```",
             dump(bytes, "{:08x}  {:48} |{}|\n"),
             dump(bytes, "10:00:00.123 [net] {:04x}: {:48}  {}\r\n"),
+            dump(bytes, "{1:48}  {2}\n"),
             dump(bytes, "{:07o} {}\n")};
 }
 
@@ -96,12 +97,14 @@ TEST(ReadNotation, RandomBytesComeBackFromEveryNotation) {
 
 TEST(ReadNotation, WhatSurroundsTheBytesIsIgnored) {
     for (const char* text :
-         {"\ufeff0000000400ff0a0b\r\n", "`0000000400ff0a0b`", "\x1b[1;32m00 00 00 04\x1b[0m\r00 ff 0a 0b",
-          "Request 2\n00 00 00 04\n00 ff 0a 0b\n", "level=debug hex=\"0000000400ff0a0b\" len=8",
-          "0000\u00a00004 00ff 0a0b", "[a] 00 00 00 04 00 ff\n[a] 0a 0b", "%00%00%00%04%00%ff%0a%0b",
-          "00 00 00 04 // size\n00 ff 0a 0b", R"({"msg":"got b'\\x00\\x00\\x00\\x04\\x00\\xff\\n\\x0b'"})",
-          "<<0,0,0,4,0,255,\"\\n\\v\">>", "Array[Byte](0, 0, 0, 4, 0, 0xff.toByte, 10, 11)",
-          "[0u8, 0, 0, 4, 0, 255, 10, 11]"}) {
+         {"\ufeff0000000400ff0a0b\r\n", "`0000000400ff0a0b`",
+          "2026-01-02 10:00:00,123 00 00 00 04\n2026-01-02 10:00:01,004 00 ff 0a 0b",
+          "10:00:00 00 00 00 04 00 ff 0a 0b (8 bytes)", "['0x0', '0x0', '0x0', '0x4', '0x0', '0xff', '0xa', '0xb']",
+          "\\x0000000400ff0a0b", "\x1b[1;32m00 00 00 04\x1b[0m\r00 ff 0a 0b", "Request 2\n00 00 00 04\n00 ff 0a 0b\n",
+          "level=debug hex=\"0000000400ff0a0b\" len=8", "0000\u00a00004 00ff 0a0b", "[a] 00 00 00 04 00 ff\n[a] 0a 0b",
+          "%00%00%00%04%00%ff%0a%0b", "00 00 00 04 // size\n00 ff 0a 0b",
+          R"({"msg":"got b'\\x00\\x00\\x00\\x04\\x00\\xff\\n\\x0b'"})", "<<0,0,0,4,0,255,\"\\n\\v\">>",
+          "Array[Byte](0, 0, 0, 4, 0, 0xff.toByte, 10, 11)", "[0u8, 0, 0, 4, 0, 255, 10, 11]"}) {
         EXPECT_EQ(readingsOf(text).front(), "0000000400ff0a0b") << text;
     }
     EXPECT_THAT(readingsOf(std::string_view("\xff\xfe"
@@ -136,6 +139,7 @@ TEST(ReadNotation, AFaultIsRefusedWithItsPlaceAndNoByteIsDropped) {
         {"{0, 0, 0, 4, x, 255}", "element 4: \"x\""},
         {"0000: 00 01\n0002: 00 zz\n", "line 2 of the dump"},
         {"0000: 00 01\n0002: 00 02\n0008: 00 03\n", "at offset 4"},
+        {"00000000: 64636261 68676665 6c6b6a69 706f6e6d  abcdefghijklmnop\n00000010: 00000000", "byte order"},
         {"00 00 00 63\n*\n01 02", "od -v"},
         {R"("\u0000\ufffd")", "replaced the value"},
         {R"(b'\x00\q')", "byte 1"}};
