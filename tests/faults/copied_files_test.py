@@ -55,6 +55,11 @@ class CopiedFiles(unittest.TestCase):
         result = bscope("offsets", "--file", DATA / "clear-elr" / "__cluster_metadata-0", "--state")
         self.assertRegex(result.stdout, r"partitionEpoch +6 ")
 
+    def test_group_events_show_the_date_where_it_changes(self):
+        result = bscope("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")
+        dates = [line for line in result.stdout.splitlines() if line.startswith("--")]
+        self.assertEqual(dates, ["-- 2023-11-17 (UTC)"])
+
     def test_a_damaged_jar_is_noticed(self):
         jar = self.root / "own.jar"
         with zipfile.ZipFile(jar, "w") as archive:

@@ -85,6 +85,12 @@ void WatchedGroups::print() {
         if (m_printing.isJson) {
             appendEventJson(out, event);
         } else {
+            constexpr std::size_t kDateLength = 10;
+            const std::string date = eventTime(event.timeMs).substr(0, kDateLength);
+            if (!date.empty() && !m_date.empty() && date != m_date) {
+                out += "-- " + date + " (UTC)\n";
+            }
+            m_date = date.empty() ? m_date : date;
             appendEventLine(out, event, text);
         }
         out += '\n';

@@ -52,6 +52,7 @@ private:
     TimelineSet m_timelines;
     std::map<std::string, bool> m_busy;
     std::set<std::pair<std::string, std::int16_t>> m_refusals;  // group and error code
+    std::string m_date;                                         // of the last line of text
 };
 
 }  // namespace brokerscope
