@@ -391,3 +391,7 @@ BROKERSCOPE_MESSAGE(ConnectionsSkipped, "CONNECTIONS_SKIPPED", "{0:connections} 
 // {0} bytes
 BROKERSCOPE_MESSAGE(UnrecognizedBytesSkipped, "UNRECOGNIZED_BYTES_SKIPPED",
                     "{0:bytes} skipped before the connection was recognized as Kafka")
+
+// {0} lastOffsetDelta, {1} record count
+BROKERSCOPE_MESSAGE(LastOffsetDeltaDiffers, "LAST_OFFSET_DELTA_DIFFERS",
+                    "lastOffsetDelta {0} disagrees with the record count {1}; a producer must send the count minus one")

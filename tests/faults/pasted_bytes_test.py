@@ -106,6 +106,11 @@ class Identification(unittest.TestCase):
         self.assertIn("orders", result.stdout)
         self.assertIn('assumed protocol type "consumer"', result.stderr)
 
+    def test_a_producer_batch_is_not_called_compacted(self):
+        output = bscope("decode", text("produce-last-offset-delta.hex")).stdout
+        self.assertIn("lastOffsetDelta 1 disagrees with the record count 1", output)
+        self.assertNotIn("compaction", output)
+
 
 class Hints(unittest.TestCase):
     def test_a_failed_decode_says_what_would_fit(self):

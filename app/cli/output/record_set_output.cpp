@@ -30,12 +30,17 @@ void RecordSetOutput::printSet(const NodeRef& records, const NodeRef& parent, co
     for (const Diagnostic& remark : recordsRemarks(request, records)) {
         m_context.line("  ! " + diagnosticLine(remark));
     }
-    if (!m_printer) {
-        m_printer.emplace(m_context, SegmentOptions(), 0);
+    const auto& layouts = records.tree().layouts;
+    const bool isProduce = !layouts.empty() && layouts.back()->spec->name == "ProduceRequest";
+    std::optional<SegmentPrinter>& printer = isProduce ? m_producePrinter : m_printer;
+    if (!printer) {
+        SegmentOptions options;
+        options.mayBeCompacted = !isProduce;
+        printer.emplace(m_context, std::move(options), 0);
     }
     const auto nameOf = [names](const Uuid& id) { return names != nullptr ? names->name(id) : std::nullopt; };
-    m_printer->begin(topicOfRecords(m_context.registry(), m_printer->topicRecords(), records, nameOf));
-    m_printer->printSet(records.content(), abortedIn(parent));
+    printer->begin(topicOfRecords(m_context.registry(), printer->topicRecords(), records, nameOf));
+    printer->printSet(records.content(), abortedIn(parent));
 }
 
 void RecordSetOutput::print(const NodeRef& message, const TopicNames* names, const NodeRef& request) {

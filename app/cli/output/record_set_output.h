@@ -20,13 +20,16 @@ public:
     // ids have no known names. `request` is the body of what the message answers; invalid: nothing, or not known.
     void print(const NodeRef& message, const TopicNames* names, const NodeRef& request);
     // Bytes were malformed in what was printed so far: a wrong checksum, records that could not be read.
-    bool hasError() const { return m_printer && m_printer->hasError(); }
+    bool hasError() const {
+        return (m_printer && m_printer->hasError()) || (m_producePrinter && m_producePrinter->hasError());
+    }
 
 private:
     void printSet(const NodeRef& records, const NodeRef& parent, const TopicNames* names, const NodeRef& request);
 
     const CommandContext& m_context;
     std::optional<SegmentPrinter> m_printer;
+    std::optional<SegmentPrinter> m_producePrinter;  // for batches that are not in a log yet
 };
 
 // The same for one message. False where bytes were malformed.

@@ -21,6 +21,7 @@ struct SegmentOptions {
     std::optional<std::uint64_t> most;                             // records; batches with batchesOnly
     bool isJson = false;
     DecodeOption decode;
+    bool mayBeCompacted = true;  // false for the batches of a Produce request
 
     // Whether any of these offsets is asked for.
     bool wants(std::int64_t first, std::int64_t last) const { return last >= from && first <= to; }

@@ -71,7 +71,8 @@ void SegmentText::readRecords(const BatchEntry& entry, Take take) {
     m_recordIndex = -1;
     m_reader.open(entry);
     const BatchHeader& header = m_reader.header();
-    const bool isCompacted = entry.kind == EntryKind::Batch && header.recordsCount != header.lastOffsetDelta + 1LL;
+    const bool isCompacted = m_options.mayBeCompacted && entry.kind == EntryKind::Batch &&
+                             header.recordsCount != header.lastOffsetDelta + 1LL;
     std::optional<OffsetGaps> gaps = isCompacted ? std::optional<OffsetGaps>(header) : std::nullopt;
     while (m_reader.next()) {
         ++m_recordIndex;
