@@ -14,7 +14,7 @@ namespace brokerscope {
 struct RecognizedFile {
     LogFileKind kind = LogFileKind::Unknown;
     LogFileName name;
-    std::optional<Diagnostic> remark;  // name and content disagree (FileNameDiffers)
+    std::optional<Diagnostic> remark;  // name and content disagree (FileNameDiffers); of Unknown: why it is no segment
     bool isCapture = false;            // of kind Unknown: a packet capture
     ByteBuffer first;                  // its first bytes, at most kFirstShown
     static constexpr std::size_t kFirstShown = 16;

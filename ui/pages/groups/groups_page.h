@@ -109,8 +109,8 @@ private:
 
     QPointer<GroupsFeed> m_feed;
     std::string m_group;
-    std::int64_t m_provisionalUntilMs =
-        0;  // until then, the empty group that the page selected gives way to a live one
+    // Until then, an empty group that the page selected gives way to one with members.
+    std::int64_t m_provisionalUntilMs = 0;
     QString m_wanted;
     QString m_evidenceMember;  // id of the member that the evidence last asked for is about
     bool m_hasList = false;    // the feed has said which groups there are
