@@ -25,9 +25,8 @@ bool isWholeRequest(const SchemaRegistry& registry, const ByteBuffer& frame, con
     return !tree->hasErrors() && tree->unread == 0;
 }
 
-Result<PastedRequest> requestOfDump(const SchemaRegistry& registry, std::string_view text, const Limits& limits) {
+Result<PastedRequest> requestOfDump(const SchemaRegistry& registry, Result<PastedDump> dump, const Limits& limits) {
     static constexpr std::array kShapeNames{"hex", "a hex dump", "an array of bytes", "a bytes literal", "base64"};
-    auto dump = readDump(text, limits);
     if (!dump) {
         return tl::unexpected(dump.error());
     }
@@ -51,8 +50,8 @@ Result<PastedRequest> requestOfDump(const SchemaRegistry& registry, std::string_
 }
 
 // A dump or a literal may show the JSON that records hold, while JSON and log lines may hold words that pass for bytes.
-bool holdsBytesItself(const SchemaRegistry& registry, std::string_view text, const Limits& limits) {
-    const auto dump = readDump(text, limits);
+bool holdsBytesItself(const SchemaRegistry& registry, std::string_view text, const Result<PastedDump>& dump,
+                      const Limits& limits) {
     return dump && (dump->shape == DumpShape::HexDump ||
                     (dump->shape == DumpShape::Escaped && text.find('\\') < text.find('{')) ||
                     (dump->shape == DumpShape::Array && isWholeRequest(registry, dump->bytes, limits)));
@@ -208,7 +207,7 @@ Result<PastedRequest> requestOfJson(const SchemaRegistry& registry, const Commen
                                     const Limits& limits) {
     if (const JsonPart* hex = memberCalled(&json.root(), "hex");
         hex != nullptr && hex->kind == JsonPart::Kind::String) {
-        return requestOfDump(registry, json.stringOf(*hex), limits);
+        return requestOfDump(registry, readDump(json.stringOf(*hex), limits), limits);
     }
     const PastedParts parts = pastedPartsOf(json.root());
     if (parts.body == nullptr || parts.body->kind != JsonPart::Kind::Object) {
@@ -259,14 +258,14 @@ std::optional<std::string> jsonObjectWithin(std::string_view text) {
 Result<PastedRequest> readPastedRequest(const SchemaRegistry& registry, std::string_view text, PastePlace place,
                                         const Limits& limits) {
     auto object = jsonObjectWithin(text);
-    auto dumped = requestOfDump(registry, text, limits);
-    const bool isBytes = dumped && holdsBytesItself(registry, text, limits);
+    auto dump = readDump(text, limits);
+    const bool isBytes = holdsBytesItself(registry, text, dump, limits);
     if (!isBytes && text.find("RequestData(") != std::string_view::npos && !object) {
         return failure(MessageId::Other, {"Java's toString() output is ambiguous and cannot be parsed; paste the JSON "
                                           "from the broker's request log (kafka.request.logger)"});
     }
     if (isBytes || !object) {
-        return dumped;
+        return requestOfDump(registry, std::move(dump), limits);
     }
     return CommentedJson::parse(std::move(*object), limits).and_then([&](const CommentedJson& json) {
         return requestOfJson(registry, json, place, limits);
