@@ -35,6 +35,9 @@ constexpr std::array kRaisingReasons{GroupReason::Joined, GroupReason::Left, Gro
                                      GroupReason::PollTimeout, GroupReason::Fenced};
 constexpr std::uint32_t kFewSigns = 3;
 constexpr std::int64_t kMuchLonger = 3;
+// Two thirds of the shortest session that brokers accept by default (group.min.session.timeout.ms). A client that
+// closes stops committing a moment before it leaves.
+constexpr std::int64_t kMinSessionSilenceMs = 4'000;
 
 }  // namespace
 
@@ -118,7 +121,7 @@ SessionLength TriggerFinder::sessionOf(const MemberCell& cell) const {
 // Heartbeats have a pace, and who leaves says so there: one pause of before is no measure. Commits come as they like.
 bool TriggerFinder::isLongSilence(const MemberCell& cell, std::int64_t silenceMs) const {
     if (!isHeard()) {
-        return silenceMs >= kMuchLonger * std::max<std::int64_t>(cell.longestSilenceMs, 1);
+        return silenceMs >= std::max(kMuchLonger * cell.longestSilenceMs, kMinSessionSilenceMs);
     }
     const std::int64_t paceMs = (cell.lastSignMs - cell.firstSignMs) / std::max<std::int64_t>(cell.signs - 1, 1);
     return silenceMs > cell.longestSilenceMs && silenceMs >= kMuchLonger * std::max<std::int64_t>(paceMs, 1);

@@ -91,12 +91,14 @@ TEST(MemberDepartures, CommitsAreSignsOfLife) {
         return log.events();
     };
     Certainty certainty = Certainty::Observed;
-    const MemberDeparted missed = departureOf(story(6'600), certainty);
+    const MemberDeparted missed = departureOf(story(10'600), certainty);
     EXPECT_EQ(missed.member.reason, GroupReason::SessionTimeout);
-    EXPECT_EQ(missed.member.words, "no activity for 1600 ms, longest earlier gap 250 ms");
+    EXPECT_EQ(missed.member.words, "no activity for 5600 ms, longest earlier gap 250 ms");
     EXPECT_EQ(certainty, Certainty::Inferred);
     // How long a session of the group is, is in no record: that it lived shortly before tells nothing.
     EXPECT_EQ(departureOf(story(5'100), certainty).member.reason, GroupReason::Unknown);
+    // Kafka Streams takes about a second to close.
+    EXPECT_EQ(departureOf(story(6'000), certainty).member.reason, GroupReason::Unknown);
 }
 
 GroupSessions consumerSession(std::int32_t timeoutMs, std::int32_t heartbeatMs) {
@@ -178,7 +180,7 @@ TEST(MemberDepartures, CommitsOfTasksAreSignsOfLife) {
         Assignment committed{{"g-repartition", Uuid(), TaskRole::Active, {1}, {}}};
         log.at(ms).say(OffsetsCommitted{{}, std::make_shared<const Assignment>(committed), false, 0});
     }
-    log.at(6'600).gone("B").group("Assigning", 3);
+    log.at(10'600).gone("B").group("Assigning", 3);
     Certainty certainty = Certainty::Observed;
     EXPECT_EQ(departureOf(log.events(), certainty).member.reason, GroupReason::SessionTimeout);
 }
