@@ -112,7 +112,9 @@ std::optional<int> continuingBase(const DumpRow& row, std::string_view nextLine)
     for (const DumpRow& next : possibleRows(nextLine)) {
         for (const int base : {16, 8, 10}) {
             const auto offset = offsetOf(row, base);
-            if (offset && offsetOf(next, base) == *offset + row.bytes.size()) {
+            // Only od counts in octal. Elsewhere 0020 after a full first row means that a row is missing.
+            const bool isPossible = base != 8 || row.offset.size() == kSwappedOffsetDigits;
+            if (isPossible && offset && offsetOf(next, base) == *offset + row.bytes.size()) {
                 return base;
             }
         }
