@@ -69,6 +69,23 @@ Assignment committedIn(const NodeRef& request) {
     return normalized(std::move(partitions));
 }
 
+std::vector<OffsetsCommitted::Position> offsetsIn(const NodeRef& request, const SharedAssignment& named) {
+    std::vector<OffsetsCommitted::Position> offsets;
+    for (const NodeRef& topic : elementsField(request, "topics")) {
+        std::string name(textField(topic, "name").value_or(""));
+        if (name.empty()) {
+            const Uuid id = uuidField(topic, "topicId");
+            const auto known = std::ranges::find(*named, id, &AssignedTopic::id);
+            name = known != named->end() && !known->name.empty() ? known->name : id.toString();
+        }
+        for (const NodeRef& partition : elementsField(topic, "partitions")) {
+            offsets.push_back({name, static_cast<std::int32_t>(integerField(partition, "partitionIndex", -1)),
+                               integerField(partition, "committedOffset", -1)});
+        }
+    }
+    return offsets;
+}
+
 // The group is spoken of again after the connection was lost.
 void sayWatchedAgain(const GroupExchange& exchange, FollowedGroup& group, EventList& events) {
     if (group.blindSinceMs) {
@@ -189,6 +206,8 @@ void ExchangeEvents::Followed::commit(const GroupExchange& exchange, EventList& 
     OffsetsCommitted committed;
     committed.memberId = textField(exchange.request, "memberId").value_or("");
     committed.partitions = names.named(shared(committedIn(exchange.request)));
+    committed.offsets = std::make_shared<const std::vector<OffsetsCommitted::Position>>(
+        offsetsIn(exchange.request, committed.partitions));
     committed.isTransactional = exchange.apiKey == api_key::kTxnOffsetCommit;
     committed.errorCode = exchange.errorCode;
     events.at(exchange.endMs());

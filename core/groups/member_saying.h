@@ -98,10 +98,17 @@ struct MemberStep {
 
 // Offsets were committed. One event for each request or operation.
 struct OffsetsCommitted {
-    std::string memberId;         // empty: not told (records)
-    SharedAssignment partitions;  // which, without the offsets
+    struct Position {
+        std::string topic;  // its id where the name is not known
+        std::int32_t partition = 0;
+        std::int64_t offset = 0;
+    };
+
+    std::string memberId;  // empty: not told (records)
+    SharedAssignment partitions;
     bool isTransactional = false;
-    std::int16_t errorCode = 0;  // the first one above 0: a stale commit
+    std::int16_t errorCode = 0;                                 // the first one above 0: a stale commit
+    std::shared_ptr<const std::vector<Position>> offsets = {};  // null: not known
 };
 
 // A request of a member was refused: stale epochs and generations, fenced ids, wrong coordinators.

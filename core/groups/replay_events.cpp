@@ -368,6 +368,7 @@ void ReplayEvents::sayCurrent(const std::string& id, const MemberCurrentFact& fa
 void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events) const {
     OffsetsCommitted committed;
     Assignment partitions;
+    std::vector<OffsetsCommitted::Position> offsets;
     const GroupStateChange* first = nullptr;
     for (const GroupStateChange& change : operation.changes) {
         if (isOffsetCommit(change.key.type) && isInForce(change)) {
@@ -377,12 +378,14 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
                                   TaskRole::Active,
                                   {change.key.partition},
                                   {}});
+            offsets.push_back({std::string(change.key.topic), change.key.partition, change.commitAfter->offset});
         }
     }
     if (first == nullptr) {
         return;
     }
     committed.partitions = shared(normalized(std::move(partitions)));
+    committed.offsets = std::make_shared<const std::vector<OffsetsCommitted::Position>>(std::move(offsets));
     committed.isTransactional = operation.kind == GroupOperationKind::TransactionCommitted;
     // Of a transaction the marker is what makes it so.
     events.from(committed.isTransactional ? RecordPlace{operation.partition, operation.lastOffset} : first->record);

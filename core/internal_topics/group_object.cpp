@@ -1,5 +1,6 @@
 #include "core/internal_topics/group_object.h"
 
+#include "core/internal_topics/consumer_protocol.h"
 #include "core/internal_topics/fact_list.h"
 #include "core/internal_topics/fact_slot.h"
 
@@ -92,7 +93,7 @@ void addNumber(FactList& list, const char* name, const Fact& fact, std::string_v
     }
 }
 
-void writeClassicMember(FactJson& json, const ClassicMemberFact& member) {
+void writeClassicMember(FactJson& json, const ClassicMemberFact& member, const TopicRecordReader* ofConsumer) {
     json.object([&] {
         CutObject object(json, member, "members.");
         object.textOrNull("instanceId", "groupInstanceId", member.instanceId);
@@ -102,10 +103,13 @@ void writeClassicMember(FactJson& json, const ClassicMemberFact& member) {
         object.number("sessionTimeoutMs", "sessionTimeout", member.sessionTimeoutMs);
         object.add("subscription", "subscription", [&] { json.base64(member.subscription); });
         object.add("assignment", "assignment", [&] { json.base64(member.assignment); });
+        if (ofConsumer != nullptr) {
+            writeConsumerProtocol(json, *ofConsumer, member);
+        }
     });
 }
 
-void addClassic(FactList& list, const ClassicGroupFact& fact) {
+void addClassic(FactList& list, const ClassicGroupFact& fact, const TopicRecordReader* reader) {
     const RecordPlace& from = fact.record;
     addNumber(list, "generationId", fact, "generation", fact.generation);
     if (isRead(fact, "protocolType")) {
@@ -118,7 +122,9 @@ void addClassic(FactList& list, const ClassicGroupFact& fact) {
     }
     addNumber(list, "stateTimestampMs", fact, "currentStateTimestamp", fact.stateTimestampMs);
     for (const auto& member : fact.members) {
-        list.add({kMembers, member->memberId}, from, [&](FactJson& json) { writeClassicMember(json, *member); });
+        list.add({kMembers, member->memberId}, from, [&](FactJson& json) {
+            writeClassicMember(json, *member, fact.protocolType == "consumer" ? reader : nullptr);
+        });
     }
 }
 
@@ -363,12 +369,12 @@ std::vector<DoubtfulFact> doubtfulFacts(const std::vector<StateFact>& facts, con
 }  // namespace
 
 StateObject groupObject(const GroupStateReplay& replay, const GroupState& group,
-                        const std::function<std::string(std::int32_t)>& typeName) {
+                        const std::function<std::string(std::int32_t)>& typeName, const TopicRecordReader* reader) {
     FactList list;
     list.text({"type"}, {}, groupTypeName(group.type));
     list.text({"state"}, {}, stateWord(group));
     if (group.classic != nullptr) {
-        addClassic(list, *group.classic);
+        addClassic(list, *group.classic, reader);
     }
     addEpochs(list, group);
     for (const auto& [id, member] : group.members) {

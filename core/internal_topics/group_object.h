@@ -19,9 +19,11 @@ namespace brokerscope {
 //   regularExpressions[pattern], records[type name]                                       the latter kept raw
 //   offsets[topic-partition], pendingOffsets[topic-partition].producer[id]
 //
-// `typeName` names record types (GroupRecordReader::typeName).
+// `typeName` names record types (GroupRecordReader::typeName). With `reader`, classic consumers have their subscription
+// and assignment decoded too (writeConsumerProtocol).
 StateObject groupObject(const GroupStateReplay& replay, const GroupState& group,
-                        const std::function<std::string(std::int32_t)>& typeName);
+                        const std::function<std::string(std::int32_t)>& typeName,
+                        const TopicRecordReader* reader = nullptr);
 
 // One committed offset of it, as that object has it: offsets[topic-partition]. Nothing: there is none.
 std::optional<StateFact> committedOffsetFact(const GroupStateReplay& replay, const GroupState& group,

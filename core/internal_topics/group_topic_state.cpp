@@ -6,7 +6,7 @@ namespace brokerscope {
 
 GroupTopicState::GroupTopicState(const TopicRecordReader& reader, std::int32_t partition, TakeGroupOperation take,
                                  const Limits& limits)
-    : m_names(reader, limits), m_replay(reader, partition, std::move(take), limits) {}
+    : m_reader(&reader), m_names(reader, limits), m_replay(reader, partition, std::move(take), limits) {}
 
 std::vector<StateObjectId> GroupTopicState::objects() const {
     std::vector<StateObjectId> all;
@@ -21,7 +21,8 @@ std::optional<StateObject> GroupTopicState::object(const StateObjectId& id) cons
     if (group == nullptr) {
         return std::nullopt;
     }
-    return groupObject(m_replay, *group, [this](std::int32_t type) { return m_names.typeName(type); });
+    return groupObject(
+        m_replay, *group, [this](std::int32_t type) { return m_names.typeName(type); }, m_reader);
 }
 
 }  // namespace brokerscope

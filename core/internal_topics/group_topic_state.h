@@ -28,6 +28,7 @@ public:
     const GroupStateReplay& replay() const { return m_replay; }
 
 private:
+    const TopicRecordReader* m_reader;
     GroupRecordReader m_names;
     GroupStateReplay m_replay;
 };

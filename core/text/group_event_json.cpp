@@ -71,6 +71,18 @@ public:
     void operator()(const CommitsMade& fact) const {
         addTextOrNull(m_object, "member", fact.commit.memberId);
         addAssignment(m_object, m_out, "partitions", fact.commit.partitions);
+        if (fact.commit.offsets) {
+            m_object.addKey("offsets");
+            m_out += '[';
+            for (const auto& [topic, partition, offset] : *fact.commit.offsets) {
+                m_out += m_out.back() == '[' ? "" : ",";
+                JsonObject position(m_out);
+                position.add("topic", shownName(topic));
+                position.add("partition", partition);
+                position.add("offset", offset);
+            }
+            m_out += ']';
+        }
         m_object.add("transactional", fact.commit.isTransactional);
         m_object.add("error", std::int64_t{fact.commit.errorCode});
     }

@@ -151,7 +151,8 @@ public:
     std::string operator()(const CommitsMade& fact) const {
         const OffsetsCommitted& commit = fact.commit;
         return fmt::format("{}offsets {}: {}{}", commit.isTransactional ? "transactional " : "",
-                           commit.errorCode == 0 ? "committed" : "not committed", partitions(commit.partitions),
+                           commit.errorCode == 0 ? "committed" : "not committed",
+                           commit.offsets ? positions(*commit.offsets) : partitions(commit.partitions),
                            (commit.memberId.empty() ? "" : " by " + name(commit.memberId)) +
                                (commit.errorCode == 0 ? "" : fmt::format(" (error {})", commit.errorCode)));
     }
@@ -185,6 +186,18 @@ private:
     }
     std::string partitions(const SharedAssignment& assignment) const {
         return assignmentText(assignment, m_options.mostPartitions);
+    }
+
+    std::string positions(const std::vector<OffsetsCommitted::Position>& offsets) const {
+        const std::size_t shown =
+            m_options.mostPartitions == 0 ? offsets.size() : std::min(offsets.size(), m_options.mostPartitions);
+        std::string text;
+        for (const auto& [topic, partition, offset] : std::span(offsets).first(shown)) {
+            text += fmt::format("{}{}-{} at {}", text.empty() ? "" : ", ", escapedName(topic), partition, offset);
+        }
+        return shown < offsets.size() ? fmt::format("{} and {} more", text, offsets.size() - shown)
+               : text.empty()         ? "-"
+                                      : text;
     }
 
     const EventTextOptions& m_options;

@@ -2,6 +2,7 @@
 
 #include "app/cli/support/counted.h"
 #include "app/cli/topics/fetch_from.h"
+#include "core/internal_topics/consumer_protocol.h"
 #include "core/text/assignment_text.h"
 
 #include <algorithm>
@@ -190,7 +191,8 @@ void OffsetsState::printText(const StateObject& object, std::int32_t partition) 
     }
     for (const StateFact& fact : object.facts) {
         const bool isMasked = fact.isSecret && !m_context.global.unmask;
-        m_out += fmt::format("  {:<{}}  {}", escapedName(factName(fact.path)), width, isMasked ? kMask : fact.json);
+        m_out += fmt::format("  {:<{}}  {}", escapedName(factName(fact.path)), width,
+                             isMasked ? std::string(kMask) : withoutDecodedBase64(fact.json));
         m_out += fact.from.offset < 0 ? std::string() : fmt::format("  from {}", placeText(fact.from));
         m_out += '\n';
     }
