@@ -1,12 +1,12 @@
 find_package(PkgConfig REQUIRED)
 
 brokerscope_library(FOLDER core/base LINKS fmt::fmt tl::expected Threads::Threads)
-brokerscope_library(FOLDER core/schema LINKS core_base nlohmann_json::nlohmann_json PRIVATE_LINKS libzip::zip brokerscope_embedded)
+brokerscope_library(FOLDER core/schema LINKS core_base nlohmann_json::nlohmann_json PRIVATE_LINKS core_input brokerscope_embedded)
 brokerscope_library(FOLDER core/value LINKS core_schema)
 brokerscope_library(FOLDER core/codec LINKS core_value)
 
 # Folders join as they come to hold sources.
-foreach(folder notation security records internal_topics document log_files query topology exchange groups capture identify collections text)
+foreach(folder input notation security records internal_topics document log_files query topology exchange groups capture identify collections text)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

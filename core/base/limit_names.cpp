@@ -16,6 +16,10 @@ std::span<const LimitName> limitNames() {
         LimitName{"ratio", &Limits::ratio, false},
         LimitName{"window", &Limits::window, true},
         LimitName{"state", &Limits::state, true},
+        LimitName{"archiveSize", &Limits::archiveSize, true},
+        LimitName{"archiveRatio", &Limits::archiveRatio, false},
+        LimitName{"archiveEntries", &Limits::archiveEntries, false},
+        LimitName{"archiveDepth", &Limits::archiveDepth, false},
     };
     return kNames;
 }

@@ -23,6 +23,11 @@ struct Limits {
     std::uint64_t ratio = 20000;              // bytes that one compressed byte may become, once 16 MiB are out
     std::uint64_t window = 67108864;          // bytes of its output that zstd may keep to refer back to
     std::uint64_t state = 2147483648;  // bytes of what records of an internal topic make, and of an index of them
+    // Of one compressed or archived file, with the archives inside it.
+    std::uint64_t archiveSize = 17179869184;  // unpacked bytes
+    std::uint64_t archiveRatio = 500;         // unpacked bytes per byte read, once 256 MiB are out
+    std::uint64_t archiveEntries = 200'000;
+    std::uint64_t archiveDepth = 6;  // layers: tar.gz has two
 
     // Sets the limit called `name` (limitNames()).
     Result<void> set(std::string_view name, std::uint64_t value);

@@ -395,3 +395,6 @@ BROKERSCOPE_MESSAGE(UnrecognizedBytesSkipped, "UNRECOGNIZED_BYTES_SKIPPED",
 // {0} lastOffsetDelta, {1} record count
 BROKERSCOPE_MESSAGE(LastOffsetDeltaDiffers, "LAST_OFFSET_DELTA_DIFFERS",
                     "lastOffsetDelta {0} disagrees with the record count {1}; a producer must send the count minus one")
+
+// {0} path, {1} cause
+BROKERSCOPE_MESSAGE(ArchiveDamaged, "ARCHIVE_DAMAGED", "cannot unpack all of {0}: {1}")

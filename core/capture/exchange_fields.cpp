@@ -1,6 +1,7 @@
 #include "core/capture/exchange_fields.h"
 
 #include "core/capture/exchange_columns.h"
+#include "core/capture/wire_size.h"
 #include "core/query/path_values.h"
 #include "core/topology/node_values.h"
 
@@ -113,12 +114,12 @@ constexpr std::array kColumns{
               [](Captured c, Registry, Visitor visit) { visitNumber(visit, c.packet()); }},
     ColumnRow{"bytes", Size, "total size of request and response",
               [](Captured c, Registry, Visitor visit) {
-                  visitNumber(visit, c.exchange.requestBytes() + c.exchange.responseBytes());
+                  visitNumber(visit, requestWireBytes(c.exchange) + responseWireBytes(c.exchange));
               }},
     ColumnRow{"requestBytes", Size, "request size",
-              [](Captured c, Registry, Visitor visit) { visitNumber(visit, c.exchange.requestBytes()); }},
+              [](Captured c, Registry, Visitor visit) { visitNumber(visit, requestWireBytes(c.exchange)); }},
     ColumnRow{"responseBytes", Size, "response size",
-              [](Captured c, Registry, Visitor visit) { visitNumber(visit, c.exchange.responseBytes()); }},
+              [](Captured c, Registry, Visitor visit) { visitNumber(visit, responseWireBytes(c.exchange)); }},
     ColumnRow{"answered", Flag, "both request and response are present",
               [](Captured c, Registry, Visitor visit) {
                   visit({c.exchange.request != nullptr && c.exchange.response != nullptr, {}});

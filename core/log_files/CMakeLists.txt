@@ -1,1 +1,1 @@
-brokerscope_library(FOLDER core/log_files LINKS core_records)
+brokerscope_library(FOLDER core/log_files LINKS core_input core_records)

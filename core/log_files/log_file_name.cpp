@@ -1,5 +1,7 @@
 #include "core/log_files/log_file_name.h"
 
+#include "core/input/file_signature.h"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -94,6 +96,7 @@ std::string_view logFileKindPhrase(LogFileKind kind) {
 
 LogFileName readLogFileName(std::string_view name) {
     LogFileName found;
+    name = withoutCompressionSuffix(name);
     const std::size_t dot = name.rfind('.');
     if (dot != std::string_view::npos && dot > 0) {
         const auto* const suffix = std::find(kSuffixes.begin(), kSuffixes.end(), name.substr(dot + 1));

@@ -1,7 +1,12 @@
 #include "core/log_files/log_folder.h"
 
+#include "core/input/file_signature.h"
+#include "core/input/input_path.h"
+
 #include <algorithm>
 #include <filesystem>
+#include <fmt/format.h>
+#include <set>
 #include <tuple>
 
 namespace brokerscope {
@@ -15,22 +20,29 @@ std::string lastPart(const std::string& path) {
     return (normal.has_filename() ? normal : normal.parent_path()).filename().string();
 }
 
-void addEntry(LogFolder& folder, const fs::directory_entry& entry) {
-    std::error_code code;
-    std::string name = entry.path().filename().string();
-    if (entry.is_directory(code)) {
-        if (readPartitionName(name)) {
-            folder.partitions.push_back(entry.path().string());
+// People archive a log directory with the folders above it. A folder's name decides nothing: "kafka-1" may be either.
+Result<std::string> logFolderIn(const std::string& path, const Limits& limits) {
+    std::set<std::string> folders;
+    std::set<std::string> directories;
+    for (const InputFile& file : listArchive(path, limits).value_or(std::vector<InputFile>())) {
+        const LogFileName name = readLogFileName(file.name);
+        const bool isOfDirectory =
+            name.kind == LogFileKind::OffsetCheckpoint || name.kind == LogFileKind::MetaProperties;
+        if (!name.offset && !isOfDirectory) {
+            continue;
         }
-        return;
+        const fs::path folder = fs::path(file.path).parent_path();
+        const bool isPartition =
+            !isOfDirectory && folder.string().size() > path.size() && readPartitionName(folder.filename().string());
+        folders.insert(folder.string());
+        directories.insert((isPartition ? folder.parent_path() : folder).string());
     }
-    // macOS adds these to folders that it copies or archives.
-    if (entry.is_regular_file(code) && !name.starts_with("._") && name != ".DS_Store") {
-        const std::uint64_t size = entry.file_size(code);
-        if (!code) {
-            folder.files.push_back({std::move(name), entry.path().string(), size});
-        }
+    if (directories.size() > 1) {
+        return failure(MessageId::FileUnreadable,
+                       {path, fmt::format("it contains {} log directories; name one, such as {}", directories.size(),
+                                          *directories.begin())});
     }
+    return folders.empty() ? path : folders.size() == 1 ? *folders.begin() : *directories.begin();
 }
 
 auto orderOf(const std::string& path) {
@@ -45,34 +57,35 @@ bool LogFolder::isKnown() const {
                        [](const ListedFile& file) { return readLogFileName(file.name).kind != LogFileKind::Unknown; });
 }
 
-Result<LogFolder> readLogFolder(const std::string& path) {
+Result<LogFolder> readLogFolder(const std::string& path, const Limits& limits) {
+    const auto found = logFolderIn(path, limits);
+    auto listed = found.and_then([&limits](const std::string& inner) { return listInput(inner, limits); });
+    if (!listed) {
+        return tl::unexpected<Error>(listed.error());
+    }
     LogFolder folder;
-    folder.path = path;
-    folder.name = lastPart(path);
+    folder.path = *found;
+    folder.name = lastPart(folder.path);
     folder.partition = readPartitionName(folder.name);
-    std::error_code code;
-    fs::directory_iterator entry(path, code);
-    for (const fs::directory_iterator end; !code && entry != end; entry.increment(code)) {
-        addEntry(folder, *entry);
+    for (InputFile& file : listed->files) {
+        folder.files.push_back({std::move(file.name), std::move(file.path), file.size});
     }
-    if (code) {
-        return failure(MessageId::FileUnreadable, {path, code.message()});
-    }
-    std::sort(folder.files.begin(), folder.files.end(),
-              [](const ListedFile& a, const ListedFile& b) { return a.name < b.name; });
+    std::ranges::copy_if(listed->folders, std::back_inserter(folder.partitions),
+                         [](const std::string& below) { return readPartitionName(lastPart(below)).has_value(); });
     std::sort(folder.partitions.begin(), folder.partitions.end(),
               [](const std::string& a, const std::string& b) { return orderOf(a) < orderOf(b); });
     return folder;
 }
 
 std::string logBeside(const std::string& path) {
-    fs::path log(path);
+    const std::string_view plain = withoutCompressionSuffix(path);
+    fs::path log(plain);
     const LogFileName name = readLogFileName(log.filename().string());
     if (!name.suffix.empty()) {
         log.replace_extension();
     }
     log.replace_extension("log");
-    return name.suffix.empty() ? log.string() : log.string() + '.' + name.suffix;
+    return log.string() + (name.suffix.empty() ? "" : '.' + name.suffix) + path.substr(plain.size());
 }
 
 }  // namespace brokerscope

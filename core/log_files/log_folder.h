@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/base/limits.h"
 #include "core/log_files/log_file_name.h"
 
 #include <cstdint>
@@ -27,8 +28,10 @@ struct LogFolder {
     bool isKnown() const;
 };
 
-// Follows no folder below. What goes away while it is read is left out. Errors: FileUnreadable.
-Result<LogFolder> readLogFolder(const std::string& path);
+// Follows no folder below, except in an archive (core/input): there the result is the one log directory or partition
+// folder that it holds, at any depth. What goes away while it is read is left out. Errors: those of listInput();
+// FileUnreadable for an archive of several log directories.
+Result<LogFolder> readLogFolder(const std::string& path, const Limits& limits = {});
 
 // The path of the log that an index, or a snapshot, stands beside: of the same name, with the same suffix.
 std::string logBeside(const std::string& path);

@@ -1,27 +1,18 @@
 #include "core/schema/schema_sources.h"
 
+#include "core/base/file_byte_source.h"
 #include "core/base/saturated.h"
+#include "core/input/archive_reader.h"
 #include "core/schema/schema_fault.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <memory>
-#include <zip.h>
 
 namespace brokerscope {
 namespace {
 
 // All definitions of a jar may have as many times the limit of one. Those of Kafka 4.4.0 have half a million bytes.
 constexpr std::uint64_t kFilesOfLimit = 16;
-
-struct CloseArchive {
-    void operator()(zip_t* archive) const { zip_discard(archive); }
-};
-struct CloseFile {
-    void operator()(zip_file_t* file) const { zip_fclose(file); }
-};
-using Archive = std::unique_ptr<zip_t, CloseArchive>;
-using ArchiveFile = std::unique_ptr<zip_file_t, CloseFile>;
 
 bool isDefinition(std::string_view name) {
     const auto folders = definitionFolders();
@@ -30,46 +21,46 @@ bool isDefinition(std::string_view name) {
            });
 }
 
-// The size in the directory is foreign: it is believed up to the limit, and the bytes that come must match it.
-Result<std::string> readEntry(zip_t* archive, const zip_stat_t& entry, const std::string& file, const Limits& limits) {
-    if (entry.size > limits.schemaFile) {
-        return schemaUnreadable(file,
-                                fmt::format("{} bytes, limit \"schemaFile\" is {}", entry.size, limits.schemaFile));
+// The size in the directory is foreign, so the limit applies to the bytes that come as well.
+Result<std::string> readEntry(ArchiveReader& jar, const ArchiveEntry& entry, const std::string& file,
+                              const Limits& limits) {
+    std::string text;
+    for (;;) {
+        if (const std::uint64_t size = std::max<std::uint64_t>(entry.size.value_or(0), text.size());
+            size > limits.schemaFile) {
+            return schemaUnreadable(file, fmt::format("{} bytes, limit \"schemaFile\" is {}", size, limits.schemaFile));
+        }
+        const auto block = jar.nextBlock();
+        if (!block || !*block) {
+            return block ? Result<std::string>(std::move(text)) : schemaUnreadable(file, block.error().text());
+        }
+        text += asText((*block)->bytes);
     }
-    const ArchiveFile opened(zip_fopen_index(archive, entry.index, 0));
-    std::string text(entry.size, '\0');
-    if (!opened || zip_fread(opened.get(), text.data(), text.size()) != static_cast<zip_int64_t>(text.size())) {
-        return schemaUnreadable(file, opened ? zip_file_strerror(opened.get()) : zip_strerror(archive));
-    }
-    // libzip verifies the CRC only in a read that reaches the end.
-    char beyond = 0;
-    if (const zip_int64_t read = zip_fread(opened.get(), &beyond, 1); read != 0) {
-        return schemaUnreadable(file, read < 0 ? zip_file_strerror(opened.get()) : "longer than the jar declares");
-    }
-    return text;
 }
 
 }  // namespace
 
 Result<SchemaFiles> readSchemaJar(const std::string& path, const Limits& limits) {
-    int code = 0;
-    const Archive archive(zip_open(path.c_str(), ZIP_RDONLY, &code));
-    if (!archive) {
+    const auto source = FileByteSource::open(path);
+    const bool isZip =
+        source && wrappingOf((*source)->bytes(0, kSignatureBytes).value_or(ByteBuffer())) == Wrapping::Zip;
+    const auto jar = isZip ? ArchiveReader::open(**source, Wrapping::Zip) : failure(MessageId::Other);
+    if (!jar) {
         return schemaUnreadable(path, "not a jar; expected a folder of definitions, a jar or a source checkout");
     }
     SchemaFiles result;
     result.source = path;
     std::uint64_t total = 0;
-    const zip_int64_t count = zip_get_num_entries(archive.get(), 0);
-    for (zip_int64_t i = 0; i < count; ++i) {
-        zip_stat_t entry{};
-        const bool known = zip_stat_index(archive.get(), static_cast<zip_uint64_t>(i), 0, &entry) == 0;
-        if (!known || (entry.valid & ZIP_STAT_NAME) == 0 || (entry.valid & ZIP_STAT_SIZE) == 0 ||
-            !isDefinition(entry.name)) {
+    for (auto next = (*jar)->nextEntry(); !next || *next; next = (*jar)->nextEntry()) {
+        if (!next) {
+            return schemaUnreadable(path, next.error().text());
+        }
+        const ArchiveEntry& entry = **next;
+        if (!isDefinition(entry.name)) {
             continue;
         }
         const std::string file = path + "!" + entry.name;
-        auto text = readEntry(archive.get(), entry, file, limits);
+        auto text = readEntry(**jar, entry, file, limits);
         if (!text) {
             return tl::unexpected(text.error());
         }

@@ -1,5 +1,6 @@
 #include "core/text/exchange_json.h"
 
+#include "core/capture/wire_size.h"
 #include "core/codec/frame_layouts.h"
 #include "core/codec/frame_size.h"
 #include "core/document/nested_opener.h"
@@ -233,8 +234,8 @@ bool addExchangeJson(JsonObject& object, const ExchangeReading& reading, const S
     object.add("unread", shown.response != nullptr ? shown.response->unread : exchange.unread);
     object.addJson("diagnostics", diagnosticsText(said));
     object.addJson("errors", errorFindingsJson(*reading.registry, exchange.errors.findings));
-    object.add("requestBytes", exchange.requestBytes());
-    object.add("responseBytes", exchange.responseBytes());
+    object.add("requestBytes", requestWireBytes(exchange));
+    object.add("responseBytes", responseWireBytes(exchange));
     object.addJson("timing", timingJson(shown));
     return said.isWithinGood;
 }

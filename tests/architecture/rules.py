@@ -1,7 +1,7 @@
 """The include table: what each folder may include besides itself and the standard library."""
 
 OFFLINE = [
-    "core/base", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
+    "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
     "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/capture", "core/collections", "core/text",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
@@ -14,20 +14,21 @@ EXCHANGE = ["core/base", "core/schema", "core/value", "core/codec", "core/record
 # folder -> (folders, libraries)
 MAY_INCLUDE = {
     "core/base": ([], []),
+    "core/input": (["core/base"], ["archive", "zlib"]),
     "core/notation": (["core/base"], []),
     "core/security": (["core/base"], ["nlohmann", "openssl"]),
-    "core/schema": (["core/base"], ["nlohmann", "zip"]),
+    "core/schema": (["core/base", "core/input"], ["nlohmann"]),
     "core/value": (["core/base", "core/schema"], ["nlohmann"]),
     "core/codec": (["core/base", "core/schema", "core/value"], []),
     "core/records": (["core/base", "core/schema", "core/value", "core/codec"], ["zstd", "lz4", "snappy", "zlib", "isal"]),
     "core/internal_topics": (["core/base", "core/schema", "core/value", "core/codec", "core/records"], []),
     "core/document": (["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics"], []),
-    "core/log_files": (["core/base", "core/schema", "core/value", "core/codec", "core/records"], []),
+    "core/log_files": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], []),
     "core/topology": (["core/base", "core/schema", "core/value"], []),
     "core/query": (["core/base", "core/schema", "core/value"], []),
     "core/exchange": (EXCHANGE, []),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
-    "core/capture": (EXCHANGE + ["core/exchange", "core/security"], []),
+    "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security"], []),
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
     "core/text": (OFFLINE, ["nlohmann"]),
@@ -63,7 +64,7 @@ EVERYWHERE = ["fmt", "tl"]
 
 # First part of an <include> -> library name as above, beside the class headers of Qt (qt_headers.py).
 LIBRARY_OF = {
-    "nlohmann": "nlohmann", "zip.h": "zip", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain",
+    "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
     "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "isa-l": "isal",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
@@ -71,7 +72,7 @@ LIBRARY_OF = {
 
 # CMake target -> libraries as above.
 LIBRARY_OF_TARGET = {
-    "fmt::fmt": ["fmt"], "tl::expected": ["tl"], "nlohmann_json::nlohmann_json": ["nlohmann"], "libzip::zip": ["zip"],
+    "fmt::fmt": ["fmt"], "tl::expected": ["tl"], "nlohmann_json::nlohmann_json": ["nlohmann"], "LibArchive::LibArchive": ["archive"],
     "zstd::libzstd_shared": ["zstd"], "Snappy::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "PkgConfig::liblz4": ["lz4"],
     "PkgConfig::libisal": ["isal"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
@@ -82,7 +83,7 @@ OWN_TARGETS = {"Threads::Threads", "brokerscope_embedded", "brokerscope_unoptimi
 
 # The standard library, and what the systems offer for files and terminals. What is in no table is refused.
 STANDARD = set("""
-algorithm array atomic barrier bit bitset cassert cctype cerrno charconv chrono climits cmath compare complex concepts
+algorithm array atomic barrier bit bitset cassert cctype cerrno charconv chrono climits clocale cmath compare complex concepts
 condition_variable csignal cstdarg cstddef cstdint cstdio cstdlib cstring ctime deque exception filesystem forward_list fstream
 functional future initializer_list iomanip ios iosfwd iostream istream iterator latch limits list locale map memory
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex

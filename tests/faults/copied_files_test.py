@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """Broker files and jars as people copy them."""
 
+import subprocess
 import tempfile
 import unittest
 import zipfile
 from pathlib import Path
 
 import logs
-from bscope import bscope
+from bscope import bscope, command, objects
 
 DATA = Path(__file__).parent / "data" / "copied"
 
@@ -43,9 +44,13 @@ class CopiedFiles(unittest.TestCase):
     def test_a_foreign_segment_is_refused_under_any_name(self):
         redpanda = DATA / "foreign-segment" / "4-1-v1.log"
         for path, reason in ((redpanda, "Redpanda"), (self.write("x.log", redpanda.read_bytes()), "not a Kafka segment")):
-            result = bscope("dump", path)
-            self.assertEqual((result.returncode, result.stdout), (2, ""))
-            self.assertIn(reason, result.stderr)
+            for words in (("dump",), ("offsets", "--file"), ("groups", "watch", "--file")):
+                result = bscope(*words, path)
+                self.assertEqual((result.returncode, result.stdout), (2, ""))
+                self.assertIn(reason, result.stderr)
+        self.assertEqual(bscope("offsets", "--file", redpanda.parent).returncode, 2)
+        piped = subprocess.run(command("dump", "-"), input=redpanda.read_bytes(), capture_output=True, check=False)
+        self.assertEqual((piped.returncode, piped.stdout), (2, b""))
 
     def test_linked_lz4_blocks_get_a_warning(self):
         result = bscope("dump", *(DATA / "lz4-blocks" / "orders-0").glob("*.log"), "--format", "json")
@@ -59,6 +64,23 @@ class CopiedFiles(unittest.TestCase):
         result = bscope("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")
         dates = [line for line in result.stdout.splitlines() if line.startswith("--")]
         self.assertEqual(dates, ["-- 2023-11-17 (UTC)"])
+
+    def test_commits_show_their_offsets(self):
+        watch = ("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")
+        self.assertIn("offsets committed: orders-0 at 250", bscope(*watch).stdout)
+        self.assertEqual(objects(bscope(*watch, "--format", "json"))[-1]["offsets"], [{"topic": "orders", "partition": 0, "offset": 250}])
+
+    def test_the_state_has_subscription_and_assignment_decoded(self):
+        state = ("offsets", "--file", DATA / "three-days" / "__consumer_offsets-7", "--state")
+        self.assertIn('10000,"subscribedTopics":["orders"],"assignedPartitions":{"orders":[0,1]}}', bscope(*state).stdout)
+        member = objects(bscope(*state, "--format", "json"))[0]["members"]["m-1"]
+        self.assertEqual((member["subscription"], member["subscribedTopics"]), ("AAAAAAABAAZvcmRlcnP/////", ["orders"]))
+
+    def test_records_reads_any_notation(self):
+        batch = logs.batch(0, b"key", b"value")
+        for given in (str(list(batch)), repr(batch), self.write("bytes.txt", batch.hex(" ").encode())):
+            result = bscope("records", given, "--format", "json")
+            self.assertEqual([one["crc"]["ok"] for one in objects(result)], [True], result.stderr)
 
     def test_a_damaged_jar_is_noticed(self):
         jar = self.root / "own.jar"

@@ -99,7 +99,7 @@ void GroupsLink::shortenPast() {
     }
 }
 
-void GroupsLink::pageShown(const QString& capture) {
+void GroupsLink::pageShown(const QStringList& capture) {
     m_wasSeen = true;
     if (m_cluster.isEmpty() && m_file == nullptr && !capture.isEmpty()) {
         open(capture);

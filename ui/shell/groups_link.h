@@ -37,7 +37,7 @@ public:
     void setWatching(bool isWatching);
     // The page is shown now. `capture`, which may be empty, is open elsewhere: it is read where there is nothing else
     // to show.
-    void pageShown(const QString& capture = {});
+    void pageShown(const QStringList& capture = {});
     // A recording, a packet capture, a segment of __consumer_offsets, a partition's folder or a log directory.
     void open(const QString& path) { open(QStringList{path}); }
     void open(const QStringList& paths);  // several, as one story

@@ -221,9 +221,15 @@ void MainWindow::setUpFiles() {
     connect(m_groupsLink, &GroupsLink::sourceChanged, this, &MainWindow::showStatus);
     connect(&m_topics->picker(), &TopicPicker::chosenChanged, this, &MainWindow::showStatus);
     connect(m_files, &FilesPage::troublesFound, this, [this] { showPage(Page::Files); });
-    connect(m_files, &FilesPage::captureWanted, this, [this](const QString& path) {
+    connect(m_files, &FilesPage::captureWanted, this, [this](const QStringList& paths) {
         showPage(Page::Traffic);
-        m_traffic->openCapture(path);
+        m_traffic->openCapture(paths);
+    });
+    connect(m_files, &FilesPage::segmentsListed, this, [this](const QString& folder) {
+        // Opening chooses a topic, which would end what is read there.
+        if (!m_topics->hasReading()) {
+            m_topics->open(folder);
+        }
     });
 }
 
@@ -519,17 +525,12 @@ void MainWindow::openFiles(const QStringList& paths) {
     }
     showPage(Page::Files);
     m_files->open(paths);
-    for (const QString& path : paths) {
-        // Opening chooses a topic, which would end what is read there.
-        if (QFileInfo(path).isDir() && !m_topics->hasReading()) {
-            m_topics->open(path);
-        }
-    }
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
     const QList<QUrl> urls = event->mimeData()->urls();
-    if (std::any_of(urls.begin(), urls.end(), [](const QUrl& url) { return url.isLocalFile(); })) {
+    if (std::any_of(urls.begin(), urls.end(), [](const QUrl& url) { return url.isLocalFile(); }) ||
+        (urls.isEmpty() && event->mimeData()->hasText() && event->source() == nullptr)) {
         event->acceptProposedAction();
     }
 }
@@ -544,6 +545,10 @@ void MainWindow::dropEvent(QDropEvent* event) {
     if (!paths.isEmpty()) {
         event->acceptProposedAction();
         openFiles(paths);
+    } else if (event->mimeData()->hasText()) {
+        event->acceptProposedAction();
+        showPage(Page::Files);
+        m_files->openText(event->mimeData()->text());
     }
 }
 
@@ -565,7 +570,7 @@ void MainWindow::showPage(Page page) {
     showStatus();
     focusPage(*m_pages->currentWidget(), before);
     if (page == Page::Groups) {
-        m_groupsLink->pageShown(m_traffic->sources().path());
+        m_groupsLink->pageShown(m_traffic->sources().paths());
     }
 }
 

@@ -1,18 +1,15 @@
 #include "app/cli/captures/capture_command.h"
 
 #include "app/cli/captures/capture_printer.h"
+#include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
-#include "app/cli/support/piece_reader.h"
-#include "core/base/file_byte_source.h"
 #include "core/capture/exchange_fields.h"
-#include "core/capture/exchange_source.h"
 #include "core/exchange/recording_format.h"
+#include "core/input/file_signature.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
-#include <map>
 #include <thread>
 
 namespace brokerscope {
@@ -23,7 +20,8 @@ constexpr const char* kCaptureFooter =
 any port; --port specifies the broker's. Prints one line per exchange when its response arrives. Unreadable data is
 reported on stderr, or as an object in the output with --format json. Recordings made with --record can be read too:
 "frame" is then the exchange number, and "connection:3" stands for the client of the third connection.
-Several capture files, such as rotated ones, are read as one stream in the order of their first packets.
+Several capture files, such as rotated ones, are read as one stream in the order of their first packets. A file may be
+compressed (gzip, zstd, lz4, xz, bzip2), a zip or tar archive of captures, or the text that tcpdump -X prints.
 
 --filter takes space-separated conditions: api:Fetch version>=12 error!=NONE latency>100ms topic:orders, negation
 -( ... ), and paths such as response.topics[].errorCode:3. --fields takes keys of the JSON object (frame, time,
@@ -39,6 +37,7 @@ Examples:
   bscope capture kafka.pcap
   bscope capture kafka.pcap --summary
   bscope capture kafka.pcap0 kafka.pcap1
+  bscope capture kafka.pcap.gz
   bscope capture kafka.pcap --filter 'api:Metadata error!=NONE' --verbose
   bscope capture kafka.pcap --fields frame,time,api,api.version,request.topics[].name
   bscope capture run.bsrec --filter error!=NONE
@@ -78,125 +77,78 @@ Result<CapturePrinting> readPrinting(const CommandContext& context, const Captur
                            options.verbose,    *format == "json", options.port};
 }
 
-// The file is no capture, or unreadable from its first byte on: that is said of the file, not in the list.
-bool isUnknown(const ExchangeSource& source) {
-    return source.error() && source.statistics().bytes == 0;
+// A pipe is opened when its turn comes: its writer may be waiting for the one before.
+CapturePieces::Next pipeChunks(const CommandContext& context, const std::string& path,
+                               std::shared_ptr<PieceReader> pipe, ByteView first) {
+    return [&context, path, pipe = std::move(pipe), first]() mutable -> Result<ByteView> {
+        if (pipe == nullptr) {
+            auto opened = PieceReader::open(path, context.streams.in);
+            if (!opened) {
+                return tl::unexpected(std::move(opened.error()));
+            }
+            pipe = std::make_shared<PieceReader>(std::move(*opened));
+        }
+        const ByteView chunk = first.empty() ? pipe->next() : std::exchange(first, {});
+        return pipe->hasFailed() ? failure(MessageId::FileUnreadable, {pipeName(path), "read error"})
+                                 : Result<ByteView>(chunk);
+    };
 }
 
-// What comes is to be seen at once.
-bool isLive(const PieceReader& pieces, bool follow) {
-    return follow || !pieces.mayGrow();
+// A capture is read from a pipe as it comes. A recording or an archive is copied first.
+Result<void> addPipe(const CommandContext& context, std::string& path, bool isFirst, PipeCopies& copies,
+                     CaptureFilesOptions& options) {
+    if (!isFirst) {
+        options.pipes[pipeName(path)] = pipeChunks(context, path, nullptr, {});
+        path = pipeName(path);
+        return {};
+    }
+    return PieceReader::open(path, context.streams.in).and_then([&](PieceReader opened) -> Result<void> {
+        const auto pipe = std::make_shared<PieceReader>(std::move(opened));
+        const ByteView first = pipe->next();
+        if (isRecording(first) || wrappingOf(first) != Wrapping::None) {
+            return copies.copy(path, *pipe, first).map([&path](std::string copy) { path = std::move(copy); });
+        }
+        options.pipes[pipeName(path)] = pipeChunks(context, path, pipe, first);
+        path = pipeName(path);
+        return {};
+    });
 }
 
-// A capture is read as its bytes come, a recording from its file. `pieces` must outlive the source.
-Result<std::unique_ptr<ExchangeSource>> openSource(const CommandContext& context, const CaptureCommandOptions& options,
-                                                   PieceReader& pieces) {
-    CaptureOptions capture;
-    capture.messageLimits = context.limits;
-    capture.schemas = context.choice();
-    capture.port = options.port;
-    auto keys = KeyLog::forCapture(options.files.front(), context.connection.keyLog);
-    if (!keys) {
-        return tl::unexpected(keys.error());
+Result<std::unique_ptr<CaptureFiles>> openFiles(const CommandContext& context, const CaptureCommandOptions& options,
+                                                PipeCopies& copies) {
+    CaptureFilesOptions reading = captureFilesOptions(context);
+    reading.capture.port = options.port;
+    reading.follow = options.follow;
+    std::vector<std::string> paths = options.files;
+    for (std::string& path : paths) {
+        auto added = isPipePath(path) ? addPipe(context, path, &path == paths.data(), copies, reading) : Result<void>();
+        if (!added) {
+            return tl::unexpected(std::move(added.error()));
+        }
     }
-    capture.keyLog = std::move(*keys);
-    const ByteView first = pieces.next();
-    if (!isRecording(first)) {
-        return std::make_unique<CapturePieces>(
-            context.registry(), capture, [&pieces, first = ByteView(first)]() mutable {
-                return Result<ByteView>(first.empty() ? pieces.next() : std::exchange(first, {}));
-            });
-    }
-    if (!pieces.mayGrow()) {
-        return failure(MessageId::Other, {"a recording cannot be read from standard input; pass its file name"});
-    }
-    auto file = FileByteSource::open(options.files.front());
-    if (!file) {
-        return tl::unexpected<Error>(file.error());
-    }
-    return openExchangeSource(context.registry(), std::move(*file), capture);
+    return CaptureFiles::open(context.registry(), paths, std::move(reading));
 }
 
 // True when Ctrl+C ended it.
-bool readAll(PieceReader& pieces, bool follow, ExchangeSource& source, CapturePrinter& printer) {
+bool readAll(const CaptureCommandOptions& options, bool isLive, CaptureFiles& files, CapturePrinter& printer) {
     std::optional<Interruption> interruption;
-    if (follow) {
+    if (options.follow) {
         interruption.emplace();
     }
-    while (!source.error() && !(interruption && interruption->isAsked())) {
-        if (!source.readMore()) {
-            if (!follow || !pieces.mayGrow() || pieces.hasFailed()) {
+    while (!files.error() && !(interruption && interruption->isAsked())) {
+        if (!files.readMore()) {
+            if (!options.follow || options.files.back() == "-") {
                 break;
             }
             std::this_thread::sleep_for(kFollowPause);
-            continue;
-        }
-        if (isUnknown(source)) {
-            return false;
-        }
-        printer.print(source.take());
-        if (isLive(pieces, follow)) {
-            printer.flush();
+        } else if (!files.isRefused()) {
+            printer.print(files.take());
+            if (isLive) {
+                printer.flush();
+            }
         }
     }
     return interruption && interruption->isAsked();
-}
-
-// The time of a capture file's first packet; the maximum if it has none.
-Result<std::int64_t> firstPacketNs(const CommandContext& context, const std::string& path) {
-    auto pieces = PieceReader::open(path, context.streams.in);
-    if (!pieces) {
-        return tl::unexpected<Error>(pieces.error());
-    }
-    CaptureFileParser parser;
-    for (ByteView bytes = pieces->next(); !bytes.empty(); bytes = pieces->next()) {
-        parser.feed(bytes);
-        if (const auto packet = parser.next()) {
-            return packet->timeNs;
-        }
-        if (parser.error()) {
-            return failure(MessageId::FileUnreadable, {path, parser.error()->text()});
-        }
-    }
-    return INT64_MAX;
-}
-
-// Names do not give the order of rotated files: a ring buffer reuses them, and a shell puts 10 before 2. Pipes cannot
-// be read twice, so with one among the files the order stays as given.
-Result<std::vector<std::string>> inCaptureOrder(const CommandContext& context, std::vector<std::string> files) {
-    const auto isPipe = [](const std::string& path) {
-        std::error_code ignored;
-        return path == "-" || std::filesystem::is_other(path, ignored);
-    };
-    if (files.size() == 1 || std::ranges::any_of(files, isPipe)) {
-        return files;
-    }
-    std::map<std::string, std::int64_t> times;
-    for (const std::string& path : files) {
-        const auto time = firstPacketNs(context, path);
-        if (!time) {
-            return tl::unexpected<Error>(time.error());
-        }
-        times[path] = *time;
-    }
-    std::ranges::stable_sort(files, {}, [&times](const std::string& path) { return times.at(path); });
-    return files;
-}
-
-// Makes `pieces`, from which `source` reads, continue with another file.
-Result<void> continueWith(const CommandContext& context, const std::string& path, PieceReader& pieces,
-                          ExchangeSource& source) {
-    auto* capture = dynamic_cast<CapturePieces*>(&source);
-    if (capture == nullptr) {
-        return failure(MessageId::FileUnreadable, {path, "a recording cannot be combined with other files"});
-    }
-    auto next = PieceReader::open(path, context.streams.in);
-    if (!next) {
-        return tl::unexpected<Error>(next.error());
-    }
-    pieces = std::move(*next);
-    capture->nextFile();
-    return {};
 }
 
 int runCapture(const CommandContext& context, const CaptureCommandOptions& options) {
@@ -204,47 +156,26 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
     if (!printing) {
         return context.fail(printing.error());
     }
-    const auto files = inCaptureOrder(context, options.files);
-    if (!files) {
-        return context.fail(files.error());
+    PipeCopies copies(context);
+    const auto opened = openFiles(context, options, copies);
+    if (!opened) {
+        return context.fail(opened.error());
     }
-    auto pieces = PieceReader::open(files->front(), context.streams.in);
-    if (!pieces) {
-        return context.fail(pieces.error());
-    }
-    const auto source = openSource(context, options, *pieces);
-    if (!source) {
-        return context.fail(source.error());
-    }
-    CapturePrinter printer(context, std::move(*printing),
-                           isLive(*pieces, options.follow) ? 0 : OrderedWork::workersOfMachine());
-    std::size_t index = 0;
-    bool isStopped = readAll(*pieces, options.follow && files->size() == 1, **source, printer);
-    while (index + 1 < files->size() && !(*source)->error() && !pieces->hasFailed()) {
-        if (const auto opened = continueWith(context, (*files)[++index], *pieces, **source); !opened) {
-            printer.flush();
-            return context.fail(opened.error());
-        }
-        isStopped = readAll(*pieces, options.follow && index + 1 == files->size(), **source, printer);
-    }
-    (*source)->finish();
+    CaptureFiles& files = **opened;
+    const bool isLive = options.follow || std::ranges::any_of(options.files, isPipePath);
+    CapturePrinter printer(context, std::move(*printing), isLive ? 0 : OrderedWork::workersOfMachine());
+    const bool isStopped = readAll(options, isLive, files, printer);
+    files.finish();
     printer.flush();
-    const std::string name = (*files)[index] == "-" ? "standard input" : (*files)[index];
-    if (pieces->hasFailed()) {
-        return context.fail({MessageId::FileUnreadable, {name, "read error"}, std::nullopt, {}});
+    const auto failed = files.failure();
+    if (failed && (files.isRefused() || failed == files.error())) {
+        return context.fail(*failed);
     }
-    if (isUnknown(**source)) {
-        return context.fail({MessageId::FileUnreadable, {name, (*source)->error()->text()}, std::nullopt, {}});
+    printer.print(files.take());
+    for (const std::string& note : files.notes()) {
+        context.remark(note);
     }
-    if ((*source)->statistics().bytes == 0) {
-        return context.fail(
-            {MessageId::FileUnreadable, {name, "the file is empty or its header is truncated"}, std::nullopt, {}});
-    }
-    printer.print((*source)->take());
-    for (++index; index < files->size(); ++index) {
-        context.remark(messageText(MessageId::FileUnreadable, {(*files)[index], "reading stopped in " + name}));
-    }
-    printer.finish((*source)->statistics());
+    printer.finish(files.statistics());
     return printer.hasError() && !isStopped ? kDataError : kDone;
 }
 
@@ -254,7 +185,7 @@ void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     auto options = std::make_shared<CaptureCommandOptions>();
     CLI::App* command = app.add_subcommand("capture", "List the Kafka exchanges in a packet capture or recording");
     command->footer(kCaptureFooter);
-    command->add_option("FILE", options->files, "pcap or pcapng files, - for standard input, or a recording")
+    command->add_option("FILE", options->files, "Captures or archives of them, - for standard input, or a recording")
         ->required();
     command->add_option("--filter", options->filter, "Show only exchanges that match the filter")->type_name("FILTER");
     auto* fields =

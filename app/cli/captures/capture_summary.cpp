@@ -3,6 +3,7 @@
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/support/counted.h"
 #include "core/base/control_characters.h"
+#include "core/capture/wire_size.h"
 #include "core/text/json_object.h"
 
 #include <algorithm>
@@ -99,8 +100,8 @@ void CaptureSummary::add(const CapturedExchange& captured) {
     }
     ApiCounts& counts = m_apis[{*exchange.apiKey, exchange.apiVersion.value_or(-1)}];
     ++counts.exchanges;
-    counts.requestBytes += exchange.requestBytes();
-    counts.responseBytes += exchange.responseBytes();
+    counts.requestBytes += requestWireBytes(exchange);
+    counts.responseBytes += responseWireBytes(exchange);
     for (const ErrorFinding& finding : exchange.errors.findings) {
         ++counts.errors[finding.code];
     }

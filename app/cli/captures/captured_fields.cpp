@@ -3,6 +3,7 @@
 #include "core/base/control_characters.h"
 #include "core/base/nearest_name.h"
 #include "core/capture/exchange_fields.h"
+#include "core/capture/wire_size.h"
 #include "core/query/field_names.h"
 #include "core/text/json_object.h"
 #include "core/value/json_text.h"
@@ -69,8 +70,8 @@ constexpr std::array kKeys{
     KeyRow{"diagnostics", [](Messages m) { return remarksJson(readingOf(m.context()), m.shown()); }},
     KeyRow{"errors",
            [](Messages m) { return errorFindingsJson(m.context().registry(), m.captured().exchange.errors.findings); }},
-    KeyRow{"requestBytes", [](Messages m) { return number(m.captured().exchange.requestBytes()); }},
-    KeyRow{"responseBytes", [](Messages m) { return number(m.captured().exchange.responseBytes()); }},
+    KeyRow{"requestBytes", [](Messages m) { return number(requestWireBytes(m.captured().exchange)); }},
+    KeyRow{"responseBytes", [](Messages m) { return number(responseWireBytes(m.captured().exchange)); }},
     KeyRow{"timing", [](Messages m) {
                return timingJson({m.captured().exchange, nullptr, nullptr, true});
            }}};

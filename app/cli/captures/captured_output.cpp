@@ -44,18 +44,6 @@ bool printMessage(const CapturedMessages& messages, GroupFacts& groups, RecordSe
     return isGood;
 }
 
-// The heading counts captured bytes. Of a message that the snap length cut, more were on the wire.
-void showWireSize(std::string& heading, MessageId id, const std::vector<std::string>& arguments) {
-    if ((id != MessageId::RequestIncomplete && id != MessageId::AnswerIncomplete) || arguments.size() < 3 ||
-        arguments[2] != gapWords(GapReason::SnapLength) || arguments[1].find(' ') != std::string::npos) {
-        return;
-    }
-    const char* unit = id == MessageId::RequestIncomplete ? "bytes sent" : "received";
-    if (const std::size_t at = heading.rfind(fmt::format(" {} {}", arguments[0], unit)); at != std::string::npos) {
-        heading.replace(at + 1, arguments[0].size(), arguments[1]);
-    }
-}
-
 void printHeading(const CapturedMessages& messages) {
     const CapturedExchange& captured = messages.captured();
     const CommandContext& context = messages.context();
@@ -63,12 +51,6 @@ void printHeading(const CapturedMessages& messages) {
     std::string line =
         fmt::format("{} {} {}", captured.packet(), captureTime(exchange),
                     exchangeHeading(context, exchange, connectionName(captured.client, exchange.broker)));
-    for (const Diagnostic& note : exchange.notes) {
-        showWireSize(line, note.id, note.arguments);
-    }
-    if (exchange.failure) {
-        showWireSize(line, exchange.failure->error.id, exchange.failure->error.arguments);
-    }
     const double totalMs = timingOf(exchange.times).totalMs;
     if (exchange.request && exchange.response && totalMs >= 0) {
         line += fmt::format(", {:.3f} ms", totalMs);

@@ -4,11 +4,11 @@
 #include "app/cli/captures/recording_diff.h"
 #include "app/cli/captures/recording_export.h"
 #include "app/cli/captures/recording_replay_command.h"
-#include "core/base/file_byte_source.h"
 #include "core/base/output_file.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording_blocks.h"
 #include "core/exchange/recording_format.h"
+#include "core/input/input_path.h"
 
 #include <CLI/CLI.hpp>
 
@@ -59,8 +59,8 @@ struct RecordingCommandOptions {
     std::string target = "auto";
 };
 
-Result<std::shared_ptr<const ByteSource>> openRecording(const std::string& path) {
-    auto file = FileByteSource::open(path);
+Result<std::shared_ptr<const ByteSource>> openRecording(const std::string& path, const Limits& limits) {
+    auto file = openInput(path, limits);
     if (!file) {
         return tl::unexpected<Error>(file.error());
     }
@@ -114,7 +114,7 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (!filter) {
         return context.fail(filter.error());
     }
-    auto file = openRecording(options.file);
+    auto file = openRecording(options.file, context.limits);
     if (!file) {
         return context.fail(file.error());
     }
@@ -131,7 +131,7 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (options.other.empty()) {
         return listExchanges(context, options, std::move(*file), std::move(*filter), isJson);
     }
-    auto other = openRecording(options.other);
+    auto other = openRecording(options.other, context.limits);
     if (!other) {
         return context.fail(other.error());
     }

@@ -2,9 +2,9 @@
 
 #include "app/cli/files/file_dump.h"
 #include "app/cli/files/segment_listing.h"
+#include "core/input/input_path.h"
 
 #include <CLI/CLI.hpp>
-#include <filesystem>
 
 namespace brokerscope {
 namespace {
@@ -21,6 +21,7 @@ For a folder, lists partitions and files with their sizes and batch, record and 
 batches of its logs. Checksums are verified (except in a folder listing), damage is reported with its position and
 skipped, and a truncated last batch is marked. A file may grow or be truncated while it is read, and may be larger than
 memory. --from and --to select batches, records and index entries by offset.
+A file may be compressed, and a zip or tar archive is a folder: logs.tar.gz/orders-0 is a path.
 Records of internal topics are decoded; the topic comes from the folder name, a .checkpoint file's name, or --decode.
 See bscope help records for "decoded".
 
@@ -43,6 +44,7 @@ Examples:
   bscope dump orders-0/*.log --from 5000 --max 10 --format json
   bscope dump orders-0/*.index orders-0/*.snapshot
   bscope dump __consumer_offsets-7/*.log
+  bscope dump logs.tar.gz
   bscope dump /var/lib/kafka)";
 
 struct DumpOptions {
@@ -61,18 +63,22 @@ public:
 
     // False once enough is printed.
     bool dump(const std::string& path) {
-        std::error_code code;
-        if (!std::filesystem::is_directory(path, code)) {
+        const InputInfo info = inspectInput(path, m_context.limits).value_or(InputInfo());
+        if (!info.isFolder) {
             return take(m_dump.dump(path));
         }
         if (const auto listed = m_listing.list(path); !listed) {
             m_context.fail(listed.error());
             m_isUnreadable = true;
         }
+        if (info.damage) {
+            m_context.fail(*info.damage);
+            m_isDamaged = true;
+        }
         return true;
     }
     int status() const {
-        const bool hasError = m_dump.hasError() || m_listing.hasError();
+        const bool hasError = m_isDamaged || m_dump.hasError() || m_listing.hasError();
         return m_isUnreadable ? kUsageError : hasError ? kDataError : kDone;
     }
 
@@ -86,6 +92,7 @@ private:
     FileDump m_dump;
     SegmentListing m_listing;
     bool m_isUnreadable = false;
+    bool m_isDamaged = false;
 };
 
 int runDumpCommand(const CommandContext& context, const DumpOptions& options) {

@@ -1,7 +1,8 @@
 #include "app/cli/files/file_dump.h"
 
-#include "app/cli/support/piece_reader.h"
-#include "core/base/file_byte_source.h"
+#include "app/cli/support/input_files.h"
+#include "core/input/file_signature.h"
+#include "core/input/input_path.h"
 #include "core/log_files/log_folder.h"
 #include "core/log_files/segment_scan.h"
 #include "core/log_files/snapshot_frame.h"
@@ -41,10 +42,10 @@ private:
     bool m_isUnknown = false;
 };
 
-bool isRegular(const std::string& path) {
-    std::error_code code;
-    const auto status = std::filesystem::status(path, code);
-    return std::filesystem::is_regular_file(status) || !std::filesystem::exists(status);
+// A pipe has no name to go by. Nothing: its first bytes may be those of a segment.
+std::optional<Diagnostic> whyNoSegment(ByteView first, const Limits& limits) {
+    const auto file = recognizeFile("pipe.log", MemoryByteSource(ByteBuffer(first.begin(), first.end())), limits);
+    return file && file->kind == LogFileKind::Unknown ? file->remark : std::nullopt;
 }
 
 }  // namespace
@@ -59,10 +60,10 @@ FileOutcome FileDump::notKnown(const std::string& name, MessageId id, ByteView f
 }
 
 FileOutcome FileDump::dump(const std::string& path) {
-    if (path == "-" || !isRegular(path)) {
+    if (isPipePath(path)) {
         return dumpStream(path);
     }
-    const auto source = FileByteSource::open(path);
+    const auto source = openInput(path, m_context.limits);
     if (!source) {
         return unreadable(source.error());
     }
@@ -71,6 +72,9 @@ FileOutcome FileDump::dump(const std::string& path) {
         return unreadable(file.error());
     }
     const PrintedFile printed{path, file->kind};
+    if (const auto damage = inspectInput(path, m_context.limits).value_or(InputInfo()).damage) {
+        m_entries.printFile(printed, {}, {{Severity::Error, damage->id, damage->arguments, {}, {}}});
+    }
     if (file->remark && file->kind == LogFileKind::Unknown) {
         return unreadable({MessageId::FileUnreadable,
                            {path, file->remark->text() + "; the file starts with " + spacedHex(file->first)},
@@ -103,6 +107,15 @@ FileOutcome FileDump::dumpStream(const std::string& path) {
     if (!pieces) {
         return unreadable(pieces.error());
     }
+    const ByteView start = pieces->next();
+    if (wrappingOf(start) != Wrapping::None) {
+        PipeCopies copies(m_context);
+        const auto copy = copies.copy(path, *pieces, start);
+        return copy ? dump(*copy) : unreadable(copy.error());
+    }
+    if (const auto why = whyNoSegment(start, m_context.limits)) {
+        return unreadable({MessageId::FileUnreadable, {pipeName(path), why->text()}, std::nullopt, {}});
+    }
     m_printer.begin(path);
     SegmentReader reader(m_context.limits);
     PartOutput output(m_printer);
@@ -115,7 +128,7 @@ FileOutcome FileDump::dumpStream(const std::string& path) {
         m_printer.flush();
         return isMore;
     };
-    for (ByteView piece = pieces->next(); !piece.empty(); piece = pieces->next()) {
+    for (ByteView piece = start; !piece.empty(); piece = pieces->next()) {
         const std::size_t more = std::min(piece.size(), RecognizedFile::kFirstShown - first.size());
         first.insert(first.end(), piece.begin(), piece.begin() + static_cast<std::ptrdiff_t>(more));
         reader.feed(piece);
@@ -125,7 +138,7 @@ FileOutcome FileDump::dumpStream(const std::string& path) {
     }
     reader.finish();
     const bool isMore = drain();
-    const std::string name = path == "-" ? "standard input" : path;
+    const std::string name = pipeName(path);
     if (pieces->hasFailed()) {
         return unreadable({MessageId::FileUnreadable, {name, "read error"}, std::nullopt, {}});
     }
@@ -185,7 +198,7 @@ FileOutcome FileDump::dumpEntries(const PrintedFile& printed, const RecognizedFi
         return m_entries.print(printed, **reader, nullptr) ? FileOutcome::Read : FileOutcome::Enough;
     }
     const std::string beside = logBeside(printed.path);
-    const auto log = FileByteSource::open(beside);
+    const auto log = openInput(beside, m_context.limits);
     std::optional<LogCheck> check;
     if (log) {
         check.emplace(file.kind, **log, m_context.limits);

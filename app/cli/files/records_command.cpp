@@ -2,19 +2,24 @@
 
 #include "app/cli/files/file_dump.h"
 #include "app/cli/output/segment_printer.h"
+#include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
 #include "core/base/hex.h"
+#include "core/input/input_path.h"
+#include "core/log_files/log_file.h"
+#include "core/notation/read_notation.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {
 
 constexpr const char* kRecordsFooter =
-    R"(Reads the bytes of a records field, a segment or a single batch: in hex, from a file, or from standard input (-).
-With --hex the arguments are treated as hex even if a file has that name, and a file is read as hex text.
+    R"(Reads the bytes of a records field, a segment or a single batch: from a file, from standard input (-), or in any
+notation that decode reads. With --hex the arguments are bytes even if a file has that name, and a file is read as text.
 
 --decode decodes keys and values as records of an internal topic. By default (auto) the topic comes from the name of the
 file's folder, such as __consumer_offsets-7; hex arguments and standard input are not decoded. In JSON:
@@ -52,29 +57,45 @@ bool areDigits(const std::string& text) {
 }
 
 // Whether the words name a file; standard input is one.
-bool isFile(const RecordsOptions& options) {
+bool isFile(const CommandContext& context, const RecordsOptions& options) {
     const std::string& first = options.words.front();
     std::error_code code;
-    const bool isNamed = options.words.size() == 1 && (first == "-" || std::filesystem::exists(first, code));
+    const bool isNamed = options.words.size() == 1 &&
+                         (first == "-" || std::filesystem::exists(first, code) || inspectInput(first, context.limits));
     return isNamed && !(options.hex && areDigits(first));
 }
 
-// The digits of the words, or those in the file.
+// Whether the file is one that dump would not know, and a text of bytes. Says so on stderr.
+bool detectBytesText(const CommandContext& context, const std::string& path) {
+    const auto file = openInput(path, context.limits).and_then([&](const auto& source) {
+        return recognizeFile(std::filesystem::path(path).filename().string(), *source, context.limits);
+    });
+    if (!file || file->kind != LogFileKind::Unknown || file->first.empty()) {
+        return false;
+    }
+    const auto text = readMessageFile(path, context.streams.in, context.limits);
+    const bool isText = text && readNotation(*text, context.limits);
+    if (isText) {
+        context.remark("bscope: " + path + ": not a segment; reading it as a text of bytes");
+    }
+    return isText;
+}
+
+// The bytes that the words stand for, or the text in the file.
 Result<ByteBuffer> readDigits(const CommandContext& context, const RecordsOptions& options) {
     const std::string& first = options.words.front();
-    if (isFile(options)) {
-        const auto text = readInput(first, context.streams.in, messageInput(context.limits));
-        return text ? fromHex(*text) : tl::unexpected<Error>(text.error());
+    if (isFile(context, options)) {
+        const auto text = readMessageFile(first, context.streams.in, context.limits);
+        return text.and_then([&context](const std::string& content) { return readBytesText(context, content); });
     }
-    // A word that is no number may be a file that is not there.
-    if (options.words.size() == 1 && !first.starts_with("0x") && !areDigits(first)) {
+    // A single word may be a file that is not there. Base64 of a batch starts with the zeros of its offset.
+    const bool mayBePath = first.find_first_of(" ,[{<\"'\n") == std::string::npos && !first.starts_with("0x") &&
+                           !first.starts_with("AAA") && !first.starts_with("\\x");
+    if (options.words.size() == 1 && mayBePath && !areDigits(first)) {
         return failure(MessageId::FileUnreadable, {first, "neither a file nor hexadecimal digits"});
     }
-    std::string digits;
-    for (const std::string& word : options.words) {
-        digits += word;
-    }
-    return fromHex(digits);
+    const std::string joined = fmt::format("{}", fmt::join(options.words, ""));
+    return readBytesText(context, fromHex(joined) ? joined : fmt::format("{}", fmt::join(options.words, " ")));
 }
 
 int printDigits(const CommandContext& context, const RecordsOptions& options, const SegmentOptions& segment) {
@@ -83,7 +104,7 @@ int printDigits(const CommandContext& context, const RecordsOptions& options, co
         return context.fail(bytes.error());
     }
     SegmentPrinter printer(context, segment);
-    printer.begin(isFile(options) ? std::optional(options.words.front()) : std::nullopt);
+    printer.begin(isFile(context, options) ? std::optional(options.words.front()) : std::nullopt);
     printer.printSet(*bytes);
     return printer.hasError() ? kDataError : kDone;
 }
@@ -98,7 +119,7 @@ int runRecords(const CommandContext& context, const RecordsOptions& options) {
     }
     SegmentOptions segment = options.segment;
     segment.isJson = *format == "json";
-    if (options.hex || !isFile(options)) {
+    if (options.hex || !isFile(context, options) || detectBytesText(context, options.words.front())) {
         return printDigits(context, options, segment);
     }
     FileDump dump(context, segment);

@@ -1,8 +1,8 @@
 #include "app/cli/files/segment_listing.h"
 
 #include "app/cli/support/counted.h"
-#include "core/base/file_byte_source.h"
 #include "core/base/utf8.h"
+#include "core/input/input_path.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/hex_dump.h"
 #include "core/text/json_object.h"
@@ -24,12 +24,12 @@ std::optional<std::int64_t> asNumber(const std::optional<std::uint64_t>& number)
 }  // namespace
 
 Result<void> SegmentListing::list(const std::string& path) {
-    const auto folder = readLogFolder(path);
+    const auto folder = readLogFolder(path, m_context.limits);
     if (!folder) {
         return tl::unexpected<Error>(folder.error());
     }
-    const auto isPartition = [](const std::string& below) {
-        const auto partition = readLogFolder(below);
+    const auto isPartition = [this](const std::string& below) {
+        const auto partition = readLogFolder(below, m_context.limits);
         return partition && partition->isKnown();
     };
     if (!folder->isKnown() && std::none_of(folder->partitions.begin(), folder->partitions.end(), isPartition)) {
@@ -39,7 +39,7 @@ Result<void> SegmentListing::list(const std::string& path) {
         listFolder(*folder);
     }
     for (const std::string& partition : folder->partitions) {
-        if (const auto below = readLogFolder(partition)) {
+        if (const auto below = readLogFolder(partition, m_context.limits)) {
             listFolder(*below);
         } else {
             m_context.fail(below.error());
@@ -65,7 +65,7 @@ void SegmentListing::listFolder(const LogFolder& folder) {
 }
 
 Result<FileSummary> SegmentListing::summarize(const ListedFile& file) const {
-    const auto source = FileByteSource::open(file.path);
+    const auto source = openInput(file.path, m_context.limits);
     if (!source) {
         return tl::unexpected<Error>(source.error());
     }
@@ -73,7 +73,7 @@ Result<FileSummary> SegmentListing::summarize(const ListedFile& file) const {
     if (!recognized) {
         return tl::unexpected<Error>(recognized.error());
     }
-    const auto log = FileByteSource::open(logBeside(file.path));
+    const auto log = openInput(logBeside(file.path), m_context.limits);
     auto summary = summarizeFile(*recognized, **source, log ? log->get() : nullptr, m_context.limits);
     if (summary && summary->kind == LogFileKind::Unknown) {
         summary->remarks.push_back({Severity::Note, MessageId::FileNotKnown, {spacedHex(recognized->first)}, {}, {}});

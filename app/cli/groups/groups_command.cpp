@@ -1,14 +1,16 @@
 #include "app/cli/groups/groups_command.h"
 
-#include "app/cli/groups/group_files.h"
 #include "app/cli/groups/groups_output.h"
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
+#include "app/cli/topics/file_problems.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/group_location.h"
 #include "core/workbench/groups/group_watch.h"
+#include "core/workbench/groups/kept_groups.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -265,9 +267,23 @@ WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson, std::set<
 }
 
 int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing) {
+    PipeCopies copies(context);
+    const auto paths = copies.replacePipes(options.files);
+    if (!paths) {
+        return context.fail(paths.error());
+    }
     WatchedGroups watched(context, std::move(printing));
-    int status = readGroupFiles(context, options.files, {options.groups.begin(), options.groups.end()},
-                                [&watched](const std::vector<GroupEvent>& events) { watched.take(events); });
+    int status = kDone;
+    KeptGroups files(context.registry(), context.limits,
+                     {captureFilesOptions(context),
+                      {options.groups.begin(), options.groups.end()},
+                      false,
+                      printFileProblems(context, status)});
+    files.read(*paths, [&watched](const KeptGroupsPiece& chunk) {
+        if (!chunk.events.empty()) {
+            watched.take(chunk.events);
+        }
+    });
     watched.finish();
     watched.print();
     for (const std::string& group : options.groups) {

@@ -20,7 +20,7 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
         auto digits = fromHex(fmt::format("{}", fmt::join(words, "")));
         return readings || !digits ? readings : NotationReadings{{Notation::Hex, std::move(*digits)}};
     }
-    return readInput(file, context.streams.in, messageInput(context.limits)).and_then([&](const std::string& content) {
+    return readMessageFile(file, context.streams.in, context.limits).and_then([&](const std::string& content) {
         return isText ? readNotation(content, context.limits) : readNotationOrBinary(content, context.limits);
     });
 }

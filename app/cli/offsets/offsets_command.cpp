@@ -6,6 +6,7 @@
 #include "app/cli/offsets/offsets_source.h"
 #include "app/cli/offsets/offsets_state.h"
 #include "app/cli/support/count_option.h"
+#include "app/cli/support/input_files.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/base/ascii.h"
 #include "core/base/nearest_name.h"
@@ -221,11 +222,12 @@ std::string misuse(const OffsetsOptions& options) {
 }
 
 // Whose partition the folder is, or the one that the segment is in. Many a folder is called as a partition's is.
-std::optional<PartitionName> partitionOf(const std::string& path) {
+std::optional<PartitionName> partitionOf(const std::string& path, const Limits& limits) {
     std::error_code code;
-    const std::filesystem::path whole = std::filesystem::weakly_canonical(path, code);
-    if (std::filesystem::is_directory(whole, code)) {
-        const auto folder = readLogFolder(whole.string());
+    const std::filesystem::path canonical = std::filesystem::weakly_canonical(path, code);
+    const std::filesystem::path whole = code ? std::filesystem::path(path) : canonical;
+    if (const InputInfo info = inspectInput(path, limits).value_or(InputInfo()); info.isFolder) {
+        const auto folder = readLogFolder(info.isUnpacked ? path : whole.string(), limits);
         return folder && folder->partitions.empty() ? folder->partition : std::nullopt;
     }
     const bool isSegment = readLogFileName(whole.filename().string()).offset.has_value();
@@ -233,16 +235,16 @@ std::optional<PartitionName> partitionOf(const std::string& path) {
 }
 
 // The folder of a partition names its topic.
-std::string topicOf(const OffsetsOptions& options) {
+std::string topicOf(const OffsetsOptions& options, const Limits& limits) {
     std::set<std::string> topics;
     for (const std::string& path : options.isTopicGiven ? std::vector<std::string>() : options.files) {
-        const auto partition = partitionOf(path);
+        const auto partition = partitionOf(path, limits);
         topics.insert(partition ? partition->topic : options.topic);
     }
     return topics.size() == 1 ? *topics.begin() : options.topic;
 }
 
-int run(const CommandContext& context, const OffsetsOptions& options) {
+int run(const CommandContext& context, OffsetsOptions options) {
     const auto format = context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
@@ -250,8 +252,14 @@ int run(const CommandContext& context, const OffsetsOptions& options) {
     if (const std::string sentence = misuse(options); !sentence.empty()) {
         return context.fail(kUsageError, sentence);
     }
+    PipeCopies copies(context);
+    auto files = copies.replacePipes(options.files);
+    if (!files) {
+        return context.fail(files.error());
+    }
+    options.files = std::move(*files);
     FetchOptions fetch;
-    if (const auto read = readFetchTopic(topicOf(options), fetch); !read) {
+    if (const auto read = readFetchTopic(topicOf(options, context.limits), fetch); !read) {
         return context.fail(read.error());
     }
     if (const auto read = readFetchFrom(options.from, fetch); !read) {

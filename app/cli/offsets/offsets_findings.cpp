@@ -206,11 +206,8 @@ int printHistoryWith(const TopicNameOf& names, const CommandContext& context, Of
                                   [&state](const TopicEntry& entry) { return state.take(entry); });
     state.finish();
     if (const TopicNameOf better = history.betterNames()) {
-        if (source.canBeReadAgain()) {
-            context.remark("bscope: the topic ID was found only in a commit: reading again to find the earlier owners");
-            return printHistoryWith(better, context, source, printing, object, facts);
-        }
-        context.remark("bscope: the topic ID was found only in a commit: earlier owners are unknown");
+        context.remark("bscope: the topic ID was found only in a commit: reading again to find the earlier owners");
+        return printHistoryWith(better, context, source, printing, object, facts);
     }
     HistoryPrinter printer(context, printing.isJson);
     std::vector<HistoryChange> changes = history.changes();

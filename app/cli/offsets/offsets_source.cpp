@@ -1,13 +1,12 @@
 #include "app/cli/offsets/offsets_source.h"
 
 #include "app/cli/support/reading_progress.h"
-#include "app/cli/topics/topic_files.h"
+#include "core/workbench/files/topic_file_reader.h"
 #include "core/workbench/groups/group_location.h"
 #include "core/workbench/state/file_metadata.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <set>
 
 namespace brokerscope {
@@ -74,7 +73,7 @@ std::vector<TopicSegment> OffsetsSource::segmentsOf(const FileTopic& files, cons
 std::uint64_t OffsetsSource::bytesOfState(const StateMoment& moment, StateBeginning beginning) const {
     std::uint64_t bytes = 0;
     for (const std::string& path : m_options.files) {
-        const auto listing = listFileTopics(path);
+        const auto listing = listFileTopics(path, {}, m_context.limits);
         bool isTaken = false;
         const FileTopic* topic = listing ? topicOfListing(*listing, m_fetch.topic, isTaken) : nullptr;
         for (const TopicSegment& one :
@@ -83,13 +82,6 @@ std::uint64_t OffsetsSource::bytesOfState(const StateMoment& moment, StateBeginn
         }
     }
     return bytes;
-}
-
-bool OffsetsSource::canBeReadAgain() const {
-    return std::ranges::all_of(m_options.files, [](const std::string& path) {
-        std::error_code ignored;
-        return std::filesystem::is_regular_file(path, ignored) || std::filesystem::is_directory(path, ignored);
-    });
 }
 
 int OffsetsSource::readState(const StateMoment& moment, StateBeginning beginning, const TakeTopicEntry& take) {
@@ -111,8 +103,8 @@ int OffsetsSource::readState(const StateMoment& moment, StateBeginning beginning
         progress.setWantedBytes(bytesOfState(moment, beginning));
     }
     const auto choose = [&](const FileTopic& files) { return segmentsOf(files, moment, beginning); };
-    return readTopicFiles(m_context, inOrderOfOffsets(m_options.files), m_fetch.topic, ofPartition(takeCounted),
-                          choose);
+    return readTopicFiles(m_context, inOrderOfOffsets(m_options.files, m_context.limits), m_fetch.topic,
+                          ofPartition(takeCounted), choose);
 }
 
 const MetadataImage* OffsetsSource::fileMetadata() {

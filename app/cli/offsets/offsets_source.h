@@ -21,7 +21,6 @@ public:
     OffsetsSource(const CommandContext& context, const OffsetsOptions& options, FetchOptions fetch);
 
     bool isOfFiles() const { return !m_options.files.empty(); }
-    bool canBeReadAgain() const;  // pipes cannot
     // Connects where the records come from a cluster, or it is asked for something else; its status.
     int open(bool isAlsoAsked);
     // Valid where open() connected.

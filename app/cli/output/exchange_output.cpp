@@ -6,6 +6,7 @@
 #include "app/cli/support/data_fault.h"
 #include "core/base/control_characters.h"
 #include "core/base/hex.h"
+#include "core/capture/wire_size.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
@@ -96,8 +97,8 @@ std::string exchangeHeading(const CommandContext& context, const Exchange& excha
     if (exchange.correlationId) {
         line += fmt::format(", correlation id {}", *exchange.correlationId);
     }
-    return line + fmt::format(", {} sent, {} received", counted(exchange.requestBytes(), "byte", "bytes"),
-                              exchange.responseBytes());
+    return line + fmt::format(", {} sent, {} received", counted(requestWireBytes(exchange), "byte", "bytes"),
+                              responseWireBytes(exchange));
 }
 
 void printOutcome(const CommandContext& context, const Exchange& exchange, std::string_view indent,

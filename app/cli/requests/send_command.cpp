@@ -5,9 +5,9 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/data_fault.h"
+#include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
 #include "app/cli/support/message_choice.h"
-#include "core/base/hex.h"
 #include "core/schema/definition_choice.h"
 #include "core/text/diagnostic_json.h"
 #include "core/topology/own_versions.h"
@@ -71,7 +71,7 @@ Result<void> readWhat(const CommandContext& context, const SendOptions& options,
         if (auto refused = refuseBesideRaw(options); !refused) {
             return refused;
         }
-        auto bytes = fromHex(*options.raw);
+        auto bytes = readBytesText(context, *options.raw);
         if (!bytes) {
             return tl::unexpected<Error>(bytes.error());
         }

@@ -1,7 +1,9 @@
 #include "app/cli/support/input_text.h"
 
+#include "app/cli/support/input_files.h"
 #include "core/base/saturated.h"
 #include "core/collections/commented_json.h"
+#include "core/input/input_path.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -75,6 +77,23 @@ Result<std::string> readInput(const std::string& path, std::istream& in, const I
         return failure(MessageId::FileUnreadable, {path, errno != 0 ? std::strerror(errno) : "cannot be opened"});
     }
     return readText(file, path, limit);
+}
+
+Result<std::string> readMessageFile(const std::string& path, std::istream& in, const Limits& limits) {
+    const InputLimit limit = messageInput(limits);
+    if (isPipePath(path)) {
+        return readInput(path, in, limit);
+    }
+    if (const auto info = inspectInput(path, limits); info && info->damage) {
+        return tl::unexpected(*info->damage);
+    }
+    return openInput(path, limits).and_then([&limit](const auto& file) -> Result<std::string> {
+        if (const std::uint64_t size = file->size().value_or(0); size > limit.bytes) {
+            return failure(MessageId::LimitExceeded,
+                           {std::string(limit.name), std::to_string(size), std::to_string(limit.bytes)});
+        }
+        return file->bytes(0, limit.bytes).map([](const ByteBuffer& bytes) { return std::string(asText(bytes)); });
+    });
 }
 
 Result<std::string> readJsonOption(const std::string& option, std::istream& in, const Limits& limits) {

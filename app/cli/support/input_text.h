@@ -21,6 +21,9 @@ InputLimit messageInput(const Limits& limits);
 // The whole content of a file, or of `in` where the path is "-". Errors: FileUnreadable, LimitExceeded.
 Result<std::string> readInput(const std::string& path, std::istream& in, const InputLimit& limit);
 
+// The same within messageInput(); a file may be compressed or in an archive. Errors: also those of openInput().
+Result<std::string> readMessageFile(const std::string& path, std::istream& in, const Limits& limits);
+
 // The text of an option that takes FILE, "-" or the JSON itself: what begins like an object, an array or a string, and
 // other JSON that no file is called. Nothing at all, and a file without content, is an error: whoever should have
 // written it has failed. Comments and trailing commas become blanks. Errors: as readInput, JsonSyntax.

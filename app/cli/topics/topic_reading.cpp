@@ -1,6 +1,8 @@
 #include "app/cli/topics/topic_reading.h"
 
+#include "app/cli/support/input_files.h"
 #include "app/cli/topics/fetch_run.h"
+#include "app/cli/topics/file_problems.h"
 #include "app/cli/topics/metadata_run.h"
 #include "core/exchange/fetched_records.h"
 #include "core/records/batch_crc.h"
@@ -50,18 +52,16 @@ int readTopicFiles(const CommandContext& context, const std::vector<std::string>
         }
         return goesOn;
     };
-    TopicFiles files(context, topic,
-                     {[&take](const TopicSegment& segment, const BatchEntry& entry, bool isDamaged) {
-                          TopicEntry wanted = entryOf(segment, entry);
-                          wanted.isDamaged = isDamaged;
-                          return take(wanted);
-                      },
-                      [&takeOutput](const CaptureOutput& output, bool) { return takeOutput(output); }, [] {},
-                      std::move(choose)});
-    for (const std::string& path : paths) {
-        files.read(path);
-    }
-    return std::max(files.status(), worst);
+    TopicFileReader files(context.registry(), topic, captureFilesOptions(context),
+                          {[&take](const TopicSegment& segment, const BatchEntry& entry, bool isDamaged) {
+                               TopicEntry wanted = entryOf(segment, entry);
+                               wanted.isDamaged = isDamaged;
+                               return take(wanted);
+                           },
+                           [&takeOutput](const CaptureOutput& output, bool) { return takeOutput(output); }, [] {},
+                           std::move(choose), printFileProblems(context, worst)});
+    files.read(paths);
+    return worst;
 }
 
 int readTopicOfBroker(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch,

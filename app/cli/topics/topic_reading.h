@@ -1,7 +1,6 @@
 #pragma once
 
 #include "app/cli/live/live_cluster.h"
-#include "app/cli/topics/topic_files.h"
 #include "core/records/batch_iterator.h"
 #include "core/workbench/state/state_segments.h"
 #include "core/workbench/state/topic_state_fold.h"
@@ -15,8 +14,8 @@ namespace brokerscope {
 // What is done with each entry of a topic. False: nothing more is wanted.
 using TakeTopicEntry = std::function<bool(const TopicEntry& entry)>;
 
-// Reads what files hold of a topic (TopicFiles), Fetch answers in captures and recordings too. `choose` as there. Says
-// on stderr what cannot be read; its status.
+// Reads what files hold of a topic (TopicFileReader), Fetch answers in captures and recordings too. `choose` as there.
+// Says on stderr what cannot be read; its status.
 int readTopicFiles(const CommandContext& context, const std::vector<std::string>& paths, const std::string& topic,
                    const TakeTopicEntry& take,
                    std::function<std::vector<TopicSegment>(const FileTopic& topic)> choose = {});

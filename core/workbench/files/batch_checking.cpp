@@ -1,6 +1,6 @@
 #include "core/workbench/files/batch_checking.h"
 
-#include "core/base/file_byte_source.h"
+#include "core/input/input_path.h"
 #include "core/log_files/outline_check.h"
 #include "core/workbench/tasks/file_task.h"
 #include "core/workbench/tasks/piece_pace.h"
@@ -17,7 +17,7 @@ public:
     BatchChecking(QPromise<CheckPiece>& promise, const BatchLists& lists) : m_promise(promise), m_lists(lists) {}
 
     void run(const std::string& path) {
-        const auto source = FileByteSource::open(path);
+        const auto source = reopenInput(path);
         if (!source) {
             m_piece.progress.failure = source.error();
             hand();

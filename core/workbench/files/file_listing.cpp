@@ -1,29 +1,15 @@
 #include "core/workbench/files/file_listing.h"
 
-#include "core/base/file_byte_source.h"
+#include "core/capture/capture_paths.h"
 #include "core/exchange/recording_format.h"
+#include "core/input/input_path.h"
 #include "core/log_files/log_file.h"
 #include "core/log_files/log_folder.h"
 
-#include <algorithm>
-#include <array>
 #include <filesystem>
 
 namespace brokerscope {
 namespace {
-
-// The first four bytes of pcap in both byte orders, with microseconds and nanoseconds, and of pcapng.
-constexpr std::array<std::array<std::uint8_t, 4>, 5> kCaptureStarts{{{0xa1, 0xb2, 0xc3, 0xd4},
-                                                                     {0xd4, 0xc3, 0xb2, 0xa1},
-                                                                     {0xa1, 0xb2, 0x3c, 0x4d},
-                                                                     {0x4d, 0x3c, 0xb2, 0xa1},
-                                                                     {0x0a, 0x0d, 0x0d, 0x0a}}};
-
-bool isCapture(const ByteBuffer& first) {
-    return std::ranges::any_of(kCaptureStarts, [&first](const auto& start) {
-        return first.size() >= start.size() && std::equal(start.begin(), start.end(), first.begin());
-    });
-}
 
 FileContent contentOf(LogFileKind kind) {
     switch (kind) {
@@ -38,8 +24,8 @@ FileContent contentOf(LogFileKind kind) {
     }
 }
 
-Result<FileEntry> describe(const std::string& path) {
-    auto source = FileByteSource::open(path);
+Result<FileEntry> describe(const std::string& path, const Limits& limits) {
+    auto source = openInput(path, limits);
     if (!source) {
         return tl::unexpected<Error>(source.error());
     }
@@ -49,7 +35,7 @@ Result<FileEntry> describe(const std::string& path) {
     entry.name = place.filename().string();
     entry.partition = readPartitionName(std::filesystem::absolute(place).parent_path().filename().string());
     const auto size = (*source)->size();
-    auto recognized = recognizeFile(entry.name, **source);
+    auto recognized = recognizeFile(entry.name, **source, limits);
     if (!size || !recognized) {
         return tl::unexpected<Error>(size ? recognized.error() : size.error());
     }
@@ -58,19 +44,34 @@ Result<FileEntry> describe(const std::string& path) {
     entry.logName = std::move(recognized->name);
     entry.remark = std::move(recognized->remark);
     entry.first = std::move(recognized->first);
-    entry.content = isCapture(entry.first) || isRecording(entry.first) ? FileContent::Capture : contentOf(entry.kind);
+    const bool isCapture = isRecording(entry.first) || (entry.kind == LogFileKind::Unknown &&
+                                                        exchangeFormatOf(path, limits) != ExchangeFormat::None);
+    entry.content = isCapture ? FileContent::Capture : contentOf(entry.kind);
     return entry;
 }
 
-void addFiles(std::vector<FileEntry>& entries, const LogFolder& folder, const CancelToken& cancel) {
-    for (const ListedFile& file : folder.files) {
+template <class Files>
+void addFiles(std::vector<FileEntry>& entries, const Files& files, const CancelToken& cancel, const Limits& limits) {
+    for (const auto& file : files) {
         if (cancel.isCancelled()) {
             return;
         }
-        if (auto entry = describe(file.path)) {
+        if (auto entry = describe(file.path, limits)) {
             entries.push_back(std::move(*entry));
         }
     }
+}
+
+Result<void> addLogFolder(std::vector<FileEntry>& entries, const std::string& path, const CancelToken& cancel,
+                          const Limits& limits) {
+    return readLogFolder(path, limits).map([&](const LogFolder& folder) {
+        addFiles(entries, folder.files, cancel, limits);
+        for (const std::string& partition : folder.partitions) {
+            if (const auto inner = readLogFolder(partition, limits); inner && !cancel.isCancelled()) {
+                addFiles(entries, inner->files, cancel, limits);
+            }
+        }
+    });
 }
 
 }  // namespace
@@ -82,26 +83,22 @@ std::string FileEntry::phrase() const {
     return kind == LogFileKind::Unknown ? "an unknown file type" : std::string(logFileKindPhrase(kind));
 }
 
-Result<std::vector<FileEntry>> listFiles(const std::string& path, const CancelToken& cancel) {
+Result<std::vector<FileEntry>> listFiles(const std::string& path, const CancelToken& cancel, const Limits& limits) {
     std::vector<FileEntry> entries;
-    std::error_code code;
-    if (!std::filesystem::is_directory(path, code)) {
-        auto entry = describe(path);
-        if (!entry) {
-            return tl::unexpected<Error>(entry.error());
+    const auto info = inspectInput(path, limits, cancel);
+    const auto listed = info.and_then([&](const InputInfo& input) {
+        if (!input.isFolder) {
+            return describe(path, limits).map([&entries](FileEntry entry) { entries.push_back(std::move(entry)); });
         }
-        entries.push_back(std::move(*entry));
-        return entries;
+        return input.isUnpacked
+                   ? listArchive(path, limits).map([&](const auto& files) { addFiles(entries, files, cancel, limits); })
+                   : addLogFolder(entries, path, cancel, limits);
+    });
+    if (!listed) {
+        return tl::unexpected<Error>(listed.error());
     }
-    const auto folder = readLogFolder(path);
-    if (!folder) {
-        return tl::unexpected<Error>(folder.error());
-    }
-    addFiles(entries, *folder, cancel);
-    for (const std::string& partition : folder->partitions) {
-        if (const auto inner = readLogFolder(partition); inner && !cancel.isCancelled()) {
-            addFiles(entries, *inner, cancel);
-        }
+    if (info->damage && !entries.empty()) {
+        entries.back().remark = Diagnostic{Severity::Error, info->damage->id, info->damage->arguments, {}, {}};
     }
     return entries;
 }

@@ -1,7 +1,7 @@
 #include "core/workbench/files/file_reading.h"
 
-#include "core/base/file_byte_source.h"
-#include "core/capture/exchange_source.h"
+#include "core/capture/capture_files.h"
+#include "core/input/input_path.h"
 #include "core/log_files/log_check.h"
 #include "core/log_files/log_file.h"
 #include "core/log_files/log_folder.h"
@@ -26,7 +26,7 @@ std::uint64_t sizeOf(const ByteSource& source) {
 }
 
 void outline(QPromise<BatchPiece>& promise, const std::string& path, const Limits& limits, const OutlineMark* mark) {
-    const auto source = FileByteSource::open(path);
+    const auto source = openInput(path, limits);
     if (!source) {
         promise.addResult(BatchPiece{failed(source.error()), {}});
         return;
@@ -148,7 +148,7 @@ void readAllEntries(QPromise<EntryPiece>& promise, const FileEntry& file, const 
         piece.progress = failed(std::move(error));
         promise.addResult(std::move(piece));
     };
-    const auto source = FileByteSource::open(file.path);
+    const auto source = openInput(file.path, limits);
     if (!source) {
         return fail(source.error());
     }
@@ -157,8 +157,8 @@ void readAllEntries(QPromise<EntryPiece>& promise, const FileEntry& file, const 
         return fail(reader ? Error{MessageId::FileUnreadable, {file.path, "it has no entries"}, std::nullopt, {}}
                            : reader.error());
     }
-    const auto log = LogCheck::isFor(file.kind) ? FileByteSource::open(logBeside(file.path))
-                                                : Result<std::unique_ptr<FileByteSource>>(nullptr);
+    const auto log = LogCheck::isFor(file.kind) ? openInput(logBeside(file.path), limits)
+                                                : Result<std::shared_ptr<const ByteSource>>(nullptr);
     std::optional<LogCheck> check;
     if (log && *log != nullptr) {
         check.emplace(file.kind, **log, limits);
@@ -180,44 +180,41 @@ class CaptureTask {
 public:
     CaptureTask(QPromise<CapturePiece>& promise, ExchangeStore& store) : m_promise(promise), m_store(store) {}
 
-    void run(const std::string& path, const SchemaRegistry& registry, const Limits& limits) {
-        auto file = FileByteSource::open(path);
-        if (!file) {
-            fail(file.error());
+    void run(const std::vector<std::string>& paths, const SchemaRegistry& registry, const Limits& limits) {
+        CaptureFilesOptions options;
+        options.capture.messageLimits = limits;
+        const auto opened = CaptureFiles::open(registry, paths, std::move(options));
+        if (!opened) {
+            m_piece.progress = failed(opened.error());
+            m_promise.addResult(m_piece);
             return;
         }
-        const std::shared_ptr<const ByteSource> bytes = std::move(*file);
-        CaptureOptions options;
-        options.messageLimits = limits;
-        options.keyLog = KeyLog::forCapture(path).value_or(KeyLog());
-        const auto source = openExchangeSource(registry, bytes, options);
-        if (!source) {
-            fail(source.error());
-            return;
+        CaptureFiles& files = **opened;
+        m_piece.progress.size = files.size();
+        files.readAll([&](CaptureOutput output) {
+            take(std::move(output), files.statistics());
+            return !m_promise.isCanceled();
+        });
+        m_piece.progress.failure = files.failure();
+        if (!m_promise.isCanceled() && !m_piece.progress.failure) {
+            noteSkipped(files);
+            // What is left over at the end has been read too.
+            m_piece.progress.read = m_piece.progress.size;
         }
-        m_piece.progress.size = sizeOf(*bytes);
-        while (!m_promise.isCanceled() && !(*source)->error() && (*source)->readMore()) {
-            take(**source);
-        }
-        if (!m_promise.isCanceled()) {
-            (*source)->finish();
-            m_isWhole = !(*source)->error();
-            if (const auto error = (*source)->error()) {
-                const bool isOfFile = error->id == MessageId::FileUnreadable;
-                m_piece.progress.failure =
-                    isOfFile ? *error : Error{MessageId::FileUnreadable, {path, error->text()}, std::nullopt, {}};
-            }
-        }
-        take(**source);
+        m_promise.addResult(m_piece);
     }
 
 private:
-    void fail(const Error& error) {
-        m_piece.progress = failed(error);
-        m_promise.addResult(m_piece);
+    void noteSkipped(const CaptureFiles& files) {
+        const CaptureStatistics statistics = files.statistics();
+        m_piece.skipped = files.notes();
+        if (m_piece.exchanges == 0 && statistics.recordedRuns == 0) {
+            m_piece.skipped.push_back("no Kafka traffic: " + noKafkaReason(statistics));
+        } else {
+            std::ranges::transform(skippedTraffic(statistics), std::back_inserter(m_piece.skipped), &Diagnostic::text);
+        }
     }
-    void take(ExchangeSource& source) {
-        CaptureOutput output = source.take();
+    void take(CaptureOutput output, const CaptureStatistics& statistics) {
         for (CapturedExchange& captured : output.exchanges) {
             if (!captured.client.host.empty()) {
                 m_client = m_client && *m_client == captured.client ? m_client
@@ -231,17 +228,10 @@ private:
                 m_piece.firstRemarks.push_back(remark.diagnostic.text());
             }
         }
-        const CaptureStatistics statistics = source.statistics();
         m_piece.exchanges += output.exchanges.size();
         m_piece.packets = statistics.packets;
         m_piece.connections = statistics.connections;
-        if (m_isWhole && m_piece.exchanges == 0 && statistics.recordedRuns == 0) {
-            m_piece.skipped = {"no Kafka traffic: " + noKafkaReason(statistics)};
-        } else if (m_isWhole) {
-            std::ranges::transform(skippedTraffic(statistics), std::back_inserter(m_piece.skipped), &Diagnostic::text);
-        }
-        // What is left over at the end has been read too.
-        m_piece.progress.read = m_isWhole ? m_piece.progress.size : statistics.bytes;
+        m_piece.progress.read = statistics.bytes;
         m_piece.progress.size = std::max(m_piece.progress.size, m_piece.progress.read);
         m_promise.addResult(m_piece);
     }
@@ -250,7 +240,6 @@ private:
     ExchangeStore& m_store;
     CapturePiece m_piece;
     std::shared_ptr<const Endpoint> m_client;  // of the previous exchange, which is mostly that of the next
-    bool m_isWhole = false;
 };
 
 }  // namespace
@@ -279,9 +268,14 @@ QFuture<EntryPiece> readEntries(const FileEntry& file, const Limits& limits) {
 
 QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,
                                   std::shared_ptr<ExchangeStore> store, const Limits& limits) {
+    return readCaptures({path}, registry, std::move(store), limits);
+}
+
+QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaRegistry& registry,
+                                   std::shared_ptr<ExchangeStore> store, const Limits& limits) {
     return startFileTask<CapturePiece>(
-        [path, &registry, store = std::move(store), limits](QPromise<CapturePiece>& promise) {
-            CaptureTask(promise, *store).run(path, registry, limits);
+        [paths = std::move(paths), &registry, store = std::move(store), limits](QPromise<CapturePiece>& promise) {
+            CaptureTask(promise, *store).run(paths, registry, limits);
         });
 }
 

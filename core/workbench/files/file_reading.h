@@ -77,10 +77,13 @@ struct CapturePiece {
     std::uint64_t connections = 0;
     std::uint64_t remarks = 0;                   // warnings and errors on packets and streams
     std::vector<std::string> firstRemarks = {};  // a few of them, as sentences with their places
-    std::vector<std::string> skipped = {};       // in the last piece: what was not decoded, or why there is no Kafka
+    std::vector<std::string> skipped = {};       // in the last piece: what was assumed or not decoded, and why
 };
 // The exchanges of a packet capture or recording, appended to the store. The registry must outlive the work.
 QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,
                                   std::shared_ptr<ExchangeStore> store, const Limits& limits = {});
+// Those of several captures as one stream (CaptureFiles).
+QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaRegistry& registry,
+                                   std::shared_ptr<ExchangeStore> store, const Limits& limits = {});
 
 }  // namespace brokerscope

@@ -1,6 +1,6 @@
 #include "core/workbench/files/file_topics.h"
 
-#include "core/base/file_byte_source.h"
+#include "core/input/input_path.h"
 #include "core/log_files/log_file.h"
 #include "core/log_files/log_folder.h"
 
@@ -25,13 +25,17 @@ void addSegment(FileTopic& files, TopicSegment segment) {
     files.segments.push_back(std::move(segment));
 }
 
-void addFolder(Topics& topics, const LogFolder& folder, bool isItself) {
+void addFolder(Topics& topics, const LogFolder& folder, bool isItself, const Limits& limits) {
     const std::string name = folder.partition ? folder.partition->topic : folder.name;
     const std::int32_t partition = folder.partition ? folder.partition->partition : 0;
     for (const ListedFile& file : folder.files) {
         const LogFileName named = readLogFileName(file.name);
         const bool isCheckpoint = named.kind == LogFileKind::MetadataSnapshot;
         if (!named.suffix.empty() || (named.kind != LogFileKind::Log && !isCheckpoint)) {
+            continue;
+        }
+        // Other programs have files with that extension too.
+        if (!named.offset && !isSegmentFile(file.path, limits).value_or(true)) {
             continue;
         }
         FileTopic& files = topics[name];
@@ -45,14 +49,14 @@ void addFolder(Topics& topics, const LogFolder& folder, bool isItself) {
     }
 }
 
-Result<Topics> segmentAlone(const std::string& path) {
+Result<Topics> segmentAlone(const std::string& path, const Limits& limits) {
     std::error_code code;
-    const auto isSegment = isSegmentFile(path);
-    const std::uint64_t size = isSegment ? std::filesystem::file_size(path, code) : 0;
-    if (!isSegment || code) {
-        return isSegment ? failure(MessageId::FileUnreadable, {path, code.message()})
-                         : tl::unexpected<Error>(isSegment.error());
+    const auto isSegment = isSegmentFile(path, limits);
+    if (!isSegment) {
+        return tl::unexpected<Error>(isSegment.error());
     }
+    const std::uint64_t size =
+        openInput(path, limits).and_then([](const auto& source) { return source->size(); }).value_or(0);
     if (!*isSegment) {
         return failure(MessageId::FileUnreadable, {path, "not a log segment, by name or by content"});
     }
@@ -74,18 +78,18 @@ void readNewestSnapshot(FileTopic& files) {
     }
 }
 
-Result<Topics> segmentsBelow(const std::string& path, const CancelToken& cancel) {
-    const auto folder = readLogFolder(path);
+Result<Topics> segmentsBelow(const std::string& path, const CancelToken& cancel, const Limits& limits) {
+    const auto folder = readLogFolder(path, limits);
     if (!folder) {
         return tl::unexpected<Error>(folder.error());
     }
     Topics topics;
-    addFolder(topics, *folder, true);
+    addFolder(topics, *folder, true, limits);
     for (const std::string& partition : folder->partitions) {
-        const auto below = cancel.isCancelled() ? Result<LogFolder>(LogFolder()) : readLogFolder(partition);
+        const auto below = cancel.isCancelled() ? Result<LogFolder>(LogFolder()) : readLogFolder(partition, limits);
         // What is about to be deleted, or is none of this broker's yet, is no part of the topic.
         if (below && below->partition && below->partition->suffix.empty()) {
-            addFolder(topics, *below, false);
+            addFolder(topics, *below, false, limits);
         }
     }
     return topics;
@@ -93,9 +97,11 @@ Result<Topics> segmentsBelow(const std::string& path, const CancelToken& cancel)
 
 }  // namespace
 
-Result<std::vector<FileTopic>> listFileTopics(const std::string& path, const CancelToken& cancel) {
-    std::error_code code;
-    auto topics = std::filesystem::is_directory(path, code) ? segmentsBelow(path, cancel) : segmentAlone(path);
+Result<std::vector<FileTopic>> listFileTopics(const std::string& path, const CancelToken& cancel,
+                                              const Limits& limits) {
+    auto topics = inspectInput(path, limits, cancel).and_then([&](const InputInfo& info) {
+        return info.isFolder ? segmentsBelow(path, cancel, limits) : segmentAlone(path, limits);
+    });
     if (!topics) {
         return tl::unexpected<Error>(topics.error());
     }
@@ -122,7 +128,7 @@ const FileTopic* topicOfListing(const std::vector<FileTopic>& listing, std::stri
 }
 
 Result<bool> isSegmentFile(const std::string& path, const Limits& limits) {
-    const auto file = FileByteSource::open(path);
+    const auto file = openInput(path, limits);
     if (!file) {
         return tl::unexpected<Error>(file.error());
     }

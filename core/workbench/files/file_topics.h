@@ -34,7 +34,8 @@ struct FileTopic {
 // The topics in a segment file, the folder of a partition, or a log directory; by name. Segments that a broker is about
 // to delete, or has not taken yet, count only where they are named themselves; so do snapshots as segments. Errors:
 // FileUnreadable, also where there is no segment. Work for a thread of its own: a log directory may have many folders.
-Result<std::vector<FileTopic>> listFileTopics(const std::string& path, const CancelToken& cancel = {});
+Result<std::vector<FileTopic>> listFileTopics(const std::string& path, const CancelToken& cancel = {},
+                                              const Limits& limits = {});
 
 // Of a listing what is read as `topic`: what is called so; where nothing is, what the path itself is.
 // Null: neither. `isTaken`: it is called otherwise.

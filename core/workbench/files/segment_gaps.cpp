@@ -1,6 +1,6 @@
 #include "core/workbench/files/segment_gaps.h"
 
-#include "core/base/file_byte_source.h"
+#include "core/input/input_path.h"
 #include "core/log_files/log_file.h"
 #include "core/log_files/log_file_name.h"
 #include "core/records/batch_header.h"
@@ -90,7 +90,7 @@ std::optional<std::int64_t> SegmentGaps::firstDirtyOffset(const std::string& seg
     std::error_code code;
     const std::filesystem::path folder = std::filesystem::weakly_canonical(segment, code).parent_path();
     const auto partition = readPartitionName(folder.filename().string());
-    const auto file = FileByteSource::open((folder.parent_path() / kCleanerCheckpoint).string());
+    const auto file = openInput((folder.parent_path() / kCleanerCheckpoint).string(), m_limits);
     if (!partition || !file) {
         return std::nullopt;
     }

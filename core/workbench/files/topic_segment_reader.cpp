@@ -1,5 +1,7 @@
 #include "core/workbench/files/topic_segment_reader.h"
 
+#include "core/input/input_path.h"
+
 #include <algorithm>
 
 namespace brokerscope {
@@ -11,7 +13,7 @@ bool TopicSegmentReader::openNext() {
     const TopicSegment& segment = m_segments[m_next++];
     m_path = std::make_shared<const std::string>(segment.path);
     m_failure.reset();
-    auto file = FileByteSource::open(segment.path);
+    auto file = openInput(segment.path, m_limits);
     if (!file) {
         m_failure = file.error();
         m_done += segment.size;

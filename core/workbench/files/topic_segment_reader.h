@@ -42,7 +42,7 @@ private:
     std::vector<TopicSegment> m_segments;
     Limits m_limits;
     std::size_t m_next = 0;
-    std::unique_ptr<FileByteSource> m_file;  // that of the segment before m_next; null: none is open
+    std::shared_ptr<const ByteSource> m_file;  // that of the segment before m_next; null: none is open
     std::optional<SegmentScan> m_scan;
     std::shared_ptr<const std::string> m_path;
     SegmentPart m_part;

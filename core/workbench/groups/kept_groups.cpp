@@ -1,20 +1,18 @@
 #include "core/workbench/groups/kept_groups.h"
 
-#include "core/base/file_byte_source.h"
-#include "core/base/saturated.h"
-#include "core/capture/exchange_source.h"
+#include "core/capture/capture_paths.h"
 #include "core/exchange/fetched_records.h"
+#include "core/input/input_path.h"
 #include "core/internal_topics/group_type.h"
 #include "core/log_files/segment_scan.h"
 #include "core/records/batch_header.h"
 #include "core/records/record_trees.h"
-#include "core/workbench/files/file_listing.h"
 #include "core/workbench/files/segment_gaps.h"
-#include "core/workbench/files/topic_segment_reader.h"
 #include "core/workbench/state/file_metadata.h"
 
 #include <algorithm>
-#include <filesystem>
+#include <fmt/format.h>
+#include <unordered_map>
 
 namespace brokerscope {
 namespace {
@@ -22,6 +20,7 @@ namespace {
 // Of one file: more than of a run, since a file does not go on for days.
 constexpr ExchangeStoreLimits kKeptExchanges{1'000'000, std::uint64_t{1} << 30};
 constexpr std::size_t kEventsOfAPiece = 10'000;
+constexpr std::size_t kMaxHeldEvents = 1'000'000;
 constexpr std::uint64_t kBytesOfAPiece = 4 * 1024 * 1024;
 
 bool isWithin(const BatchEntry& entry, std::int64_t offset) {
@@ -35,207 +34,195 @@ std::shared_ptr<const ValueTree> treeOfBatch(ByteView bytes, const Limits& limit
     return openRecordSet(shared, {BufferId::Main, 0, shared->size()}, limits);
 }
 
-// __consumer_offsets in the files at a path. A segment in a folder of another name is what the user says it is.
-Result<FileTopic> offsetsAt(const std::string& path, const CancelToken& cancel) {
-    const auto topics = listFileTopics(path, cancel);
-    if (!topics) {
-        return tl::unexpected<Error>(topics.error());
-    }
-    const auto found = std::ranges::find(*topics, kOffsetsTopic, &FileTopic::topic);
-    if (found != topics->end()) {
-        return *found;
-    }
-    std::error_code code;
-    if (!std::filesystem::is_directory(path, code) && !topics->empty()) {
-        return topics->front();
-    }
-    return failure(MessageId::FileUnreadable, {path, "the folder has no __consumer_offsets"});
-}
-
-std::int64_t behind(const BatchEntry& entry) {
-    return saturatedSum(entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes).lastOffset() : entry.offset,
-                        std::int64_t{1});
-}
-
 // When its first record was written.
 std::int64_t timeOf(const BatchEntry& entry) {
     return entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes).baseTimestamp : -1;
 }
 
-// Takes what is in segments, file by file, and notes what is wrong with them.
-class SegmentGroups {
+}  // namespace
+
+// One call of read().
+class KeptGroups::Reading {
 public:
-    SegmentGroups(GroupSources& groups, KeptGroupsPiece& piece, const KeptGroups::Take& take, const Limits& limits)
-        : m_groups(groups), m_piece(piece), m_take(take), m_gaps(limits) {}
+    Reading(KeptGroups& kept, const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel)
+        : m_kept(kept)
+        , m_paths(paths)
+        , m_take(take)
+        , m_cancel(cancel)
+        , m_gaps(kept.m_limits)
+        , m_files(kept.m_registry, std::string(kOffsetsTopic), fileOptions(), sinks()) {}
 
-    void part(const TopicSegmentReader& reader) {
-        const SegmentPart& part = reader.part();
-        const std::int32_t partition = reader.segment().partition;
-        if (part.remark) {
-            m_piece.faults.note(partition, part.skipped > 0 ? m_next : part.entry.offset, {*part.remark});
-        }
-        m_piece.progress.read =
-            m_before + part.entry.position + std::max<std::uint64_t>(part.skipped, part.entry.bytes.size());
-        if (part.skipped > 0) {
-            return;
-        }
-        if (const auto missing = m_gaps.take(reader.segment(), part.entry)) {
-            const std::string why = missingText(*missing);
-            m_piece.faults.note(partition, missing->first, {MessageId::Other, {why}, std::nullopt, {}});
-            m_groups.recordsMissing(partition, timeOf(part.entry), why, m_piece.events);
-        }
-        m_next = behind(part.entry);
-        m_groups.records(partition, part.entry.bytes, m_piece.events);
-        ++m_piece.records;
-        if (m_piece.events.size() >= kEventsOfAPiece || m_piece.progress.read - m_given >= kBytesOfAPiece) {
-            m_given = m_piece.progress.read;
-            m_take(m_piece);
-            m_piece.events.clear();
-        }
-    }
-
-    // One that was not read to its end leaves the progress where it is.
-    void fileEnd(const TopicSegmentReader& reader) {
-        if (const auto& failed = reader.failure()) {
-            m_piece.faults.note(reader.segment().partition, m_next, *failed);
-            m_piece.progress.failure = m_piece.progress.failure ? m_piece.progress.failure : failed;
-        } else {
-            m_piece.progress.read = m_before + reader.segment().size;
-        }
-        m_before = m_piece.progress.read;
-        m_next = 0;
+    void run() {
+        m_files.read(inOrderOfOffsets(m_paths, m_kept.m_limits, m_cancel));
+        give(true);
     }
 
 private:
-    GroupSources& m_groups;
-    KeptGroupsPiece& m_piece;
-    const KeptGroups::Take& m_take;
-    SegmentGaps m_gaps;
-    std::uint64_t m_before = 0;  // bytes that were read of the files before this one
-    std::uint64_t m_given = 0;
-    std::int64_t m_next = 0;  // the offset behind what was read of the file
-};
+    CaptureFilesOptions fileOptions() const {
+        CaptureFilesOptions options = m_kept.m_options.files;
+        options.capture.messageLimits = m_kept.m_limits;
+        options.cancel = m_cancel;
+        return options;
+    }
 
-}  // namespace
+    TopicFileSinks sinks() {
+        return {
+            [this](const TopicSegment& segment, const BatchEntry& entry, bool) { return takeEntry(segment, entry); },
+            [this](CaptureOutput output, bool isFirst) { return takeExchanges(std::move(output), isFirst); },
+            [this] { endFile(); },
+            [this](const FileTopic& topic) {
+                const std::lock_guard lock(m_kept.m_mutex);
+                m_kept.m_segments.insert(m_kept.m_segments.end(), topic.segments.begin(), topic.segments.end());
+                return topic.segments;
+            },
+            {[this](const FilePlace& place, const Error& error) { noteUnreadable(place, error); },
+             [this](const FilePlace& place, const Diagnostic& diagnostic) { noteDiagnostic(place, diagnostic); },
+             [this](const std::string& path, const CaptureDiagnostic& diagnostic) {
+                 noteDamage(diagnostic.diagnostic);
+                 m_kept.m_options.problems.capture(path, diagnostic);
+             }}};
+    }
 
-KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits)
-    : m_registry(registry), m_limits(limits), m_exchanges(std::make_shared<ExchangeStore>(kKeptExchanges)) {}
+    void noteUnreadable(const FilePlace& place, const Error& error) {
+        if (place.partition >= 0) {
+            m_piece.faults.note(place.partition, place.offset, error);
+        }
+        m_piece.progress.failure = m_piece.progress.failure.value_or(error);
+        m_kept.m_options.problems.unreadable(place, error);
+    }
 
-bool KeptGroups::isOfSegments(const std::string& path) {
-    std::error_code code;
-    if (std::filesystem::is_directory(path, code)) {
+    void noteDiagnostic(const FilePlace& place, const Diagnostic& diagnostic) {
+        if (place.partition >= 0) {
+            m_piece.faults.note(place.partition, place.offset, {diagnostic});
+        } else if (diagnostic.severity == Severity::Error && !m_piece.progress.failure) {
+            m_piece.progress.failure = Error{diagnostic.id, diagnostic.arguments, std::nullopt, {}};
+        }
+        m_kept.m_options.problems.diagnostic(place, diagnostic);
+    }
+
+    void noteDamage(const Diagnostic& diagnostic) {
+        if (m_piece.damage.empty() && diagnostic.severity != Severity::Note) {
+            m_piece.damage = diagnostic.text();
+        }
+    }
+
+    std::unique_ptr<GroupSources> newSources() {
+        GroupSourcesOptions options;
+        options.groups = m_kept.m_options.groups;
+        options.feed = m_kept.m_feeds++;
+        options.choice = m_kept.m_options.files.capture.schemas;
+        options.limits = m_kept.m_limits;
+        ++m_feeds;
+        return std::make_unique<GroupSources>(m_kept.m_registry, options);
+    }
+
+    // Records name most topics by their ids alone.
+    void learnTopics() {
+        const TopicRecordReader reader(m_kept.m_registry, m_kept.m_options.files.capture.schemas);
+        if (const auto metadata = metadataOfFiles(reader, m_paths, m_kept.m_limits, m_cancel)) {
+            for (const auto& [id, topic] : metadata->image().topics) {
+                m_ofSegments->learnTopic(id, topic.name);
+            }
+        }
+    }
+
+    bool takeEntry(const TopicSegment& segment, const BatchEntry& entry) {
+        if (m_ofSegments == nullptr) {
+            m_ofSegments = newSources();
+            learnTopics();
+        }
+        if (const auto missing = m_gaps.take(segment, entry)) {
+            const std::string why = missingText(*missing);
+            noteDiagnostic({fmt::format("{}-{}", kOffsetsTopic, segment.partition), segment.partition, missing->first},
+                           {Severity::Error, MessageId::Other, {why}, {}, {}});
+            m_ofSegments->recordsMissing(segment.partition, timeOf(entry), why, m_events);
+        }
+        m_ofSegments->records(segment.partition, entry.bytes, m_events);
+        ++m_piece.records;
+        if (m_events.size() >= m_givenEvents + kEventsOfAPiece ||
+            m_files.bytesRead() >= m_givenBytes + kBytesOfAPiece) {
+            give(false);
+        }
         return true;
     }
-    const auto files = listFiles(path, {});
-    return files && !files->empty() && files->front().content == FileContent::Batches;
+
+    bool takeExchanges(CaptureOutput output, bool isFirst) {
+        if (isFirst) {
+            m_ofExchanges = newSources();
+            m_recordedOffsets.emplace(m_kept.m_registry, m_kept.m_limits);
+            m_exchangesInPacket.clear();
+        }
+        for (CapturedExchange& captured : output.exchanges) {
+            if (m_kept.m_options.keepsExchanges) {
+                m_recordedOffsets->take(captured.exchange, m_offsets);
+                m_ofExchanges->exchange(*m_kept.m_exchanges->append(std::move(captured.exchange)), m_events);
+            } else {
+                captured.exchange.id = exchangeInPacket(captured.packet(), m_exchangesInPacket[captured.packet()]++);
+                m_ofExchanges->exchange(captured.exchange, m_events);
+            }
+        }
+        m_piece.exchanges += output.exchanges.size();
+        give(false);
+        return true;
+    }
+
+    void endFile() {
+        if (m_recordedOffsets) {
+            m_recordedOffsets->finish(m_offsets);
+            m_recordedOffsets.reset();
+        }
+    }
+
+    // Each source begins at its own beginning: events of several wait to be put in order together.
+    void give(bool isLast) {
+        KeptGroupsPiece piece = m_piece;
+        piece.progress.read = m_files.bytesRead();
+        piece.progress.size = m_files.size();
+        if (isLast || m_files.sourceCount() == 1 || m_events.size() >= kMaxHeldEvents) {
+            if (m_feeds > 1) {
+                std::ranges::sort(m_events, isBefore);
+                std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
+            }
+            piece.events = std::exchange(m_events, {});
+            piece.offsets = std::exchange(m_offsets, {});
+        }
+        m_givenEvents = m_events.size();
+        m_givenBytes = piece.progress.read;
+        m_take(std::move(piece));
+    }
+
+    KeptGroups& m_kept;
+    const std::vector<std::string>& m_paths;
+    const Take& m_take;
+    CancelToken m_cancel;
+    SegmentGaps m_gaps;
+    TopicFileReader m_files;
+    std::unique_ptr<GroupSources> m_ofSegments;   // of all: their records follow each other
+    std::unique_ptr<GroupSources> m_ofExchanges;  // of the present capture or recording
+    std::optional<RecordedOffsets> m_recordedOffsets;
+    std::unordered_map<std::uint64_t, std::uint32_t> m_exchangesInPacket;
+    std::uint32_t m_feeds = 0;
+    KeptGroupsPiece m_piece;  // without events and offsets
+    std::vector<GroupEvent> m_events;
+    std::vector<TimedOffsets> m_offsets;
+    std::size_t m_givenEvents = 0;  // that were held at the last give()
+    std::uint64_t m_givenBytes = 0;
+};
+
+KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits) : KeptGroups(registry, limits, {}) {}
+
+KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options)
+    : m_registry(registry)
+    , m_limits(limits)
+    , m_options(std::move(options))
+    , m_exchanges(std::make_shared<ExchangeStore>(kKeptExchanges)) {}
+
+bool KeptGroups::isOfSegments(const std::string& path) {
+    return isInputFolder(path, {}) ? capturesInArchive(path, {}).empty() : isSegmentFile(path).value_or(false);
 }
 
 void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
-    std::vector<std::string> ofSegments;
-    for (const std::string& path : paths) {
-        if (isOfSegments(path)) {
-            ofSegments.push_back(path);
-        } else if (auto file = FileByteSource::open(path)) {
-            readExchanges(path, std::move(*file), take, cancel);
-        } else {
-            take({{0, 0, false, file.error()}, {}, 0, 0});
-        }
-    }
-    if (!ofSegments.empty()) {
-        readSegments(ofSegments, take, cancel);
-    }
-}
-
-void KeptGroups::readExchanges(const std::string& path, std::shared_ptr<const ByteSource> file, const Take& take,
-                               const CancelToken& cancel) {
-    KeptGroupsPiece piece;
-    piece.progress.size = file->size().value_or(0);
-    CaptureOptions options;
-    options.keyLog = KeyLog::forCapture(path).value_or(KeyLog());
-    options.messageLimits = m_limits;
-    const auto source = openExchangeSource(m_registry, std::move(file), options);
-    if (!source) {
-        piece.progress.failure = source.error();
-        take(std::move(piece));
-        return;
-    }
-    GroupSourcesOptions ofGroups;
-    ofGroups.limits = m_limits;
-    ofGroups.feed = m_feeds++;
-    GroupSources groups(m_registry, ofGroups);
-    RecordedOffsets offsets(m_registry, m_limits);
-    const auto collect = [&] {
-        CaptureOutput output = (*source)->take();
-        for (CapturedExchange& captured : output.exchanges) {
-            offsets.take(captured.exchange, piece.offsets);
-            groups.exchange(*m_exchanges->append(std::move(captured.exchange)), piece.events);
-        }
-        piece.exchanges += output.exchanges.size();
-        for (const CaptureDiagnostic& remark : output.diagnostics) {
-            if (piece.damage.empty() && remark.diagnostic.severity != Severity::Note) {
-                piece.damage = remark.diagnostic.text();
-            }
-        }
-        piece.progress.read = (*source)->statistics().bytes;
-        piece.progress.size = std::max(piece.progress.size, piece.progress.read);
-    };
-    const auto give = [&] {
-        take(piece);
-        piece.events.clear();
-        piece.offsets.clear();
-    };
-    while (!cancel.isCancelled() && !(*source)->error() && (*source)->readMore()) {
-        collect();
-        give();
-    }
-    if (!cancel.isCancelled()) {
-        (*source)->finish();
-    }
-    collect();
-    offsets.finish(piece.offsets);
-    if (const auto error = (*source)->error()) {
-        piece.progress.failure = error->id == MessageId::FileUnreadable
-                                     ? *error
-                                     : Error{MessageId::FileUnreadable, {path, error->text()}, std::nullopt, {}};
-    } else if (!cancel.isCancelled()) {
-        piece.progress.read = piece.progress.size;
-    }
-    give();
-}
-
-void KeptGroups::readSegments(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
-    KeptGroupsPiece piece;
-    std::vector<TopicSegment> all;
-    for (const std::string& path : paths) {
-        if (const auto topic = offsetsAt(path, cancel)) {
-            all.insert(all.end(), topic->segments.begin(), topic->segments.end());
-            piece.progress.size += topic->bytes;
-        } else {
-            piece.progress.failure = topic.error();
-        }
-    }
-    std::ranges::stable_sort(all, {}, [](const TopicSegment& one) { return std::pair(one.partition, one.offset); });
-    {
-        const std::lock_guard lock(m_mutex);
-        m_segments = all;
-    }
-    GroupSourcesOptions options;
-    options.feed = m_feeds++;
-    options.limits = m_limits;
-    GroupSources groups(m_registry, options);
-    const TopicRecordReader names(m_registry);
-    if (const auto metadata = metadataOfFiles(names, paths, m_limits, cancel)) {
-        for (const auto& [id, named] : metadata->image().topics) {
-            groups.learnTopic(id, named.name);
-        }
-    }
-    SegmentGroups segments(groups, piece, take, m_limits);
-    TopicSegmentReader reader(all, m_limits);
-    using Step = TopicSegmentReader::Step;
-    for (Step step{}; !cancel.isCancelled() && (step = reader.next()) != Step::End;) {
-        step == Step::Part ? segments.part(reader) : segments.fileEnd(reader);
-    }
-    take(std::move(piece));
+    Reading(*this, paths, take, cancel).run();
 }
 
 std::shared_ptr<const ValueTree> KeptGroups::batchOf(const RecordPlace& place) const {
@@ -250,8 +237,8 @@ std::shared_ptr<const ValueTree> KeptGroups::batchOfSegments(const RecordPlace& 
         segments = m_segments;
     }
     for (const TopicSegment& segment : segments) {
-        const auto file = segment.partition == place.partition ? FileByteSource::open(segment.path)
-                                                               : Result<std::unique_ptr<FileByteSource>>();
+        const auto file = segment.partition == place.partition ? openInput(segment.path, m_limits)
+                                                               : Result<std::shared_ptr<const ByteSource>>();
         if (!file || *file == nullptr) {
             continue;
         }

@@ -6,13 +6,14 @@
 #include "core/groups/group_sources.h"
 #include "core/value/value_tree.h"
 #include "core/workbench/files/file_reading.h"
-#include "core/workbench/files/file_topics.h"
 #include "core/workbench/files/record_faults.h"
+#include "core/workbench/files/topic_file_reader.h"
 
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,14 @@ struct KeptGroupsPiece {
     std::vector<TimedOffsets> offsets = {};  // that a recorded watch was told
 };
 
+struct KeptGroupsOptions {
+    CaptureFilesOptions files = {};     // definitions and key log
+    std::set<std::string> groups = {};  // empty: all
+    // False: no exchanges() and no offsets, and events name an exchange by its packet (exchangeInPacket).
+    bool keepsExchanges = true;
+    FileProblemSinks problems = {};  // gets every problem; a piece has only the first few
+};
+
 // What files say about groups: a packet capture, a recording (of a watch, or of anything else that was connected), a
 // segment of __consumer_offsets, the folder of one of its partitions, or a log directory. The same events as of a live
 // cluster; what the file has not seen is not in them. read() belongs to one thread; the rest to any.
@@ -36,11 +45,13 @@ class KeptGroups {
 public:
     // The registry must outlive it.
     explicit KeptGroups(const SchemaRegistry& registry, const Limits& limits = {});
+    KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options);
 
     using Take = std::function<void(KeptGroupsPiece piece)>;
     // Gives piece after piece, the last one too where there is nothing in it. Cancelled: what was read stays good. The
     // files behind a segment that cannot be read to its end are read all the same; its failure is that of the progress.
-    // The segments of all paths are replayed as one log, after the captures and recordings, each of which begins anew.
+    // The segments of all paths are replayed as one log; each capture or recording begins anew. The events of several
+    // sources come sorted together, a million at a time.
     void read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel = {});
     // Whether it is a folder or segment rather than a capture or recording. Looks at the file's first bytes.
     static bool isOfSegments(const std::string& path);
@@ -52,14 +63,14 @@ public:
     std::shared_ptr<const ValueTree> batchOf(const RecordPlace& place) const;
 
 private:
-    void readExchanges(const std::string& path, std::shared_ptr<const ByteSource> file, const Take& take,
-                       const CancelToken& cancel);
-    void readSegments(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel);
+    class Reading;
+
     std::shared_ptr<const ValueTree> batchOfSegments(const RecordPlace& place) const;
     std::shared_ptr<const ValueTree> batchOfExchanges(const RecordPlace& place) const;
 
     const SchemaRegistry& m_registry;
     Limits m_limits;
+    KeptGroupsOptions m_options;
     std::shared_ptr<ExchangeStore> m_exchanges;
     std::uint32_t m_feeds = 0;  // files that were read
     mutable std::mutex m_mutex;

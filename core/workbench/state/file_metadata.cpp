@@ -32,7 +32,7 @@ std::unique_ptr<MetadataImageReplay> metadataOfFiles(const TopicRecordReader& re
                                                      const std::vector<std::string>& paths, const Limits& limits,
                                                      const CancelToken& cancel) {
     for (const std::string& path : paths) {
-        const auto listing = listFileTopics(path, cancel);
+        const auto listing = listFileTopics(path, cancel, limits);
         if (!listing) {
             continue;
         }

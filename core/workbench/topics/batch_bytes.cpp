@@ -1,5 +1,7 @@
 #include "core/workbench/topics/batch_bytes.h"
 
+#include "core/input/input_path.h"
+
 namespace brokerscope {
 
 Result<ByteView> BatchBytes::open(const TopicBatch& batch) {
@@ -8,7 +10,7 @@ Result<ByteView> BatchBytes::open(const TopicBatch& batch) {
     }
     const std::string path = batch.place.path != nullptr ? *batch.place.path : std::string();
     if (m_file == nullptr || m_path != batch.place.path) {
-        auto file = FileByteSource::open(path);
+        auto file = reopenInput(path);
         if (!file) {
             return tl::unexpected<Error>(file.error());
         }

@@ -19,7 +19,7 @@ public:
 
 private:
     std::shared_ptr<const std::string> m_path;
-    std::unique_ptr<FileByteSource> m_file;
+    std::shared_ptr<const ByteSource> m_file;
     ByteBuffer m_read;
 };
 

@@ -1,7 +1,6 @@
 #include "core/workbench/topics/captured_topics.h"
 
-#include "core/base/file_byte_source.h"
-#include "core/capture/exchange_source.h"
+#include "core/capture/capture_files.h"
 #include "core/exchange/topic_names.h"
 #include "core/internal_topics/topic_record_reader.h"
 #include "core/records/batch_header.h"
@@ -169,25 +168,24 @@ public:
         : m_promise(promise), m_registry(registry), m_limits(limits), m_topics(registry, limits) {}
 
     void run(const std::string& path, const CancelToken& cancel) {
-        const auto source = open(path);
+        CaptureFilesOptions options;
+        options.capture.messageLimits = m_limits;
+        options.cancel = cancel;
+        const auto source = CaptureFiles::open(m_registry, {path}, std::move(options));
         if (!source) {
             m_piece.progress.failure = source.error();
             m_promise.addResult(m_piece);
             return;
         }
-        while (!cancel.isCancelled() && !(*source)->error() && (*source)->readMore()) {
-            take(**source);
+        CaptureFiles& files = **source;
+        m_piece.progress.size = files.size();
+        files.readAll([&](const CaptureOutput& output) {
+            take(output, files);
             m_promise.addResult(m_piece);
-        }
-        if (!cancel.isCancelled()) {
-            (*source)->finish();
-        }
-        take(**source);
-        if (const auto error = (*source)->error()) {
-            m_piece.progress.failure = error->id == MessageId::FileUnreadable
-                                           ? *error
-                                           : Error{MessageId::FileUnreadable, {path, error->text()}, std::nullopt, {}};
-        } else if (!cancel.isCancelled()) {
+            return true;
+        });
+        m_piece.progress.failure = files.failure();
+        if (!m_piece.progress.failure && !cancel.isCancelled()) {
             m_piece.progress.read = m_piece.progress.size;
         }
         m_piece.topics = m_topics.take(path);
@@ -195,19 +193,7 @@ public:
     }
 
 private:
-    Result<std::unique_ptr<ExchangeSource>> open(const std::string& path) {
-        auto file = FileByteSource::open(path);
-        if (!file) {
-            return tl::unexpected<Error>(file.error());
-        }
-        m_piece.progress.size = (*file)->size().value_or(0);
-        CaptureOptions options;
-        options.keyLog = KeyLog::forCapture(path).value_or(KeyLog());
-        options.messageLimits = m_limits;
-        return openExchangeSource(m_registry, std::shared_ptr<const ByteSource>(std::move(*file)), options);
-    }
-    void take(ExchangeSource& source) {
-        const CaptureOutput output = source.take();
+    void take(const CaptureOutput& output, const ExchangeSource& source) {
         for (const CapturedExchange& captured : output.exchanges) {
             m_topics.add(captured.exchange);
         }

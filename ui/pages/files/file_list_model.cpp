@@ -1,5 +1,7 @@
 #include "ui/pages/files/file_list_model.h"
 
+#include "core/capture/capture_paths.h"
+#include "core/exchange/recording_format.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 
@@ -155,6 +157,19 @@ std::uint64_t FileListModel::problems() const {
 const FileEntry* FileListModel::file(const QModelIndex& index) const {
     const auto listed = m_files.find(index.siblingAtColumn(NameColumn).data(PathRole).toString().toStdString());
     return listed != m_files.end() ? &listed->second.entry : nullptr;
+}
+
+QStringList FileListModel::rotationOf(const FileEntry& capture) const {
+    const std::string key = rotationKey(capture.path);
+    QStringList paths;
+    for (const auto& [path, listed] : m_files) {
+        const bool isPackets = listed.entry.content == FileContent::Capture && !isRecording(listed.entry.first);
+        if (path == capture.path || (isPackets && !isRecording(capture.first) && rotationKey(path) == key)) {
+            paths.append(QString::fromStdString(path));
+        }
+    }
+    paths.sort();
+    return paths;
 }
 
 QModelIndex FileListModel::indexOf(const std::string& path) const {

@@ -1,6 +1,6 @@
 #include "ui/pages/files/file_view.h"
 
-#include "core/base/file_byte_source.h"
+#include "core/input/input_path.h"
 #include "core/log_files/topic_of_file.h"
 #include "core/records/record_trees.h"
 #include "core/text/hex_dump.h"
@@ -54,7 +54,7 @@ ReadBatch readBatch(const std::string& path, std::uint64_t position, std::uint64
     if (cancel.isCancelled()) {
         return {};
     }
-    const auto source = FileByteSource::open(path);
+    const auto source = openInput(path, limits);
     auto bytes = source ? (*source)->bytes(position, size) : Result<ByteBuffer>(tl::unexpected<Error>(source.error()));
     if (!bytes) {
         return {nullptr, QString::fromStdString(bytes.error().text())};

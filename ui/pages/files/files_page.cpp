@@ -1,6 +1,8 @@
 #include "ui/pages/files/files_page.h"
 
+#include "core/capture/tcpdump_text.h"
 #include "core/identify/decode_hints.h"
+#include "core/input/unpacked_archive.h"
 #include "core/workbench/files/file_listing.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
@@ -97,8 +99,8 @@ QWidget* FilesPage::makeBar() {
         connect(button, &QPushButton::clicked, this, handler);
         layout->addWidget(button);
     };
-    add(QStringLiteral("open"), tr("Open files…"), tr("Segments, indexes, snapshots, checkpoints, packet captures"),
-        &FilesPage::askForFiles);
+    add(QStringLiteral("open"), tr("Open files…"),
+        tr("Segments, indexes, snapshots, checkpoints, packet captures, archives"), &FilesPage::askForFiles);
     add(QStringLiteral("files"), tr("Open folder…"), tr("A partition folder or a whole log directory"),
         &FilesPage::askForFolder);
     add(QStringLiteral("bytes"), tr("Paste bytes"),
@@ -182,10 +184,11 @@ void FilesPage::showListing() {
 }
 
 QWidget* FilesPage::makeEmpty() {
-    auto* empty = new EmptyPage(QStringLiteral("files"), tr("No files yet"),
-                                tr("Drop a segment, index, checkpoint, packet capture or log directory here, or paste "
-                                   "bytes. The file type is detected automatically."),
-                                tr("Open files…"), this);
+    auto* empty =
+        new EmptyPage(QStringLiteral("files"), tr("No files yet"),
+                      tr("Drop a segment, index, checkpoint, packet capture, log directory or archive here, or paste "
+                         "bytes. The file type is detected automatically."),
+                      tr("Open files…"), this);
     connect(empty, &EmptyPage::actionWanted, this, &FilesPage::askForFiles);
     return empty;
 }
@@ -219,12 +222,13 @@ void FilesPage::setUpTree() {
 void FilesPage::open(const QStringList& paths) {
     m_messages->clear();
     m_troubles.clear();
-    m_choosesNext = true;
+    m_toShow.clear();
     for (const QString& path : paths) {
         const auto asked = std::make_shared<Asked>(Asked{path, m_listing});
         m_asked.push_back(asked);
-        const auto listing =
-            onPool([path = path.toStdString(), cancel = m_listing] { return listFiles(path, cancel); });
+        const auto listing = onPool([path = path.toStdString(), cancel = m_listing, limits = m_context.limits()] {
+            return listFiles(path, cancel, limits);
+        });
         whenDone(listing, this, [this, asked](const Result<std::vector<FileEntry>>& files) {
             asked->files = files;
             takeListed();
@@ -241,6 +245,11 @@ void FilesPage::takeListed() {
         take(asked->path, *asked->files, asked->cancel.isCancelled());
     }
     showListing();
+    // Not earlier: the files of a rotation are opened together.
+    if (!isListing() && !m_toShow.empty()) {
+        choose(std::exchange(m_toShow, {}));
+        Q_EMIT listed();
+    }
     showTroubles();
 }
 
@@ -264,12 +273,21 @@ void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& 
     m_filtered->invalidate();
     updateShown();
     Q_EMIT opened(path);
-    if (std::exchange(m_choosesNext, false)) {
-        const auto first = std::ranges::find_if(
-            *files, [](const FileEntry& file) { return file.kind == LogFileKind::Log && file.size > 0; });
-        choose((first != files->end() ? *first : files->front()).path);
+    const auto segment = std::ranges::find_if(
+        *files, [](const FileEntry& file) { return file.kind == LogFileKind::Log && file.size > 0; });
+    const auto capture = std::ranges::find(*files, FileContent::Capture, &FileEntry::content);
+    if (m_toShow.empty()) {
+        m_toShow = (segment != files->end() ? *segment : capture != files->end() ? *capture : files->front()).path;
     }
-    Q_EMIT listed();
+    if (files->front().path != path.toStdString() &&
+        std::ranges::find(*files, FileContent::Batches, &FileEntry::content) != files->end()) {
+        Q_EMIT segmentsListed(path);
+    }
+    // Traffic reports the damage of a capture.
+    if (const auto& damage = files->back().remark;
+        damage && damage->id == message::kArchiveDamaged && (segment != files->end() || capture == files->end())) {
+        m_troubles.append(QString::fromStdString(damage->text()));
+    }
 }
 
 // A filter that hides it gives way.
@@ -300,6 +318,13 @@ void FilesPage::showTroubles() {
 }
 
 void FilesPage::openText(const QString& hex) {
+    if (const std::string text = hex.toStdString(); countTcpdumpPackets(text) > 1) {
+        const NamedInput& capture =
+            m_pastedCaptures.emplace_back(tr("Pasted capture").toStdString(),
+                                          std::make_shared<MemoryByteSource>(ByteBuffer(text.begin(), text.end())));
+        open({QString::fromStdString(capture.path())});
+        return;
+    }
     m_pasting.start(
         this, [context = m_context.frozen(), hex](const CancelToken& /*cancel*/) { return readPasted(context, hex); },
         [this](const Result<Identification>& pasted) { showPasted(pasted); });
@@ -319,10 +344,27 @@ void FilesPage::showPasted(const Result<Identification>& pasted) {
     }
     m_messages->clear();
     m_tree->setCurrentIndex({});
-    m_pasted = std::make_shared<const Identification>(*pasted);
+    showIdentified(tr("Pasted bytes"), *pasted);
+}
+
+// A file of no known type may hold a message, as text or as it is.
+void FilesPage::identifyFile(const FileEntry& file) {
+    m_pasting.start(
+        this,
+        [context = m_context.frozen(), path = file.path](const CancelToken&) { return readMessageFile(context, path); },
+        [this, title = fileName(file)](const std::optional<Identification>& found) {
+            if (found) {
+                showIdentified(title, *found);
+            }
+        });
+}
+
+void FilesPage::showIdentified(const QString& title, const Identification& found) {
+    m_pasted = std::make_shared<const Identification>(found);
+    m_pastedTitle = title;
     m_candidates->clear();
-    for (const Candidate& candidate : pasted->candidates) {
-        m_candidates->addItem(QString::fromStdString(pasted->describe(candidate)));
+    for (const Candidate& candidate : found.candidates) {
+        m_candidates->addItem(QString::fromStdString(found.describe(candidate)));
     }
     updateShown();
     showCandidate(0);
@@ -343,7 +385,7 @@ void FilesPage::showCandidate(int index) {
         context.nested = std::move(*assumed);
         facts.append(QString::fromStdString(std::string(kAssumedConsumerNote)));
     }
-    m_view->showDocument(tr("Pasted bytes"), facts.join(QStringLiteral(" · ")),
+    m_view->showDocument(m_pastedTitle, facts.join(QStringLiteral(" · ")),
                          std::make_shared<OpenDocument>(candidate.tree, std::move(context)));
 }
 
@@ -383,21 +425,28 @@ void FilesPage::showChosen() {
         return;
     }
     m_pasted = nullptr;
+    m_pasting.cancel();
     m_candidatesBar->hide();
     Q_EMIT statusChanged();
     if (file->content == FileContent::Capture) {
         m_view->clear(fileName(*file),
                       tr("This %1 is open in Traffic. Any problems are reported there.").arg(fileKind(*file)));
-        Q_EMIT captureWanted(QString::fromStdString(file->path));
+        Q_EMIT captureWanted(m_model->rotationOf(*file));
         return;
     }
     m_view->showFile(*file);
+    if (file->kind == LogFileKind::Unknown && !file->remark) {
+        identifyFile(*file);
+    }
 }
 
 // What a file is may be another thing once it has bytes, or others.
 void FilesPage::watchChosen(const QString& path) {
     m_describing.start(
-        this, [path = path.toStdString(), cancel = m_listing](const CancelToken&) { return listFiles(path, cancel); },
+        this,
+        [path = path.toStdString(), cancel = m_listing, limits = m_context.limits()](const CancelToken&) {
+            return listFiles(path, cancel, limits);
+        },
         [this, path](const Result<std::vector<FileEntry>>& files) {
             const FileEntry* now = chosen();
             if (files && files->size() == 1 && now != nullptr && now->path == path.toStdString()) {

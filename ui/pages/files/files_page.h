@@ -2,6 +2,7 @@
 
 #include "core/base/cancel_token.h"
 #include "core/base/error.h"
+#include "core/input/input_path.h"
 #include "core/workbench/files/file_entry.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
@@ -9,6 +10,7 @@
 #include <QWidget>
 
 #include <deque>
+#include <list>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -66,8 +68,9 @@ public:
 Q_SIGNALS:
     void opened(const QString& path);  // a file or folder that was asked for
     void statusChanged();
-    void troublesFound();  // something could not be opened: the page says what
-    void captureWanted(const QString& path);
+    void troublesFound();                          // something could not be opened: the page says what
+    void captureWanted(const QStringList& paths);  // one, or the files of a rotation
+    void segmentsListed(const QString& folder);    // a folder or archive that was asked for has some
     void pathHovered(const QString& text);
     void listed();  // what was opened stands in the list
 
@@ -84,6 +87,8 @@ private:
     QWidget* makeList();
     QWidget* makeEmpty();
     void setUpTree();
+    void identifyFile(const FileEntry& file);
+    void showIdentified(const QString& title, const Identification& found);
     void showPasted(const Result<Identification>& pasted);
     void showCandidate(int index);
     void showTroubles();
@@ -101,7 +106,7 @@ private:
     ReadingContext m_context;
     CancelToken m_listing;                       // of all paths that are being listed
     std::deque<std::shared_ptr<Asked>> m_asked;  // paths that are to be listed, in their order
-    bool m_choosesNext = false;                  // the first file that comes is shown
+    std::string m_toShow;                        // the first file that came, until all are listed
     QStringList m_troubles;                      // with those that were, until they are said
     LatestWork m_pasting;
     LatestWork m_describing;  // the chosen file, which is another one now
@@ -118,6 +123,8 @@ private:
     QWidget* m_busy = nullptr;  // while something is listed
     QWidget* m_empty = nullptr;
     std::shared_ptr<const Identification> m_pasted;  // null: no pasted bytes are shown
+    QString m_pastedTitle;
+    std::list<NamedInput> m_pastedCaptures;
     QComboBox* m_candidates = nullptr;
     QWidget* m_candidatesBar = nullptr;
 };

@@ -1,5 +1,6 @@
 #include "ui/pages/files/pasted_bytes.h"
 
+#include "core/input/input_path.h"
 #include "core/notation/read_notation.h"
 #include "core/text/hex_dump.h"
 
@@ -9,6 +10,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kShownBytes = 16;
+constexpr std::uint64_t kMaxMessageFile = 1'048'576;
 
 struct Pasted {
     Q_DECLARE_TR_FUNCTIONS(PastedBytes)
@@ -34,6 +36,26 @@ Result<Identification> readPasted(const ReadingContext& context, const QString& 
                   .arg(QString::fromStdString(found.reading().description()),
                        QString::fromStdString(spacedHex(bytes.first(std::min(bytes.size(), kShownBytes)))));
     return failure(MessageId::Other, {why.toStdString()});
+}
+
+std::optional<Identification> readMessageFile(const ReadingContext& context, const std::string& path) {
+    const auto content = openInput(path, context.limits()).and_then([](const auto& file) {
+        return file->bytes(0, kMaxMessageFile + 1);
+    });
+    if (!content || content->empty() || content->size() > kMaxMessageFile) {
+        return std::nullopt;
+    }
+    auto readings = readNotationOrBinary(asText(*content), context.limits());
+    if (!readings) {
+        return std::nullopt;
+    }
+    Identification found = identify({context.registry(), {}, context.limits()}, std::move(*readings));
+    if (found.candidates.empty()) {
+        return std::nullopt;
+    }
+    const Candidate& best = found.candidates.front();
+    const bool isText = found.readings.at(best.reading).notation != Notation::Binary;
+    return isText || !best.isGuess || best.isComplete() ? std::optional(std::move(found)) : std::nullopt;
 }
 
 }  // namespace brokerscope

@@ -12,4 +12,8 @@ namespace brokerscope {
 // Errors: those of readNotation(); Other where the text is empty, another protocol's, or nothing fits.
 Result<Identification> readPasted(const ReadingContext& context, const QString& text);
 
+// The same for a file of up to 1 MiB, which is such a text or the bytes themselves. Nothing: it cannot be read, or all
+// that fits its binary content is a guess with errors.
+std::optional<Identification> readMessageFile(const ReadingContext& context, const std::string& path);
+
 }  // namespace brokerscope

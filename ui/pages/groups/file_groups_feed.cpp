@@ -12,8 +12,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMostCombinedEvents = 1'000'000;
-
 SharedLags lagsOf(const std::vector<TimedOffsets>& rounds, const SchemaRegistry& registry) {
     auto lags = std::make_shared<std::vector<GroupLag>>();
     for (const TimedOffsets& round : rounds) {
@@ -79,33 +77,14 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         QMetaObject::invokeMethod(
             this, [this, news] { take(news); }, Qt::QueuedConnection);
     };
-    // Each file begins at its own beginning: what several say is put in order together.
-    std::vector<GroupEvent> together;
-    std::vector<TimedOffsets> offsets;
     KeptGroupsPiece last;
     const auto take = [&](KeptGroupsPiece piece) {
-        std::ranges::move(std::exchange(piece.events, {}), std::back_inserter(together));
-        std::ranges::move(std::exchange(piece.offsets, {}), std::back_inserter(offsets));
-        piece.progress.failure = last.progress.failure ? last.progress.failure : piece.progress.failure;
-        piece.damage = last.damage.empty() ? piece.damage : last.damage;
-        last = piece;
-        if (m_paths.size() == 1) {
-            piece.events = std::exchange(together, {});
-            piece.offsets = std::exchange(offsets, {});
-        } else if (together.size() > kMostCombinedEvents) {
-            last.progress.failure =
-                failure(MessageId::Other, {"too many events to combine: open one file at a time"}).value();
-            m_cancel.cancel();
-        }
+        last = {piece.progress, {}, piece.exchanges, piece.records, piece.faults, piece.damage};
         hand(std::move(piece), false);
     };
     std::vector<std::string> paths;
     std::ranges::transform(std::as_const(m_paths), std::back_inserter(paths), &QString::toStdString);
     kept->read(paths, take, m_cancel);
-    std::ranges::sort(together, isBefore);
-    last.events = std::move(together);
-    std::ranges::stable_sort(offsets, {}, &TimedOffsets::timeMs);
-    last.offsets = std::move(offsets);
     hand(std::move(last), true);
 }
 

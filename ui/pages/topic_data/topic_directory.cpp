@@ -1,7 +1,7 @@
 #include "ui/pages/topic_data/topic_directory.h"
 
+#include "core/capture/capture_paths.h"
 #include "core/topology/node_values.h"
-#include "core/workbench/files/file_listing.h"
 #include "core/workbench/state/file_metadata.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/topic_data/topic_sources.h"
@@ -36,15 +36,11 @@ struct OpenedPath {
     Result<std::vector<FileTopic>> topics;
 };
 
-OpenedPath listOpened(const std::string& path, const CancelToken& cancel) {
-    std::error_code code;
-    if (!std::filesystem::is_directory(path, code)) {
-        const auto files = listFiles(path, cancel);
-        if (files && !files->empty() && files->front().content == FileContent::Capture) {
-            return {true, {}};
-        }
-    }
-    return {false, listFileTopics(path, cancel)};
+OpenedPath listOpened(const std::string& path, const CancelToken& cancel, const Limits& limits) {
+    auto topics = listFileTopics(path, cancel, limits);
+    const bool isCapture = !topics && (exchangeFormatOf(path, limits, cancel) != ExchangeFormat::None ||
+                                       !capturesInArchive(path, limits, cancel).empty());
+    return {isCapture, std::move(topics)};
 }
 
 }  // namespace
@@ -208,7 +204,7 @@ void TopicDirectory::open(const QString& path) {
                 names->emplace(id, topic.name);
             }
         }
-        return listOpened(path, cancel);
+        return listOpened(path, cancel, context.limits());
     });
     whenDone(listing, this, [this, path, names](const OpenedPath& opened) {
         m_fileTopics.merge(*names);

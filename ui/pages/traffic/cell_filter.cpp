@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/cell_filter.h"
 
+#include "core/capture/wire_size.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/traffic/traffic_model.h"
 
@@ -31,9 +32,9 @@ QString testOfCell(const Exchange& exchange, int column, const QString& shown) {
         case TrafficModel::CorrelationColumn:
             return test("correlationId:", shown);
         case TrafficModel::RequestColumn:
-            return test("requestBytes:", exchange.requestBytes());
+            return test("requestBytes:", requestWireBytes(exchange));
         case TrafficModel::ResponseColumn:
-            return test("responseBytes:", exchange.responseBytes());
+            return test("responseBytes:", responseWireBytes(exchange));
         case TrafficModel::LatencyColumn:
             if (const double ms = timingOf(exchange.times).totalMs; ms >= 0) {
                 return test("latency>=", static_cast<std::int64_t>(std::floor(ms))) + QLatin1String("ms");

@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/traffic_model.h"
 
+#include "core/capture/wire_size.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/exchange_brief.h"
@@ -422,9 +423,9 @@ QString TrafficModel::text(const Exchange& exchange, int column) const {
         case CorrelationColumn:
             return exchange.correlationId ? QString::number(*exchange.correlationId) : QString();
         case RequestColumn:
-            return exchange.request ? bytesCountText(exchange.requestBytes()) : QString();
+            return exchange.request ? bytesCountText(requestWireBytes(exchange)) : QString();
         case ResponseColumn:
-            return exchange.response ? bytesCountText(exchange.responseBytes()) : QString();
+            return exchange.response ? bytesCountText(responseWireBytes(exchange)) : QString();
         case LatencyColumn:
             return millisText(timingOf(exchange.times).totalMs);
         case ThrottleColumn:

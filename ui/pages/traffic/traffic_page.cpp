@@ -106,8 +106,8 @@ void TrafficPage::readAgain() {
     decodeChosen();
 }
 
-void TrafficPage::openCapture(const QString& path) {
-    m_sources->openCapture(path);
+void TrafficPage::openCapture(const QStringList& paths) {
+    m_sources->openCapture(paths);
 }
 
 void TrafficPage::askAboutMarks(const std::function<void()>& go) {
@@ -205,11 +205,12 @@ QPushButton* TrafficPage::makeExport(QWidget* bar) {
 }
 
 void TrafficPage::askForFile() {
-    const QString path =
-        QFileDialog::getOpenFileName(this, tr("Open recording or capture"), {},
-                                     tr("Recordings and captures (*.bsrec *.pcap *.pcapng *.cap);;All files (*)"));
-    if (!path.isEmpty()) {
-        openCapture(path);
+    const QStringList paths = QFileDialog::getOpenFileNames(
+        this, tr("Open recording or captures"), {},
+        tr("Recordings and captures (*.bsrec *.pcap* *.cap* *.gz *.tgz *.zst *.lz4 *.xz *.bz2 *.zip *.tar *.txt);;"
+           "All files (*)"));
+    if (!paths.isEmpty()) {
+        openCapture(paths);
     }
 }
 

@@ -46,7 +46,8 @@ public:
     void setCluster(const ClusterView& view);
     void takeNew();    // the run has new exchanges
     void readAgain();  // what is shown, with the limits as they are now
-    void openCapture(const QString& path);
+    void openCapture(const QString& path) { openCapture(QStringList{path}); }
+    void openCapture(const QStringList& paths);  // as one stream
     void focusFilter();
     void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
     void showWarnings();                      // filters for them, background requests included

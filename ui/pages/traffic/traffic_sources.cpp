@@ -69,19 +69,22 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
 
 TrafficSources::~TrafficSources() = default;
 
-void TrafficSources::openCapture(const QString& path) {
-    Q_EMIT opened(path);
-    const auto open = std::ranges::find_if(m_captures, [&path](const auto& capture) { return capture->path == path; });
+void TrafficSources::openCapture(const QStringList& paths) {
+    Q_EMIT opened(paths.front());
+    const auto open =
+        std::ranges::find_if(m_captures, [&paths](const auto& capture) { return capture->paths == paths; });
     if (open != m_captures.end()) {
         m_chooser->setCurrentIndex(static_cast<int>(open - m_captures.begin()) + 1);
         return;
     }
     m_captures.push_back(std::make_unique<Capture>());
     Capture& capture = *m_captures.back();
-    capture.path = path;
+    capture.paths = paths;
+    std::vector<std::string> files;
+    std::ranges::transform(paths, std::back_inserter(files), &QString::toStdString);
     capture.store = std::make_shared<ExchangeStore>(kCaptureLimits);
     capture.reading.start(
-        this, readCapture(path.toStdString(), m_context.registry(), capture.store, m_context.limits()),
+        this, readCaptures(std::move(files), m_context.registry(), capture.store, m_context.limits()),
         [this, &capture](const CapturePiece& piece) {
             capture.last = piece;
             countProblems(capture);
@@ -94,8 +97,9 @@ void TrafficSources::openCapture(const QString& path) {
             showFacts();
             Q_EMIT grew();
         });
-    m_chooser->addItem(QFileInfo(path).fileName());
-    m_chooser->setItemData(m_chooser->count() - 1, path, Qt::ToolTipRole);
+    const QString first = QFileInfo(paths.front()).fileName();
+    m_chooser->addItem(paths.size() == 1 ? first : tr("%1 and %2 more").arg(first, QString::number(paths.size() - 1)));
+    m_chooser->setItemData(m_chooser->count() - 1, paths.join(u'\n'), Qt::ToolTipRole);
     setVisible(true);
     m_chooser->setCurrentIndex(m_chooser->count() - 1);
 }
@@ -125,8 +129,8 @@ bool TrafficSources::isReading() const {
     return capture != nullptr && capture->reading.isRunning();
 }
 
-QString TrafficSources::path() const {
-    return isCapture() ? shownCapture()->path : QString();
+QStringList TrafficSources::paths() const {
+    return isCapture() ? shownCapture()->paths : QStringList();
 }
 
 QString TrafficSources::name() const {
@@ -149,8 +153,7 @@ QString TrafficSources::status() const {
     if (capture == nullptr) {
         return {};
     }
-    return tr("%1: %2").arg(QFileInfo(capture->path).fileName(),
-                            countText(capture->last.exchanges, tr("exchange"), tr("exchanges")));
+    return tr("%1: %2").arg(name(), countText(capture->last.exchanges, tr("exchange"), tr("exchanges")));
 }
 
 std::uint64_t TrafficSources::warnings() const {
@@ -216,9 +219,9 @@ void TrafficSources::closeShown() {
 }
 
 void TrafficSources::readAgain() {
-    if (const QString file = path(); !file.isEmpty()) {
+    if (const QStringList files = paths(); !files.isEmpty()) {
         closeShown();
-        openCapture(file);
+        openCapture(files);
     }
 }
 

@@ -28,12 +28,14 @@ public:
     TrafficSources(const ReadingContext& context, std::shared_ptr<const ExchangeStore> live, QWidget* parent = nullptr);
     ~TrafficSources() override;
 
-    // Chooses it; one that is open already is not read again.
-    void openCapture(const QString& path);
+    // Chooses it; one that is open already is not read again. Several files are read as one stream.
+    void openCapture(const QString& path) { openCapture(QStringList{path}); }
+    void openCapture(const QStringList& paths);
     void showLive();
     const std::shared_ptr<const ExchangeStore>& store() const { return m_shown; }
     bool isCapture() const;
-    QString path() const;    // of the file that is shown; empty: the run is
+    QStringList paths() const;  // of the capture that is shown; empty: the run is
+    QString path() const { return paths().value(0); }
     bool isReading() const;  // the one that is shown
     QString facts() const;
     QString name() const;  // of what is shown: "This run", or the file's
@@ -53,7 +55,7 @@ Q_SIGNALS:
 
 private:
     struct Capture {
-        QString path;
+        QStringList paths;
         std::shared_ptr<ExchangeStore> store;
         CapturePiece last;
         ExchangeId counted = ExchangeId::None;  // the last one that was looked at for problems

@@ -1,1 +1,1 @@
-brokerscope_test(FOLDER unit/core/schema LINKS core_schema nlohmann_json::nlohmann_json libzip::zip)
+brokerscope_test(FOLDER unit/core/schema LINKS core_schema nlohmann_json::nlohmann_json LibArchive::LibArchive)

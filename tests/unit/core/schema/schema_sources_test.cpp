@@ -4,11 +4,12 @@
 #include "core/schema/schema_registry.h"
 #include "tests/support/temporary_path.h"
 
+#include <archive.h>
+#include <archive_entry.h>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
 #include <gtest/gtest.h>
-#include <zip.h>
 
 namespace brokerscope {
 namespace {
@@ -39,12 +40,19 @@ protected:
 
     std::string writeJar(const std::vector<std::pair<std::string, std::string>>& entries) const {
         const std::string path = (m_folder / "some.jar").string();
-        zip_t* archive = zip_open(path.c_str(), ZIP_CREATE | ZIP_TRUNCATE, nullptr);
+        archive* jar = archive_write_new();
+        archive_write_set_format_zip(jar);
+        archive_write_open_filename(jar, path.c_str());
         for (const auto& [name, text] : entries) {
-            zip_source_t* source = zip_source_buffer(archive, text.data(), text.size(), 0);
-            zip_file_add(archive, name.c_str(), source, ZIP_FL_ENC_UTF_8);
+            archive_entry* entry = archive_entry_new();
+            archive_entry_set_pathname(entry, name.c_str());
+            archive_entry_set_filetype(entry, AE_IFREG);
+            archive_entry_set_size(entry, static_cast<la_int64_t>(text.size()));
+            archive_write_header(jar, entry);
+            archive_write_data(jar, text.data(), text.size());
+            archive_entry_free(entry);
         }
-        EXPECT_EQ(zip_close(archive), 0);
+        EXPECT_EQ(archive_write_free(jar), ARCHIVE_OK);
         return path;
     }
 

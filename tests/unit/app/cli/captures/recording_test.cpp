@@ -84,13 +84,13 @@ TEST_F(RecordedCommands, ADamagedRecordingIsReadAsFarAsItGoes) {
     EXPECT_THAT(run.err, HasSubstr("bytes unreadable (truncated block or bad checksum); end of the recording"));
 }
 
-TEST_F(RecordedCommands, ARecordingIsReadFromAFileAlone) {
+TEST_F(RecordedCommands, ARecordingIsReadFromAPipeToo) {
     keep();
     std::ifstream in(path(), std::ios::binary);
     const std::string bytes{std::istreambuf_iterator<char>(in), {}};
     const CliRun run = runBscope({"capture", "-"}, bytes);
-    EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(run.err, "bscope: a recording cannot be read from standard input; pass its file name\n");
+    EXPECT_NE(run.out, "");
+    EXPECT_EQ(run.out, runBscope({"capture", path()}).out);
 }
 
 // Port 1 has no broker: nothing was tried where the status is 2.

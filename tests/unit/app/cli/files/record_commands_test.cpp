@@ -94,8 +94,8 @@ TEST(Records, FileDigitsAndStandardInput) {
 }
 
 TEST(Records, AFileIsReadAsDumpReadsIt) {
-    // Nothing that is known, bytes that are digits, and batches whose offsets do not ascend.
-    for (const std::string& bytes : {std::string("import os\nimport sys\nprint(sys.argv, os.environ)\n"), kBatch,
+    // Nothing that is known, and batches whose offsets do not ascend.
+    for (const std::string& bytes : {std::string("import os\nimport sys\nprint(sys.argv, os.environ)\n"),
                                      testing::batchAt(7) + testing::batchAt(7)}) {
         const SegmentFile file(bytes);
         const CliRun records = runBscope({"records", file.path});

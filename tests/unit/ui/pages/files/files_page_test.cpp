@@ -15,6 +15,7 @@
 
 #include <QApplication>
 #include <QComboBox>
+#include <QFile>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -226,6 +227,44 @@ TEST_F(FilesPageTest, RecordsOfInternalTopicsAreDecodedByTheirFolder) {
     const auto inFull = [&] { return records.findChild<QPlainTextEdit*>()->toPlainText(); };
     ASSERT_TRUE(QTest::qWaitFor([&] { return !inFull().isEmpty(); }));
     EXPECT_TRUE(inFull().startsWith(QStringLiteral("OffsetCommit (record type 1)"))) << inFull().toStdString();
+}
+
+QString captureData(const char* name) {
+    return QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/faults/data/") + QLatin1String(name);
+}
+
+TEST_F(FilesPageTest, AnArchiveIsListedAndItsSegmentShown) {
+    QSignalSpy segments(&page, &FilesPage::segmentsListed);
+    page.open({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/fuzz/corpus/archive/logdir.tar.gz")});
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.view().batches().rowCount() > 0; }));
+    EXPECT_EQ(page.shownName(), QStringLiteral("__consumer_offsets-7/00000000000000000000.log"));
+    EXPECT_EQ(segments.count(), 1);
+}
+
+TEST_F(FilesPageTest, RotatedCapturesOpenTogetherAndOthersApart) {
+    QSignalSpy wanted(&page, &FilesPage::captureWanted);
+    const QStringList rotated{captureData("captures/rotated.pcap0"), captureData("captures/rotated.pcap1")};
+    page.open(rotated + QStringList{captureData("captures/snap96.pcap")});
+    ASSERT_TRUE(QTest::qWaitFor([&] { return wanted.count() > 0; }));
+    EXPECT_EQ(wanted.first().first().toStringList(), rotated);
+}
+
+TEST_F(FilesPageTest, APastedConversationIsACapture) {
+    QFile text(captureData("captures/tcpdump-X-conversation.txt"));
+    ASSERT_TRUE(text.open(QIODevice::ReadOnly));
+    QSignalSpy wanted(&page, &FilesPage::captureWanted);
+    page.openText(QString::fromUtf8(text.readAll()));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return wanted.count() > 0; }));
+    const auto store = std::make_shared<ExchangeStore>();
+    const auto reading =
+        readCapture(wanted.first().first().toStringList().first().toStdString(), SchemaRegistry::embedded(), store);
+    EXPECT_EQ(reading.results().last().exchanges, 4U);
+}
+
+TEST_F(FilesPageTest, AFileOfHexIsIdentifiedLikePastedText) {
+    page.open({captureData("pasted/spaced-hex.txt")});
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.candidates().isVisible(); }));
+    EXPECT_THAT(page.candidates().currentText().toStdString(), HasSubstr("HeartbeatRequest v1"));
 }
 
 TEST_F(FilesPageTest, VerifyingChecksumsCanBeCancelled) {

@@ -1,0 +1,28 @@
+#include "app/cli/support/input_bytes.h"
+
+#include "core/base/hex.h"
+#include "core/notation/read_notation.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+
+Result<ByteBuffer> readBytesText(const CommandContext& context, std::string_view text) {
+    auto digits = fromHex(text);
+    auto readings = readNotation(text, context.limits);
+    if (!readings) {
+        return digits ? digits : tl::unexpected(std::move(readings.error()));
+    }
+    const auto plain = std::ranges::find_if(*readings, [&](const auto& one) { return digits && one.bytes == *digits; });
+    NotationReading& chosen = plain != readings->end() ? *plain : readings->front();
+    std::string others;
+    for (const NotationReading& other : *readings) {
+        others += &other == &chosen ? "" : "; it could also be " + other.description();
+    }
+    if (plain == readings->end() || !others.empty()) {
+        context.remark("bscope: read as " + chosen.description() + others);
+    }
+    return std::move(chosen.bytes);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "app/cli/support/command_context.h"
+
+#include <string_view>
+
+namespace brokerscope {
+
+// The bytes of a text in any notation, for a command that cannot rank readings: plain hex, else the most usual one.
+// Prints the notation unless it is hex and nothing else, and names the other readings. Errors: as readNotation().
+Result<ByteBuffer> readBytesText(const CommandContext& context, std::string_view text);
+
+}  // namespace brokerscope

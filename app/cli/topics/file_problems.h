@@ -1,0 +1,12 @@
+#pragma once
+
+#include "app/cli/support/command_context.h"
+#include "core/workbench/files/topic_file_reader.h"
+
+namespace brokerscope {
+
+// Sinks that print to stderr and raise `status`: to 2 for a file that is unreadable or of no known type, to 1 for
+// damage. They borrow both arguments.
+FileProblemSinks printFileProblems(const CommandContext& context, int& status);
+
+}  // namespace brokerscope

@@ -1,0 +1,236 @@
+#include "core/capture/capture_files.h"
+
+#include "core/capture/capture_paths.h"
+#include "core/input/file_signature.h"
+#include "core/input/input_path.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kCaptureChunkBytes = 1'048'576;
+constexpr std::size_t kPipeProbeBytes = 4096;
+constexpr std::uint64_t kMaxArchivedKeyLog = 67'108'864;
+
+// A pipe may bring tcpdump's first line on its own.
+bool mayBecomeTcpdumpText(ByteView first) {
+    return first.size() < kPipeProbeBytes && std::ranges::find(first, 0) == first.end() &&
+           exchangeFormatOf(first) == ExchangeFormat::None;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<CaptureFiles>>
+CaptureFiles::open(const SchemaRegistry& registry, const std::vector<std::string>& paths, CaptureFilesOptions options) {
+    std::unique_ptr<CaptureFiles> files(new CaptureFiles(std::move(options)));
+    const CaptureFilesOptions& given = files->m_options;
+    const Limits& limits = given.capture.messageLimits;
+    Result<void> done = paths.empty() ? brokerscope::failure(MessageId::Other, {"no capture file"}) : Result<void>();
+    for (const std::string& path : paths) {
+        done = done.and_then([&] { return files->addPath(path); });
+    }
+    done = done.and_then([&] { return files->loadKeyLog(files->m_paths.front()); });
+    if (done && given.pipes.empty()) {
+        done = inCaptureOrder(files->m_paths, limits, given.cancel).map([&files](std::vector<std::string> ordered) {
+            files->m_paths = std::move(ordered);
+        });
+    }
+    if (!done) {
+        return tl::unexpected(std::move(done.error()));
+    }
+    if (!given.pipes.empty() || exchangeFormatOf(files->path(), limits, given.cancel) != ExchangeFormat::Recording) {
+        auto capture = std::make_unique<CapturePieces>(registry, given.capture,
+                                                       [self = files.get()] { return self->nextChunk(); });
+        files->m_capture = capture.get();
+        files->m_source = std::move(capture);
+        return files;
+    }
+    return openInput(files->path(), limits, given.cancel)
+        .and_then([&](const auto& file) { return openExchangeSource(registry, file, given.capture); })
+        .map([&files](std::unique_ptr<ExchangeSource> source) {
+            files->m_source = std::move(source);
+            return std::move(files);
+        });
+}
+
+Result<void> CaptureFiles::addPath(const std::string& path) {
+    const Limits& limits = m_options.capture.messageLimits;
+    if (m_options.pipes.contains(path)) {
+        m_paths.push_back(path);
+        return {};
+    }
+    const auto info = inspectInput(path, limits, m_options.cancel);
+    if (!info) {
+        return tl::unexpected(info.error());
+    }
+    if (const auto& damage = info->damage) {
+        Diagnostic diagnostic{Severity::Error, damage->id, damage->arguments, {}, {}};
+        if (m_diagnostics.empty() || m_diagnostics.back().arguments != diagnostic.arguments) {
+            m_diagnostics.push_back(std::move(diagnostic));
+        }
+    }
+    std::vector<std::string> found{path};
+    if (info->isFolder && info->isUnpacked) {
+        found = capturesInArchive(path, limits, m_options.cancel);
+        const std::size_t all = listArchive(path, limits, m_options.cancel).value_or(std::vector<InputFile>()).size();
+        if (found.empty()) {
+            return brokerscope::failure(MessageId::FileUnreadable,
+                                        {path, info->damage ? info->damage->text() : "the archive has no capture"});
+        }
+        if (all > found.size()) {
+            m_notes.push_back(fmt::format("{}: {} of {} files skipped: not a capture", path, all - found.size(), all));
+        }
+    }
+    for (std::string& one : found) {
+        const auto file = openInput(one, limits, m_options.cancel);
+        if (!file) {
+            return tl::unexpected(file.error());
+        }
+        m_size += (*file)->size().value_or(0);
+        m_paths.push_back(std::move(one));
+    }
+    return {};
+}
+
+Result<void> CaptureFiles::loadKeyLog(const std::string& firstPath) {
+    return KeyLog::forCapture(firstPath, m_options.keyLog).map([&](KeyLog keys) {
+        const Limits& limits = m_options.capture.messageLimits;
+        // Beside a compressed capture under its own name, or with it in the archive.
+        const auto info = m_options.keyLog.empty() ? inspectInput(firstPath, limits, m_options.cancel) : InputInfo();
+        if (info && info->isUnpacked) {
+            const auto text = openInput(std::string(withoutCompressionSuffix(firstPath)) + ".keylog", limits)
+                                  .and_then([](const auto& file) { return file->bytes(0, kMaxArchivedKeyLog); });
+            keys.add(text ? asText(*text) : "");
+        }
+        m_options.capture.keyLog = std::move(keys);
+    });
+}
+
+Result<ByteView> CaptureFiles::nextRawChunk() {
+    if (const auto pipe = m_options.pipes.find(path()); pipe != m_options.pipes.end()) {
+        auto chunk = pipe->second();
+        if (m_position > 0) {
+            return chunk;
+        }
+        for (m_buffer.clear(); chunk && !chunk->empty(); chunk = pipe->second()) {
+            m_buffer.insert(m_buffer.end(), chunk->begin(), chunk->end());
+            if (!mayBecomeTcpdumpText(m_buffer)) {
+                break;
+            }
+        }
+        return chunk.map([this](ByteView) { return ByteView(m_buffer); });
+    }
+    if (m_file == nullptr) {
+        auto file = openInput(path(), m_options.capture.messageLimits, m_options.cancel);
+        if (!file) {
+            return tl::unexpected(std::move(file.error()));
+        }
+        m_file = std::move(*file);
+        m_buffer.resize(kCaptureChunkBytes);
+    }
+    return m_file->read(m_position, m_buffer).map([this](std::size_t count) {
+        return ByteView(m_buffer).first(count);
+    });
+}
+
+Result<ByteView> CaptureFiles::nextChunk() {
+    for (;;) {
+        auto raw = nextRawChunk();
+        if (!raw) {
+            return raw;
+        }
+        const ExchangeFormat format = m_position == 0 ? exchangeFormatOf(*raw) : ExchangeFormat::None;
+        if (format == ExchangeFormat::TcpdumpText) {
+            m_text.emplace();
+            m_hasText = true;
+        }
+        m_position += raw->size();
+        m_read += raw->size();
+        const bool mayGrow = m_options.follow && m_file != nullptr && m_index + 1 == m_paths.size();
+        if (!m_text || (raw->empty() && mayGrow)) {
+            return raw;
+        }
+        const ByteView packets = raw->empty() ? m_text->finish() : m_text->feed(asText(*raw));
+        std::ranges::move(m_text->takeDiagnostics(), std::back_inserter(m_diagnostics));
+        if (!packets.empty() || raw->empty()) {
+            return packets;
+        }
+    }
+}
+
+void CaptureFiles::endFile() {
+    if (m_text) {
+        m_notes.push_back(fmt::format("{}: read as tcpdump text{}", path(),
+                                      m_text->hasDates() ? "" : "; it has no dates, so times start on 1970-01-01"));
+    }
+    m_text.reset();
+    m_file.reset();
+    m_position = 0;
+}
+
+bool CaptureFiles::readMore() {
+    if (m_source->readMore()) {
+        return true;
+    }
+    if (m_capture == nullptr || m_index + 1 == m_paths.size() || error()) {
+        return false;
+    }
+    endFile();
+    ++m_index;
+    m_capture->nextFile();
+    return true;
+}
+
+void CaptureFiles::finish() {
+    m_source->finish();
+    if (std::exchange(m_isFinished, true)) {
+        return;
+    }
+    endFile();
+    for (std::size_t i = m_index + 1; i < m_paths.size(); ++i) {
+        m_notes.push_back(messageText(MessageId::FileUnreadable, {m_paths[i], "reading stopped in " + path()}));
+    }
+}
+
+CaptureOutput CaptureFiles::take() {
+    CaptureOutput output = m_source->take();
+    for (Diagnostic& diagnostic : std::exchange(m_diagnostics, {})) {
+        output.diagnostics.push_back({std::move(diagnostic)});
+    }
+    return output;
+}
+
+CaptureStatistics CaptureFiles::statistics() const {
+    CaptureStatistics statistics = m_source->statistics();
+    statistics.bytes = m_hasText ? m_read : statistics.bytes;
+    return statistics;
+}
+
+void CaptureFiles::readAll(const std::function<bool(CaptureOutput output)>& take) {
+    while (!m_options.cancel.isCancelled()) {
+        const bool hasMore = readMore() && !error();
+        if (!hasMore) {
+            finish();
+        }
+        if (isRefused() || !take(this->take()) || !hasMore) {
+            return;
+        }
+    }
+}
+
+std::optional<Error> CaptureFiles::failure() const {
+    auto stopped = error();
+    if (stopped && stopped->id == MessageId::FileUnreadable) {
+        return stopped;
+    }
+    if (!stopped && (!m_isFinished || m_source->statistics().bytes > 0)) {
+        return std::nullopt;
+    }
+    return Error{MessageId::FileUnreadable,
+                 {path(), stopped ? stopped->text() : "the file is empty or its header is truncated"},
+                 std::nullopt,
+                 {}};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "core/exchange/exchange.h"
+
+namespace brokerscope {
+
+// The bytes that were sent. More than the exchange holds where a capture's snap length cut the message.
+std::uint64_t requestWireBytes(const Exchange& exchange);
+std::uint64_t responseWireBytes(const Exchange& exchange);
+
+}  // namespace brokerscope

@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/input LINKS core_input LibArchive::LibArchive)
