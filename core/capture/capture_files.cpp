@@ -145,6 +145,11 @@ Result<ByteView> CaptureFiles::nextChunk() {
             m_text.emplace();
             m_hasText = true;
         }
+        if (m_position == 0 && format == ExchangeFormat::None &&
+            asText(*raw).substr(0, kPipeProbeBytes).find(": Flags [") != std::string_view::npos) {
+            return brokerscope::failure(MessageId::FileUnreadable,
+                                        {path(), "tcpdump text without bytes; run tcpdump with -X or -w"});
+        }
         m_position += raw->size();
         m_read += raw->size();
         const bool mayGrow = m_options.follow && m_file != nullptr && m_index + 1 == m_paths.size();
@@ -161,8 +166,8 @@ Result<ByteView> CaptureFiles::nextChunk() {
 
 void CaptureFiles::endFile() {
     if (m_text) {
-        m_notes.push_back(fmt::format("{}: read as tcpdump text{}", path(),
-                                      m_text->hasDates() ? "" : "; it has no dates, so times start on 1970-01-01"));
+        const std::string_view caveat = m_text->timeCaveat();
+        m_notes.push_back(fmt::format("{}: read as tcpdump text{}{}", path(), caveat.empty() ? "" : "; ", caveat));
     }
     m_text.reset();
     m_file.reset();

@@ -50,7 +50,10 @@ struct PrintedTime {
 
 // "22:13:20.003000", "2023-11-14 22:13:20.003000" or "1700000000.003000" at the start of a line.
 std::optional<PrintedTime> readPrintedTime(std::string_view line) {
-    const auto words = notation::split(line.substr(0, 64), " ");
+    auto words = notation::split(line.substr(0, 64), " ");
+    if (!words.empty() && notation::parseNumber<std::uint64_t>(words[0], 10)) {
+        words.erase(words.begin());  // the packet number of -#
+    }
     const auto date = words.size() > 1 ? readTriple(words[0], "-") : std::nullopt;
     const auto parts = notation::split(words.size() > 1 ? words[date ? 1 : 0] : "", ".");
     if (parts.size() != 2 || (parts[1].size() != 6 && parts[1].size() != 9)) {
@@ -85,7 +88,8 @@ std::size_t declaredIpSize(ByteView bytes) {
     return bytes.size() >= 6 && bytes[0] >> 4 == 6 ? header.u16(4) + kFixedIpv6Bytes : 0;
 }
 
-// The text does not name its link type. A MAC address may look like an IP header, but hardly with the right length.
+// The text does not name its link type, so the IP header is the one whose length fits. A packet that is padded or cut
+// needs a known link header.
 std::size_t linkHeaderSize(ByteView bytes) {
     struct Link {
         std::size_t typeAt;
@@ -93,8 +97,9 @@ std::size_t linkHeaderSize(ByteView bytes) {
     };
     // Ethernet, with a VLAN tag, Linux cooked v1 and v2.
     constexpr std::array kLinks{Link{12, 14}, Link{16, 18}, Link{14, 16}, Link{0, 20}};
-    constexpr std::size_t kLoopbackHeader = 4;
-    if (declaredIpSize(bytes) == bytes.size()) {
+    constexpr std::size_t kMaxLinkHeader = 128;
+    const auto fitsExactly = [bytes](std::size_t at) { return declaredIpSize(bytes.subspan(at)) == bytes.size() - at; };
+    if (fitsExactly(0)) {
         return 0;
     }
     for (const Link& link : kLinks) {
@@ -103,9 +108,20 @@ std::size_t linkHeaderSize(ByteView bytes) {
             return link.size;
         }
     }
-    const bool isLoopback = bytes.size() > kLoopbackHeader && declaredIpSize(bytes) == 0 && bytes[1] == 0 &&
-                            declaredIpSize(bytes.subspan(kLoopbackHeader)) != 0;
-    return isLoopback ? kLoopbackHeader : 0;
+    for (std::size_t at = 2; at < std::min(bytes.size(), kMaxLinkHeader) && declaredIpSize(bytes) == 0; at += 2) {
+        if (fitsExactly(at)) {
+            return at;
+        }
+    }
+    return 0;
+}
+
+// ASCII of a text that may be UTF-16, without a byte order mark.
+std::string asciiOf(std::string_view text) {
+    std::string ascii(text);
+    std::erase_if(ascii,
+                  [](char character) { return character == '\0' || static_cast<unsigned char>(character) > 0x7f; });
+    return ascii;
 }
 
 void appendPcapWords(ByteBuffer& out, std::initializer_list<std::uint64_t> words) {
@@ -120,9 +136,11 @@ void appendPcapWords(ByteBuffer& out, std::initializer_list<std::uint64_t> words
 
 std::size_t countTcpdumpPackets(std::string_view first) {
     first = first.substr(0, kTcpdumpProbeBytes);
+    const bool isUtf16 = first.starts_with("\xff\xfe") || first.starts_with("\xfe\xff");
+    const std::string text = asciiOf(isUtf16 ? first : first.substr(0, first.find('\0')));
     std::size_t count = 0;
     bool hasSummary = false;
-    for (const std::string_view line : notation::split(first.substr(0, first.find('\0')), "\n")) {
+    for (const std::string_view line : notation::split(text, "\n")) {
         hasSummary =
             hasSummary || (line.find(" > ") != std::string_view::npos && !isTcpdumpRow(notation::trimmed(line)));
         count += hasSummary && notation::trimmed(line).starts_with("0x0000:") ? 1 : 0;
@@ -142,7 +160,7 @@ ByteView TcpdumpText::feed(std::string_view text) {
         if (end == std::string_view::npos) {
             break;
         }
-        takeLine(notation::trimmed(m_line));
+        takeLine(notation::trimmed(asciiOf(m_line)));
         m_line.clear();
         text.remove_prefix(end + 1);
     }
@@ -153,6 +171,16 @@ ByteView TcpdumpText::finish() {
     feed("\n");
     endPacket();
     return m_output;
+}
+
+std::string_view TcpdumpText::timeCaveat() const {
+    if (!m_firstTimeNs) {
+        return "it has no times";
+    }
+    if (m_firstTimeNs == 0) {
+        return "its times are relative, and wrong if they are the deltas of -ttt";
+    }
+    return m_hasDates ? "" : "it has no dates, so times start on 1970-01-01";
 }
 
 void TcpdumpText::takeLine(std::string_view line) {
@@ -176,10 +204,11 @@ void TcpdumpText::takeLine(std::string_view line) {
 
 void TcpdumpText::takeSummary(std::string_view line) {
     m_isArp = line.find("ARP") != std::string_view::npos;
-    const auto time = readPrintedTime(line.substr(line.starts_with("\xef\xbb\xbf") ? 3 : 0));
+    const auto time = readPrintedTime(line);
     if (!time) {
         return;
     }
+    m_firstTimeNs = m_firstTimeNs.value_or(time->ns);
     m_hasDates = m_hasDates || time->hasDate;
     constexpr std::int64_t kMaxDayNs = 36'500 * kTcpdumpDayNs;
     if (!m_hasDates && m_dayNs < kMaxDayNs && m_dayNs + time->ns < m_timeNs - kTcpdumpDayNs / 2) {

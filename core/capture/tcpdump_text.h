@@ -15,7 +15,7 @@ namespace brokerscope {
 std::size_t countTcpdumpPackets(std::string_view first);
 
 // Converts that text to a pcap file, in chunks of any size. Times may be those of -t, -tt, -tttt or the default;
-// without a date they fall on 1970-01-01. Link headers are replaced. Not thread safe.
+// without a date they fall on 1970-01-01. Link headers are replaced. UTF-16 is accepted. Not thread safe.
 class TcpdumpText {
 public:
     // Both return the next bytes of the file, valid until the next call. A packet ends at the line after it.
@@ -24,7 +24,8 @@ public:
 
     // For packets that could not be read, since the last call.
     std::vector<Diagnostic> takeDiagnostics() { return std::exchange(m_diagnostics, {}); }
-    bool hasDates() const { return m_hasDates; }
+    // What the text does not tell about its times, for a note; empty: nothing.
+    std::string_view timeCaveat() const;
 
 private:
     void takeLine(std::string_view line);
@@ -39,6 +40,7 @@ private:
     bool m_isArp = false;
     std::int64_t m_timeNs = 0;
     std::int64_t m_dayNs = 0;  // midnights that were passed
+    std::optional<std::int64_t> m_firstTimeNs;
     bool m_hasDates = false;
     bool m_hasHeader = false;
     ByteBuffer m_output;

@@ -240,7 +240,11 @@ Identification identify(const IdentifyContext& context, NotationReadings reading
     Identification result{
         {}, std::move(chosen.candidates), chosen.frames, std::move(chosen.notKafka), std::move(chosen.notes)};
     for (std::size_t i = 1; i < outcomes.size(); ++i) {
-        if (outcomes[i].isComplete() && readings[i].notation != Notation::Binary) {
+        // Some definition fits almost anything: a guess is no rival to bytes that name themselves.
+        const bool isNamed =
+            !result.candidates.empty() && !result.candidates[0].isGuess && result.candidates[0].isComplete();
+        if (outcomes[i].isComplete() && readings[i].notation != Notation::Binary &&
+            !(isNamed && outcomes[i].candidates.front().isGuess)) {
             result.notes.push_back("the text also decodes as " + readings[i].description());
             result.candidates.push_back(std::move(outcomes[i].candidates.front()));
             result.candidates.back().reading = i;

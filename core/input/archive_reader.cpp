@@ -92,6 +92,7 @@ struct ArchiveReader::State {
     ByteBuffer buffer = ByteBuffer(kArchiveBufferBytes);
     std::uint64_t position = 0;
     bool hasNames = false;
+    bool isTar = false;
     std::unique_ptr<archive, int (*)(archive*)> handle{archive_read_new(), archive_read_free};
 };
 
@@ -133,6 +134,7 @@ Result<std::unique_ptr<ArchiveReader>> ArchiveReader::open(const ByteSource& sou
         archive_read_set_format_option(handle, "zip", "mac-ext", nullptr);
         archive_read_set_seek_callback(handle, &State::seek);
     } else if (hasNames) {
+        state.isTar = true;
         archive_read_support_format_tar(handle);
         archive_read_set_format_option(handle, "tar", "mac-ext", nullptr);
     } else {
@@ -154,6 +156,11 @@ tl::unexpected<Error> ArchiveReader::failed() const {
     const char* cause = archive_error_string(m_state->handle.get());
     std::string text = cause != nullptr ? cause : "invalid or truncated data";
     std::erase(text, '\n');
+    if (text.find("assphrase") != std::string::npos) {
+        text = "encrypted archives are not supported";
+    } else if (text.find("No progress is possible") != std::string::npos) {
+        text = "the xz data is truncated";
+    }
     return failure(MessageId::Other, {std::move(text)});
 }
 
@@ -164,7 +171,15 @@ Result<std::optional<ArchiveEntry>> ArchiveReader::nextEntry() {
     if (status == ARCHIVE_EOF) {
         for (std::size_t i = 0; m_state->gzip && i < kMaxPaddingBuffers && !m_state->gzip->next().empty(); ++i) {
         }
-        return m_state->gzip && !m_state->gzip->damage().empty() ? failed() : Result<std::optional<ArchiveEntry>>();
+        if (m_state->gzip && !m_state->gzip->damage().empty()) {
+            return failed();
+        }
+        // libarchive accepts a tar file that ends between two entries.
+        archive* handle = m_state->handle.get();
+        if (m_state->isTar && archive_filter_bytes(handle, 0) == archive_read_header_position(handle)) {
+            return failure(MessageId::Other, {"the tar file is truncated: its end marker is missing"});
+        }
+        return std::nullopt;
     }
     if (status != ARCHIVE_OK && status != ARCHIVE_WARN) {
         return failed();

@@ -113,12 +113,12 @@ private:
         return wrappingOf(source.bytes(0, kSignatureBytes).value_or(ByteBuffer()));
     }
 
-    Result<void> check(const char* limit, std::uint64_t value, std::uint64_t max) const {
+    Result<void> check(const char* limit, const char* what, std::uint64_t value, std::uint64_t max) const {
         if (value <= max) {
             return {};
         }
         const std::string reason =
-            messageText(MessageId::LimitExceeded, {limit, std::to_string(value), std::to_string(max)});
+            messageText(MessageId::LimitExceeded, {limit, fmt::format("{} of {}", what, value), std::to_string(max)});
         return failure(MessageId::FileUnreadable, {m_name, reason});
     }
 
@@ -138,7 +138,7 @@ private:
         }
         ArchiveReader& reader = **opened;
         depth += reader.layers();
-        Result<void> done = check("archiveDepth", depth, m_limits.archiveDepth);
+        Result<void> done = check("archiveDepth", "a nesting depth", depth, m_limits.archiveDepth);
         if (!reader.hasNames()) {
             m_archive.files[path] = std::make_shared<MemoryByteSource>(ByteBuffer());  // empty data has no entry
         }
@@ -151,7 +151,7 @@ private:
             if (!entry) {
                 break;
             }
-            done = check("archiveEntries", ++m_entries, m_limits.archiveEntries).and_then([&] {
+            done = check("archiveEntries", "an entry count", ++m_entries, m_limits.archiveEntries).and_then([&] {
                 return unpackEntry(reader, *entry, path, depth);
             });
         }
@@ -195,7 +195,8 @@ private:
         const auto fillTo = [&](std::uint64_t size) {
             return storeZeros(size - std::min(size, stored() - start), isIndex);
         };
-        Result<void> done = check("archiveSize", cappedSum(start, entry.size.value_or(0)), m_limits.archiveSize);
+        Result<void> done =
+            check("archiveSize", "an unpacked size", cappedSum(start, entry.size.value_or(0)), m_limits.archiveSize);
         while (done) {
             if (m_cancel.isCancelled()) {
                 return failure(MessageId::Cancelled);
@@ -239,8 +240,8 @@ private:
     Result<void> account(std::uint64_t count, bool isInRatio) {
         m_ratioBytes = cappedSum(m_ratioBytes, isInRatio ? count : 0);
         const std::uint64_t ratio = m_ratioBytes > kRatioThreshold ? m_ratioBytes / m_source.consumed() : 0;
-        return check("archiveSize", cappedSum(stored(), count), m_limits.archiveSize).and_then([&] {
-            return check("archiveRatio", ratio, m_limits.archiveRatio);
+        return check("archiveSize", "an unpacked size", cappedSum(stored(), count), m_limits.archiveSize).and_then([&] {
+            return check("archiveRatio", "a compression ratio", ratio, m_limits.archiveRatio);
         });
     }
 

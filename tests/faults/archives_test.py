@@ -85,6 +85,7 @@ class Archives(unittest.TestCase):
             "rotated in tar.xz": lzma.compress(tar(rotated)),
             "nested": zipped({"in.tgz": gzip.compress(tar({"a.pcap.zst": zstd(PCAP)}))}),
             "text": TEXT,
+            "UTF-16 text": TEXT.decode().encode("utf-16"),
             "compressed text": gzip.compress(TEXT),
         }
         for name, content in forms.items():
@@ -99,6 +100,17 @@ class Archives(unittest.TestCase):
         self.assertIn("1 of 2 files skipped", bscope("capture", self.write(zipped({"a": PCAP, "b": b"x"}))).stderr)
         self.assertIn("read as tcpdump text; it has no dates", bscope("capture", self.write(TEXT)).stderr)
         self.assert_refused(bscope("capture", self.write(zipped({"b": b"x"}))), "the archive has no capture")
+
+    def test_each_command_unwraps_a_pipe(self):
+        self.assertIn("orders-0: 1 file", piped(gzip.compress(tar({f"orders-0/{SEGMENT}": COMMIT})), "dump", "-").stdout)
+        self.assertIn("ApiVersions", piped(gzip.compress(b"0000000a0012000000000001ffff"), "decode", "--file", "-").stdout)
+        recording = (Path(__file__).parents[2] / "resources/samples/rolling-restart.bsrec").read_bytes()
+        self.assertIn("Metadata", piped(zipped({"r": recording}), "recording", "-").stdout)
+
+    def test_the_wrong_command_or_option_is_pointed_out(self):
+        for content in (PCAP, TEXT):
+            self.assert_refused(bscope("decode", "--file", self.write(content)), "bscope capture")
+        self.assert_refused(bscope("capture", self.write(TEXT.splitlines()[0])), "with -X")
 
     def test_a_file_in_an_archive_has_a_path(self):
         path = self.write(zipped({"캡처/a.pcap": PCAP, "b.pcap": PCAP[:24]}))
@@ -169,6 +181,7 @@ class Archives(unittest.TestCase):
             "wrong gzip checksum": stored.replace(b"orders", b"ordres"),
             "wrong zip checksum": zipped({"a": PCAP, "b": b"orders?"}, zipfile.ZIP_STORED).replace(b"s?", b"s!"),
             "cut tar": tar({"a": PCAP})[:1500],
+            "tar cut between entries": tar({"a": PCAP, "b": PCAP})[:2048],
         }.items():
             with self.subTest(name):
                 result = bscope("capture", self.write(content), "--format", "json")

@@ -25,6 +25,7 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/combo_paste_filter.h"
 #include "ui/shell/connection_bar.h"
 #include "ui/shell/connection_monitor.h"
 #include "ui/shell/destinations.h"
@@ -205,6 +206,7 @@ void MainWindow::setUpPages() {
 
 void MainWindow::setUpFiles() {
     setAcceptDrops(true);
+    new ComboPasteFilter(*this);
     const auto on = [this](ActionId id, void (FilesPage::*handler)()) {
         m_actions->on(id, this, [this, handler] {
             showPage(Page::Files);

@@ -4,6 +4,7 @@
 #include "app/cli/captures/recording_diff.h"
 #include "app/cli/captures/recording_export.h"
 #include "app/cli/captures/recording_replay_command.h"
+#include "app/cli/support/input_files.h"
 #include "core/base/output_file.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording_blocks.h"
@@ -59,8 +60,15 @@ struct RecordingCommandOptions {
     std::string target = "auto";
 };
 
-Result<std::shared_ptr<const ByteSource>> openRecording(const std::string& path, const Limits& limits) {
-    auto file = openInput(path, limits);
+Result<std::shared_ptr<const ByteSource>> openRecording(const CommandContext& context, const std::string& path) {
+    // The source outlives the copy's path.
+    PipeCopies copies(context);
+    auto file = copies.replacePipes({path}).and_then([&context](const std::vector<std::string>& paths) {
+        if (const auto damage = inspectInput(paths.front(), context.limits).value_or(InputInfo()).damage) {
+            context.remark("bscope: " + damage->text());
+        }
+        return openInput(paths.front(), context.limits);
+    });
     if (!file) {
         return tl::unexpected<Error>(file.error());
     }
@@ -114,7 +122,7 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (!filter) {
         return context.fail(filter.error());
     }
-    auto file = openRecording(options.file, context.limits);
+    auto file = openRecording(context, options.file);
     if (!file) {
         return context.fail(file.error());
     }
@@ -131,7 +139,7 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (options.other.empty()) {
         return listExchanges(context, options, std::move(*file), std::move(*filter), isJson);
     }
-    auto other = openRecording(options.other, context.limits);
+    auto other = openRecording(context, options.other);
     if (!other) {
         return context.fail(other.error());
     }

@@ -59,7 +59,10 @@ public:
         , m_dump(context, options)
         , m_listing(context, options.isJson,
                     options.batchesOnly ? [this](const std::string& path) { take(m_dump.dump(path)); }
-                                        : SegmentListing::PrintLog()) {}
+                                        : SegmentListing::PrintLog()) {
+        m_dump.setUnpackedHandler(
+            [this](const std::string& path) { return dump(path) ? FileOutcome::Read : FileOutcome::Enough; });
+    }
 
     // False once enough is printed.
     bool dump(const std::string& path) {

@@ -72,7 +72,8 @@ FileOutcome FileDump::dump(const std::string& path) {
         return unreadable(file.error());
     }
     const PrintedFile printed{path, file->kind};
-    if (const auto damage = inspectInput(path, m_context.limits).value_or(InputInfo()).damage) {
+    const InputInfo input = inspectInput(path, m_context.limits).value_or(InputInfo());
+    if (const auto& damage = input.damage) {
         m_entries.printFile(printed, {}, {{Severity::Error, damage->id, damage->arguments, {}, {}}});
     }
     if (file->remark && file->kind == LogFileKind::Unknown) {
@@ -81,7 +82,8 @@ FileOutcome FileDump::dump(const std::string& path) {
                            std::nullopt,
                            {}});
     }
-    if (file->remark) {
+    // The name of an archive or pipe says nothing about what is in it.
+    if (file->remark && !(input.isUnpacked && file->name.kind == LogFileKind::Unknown)) {
         m_entries.printFile(printed, {}, {*file->remark});
     }
     switch (file->kind) {
@@ -111,7 +113,7 @@ FileOutcome FileDump::dumpStream(const std::string& path) {
     if (wrappingOf(start) != Wrapping::None) {
         PipeCopies copies(m_context);
         const auto copy = copies.copy(path, *pieces, start);
-        return copy ? dump(*copy) : unreadable(copy.error());
+        return !copy ? unreadable(copy.error()) : m_unpacked ? m_unpacked(*copy) : dump(*copy);
     }
     if (const auto why = whyNoSegment(start, m_context.limits)) {
         return unreadable({MessageId::FileUnreadable, {pipeName(path), why->text()}, std::nullopt, {}});

@@ -19,6 +19,9 @@ public:
     FileOutcome dump(const std::string& path);
     bool hasError() const { return m_printer.hasError() || m_entries.hasError(); }
 
+    // Takes over the path of an archive or compressed file that came through a pipe; the default is dump().
+    void setUnpackedHandler(std::function<FileOutcome(const std::string&)> handler) { m_unpacked = std::move(handler); }
+
 private:
     FileOutcome dumpStream(const std::string& path);
     FileOutcome dumpLog(const PrintedFile& printed, const RecognizedFile& file, const ByteSource& source);
@@ -30,6 +33,7 @@ private:
     SegmentOptions m_options;
     SegmentPrinter m_printer;
     FileEntryOutput m_entries;
+    std::function<FileOutcome(const std::string&)> m_unpacked;
 };
 
 }  // namespace brokerscope

@@ -2,6 +2,8 @@
 
 #include "app/cli/support/input_text.h"
 #include "core/base/hex.h"
+#include "core/capture/capture_paths.h"
+#include "core/capture/tcpdump_text.h"
 #include "core/notation/read_notation.h"
 
 #include <fmt/format.h>
@@ -20,9 +22,15 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
         auto digits = fromHex(fmt::format("{}", fmt::join(words, "")));
         return readings || !digits ? readings : NotationReadings{{Notation::Hex, std::move(*digits)}};
     }
-    return readMessageFile(file, context.streams.in, context.limits).and_then([&](const std::string& content) {
-        return isText ? readNotation(content, context.limits) : readNotationOrBinary(content, context.limits);
-    });
+    return readMessageFile(file, context.streams.in, context.limits)
+        .and_then([&](const std::string& content) -> Result<NotationReadings> {
+            const ExchangeFormat format = exchangeFormatOf(asBytes(content));
+            if (format != ExchangeFormat::None &&
+                (format != ExchangeFormat::TcpdumpText || countTcpdumpPackets(content) > 1)) {
+                return failure(MessageId::FileUnreadable, {file, messageText(MessageId::FileIsCapture, {})});
+            }
+            return isText ? readNotation(content, context.limits) : readNotationOrBinary(content, context.limits);
+        });
 }
 
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "app/cli/support/input_files.h"
 #include "core/base/saturated.h"
 #include "core/collections/commented_json.h"
+#include "core/input/file_signature.h"
 #include "core/input/input_path.h"
 
 #include <algorithm>
@@ -82,7 +83,14 @@ Result<std::string> readInput(const std::string& path, std::istream& in, const I
 Result<std::string> readMessageFile(const std::string& path, std::istream& in, const Limits& limits) {
     const InputLimit limit = messageInput(limits);
     if (isPipePath(path)) {
-        return readInput(path, in, limit);
+        return readInput(path, in, limit).and_then([&](std::string text) -> Result<std::string> {
+            if (wrappingOf(asBytes(text)) == Wrapping::None) {
+                return text;
+            }
+            const NamedInput copy("the piped input",
+                                  std::make_shared<MemoryByteSource>(ByteBuffer(text.begin(), text.end())));
+            return readMessageFile(copy.path(), in, limits);
+        });
     }
     if (const auto info = inspectInput(path, limits); info && info->damage) {
         return tl::unexpected(*info->damage);

@@ -2,6 +2,7 @@
 
 #include "core/capture/capture_files.h"
 #include "core/input/input_path.h"
+#include "core/input/unpacked_archive.h"
 #include "core/log_files/log_check.h"
 #include "core/log_files/log_file.h"
 #include "core/log_files/log_folder.h"
@@ -224,6 +225,9 @@ private:
             m_store.append(std::move(captured.exchange));
         }
         for (const CaptureDiagnostic& remark : output.diagnostics) {
+            if (remark.diagnostic.id == message::kArchiveDamaged) {
+                m_piece.archiveDamage = remark.diagnostic.text();
+            }
             if (remark.diagnostic.severity != Severity::Note && ++m_piece.remarks <= kToldCaptureRemarks) {
                 m_piece.firstRemarks.push_back(remark.diagnostic.text());
             }

@@ -78,6 +78,7 @@ struct CapturePiece {
     std::uint64_t remarks = 0;                   // warnings and errors on packets and streams
     std::vector<std::string> firstRemarks = {};  // a few of them, as sentences with their places
     std::vector<std::string> skipped = {};       // in the last piece: what was assumed or not decoded, and why
+    std::string archiveDamage = {};              // empty: none
 };
 // The exchanges of a packet capture or recording, appended to the store. The registry must outlive the work.
 QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,

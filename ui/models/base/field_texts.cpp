@@ -176,6 +176,9 @@ QString FieldTexts::emptyMeaning(const NodeRef& node) const {
 
 QString FieldTexts::scalar(const NodeRef& node) const {
     const Node self = node.node();
+    if (self.kind == NodeKind::Size && node.span().length == 0) {
+        return translated("no size prefix");
+    }
     if (self.kind == NodeKind::Size) {
         return countText(static_cast<std::uint64_t>(self.integer), translated("byte follows"),
                          translated("bytes follow"));

@@ -244,6 +244,9 @@ void FileView::showFile(const FileEntry& file) {
         m_entryReading.start(
             this, readEntries(file, m_context.limits()), [this](const EntryPiece& piece) { takeEntries(piece); },
             [this] { endReading(); });
+    } else if (file.remark) {
+        showSentence(tr("Cannot read this file: %1.").arg(QString::fromStdString(file.remark->text())));
+        return;
     } else {
         showSentence(file.size == 0 ? tr("This file is empty.")
                                     : tr("Unrecognised file type (first bytes: %1). Open a segment, index, checkpoint, "

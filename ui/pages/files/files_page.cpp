@@ -337,7 +337,7 @@ void FilesPage::showPasted(const Result<Identification>& pasted) {
                                    "escaped string or base64."));
         // Bytes that were pasted before are not those that were meant.
         if (std::exchange(m_pasted, nullptr)) {
-            m_view->clear({}, tr("Nothing was pasted. Select a file, or paste again."));
+            m_view->clear({}, tr("Select a file, or paste other bytes."));
         }
         updateShown();
         return;
@@ -352,9 +352,11 @@ void FilesPage::identifyFile(const FileEntry& file) {
     m_pasting.start(
         this,
         [context = m_context.frozen(), path = file.path](const CancelToken&) { return readMessageFile(context, path); },
-        [this, title = fileName(file)](const std::optional<Identification>& found) {
-            if (found) {
-                showIdentified(title, *found);
+        [this, title = fileName(file)](const std::optional<Result<Identification>>& found) {
+            if (found && *found) {
+                showIdentified(title, **found);
+            } else if (found) {
+                m_view->clear(title, QString::fromStdString(found->error().text()));
             }
         });
 }

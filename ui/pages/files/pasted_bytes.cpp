@@ -38,7 +38,7 @@ Result<Identification> readPasted(const ReadingContext& context, const QString& 
     return failure(MessageId::Other, {why.toStdString()});
 }
 
-std::optional<Identification> readMessageFile(const ReadingContext& context, const std::string& path) {
+std::optional<Result<Identification>> readMessageFile(const ReadingContext& context, const std::string& path) {
     const auto content = openInput(path, context.limits()).and_then([](const auto& file) {
         return file->bytes(0, kMaxMessageFile + 1);
     });
@@ -47,15 +47,19 @@ std::optional<Identification> readMessageFile(const ReadingContext& context, con
     }
     auto readings = readNotationOrBinary(asText(*content), context.limits());
     if (!readings) {
-        return std::nullopt;
+        return tl::unexpected<Error>(readings.error());
     }
     Identification found = identify({context.registry(), {}, context.limits()}, std::move(*readings));
+    if (found.candidates.empty() && found.notKafka) {
+        return failure(MessageId::Other, {"Not Kafka: " + *found.notKafka + '.'});
+    }
     if (found.candidates.empty()) {
         return std::nullopt;
     }
     const Candidate& best = found.candidates.front();
     const bool isText = found.readings.at(best.reading).notation != Notation::Binary;
-    return isText || !best.isGuess || best.isComplete() ? std::optional(std::move(found)) : std::nullopt;
+    return isText || !best.isGuess || best.isComplete() ? std::optional<Result<Identification>>(std::move(found))
+                                                        : std::nullopt;
 }
 
 }  // namespace brokerscope

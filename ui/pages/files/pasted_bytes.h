@@ -12,8 +12,8 @@ namespace brokerscope {
 // Errors: those of readNotation(); Other where the text is empty, another protocol's, or nothing fits.
 Result<Identification> readPasted(const ReadingContext& context, const QString& text);
 
-// The same for a file of up to 1 MiB, which is such a text or the bytes themselves. Nothing: it cannot be read, or all
-// that fits its binary content is a guess with errors.
-std::optional<Identification> readMessageFile(const ReadingContext& context, const std::string& path);
+// The same for a file of up to 1 MiB, which is such a text or the bytes themselves. Nothing: it is neither, or all that
+// fits its binary content is a guess with errors. Errors: those of readNotationOrBinary(); Other for another protocol.
+std::optional<Result<Identification>> readMessageFile(const ReadingContext& context, const std::string& path);
 
 }  // namespace brokerscope

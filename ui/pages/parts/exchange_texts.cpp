@@ -108,6 +108,7 @@ QString errorText(const SchemaRegistry& registry, const Exchange& exchange) {
     if (exchange.errors.findings.empty()) {
         return exchange.unread > 0                ? Exchanges::tr("malformed")
                : exchange.responseDiagnostics > 0 ? remarksInWords(exchange)
+               : exchange.requestDiagnostics > 0  ? Exchanges::tr("malformed request")
                                                   : QString();
     }
     const QString first = errorName(registry, exchange.errors.findings.front().code);
@@ -271,7 +272,8 @@ bool isOddlyRead(const Exchange& exchange) {
 }
 
 bool hasProblem(const Exchange& exchange) {
-    return exchange.failure || exchange.errors.count > 0 || exchange.unread > 0 || exchange.responseDiagnostics > 0;
+    return exchange.failure || exchange.errors.count > 0 || exchange.unread > 0 || exchange.responseDiagnostics > 0 ||
+           exchange.requestDiagnostics > 0;
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "ui/pages/topic_data/topic_directory.h"
 
 #include "core/capture/capture_paths.h"
+#include "core/input/input_path.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/state/file_metadata.h"
 #include "ui/models/base/pool_work.h"
@@ -34,13 +35,14 @@ QString transactionIn(const std::shared_ptr<const ValueTree>& answer, std::int64
 struct OpenedPath {
     bool isCapture = false;
     Result<std::vector<FileTopic>> topics;
+    std::optional<Error> damage;
 };
 
 OpenedPath listOpened(const std::string& path, const CancelToken& cancel, const Limits& limits) {
     auto topics = listFileTopics(path, cancel, limits);
     const bool isCapture = !topics && (exchangeFormatOf(path, limits, cancel) != ExchangeFormat::None ||
                                        !capturesInArchive(path, limits, cancel).empty());
-    return {isCapture, std::move(topics)};
+    return {isCapture, std::move(topics), inspectInput(path, limits, cancel).value_or(InputInfo()).damage};
 }
 
 }  // namespace
@@ -214,6 +216,9 @@ void TopicDirectory::open(const QString& path) {
             Q_EMIT filesListed(QDir::cleanPath(QFileInfo(path).absoluteFilePath()), *opened.topics);
         } else {
             Q_EMIT filesFailed(QString::fromStdString(opened.topics.error().text()));
+        }
+        if (opened.damage) {
+            Q_EMIT archiveDamaged(QString::fromStdString(opened.damage->text()));
         }
     });
 }

@@ -55,6 +55,7 @@ Q_SIGNALS:
     void sizesCame(const brokerscope::TopicSizes& sizes);
     void transactionNamed();
     void hangingFound(const brokerscope::HangingFound& found);
+    void archiveDamaged(const QString& message);  // after what could be read of it was listed
     void filesListed(const QString& path, const std::vector<brokerscope::FileTopic>& topics);
     void filesFailed(const QString& sentence);
     void captureGrew(const QString& path, const brokerscope::CapturedTopicsPiece& piece);

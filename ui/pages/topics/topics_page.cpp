@@ -159,6 +159,10 @@ void TopicsPage::connectParts() {
     connect(m_directory, &TopicDirectory::filesFailed, this, [this](const QString& sentence) {
         m_messages->showMessage(StatusKind::Error, sentence,
                                 tr("Open a segment, a partition folder or a log directory."));
+        updateShown();
+    });
+    connect(m_directory, &TopicDirectory::archiveDamaged, this, [this](const QString& message) {
+        m_messages->showMessage(StatusKind::Error, message, tr("Records after the damage are missing."));
     });
     connect(m_directory, &TopicDirectory::captureGrew, this,
             [this](const QString& path, const CapturedTopicsPiece& piece) {
@@ -210,7 +214,6 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
     }
     m_picker->addCaptured(piece.topics);
     readGroup(std::exchange(m_wantedGroup, {}), TopicOrigin::Capture, path);
-    updateShown();
     const QString name = QFileInfo(path).fileName();
     if (piece.progress.failure) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(piece.progress.failure->text()),
@@ -228,6 +231,7 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
                                 isCancelled ? tr("Open it again to read all of it.")
                                             : tr("Capture for a shorter time."));
     }
+    updateShown();
 }
 
 void TopicsPage::askForFolder() {
@@ -469,7 +473,7 @@ void TopicsPage::saveAs(TopicExportForm form, const QString& path) {
 }
 
 void TopicsPage::updateShown() {
-    const bool isAny = m_picker->model().rowCount() > 0 || m_reading != nullptr;
+    const bool isAny = m_picker->model().rowCount() > 0 || m_reading != nullptr || !m_messages->cause().isEmpty();
     m_empty->setVisible(!isAny);
     m_columns->setVisible(isAny);
     const bool isRead = m_reading != nullptr;

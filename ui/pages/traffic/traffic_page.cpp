@@ -83,6 +83,9 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(m_empty, 1);
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
     m_sources->setBeforeClosing(std::bind_front(&TrafficPage::askAboutMarks, this));
+    connect(m_sources, &TrafficSources::archiveDamaged, this, [this](const QString& message) {
+        m_messages->showMessage(StatusKind::Error, message, tr("Exchanges after the damage are missing."));
+    });
     connect(m_sources, &TrafficSources::grew, this, [this] {
         m_tools->setShowsClients(m_sources->hasClients());
         m_model->append();
@@ -108,6 +111,7 @@ void TrafficPage::readAgain() {
 
 void TrafficPage::openCapture(const QStringList& paths) {
     m_sources->openCapture(paths);
+    m_table->setFocus(Qt::OtherFocusReason);
 }
 
 void TrafficPage::askAboutMarks(const std::function<void()>& go) {

@@ -93,8 +93,11 @@ void TrafficSources::openCapture(const QStringList& paths) {
                 Q_EMIT grew();
             }
         },
-        [this] {
+        [this, &capture] {
             showFacts();
+            if (!capture.last.archiveDamage.empty()) {
+                Q_EMIT archiveDamaged(QString::fromStdString(capture.last.archiveDamage));
+            }
             Q_EMIT grew();
         });
     const QString first = QFileInfo(paths.front()).fileName();

@@ -50,8 +50,9 @@ public:
 
 Q_SIGNALS:
     void opened(const QString& path);
-    void chosen();  // another one is shown
-    void grew();    // the one that is shown has more exchanges, or is at its end
+    void archiveDamaged(const QString& message);  // when its capture has been read
+    void chosen();                                // another one is shown
+    void grew();                                  // the one that is shown has more exchanges, or is at its end
 
 private:
     struct Capture {

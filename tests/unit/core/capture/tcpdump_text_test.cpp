@@ -50,9 +50,9 @@ ConvertedText convertText(std::string_view text, std::size_t chunk = 1000) {
 
 TEST(TcpdumpText, RandomPacketsComeBackBehindAnyLinkHeader) {
     std::mt19937 random(23);  // NOLINT(cert-msc32-c,cert-msc51-cpp): repeatable
-    for (const char* link :
-         {"", "4500000000010200000000020800", "020000000001020000000002810000070800",
-          "00000304000600000000000000000800", "0800000000000001030400060000000000000000", "02000000"}) {
+    for (const char* link : {"", "4500000000010200000000020800", "020000000001020000000002810000070800",
+                             "00000304000600000000000000000800", "0800000000000001030400060000000000000000", "02000000",
+                             "00064140", "02000005080001000800010038000900"}) {
         std::string text = "listening on any, link-type LINUX_SLL2\n";
         std::vector<ByteBuffer> packets;
         for (int i = 0; i < 100; ++i) {
@@ -78,6 +78,7 @@ TEST(TcpdumpText, Times) {
     using Times = std::vector<std::int64_t>;
     EXPECT_EQ(timesOf({"23:59:59.000001", "00:00:01.000000002"}), (Times{86'399'000'001'000, 86'401'000'000'002}));
     EXPECT_EQ(timesOf({"2023-11-14 22:13:20.500000", "1700000000.500000"}), Times(2, 1'700'000'000'500'000'000));
+    EXPECT_EQ(timesOf({"    7  00:00:02.000000"}), Times{2'000'000'000});
     EXPECT_EQ(timesOf({""}), Times{0});
 }
 

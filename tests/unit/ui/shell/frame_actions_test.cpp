@@ -11,8 +11,11 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/settings_dialog.h"
 #include "ui/shell/window_set.h"
+#include "ui/widgets/message_bar.h"
 
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
 #include <QListWidget>
 #include <QMenuBar>
 #include <QMessageBox>
@@ -107,6 +110,37 @@ TEST_F(WindowFrame, TheCaptureSampleNamesItsClientsAndTheWarningCountOpensItsErr
     m_window.findChild<QToolButton*>(QStringLiteral("warnings"))->click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().rowCount() == warnings; }, kFrameWaitMs));
     EXPECT_EQ(cell(TrafficModel::ErrorColumn), QStringLiteral("MESSAGE_TOO_LARGE"));
+}
+
+TEST_F(WindowFrame, PasteWorksWhileAComboBoxHasTheFocus) {
+    m_window.activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&m_window));
+    QComboBox& candidates = m_window.files().candidates();
+    m_window.showPage(Page::Files);
+    m_window.files().openText(QStringLiteral("0000000a0012000000000001ffff"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return candidates.isVisible(); }, kFrameWaitMs));
+    candidates.setFocus();
+    QGuiApplication::clipboard()->setText(QStringLiteral("0000000e0003000100000001ffffffffffff"));
+    QTest::keyClick(&candidates, Qt::Key_V, Qt::ControlModifier);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return candidates.currentText().startsWith(u"MetadataRequest"); }, kFrameWaitMs));
+}
+
+TEST_F(WindowFrame, AMalformedRequestIsMarkedInTraffic) {
+    m_window.traffic().openCapture(
+        QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/faults/data/captures/apiversions-trailing-bytes-no-syn.pcap"));
+    const auto& model = m_window.traffic().model();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return model.rowCount() == 2; }, kFrameWaitMs));
+    EXPECT_EQ(model.index(1, TrafficModel::ErrorColumn).data().toString(), QStringLiteral("malformed request"));
+}
+
+TEST_F(WindowFrame, AnEmptyTopicsPageShowsWhyAFileWasRefused) {
+    m_window.showPage(Page::Topics);
+    m_window.topics().open(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/LICENSE"));
+    const auto bars = m_window.topics().findChildren<MessageBar*>();
+    const auto saysIt = [](const MessageBar* bar) {
+        return bar->isVisible() && bar->cause().contains(u"not a log segment");
+    };
+    EXPECT_TRUE(QTest::qWaitFor([&] { return std::ranges::any_of(bars, saysIt); }, kFrameWaitMs));
 }
 
 TEST_F(WindowFrame, ARecentFileIsOfferedInTheNextRun) {
