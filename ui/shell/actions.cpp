@@ -14,7 +14,14 @@ namespace brokerscope {
 
 namespace {
 
+// On macOS Qt reads Ctrl as Cmd, and Meta as the Control key.
 QKeySequence portableKeys(const char* text) {
+#ifdef Q_OS_MACOS
+    // Cmd+H hides the application, and Cmd+M minimizes the window.
+    if (const QLatin1String keys(text); keys == QLatin1String("Ctrl+H") || keys == QLatin1String("Ctrl+M")) {
+        return {Qt::MetaModifier | static_cast<Qt::Key>(keys.back().toLatin1())};
+    }
+#endif
     return QKeySequence::fromString(QLatin1String(text), QKeySequence::PortableText);
 }
 
@@ -91,7 +98,8 @@ std::vector<Shortcut> Actions::shortcuts() const {
 
 void Actions::setShortcuts(const ChangedShortcuts& changed) {
     const auto keysOf = [&changed](const char* settingsKey, const char* usual) {
-        return QKeySequence::fromString(changed.value(QString::fromUtf8(settingsKey), QLatin1String(usual)));
+        const auto stored = changed.constFind(QString::fromUtf8(settingsKey));
+        return stored != changed.cend() ? QKeySequence::fromString(*stored) : portableKeys(usual);
     };
     // A stored shortcut may have become another action's default since; Qt would then trigger neither.
     const auto isTaken = [&changed](const QKeySequence& keys) {

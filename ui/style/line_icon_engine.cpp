@@ -13,7 +13,8 @@ namespace brokerscope {
 LineIconEngine::LineIconEngine(QString path, IconRole role) : m_path(std::move(path)), m_role(role) {}
 
 QColor LineIconEngine::colourFor(QIcon::Mode mode, QIcon::State state) const {
-    const Palette& palette = Palette::of(QGuiApplication::palette());
+    const QPalette shown = QGuiApplication::palette();
+    const Palette& palette = Palette::of(shown);
     if (mode == QIcon::Disabled) {
         return palette.disabled;
     }

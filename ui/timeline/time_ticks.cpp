@@ -55,7 +55,7 @@ std::int64_t stepFor(double leastMs) {
 }
 
 std::int64_t offsetMs(std::int64_t ms, const QTimeZone& zone) {
-    return kSecond * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC));
+    return kSecond * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()));
 }
 
 std::int64_t floorTo(std::int64_t value, std::int64_t step) {

@@ -59,7 +59,7 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
 QByteArray reportOf(const TimelineSnapshot& timeline) {
     EventTextOptions options;
     options.zone = [zone = QTimeZone::systemTimeZone()](std::int64_t ms) {
-        return std::int64_t{1000} * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC));
+        return std::int64_t{1000} * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()));
     };
     return QByteArray::fromStdString(timelineReport(timeline, options));
 }
