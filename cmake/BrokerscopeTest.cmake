@@ -27,6 +27,7 @@ function(brokerscope_test)
     return()
   endif()
   add_executable(${target} ${sources})
+  brokerscope_program(${target})
   target_link_libraries(${target} PRIVATE ${arg_LINKS} brokerscope_config GTest::gmock
                                           $<$<NOT:$<BOOL:${arg_OPTIMIZED}>>:brokerscope_unoptimized>)
   target_compile_definitions(

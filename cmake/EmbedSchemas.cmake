@@ -6,8 +6,16 @@ set(embedded_folder ${CMAKE_BINARY_DIR}/embedded)
 set(embedded_blob ${embedded_folder}/schemas.blob)
 
 # It runs on the building machine and links nothing of the project.
-add_executable(schema_packer ${CMAKE_SOURCE_DIR}/cmake/schema_packer/main.cpp ${CMAKE_SOURCE_DIR}/cmake/schema_packer/packed_blob.cpp)
-target_link_libraries(schema_packer PRIVATE nlohmann_json::nlohmann_json)
+set(packer_sources ${CMAKE_SOURCE_DIR}/cmake/schema_packer/main.cpp ${CMAKE_SOURCE_DIR}/cmake/schema_packer/packed_blob.cpp)
+if(CMAKE_CROSSCOMPILING)
+  find_program(BROKERSCOPE_HOST_CXX NAMES c++ g++ clang++ NO_CMAKE_FIND_ROOT_PATH REQUIRED)
+  set(packer ${CMAKE_BINARY_DIR}/host_schema_packer)
+  add_custom_command(OUTPUT ${packer} COMMAND ${BROKERSCOPE_HOST_CXX} -std=c++20 ${packer_sources} -o ${packer} DEPENDS ${packer_sources})
+else()
+  set(packer schema_packer)
+  add_executable(schema_packer ${packer_sources})
+  target_link_libraries(schema_packer PRIVATE nlohmann_json::nlohmann_json)
+endif()
 
 if(MSVC)
   set(embedded_source ${embedded_folder}/schemas.c)
@@ -25,8 +33,8 @@ file(CONFIGURE OUTPUT ${embedded_folder}/inputs.txt CONTENT "${embedded_list}\n"
 add_custom_command(
   OUTPUT ${embedded_blob}
   BYPRODUCTS $<$<BOOL:${MSVC}>:${embedded_source}>
-  COMMAND schema_packer ${CMAKE_SOURCE_DIR} ${embedded_folder}/inputs.txt ${embedded_blob} ${packer_options}
-  DEPENDS schema_packer ${embedded_inputs} ${embedded_folder}/inputs.txt
+  COMMAND ${packer} ${CMAKE_SOURCE_DIR} ${embedded_folder}/inputs.txt ${embedded_blob} ${packer_options}
+  DEPENDS ${packer} ${embedded_inputs} ${embedded_folder}/inputs.txt
   COMMENT "Packing message definitions and texts"
   VERBATIM)
 add_custom_target(embedded_blob DEPENDS ${embedded_blob})

@@ -1,5 +1,3 @@
-find_package(PkgConfig REQUIRED)
-
 brokerscope_library(FOLDER core/base LINKS fmt::fmt tl::expected Threads::Threads)
 brokerscope_library(FOLDER core/schema LINKS core_base nlohmann_json::nlohmann_json PRIVATE_LINKS core_input brokerscope_embedded)
 brokerscope_library(FOLDER core/value LINKS core_schema)

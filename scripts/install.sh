@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Installs what is missing of the Debian packages of some groups in scripts/packages.txt: build, kafka, secure, test.
+# Installs what is missing of the Debian packages of some groups in scripts/packages.txt.
 set -euo pipefail
 
 case ${1:---help} in
-  -h|--help) echo "Usage: scripts/install.sh GROUP... (build, kafka, secure, test)"; exit 0 ;;
+  -h|--help) echo "Usage: scripts/install.sh GROUP... (build, kafka, secure, test, package, windows)"; exit 0 ;;
 esac
 
 list=$(dirname "${BASH_SOURCE[0]}")/packages.txt

@@ -9,7 +9,7 @@ Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
 
   --quick         the dev build alone, without sanitizers and fuzz corpora
   --full          also fuzzing, the core's tests without sanitizers, the group scenarios on Kafka 3.9.2,
-                  and the build without Qt
+                  the build without Qt, and the compile checks for macOS and mingw
   --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
 With CI=true in the environment a test that cannot run, for want of Kafka, a compiler or a font, is a failure.
@@ -115,6 +115,7 @@ extra='' left_out=full dev_options=()
 # Unity builds rarely hit the compiler cache, which costs time to fill.
 export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka secure test
+[ $full = 0 ] || bash scripts/install.sh windows
 fetch_kafka
 fetch_linters
 build_extra

@@ -11,6 +11,10 @@ set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility lint
 if(BROKERSCOPE_CORE_TESTS)
   list(APPEND patterns unit/core/* conformance cases)
 endif()
+# The others need bash, a broker or calls that only Linux has.
+if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  set(patterns unit/core/*)
+endif()
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${patterns})
 foreach(folder IN LISTS folders)
   if(EXISTS ${folder}/CMakeLists.txt)

@@ -1,20 +1,11 @@
 #include "app/cli/cli.h"
+#include "app/cli/support/console.h"
 #include "app/cli/support/standard_output.h"
 
 #include <cstdlib>
 #include <iostream>
 #include <ostream>
 #include <string_view>
-
-#ifdef _WIN32
-#include <fcntl.h>
-#include <io.h>
-#define isatty _isatty
-#define STDIN_FILENO 0
-#define STDOUT_FILENO 1
-#else
-#include <unistd.h>
-#endif
 
 namespace {
 
@@ -28,11 +19,12 @@ bool wantsNoColor() {
 }  // namespace
 
 int main(int argc, char** argv) {
+    using brokerscope::StandardStream;
+    const bool hasColours = brokerscope::prepareStandardStreams();
 #ifdef _WIN32
-    _setmode(STDOUT_FILENO, _O_BINARY);
     std::ostream& out = std::cout;
 #else
-    brokerscope::PipeBuffer buffer(STDOUT_FILENO, brokerscope::endByClosedPipe);
+    brokerscope::PipeBuffer buffer(static_cast<int>(StandardStream::Output), brokerscope::endByClosedPipe);
     std::ostream out(&buffer);
 #endif
     std::ios::sync_with_stdio(false);
@@ -40,9 +32,9 @@ int main(int argc, char** argv) {
     const brokerscope::CliStreams streams{std::cin,
                                           out,
                                           std::cerr,
-                                          isatty(STDIN_FILENO) != 0,
-                                          isatty(STDOUT_FILENO) != 0,
-                                          wantsNoColor(),
-                                          isatty(STDERR_FILENO) != 0};
+                                          isTerminal(StandardStream::Input),
+                                          isTerminal(StandardStream::Output),
+                                          wantsNoColor() || !hasColours,
+                                          isTerminal(StandardStream::Error)};
     return brokerscope::runCli({argv + 1, argv + argc}, streams);
 }

@@ -3,6 +3,8 @@ add_executable(
   brokerscope
   command_line.cpp
   command_line.h
+  desktop.cpp
+  desktop.h
   first_paint.cpp
   first_paint.h
   main.cpp
@@ -10,6 +12,8 @@ add_executable(
   platform_remarks.h
   stored_settings.cpp
   stored_settings.h)
-set_target_properties(brokerscope PROPERTIES AUTOMOC ON)
+set_target_properties(brokerscope PROPERTIES AUTOMOC ON WIN32_EXECUTABLE ON)
 target_compile_definitions(brokerscope PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(brokerscope PRIVATE ui_shell core_workbench brokerscope_qt_config)
+brokerscope_program(brokerscope DESCRIPTION Brokerscope)
+brokerscope_system_sources(desktop.cpp)

@@ -1,5 +1,6 @@
 // brokerscope: the window.
 #include "app/gui/command_line.h"
+#include "app/gui/desktop.h"
 #include "app/gui/first_paint.h"
 #include "app/gui/platform_remarks.h"
 #include "app/gui/stored_settings.h"
@@ -72,6 +73,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
         return 1;
     }
     MainWindow& window = **opened;
+    FileOpenFilter finder(windows);
     std::optional<FirstSteps> firstSteps;
     std::optional<PictureTour> tour;
     if (line.firstSteps) {
@@ -101,14 +103,18 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
 int main(int argc, char** argv) {
     QElapsedTimer sinceStart;
     sinceStart.start();
+    attachParentConsole();
     const CommandLine line = parseCommandLine(argumentsOf(argc, argv));
     if (!line.answer.isEmpty()) {
         QTextStream(line.exitStatus == 0 ? stdout : stderr) << line.answer;
         return line.exitStatus;
     }
+#ifdef Q_OS_LINUX  // elsewhere there is always a desktop, and the offscreen platform has no fonts
     if (line.isUnattended() && !qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) {
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
+#endif
+    QGuiApplication::setDesktopFileName(QStringLiteral("org.brokerscope.Brokerscope"));
     QCoreApplication::setOrganizationName(QStringLiteral("brokerscope"));
     QCoreApplication::setApplicationName(QStringLiteral("brokerscope"));
     QCoreApplication::setApplicationVersion(QStringLiteral(BROKERSCOPE_VERSION));

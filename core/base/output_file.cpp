@@ -6,7 +6,9 @@
 #include <ostream>
 
 #ifdef _WIN32
+#include <fcntl.h>
 #include <io.h>
+#include <sys/stat.h>
 #else
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -22,7 +24,9 @@ constexpr std::size_t kMaxTemporaryStem = 200;  // file systems allow names of 2
 
 #ifdef _WIN32
 std::FILE* createLike(const std::filesystem::path& path, const std::filesystem::path& /*model*/) {
-    return _wfopen(path.c_str(), L"wbxN");
+    const int file =
+        _wopen(path.c_str(), _O_WRONLY | _O_CREAT | _O_EXCL | _O_BINARY | _O_NOINHERIT, _S_IREAD | _S_IWRITE);
+    return file >= 0 ? _fdopen(file, "wb") : nullptr;
 }
 bool syncToDisk(std::FILE* file) {
     return _commit(_fileno(file)) == 0;

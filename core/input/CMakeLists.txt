@@ -1,3 +1,1 @@
-find_package(ZLIB REQUIRED)
-
-brokerscope_library(FOLDER core/input LINKS core_base PRIVATE_LINKS LibArchive::LibArchive ZLIB::ZLIB)
+brokerscope_library(FOLDER core/input LINKS core_base PRIVATE_LINKS brokerscope::archive ZLIB::ZLIB)

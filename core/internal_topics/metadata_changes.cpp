@@ -60,7 +60,7 @@ StateObjectId nodeObject(StateObjectKind kind, std::int32_t id) {
 MetadataChanges::Apply MetadataChanges::find(MetadataRecordType type) {
     using enum MetadataRecordType;
     using Row = std::pair<MetadataRecordType, Apply>;
-    static constexpr std::array kRows{
+    static constexpr std::array kChangeRows{
         Row{RegisterBroker, &MetadataChanges::registerBroker},
         Row{UnregisterBroker, &MetadataChanges::unregisterBroker},
         Row{Topic, &MetadataChanges::addTopic},
@@ -85,8 +85,8 @@ MetadataChanges::Apply MetadataChanges::find(MetadataRecordType type) {
         Row{ClearElr, &MetadataChanges::clearElr},
         Row{UnregisterController, &MetadataChanges::unregisterController},
     };
-    const auto row = std::ranges::find(kRows, type, &Row::first);
-    return row == kRows.end() ? nullptr : row->second;
+    const auto row = std::ranges::find(kChangeRows, type, &Row::first);
+    return row == kChangeRows.end() ? nullptr : row->second;
 }
 
 bool MetadataChanges::apply(Change& change) {

@@ -1,13 +1,18 @@
 #include "core/records/crc.h"
 
+#include "core/records/crc32c_fallback.h"
+
 #include <algorithm>
-#include <isa-l/crc.h>
 #include <limits>
 #include <zlib.h>
+#ifdef BROKERSCOPE_HAS_ISAL
+#include <isa-l/crc.h>
+#endif
 
 namespace brokerscope {
 
 std::uint32_t crc32c(ByteView bytes) {
+#ifdef BROKERSCOPE_HAS_ISAL
     std::uint32_t crc = 0xffffffff;
     // The library takes an int and, though it only reads, a plain pointer.
     while (!bytes.empty()) {
@@ -16,6 +21,9 @@ std::uint32_t crc32c(ByteView bytes) {
         bytes = bytes.subspan(taken);
     }
     return ~crc;
+#else
+    return crc32cFallback(bytes);
+#endif
 }
 
 std::uint32_t crc32Ieee(ByteView bytes) {

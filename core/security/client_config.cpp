@@ -32,7 +32,9 @@ std::vector<Property> propertiesInTheirDialect(std::string_view text) {
 }
 
 std::string existingPath(const std::string& path, const std::string& folder) {
-    if (const char* home = std::getenv("HOME"); home != nullptr && path.starts_with("~/")) {
+    const char* home = std::getenv("HOME");
+    home = home != nullptr ? home : std::getenv("USERPROFILE");
+    if (home != nullptr && path.starts_with("~/")) {
         return home + path.substr(1);
     }
     std::error_code ignored;

@@ -19,7 +19,7 @@ nlohmann::json jwtClaims(std::string_view token) {
     const std::vector<std::string> parts = splitList(token, ".");
     const auto payload = parts.size() >= 2 ? fromBase64(parts[1]) : std::nullopt;
     const auto isShallow = [](int depth, nlohmann::json::parse_event_t, nlohmann::json&) { return depth <= 2; };
-    return payload ? nlohmann::json::parse(*payload, isShallow, false) : nlohmann::json();
+    return payload ? nlohmann::json::parse(asText(*payload), isShallow, false) : nlohmann::json();
 }
 
 std::optional<std::int64_t> claimTimeMs(const nlohmann::json& claims, const char* name) {

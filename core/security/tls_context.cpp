@@ -4,6 +4,7 @@
 #include "core/security/key_store.h"
 #include "core/security/openssl_handle.h"
 #include "core/security/security_error.h"
+#include "core/security/system_roots.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -80,7 +81,7 @@ Result<void> TlsContext::setCipherSuites() {
 
 Result<void> TlsContext::loadTrust() {
     if (!isStoreSet(m_settings.trust)) {
-        SSL_CTX_set_default_verify_paths(get());
+        trustSystemRoots(get());
         return {};
     }
     return loadKeyStore(m_settings.trust).and_then([this](const KeyStore& store) -> Result<void> {

@@ -1,6 +1,9 @@
-find_package(Qt6Keychain REQUIRED)
-brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_groups core_log_files core_text QT
-                    PRIVATE_LINKS qt6keychain)
+brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_groups core_log_files core_text QT)
+brokerscope_system_sources(connecting/keychain_windows.cpp)
+if(NOT WIN32)
+  find_package(Qt6Keychain REQUIRED)
+  target_link_libraries(core_workbench PRIVATE qt6keychain)
+endif()
 
 # Release 0.1.0 has these headers directly in core/workbench. Generated headers keep those include paths working (docs/compatibility.md).
 function(forward_headers subfolder)

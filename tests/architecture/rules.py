@@ -72,14 +72,14 @@ LIBRARY_OF = {
 
 # CMake target -> libraries as above.
 LIBRARY_OF_TARGET = {
-    "fmt::fmt": ["fmt"], "tl::expected": ["tl"], "nlohmann_json::nlohmann_json": ["nlohmann"], "LibArchive::LibArchive": ["archive"],
-    "zstd::libzstd_shared": ["zstd"], "Snappy::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "PkgConfig::liblz4": ["lz4"],
-    "PkgConfig::libisal": ["isal"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
+    "fmt::fmt": ["fmt"], "tl::expected": ["tl"], "nlohmann_json::nlohmann_json": ["nlohmann"], "brokerscope::archive": ["archive"],
+    "brokerscope::zstd": ["zstd"], "brokerscope::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "brokerscope::lz4": ["lz4"],
+    "brokerscope::isal": ["isal"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
 }
 # Targets of the build that are no libraries of others.
-OWN_TARGETS = {"Threads::Threads", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config"}
+OWN_TARGETS = {"Threads::Threads", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config"}
 
 # The standard library, and what the systems offer for files and terminals. What is in no table is refused.
 STANDARD = set("""
@@ -89,5 +89,6 @@ functional future initializer_list iomanip ios iosfwd iostream istream iterator 
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex
 source_location span sstream stack stdexcept streambuf string string_view system_error thread tuple type_traits typeindex
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
-SYSTEM = {"fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "termios.h", "unistd.h"}
-SYSTEM_FOLDERS = {"app/cli", "core/base", "core/exchange"}
+SYSTEM = {"fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
+          "arm_acle.h", "intrin.h", "nmmintrin.h", "sys/auxv.h"}
+SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/records", "core/security", "core/workbench"}

@@ -1,8 +1,6 @@
-find_package(zstd REQUIRED)
-
 # Measures our codec over the stored vectors; scripts/bench.sh runs it beside Kafka's warm classes.
 add_executable(codec_bench codec_bench.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
-target_link_libraries(codec_bench PRIVATE core_codec zstd::libzstd_shared brokerscope_config)
+target_link_libraries(codec_bench PRIVATE core_codec brokerscope::zstd brokerscope_config)
 
 # Write the data of scripts/bench.sh records and capture.
 add_library(bench_batches STATIC bench_batches.cpp)
@@ -43,4 +41,4 @@ endif()
 
 # Rates of `bscope decode` without a name; scripts/bench.sh identify.
 add_executable(identify_bench identify_bench.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
-target_link_libraries(identify_bench PRIVATE core_identify nlohmann_json::nlohmann_json zstd::libzstd_shared brokerscope_config)
+target_link_libraries(identify_bench PRIVATE core_identify nlohmann_json::nlohmann_json brokerscope::zstd brokerscope_config)

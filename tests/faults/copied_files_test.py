@@ -68,7 +68,8 @@ class CopiedFiles(unittest.TestCase):
     def test_commits_show_their_offsets(self):
         watch = ("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")
         self.assertIn("offsets committed: orders-0 at 250", bscope(*watch).stdout)
-        self.assertEqual(objects(bscope(*watch, "--format", "json"))[-1]["offsets"], [{"topic": "orders", "partition": 0, "offset": 250}])
+        last = objects(bscope(*watch, "--format", "json"))[-1]
+        self.assertEqual(last["offsets"], [{"topic": "orders", "partition": 0, "offset": 250}])
 
     def test_the_state_has_subscription_and_assignment_decoded(self):
         state = ("offsets", "--file", DATA / "three-days" / "__consumer_offsets-7", "--state")

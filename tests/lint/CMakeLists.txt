@@ -16,3 +16,8 @@ set_tests_properties(${preset}/lint:planted-faults ${preset}/lint:ruff ${preset}
                                                                                                      FIXTURES_REQUIRED python-linters)
 # It runs a process per core.
 set_tests_properties(${preset}/lint:clang-tidy PROPERTIES PROCESSORS 2)
+
+foreach(target macos mingw)
+  add_test(NAME ${preset}/lint:compiles-for-${target} COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/scripts/check_target.py ${target})
+  set_tests_properties(${preset}/lint:compiles-for-${target} PROPERTIES LABELS lint-full PROCESSORS 2 TIMEOUT 3600)
+endforeach()

@@ -1,11 +1,11 @@
 #include "ui/style/icons.h"
 
+#include "ui/style/icon_image.h"
 #include "ui/style/line_icon_engine.h"
 
 #include <QDir>
 #include <QFile>
 #include <QPainter>
-#include <QSvgRenderer>
 
 // Resources of a static library are linked only where something asks for them by name, outside of any namespace.
 static void initialiseIconResources() {
@@ -31,15 +31,9 @@ QIcon icon(const QString& name, IconRole role) {
 
 // Rendered here because Qt's SVG icon plugin may not be installed.
 QIcon applicationIcon() {
-    QSvgRenderer renderer(QStringLiteral(":/brokerscope.svg"));
     QIcon rendered;
     for (const int size : {16, 32, 48, 64, 128, 256}) {
-        QPixmap pixmap(size, size);
-        pixmap.fill(Qt::transparent);
-        QPainter painter(&pixmap);
-        renderer.render(&painter);
-        painter.end();
-        rendered.addPixmap(pixmap);
+        rendered.addPixmap(QPixmap::fromImage(iconImage(QStringLiteral(":/brokerscope.svg"), {size, size})));
     }
     return rendered;
 }

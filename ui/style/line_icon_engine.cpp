@@ -1,12 +1,12 @@
 #include "ui/style/line_icon_engine.h"
 
+#include "ui/style/icon_image.h"
 #include "ui/style/palette.h"
 
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QPainter>
 #include <QPixmapCache>
-#include <QSvgRenderer>
 
 namespace brokerscope {
 
@@ -47,12 +47,8 @@ QPixmap LineIconEngine::drawn(QSize devicePixels, const QColor& colour) const {
     if (QPixmapCache::find(key, &pixmap)) {
         return pixmap;
     }
-    pixmap = QPixmap(devicePixels);
-    pixmap.fill(Qt::transparent);
+    pixmap = QPixmap::fromImage(iconImage(m_path, devicePixels));
     QPainter painter(&pixmap);
-    QSvgRenderer renderer(m_path);
-    renderer.setAspectRatioMode(Qt::KeepAspectRatio);
-    renderer.render(&painter, QRectF(QPointF(), QSizeF(devicePixels)));
     painter.setCompositionMode(QPainter::CompositionMode_SourceIn);
     painter.fillRect(pixmap.rect(), colour);
     painter.end();

@@ -1,6 +1,7 @@
 #include "app/cli/live/profile_secrets.h"
 
 #include "app/cli/live/qt_application.h"
+#include "app/cli/support/console.h"
 #include "core/base/control_characters.h"
 #include "core/security/security_error.h"
 #include "core/workbench/connecting/keychain.h"
@@ -10,31 +11,19 @@
 #include <fmt/format.h>
 #include <istream>
 #include <ostream>
-#ifndef _WIN32
-#include <termios.h>
-#include <unistd.h>
-#endif
 
 namespace brokerscope {
 namespace {
 
 // Nothing where the terminal cannot hide what is typed.
-std::optional<std::string> askWithoutEcho([[maybe_unused]] const CliStreams& streams,
-                                          [[maybe_unused]] const std::string& prompt) {
-#ifndef _WIN32
-    if (termios usual{}; streams.inIsTerminal && tcgetattr(STDIN_FILENO, &usual) == 0) {
-        termios hidden = usual;
-        hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-        tcsetattr(STDIN_FILENO, TCSANOW, &hidden);
+std::optional<std::string> askWithoutEcho(const CliStreams& streams, const std::string& prompt) {
+    std::string line;
+    const auto ask = [&] {
         streams.err << escapedControls(prompt, LineBreaks::Escaped) << std::flush;
-        std::string line;
         std::getline(streams.in, line);
-        tcsetattr(STDIN_FILENO, TCSANOW, &usual);
         streams.err << '\n';
-        return line;
-    }
-#endif
-    return std::nullopt;
+    };
+    return streams.inIsTerminal && withoutEcho(ask) ? std::optional(line) : std::nullopt;
 }
 
 Result<std::string> secretOf(const CommandContext& context, const Profile& profile, const QString& key) {

@@ -1,5 +1,6 @@
 #include "core/workbench/connecting/keychain.h"
 
+#ifndef _WIN32  // keychain_windows.cpp
 #include <qt6keychain/keychain.h>
 
 namespace brokerscope::keychain {
@@ -44,3 +45,4 @@ void remove(const QString& profileId, const QString& key) {
 }
 
 }  // namespace brokerscope::keychain
+#endif

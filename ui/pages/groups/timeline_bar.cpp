@@ -61,10 +61,12 @@ void TimelineBar::addExport() {
     layout()->addWidget(m_records);
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);
     auto* menu = new QMenu(m_export);
-    const std::array<std::pair<QString, Export>, 4> kinds = {{{tr("PNG image…"), Export::Png},
-                                                              {tr("SVG image…"), Export::Svg},
-                                                              {tr("Timeline (JSON)…"), Export::Json},
-                                                              {tr("Report (plain text)…"), Export::Report}}};
+    const std::vector<std::pair<QString, Export>> kinds = {{tr("PNG image…"), Export::Png},
+#ifndef BROKERSCOPE_NO_SVG
+                                                           {tr("SVG image…"), Export::Svg},
+#endif
+                                                           {tr("Timeline (JSON)…"), Export::Json},
+                                                           {tr("Report (plain text)…"), Export::Report}};
     for (const auto& [text, kind] : kinds) {
         connect(menu->addAction(text), &QAction::triggered, this,
                 [this, wanted = kind] { Q_EMIT exportWanted(wanted); });

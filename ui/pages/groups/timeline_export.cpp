@@ -14,7 +14,9 @@
 #include <QDateTime>
 #include <QImage>
 #include <QPainter>
+#ifndef BROKERSCOPE_NO_SVG
 #include <QSvgGenerator>
+#endif
 #include <QTimeZone>
 
 #include <array>
@@ -38,6 +40,7 @@ QByteArray pngOf(TimelineView& view) {
     return bytes;
 }
 
+#ifndef BROKERSCOPE_NO_SVG
 QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
     QByteArray bytes;
     QBuffer buffer(&bytes);
@@ -55,6 +58,7 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
     bytes.replace("\xef\xbf\xbe", "\xef\xbf\xbd").replace("\xef\xbf\xbf", "\xef\xbf\xbd");
     return QByteArray::fromStdString(escapedControls(bytes.toStdString(), LineBreaks::Kept));
 }
+#endif
 
 QByteArray reportOf(const TimelineSnapshot& timeline) {
     EventTextOptions options;
@@ -69,7 +73,11 @@ QByteArray contentOf(TimelineBar::Export kind, TimelineView& view, const Timelin
         case TimelineBar::Export::Png:
             return pngOf(view);
         case TimelineBar::Export::Svg:
+#ifdef BROKERSCOPE_NO_SVG
+            break;  // not offered
+#else
             return svgOf(view, timeline);
+#endif
         case TimelineBar::Export::Json:
             return QByteArray::fromStdString(timelineJson(timeline) + '\n');
         case TimelineBar::Export::Report:

@@ -23,8 +23,8 @@ namespace brokerscope {
 WhyPanel::WhyPanel(QWidget* parent)
     : QFrame(parent), m_title(new TitleBar({}, TitleBar::Height::Panel, this)), m_text(new QTextBrowser(this)) {
     setFrameShape(QFrame::StyledPanel);
-    constexpr int kLeastWidth = 180;  // a long heading must not widen the window
-    setMinimumWidth(kLeastWidth);
+    constexpr int kMinHeadingWidth = 180;  // a long heading must not widen the window
+    setMinimumWidth(kMinHeadingWidth);
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setOpenLinks(false);
     m_text->setAccessibleName(tr("Rebalance details"));

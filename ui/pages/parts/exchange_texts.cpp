@@ -13,43 +13,43 @@ namespace brokerscope {
 
 namespace {
 
-struct Exchanges {
+struct ExchangeTexts {
     Q_DECLARE_TR_FUNCTIONS(Exchanges)
 };
 
 QString errorName(const SchemaRegistry& registry, int code) {
     const ErrorCodeInfo* info = registry.errorCode(code);
-    return info ? QString::fromStdString(info->name) : Exchanges::tr("unknown error %1").arg(code);
+    return info ? QString::fromStdString(info->name) : ExchangeTexts::tr("unknown error %1").arg(code);
 }
 
 QString errorsInWords(const Exchange& exchange) {
     const auto count = exchange.errors.count;
     if (count == 0) {
-        return Exchanges::tr("no error");
+        return ExchangeTexts::tr("no error");
     }
-    return countText(count, Exchanges::tr("error"), Exchanges::tr("errors"));
+    return countText(count, ExchangeTexts::tr("error"), ExchangeTexts::tr("errors"));
 }
 
 // Those of the decode of the answer.
 QString remarksInWords(const Exchange& exchange) {
-    return countText(exchange.responseDiagnostics, Exchanges::tr("diagnostic"), Exchanges::tr("diagnostics"));
+    return countText(exchange.responseDiagnostics, ExchangeTexts::tr("diagnostic"), ExchangeTexts::tr("diagnostics"));
 }
 
 }  // namespace
 
 QString apiText(const SchemaRegistry& registry, const Exchange& exchange) {
     if (exchange.saslMechanism) {
-        return Exchanges::tr("SASL token");
+        return ExchangeTexts::tr("SASL token");
     }
     if (!exchange.apiKey) {
-        return exchange.isOutage() ? Exchanges::tr("(connect)") : QStringLiteral("?");
+        return exchange.isOutage() ? ExchangeTexts::tr("(connect)") : QStringLiteral("?");
     }
     const ApiInfo* api = registry.api(*exchange.apiKey);
-    return api ? QString::fromStdString(api->name) : Exchanges::tr("API %1").arg(*exchange.apiKey);
+    return api ? QString::fromStdString(api->name) : ExchangeTexts::tr("API %1").arg(*exchange.apiKey);
 }
 
 QString brokerText(const Exchange& exchange) {
-    return exchange.brokerId >= 0 ? Exchanges::tr("broker %1").arg(exchange.brokerId)
+    return exchange.brokerId >= 0 ? ExchangeTexts::tr("broker %1").arg(exchange.brokerId)
                                   : QString::fromStdString(exchange.broker.toString());
 }
 
@@ -80,18 +80,18 @@ QString millisText(double ms) {
         return QStringLiteral("–");
     }
     if (ms >= 10'000) {
-        return Exchanges::tr("%1 s").arg(ms / 1000.0, 0, 'f', 1);
+        return ExchangeTexts::tr("%1 s").arg(ms / 1000.0, 0, 'f', 1);
     }
-    return Exchanges::tr("%1 ms").arg(ms, 0, 'f', ms < 100 ? 1 : 0);
+    return ExchangeTexts::tr("%1 ms").arg(ms, 0, 'f', ms < 100 ? 1 : 0);
 }
 
 QString bytesCountText(std::uint64_t bytes) {
     constexpr double kStep = 1000;
     if (bytes < 1000) {
-        return Exchanges::tr("%1 B").arg(bytes);
+        return ExchangeTexts::tr("%1 B").arg(bytes);
     }
-    const QStringList units{Exchanges::tr("%1 kB"), Exchanges::tr("%1 MB"), Exchanges::tr("%1 GB"),
-                            Exchanges::tr("%1 TB")};
+    const QStringList units{ExchangeTexts::tr("%1 kB"), ExchangeTexts::tr("%1 MB"), ExchangeTexts::tr("%1 GB"),
+                            ExchangeTexts::tr("%1 TB")};
     double size = static_cast<double>(bytes) / kStep;
     qsizetype unit = 0;
     for (; size >= kStep - 0.05 && unit + 1 < units.size(); ++unit) {
@@ -106,9 +106,9 @@ QString errorText(const SchemaRegistry& registry, const Exchange& exchange) {
                                  static_cast<qsizetype>(exchange.failure->error.code().size()));
     }
     if (exchange.errors.findings.empty()) {
-        return exchange.unread > 0                ? Exchanges::tr("malformed")
+        return exchange.unread > 0                ? ExchangeTexts::tr("malformed")
                : exchange.responseDiagnostics > 0 ? remarksInWords(exchange)
-               : exchange.requestDiagnostics > 0  ? Exchanges::tr("malformed request")
+               : exchange.requestDiagnostics > 0  ? ExchangeTexts::tr("malformed request")
                                                   : QString();
     }
     const QString first = errorName(registry, exchange.errors.findings.front().code);
@@ -117,8 +117,8 @@ QString errorText(const SchemaRegistry& registry, const Exchange& exchange) {
 }
 
 QString noAnswerText(const Exchange& exchange) {
-    return exchange.saslMechanism ? Exchanges::tr("no response expected")
-                                  : Exchanges::tr("no response expected (acks=0)");
+    return exchange.saslMechanism ? ExchangeTexts::tr("no response expected")
+                                  : ExchangeTexts::tr("no response expected (acks=0)");
 }
 
 QString summaryText(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -133,7 +133,7 @@ QString summaryText(const SchemaRegistry& registry, const Exchange& exchange) {
         return noAnswerText(exchange);
     }
     if (exchange.unread > 0) {
-        return Exchanges::tr("%1 of the response could not be decoded").arg(bytesCountText(exchange.unread));
+        return ExchangeTexts::tr("%1 of the response could not be decoded").arg(bytesCountText(exchange.unread));
     }
     if (exchange.responseDiagnostics > 0) {
         return remarksInWords(exchange);
@@ -150,7 +150,7 @@ QString summaryBesideError(const SchemaRegistry& registry, const Exchange& excha
     }
     // Whom the error is about: the code has a column of its own.
     const QString field = QString::fromStdString(exchange.errors.findings.front().path);
-    const QString path = field == u"errorCode"           ? Exchanges::tr("top-level error")
+    const QString path = field == u"errorCode"           ? ExchangeTexts::tr("top-level error")
                          : field.endsWith(u".errorCode") ? field.section(u'.', 0, -2)
                                                          : field;
     return exchange.notes.empty()
@@ -177,15 +177,15 @@ QString partsText(std::initializer_list<std::pair<QString, double>> parts) {
 
 QString timingText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
-    return partsText({{Exchanges::tr("send"), timing.sendMs},
-                      {Exchanges::tr("wait"), timing.waitMs},
-                      {Exchanges::tr("receive"), timing.receiveMs}});
+    return partsText({{ExchangeTexts::tr("send"), timing.sendMs},
+                      {ExchangeTexts::tr("wait"), timing.waitMs},
+                      {ExchangeTexts::tr("receive"), timing.receiveMs}});
 }
 
 QString allTimingText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
     const QString before =
-        partsText({{Exchanges::tr("connect"), timing.connectMs}, {Exchanges::tr("queue"), timing.queuedMs}});
+        partsText({{ExchangeTexts::tr("connect"), timing.connectMs}, {ExchangeTexts::tr("queue"), timing.queuedMs}});
     const QString own = timingText(exchange);
     return before.isEmpty() || own.isEmpty() ? before + own : before + QLatin1String(", ") + own;
 }
@@ -193,8 +193,8 @@ QString allTimingText(const Exchange& exchange) {
 QString timeBeforeText(const Exchange& exchange) {
     const ExchangeTiming timing = timingOf(exchange.times);
     const bool isQueued = timing.queuedMs >= kLeastMs;
-    return partsText(
-        {{Exchanges::tr("connect"), timing.connectMs}, {Exchanges::tr("queue"), isQueued ? timing.queuedMs : -1.0}});
+    return partsText({{ExchangeTexts::tr("connect"), timing.connectMs},
+                      {ExchangeTexts::tr("queue"), isQueued ? timing.queuedMs : -1.0}});
 }
 
 QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -205,7 +205,7 @@ QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange) {
         return noAnswerText(exchange);
     }
     if (exchange.unread > 0) {
-        return Exchanges::tr("%1 not decoded").arg(bytesCountText(exchange.unread));
+        return ExchangeTexts::tr("%1 not decoded").arg(bytesCountText(exchange.unread));
     }
     if (exchange.errors.count == 0 && exchange.responseDiagnostics > 0) {
         return remarksInWords(exchange);
@@ -231,11 +231,11 @@ QString factsText(const Exchange& exchange) {
     if (const double total = timingOf(exchange.times).totalMs; total >= 0) {
         texts.append(millisText(total));
         if (const QString before = timeBeforeText(exchange); !before.isEmpty()) {
-            texts.append(Exchanges::tr("%1 ms").arg(before));
+            texts.append(ExchangeTexts::tr("%1 ms").arg(before));
         }
     }
     if (exchange.throttleMs.value_or(0) > 0) {
-        texts.append(Exchanges::tr("throttled %1").arg(millisText(*exchange.throttleMs)));
+        texts.append(ExchangeTexts::tr("throttled %1").arg(millisText(*exchange.throttleMs)));
     }
     return texts.join(QStringLiteral(" · "));
 }
@@ -264,7 +264,7 @@ QString logLine(const Exchange& exchange) {
 QString failureText(const Exchange& exchange) {
     const QString line = logLine(exchange);
     return line.isEmpty() ? reasonText(exchange)
-                          : Exchanges::tr("%1 Search the broker log for: %2").arg(reasonText(exchange), line);
+                          : ExchangeTexts::tr("%1 Search the broker log for: %2").arg(reasonText(exchange), line);
 }
 
 bool isOddlyRead(const Exchange& exchange) {

@@ -1,1 +1,1 @@
-brokerscope_test(FOLDER unit/core/input LINKS core_input LibArchive::LibArchive)
+brokerscope_test(FOLDER unit/core/input LINKS core_input brokerscope::archive)

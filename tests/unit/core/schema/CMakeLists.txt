@@ -1,1 +1,1 @@
-brokerscope_test(FOLDER unit/core/schema LINKS core_schema nlohmann_json::nlohmann_json LibArchive::LibArchive)
+brokerscope_test(FOLDER unit/core/schema LINKS core_schema nlohmann_json::nlohmann_json brokerscope::archive)

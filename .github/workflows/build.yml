@@ -1,0 +1,62 @@
+name: Build, test and package
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  linux:
+    runs-on: ubuntu-latest
+    container: debian:12
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+      - run: .ci/run
+      - run: scripts/package.sh linux
+      - uses: actions/upload-artifact@v4
+        with:
+          name: linux
+          path: build/packages/
+
+  native:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: windows, runner: windows-2022, triplet: x64-windows-static-md }
+          - { name: macos, runner: macos-15, triplet: arm64-osx }
+    name: ${{ matrix.name }}
+    runs-on: ${{ matrix.runner }}
+    defaults:
+      run:
+        shell: bash
+    env:
+      VCPKG_ROOT: ${{ github.workspace }}/build/vcpkg
+      VCPKG_BINARY_SOURCES: clear;files,${{ github.workspace }}/build/vcpkg-cache,readwrite
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/checkout@v4
+        with:
+          repository: microsoft/vcpkg
+          path: build/vcpkg
+      - uses: actions/cache@v4
+        with:
+          path: build/vcpkg-cache
+          key: vcpkg-${{ matrix.triplet }}-${{ github.run_id }}
+          restore-keys: vcpkg-${{ matrix.triplet }}-
+      - if: matrix.name == 'windows'
+        uses: ilammy/msvc-dev-cmd@v1
+      - if: matrix.name == 'macos'
+        run: brew install autoconf autoconf-archive automake libtool
+      - run: cmake --preset native -DVCPKG_TARGET_TRIPLET=${{ matrix.triplet }} -DBROKERSCOPE_TESTS=ON
+      - run: cmake --build --preset native
+      - run: ctest --test-dir build/native --output-on-failure --no-tests=error -R unit/core
+      - run: cpack --config build/native/CPackConfig.cmake -B build/packages
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.name }}
+          path: build/packages/brokerscope-*

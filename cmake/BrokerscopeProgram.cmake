@@ -1,0 +1,21 @@
+# brokerscope_program(<target> [DESCRIPTION <text>])
+# On Windows: the manifest that makes UTF-8 the encoding of arguments, environment and paths, the icon and the version.
+function(brokerscope_program target)
+  cmake_parse_arguments(arg "" "DESCRIPTION" "" ${ARGN})
+  if(NOT WIN32)
+    return()
+  endif()
+  set(resources ${CMAKE_CURRENT_BINARY_DIR}/${target}.rc)
+  set(packaging ${CMAKE_SOURCE_DIR}/packaging)
+  configure_file(${packaging}/windows/program.rc.in ${resources} @ONLY)
+  target_sources(${target} PRIVATE ${resources})
+  # The decoder's depth limit assumes the stack of Linux.
+  target_link_options(${target} PRIVATE "$<IF:$<CXX_COMPILER_ID:MSVC>,/MANIFEST:NO;/STACK:8388608,LINKER:--stack=8388608>")
+endfunction()
+
+# brokerscope_system_sources(<file>...): sources that include <windows.h>, whose macros must not reach the others of a unity build.
+function(brokerscope_system_sources)
+  if(WIN32)
+    set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  endif()
+endfunction()

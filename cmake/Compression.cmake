@@ -1,0 +1,43 @@
+# The compression libraries, shared or static as the system has them: brokerscope::zstd, ::lz4, ::snappy, ::archive, and
+# ::isal, which is empty where ISA-L is not used. Their own CMake packages name the targets differently everywhere.
+find_package(ZLIB REQUIRED)
+find_package(LibArchive 3.4 REQUIRED)
+
+# brokerscope_find(<name> <header> <library name>... [REQUIRED])
+function(brokerscope_find name header)
+  cmake_parse_arguments(arg "REQUIRED" "" "" ${ARGN})
+  find_path(BROKERSCOPE_${name}_INCLUDE_DIR ${header})
+  find_library(BROKERSCOPE_${name}_LIBRARY NAMES ${arg_UNPARSED_ARGUMENTS})
+  add_library(brokerscope::${name} INTERFACE IMPORTED)
+  if(BROKERSCOPE_${name}_INCLUDE_DIR AND BROKERSCOPE_${name}_LIBRARY)
+    target_include_directories(brokerscope::${name} INTERFACE ${BROKERSCOPE_${name}_INCLUDE_DIR})
+    target_link_libraries(brokerscope::${name} INTERFACE ${BROKERSCOPE_${name}_LIBRARY})
+    set(${name}_is_found TRUE PARENT_SCOPE)
+  elseif(arg_REQUIRED)
+    message(FATAL_ERROR "${name} is missing (${header}); docs/building.md lists the packages.")
+  endif()
+endfunction()
+
+brokerscope_find(zstd zstd.h zstd zstd_static REQUIRED)
+brokerscope_find(snappy snappy.h snappy REQUIRED)
+brokerscope_find(lz4 lz4frame.h lz4 REQUIRED)
+
+option(BROKERSCOPE_ISAL "Use ISA-L for CRC-32C where it is installed" ON)
+if(BROKERSCOPE_ISAL)
+  brokerscope_find(isal isa-l/crc.h isal isa-l)
+else()
+  add_library(brokerscope::isal INTERFACE IMPORTED)
+endif()
+if(isal_is_found)
+  target_compile_definitions(brokerscope::isal INTERFACE BROKERSCOPE_HAS_ISAL)
+endif()
+
+add_library(brokerscope::archive INTERFACE IMPORTED)
+target_link_libraries(brokerscope::archive INTERFACE LibArchive::LibArchive)
+# A static libarchive does not bring its codecs along.
+if(LibArchive_LIBRARY MATCHES "\\.a$" AND NOT LibArchive_LIBRARY MATCHES "\\.dll\\.a$")
+  brokerscope_find(lzma lzma.h lzma)
+  brokerscope_find(bz2 bzlib.h bz2)
+  target_compile_definitions(brokerscope::archive INTERFACE LIBARCHIVE_STATIC)
+  target_link_libraries(brokerscope::archive INTERFACE brokerscope::zstd brokerscope::lz4 brokerscope::lzma brokerscope::bz2 ZLIB::ZLIB)
+endif()

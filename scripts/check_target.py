@@ -1,0 +1,76 @@
+#!/usr/bin/env python3
+"""Compiles every source of core/, ui/ and app/ for another system, without linking. A warning is an error."""
+
+import argparse
+import concurrent.futures
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+PROJECT = Path(__file__).resolve().parent.parent
+OUTPUT = PROJECT / "build/check-target"
+ZIG = "ziglang==0.17.1"  # brings clang, libc++ and the C headers of macOS
+FLAGS = [
+    *("-std=c++20", "-Wall", "-Wextra", "-Wpedantic", "-Wshadow", "-Werror", f"-I{PROJECT}"),
+    *('-DBROKERSCOPE_VERSION="0"', "-DQT_NO_KEYWORDS", "-DQT_NO_CAST_FROM_ASCII", "-DQT_NO_OPENGL"),
+]
+# Linked one by one: the rest of /usr/include is Linux.
+HEADERS = "CLI archive*.h fmt lz4*.h nlohmann openssl qcustomplot.h qt6keychain snappy*.h tl zconf.h zlib.h zstd*.h"
+
+
+def host_folder() -> Path:
+    return Path("/usr/include") / subprocess.check_output(["gcc", "-print-multiarch"], text=True).strip()
+
+
+def library_flags() -> list[str]:
+    links = OUTPUT / "include"
+    for number, folder in enumerate((Path("/usr/include"), host_folder())):
+        (links / str(number)).mkdir(parents=True, exist_ok=True)
+        for header in (path for pattern in HEADERS.split() for path in folder.glob(pattern)):
+            link = links / str(number) / header.name
+            link.unlink(missing_ok=True)
+            link.symlink_to(header)
+    qt = host_folder() / "qt6"
+    return [f"-isystem{folder}" for folder in (*links.iterdir(), qt, *qt.glob("Qt*"))]
+
+
+def compiler(target: str) -> list[str]:
+    if target == "mingw":
+        return ["x86_64-w64-mingw32-g++-posix", "-fsyntax-only", "-Wno-subobject-linkage", "-DNOMINMAX"]
+    python = OUTPUT / "venv/bin/python"
+    if not python.exists():
+        subprocess.run([sys.executable, "-m", "venv", OUTPUT / "venv"], check=True)
+    subprocess.run([python, "-m", "pip", "install", "--quiet", ZIG], check=True)
+    return [str(python), "-m", "ziglang", "c++", "-target", "aarch64-macos", "-O0", "-g0", "-c", "-o", os.devnull]
+
+
+def units() -> list[Path]:
+    """One for each library, as in a unity build. A source with <windows.h> is a unit of its own."""
+    sources: dict[Path, list[Path]] = {}
+    for top in ("core", "ui", "app"):
+        for source in sorted((PROJECT / top).rglob("*.cpp")):
+            relative = source.relative_to(PROJECT)
+            is_alone = source.name == "main.cpp" or "<windows.h>" in source.read_text()
+            sources.setdefault(relative.with_suffix("") if is_alone else Path(*relative.parts[:2]), []).append(relative)
+    files = {OUTPUT / ("_".join(unit.parts) + ".cpp"): members for unit, members in sources.items()}
+    for file, members in files.items():
+        file.write_text("".join(f'#include "{member}"\n' for member in members))
+    return sorted(files, key=lambda file: -len(files[file]))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("target", choices=("macos", "mingw"))
+    parser.add_argument("units", nargs="*", help="such as core_base; default: all")
+    options = parser.parse_args()
+    command = [*compiler(options.target), *library_flags(), *FLAGS]
+    files = [file for file in units() if not options.units or file.stem in options.units]
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        statuses = list(pool.map(lambda file: subprocess.run([*command, file], cwd=OUTPUT, check=False).returncode, files))
+    print(f"{statuses.count(0)} of {len(files)} units compile")
+    return 1 if any(statuses) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

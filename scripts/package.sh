@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Builds the packages of one system into build/packages, on Debian 12. Installs what is missing.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+usage() {
+  cat <<'TEXT'
+Usage: scripts/package.sh linux | windows
+
+  linux     a .deb, and a tarball with its own Qt
+  windows   an installer and a zip, cross-built with mingw-w64; the first run builds Qt and the other libraries
+TEXT
+}
+
+case ${1:-} in
+  linux)
+    bash scripts/install.sh build package
+    desktop-file-validate packaging/linux/*.desktop
+    appstreamcli validate --no-net packaging/linux/*.metainfo.xml
+    preset=release
+    ;;
+  windows)
+    bash scripts/install.sh build package windows
+    BROKERSCOPE_MINGW_PREFIX=$(bash packaging/windows/build_dependencies.sh)
+    export BROKERSCOPE_MINGW_PREFIX
+    preset=mingw
+    ;;
+  -h | --help) usage; exit 0 ;;
+  *) usage >&2; exit 2 ;;
+esac
+
+cmake --preset $preset
+cmake --build --preset $preset --target bscope brokerscope
+cpack --config build/$preset/CPackConfig.cmake -B build/packages
+rm -rf build/packages/_CPack_Packages
+ls -lh build/packages
