@@ -4,6 +4,7 @@
 #include "core/input/file_signature.h"
 #include "core/input/input_path.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace brokerscope {

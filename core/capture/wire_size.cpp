@@ -3,6 +3,8 @@
 #include "core/capture/frame_stream.h"
 #include "core/notation/notation_text.h"
 
+#include <algorithm>
+
 namespace brokerscope {
 namespace {
 
