@@ -195,6 +195,17 @@ class Archives(unittest.TestCase):
             self.assertIn("truncated", result.stderr)
             self.assertNotEqual(result.stdout, "")
 
+    def test_a_whole_recording_in_a_damaged_archive_is_read_and_is_an_error(self):
+        recording = (Path(__file__).parents[2] / "resources/samples/rolling-restart.bsrec").read_bytes()
+        whole = self.write(gzip.compress(recording), "whole")
+        cut = self.write(gzip.compress(recording)[:-4], "cut")
+        for words in (("--summary",), ("--to", "hex"), ("--diff", whole)):
+            with self.subTest(words[0]):
+                expected, result = bscope("recording", whole, *words), bscope("recording", cut, *words)
+                self.assertEqual((expected.returncode, result.returncode), (0, 1), result.stderr)
+                self.assertEqual(result.stdout, expected.stdout)
+        self.assertEqual(bscope("recording", whole, "--diff", cut).returncode, 1)
+
     def test_a_missing_temporary_folder_is_named(self):
         result = bscope("capture", self.write(gzip.compress(PCAP)), environment={"TMPDIR": str(self.root / "none")})
         self.assert_refused(result, "TMPDIR")

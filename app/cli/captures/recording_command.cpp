@@ -60,12 +60,15 @@ struct RecordingCommandOptions {
     std::string target = "auto";
 };
 
-Result<std::shared_ptr<const ByteSource>> openRecording(const CommandContext& context, const std::string& path) {
+// Sets `isDamaged` if the recording is in a damaged archive.
+Result<std::shared_ptr<const ByteSource>> openRecording(const CommandContext& context, const std::string& path,
+                                                        bool& isDamaged) {
     // The source outlives the copy's path.
     PipeCopies copies(context);
-    auto file = copies.replacePipes({path}).and_then([&context](const std::vector<std::string>& paths) {
+    auto file = copies.replacePipes({path}).and_then([&](const std::vector<std::string>& paths) {
         if (const auto damage = inspectInput(paths.front(), context.limits).value_or(InputInfo()).damage) {
             context.remark("bscope: " + damage->text());
+            isDamaged = true;
         }
         return openInput(paths.front(), context.limits);
     });
@@ -112,7 +115,7 @@ int listExchanges(const CommandContext& context, const RecordingCommandOptions& 
     return printer.hasError() ? kDataError : kDone;
 }
 
-int runRecording(const CommandContext& context, const RecordingCommandOptions& options) {
+int useRecording(const CommandContext& context, const RecordingCommandOptions& options, bool& isDamaged) {
     const auto format = context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
@@ -122,7 +125,7 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (!filter) {
         return context.fail(filter.error());
     }
-    auto file = openRecording(context, options.file);
+    auto file = openRecording(context, options.file, isDamaged);
     if (!file) {
         return context.fail(file.error());
     }
@@ -139,12 +142,18 @@ int runRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (options.other.empty()) {
         return listExchanges(context, options, std::move(*file), std::move(*filter), isJson);
     }
-    auto other = openRecording(context, options.other);
+    auto other = openRecording(context, options.other, isDamaged);
     if (!other) {
         return context.fail(other.error());
     }
     return diffRecordings(
         context, {std::move(*file), std::move(*other), std::move(*filter), options.internal, options.verbose, isJson});
+}
+
+int runRecording(const CommandContext& context, const RecordingCommandOptions& options) {
+    bool isDamaged = false;
+    const int status = useRecording(context, options, isDamaged);
+    return status == kDone && isDamaged ? kDataError : status;
 }
 
 }  // namespace
