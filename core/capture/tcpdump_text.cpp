@@ -203,7 +203,9 @@ void TcpdumpText::takeLine(std::string_view line) {
 }
 
 void TcpdumpText::takeSummary(std::string_view line) {
-    m_isArp = line.find("ARP") != std::string_view::npos;
+    // The protocol's name is a word of its own: "ARP, Request", or with -e "ethertype ARP (0x0806)".
+    m_isArp = line.starts_with("ARP, ") || line.find(" ARP, ") != std::string_view::npos ||
+              line.find("ethertype ARP ") != std::string_view::npos;
     const auto time = readPrintedTime(line);
     if (!time) {
         return;

@@ -82,6 +82,21 @@ TEST(TcpdumpText, Times) {
     EXPECT_EQ(timesOf({""}), Times{0});
 }
 
+TEST(TcpdumpText, OnlyTheProtocolNameMakesAPacketArp) {
+    const auto etherTypeOf = [](const std::string& summary) {
+        TcpdumpText converter;
+        CaptureFileParser parser;
+        parser.feed(
+            converter.feed(summary + "\n\t0x0000:  4500 0014 0000 0000 0000 0000 0000 0000\n\t0x0010:  0000 0000\n"));
+        parser.feed(converter.finish());
+        return toHex(ByteView(parser.next().value().bytes).subspan(12, 2));
+    };
+    EXPECT_EQ(etherTypeOf("10:00:00.000001 IP SHARPE.1 > WARP.9092: Flags [.]"), "0800");
+    EXPECT_EQ(etherTypeOf("10:00:00.000001 ARP, Request who-has a tell b, length 28"), "0806");
+    EXPECT_EQ(etherTypeOf("ARP, Reply a is-at b, length 28"), "0806");
+    EXPECT_EQ(etherTypeOf("10:00:00.000001 a > b, ethertype ARP (0x0806), length 42: Request"), "0806");
+}
+
 TEST(TcpdumpText, APacketWithAMissingRowIsReportedAndTheNextIsRead) {
     const std::string row = ":  4500 0030 0000 0000 0000 0000 0000 0000\n";
     const ConvertedText converted =
