@@ -217,8 +217,13 @@ KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits, Kep
     , m_options(std::move(options))
     , m_exchanges(std::make_shared<ExchangeStore>(kKeptExchanges)) {}
 
+bool KeptGroups::hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel) {
+    return isInputFolder(path, limits, cancel) ? capturesInArchive(path, limits, cancel).empty()
+                                               : isSegmentFile(path, limits).value_or(false);
+}
+
 bool KeptGroups::isOfSegments(const std::string& path) {
-    return isInputFolder(path, {}) ? capturesInArchive(path, {}).empty() : isSegmentFile(path).value_or(false);
+    return hasSegments(path, {}, {});
 }
 
 void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {

@@ -31,7 +31,7 @@ struct KeptGroupsPiece {
 };
 
 struct KeptGroupsOptions {
-    CaptureFilesOptions files = {};     // definitions and key log
+    CaptureFilesOptions files = {};     // definitions and key log; its limits and cancel token are not used
     std::set<std::string> groups = {};  // empty: all
     // False: no exchanges() and no offsets, and events name an exchange by its packet (exchangeInPacket).
     bool keepsExchanges = true;
@@ -53,8 +53,9 @@ public:
     // The segments of all paths are replayed as one log; each capture or recording begins anew. The events of several
     // sources come sorted together, a million at a time.
     void read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel = {});
-    // Whether it is a folder or segment rather than a capture or recording. Looks at the file's first bytes.
-    static bool isOfSegments(const std::string& path);
+    // Whether it is a folder or segment rather than a capture or recording. Blocks: it may unpack an archive.
+    static bool hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel);
+    static bool isOfSegments(const std::string& path);  // the same with the default limits
 
     // The exchanges that events name; the oldest of a long file are not kept. None of segments.
     const std::shared_ptr<ExchangeStore>& exchanges() const { return m_exchanges; }

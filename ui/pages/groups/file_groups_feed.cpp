@@ -41,7 +41,16 @@ QString FileGroupsFeed::name() const {
 }
 
 QString FileGroupsFeed::pathOfRecords() const {
-    const auto found = std::ranges::find_if(m_paths, KeptGroups::isOfSegments, &QString::toStdString);
+    return m_pathOfRecords.isEmpty() ? findPathOfRecords() : m_pathOfRecords;
+}
+
+QString FileGroupsFeed::findPathOfRecords() const {
+    if (m_paths.size() == 1) {
+        return m_paths.constFirst();
+    }
+    const auto found = std::ranges::find_if(m_paths, [this](const QString& path) {
+        return KeptGroups::hasSegments(path.toStdString(), m_context.limits(), m_cancel);
+    });
     return found != m_paths.end() ? *found : m_paths.constFirst();
 }
 
@@ -55,6 +64,7 @@ void FileGroupsFeed::start() {
 }
 
 void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
+    const QString pathOfRecords = findPathOfRecords();
     GroupRows rows;
     TimelineSet timelines;
     std::int64_t lastMs = 0;
@@ -72,6 +82,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         news.lastMs = lastMs;
         news.lags = lagsOf(std::exchange(piece.offsets, {}), m_context.registry());
         news.piece = std::move(piece);
+        news.pathOfRecords = pathOfRecords;
         news.isLast = isLast;
         // Queued calls of an object that is gone are dropped; the destructor waits for this thread.
         QMetaObject::invokeMethod(
@@ -91,6 +102,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
 void FileGroupsFeed::take(const News& news) {
     m_progress = news.piece.progress;
     m_nowMs = news.lastMs;
+    m_pathOfRecords = news.pathOfRecords;
     if (news.rows != nullptr) {
         m_hasRows = true;
         Q_EMIT listed(news.rows);

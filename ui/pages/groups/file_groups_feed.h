@@ -46,15 +46,18 @@ private:
         std::int64_t lastMs = 0;  // of the last event so far
         SharedListings rows;      // null: as before
         SharedLags lags;
+        QString pathOfRecords;
         bool isLast = false;
     };
 
+    QString findPathOfRecords() const;  // blocks; any thread
     void read(std::shared_ptr<KeptGroups> kept);
     void take(const News& news);
     void tellSource(const KeptGroupsPiece& piece);
 
     ReadingContext m_context;
     QStringList m_paths;
+    QString m_pathOfRecords;  // empty until the thread has sent news
     std::shared_ptr<const KeptGroups> m_kept;
     std::thread m_thread;
     CancelToken m_cancel;

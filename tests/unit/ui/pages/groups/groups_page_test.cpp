@@ -43,6 +43,7 @@
 #include <QTest>
 #include <QTreeView>
 
+#include <filesystem>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -420,6 +421,9 @@ TEST_F(GroupsOfFiles, aRecordingBesideThemTellsTheLag) {
     EXPECT_EQ(listing->lag, 15);
     page.setFeed(nullptr);
     QFile::remove(QString::fromStdString(path));
+    // Known without another look at the files.
+    std::filesystem::remove_all(logs.path());
+    EXPECT_EQ(feed.pathOfRecords().toStdString(), logs.path());
 }
 
 TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
