@@ -3,7 +3,6 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_set.h"
 
-#include <QApplication>
 #include <QFileOpenEvent>
 #include <QTimer>
 
@@ -29,9 +28,7 @@ void attachParentConsole() {
 #endif
 }
 
-FileOpenFilter::FileOpenFilter(WindowSet& windows) : m_windows(windows) {
-    qApp->installEventFilter(this);
-}
+FileOpenFilter::FileOpenFilter(WindowSet& windows) : m_windows(windows) {}
 
 // One event comes for each file; those of one selection are opened together.
 bool FileOpenFilter::eventFilter(QObject* /*watched*/, QEvent* event) {

@@ -74,6 +74,9 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     }
     MainWindow& window = **opened;
     FileOpenFilter finder(windows);
+#ifdef Q_OS_MACOS
+    application.installEventFilter(&finder);
+#endif
     std::optional<FirstSteps> firstSteps;
     std::optional<PictureTour> tour;
     if (line.firstSteps) {
