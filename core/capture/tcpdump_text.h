@@ -24,7 +24,7 @@ public:
 
     // For packets that could not be read, since the last call.
     std::vector<Diagnostic> takeDiagnostics() { return std::exchange(m_diagnostics, {}); }
-    // What the text does not tell about its times, for a note; empty: nothing.
+    // A note on what the timestamps lack, such as a date; empty if they are complete.
     std::string_view timeCaveat() const;
 
 private:

@@ -104,7 +104,7 @@ struct OffsetsCommitted {
         std::int64_t offset = 0;
     };
 
-    std::string memberId;  // empty: not told (records)
+    std::string memberId;  // empty: unknown, as in records
     SharedAssignment partitions;
     bool isTransactional = false;
     std::int16_t errorCode = 0;                                 // the first one above 0: a stale commit

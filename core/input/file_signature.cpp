@@ -14,6 +14,7 @@ struct WrappingSignature {
     Wrapping wrapping;
 };
 
+// Sources: RFC 1952 (gzip), RFC 8878 (zstd), the LZ4 frame format, the .xz file format, PKWARE's APPNOTE (zip).
 constexpr std::array kWrappingSignatures{
     WrappingSignature{"\x1f\x8b\x08"sv, Wrapping::Gzip},
     WrappingSignature{"\x28\xb5\x2f\xfd"sv, Wrapping::Zstd},
@@ -25,6 +26,7 @@ constexpr std::array kWrappingSignatures{
     WrappingSignature{"PK\x05\x06"sv, Wrapping::Zip},  // without entries
 };
 
+// The layout is POSIX ustar's.
 // By its checksum: old tar files have no magic, and a record's value may have one in the same place.
 bool isTarHeader(std::string_view header) {
     constexpr std::size_t kChecksumAt = 148;

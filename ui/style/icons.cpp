@@ -5,7 +5,6 @@
 
 #include <QDir>
 #include <QFile>
-#include <QPainter>
 
 // Resources of a static library are linked only where something asks for them by name, outside of any namespace.
 static void initialiseIconResources() {

@@ -5,6 +5,7 @@
 
 namespace brokerscope {
 
+// The values are the file descriptors.
 enum class StandardStream : std::uint8_t { Input, Output, Error };
 
 bool isTerminal(StandardStream stream);

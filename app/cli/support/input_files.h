@@ -19,6 +19,7 @@ bool isPipePath(const std::string& path);
 std::string pipeName(const std::string& path);  // for messages
 
 // Copies of pipes in temporary files, for readers that need a whole file. Their paths are valid while it lives.
+// `context` must outlive it. Not thread safe.
 class PipeCopies {
 public:
     explicit PipeCopies(const CommandContext& context) : m_context(context) {}

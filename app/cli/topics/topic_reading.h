@@ -14,7 +14,8 @@ namespace brokerscope {
 // What is done with each entry of a topic. False: nothing more is wanted.
 using TakeTopicEntry = std::function<bool(const TopicEntry& entry)>;
 
-// Reads what files hold of a topic (TopicFileReader), Fetch answers in captures and recordings too. `choose` as there.
+// Reads a topic's records from segments, and from Fetch responses in captures and recordings. `choose`: see
+// TopicFileReader.
 // Says on stderr what cannot be read; its status.
 int readTopicFiles(const CommandContext& context, const std::vector<std::string>& paths, const std::string& topic,
                    const TakeTopicEntry& take,
