@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <clocale>
 #include <cstdio>
+#include <filesystem>
 
 namespace brokerscope {
 namespace {
@@ -36,6 +37,25 @@ private:
     locale_t m_previous = uselocale(utf8());  // without that locale nothing changes
 #endif
 };
+
+// On Windows there is no such locale, but the wide names are right once libarchive is told that names are UTF-8.
+#ifdef _WIN32
+void readNamesAsUtf8(archive* reader) {
+    archive_read_set_format_option(reader, nullptr, "hdrcharset", "UTF-8");
+}
+ArchiveEntry namesOf(archive_entry* entry) {
+    const auto text = [](const wchar_t* name) {
+        return std::filesystem::path(name != nullptr ? name : L"").generic_string();
+    };
+    return {text(archive_entry_pathname_w(entry)), text(archive_entry_hardlink_w(entry)), false, std::nullopt};
+}
+#else
+void readNamesAsUtf8(archive* /*reader*/) {}
+ArchiveEntry namesOf(archive_entry* entry) {
+    const auto text = [](const char* name) { return std::string(name != nullptr ? name : ""); };
+    return {text(archive_entry_pathname(entry)), text(archive_entry_hardlink(entry)), false, std::nullopt};
+}
+#endif
 
 // A libarchive that was built without a codec would start the program of that name instead.
 bool enableFilter(archive* reader, Wrapping wrapping) {
@@ -141,6 +161,7 @@ Result<std::unique_ptr<ArchiveReader>> ArchiveReader::open(const ByteSource& sou
         archive_read_support_format_raw(handle);
         archive_read_support_format_empty(handle);
     }
+    readNamesAsUtf8(handle);
     archive_read_set_read_callback(handle, &State::read);
     archive_read_set_callback_data(handle, &state);
     if (archive_read_open1(handle) < ARCHIVE_WARN) {
@@ -184,9 +205,8 @@ Result<std::optional<ArchiveEntry>> ArchiveReader::nextEntry() {
     if (status != ARCHIVE_OK && status != ARCHIVE_WARN) {
         return failed();
     }
-    const auto text = [](const char* value) { return std::string(value != nullptr ? value : ""); };
-    ArchiveEntry entry{text(archive_entry_pathname(stored)), text(archive_entry_hardlink(stored)),
-                       archive_entry_filetype(stored) == AE_IFREG, std::nullopt};
+    ArchiveEntry entry = namesOf(stored);
+    entry.isFile = archive_entry_filetype(stored) == AE_IFREG;
     if (archive_entry_size_is_set(stored) != 0 && archive_entry_size(stored) >= 0) {
         entry.size = static_cast<std::uint64_t>(archive_entry_size(stored));
     }

@@ -89,6 +89,23 @@ TEST(InputPath, AnArchiveIsAFolder) {
     EXPECT_THAT(openInput("input/z", {}).error().text(), HasSubstr("no such file in the archive"));
 }
 
+TEST(InputPath, NamesOutsideAsciiAreKept) {
+    const Files files{{"폴더/캡처", {1}}, {"폴더/café", {2}}};
+    ByteBuffer flaggedZip = packed(files, "zip");
+    flaggedZip[7] |= 0x08U;  // the first entry says that its name is UTF-8
+    const std::filesystem::path path = temporaryPath("보관.bin");
+    EXPECT_TRUE(path.u8string().ends_with(u8"보관.bin"));
+    for (const ByteBuffer& bytes : {packed(files, "zip"), packed(files, "ustar"), flaggedZip}) {
+        ASSERT_TRUE(saveFile(path.string(), bytes));
+        const NamedInput input = named(bytes);
+        for (const auto& [name, content] : files) {
+            EXPECT_EQ(contentAt(input.path() + "/" + name), content);
+        }
+    }
+    EXPECT_EQ(contentAt(path.string() + "/폴더/캡처"), ByteBuffer{1});
+    EXPECT_TRUE(std::filesystem::remove(path));
+}
+
 TEST(InputPath, AChangedFileIsUnpackedAgain) {
     const std::string path = temporaryPath("changed.gz").string();
     for (const ByteBuffer& content : {ByteBuffer{1}, ByteBuffer{1, 2, 3}}) {
