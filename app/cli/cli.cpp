@@ -292,6 +292,7 @@ void setUpCommandLine(CLI::App& app, CommandContext& context, CommandAction& act
 
 int runCli(const std::vector<std::string>& arguments, const CliStreams& streams) {
     CLI::App app;
+    app.allow_windows_style_options(false);  // a value may start with a slash
     CommandContext context(streams);
     CommandAction action;
     setUpCommandLine(app, context, action);

@@ -4,7 +4,47 @@
 #include <cstring>
 #include <filesystem>
 
+#ifdef _WIN32
+#include <fcntl.h>
+#include <io.h>
+#include <windows.h>
+#endif
+
 namespace brokerscope {
+namespace {
+
+#ifdef _WIN32
+// The C library's own open would keep a broker from deleting or renaming the segment that is being read.
+std::FILE* openForReading(const std::string& path) {
+    const HANDLE handle = CreateFileW(std::filesystem::path(path).c_str(), GENERIC_READ,
+                                      FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr, OPEN_EXISTING,
+                                      FILE_ATTRIBUTE_NORMAL, nullptr);
+    if (handle == INVALID_HANDLE_VALUE) {
+        errno = GetLastError() == ERROR_ACCESS_DENIED || GetLastError() == ERROR_SHARING_VIOLATION ? EACCES : ENOENT;
+        return nullptr;
+    }
+    const int file = GetFileType(handle) == FILE_TYPE_DISK
+                         ? _open_osfhandle(reinterpret_cast<std::intptr_t>(handle), _O_RDONLY)
+                         : -1;
+    if (file < 0) {
+        CloseHandle(handle);
+        return nullptr;
+    }
+    return _fdopen(file, "rb");
+}
+std::int64_t seekFile(std::FILE* file, std::int64_t offset, int origin) {
+    return _fseeki64(file, offset, origin) == 0 ? _ftelli64(file) : -1;
+}
+#else
+std::FILE* openForReading(const std::string& path) {
+    return std::fopen(path.c_str(), "rb");
+}
+std::int64_t seekFile(std::FILE* file, std::int64_t offset, int origin) {
+    return ::fseeko(file, offset, origin) == 0 ? ::ftello(file) : -1;
+}
+#endif
+
+}  // namespace
 
 Result<std::unique_ptr<FileByteSource>> FileByteSource::open(const std::string& path) {
     std::error_code code;
@@ -16,38 +56,35 @@ Result<std::unique_ptr<FileByteSource>> FileByteSource::open(const std::string& 
         return failure(MessageId::FileUnreadable, {path, "not a regular file"});
     }
     std::unique_ptr<FileByteSource> source(new FileByteSource(path));
-    source->m_file.rdbuf()->pubsetbuf(nullptr, 0);
     errno = 0;
-    source->m_file.open(path, std::ios::binary);
+    source->m_file = {openForReading(path), [](std::FILE* file) { return std::fclose(file); }};
     if (!source->m_file) {
         return failure(MessageId::FileUnreadable, {path, errno != 0 ? std::strerror(errno) : "cannot be opened"});
     }
+    std::setvbuf(source->m_file.get(), nullptr, _IONBF, 0);
     return source;
 }
 
 Result<std::uint64_t> FileByteSource::size() const {
     const std::lock_guard lock(m_mutex);
-    m_file.clear();
-    m_file.seekg(0, std::ios::end);
-    const std::streamoff end = m_file.tellg();
-    if (!m_file || end < 0) {
+    const std::int64_t end = seekFile(m_file.get(), 0, SEEK_END);
+    if (end < 0) {
         return tl::unexpected<Error>(broken());
     }
     return static_cast<std::uint64_t>(end);
 }
 
 Result<std::size_t> FileByteSource::read(std::uint64_t offset, std::span<std::uint8_t> into) const {
-    const std::lock_guard lock(m_mutex);
-    m_file.clear();
-    m_file.seekg(static_cast<std::streamoff>(offset));
-    if (into.empty() || !m_file) {
-        return into.empty() ? Result<std::size_t>(std::size_t{0}) : tl::unexpected<Error>(broken());
+    if (into.empty()) {
+        return std::size_t{0};
     }
-    m_file.read(reinterpret_cast<char*>(into.data()), static_cast<std::streamsize>(into.size()));
-    if (m_file.bad()) {
+    const std::lock_guard lock(m_mutex);
+    std::clearerr(m_file.get());
+    if (seekFile(m_file.get(), static_cast<std::int64_t>(offset), SEEK_SET) < 0) {
         return tl::unexpected<Error>(broken());
     }
-    return static_cast<std::size_t>(m_file.gcount());
+    const std::size_t count = std::fread(into.data(), 1, into.size(), m_file.get());
+    return std::ferror(m_file.get()) == 0 ? Result<std::size_t>(count) : tl::unexpected<Error>(broken());
 }
 
 }  // namespace brokerscope

@@ -2,7 +2,8 @@
 
 #include "core/base/byte_source.h"
 
-#include <fstream>
+#include <cstdio>
+#include <fstream>  // programs written against 0.1.0 may rely on it
 #include <memory>
 #include <mutex>
 #include <string>
@@ -26,7 +27,7 @@ private:
 
     std::string m_path;
     mutable std::mutex m_mutex;  // the stream has one place to read at
-    mutable std::ifstream m_file;
+    std::unique_ptr<std::FILE, int (*)(std::FILE*)> m_file{nullptr, nullptr};
 };
 
 }  // namespace brokerscope

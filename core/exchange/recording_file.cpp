@@ -21,6 +21,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr const char* kOtherRecorder = "another process is recording to it";
+
 #ifdef _WIN32
 // Opened by itself alone, which is the lock.
 int openedFile(const std::string& path) {
@@ -29,11 +31,16 @@ int openedFile(const std::string& path) {
              _S_IREAD | _S_IWRITE);
     return file;
 }
+bool isRefusalOfLock() {
+    constexpr unsigned long kSharingViolation = 32;
+    return errno == EACCES && _doserrno == kSharingViolation;
+}
 bool isLocked(int) {
     return true;
 }
 std::int64_t sizeOfFile(int file) {
-    return _filelengthi64(file);
+    struct _stat64 facts {};
+    return _fstat64(file, &facts) == 0 && (facts.st_mode & _S_IFMT) == _S_IFREG ? facts.st_size : -1;
 }
 int readFile(int file, std::uint8_t* into, std::size_t size) {
     return _lseeki64(file, 0, SEEK_SET) == 0 ? _read(file, into, static_cast<unsigned>(size)) : -1;
@@ -53,6 +60,9 @@ int closeFile(int file) {
 #else
 int openedFile(const std::string& path) {
     return ::open(path.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC | O_NONBLOCK, S_IRUSR | S_IWUSR);
+}
+bool isRefusalOfLock() {
+    return false;
 }
 bool isLocked(int file) {
     return ::flock(file, LOCK_EX | LOCK_NB) == 0;
@@ -84,7 +94,7 @@ Result<RecordingFile> RecordingFile::open(const std::string& path) {
     errno = 0;
     const int file = openedFile(path);
     if (file < 0) {
-        return failure(MessageId::FileUnwritable, {path, std::strerror(errno)});
+        return failure(MessageId::FileUnwritable, {path, isRefusalOfLock() ? kOtherRecorder : std::strerror(errno)});
     }
     RecordingFile opened(path, file);
     if (const auto begun = opened.begin(); !begun) {
@@ -111,7 +121,7 @@ Result<void> RecordingFile::begin() {
         return refused("not a regular file");
     }
     if (!isLocked(m_file)) {
-        return refused("another process is recording to it");
+        return refused(kOtherRecorder);
     }
     if (size == 0) {
         m_marker = newMarker();

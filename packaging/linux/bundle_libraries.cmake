@@ -1,5 +1,6 @@
 # Run at install time for the tarball: copies the libraries that `programs` and the Qt `plugins` need to `private_dir`, and their Debian
 # copyright files to `licenses_dir`. Only the C and C++ runtime comes from the user's system.
+cmake_policy(VERSION 3.25)
 set(root $ENV{DESTDIR}${CMAKE_INSTALL_PREFIX})
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${programs} MODULES ${plugins} RESOLVED_DEPENDENCIES_VAR libraries
      PRE_EXCLUDE_REGEXES "^ld-linux" "^lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\\+\\+)\\.so")

@@ -45,6 +45,7 @@ TEST_F(SavedFile, IsNotOneThatIsReadOnlyOrAFolder) {
     ASSERT_FALSE(readOnly);
     EXPECT_THAT(readOnly.error().text(), ::testing::EndsWith("it is read-only"));
     EXPECT_EQ(text(), "old");
+    std::filesystem::permissions(m_file, perms::owner_all);  // Windows does not delete a read-only file
     const auto folder = saveFile(m_folder.string(), asBytes("new"));
     ASSERT_FALSE(folder);
     EXPECT_THAT(folder.error().text(), ::testing::EndsWith("not a regular file"));

@@ -50,7 +50,7 @@ TEST_F(CollectionFolder, IsReadInItsOrder) {
     EXPECT_THAT(pathsOf(collection), ::testing::ElementsAre(":", "1-first.request", "2-then.request", "10-last.request",
                                                             "admin:", "admin/a.request", "groups:", "groups/b.request",
                                                             "groups/deep:", "groups/deep/a.request"));
-    EXPECT_EQ(collection.chains()[1].requests[0].file, (m_root / "admin/a.request").string());
+    EXPECT_EQ(collection.chains()[1].requests[0].file, (m_root / "admin" / "a.request").string());
     EXPECT_EQ(collection.chains()[1].requests[0].fileName(), "a.request");
     EXPECT_TRUE(collection.problems().empty());
 }

@@ -30,8 +30,8 @@ TEST(DraftFile, KeepsWhatWasTouchedButNoSecretAndReadsOnBehindABadLine) {
     drafts.push_back(unfinished(12, R"({"groupInstanceId":"of a later version"})"));
     drafts.back().raw = ByteBuffer{1, 2};
     ASSERT_TRUE(saveDrafts(path, drafts, SchemaRegistry::embedded()));
-    std::ofstream(path, std::ios::app) << "{\"apiKey\":\n"
-                                       << R"({"apiKey":3,"version":0,"header":{},"body":{}})";
+    std::ofstream(path, std::ios::app | std::ios::binary) << "{\"apiKey\":\n"
+                                                          << R"({"apiKey":3,"version":0,"header":{},"body":{}})";
     const LoadedDrafts loaded = loadDrafts(path, SchemaRegistry::embedded());
     std::filesystem::remove(path);
     ASSERT_EQ(loaded.drafts.size(), 2U);

@@ -191,6 +191,7 @@ TEST_F(RequestFileChanges, AFileIsReplacedAsAWhole) {
     EXPECT_THAT(nowhere.error().text(), HasSubstr("gone/1.request"));
 }
 
+#ifndef _WIN32
 TEST_F(RequestFileChanges, PermissionsAndLinksStay) {
     using std::filesystem::perms;
     ASSERT_TRUE(saveRequestFile(at("1.request"), request));
@@ -201,6 +202,7 @@ TEST_F(RequestFileChanges, PermissionsAndLinksStay) {
     EXPECT_EQ(textOf(at("1.request")), "api: Fetch\n");
     EXPECT_EQ(std::filesystem::status(at("1.request")).permissions(), perms::owner_read | perms::owner_write);
 }
+#endif
 
 TEST_F(RequestFileChanges, AnEditedRequestSeesEveryForeignChange) {
     ASSERT_TRUE(saveRequestFile(at("1.request"), *RequestFile::parse("# ours\napi: 12\n")));
@@ -240,7 +242,9 @@ TEST_F(RequestFileChanges, MakingReplacingAndDeletingAreUndone) {
     ASSERT_TRUE(deleting.finish());
     ASSERT_TRUE(deleting.undo());
     EXPECT_EQ(textOf(file), "api: Fetch\n");
+#ifndef _WIN32
     EXPECT_EQ(std::filesystem::status(file).permissions(), perms::owner_all | perms::group_read);
+#endif
     ASSERT_TRUE(replacing.undo());
     EXPECT_EQ(textOf(file), "api: Metadata\r\n");
     ASSERT_TRUE(making.undo());
@@ -252,10 +256,12 @@ TEST_F(RequestFileChanges, WhatIsNoChangeOrCannotComeBackIsNotUndone) {
     FileChange none(at("1.request"));
     EXPECT_FALSE(none.finish());
     EXPECT_FALSE(none.undo());
+#ifndef _WIN32
     std::filesystem::create_symlink("1.request", at("link.request"));
     FileChange unlinking(at("link.request"));
     ASSERT_TRUE(deleteRequestFile(at("link.request")));
     EXPECT_FALSE(unlinking.finish()) << "a copy would stand where the link was";
+#endif
 }
 
 TEST_F(RequestFileChanges, ANewNameReplacesNothing) {

@@ -72,11 +72,13 @@ TEST_F(RecordingWriting, EveryExchangeIsInTheFileAsTheStoreHadIt) {
     EXPECT_EQ(read.runs[0].bootstrap, std::vector<std::string>{"broker-1:9092"});
 }
 
+#ifndef _WIN32
 TEST_F(RecordingWriting, ARecordingIsItsOwnersAlone) {
     ASSERT_NE(writer(), nullptr);
     const auto mode = std::filesystem::status(m_path).permissions();
     EXPECT_EQ(mode, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
 }
+#endif
 
 TEST_F(RecordingWriting, AnotherRunIsAddedToARecording) {
     for (const std::uint8_t id : {std::uint8_t{1}, std::uint8_t{2}}) {
@@ -123,8 +125,12 @@ TEST_F(RecordingWriting, OtherFilesAreNeverOverwritten) {
     head[13] ^= 1;
     put(asText(head));
     EXPECT_EQ(refusal(), "cannot write " + path() + ": the recording's header is corrupt");
+#ifdef _WIN32
+    EXPECT_EQ(refusalOf("NUL"), "cannot write NUL: not a regular file");
+#else
     EXPECT_NE(refusalOf(path() + "/run.bsrec").find("Not a directory"), std::string::npos);
     EXPECT_EQ(refusalOf("/dev/null"), "cannot write /dev/null: not a regular file");
+#endif
 }
 
 TEST_F(RecordingWriting, TwoRunsAtOnceAreNotMixed) {

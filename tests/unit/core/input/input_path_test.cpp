@@ -85,7 +85,8 @@ TEST(InputPath, AnArchiveIsAFolder) {
     EXPECT_EQ(folder->files[0].path, "input/b/c");
     EXPECT_EQ(folder->folders, std::vector<std::string>{"input/b/d"});
     EXPECT_EQ(contentAt("input/b/d"), ByteBuffer{3}) << "its only file";
-    EXPECT_THAT(openInput("input", {}).error().text(), HasSubstr("it contains 4 files; name one, such as input/a"));
+    EXPECT_THAT(openInput("input", {}).error().text(),
+                HasSubstr("it contains 4 files; name one, such as " + (std::filesystem::path("input") / "a").string()));
     EXPECT_THAT(openInput("input/z", {}).error().text(), HasSubstr("no such file in the archive"));
 }
 

@@ -56,16 +56,21 @@ protected:
         return path;
     }
 
-    std::string folder() const { return m_folder.string(); }
+    std::string folder() const { return m_folder.generic_string(); }
 
     static std::shared_ptr<const SchemaRegistry> load(const std::string& path) {
         auto registry = SchemaRegistry::load({path});
         EXPECT_TRUE(registry.has_value()) << registry.error().text();
         return registry.value_or(nullptr);
     }
+    static std::string withSlashes(std::string text) {
+        std::replace(text.begin(), text.end(), static_cast<char>(fs::path::preferred_separator), '/');
+        return text;
+    }
+
     static std::string refusal(const std::string& path, const Limits& limits = {}) {
         const auto registry = SchemaRegistry::load({path}, limits);
-        return registry ? "accepted" : registry.error().text();
+        return registry ? "accepted" : withSlashes(registry.error().text());
     }
 
     fs::path m_folder;

@@ -85,8 +85,10 @@ TEST_F(ExchangeExportTest, ARecordingHasEverythingButSecrets) {
     EXPECT_EQ(*read[0]->request, *exchanges()[0]->request);
     EXPECT_EQ(read[0]->times.wallMs, 1'700'000'000'000);
     EXPECT_EQ(read[1]->request->size(), exchanges()[1]->request->size());
+#ifndef _WIN32
     EXPECT_EQ(std::filesystem::status(path).permissions() & std::filesystem::perms::group_read,
               std::filesystem::perms::none);
+#endif
 }
 
 TEST_F(ExchangeExportTest, SecretsAreInItWhereThatIsAskedFor) {

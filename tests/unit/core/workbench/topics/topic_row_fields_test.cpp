@@ -127,11 +127,12 @@ std::vector<std::string> exported(const TopicExport& what) {
     const std::string path = temporaryPath("export").string();
     const auto written = exportRows(what, path);
     EXPECT_TRUE(written);
-    std::ifstream file(path);
+    std::ifstream file(path, std::ios::binary);
     std::vector<std::string> lines;
     for (std::string line; std::getline(file, line);) {
         lines.push_back(line);
     }
+    file.close();
     std::filesystem::remove(path);
     return lines;
 }
