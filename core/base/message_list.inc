@@ -398,3 +398,10 @@ BROKERSCOPE_MESSAGE(LastOffsetDeltaDiffers, "LAST_OFFSET_DELTA_DIFFERS",
 
 // {0} path, {1} cause
 BROKERSCOPE_MESSAGE(ArchiveDamaged, "ARCHIVE_DAMAGED", "cannot unpack all of {0}: {1}")
+
+// The proxy.
+BROKERSCOPE_MESSAGE(ProxyCannotListen, "PROXY_CANNOT_LISTEN", "cannot listen on {0}: {1}")  // {0} address, {1} cause
+BROKERSCOPE_MESSAGE(RuleInvalid, "RULE_INVALID", "line {0}, column {1}: {2}")
+BROKERSCOPE_MESSAGE(ProxyAltered, "PROXY_ALTERED", "altered by the proxy: {0}")  // {0} the rule, or another cause
+BROKERSCOPE_MESSAGE(ProxyBrokerSide, "PROXY_BROKER_SIDE", "the broker's side of the altered exchange before it")
+BROKERSCOPE_MESSAGE(ProxyNoResponse, "PROXY_NO_RESPONSE", "no response: {0}")  // {0} why

@@ -1,22 +1,13 @@
 #include "core/cluster/connection_pool.h"
 
+#include "core/net/connection_ids.h"
+
 #include <QMetaObject>
 #include <QTimer>
 
 #include <algorithm>
-#include <atomic>
 
 namespace brokerscope {
-namespace {
-
-// Ids are unique within the program, since several pools may share one store.
-ConnectionId nextConnectionId() {
-    static std::atomic<std::uint32_t> s_last{0};
-    return static_cast<ConnectionId>(++s_last);
-}
-
-}  // namespace
-
 ConnectionPool::ConnectionPool(const SchemaRegistry& registry, ClusterSettings settings,
                                std::shared_ptr<ExchangeStore> store, QObject* parent)
     : QObject(parent), m_registry(registry), m_settings(std::move(settings)), m_store(std::move(store)) {}

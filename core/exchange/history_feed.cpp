@@ -17,7 +17,8 @@ HistoryFeed::HistoryFeed(std::shared_ptr<ExchangeHistory> history, const Exchang
 
 void HistoryFeed::record(std::shared_ptr<const Exchange> exchange) {
     const bool isRepeat = exchange->annotation != nullptr && exchange->annotation->isRepeat;
-    if (!exchange->internal && !isRepeat && !m_queue.put(std::move(exchange))) {
+    const bool isProxied = exchange->client != nullptr;
+    if (!exchange->internal && !isRepeat && !isProxied && !m_queue.put(std::move(exchange))) {
         m_lost.fetch_add(1, std::memory_order_relaxed);
     }
 }

@@ -1,6 +1,7 @@
 #include "core/security/tls_session.h"
 
 #include "core/security/openssl_handle.h"
+#include "core/security/security_error.h"
 
 #include <algorithm>
 #include <openssl/ssl.h>
@@ -42,6 +43,13 @@ TlsSession::TlsSession(std::shared_ptr<const TlsContext> context, const std::str
         ip != nullptr ? X509_VERIFY_PARAM_set1_ip_asc(check, name)
                       : X509_VERIFY_PARAM_set1_host(check, name, m_evidence.serverName.size());
     }
+}
+
+TlsSession::TlsSession(std::shared_ptr<const TlsContext> context)
+    : m_context(std::move(context)), m_ssl(SSL_new(m_context->get()), SSL_free) {
+    SSL_set_ssl_method(m_ssl.get(), TLS_server_method());
+    SSL_set_bio(m_ssl.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
+    SSL_set_accept_state(m_ssl.get());
 }
 
 bool TlsSession::isEstablished() const {
@@ -103,6 +111,11 @@ std::vector<Certificate> TlsSession::peerChain() const {
 }
 
 Error TlsSession::explain(bool isClose) {
+    if (SSL_is_server(m_ssl.get()) == 1) {
+        return securityError(message::kTlsFailed, "TLS with a client failed: " + takeOpenSslReason(),
+                             "It needs security.protocol=SSL or SASL_SSL, and must trust the proxy's certificate.")
+            .value();
+    }
     const unsigned long error = ERR_peek_error();
     if (!isClose && ERR_GET_LIB(error) == ERR_LIB_SSL && ERR_GET_REASON(error) >= SSL_AD_REASON_OFFSET &&
         ERR_GET_REASON(error) <= SSL_AD_REASON_OFFSET + UINT8_MAX) {

@@ -7,7 +7,7 @@ struct ssl_st;
 
 namespace brokerscope {
 
-// The client side of one TLS connection over memory BIOs: bytes in, bytes out. Not thread safe.
+// One side of a TLS connection over memory BIOs: bytes in, bytes out. Not thread safe.
 class TlsSession {
 public:
     struct Output {
@@ -18,6 +18,8 @@ public:
 
     // `host` is sent as SNI unless it is an IP address; `address` is for messages.
     TlsSession(std::shared_ptr<const TlsContext> context, const std::string& host, std::string address);
+    // The server side, with the identity of `context`.
+    explicit TlsSession(std::shared_ptr<const TlsContext> context);
     TlsSession(const TlsSession&) = delete;
     TlsSession& operator=(const TlsSession&) = delete;
 

@@ -2,7 +2,7 @@
 
 OFFLINE = [
     "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
-    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/capture", "core/collections", "core/text",
+    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
 UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
@@ -28,6 +28,7 @@ MAY_INCLUDE = {
     "core/query": (["core/base", "core/schema", "core/value"], []),
     "core/exchange": (EXCHANGE, []),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
+    "core/findings": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
     "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security"], []),
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
@@ -35,6 +36,7 @@ MAY_INCLUDE = {
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
     "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain"]),
+    "core/proxy": (CORE, ["QtCore", "QtNetwork"]),
     "ui/style": ([], WIDGETS),
     "ui/widgets": (["ui/style"], WIDGETS),
     "ui/models": (OFFLINE + ["ui/selection"], ["QtCore"]),
@@ -44,18 +46,18 @@ MAY_INCLUDE = {
     "ui/charts": (["ui/style"], WIDGETS + ["qcustomplot"]),
     "ui/forms": (OFFLINE + ["ui/models", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
     "ui/inspector": (OFFLINE + ["ui/models", "ui/selection", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
-    "ui/pages": (OFFLINE + ["core/workbench"] + UI_LEAVES, WIDGETS),
-    "ui/shell": (OFFLINE + ["core/workbench"] + UI_LEAVES + ["ui/pages"], WIDGETS),
-    "app/cli": (OFFLINE + ["core/workbench"], ["CLI", "nlohmann", "QtCore"]),
+    "ui/pages": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES, WIDGETS),
+    "ui/shell": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES + ["ui/pages"], WIDGETS),
+    "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore"]),
     "app/gui": (["core/workbench", "ui/shell"], WIDGETS),
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
     "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "collections", "recordings"],
     "ui/models": ["base", "message", "draft", "reference", "groups"],
-    "ui/pages": ["parts", "cluster", "collections", "history", "compose", "traffic", "files", "reference", "groups", "topic_data",
+    "ui/pages": ["parts", "cluster", "collections", "history", "compose", "traffic", "proxy", "files", "reference", "groups", "topic_data",
                  "topic_state", "topics"],
-    "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "groups", "offsets", "."],
+    "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "proxy", "topics", "groups", "offsets", "."],
 }
 # Classes (a header and its source count once) in one folder of those above, or of app/.
 MAX_CLASSES = 30

@@ -53,7 +53,9 @@ brokerscope_fuzz(NAME recording LINKS core_capture)
 brokerscope_fuzz(NAME group_replay LINKS core_internal_topics)
 brokerscope_fuzz(NAME topic_state LINKS core_internal_topics)
 brokerscope_fuzz(NAME group_events LINKS core_text)
-# What the window lists of a topic; core/workbench has Qt.
+# These libraries have Qt.
 if(TARGET core_workbench)
   brokerscope_fuzz(NAME topic_rows LINKS core_workbench)
+  brokerscope_fuzz(NAME fault_rules LINKS core_proxy)
+  brokerscope_fuzz(NAME proxy LINKS core_proxy core_findings)
 endif()

@@ -129,6 +129,16 @@ void GroupWatch::timeFetches() {
     }
 }
 
+// Members' own requests show what no broker reports: why one left, and who has not rejoined.
+void GroupWatch::takeProxied(std::vector<GroupEvent>& events) {
+    for (const auto& exchange : m_workbench.exchanges()->since(m_proxied)) {
+        m_proxied = exchange->id;
+        if (exchange->client != nullptr && !exchange->internal) {
+            m_sources.exchange(*exchange, events);
+        }
+    }
+}
+
 std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
     {
         std::unique_lock lock(m_mutex);
@@ -139,6 +149,9 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
         learnNames();
     }
     std::vector<GroupEvent> events;
+    if (!m_status.isCatchingUp) {
+        takeProxied(events);
+    }
     bool isMore = true;
     while (isMore && events.size() < kMostEvents) {
         const auto news = m_poll->next();

@@ -73,6 +73,7 @@ private:
     void takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events);
     void learnNames();
     void timeFetches();
+    void takeProxied(std::vector<GroupEvent>& events);
     void beginPast(const GroupPollNews& news);
     void endPast();
     void endPass();
@@ -104,6 +105,7 @@ private:
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
     ExchangeId m_timed;                                     // the last one that was looked at for its times
+    ExchangeId m_proxied = m_timed;                         // the same for what a proxy's clients sent
     std::map<std::string, std::int32_t> m_groupPartitions;  // where records of the named groups were found
     std::optional<std::int32_t> m_tailPartition;            // nothing: the tail reads all
     bool m_mayUseHash = true;                               // to choose the partition of a pass

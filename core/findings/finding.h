@@ -1,0 +1,36 @@
+#pragma once
+
+#include "core/base/diagnostic.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+// Whom or what a finding is about; a part that does not apply is absent. The texts are the peers'.
+struct FindingSubject {
+    std::optional<std::string> clientId = {};
+    std::optional<std::string> group = {};
+    std::optional<std::string> topic = {};
+
+    auto operator<=>(const FindingSubject&) const = default;
+    // "client billing-1, group billing"
+    std::string toString() const;
+};
+
+// A problem in clients' traffic. docs/findings.md lists the codes.
+struct Finding {
+    std::string code;  // "CLIENT_PER_RECORD"
+    Severity severity = Severity::Warning;
+    FindingSubject subject;
+    std::uint64_t count = 0;
+    std::string message;  // with the measured numbers
+    std::string advice;
+    std::vector<std::uint64_t> evidence;  // numbers of exchanges, ascending: the first and the latest few
+
+    bool operator==(const Finding&) const = default;
+};
+
+}  // namespace brokerscope

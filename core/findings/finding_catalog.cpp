@@ -1,0 +1,41 @@
+#include "core/findings/finding_catalog.h"
+
+#include "core/schema/embedded_text.h"
+
+#include <limits>
+#include <nlohmann/json.hpp>
+
+namespace brokerscope {
+namespace {
+
+FindingKind readFindingKind(const nlohmann::json& entry) {
+    const std::string severity = entry.at("severity");
+    FindingKind kind;
+    kind.severity = severity == "note" ? Severity::Note : severity == "error" ? Severity::Error : Severity::Warning;
+    kind.minCount = entry.value("minCount", kind.minCount);
+    kind.withinMs = entry.value("withinMs", kind.withinMs);
+    kind.minShare = entry.value("minShare", kind.minShare);
+    kind.minValue = entry.value("minValue", kind.minValue);
+    kind.maxValue = entry.value("maxValue", std::numeric_limits<double>::max());
+    kind.errors = entry.value("errors", kind.errors);
+    kind.apis = entry.value("apis", kind.apis);
+    kind.message = entry.at("message");
+    kind.advice = entry.at("advice");
+    return kind;
+}
+
+}  // namespace
+
+const std::map<std::string, FindingKind, std::less<>>& findingCatalog() {
+    static const auto kCatalog = [] {
+        std::map<std::string, FindingKind, std::less<>> catalog;
+        const auto file = nlohmann::json::parse(*embeddedText("resources/findings.json"));
+        for (const auto& [code, entry] : file.items()) {
+            catalog[code] = readFindingKind(entry);
+        }
+        return catalog;
+    }();
+    return kCatalog;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/base/diagnostic.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+// One entry of resources/findings.json: when occurrences become a finding, and its texts.
+struct FindingKind {
+    Severity severity = Severity::Warning;
+    std::uint64_t minCount = 1;
+    std::int64_t withinMs = 0;  // `minCount` must occur within that time; 0: in any time
+    double minShare = 0;        // of the cases that were looked at
+    double minValue = 0;        // a case whose measured value is outside these is no occurrence
+    double maxValue = 0;
+    std::vector<std::string> errors;  // names of error codes: each response with one is an occurrence
+    std::vector<std::string> apis;    // in which those count; empty: all
+    std::string message;              // with {count}, {total}, {seconds}, {value} (the mean) and {detail} (the latest)
+    std::string advice;
+};
+
+// By code. Thread safe.
+const std::map<std::string, FindingKind, std::less<>>& findingCatalog();
+
+}  // namespace brokerscope

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "core/findings/finding.h"
+#include "core/findings/finding_catalog.h"
+
+#include <deque>
+#include <set>
+#include <string_view>
+
+namespace brokerscope {
+
+// One case that a detector looked at.
+struct Occurrence {
+    std::int64_t timeMs = 0;
+    std::vector<std::uint64_t> evidence;  // numbers of exchanges; 0 is skipped
+    std::string detail = {};
+    double value = 0;
+};
+
+// Counts occurrences by code and subject, and turns those that reach the catalog's thresholds into findings. A finding
+// stays once it is reached. Not thread safe.
+class FindingTallies {
+public:
+    // Beyond that, a new subject replaces one that is no finding.
+    static constexpr std::size_t kMaxTallies = 20'000;
+
+    // `code` must be in the catalog.
+    void hit(std::string_view code, const FindingSubject& subject, Occurrence occurrence);
+    // A case that was fine; it lowers the share.
+    void miss(std::string_view code, const FindingSubject& subject);
+    // Errors first, then by code and subject.
+    std::vector<Finding> findings() const;
+
+private:
+    using Key = std::pair<std::string_view, FindingSubject>;  // the catalog's own string
+    struct Tally {
+        std::uint64_t count = 0;
+        std::uint64_t total = 0;
+        double sum = 0;
+        std::int64_t firstMs = INT64_MAX;
+        std::int64_t lastMs = INT64_MIN;
+        std::deque<std::int64_t> recentMs;  // of the last `minCount` occurrences
+        std::vector<std::uint64_t> evidence;
+        std::string detail;
+        bool isReached = false;
+    };
+
+    Tally* tallyOf(std::string_view code, const FindingSubject& subject);
+
+    std::map<Key, Tally> m_tallies;
+    std::set<Key> m_unreached;
+};
+
+// The entry of a map that peers can grow; a new one first evicts another once there are `max`.
+template <typename Map>
+typename Map::mapped_type& boundedEntry(Map& map, const typename Map::key_type& key, std::size_t max = 10'000) {
+    if (map.size() >= max && !map.contains(key)) {
+        map.erase(map.begin());
+    }
+    return map[key];
+}
+
+}  // namespace brokerscope

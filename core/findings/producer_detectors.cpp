@@ -1,0 +1,127 @@
+#include "core/findings/producer_detectors.h"
+
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int16_t kInitProducerIdKey = 22;
+constexpr std::int16_t kEndTxnKey = 26;
+constexpr std::int16_t kRequestTimedOutCode = 7;
+constexpr std::int16_t kNotEnoughReplicasAfterAppendCode = 20;
+constexpr std::int64_t kTransactionCheckMs = 250;
+
+// Java and kafka-python number their default client ids: producer-1, producer-2.
+std::optional<std::string> withoutInstanceNumber(const std::optional<std::string>& clientId) {
+    const std::string id = clientId.value_or("");
+    const std::string stem = id.substr(0, id.find_last_not_of("0123456789") + 1);
+    return stem != id && stem.ends_with("producer-") ? std::optional(stem + '*') : clientId;
+}
+
+bool mayBeWrittenUnacknowledged(const ObservedExchange& seen) {
+    return (!seen.response.isValid() && !seen.exchange.noResponseByDesign) ||
+           std::ranges::any_of(seen.exchange.errors.findings, [](const ErrorFinding& error) {
+               return error.code == kRequestTimedOutCode || error.code == kNotEnoughReplicasAfterAppendCode;
+           });
+}
+
+}  // namespace
+
+void ProducerDetectors::observe(const ObservedExchange& seen) {
+    if (seen.exchange.apiKey == api_key::kApiVersions) {
+        boundedEntry(m_isUnused, seen.exchange.connection) = true;
+    } else if (seen.exchange.apiKey == api_key::kProduce) {
+        observeProduce(seen);
+    }
+    observeTransaction(seen);
+}
+
+void ProducerDetectors::observeProduce(const ObservedExchange& seen) {
+    std::int64_t records = 0;
+    for (const NodeRef& topic : elementsField(seen.request, "topicData")) {
+        const std::string name = seen.topicOf(topic).value_or("");
+        for (const NodeRef& partition : elementsField(topic, "partitionData")) {
+            // From Produce v3 on there is one batch a partition.
+            const ByteView bytes = partition.findField("records").value_or(partition).content();
+            if (bytes.size() >= BatchHeader::kSize && bytes[BatchHeader::kMagicAt] == 2) {
+                const BatchHeader batch = BatchHeader::read(bytes);
+                records += batch.recordsCount;
+                observeBatch(seen, name, integerField(partition, "index", -1), batch);
+            }
+        }
+    }
+    if (seen.exchange.noResponseByDesign) {
+        m_tallies.hit("ACKS_ZERO", {seen.clientId}, seen.occurrence());
+    }
+    const auto unused = m_isUnused.extract(seen.exchange.connection);
+    const FindingSubject producers{withoutInstanceNumber(seen.clientId)};
+    if (unused && records == 1) {
+        m_tallies.hit("CLIENT_PER_RECORD", producers, seen.occurrence());
+    } else {
+        m_tallies.miss("CLIENT_PER_RECORD", producers);
+    }
+}
+
+void ProducerDetectors::observeBatch(const ObservedExchange& seen, const std::string& topic, std::int64_t partition,
+                                     const BatchHeader& batch) {
+    const FindingSubject subject{seen.clientId, {}, topic};
+    const Occurrence sized = seen.occurrence({}, static_cast<double>(batch.batchLength) + BatchHeader::kLengthEnd);
+    m_tallies.hit("TINY_BATCHES", subject, sized);
+    if (batch.compression() == CompressionType::None) {
+        m_tallies.hit("UNCOMPRESSED_BULK", subject, sized);
+    }
+    const bool isIdempotent = batch.producerId >= 0;
+    const BatchKey key{topic, partition, batch.producerId, isIdempotent ? batch.baseSequence : batch.baseTimestamp};
+    // A batch of the same millisecond that was in flight on the same connection is no retry.
+    if (const auto earlier = m_unacknowledged.extract(key);
+        earlier && (earlier.mapped().connection != seen.exchange.connection)) {
+        m_tallies.hit(isIdempotent ? "DUPLICATE_BATCH" : "RETRY_WITHOUT_IDEMPOTENCE", subject,
+                      {seen.sentMs, {earlier.mapped().number, seen.number}});
+    }
+    if (mayBeWrittenUnacknowledged(seen)) {
+        // After an error response the retry comes on the same connection.
+        boundedEntry(m_unacknowledged, key) = {seen.response.isValid() ? ConnectionId::None : seen.exchange.connection,
+                                               seen.number};
+    }
+}
+
+void ProducerDetectors::observeTransaction(const ObservedExchange& seen) {
+    const std::int16_t api = *seen.exchange.apiKey;
+    const auto id = textField(seen.request, "transactionalId");
+    if (id && seen.succeeded() && (api == api_key::kProduce || api == kInitProducerIdKey || api == kEndTxnKey)) {
+        Transaction& transaction = boundedEntry(m_transactions, *id);
+        if (api == kEndTxnKey) {
+            transaction.beganMs.reset();
+        } else if (api == kInitProducerIdKey) {
+            reportLeftOpen(*id, transaction, seen);
+            transaction.timeoutMs = integerField(seen.request, "transactionTimeoutMs", transaction.timeoutMs);
+        } else if (!transaction.beganMs) {
+            transaction = {transaction.timeoutMs, seen.sentMs, seen.number, seen.clientId};
+        }
+    }
+    if (seen.sentMs - m_checkedMs < kTransactionCheckMs) {
+        return;
+    }
+    m_checkedMs = seen.sentMs;
+    for (auto& [openId, transaction] : m_transactions) {
+        if (transaction.beganMs && seen.sentMs - *transaction.beganMs > transaction.timeoutMs) {
+            reportLeftOpen(openId, transaction, seen);
+        }
+    }
+}
+
+void ProducerDetectors::reportLeftOpen(const std::string& id, Transaction& transaction, const ObservedExchange& seen) {
+    if (const auto beganMs = std::exchange(transaction.beganMs, std::nullopt)) {
+        m_tallies.hit("TRANSACTION_LEFT_OPEN", {transaction.clientId},
+                      {seen.sentMs,
+                       {transaction.firstWrite},
+                       fmt::format("{} (transaction.timeout.ms = {})", id, transaction.timeoutMs),
+                       static_cast<double>(seen.sentMs - *beganMs)});
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,116 @@
+#include "core/findings/request_detectors.h"
+
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+// Every client asks a few times while it starts.
+constexpr std::uint64_t kStartupMetadataRequests = 3;
+
+bool hasFetchedRecords(const NodeRef& response) {
+    return std::ranges::any_of(elementsField(response, "responses"), [](const NodeRef& topic) {
+        return std::ranges::any_of(elementsField(topic, "partitions"), [](const NodeRef& partition) {
+            const auto records = partition.findField("records");
+            return records && !records->content().empty();
+        });
+    });
+}
+
+}  // namespace
+
+RequestDetectors::RequestDetectors(const SchemaRegistry& registry, FindingTallies& tallies)
+    : m_registry(registry), m_tallies(tallies) {
+    const SchemaRegistry& embedded = SchemaRegistry::embedded();
+    for (const ApiInfo& api : embedded.apis({embedded.releases().front()})) {
+        m_oldestVersions[api.key] = api.request.min;
+    }
+}
+
+void RequestDetectors::observe(const ObservedExchange& seen) {
+    const Exchange& exchange = seen.exchange;
+    const ApiInfo& api = *m_registry.api(*exchange.apiKey);
+    if (api.key == api_key::kApiVersions && !m_connections.contains(exchange.connection)) {
+        m_tallies.hit("RECONNECT_STORM", {seen.clientId}, seen.occurrence());
+    }
+    ConnectionState& connection = boundedEntry(m_connections, exchange.connection);
+    if (api.key == api_key::kMetadata && ++connection.metadataRequests > kStartupMetadataRequests) {
+        m_tallies.hit("METADATA_STORM", {seen.clientId}, seen.occurrence());
+    }
+    if (exchange.throttleMs > 0) {
+        m_tallies.hit("THROTTLED", {seen.clientId}, seen.occurrence(api.name, *exchange.throttleMs));
+    }
+    if (const auto oldest = m_oldestVersions.find(api.key);
+        oldest != m_oldestVersions.end() && *exchange.apiVersion < oldest->second) {
+        m_tallies.hit(
+            "REMOVED_API_VERSION", {seen.clientId},
+            seen.occurrence(fmt::format("{} v{} (the oldest is v{})", api.name, *exchange.apiVersion, oldest->second)));
+    }
+    if (!seen.response.isValid()) {
+        return;
+    }
+    observeErrors(seen, api);
+    if (api.key == api_key::kFetch) {
+        observeFetch(seen, connection);
+    } else if (api.key == api_key::kOffsetCommit && seen.succeeded()) {
+        observeCommit(seen);
+    }
+}
+
+void RequestDetectors::observeErrors(const ObservedExchange& seen, const ApiInfo& api) {
+    std::set<std::pair<std::string_view, FindingSubject>> counted;  // once a response, however many partitions
+    for (const ErrorFinding& error : seen.exchange.errors.findings) {
+        const ErrorCodeInfo* info = m_registry.errorCode(error.code);
+        for (const auto& [code, kind] : findingCatalog()) {
+            if (info == nullptr || std::ranges::count(kind.errors, info->name) == 0 ||
+                (!kind.apis.empty() && std::ranges::count(kind.apis, api.name) == 0)) {
+                continue;
+            }
+            const std::size_t dot = error.path.find('.');
+            const auto entry = dot == std::string::npos ? std::nullopt : seen.response.find(error.path.substr(0, dot));
+            const FindingSubject subject{seen.clientId, textField(seen.request, "groupId"),
+                                         entry ? seen.topicOf(*entry) : std::nullopt};
+            if (counted.emplace(code, subject).second) {
+                m_tallies.hit(code, subject, seen.occurrence(fmt::format("{} in {}", info->name, api.name)));
+            }
+        }
+    }
+}
+
+void RequestDetectors::observeFetch(const ObservedExchange& seen, ConnectionState& connection) {
+    if (integerField(seen.request, "replicaId", -1) >= 0 || seen.request.findField("replicaState")) {
+        return;
+    }
+    if (seen.succeeded() && !hasFetchedRecords(seen.response)) {
+        m_tallies.hit("BUSY_FETCHING", {seen.clientId},
+                      seen.occurrence(std::to_string(integerField(seen.request, "maxWaitMs", 0)),
+                                      static_cast<double>(seen.doneMs - seen.sentMs)));
+    }
+    const bool opensSession =
+        integerField(seen.request, "sessionEpoch", -1) == 0 && integerField(seen.response, "sessionId", 0) != 0;
+    if (opensSession && std::exchange(connection.hasFetchSession, true)) {
+        m_tallies.hit("FETCH_SESSION_CHURN", {seen.clientId}, seen.occurrence());
+    }
+}
+
+void RequestDetectors::observeCommit(const ObservedExchange& seen) {
+    const std::string group = textField(seen.request, "groupId").value_or("");
+    double records = 0;  // by which the offsets advanced
+    for (const NodeRef& topic : elementsField(seen.request, "topics")) {
+        const std::string name = seen.topicOf(topic).value_or("");
+        for (const NodeRef& partition : elementsField(topic, "partitions")) {
+            const std::int64_t offset = integerField(partition, "committedOffset", 0);
+            const std::int64_t before = std::exchange(
+                boundedEntry(m_committed, {group, name, integerField(partition, "partitionIndex", -1)}, 100'000),
+                offset);
+            records += static_cast<double>(offset) - static_cast<double>(before);
+        }
+    }
+    m_tallies.hit("COMMIT_PER_RECORD", {seen.clientId, group}, seen.occurrence({}, records));
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "core/findings/observed_exchange.h"
+#include "core/schema/schema_registry.h"
+
+namespace brokerscope {
+
+// Findings about single requests and their rate: error codes, throttling, old versions, connections, fetches and
+// commits. Borrows its arguments. Not thread safe.
+class RequestDetectors {
+public:
+    RequestDetectors(const SchemaRegistry& registry, FindingTallies& tallies);
+
+    void observe(const ObservedExchange& seen);
+
+private:
+    struct ConnectionState {
+        std::uint64_t metadataRequests = 0;
+        bool hasFetchSession = false;
+    };
+
+    void observeErrors(const ObservedExchange& seen, const ApiInfo& api);
+    void observeFetch(const ObservedExchange& seen, ConnectionState& connection);
+    void observeCommit(const ObservedExchange& seen);
+
+    const SchemaRegistry& m_registry;
+    FindingTallies& m_tallies;
+    std::map<std::int16_t, std::int16_t> m_oldestVersions;  // of Kafka 4, by API key
+    std::map<ConnectionId, ConnectionState> m_connections;
+    std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> m_committed;  // group, topic, partition
+};
+
+}  // namespace brokerscope

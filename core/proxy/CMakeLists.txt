@@ -1,0 +1,1 @@
+brokerscope_library(FOLDER core/proxy LINKS core_workbench QT)

@@ -1,0 +1,261 @@
+#include "core/proxy/fault_rule.h"
+
+#include "core/capture/exchange_fields.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::array kFaultPresets{
+    FaultPreset{"leader-moved", "Leader moved", "api:Produce or api:Fetch => error NOT_LEADER_OR_FOLLOWER count=3"},
+    FaultPreset{"coordinator-lost", "Coordinator lost",
+                "api:Heartbeat or api:ConsumerGroupHeartbeat or api:OffsetCommit => error NOT_COORDINATOR count=3"},
+    FaultPreset{"heartbeats-dropped", "Heartbeats dropped",
+                "api:Heartbeat or api:ConsumerGroupHeartbeat or api:ShareGroupHeartbeat or api:StreamsGroupHeartbeat "
+                "=> drop"},
+    FaultPreset{"response-lost", "Response lost after the write", "api:Produce => drop response count=1"},
+    FaultPreset{"throttled", "Throttled", "api:Produce or api:Fetch => set response.throttleTimeMs=500"},
+    FaultPreset{"old-broker", "Old broker (Kafka 2.3)",
+                "=> cap Produce=7,Fetch=11,ListOffsets=5,Metadata=8,OffsetCommit=7,OffsetFetch=5,FindCoordinator=2,"
+                "JoinGroup=5,Heartbeat=3,LeaveGroup=2,SyncGroup=3"}};
+
+constexpr std::array<std::string_view, 7> kActionNames{"delay", "drop", "close", "error", "set", "cap", "pause"};
+constexpr std::array<std::string_view, 5> kResponseColumns{"error", "latency", "throttle", "responseBytes", "answered"};
+constexpr double kMaxRuleMs = 86'400'000;
+constexpr std::string_view kBlanks = " \t";
+
+bool testsResponse(const FilterNode& node, const FilterVocabulary& vocabulary) {
+    if (node.kind == FilterNode::Kind::Test) {
+        return node.test.column ? std::ranges::count(kResponseColumns, vocabulary.columns[*node.test.column].name) > 0
+                                : node.test.path.scope == PathScope::Response;
+    }
+    return std::ranges::any_of(node.children,
+                               [&](const FilterNode& child) { return testsResponse(child, vocabulary); });
+}
+
+// The first position of `what` outside double quotes.
+std::size_t findUnquoted(std::string_view text, std::initializer_list<std::string_view> what) {
+    bool isQuoted = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] == '"') {
+            isQuoted = !isQuoted;
+        } else if (isQuoted && text[i] == '\\') {
+            ++i;
+        } else if (!isQuoted && std::ranges::any_of(what, [&](auto one) { return text.substr(i).starts_with(one); })) {
+            return i;
+        }
+    }
+    return text.size();
+}
+
+class RuleParser {
+public:
+    RuleParser(std::string_view line, std::size_t number, const FilterVocabulary& vocabulary)
+        : m_line(line), m_rest(line), m_number(number), m_vocabulary(vocabulary) {}
+
+    Result<FaultRule> parse() {
+        const std::size_t arrow = findUnquoted(m_line, {"=>"});
+        if (arrow == m_line.size()) {
+            return invalid(m_line.substr(arrow), "expected FILTER => ACTION, such as api:Produce => delay 200ms");
+        }
+        auto filter = Filter::parse(m_line.substr(0, arrow), m_vocabulary);
+        if (!filter) {
+            const std::size_t at = filter.error().where ? filter.error().where->offset : 0;
+            return invalid(m_line.substr(std::min(at, arrow)), filter.error().text());
+        }
+        m_rest = m_line.substr(arrow + 2);
+        if (auto read = readAction().and_then([this] { return readOptions(); }); !read) {
+            return tl::unexpected(std::move(read.error()));
+        }
+        if (!m_rule.isOnResponse && filter->root() != nullptr && testsResponse(*filter->root(), m_vocabulary)) {
+            return invalid(m_line, "the filter tests the response, but the action applies to the request");
+        }
+        m_rule.filters.push_back(std::move(*filter));
+        m_rule.text = m_line;
+        m_rule.line = m_number;
+        return std::move(m_rule);
+    }
+
+private:
+    // `at` is part of the line.
+    tl::unexpected<Error> invalid(std::string_view at, std::string cause) const {
+        const auto column = std::count_if(m_line.data(), at.data(), [](char c) { return (c & 0xC0) != 0x80; }) + 1;
+        return failure(message::kRuleInvalid, {std::to_string(m_number), std::to_string(column), std::move(cause)});
+    }
+
+    std::string_view takeWord() {
+        m_rest.remove_prefix(std::min(m_rest.find_first_not_of(kBlanks), m_rest.size()));
+        const std::string_view word = m_rest.substr(0, findUnquoted(m_rest, {" ", "\t"}));
+        m_rest.remove_prefix(word.size());
+        return word;
+    }
+
+    Result<double> readDuration(std::string_view word) const {
+        const FilterLiteral literal = FilterLiteral::make(word, false);
+        if (literal.unit != FilterLiteral::Unit::Duration || *literal.number < 0 || *literal.number > kMaxRuleMs) {
+            return invalid(word, "expected a duration of at most 24h, such as 200ms or 30s");
+        }
+        return *literal.number;
+    }
+
+    Result<std::int16_t> readCode(std::string_view word, FilterKind kind, std::string_view name) const {
+        const auto literal = literalFor(FilterLiteral::make(word, false), kind, name, m_vocabulary.registry);
+        if (!literal || !literal->integer || *literal->integer < INT16_MIN || *literal->integer > INT16_MAX) {
+            return invalid(word, literal ? fmt::format("{} is out of range", name) : literal.error().text());
+        }
+        return static_cast<std::int16_t>(*literal->integer);
+    }
+
+    Result<void> readAction() {
+        const std::string_view word = takeWord();
+        if (word == "preset") {
+            return readPreset();
+        }
+        const auto name = std::ranges::find(kActionNames, word);
+        if (name == kActionNames.end()) {
+            return invalid(word, "expected an action: delay, drop, close, error, set, cap, pause or preset");
+        }
+        m_rule.action = static_cast<FaultAction>(name - kActionNames.begin());
+        if (m_rule.action <= FaultAction::Close) {
+            const std::string_view before = m_rest;
+            const std::string_view side = takeWord();
+            m_rule.isOnResponse = side == "response";
+            m_rest = m_rule.isOnResponse || side == "request" ? m_rest : before;
+        }
+        switch (m_rule.action) {
+            case FaultAction::Delay:
+                return readDuration(takeWord()).map([this](double ms) { m_rule.delayMs = ms; });
+            case FaultAction::Error:
+                return readCode(takeWord(), FilterKind::ErrorCode, "error").map([this](std::int16_t code) {
+                    m_rule.errorCode = code;
+                });
+            case FaultAction::Set:
+                return readAssignment(takeWord());
+            case FaultAction::Cap:
+                return readCaps(takeWord());
+            default:
+                return {};
+        }
+    }
+
+    Result<void> readPreset() {
+        const std::string_view name = takeWord();
+        std::string names;
+        for (const FaultPreset& preset : kFaultPresets) {
+            if (preset.name == name) {
+                return RuleParser(preset.rule, m_number, m_vocabulary).parse().map([this](FaultRule rule) {
+                    m_rule = std::move(rule);
+                });
+            }
+            names += fmt::format("{}{}", names.empty() ? "" : ", ", preset.name);
+        }
+        return invalid(name, "expected a preset: " + names);
+    }
+
+    Result<void> readAssignment(std::string_view word) {
+        const std::string_view path = word.substr(0, word.find('='));
+        const auto parsed = FilterPath::parse(path);
+        if (path == word || !parsed || (parsed->scope != PathScope::Request && parsed->scope != PathScope::Response)) {
+            return invalid(word, "expected request.PATH=VALUE or response.PATH=VALUE");
+        }
+        // As a filter, so that names are checked and quotes mean the same.
+        const auto test = Filter::parse(fmt::format("{}:{}", path, word.substr(path.size() + 1)), m_vocabulary);
+        if (!test || test->root()->kind != FilterNode::Kind::Test) {
+            return invalid(word, test ? "expected one value" : test.error().text());
+        }
+        m_rule.path = *parsed;
+        m_rule.value = test->root()->test.literal;
+        m_rule.isOnResponse = parsed->scope == PathScope::Response;
+        return {};
+    }
+
+    Result<void> readCaps(std::string_view list) {
+        m_rule.isOnResponse = true;
+        do {
+            const std::string_view item = list.substr(0, list.find(','));
+            list.remove_prefix(std::min(list.size(), item.size() + 1));
+            const std::size_t equals = item.find('=');
+            if (equals == std::string_view::npos) {
+                return invalid(item, "expected API=VERSION, such as Fetch=11");
+            }
+            const auto api = readCode(item.substr(0, equals), FilterKind::Api, "api");
+            const auto version = readCode(item.substr(equals + 1), FilterKind::Integer, "version");
+            if (!api || !version) {
+                return tl::unexpected(api ? version.error() : api.error());
+            }
+            if (*version < 0) {
+                return invalid(item, "a version is 0 or more");
+            }
+            m_rule.caps[*api] = *version;
+        } while (!list.empty());
+        return {};
+    }
+
+    Result<void> readOptions() {
+        for (std::string_view word = takeWord(); !word.empty() && !word.starts_with('#'); word = takeWord()) {
+            const std::string_view value = word.substr(word.find('=') + 1);
+            const FilterLiteral literal = FilterLiteral::make(value, false);
+            const double number = literal.unit == FilterLiteral::Unit::None ? literal.number.value_or(-1) : -1;
+            if (word.starts_with("count=") && number >= 1 && literal.integer) {
+                m_rule.count = static_cast<std::uint64_t>(*literal.integer);
+            } else if (word.starts_with("probability=") && number >= 0 && number <= 1) {
+                m_rule.probability = number;
+            } else if (!word.starts_with("for=")) {
+                return invalid(word, "expected count=N (1 or more), probability=P (0 to 1) or for=DURATION");
+            } else if (const auto ms = readDuration(value)) {
+                m_rule.durationMs = *ms;
+            } else {
+                return tl::unexpected(ms.error());
+            }
+        }
+        return {};
+    }
+
+    std::string_view m_line;
+    std::string_view m_rest;
+    std::size_t m_number;
+    const FilterVocabulary& m_vocabulary;
+    FaultRule m_rule;
+};
+
+}  // namespace
+
+std::span<const FaultPreset> faultPresets() {
+    return kFaultPresets;
+}
+
+Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const SchemaRegistry& registry) {
+    if (text.size() > kMaxFaultRulesBytes) {
+        return failure(message::kRuleInvalid, {"1", "1", fmt::format("more than {} bytes", kMaxFaultRulesBytes)});
+    }
+    if (text.find('\0') != std::string_view::npos) {
+        return failure(message::kRuleInvalid, {"1", "1", "not UTF-8 text; save the file as UTF-8"});
+    }
+    text.remove_prefix(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+    const FilterVocabulary vocabulary = exchangeVocabulary(registry);
+    std::vector<FaultRule> rules;
+    for (std::size_t number = 1; !text.empty(); ++number) {
+        std::string_view line = text.substr(0, text.find_first_of("\r\n"));
+        text.remove_prefix(line.size());
+        text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min<std::size_t>(text.size(), 1));
+        line = line.substr(0, line.find_last_not_of(kBlanks) + 1);
+        if (line.empty() || line[line.find_first_not_of(kBlanks)] == '#') {
+            continue;
+        }
+        if (rules.size() == kMaxFaultRules) {
+            return failure(message::kRuleInvalid,
+                           {std::to_string(number), "1", fmt::format("more than {} rules", kMaxFaultRules)});
+        }
+        auto rule = RuleParser(line, number, vocabulary).parse();
+        if (!rule) {
+            return tl::unexpected(std::move(rule.error()));
+        }
+        rules.push_back(std::move(*rule));
+    }
+    return rules;
+}
+
+}  // namespace brokerscope

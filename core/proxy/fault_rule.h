@@ -1,0 +1,53 @@
+#pragma once
+
+#include "core/proxy/message_edits.h"
+#include "core/query/filter.h"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+enum class FaultAction : std::uint8_t { Delay, Drop, Close, Error, Set, Cap, Pause };
+
+// One line of a rule file (docs/proxy.md has the grammar):
+//   api:Produce topic:orders => error NOT_LEADER_OR_FOLLOWER count=3
+struct FaultRule {
+    std::string text;             // the line as written
+    std::size_t line = 0;         // from 1
+    std::vector<Filter> filters;  // all must match: the line's, and that of its preset
+    FaultAction action = FaultAction::Drop;
+    bool isOnResponse = false;  // matched and applied when the response arrives, not when the request does
+
+    double delayMs = 0;
+    std::int16_t errorCode = 0;
+    FilterPath path;  // of Set, with `value`
+    FilterLiteral value;
+    VersionCaps caps;
+
+    std::optional<std::uint64_t> count;  // applies at most so often
+    double probability = 1;
+    std::optional<double> durationMs;  // applies for so long after its first match
+};
+
+struct FaultPreset {
+    std::string_view name;  // "heartbeats-dropped"
+    std::string_view title;
+    std::string_view rule;
+};
+
+inline constexpr std::size_t kMaxFaultRules = 1000;
+inline constexpr std::size_t kMaxFaultRulesBytes = 1'048'576;
+
+std::span<const FaultPreset> faultPresets();
+
+// The rules of a text; blank lines and comments (#) are skipped. Errors: kRuleInvalid, with line and column.
+Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const SchemaRegistry& registry);
+
+namespace message {
+extern const MessageId kRuleInvalid;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,119 @@
+#include "core/proxy/message_edits.h"
+
+#include "core/codec/encoder.h"
+#include "core/exchange/request_frame.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+using DraftVisitor = std::function<void(DraftValue&, const FieldSpec&)>;
+
+void visitBelow(DraftValue& value, const FieldSpec& field, std::span<const PathStep> rest, const DraftVisitor& visit) {
+    if (rest.empty()) {
+        visit(value, field);
+    } else if (auto* structure = std::get_if<std::unique_ptr<DraftStruct>>(&value)) {
+        visitDraftValues(**structure, rest, visit);
+    } else if (auto* array = std::get_if<std::unique_ptr<DraftArray>>(&value)) {
+        std::int64_t index = 0;
+        for (DraftValue& element : (*array)->elements) {
+            if (rest.front().accepts(index++)) {
+                visitBelow(element, field, rest.subspan(1), visit);
+            }
+        }
+    }
+}
+
+std::optional<DraftValue> valueOfLiteral(const SchemaRegistry& registry, const FieldSpec& field, bool isElement,
+                                         const FilterLiteral& literal) {
+    if (!literal.isQuoted && literal.text == "null") {
+        return DraftNull{};
+    }
+    if (field.isArray && !isElement) {
+        return std::nullopt;
+    }
+    switch (field.type) {
+        case FieldType::String:
+            return DraftText{literal.text};
+        case FieldType::Float64:
+            return literal.number ? std::optional<DraftValue>(*literal.number) : std::nullopt;
+        case FieldType::Bool:
+            return literal.text == "true" || literal.text == "false"
+                       ? std::optional<DraftValue>(std::int64_t{literal.text == "true" ? 1 : 0})
+                       : std::nullopt;
+        case FieldType::Uuid:
+        case FieldType::Bytes:
+        case FieldType::Records:
+        case FieldType::Struct:
+            return std::nullopt;
+        default:
+            break;
+    }
+    const auto number =
+        literal.integer
+            ? literal.integer
+            : literalFor(literal, FilterKind::ErrorCode, field.jsonName, &registry).value_or(literal).integer;
+    return number ? std::optional<DraftValue>(*number) : std::nullopt;
+}
+
+std::int64_t draftInteger(const DraftStruct& structure, std::string_view name) {
+    const auto* value = std::get_if<std::int64_t>(&structure.fields[structure.spec->find(name)->index]);
+    return value != nullptr ? *value : 0;
+}
+
+}  // namespace
+
+FrameBytes editFrame(const ValueTree& frame, const std::function<bool(DraftStruct& body)>& edit) {
+    auto draft = frame.hasErrors() ? std::nullopt : frameDraftFromTree(frame);
+    if (!draft || !edit(draft->body.root)) {
+        return nullptr;
+    }
+    return encodeFrame(frame.layouts.front(), draft->header, frame.layouts.back(), draft->body)->bytes;
+}
+
+void visitDraftValues(DraftStruct& structure, std::span<const PathStep> path, const DraftVisitor& visit) {
+    if (const FieldSpec* field = path.empty() ? nullptr : structure.spec->find(path.front().name)) {
+        visitBelow(structure.fields[field->index], *field, path.subspan(1), visit);
+    }
+}
+
+FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, const FilterPath& path,
+                        const FilterLiteral& value) {
+    return editFrame(frame, [&](DraftStruct& body) {
+        bool isSet = false;
+        visitDraftValues(body, path.steps, [&](DraftValue& target, const FieldSpec& field) {
+            auto typed = valueOfLiteral(registry, field, path.steps.back().isElement, value);
+            if (typed && field.versions.contains(frame.layouts.back()->version)) {
+                target = std::move(*typed);
+                isSet = true;
+            }
+        });
+        return isSet;
+    });
+}
+
+FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,
+                           const std::function<void(std::int16_t, std::int64_t)>& onCap) {
+    static const FilterPath kEntries = *FilterPath::parse("apiKeys[]");
+    return editFrame(response, [&](DraftStruct& body) {
+        bool isCapped = false;
+        visitDraftValues(body, kEntries.steps, [&](DraftValue& value, const FieldSpec&) {
+            DraftStruct& entry = *std::get<std::unique_ptr<DraftStruct>>(value);
+            const auto cap = caps.find(static_cast<std::int16_t>(draftInteger(entry, "apiKey")));
+            const std::int64_t listed = draftInteger(entry, "maxVersion");
+            if (cap == caps.end() || listed <= cap->second) {
+                return;
+            }
+            setField(entry, "MaxVersion", std::int64_t{cap->second});
+            setField(entry, "MinVersion", std::min<std::int64_t>(cap->second, draftInteger(entry, "minVersion")));
+            isCapped = true;
+            if (onCap) {
+                onCap(cap->first, listed);
+            }
+        });
+        return isCapped;
+    });
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,354 @@
+#include "core/proxy/proxy_machine.h"
+
+#include "core/exchange/frame_facts.h"
+#include "core/exchange/no_response.h"
+#include "core/exchange/topic_names.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+using Outcome = ProxiedExchange::Outcome;
+
+constexpr std::uint64_t kMaxQueuedBytes = 1'048'576;
+constexpr std::uint64_t kMaxPendingBytes = 67'108'864;
+constexpr std::size_t kMaxPendingRequests = 10'000;
+constexpr std::uint8_t kTlsHandshakeRecord = 0x16;
+constexpr std::size_t kResponseHeadBytes = 8;  // size, correlation id
+
+ByteBuffer joined(const ByteBuffer& first, ByteView second) {
+    ByteBuffer bytes = first;
+    bytes.insert(bytes.end(), second.begin(), second.end());
+    return bytes;
+}
+
+}  // namespace
+
+ProxyMachine::ProxyMachine(ProxyPolicy& policy, ProxyRoute route, std::function<void(Exchange)> publish)
+    : m_policy(policy)
+    , m_route(std::move(route))
+    , m_client(std::make_shared<const Endpoint>(m_route.client))
+    , m_publish(std::move(publish))
+    , m_requests(policy.options().limits.frame)
+    , m_responses(policy.options().limits.frame)
+    , m_sasl(policy.registry()) {}
+
+bool ProxyMachine::acceptsRequests() const {
+    return m_queuedBytes < kMaxQueuedBytes && m_pendingBytes < kMaxPendingBytes &&
+           m_pending.size() + m_toBroker.size() < kMaxPendingRequests;
+}
+
+bool ProxyMachine::acceptsResponses() const {
+    return m_receivedBytes < kMaxQueuedBytes;
+}
+
+ProxyMachine::SharedEntry ProxyMachine::newEntry(StreamTime now) const {
+    auto entry = std::make_shared<Entry>();
+    Exchange& exchange = entry->exchange;
+    exchange.connection = m_route.id;
+    exchange.client = m_client;
+    exchange.broker = m_route.broker;
+    exchange.brokerId = m_route.brokerId;
+    exchange.topicNames = m_policy.topicNames();
+    exchange.times.wallMs = now.wallMs;
+    return entry;
+}
+
+void ProxyMachine::fromClient(ByteView bytes, StreamTime now) {
+    if (m_requests.error()) {
+        takeUnframedRequest({bytes.begin(), bytes.end()}, std::nullopt, now);
+        return;
+    }
+    while (auto frame = m_requests.next(bytes, now)) {
+        takeRequest(std::move(frame->bytes), now);
+    }
+    if (std::optional<Error> cause = m_requests.error()) {
+        // The splitter words it for a broker's port.
+        if (cause->id == MessageId::NotKafka && m_requests.partial().front() == kTlsHandshakeRecord) {
+            cause->arguments.front() = "it starts a TLS handshake, but the proxy offers clients no TLS";
+        }
+        m_policy.options().notify("a client's data is not Kafka requests: " + cause->text());
+        takeUnframedRequest(joined(m_requests.partial(), bytes), cause, now);
+    }
+}
+
+void ProxyMachine::clientClosed(StreamTime now) {
+    if (!m_requests.error() && !m_requests.partial().empty()) {
+        takeUnframedRequest(m_requests.partial(), std::nullopt, now);
+    }
+}
+
+void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
+    const SharedEntry entry = newEntry(now);
+    Exchange& exchange = entry->exchange;
+    exchange.times.sentNs = now.steadyNs;
+    exchange.request = std::move(frame);
+    if (m_sasl.takesFromClient(*exchange.request)) {
+        exchange.saslMechanism = m_sasl.mechanism();
+    } else {
+        const FrameFacts facts = frameFacts(*exchange.request);
+        exchange.apiKey = facts.apiKey;
+        exchange.apiVersion = facts.apiVersion;
+        exchange.correlationId = facts.correlationId;
+        exchange.noResponseByDesign = hasNoResponse(m_policy.registry(), *exchange.request);
+    }
+    if (m_dropsRequests) {
+        finish(*entry, "it follows a dropped request on its connection");
+        return;
+    }
+    entry->forwarded = exchange.request;
+    if (!exchange.saslMechanism) {
+        m_policy.applyToRequest(*entry, now.steadyNs);
+    }
+    entry->dueNs = now.steadyNs + entry->delayNs;
+    enqueue(entry);
+}
+
+// With a `cause` the bytes are shown as an exchange. Read-only mode cannot tell what they would do.
+void ProxyMachine::takeUnframedRequest(ByteBuffer bytes, const std::optional<Error>& cause, StreamTime now) {
+    const auto shared = std::make_shared<const ByteBuffer>(std::move(bytes));
+    if (cause) {
+        Exchange exchange = newEntry(now)->exchange;
+        exchange.times.sentNs = now.steadyNs;
+        exchange.request = shared;
+        exchange.failure = {*cause, std::nullopt};
+        m_publish(std::move(exchange));
+    }
+    if (m_policy.options().readOnly) {
+        m_shouldClose = true;
+    } else if (!m_dropsRequests) {
+        const auto entry = std::make_shared<Entry>();
+        entry->forwarded = shared;
+        m_queuedBytes += shared->size();
+        m_toBroker.push_back(entry);
+    }
+}
+
+void ProxyMachine::enqueue(const SharedEntry& entry) {
+    const Exchange& exchange = entry->exchange;
+    if (entry->forwarded != nullptr) {
+        m_queuedBytes += entry->forwarded->size();
+        m_toBroker.push_back(entry);
+    } else {
+        settleUnforwarded(*entry);
+    }
+    if (!exchange.noResponseByDesign) {
+        m_pendingBytes += exchange.requestBytes();
+        m_pending.push_back(entry);
+    }
+}
+
+void ProxyMachine::settleUnforwarded(Entry& entry) {
+    entry.isComplete = true;
+    if (entry.exchange.noResponseByDesign) {
+        m_shouldClose = m_shouldClose || entry.outcome == Outcome::Close;
+        finish(entry, {});
+    } else {
+        m_dropsRequests = m_dropsRequests || entry.outcome != Outcome::Pass;
+    }
+}
+
+const Exchange* ProxyMachine::paused() const {
+    return !m_toBroker.empty() && m_toBroker.front()->isPaused ? &m_toBroker.front()->exchange : nullptr;
+}
+
+void ProxyMachine::resume(const FrameBytes& edited) {
+    if (paused() == nullptr) {
+        return;
+    }
+    Entry& entry = *m_toBroker.front();
+    m_queuedBytes -= entry.forwarded->size();
+    m_policy.resume(entry, edited);
+    if (entry.forwarded != nullptr) {
+        m_queuedBytes += entry.forwarded->size();
+    } else {
+        settleUnforwarded(entry);
+        m_toBroker.pop_front();
+    }
+}
+
+FrameBytes ProxyMachine::takeForBroker(StreamTime now) {
+    if (m_toBroker.empty() || m_toBroker.front()->isPaused || m_toBroker.front()->dueNs > now.steadyNs) {
+        return nullptr;
+    }
+    const SharedEntry entry = std::move(m_toBroker.front());
+    m_toBroker.pop_front();
+    m_queuedBytes -= entry->forwarded->size();
+    entry->isWritten = true;
+    if (entry->exchange.noResponseByDesign) {
+        finish(*entry, {});
+    } else if (entry->exchange.request != nullptr) {
+        ++m_inFlight;
+    }
+    return entry->forwarded;
+}
+
+void ProxyMachine::fromBroker(ByteView bytes, StreamTime now) {
+    if (m_responses.error()) {
+        takeUnpairedResponse(std::make_shared<const ByteBuffer>(bytes.begin(), bytes.end()), now);
+        return;
+    }
+    while (const auto frame = m_responses.next(bytes, now)) {
+        takeResponse(*frame);
+    }
+    if (const auto& error = m_responses.error()) {
+        m_policy.options().notify(fmt::format("the data of {} is passed on unread, with its addresses: {}",
+                                              m_route.broker.toString(), error->text()));
+        takeUnpairedResponse(std::make_shared<const ByteBuffer>(joined(m_responses.partial(), bytes)), now);
+    }
+}
+
+void ProxyMachine::brokerClosed(StreamTime now) {
+    if (!m_responses.error() && !m_responses.partial().empty()) {
+        takeUnpairedResponse(std::make_shared<const ByteBuffer>(m_responses.partial()), now);
+    }
+}
+
+void ProxyMachine::takeResponse(const TimedFrame& frame) {
+    const bool isToken = m_sasl.tokensFlow();
+    const auto id = frame.bytes->size() >= kResponseHeadBytes
+                        ? std::optional(readInteger(FieldType::Int32, frame.bytes->data() + 4))
+                        : std::nullopt;
+    const auto found = std::ranges::find_if(m_pending, [&](const SharedEntry& entry) {
+        return entry->isWritten && !entry->isComplete &&
+               (isToken ? entry->exchange.saslMechanism.has_value() : id && entry->exchange.correlationId == id);
+    });
+    if (found == m_pending.end()) {
+        Exchange& exchange = takeUnpairedResponse(frame.bytes, frame.last).exchange;
+        exchange.response = frame.bytes;
+        exchange.saslMechanism = isToken ? std::optional(m_sasl.mechanism()) : std::nullopt;
+        return;
+    }
+    // Brokers respond in order, so the requests before it get no response.
+    std::for_each(m_pending.begin(), found + 1, [this](const SharedEntry& entry) { complete(*entry); });
+    Entry& entry = **found;
+    entry.received = frame.bytes;
+    m_receivedBytes += frame.bytes->size();
+    entry.exchange.times.firstByteNs = frame.first.steadyNs;
+    entry.exchange.times.lastByteNs = frame.last.steadyNs;
+    noteSasl(entry);
+    m_policy.applyToResponse(entry, frame.last.steadyNs);
+    entry.dueNs = frame.last.steadyNs + entry.delayNs;
+}
+
+ProxyMachine::Entry& ProxyMachine::takeUnpairedResponse(FrameBytes bytes, StreamTime now) {
+    const SharedEntry entry = newEntry(now);
+    m_receivedBytes += bytes->size();
+    entry->reply = entry->received = std::move(bytes);
+    entry->exchange.times.firstByteNs = entry->exchange.times.lastByteNs = now.steadyNs;
+    entry->isComplete = true;
+    m_pending.insert(std::ranges::find(m_pending, false, &Entry::isComplete), entry);
+    return *entry;
+}
+
+void ProxyMachine::noteSasl(const Entry& entry) {
+    const Exchange& exchange = entry.exchange;
+    const ByteBuffer& response = *entry.received;
+    if (exchange.saslMechanism) {
+        m_sasl.tookFromServer(response);
+    } else if (exchange.apiKey == api_key::kSaslHandshake && exchange.apiVersion == 0 &&
+               response.size() >= kResponseHeadBytes + 2 &&
+               readInteger(FieldType::Int16, response.data() + kResponseHeadBytes) == 0) {
+        const auto& options = m_policy.options();
+        const NodeRef request = bodyOf(requestTree(m_policy.registry(), exchange, options.schemas, options.limits));
+        m_sasl.begin(request.isValid() ? textField(request, "mechanism").value_or("") : "");
+    }
+    m_requests.setTokensLegal(m_sasl.tokensFlow());
+    m_responses.setTokensLegal(m_sasl.tokensFlow());
+}
+
+void ProxyMachine::complete(Entry& entry) {
+    m_inFlight -= entry.isWritten && !entry.isComplete ? 1 : 0;
+    entry.isComplete = true;
+}
+
+FrameBytes ProxyMachine::takeForClient(StreamTime now) {
+    while (hasResponsesToForward() && m_pending.front()->dueNs <= now.steadyNs) {
+        const SharedEntry entry = std::move(m_pending.front());
+        m_pending.pop_front();
+        m_pendingBytes -= entry->exchange.requestBytes();
+        m_receivedBytes -= entry->received != nullptr ? entry->received->size() : 0;
+        const bool wasDropping = std::exchange(m_dropsResponses, m_dropsResponses || entry->outcome != Outcome::Pass);
+        m_shouldClose = m_shouldClose || entry->outcome == Outcome::Close;
+        if (m_dropsResponses) {
+            entry->exchange.response = nullptr;
+            finish(*entry, wasDropping                       ? "it follows a dropped frame on its connection"
+                           : entry->outcome == Outcome::Drop ? "the proxy dropped it"
+                                                             : "the proxy closed the connection");
+            continue;
+        }
+        if (entry->reply != nullptr && (entry->delayNs > 0 || entry->received == nullptr)) {
+            entry->exchange.times.firstByteNs = entry->exchange.times.lastByteNs = now.steadyNs;
+        }
+        finish(*entry, "the broker responded to a later request");
+        if (entry->reply != nullptr) {
+            return entry->reply;
+        }
+    }
+    return nullptr;
+}
+
+std::optional<std::int64_t> ProxyMachine::nextDueNs(StreamTime now) const {
+    std::optional<std::int64_t> due;
+    for (const auto* queue : {&m_toBroker, &m_pending}) {
+        if (!queue->empty() && queue->front()->dueNs > now.steadyNs) {
+            due = std::min(due.value_or(INT64_MAX), queue->front()->dueNs);
+        }
+    }
+    return due;
+}
+
+void ProxyMachine::end(const std::string& reason) {
+    for (const SharedEntry& entry : std::exchange(m_toBroker, {})) {
+        if (std::exchange(entry->exchange.noResponseByDesign, false)) {
+            finish(*entry, reason);
+        }
+    }
+    for (const SharedEntry& entry : std::exchange(m_pending, {})) {
+        entry->exchange.response = nullptr;
+        finish(*entry, reason);
+    }
+    m_queuedBytes = m_pendingBytes = m_receivedBytes = m_inFlight = 0;
+}
+
+void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {
+    Exchange& exchange = entry.exchange;
+    if (exchange.request == nullptr && exchange.response == nullptr) {
+        return;
+    }
+    std::optional<Exchange> brokerSide;
+    if (entry.isWritten && (entry.forwarded != exchange.request || entry.received != exchange.response)) {
+        brokerSide = exchange;
+        brokerSide->request = entry.forwarded;
+        brokerSide->response = entry.received;
+        brokerSide->internal = true;
+        brokerSide->notes = {{Severity::Note, message::kProxyBrokerSide, {}, {}, {}}};
+    }
+    if (exchange.response == nullptr) {
+        exchange.times.firstByteNs = exchange.times.lastByteNs = -1;
+        // GSSAPI's last token has no response.
+        exchange.noResponseByDesign |= exchange.saslMechanism && entry.isWritten && entry.isComplete;
+        if (!exchange.noResponseByDesign) {
+            exchange.failure = {{message::kProxyNoResponse, {whyNoResponse}, std::nullopt, {}}, std::nullopt};
+        }
+    }
+    m_publish(std::move(exchange));
+    if (brokerSide) {
+        m_publish(std::move(*brokerSide));
+    }
+}
+
+void summarizeProxied(ExchangeSummarizer& summarizer, Exchange& exchange) {
+    if (exchange.request != nullptr && !exchange.saslMechanism) {
+        summarizer.request(exchange);
+    }
+    if (exchange.response != nullptr && exchange.apiKey) {
+        summarizer.answer(exchange);
+    }
+}
+
+}  // namespace brokerscope

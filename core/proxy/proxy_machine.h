@@ -1,0 +1,98 @@
+#pragma once
+
+#include "core/exchange/exchange_summarizer.h"
+#include "core/exchange/frame_splitter.h"
+#include "core/exchange/sasl_stage.h"
+#include "core/proxy/proxy_policy.h"
+
+#include <deque>
+#include <optional>
+
+namespace brokerscope {
+
+// The two ends of a proxied connection.
+struct ProxyRoute {
+    ConnectionId id = ConnectionId::None;
+    Endpoint client;
+    Endpoint broker;
+    std::int32_t brokerId = -1;
+};
+
+// One proxied connection as a state machine: plaintext and times in, frames and finished exchanges out. No socket and
+// no clock.
+//
+// Both directions keep their order, so a delayed or paused frame holds up those behind it. After a dropped frame that
+// direction stays silent: clients treat a response out of order as fatal. A stream that is not framed like Kafka's
+// passes unread from there on. Not thread safe.
+class ProxyMachine {
+public:
+    // `publish` gets each exchange without its summary, and after an altered one what the broker saw of it.
+    ProxyMachine(ProxyPolicy& policy, ProxyRoute route, std::function<void(Exchange)> publish);
+
+    void fromClient(ByteView bytes, StreamTime now);
+    void fromBroker(ByteView bytes, StreamTime now);
+    // After the side's last bytes: an incomplete frame is passed on as it is.
+    void clientClosed(StreamTime now);
+    void brokerClosed(StreamTime now);
+    // Finishes the exchanges that have no response yet.
+    void end(const std::string& reason);
+
+    // The next bytes that are due; null: none.
+    FrameBytes takeForBroker(StreamTime now);
+    FrameBytes takeForClient(StreamTime now);
+    // When a delay ends, in steady ns after `now`; nothing: none is running.
+    std::optional<std::int64_t> nextDueNs(StreamTime now) const;
+
+    // Back-pressure: false while too much of that side's data waits.
+    bool acceptsRequests() const;
+    bool acceptsResponses() const;
+    bool hasRequestsToForward() const { return !m_toBroker.empty(); }
+    bool hasResponsesToForward() const { return !m_pending.empty() && m_pending.front()->isComplete; }
+    bool awaitsBroker() const { return m_inFlight > 0; }
+    bool shouldClose() const { return m_shouldClose; }
+
+    // The request that a pause rule holds; null: none. resume() is as ProxyPolicy's.
+    const Exchange* paused() const;
+    void resume(const FrameBytes& edited);
+
+private:
+    struct Entry : ProxiedExchange {
+        std::int64_t dueNs = 0;
+        bool isWritten = false;
+        bool isComplete = false;  // nothing more comes from the broker
+    };
+    using SharedEntry = std::shared_ptr<Entry>;
+
+    SharedEntry newEntry(StreamTime now) const;
+    void takeRequest(FrameBytes frame, StreamTime now);
+    void takeUnframedRequest(ByteBuffer bytes, const std::optional<Error>& cause, StreamTime now);
+    void enqueue(const SharedEntry& entry);
+    void settleUnforwarded(Entry& entry);
+    void takeResponse(const TimedFrame& frame);
+    Entry& takeUnpairedResponse(FrameBytes bytes, StreamTime now);
+    void noteSasl(const Entry& entry);
+    void complete(Entry& entry);
+    void finish(Entry& entry, const std::string& whyNoResponse);
+
+    ProxyPolicy& m_policy;
+    ProxyRoute m_route;
+    std::shared_ptr<const Endpoint> m_client;
+    std::function<void(Exchange)> m_publish;
+    FrameSplitter m_requests;
+    FrameSplitter m_responses;
+    SaslStage m_sasl;
+    std::deque<SharedEntry> m_toBroker;
+    std::deque<SharedEntry> m_pending;  // those that end towards the client, in the order of their requests
+    std::uint64_t m_queuedBytes = 0;    // of the requests in m_toBroker
+    std::uint64_t m_pendingBytes = 0;   // of the requests in m_pending
+    std::uint64_t m_receivedBytes = 0;  // of the broker's responses in m_pending
+    std::size_t m_inFlight = 0;
+    bool m_dropsRequests = false;
+    bool m_dropsResponses = false;
+    bool m_shouldClose = false;
+};
+
+// Fills in the summary of an exchange that a ProxyMachine published.
+void summarizeProxied(ExchangeSummarizer& summarizer, Exchange& exchange);
+
+}  // namespace brokerscope

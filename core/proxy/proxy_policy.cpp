@@ -1,0 +1,205 @@
+#include "core/proxy/proxy_policy.h"
+
+#include "core/capture/exchange_fields.h"
+#include "core/codec/decoder.h"
+#include "core/exchange/frame_facts.h"
+#include "core/exchange/topic_names.h"
+#include "core/proxy/error_response.h"
+#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
+#include "core/topology/node_values.h"
+#include "core/workbench/mutation.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+void markAltered(ProxiedExchange& proxied, std::string cause, Severity severity = Severity::Warning) {
+    proxied.exchange.notes.push_back({severity, message::kProxyAltered, {std::move(cause)}, {}, {}});
+}
+
+bool replaceFrame(FrameBytes& frame, FrameBytes edited) {
+    if (edited == nullptr) {
+        return false;
+    }
+    frame = std::move(edited);
+    return true;
+}
+
+// Clients treat the code of the resource as final, and retry others.
+std::int16_t refusalCode(std::string_view changes) {
+    if (changes == "groups" || changes == "offsets") {
+        return error_code::kGroupAuthorizationFailed;
+    }
+    return changes == "records" || changes == "topics" ? error_code::kTopicAuthorizationFailed
+                                                       : error_code::kClusterAuthorizationFailed;
+}
+
+}  // namespace
+
+ProxyPolicy::ProxyPolicy(const SchemaRegistry& registry, Options options)
+    : m_registry(registry)
+    , m_options(std::move(options))
+    , m_addresses(registry, m_options.schemas)
+    , m_topicNames(std::make_shared<TopicNames>()) {}
+
+ProxyPolicy::Tree ProxyPolicy::decodeRequest(const FrameBytes& frame) const {
+    return decodeRequestFrame(m_registry, frame, m_options.schemas, m_options.limits);
+}
+
+ProxyPolicy::Tree ProxyPolicy::decodeResponse(const Exchange& exchange) const {
+    return decodeResponseFrame(m_registry, *exchange.apiKey, *exchange.apiVersion, exchange.response, m_options.schemas,
+                               m_options.limits);
+}
+
+void ProxyPolicy::applyToRequest(ProxiedExchange& proxied, std::int64_t nowNs) {
+    applyRules(proxied, false, nowNs);
+    if (!proxied.isPaused) {
+        enforceReadOnly(proxied);
+    }
+}
+
+void ProxyPolicy::resume(ProxiedExchange& proxied, const FrameBytes& edited) {
+    proxied.isPaused = false;
+    if (edited != nullptr && edited->size() >= kFrameHeadBytes) {
+        auto frame = std::make_shared<ByteBuffer>(*edited);
+        std::copy_n(proxied.exchange.request->begin() + kCorrelationIdOffset, 4, frame->begin() + kCorrelationIdOffset);
+        proxied.forwarded = std::move(frame);
+    }
+    enforceReadOnly(proxied);
+}
+
+void ProxyPolicy::applyToResponse(ProxiedExchange& proxied, std::int64_t nowNs) {
+    Exchange& exchange = proxied.exchange;
+    proxied.reply = exchange.response = proxied.received;
+    proxied.delayNs = 0;
+    if (!exchange.apiKey) {
+        return;
+    }
+    applyRules(proxied, true, nowNs);
+    if (exchange.apiKey == api_key::kApiVersions) {
+        capUnknownVersions(proxied);
+    }
+    proxied.reply = exchange.response;
+    rewriteAddresses(proxied);
+}
+
+void ProxyPolicy::applyRules(ProxiedExchange& proxied, bool isOnResponse, std::int64_t nowNs) {
+    if (!proxied.exchange.apiKey || !m_faults.hasRules(isOnResponse)) {
+        return;
+    }
+    CapturedExchange seen{proxied.exchange, *proxied.exchange.client, {}, {}};
+    if (const NodeRef body = isOnResponse ? bodyOf(decodeResponse(seen.exchange)) : NodeRef(); body.isValid()) {
+        seen.exchange.errors = summarizeErrors(body);
+        seen.exchange.throttleMs = static_cast<std::int32_t>(integerField(body, "throttleTimeMs", 0));
+    }
+    const ExchangeFields fields(m_registry, seen, m_options.schemas, m_options.limits);
+    m_faults.match(isOnResponse, fields, nowNs, [&](const FaultRule& rule) {
+        const bool isApplied = applyRule(rule, proxied);
+        if (isApplied) {
+            markAltered(proxied, rule.text);
+        }
+        return isApplied;
+    });
+}
+
+bool ProxyPolicy::applyRule(const FaultRule& rule, ProxiedExchange& proxied) const {
+    Exchange& exchange = proxied.exchange;
+    switch (rule.action) {
+        case FaultAction::Delay:
+            proxied.delayNs = static_cast<std::int64_t>(rule.delayMs * 1e6);
+            return true;
+        case FaultAction::Drop:
+        case FaultAction::Close:
+            proxied.outcome =
+                rule.action == FaultAction::Drop ? ProxiedExchange::Outcome::Drop : ProxiedExchange::Outcome::Close;
+            proxied.forwarded = rule.isOnResponse ? proxied.forwarded : nullptr;
+            return true;
+        case FaultAction::Error:
+            return respondWithError(proxied, rule.errorCode);
+        case FaultAction::Set: {
+            const Tree tree = rule.isOnResponse ? decodeResponse(exchange) : decodeRequest(exchange.request);
+            return replaceFrame(rule.isOnResponse ? exchange.response : proxied.forwarded,
+                                withFieldSet(m_registry, *tree, rule.path, rule.value));
+        }
+        case FaultAction::Cap:
+            return exchange.apiKey == api_key::kApiVersions &&
+                   replaceFrame(exchange.response, withVersionCaps(*decodeResponse(exchange), rule.caps));
+        case FaultAction::Pause:
+            proxied.isPaused = true;
+            return true;
+    }
+    return false;
+}
+
+bool ProxyPolicy::respondWithError(ProxiedExchange& proxied, std::int16_t code) const {
+    Exchange& exchange = proxied.exchange;
+    if (exchange.noResponseByDesign) {
+        proxied.outcome = ProxiedExchange::Outcome::Close;  // as a broker does
+    } else if (!replaceFrame(exchange.response,
+                             errorResponse(m_registry, m_options.schemas, *decodeRequest(exchange.request), code))) {
+        return false;
+    }
+    proxied.reply = exchange.response;
+    proxied.forwarded = nullptr;
+    return true;
+}
+
+void ProxyPolicy::enforceReadOnly(ProxiedExchange& proxied) const {
+    if (!m_options.readOnly || proxied.forwarded == nullptr) {
+        return;
+    }
+    const FrameFacts facts = frameFacts(*proxied.forwarded);
+    const Tree tree = decodeRequest(proxied.forwarded);
+    const auto changes = changesOf(m_registry, facts.apiKey.value_or(-1), facts.apiVersion.value_or(0), bodyOf(tree));
+    if (!changes) {
+        return;
+    }
+    // Clients ask for topic creation by default, and could do nothing without Metadata.
+    static const FilterPath kAutoCreation = *FilterPath::parse("request.allowAutoTopicCreation");
+    if (facts.apiKey == api_key::kMetadata &&
+        replaceFrame(proxied.forwarded,
+                     withFieldSet(m_registry, *tree, kAutoCreation, FilterLiteral::make("false", false)))) {
+        markAltered(proxied, "read-only mode turned topic creation off", Severity::Note);
+        return;
+    }
+    markAltered(proxied, "refused in read-only mode: it may change " + *changes);
+    if (!respondWithError(proxied, refusalCode(*changes))) {
+        proxied.outcome = ProxiedExchange::Outcome::Close;
+        proxied.forwarded = nullptr;
+    }
+}
+
+void ProxyPolicy::capUnknownVersions(ProxiedExchange& proxied) const {
+    const VersionCaps& caps = m_addresses.newestVersions();
+    const auto report = [&](std::int16_t apiKey, std::int64_t listed) {
+        m_options.notify(fmt::format("{} is capped at v{}: the broker has v{}, whose addresses could not be rewritten",
+                                     m_registry.api(apiKey)->name, caps.at(apiKey), listed));
+    };
+    if (replaceFrame(proxied.exchange.response, withVersionCaps(*decodeResponse(proxied.exchange), caps, report))) {
+        markAltered(proxied, "versions with unknown address fields are capped", Severity::Note);
+    }
+}
+
+void ProxyPolicy::rewriteAddresses(ProxiedExchange& proxied) const {
+    const Exchange& exchange = proxied.exchange;
+    if (!m_addresses.mayCarryAddress(*exchange.apiKey, *exchange.apiVersion)) {
+        return;
+    }
+    const Tree tree = decodeResponse(exchange);
+    if (tree->hasErrors()) {
+        m_options.notify(
+            fmt::format("a {} v{} response did not decode and was passed on with its addresses: the client "
+                        "may bypass the proxy",
+                        m_registry.api(*exchange.apiKey)->name, *exchange.apiVersion));
+        return;
+    }
+    if (exchange.apiKey == api_key::kMetadata) {
+        m_topicNames->learn(bodyOf(tree));  // now: a rule may test the topic of the client's next request
+    }
+    replaceFrame(proxied.reply, m_addresses.rewrite(*exchange.apiKey, tree, m_options.mapping));
+}
+
+}  // namespace brokerscope

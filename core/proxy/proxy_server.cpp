@@ -1,0 +1,173 @@
+#include "core/proxy/proxy_server.h"
+
+#include "core/net/connection_ids.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxProxyPorts = 1000;
+constexpr std::size_t kMaxProxyConnections = 10'000;
+constexpr std::size_t kMaxNotices = 100;
+constexpr std::uint32_t kMaxPortAttempts = 100;
+constexpr std::chrono::seconds kAcceptPause{1};
+
+QHostAddress addressOfHost(const std::string& host) {
+    return host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(QString::fromStdString(host));
+}
+
+}  // namespace
+
+ProxyServer::ProxyServer(const SchemaRegistry& registry, ProxySettings settings, std::function<bool(Exchange)> publish)
+    : m_settings(std::move(settings))
+    , m_publish(std::move(publish))
+    , m_policy(registry, {m_settings.upstream.schemas, m_settings.upstream.limits, m_settings.upstream.readOnly,
+                          [this](const Endpoint& broker, std::int32_t id) { return portFor(broker, id); },
+                          [this](std::string notice) { notify(std::move(notice)); }}) {}
+
+// Connections use the members, which are destroyed before the children.
+ProxyServer::~ProxyServer() {
+    qDeleteAll(findChildren<ProxyConnection*>(Qt::FindDirectChildrenOnly));
+}
+
+Result<void> ProxyServer::chooseAddress() {
+    const auto refuse = [this](std::string cause) {
+        return failure(message::kProxyCannotListen, {m_settings.listen.toString(), std::move(cause)});
+    };
+    m_address = addressOfHost(m_settings.listen.host);
+    if (m_address.isNull()) {
+        return refuse("the host must be localhost or an IP address of this machine");
+    }
+    if (!m_address.isLoopback() && !m_settings.allowsRemoteClients) {
+        return refuse("other machines could connect with the proxy's credentials. Allow that with --allow-remote");
+    }
+    if (m_settings.advertisedHost.empty() &&
+        (m_address == QHostAddress::AnyIPv4 || m_address == QHostAddress::AnyIPv6)) {
+        return refuse("clients cannot connect to a wildcard address. Set the advertised host");
+    }
+    if (m_settings.upstream.bootstrap.empty()) {
+        return refuse("there are no bootstrap servers to forward to");
+    }
+    if (isUpstreamPort(m_settings.listen.port)) {
+        return refuse("it is the broker's own address");
+    }
+    if (!m_address.isLoopback()) {
+        notify(fmt::format("anyone who can reach {} uses the cluster with the proxy's credentials and network access",
+                           m_settings.listen.toString()));
+    }
+    return {};
+}
+
+// The port of a local broker is free while that is down, and the proxy would then connect to itself.
+bool ProxyServer::isUpstreamPort(std::uint16_t port) const {
+    const auto isThere = [&](const Endpoint& broker) {
+        const auto resolved = m_settings.upstream.resolve.find(broker);
+        const Endpoint& address = resolved != m_settings.upstream.resolve.end() ? resolved->second : broker;
+        return address.port == port &&
+               (addressOfHost(address.host).isLoopback() || addressOfHost(address.host) == m_address);
+    };
+    return std::ranges::any_of(m_settings.upstream.bootstrap, isThere) ||
+           std::ranges::any_of(m_status.ports, isThere, &ProxyPort::broker);
+}
+
+Result<void> ProxyServer::listen() {
+    return chooseAddress().and_then([this]() -> Result<void> {
+        auto* listener = new QTcpServer(this);
+        if (!listener->listen(m_address, m_settings.listen.port)) {
+            return failure(message::kProxyCannotListen,
+                           {m_settings.listen.toString(), listener->errorString().toStdString()});
+        }
+        accept(*listener, std::nullopt);
+        m_status.bootstrap = {m_settings.advertisedHost.empty() ? m_settings.listen.host : m_settings.advertisedHost,
+                              listener->serverPort()};
+        m_nextPort = listener->serverPort() + 1U;
+        return {};
+    });
+}
+
+Endpoint ProxyServer::portFor(const Endpoint& broker, std::int32_t brokerId) {
+    if (const auto known = std::ranges::find(m_status.ports, broker, &ProxyPort::broker);
+        known != m_status.ports.end()) {
+        known->brokerId = brokerId;
+        return known->advertised;
+    }
+    auto listener = std::make_unique<QTcpServer>(this);
+    m_status.ports.push_back({m_status.bootstrap, broker, brokerId});
+    for (std::uint32_t port = m_nextPort; port < m_nextPort + kMaxPortAttempts && port <= UINT16_MAX; ++port) {
+        const auto wanted = static_cast<std::uint16_t>(m_settings.listen.port == 0 ? 0 : port);
+        if (m_status.ports.size() <= kMaxProxyPorts && !isUpstreamPort(wanted) && listener->listen(m_address, wanted)) {
+            m_nextPort = port + 1;
+            m_status.ports.back().advertised.port = listener->serverPort();
+            accept(*listener.release(), m_status.ports.size() - 1);
+            return m_status.ports.back().advertised;
+        }
+    }
+    // Rather the wrong broker than a way around the proxy.
+    m_status.ports.pop_back();
+    notify(fmt::format("there is no free port for {}; clients are given the bootstrap port", broker.toString()));
+    return m_status.bootstrap;
+}
+
+void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) {
+    connect(&listener, &QTcpServer::acceptError, this, [this, &listener] {
+        notify("cannot accept a connection: " + listener.errorString().toStdString());
+        QTimer::singleShot(kAcceptPause, &listener, &QTcpServer::resumeAccepting);
+    });
+    connect(&listener, &QTcpServer::newConnection, this, [this, &listener, port] {
+        while (QTcpSocket* socket = listener.nextPendingConnection()) {
+            if (m_connections.size() >= kMaxProxyConnections) {
+                notify(fmt::format("more than {} connections are open; new ones are closed", kMaxProxyConnections));
+                delete socket;
+                continue;
+            }
+            const std::vector<Endpoint>& bootstrap = m_settings.upstream.bootstrap;
+            const ProxyRoute route{nextConnectionId(),
+                                   {socket->peerAddress().toString().toStdString(), socket->peerPort()},
+                                   port ? m_status.ports[*port].broker : bootstrap[m_bootstrapIndex % bootstrap.size()],
+                                   port ? m_status.ports[*port].brokerId : -1};
+            auto* connection = new ProxyConnection(socket, route, m_settings, m_policy, [this](Exchange exchange) {
+                ++m_status.exchanges;
+                m_status.skipped += m_publish(std::move(exchange)) ? 0 : 1;
+            });
+            connection->setParent(this);
+            m_connections[route.id] = connection;
+            ++m_status.connections;
+            connect(connection, &ProxyConnection::ended, this,
+                    [this, connection, id = route.id, port, tried = m_bootstrapIndex](bool hasReachedBroker) {
+                        m_bootstrapIndex += !port && !hasReachedBroker && tried == m_bootstrapIndex ? 1 : 0;
+                        m_connections.erase(id);
+                        connection->deleteLater();
+                    });
+        }
+    });
+}
+
+void ProxyServer::resume(const Exchange& paused, const FrameBytes& edited) {
+    const auto found = m_connections.find(paused.connection);
+    const Exchange* held = found != m_connections.end() ? found->second->paused() : nullptr;
+    if (held != nullptr && held->request == paused.request) {
+        found->second->resume(edited);
+    }
+}
+
+void ProxyServer::notify(std::string notice) {
+    if (m_status.notices.size() < kMaxNotices && std::ranges::count(m_status.notices, notice) == 0) {
+        m_status.notices.push_back(std::move(notice));
+    }
+}
+
+ProxyStatus ProxyServer::status() {
+    ProxyStatus status = m_status;
+    status.openConnections = m_connections.size();
+    status.ruleHits = m_policy.faults().hits();
+    for (const auto& [id, connection] : m_connections) {
+        if (const Exchange* paused = connection->paused()) {
+            status.paused.push_back(*paused);
+        }
+    }
+    return status;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/exchange/exchange.h"
+
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+// A local port, and the broker behind it.
+struct ProxyPort {
+    Endpoint advertised;
+    Endpoint broker;
+    std::int32_t brokerId = -1;
+};
+
+struct ProxyStatus {
+    Endpoint bootstrap;            // for the clients' bootstrap.servers
+    std::vector<ProxyPort> ports;  // in the order in which they were opened
+    std::uint64_t connections = 0;
+    std::uint64_t openConnections = 0;
+    std::uint64_t exchanges = 0;
+    std::uint64_t skipped = 0;         // forwarded, but not stored: decoding fell behind
+    std::vector<std::string> notices;  // oldest first, each once; the first hundred
+    std::vector<std::uint64_t> ruleHits;
+    std::vector<Exchange> paused;  // requests that a pause rule holds, at most one a connection
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "core/exchange/connection_decoder.h"
+#include "core/net/connection_settings.h"
+#include "core/net/sasl_login.h"
+#include "core/net/sasl_session.h"
+#include "core/security/tls_session.h"
+
+namespace brokerscope {
+
+// The proxy's side of a connection to a broker: TLS, the SASL login and its renewal, and between them the client's
+// bytes, unread. No socket and no clock. Not thread safe.
+class UpstreamChannel {
+public:
+    using Sink = std::function<void(ByteView)>;
+
+    // `logsIn` false: the SASL settings are not used. The TLS context of `settings` must be valid.
+    UpstreamChannel(const SchemaRegistry& registry, ConnectionSettings settings, bool logsIn, Sink toSocket,
+                    Sink toClient);
+
+    // From the socket; none once, when it has connected.
+    void receive(ByteView bytes, StreamTime now);
+    // Whether send() may be called. Begins a login that is due, once no request awaits its response.
+    bool prepareToSend(StreamTime now, bool hasRequestsInFlight);
+    void send(ByteView bytes);
+    void closed();  // by the broker
+
+    // A handshake or login is under way.
+    bool isOpening() const { return m_login != nullptr || (m_tls && !m_tls->isEstablished()); }
+    // No bytes will tell when sending is possible again: credentials are awaited, or the time to renew the session.
+    bool needsPolling(StreamTime now) const {
+        return m_login != nullptr ? m_login->awaitsCredentials()
+                                  : m_session && !m_session->mayWrite(now.steadyNs, false);
+    }
+    const std::optional<Error>& failure() const { return m_failure; }
+
+private:
+    void receivePlaintext(ByteView bytes, StreamTime now);
+    void continueLogin(const Result<SaslLogin::Step>& step, StreamTime now);
+
+    const SchemaRegistry& m_registry;
+    ConnectionSettings m_settings;
+    Sink m_toSocket;
+    Sink m_toClient;
+    std::optional<TlsSession> m_tls;
+    bool m_needsLogin;
+    std::unique_ptr<SaslLogin> m_login;
+    std::unique_ptr<ConnectionDecoder> m_loginDecoder;
+    std::optional<SaslSession> m_session;
+    std::optional<Error> m_failure;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,261 @@
+#include "core/proxy/proxy_machine.h"
+
+#include "core/base/hex.h"
+#include "core/codec/decoder.h"
+#include "core/codec/encoder.h"
+#include "core/exchange/request_frame.h"
+#include "core/proxy/error_response.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+#include "core/value/json_reader.h"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace brokerscope {
+namespace {
+
+using namespace api_key;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using Frames = std::vector<ByteBuffer>;
+
+const SchemaRegistry& schemas() {
+    return SchemaRegistry::embedded();
+}
+
+ByteBuffer frameOf(const std::shared_ptr<const MessageLayout>& header, const std::string& headerJson,
+                   const std::shared_ptr<const MessageLayout>& body, std::string_view json) {
+    return *encodeFrame(header, draftFromJson(header->spec, headerJson).value().draft, body,
+                        draftFromJson(body->spec, json).value().draft)
+                ->bytes;
+}
+
+ByteBuffer requestOf(int key, int version, int id, std::string_view json = "{}") {
+    return frameOf(*schemas().requestHeader(*schemas().requestHeaderVersion(key, version)),
+                   fmt::format(R"({{"requestApiKey":{},"requestApiVersion":{},"correlationId":{},"clientId":"c"}})",
+                               key, version, id),
+                   *schemas().request(key, version), json);
+}
+
+ByteBuffer responseOf(int key, int version, int id, std::string_view json = "{}") {
+    return frameOf(*schemas().responseHeader(*schemas().responseHeaderVersion(key, version)),
+                   fmt::format(R"({{"correlationId":{}}})", id), *schemas().response(key, version), json);
+}
+
+constexpr std::string_view kProduceBody =
+    R"({"acks":1,"topicData":[{"name":"t","partitionData":[{"index":4},{"index":7}]}]})";
+
+class ProxiedConnection : public ::testing::Test {
+protected:
+    void useRules(std::string_view text) { m_policy.faults().setRules(parseFaultRules(text, schemas()).value()); }
+
+    Frames fromClient(const Frames& frames) {
+        for (const ByteBuffer& frame : frames) {
+            m_machine.fromClient(frame, m_now);
+        }
+        Frames forwarded;
+        while (const FrameBytes frame = m_machine.takeForBroker(m_now)) {
+            forwarded.push_back(*frame);
+        }
+        return forwarded;
+    }
+
+    Frames fromBroker(const Frames& frames) {
+        for (const ByteBuffer& frame : frames) {
+            m_machine.fromBroker(frame, m_now);
+        }
+        Frames forwarded;
+        while (const FrameBytes frame = m_machine.takeForClient(m_now)) {
+            forwarded.push_back(*frame);
+        }
+        return forwarded;
+    }
+
+    // What the client gets when the broker responds with `json`.
+    Frames roundTrip(int key, int version, std::string_view json) {
+        fromClient({requestOf(key, version, 1, key == kProduce ? R"({"acks":1})" : "{}")});
+        return fromBroker({responseOf(key, version, 1, json)});
+    }
+
+    StreamTime m_now{1'000'000'000, 1};
+    std::vector<std::string> m_notices;
+    std::vector<Exchange> m_published;
+    ProxyPolicy m_policy{schemas(),
+                         {{},
+                          {},
+                          false,
+                          [](const Endpoint&, std::int32_t id) {
+                              return Endpoint{"proxy", static_cast<std::uint16_t>(100 + id)};
+                          },
+                          [this](std::string notice) { m_notices.push_back(std::move(notice)); }}};
+    ProxyMachine m_machine{m_policy, {}, [this](Exchange exchange) { m_published.push_back(std::move(exchange)); }};
+};
+
+TEST_F(ProxiedConnection, EveryBrokerAddressIsRewrittenAndNothingElse) {
+    const auto expectRewritten = [this](int key, int first, const std::string& pattern) {
+        for (int version = first; version <= schemas().api(key)->response.max; ++version) {
+            const std::string original = fmt::format(fmt::runtime(pattern), R"("host":"broker-2.example","port":9092)");
+            EXPECT_THAT(roundTrip(key, version, original),
+                        ElementsAre(responseOf(key, version, 1,
+                                               fmt::format(fmt::runtime(pattern), R"("host":"proxy","port":102)"))))
+                << key << " v" << version;
+            EXPECT_EQ(*m_published.back().response, responseOf(key, version, 1, original));
+        }
+    };
+    expectRewritten(kMetadata, 0, R"({{"brokers":[{{"nodeId":2,{}}}],"topics":[{{"name":"t"}}]}})");
+    expectRewritten(kFindCoordinator, 4, R"({{"coordinators":[{{"nodeId":2,{}}},{{"errorCode":15,"port":-1}}]}})");
+    expectRewritten(kDescribeCluster, 0, R"({{"brokers":[{{"brokerId":2,{}}}]}})");
+    const std::string endpoints = R"({{"nodeEndpoints":[{{"nodeId":2,{}}}],"_unknownTags":[{{"tag":99,"hex":"01"}}]}})";
+    expectRewritten(kProduce, 10, endpoints);
+    expectRewritten(kFetch, 16, endpoints);
+    expectRewritten(kShareFetch, 1, endpoints);
+    EXPECT_THAT(roundTrip(kFindCoordinator, 2, R"({"nodeId":2,"host":"b","port":1})"),
+                ElementsAre(responseOf(kFindCoordinator, 2, 1, R"({"nodeId":2,"host":"proxy","port":102})")));
+    EXPECT_THAT(m_notices, IsEmpty());
+}
+
+TEST_F(ProxiedConnection, OnlyVersionsWithUnknownAddressFieldsAreCapped) {
+    const auto versions = [](int metadata) {
+        return fmt::format(R"({{"apiKeys":[{{"apiKey":3,"maxVersion":{}}},{{"apiKey":12,"maxVersion":99}}]}})",
+                           metadata);
+    };
+    EXPECT_THAT(roundTrip(kApiVersions, 3, versions(99)),
+                ElementsAre(responseOf(kApiVersions, 3, 1, versions(schemas().api(kMetadata)->response.max))));
+    EXPECT_THAT(m_notices, ElementsAre(HasSubstr("Metadata is capped")));
+}
+
+TEST_F(ProxiedConnection, UnknownAndMalformedBytesPassUnchanged) {
+    const Frames requests{*fromHex("00000009 7fff 0000 00000001 ab"), *fromHex("00000009 0003 000c 00000002 ff"),
+                          *fromHex("ffffffff 0102"), *fromHex("03")};
+    const Frames responses{*fromHex("00000005 00000001 cd"), *fromHex("00000005 00000002 ff"),
+                           *fromHex("00000004 00000063"), *fromHex("80000000 05")};
+    EXPECT_EQ(fromClient(requests), requests);
+    EXPECT_EQ(fromBroker(responses), responses);
+    EXPECT_THAT(m_notices, ::testing::Contains(HasSubstr("may bypass the proxy")));
+}
+
+TEST_F(ProxiedConnection, AnInjectedErrorKeepsItsPlaceInTheOrder) {
+    useRules("api:Produce => error NOT_LEADER_OR_FOLLOWER count=1");
+    const Frames requests{requestOf(kHeartbeat, 4, 1), requestOf(kProduce, 9, 2, kProduceBody),
+                          requestOf(kProduce, 9, 3, kProduceBody)};
+    EXPECT_THAT(fromClient(requests), ElementsAre(requests[0], requests[2]));
+    EXPECT_THAT(fromBroker({}), IsEmpty());
+    EXPECT_THAT(fromBroker({responseOf(kHeartbeat, 4, 1), responseOf(kProduce, 9, 3)}),
+                ElementsAre(responseOf(kHeartbeat, 4, 1),
+                            responseOf(kProduce, 9, 2,
+                                       R"({"responses":[{"name":"t","partitionResponses":[{"index":4,"errorCode":6},
+                                       {"index":7,"errorCode":6}]}]})"),
+                            responseOf(kProduce, 9, 3)));
+    EXPECT_THAT(m_published[1].notes.at(0).text(), HasSubstr("altered by the proxy: api:Produce => error"));
+}
+
+TEST_F(ProxiedConnection, ADelayHoldsUpWhatFollows) {
+    useRules("correlationId:1 => delay 5ms");
+    const Frames requests{requestOf(kHeartbeat, 4, 1), requestOf(kHeartbeat, 4, 2)};
+    EXPECT_THAT(fromClient(requests), IsEmpty());
+    EXPECT_EQ(m_machine.nextDueNs(m_now), m_now.steadyNs + 5'000'000);
+    m_now.steadyNs += 5'000'000;
+    EXPECT_EQ(fromClient({}), requests);
+}
+
+TEST_F(ProxiedConnection, NothingFollowsADroppedFrame) {
+    useRules("correlationId:3 => drop\ncorrelationId:1 error:NONE => drop response");
+    EXPECT_EQ(fromClient({requestOf(kHeartbeat, 4, 1), requestOf(kHeartbeat, 4, 2), requestOf(kHeartbeat, 4, 3),
+                          requestOf(kHeartbeat, 4, 4)})
+                  .size(),
+              2U);
+    EXPECT_THAT(fromBroker({responseOf(kHeartbeat, 4, 1), responseOf(kHeartbeat, 4, 2)}), IsEmpty());
+    EXPECT_FALSE(m_machine.shouldClose());
+    EXPECT_EQ(std::ranges::count(m_published, true, &Exchange::internal), 2) << "the broker's side has the responses";
+}
+
+TEST_F(ProxiedConnection, ASetFieldKeepsTheOriginalBytes) {
+    useRules("=> set response.errorCode=REBALANCE_IN_PROGRESS for=1s");
+    EXPECT_THAT(roundTrip(kHeartbeat, 4, "{}"), ElementsAre(responseOf(kHeartbeat, 4, 1, R"({"errorCode":27})")));
+    ASSERT_EQ(m_published.size(), 2U);
+    EXPECT_EQ(*m_published[1].response, responseOf(kHeartbeat, 4, 1));
+    m_now.steadyNs += 1'000'000'000;
+    EXPECT_THAT(roundTrip(kHeartbeat, 4, "{}"), ElementsAre(responseOf(kHeartbeat, 4, 1)));
+}
+
+TEST_F(ProxiedConnection, APausedRequestGoesOnAsEdited) {
+    useRules("=> pause");
+    EXPECT_THAT(fromClient({requestOf(kHeartbeat, 4, 5)}), IsEmpty());
+    ASSERT_NE(m_machine.paused(), nullptr);
+    m_machine.resume(std::make_shared<const ByteBuffer>(requestOf(kHeartbeat, 4, 0, R"({"groupId":"g"})")));
+    EXPECT_THAT(fromClient({}), ElementsAre(requestOf(kHeartbeat, 4, 5, R"({"groupId":"g"})")));
+}
+
+TEST_F(ProxiedConnection, ReadOnlyModeForwardsNoWrite) {
+    m_policy.setReadOnly(true);
+    const auto metadata = [](const char* creates) {
+        return requestOf(kMetadata, 12, 2,
+                         fmt::format(R"({{"topics":[{{"name":"t"}}],"allowAutoTopicCreation":{}}})", creates));
+    };
+    EXPECT_THAT(fromClient({requestOf(kProduce, 9, 1, kProduceBody), metadata("true")}),
+                ElementsAre(metadata("false")));
+    EXPECT_EQ(fromBroker({}).size(), 1U);
+    useRules("=> set request.validateOnly=false");
+    EXPECT_THAT(fromClient({requestOf(kCreateTopics, 7, 3, R"({"topics":[{"name":"t"}],"validateOnly":true})"),
+                            *fromHex("00000008 7fff 0000 00000004"), *fromHex("ffffffff")}),
+                IsEmpty());
+    EXPECT_TRUE(m_machine.shouldClose());
+}
+
+TEST_F(ProxiedConnection, RawSaslTokensPassAndAreMarkedAsSecrets) {
+    fromClient({requestOf(kSaslHandshake, 0, 1, R"({"mechanism":"PLAIN"})")});
+    fromBroker({responseOf(kSaslHandshake, 0, 1)});
+    const Frames token{*fromHex("00000004 00750070")};
+    const Frames accepted{*fromHex("00000000")};
+    EXPECT_EQ(fromClient(token), token);
+    EXPECT_EQ(fromBroker(accepted), accepted);
+    EXPECT_EQ(m_published.back().saslMechanism, "PLAIN");
+    EXPECT_EQ(roundTrip(kHeartbeat, 4, "{}").size(), 1U);
+    EXPECT_EQ(m_published.back().apiKey, kHeartbeat);
+}
+
+TEST_F(ProxiedConnection, ASlowSideStopsTheOther) {
+    const std::string large = fmt::format(R"({{"authBytes":"{}"}})", std::string(1'600'000, 'A'));
+    m_machine.fromClient(requestOf(36, 1, 1, large), m_now);
+    EXPECT_FALSE(m_machine.acceptsRequests());
+    fromClient({});
+    EXPECT_TRUE(m_machine.acceptsRequests());
+    m_machine.fromBroker(responseOf(36, 1, 1, large), m_now);
+    EXPECT_FALSE(m_machine.acceptsResponses());
+    fromBroker({});
+    EXPECT_TRUE(m_machine.acceptsResponses());
+}
+
+TEST(ErrorResponse, IsValidAtEveryVersionOfTheClientsApis) {
+    const std::map<int, std::string_view> bodies{
+        {kProduce, kProduceBody},
+        {kFetch, R"({"topics":[{"topic":"t","partitions":[{"partition":4}]}]})"},
+        {kListOffsets, R"({"topics":[{"name":"t","partitions":[{"partitionIndex":4}]}]})"},
+        {kMetadata, R"({"topics":[{"name":"t"}]})"},
+        {kOffsetCommit, R"({"topics":[{"name":"t","partitions":[{"partitionIndex":4}]}]})"},
+        {kOffsetFetch, R"({"topics":[{"name":"t","partitionIndexes":[4]}],"groups":[{"groupId":"g"}]})"},
+        {kFindCoordinator, R"({"coordinatorKeys":["g"]})"},
+        {kDescribeGroups, R"({"groups":["g"]})"},
+        {kCreateTopics, R"({"topics":[{"name":"t"}]})"},
+        {kJoinGroup, "{}"},
+        {kSyncGroup, "{}"},
+        {kConsumerGroupHeartbeat, "{}"}};
+    for (const auto& [key, body] : bodies) {
+        for (int version = schemas().api(key)->request.min; version <= schemas().api(key)->request.max; ++version) {
+            SCOPED_TRACE(fmt::format("{} v{}", schemas().api(key)->name, version));
+            const auto request =
+                decodeRequestFrame(schemas(), std::make_shared<const ByteBuffer>(requestOf(key, version, 9, body)));
+            const FrameBytes frame = errorResponse(schemas(), {}, *request, 7);
+            ASSERT_NE(frame, nullptr);
+            const auto response = decodeResponseFrame(schemas(), key, version, frame);
+            EXPECT_THAT(response->diagnostics, IsEmpty());
+            EXPECT_EQ(summarizeErrors(bodyOf(response)).findings.at(0).code, 7);
+        }
+    }
+}
+
+}  // namespace
+}  // namespace brokerscope
