@@ -13,6 +13,8 @@
 #include "app/cli/messages/encode_command.h"
 #include "app/cli/messages/schema_command.h"
 #include "app/cli/offsets/offsets_command.h"
+#include "app/cli/proxy/findings_command.h"
+#include "app/cli/proxy/proxy_command.h"
 #include "app/cli/requests/check_command.h"
 #include "app/cli/requests/diagnose_command.h"
 #include "app/cli/requests/run_command.h"
@@ -26,13 +28,13 @@ namespace brokerscope {
 
 std::span<const CommandEntry> commandTable() {
     static constexpr std::array kCommands{
-        CommandEntry{addApisCommand},      CommandEntry{addSchemaCommand},   CommandEntry{addEncodeCommand},
-        CommandEntry{addDecodeCommand},    CommandEntry{addBatchCommand},    CommandEntry{addSendCommand},
-        CommandEntry{addCheckCommand},     CommandEntry{addVersionsCommand}, CommandEntry{addRecordsCommand},
-        CommandEntry{addDumpCommand},      CommandEntry{addCaptureCommand},  CommandEntry{addFetchCommand},
-        CommandEntry{addGroupsCommand},    CommandEntry{addOffsetsCommand},  CommandEntry{addRunCommand},
-        CommandEntry{addRecordingCommand}, CommandEntry{addDiagnoseCommand}, CommandEntry{addCompletionsCommand},
-        CommandEntry{addHelpCommand},
+        CommandEntry{addApisCommand},      CommandEntry{addSchemaCommand},      CommandEntry{addEncodeCommand},
+        CommandEntry{addDecodeCommand},    CommandEntry{addBatchCommand},       CommandEntry{addSendCommand},
+        CommandEntry{addCheckCommand},     CommandEntry{addVersionsCommand},    CommandEntry{addRecordsCommand},
+        CommandEntry{addDumpCommand},      CommandEntry{addCaptureCommand},     CommandEntry{addFetchCommand},
+        CommandEntry{addGroupsCommand},    CommandEntry{addOffsetsCommand},     CommandEntry{addRunCommand},
+        CommandEntry{addRecordingCommand}, CommandEntry{addDiagnoseCommand},    CommandEntry{addProxyCommand},
+        CommandEntry{addFindingsCommand},  CommandEntry{addCompletionsCommand}, CommandEntry{addHelpCommand},
     };
     return kCommands;
 }

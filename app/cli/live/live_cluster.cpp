@@ -95,15 +95,26 @@ int LiveCluster::beginRecording(const CommandContext& context, const ClusterSett
 }
 
 void LiveCluster::endRecording() {
-    if (m_recording == nullptr) {
-        return;
+    if (m_recording != nullptr) {
+        finishRecording(*m_context, *m_recording);
     }
-    const RecordingStatus status = m_recording->stop();
+}
+
+void finishRecording(const CommandContext& context, RunRecording& recording) {
+    const RecordingStatus status = recording.stop();
     if (status.error) {
-        m_context->fail(*status.error);
+        context.fail(*status.error);
     }
     if (status.lost > 0) {
-        m_context->remark("bscope: " + counted(status.lost, "exchange", "exchanges") + " not recorded");
+        context.remark("bscope: " + counted(status.lost, "exchange", "exchanges") + " not recorded");
+    }
+}
+
+void warnOfUnverifiedTls(const CommandContext& context, const ClusterSettings& settings) {
+    if (const auto& tls = securityOf(settings).tls; tls && !(tls->verifyCertificate && tls->verifyHostName)) {
+        context.remark(tls->verifyCertificate
+                           ? "warning: host names are not verified (ssl.endpoint.identification.algorithm)"
+                           : "warning: certificates are not verified (enable.ssl.certificate.verification)");
     }
 }
 
@@ -112,11 +123,7 @@ int LiveCluster::connect(const CommandContext& context) {
     if (!settings) {
         return context.fail(settings.error());
     }
-    if (const auto& tls = securityOf(*settings).tls; tls && !(tls->verifyCertificate && tls->verifyHostName)) {
-        context.remark(tls->verifyCertificate
-                           ? "warning: host names are not verified (ssl.endpoint.identification.algorithm)"
-                           : "warning: certificates are not verified (enable.ssl.certificate.verification)");
-    }
+    warnOfUnverifiedTls(context, *settings);
     if (const int status = beginRecording(context, *settings); status != kDone) {
         return status;
     }

@@ -76,6 +76,10 @@ private:
     const CommandContext* m_context = nullptr;  // null: nothing was connected
 };
 
+// Waits for the file, and reports on stderr what it lacks.
+void finishRecording(const CommandContext& context, RunRecording& recording);
+void warnOfUnverifiedTls(const CommandContext& context, const ClusterSettings& settings);
+
 // 3 for an error of connecting or waiting, 1 for an answer that does not decode, 2 for wrong usage.
 int statusOfError(const Error& error);
 

@@ -1,0 +1,203 @@
+#include "app/cli/proxy/proxy_command.h"
+
+#include "app/cli/live/cluster_options.h"
+#include "app/cli/live/live_cluster.h"
+#include "app/cli/live/qt_application.h"
+#include "app/cli/proxy/proxy_output.h"
+#include "app/cli/support/input_text.h"
+#include "app/cli/support/interruption.h"
+#include "core/capture/exchange_fields.h"
+#include "core/proxy/proxy.h"
+
+#include <CLI/CLI.hpp>
+#include <chrono>
+#include <cstdlib>
+#include <thread>
+
+namespace brokerscope {
+namespace {
+
+constexpr const char* kProxyFooter =
+    R"(Point a client's bootstrap.servers at --listen. Each broker gets a port above it, and addresses in responses are rewritten,
+so that all the client's traffic passes through. Prints one line per exchange, as capture does. The connection options
+apply to the brokers' side: clients connect without credentials, and the proxy logs in for them.
+
+A rule is FILTER => ACTION [count=N] [probability=P] [for=DURATION]. Actions: delay [response] DURATION, drop [response],
+close [response], error CODE, set request.PATH=VALUE, set response.PATH=VALUE, cap API=VERSION, or preset NAME:
+leader-moved, coordinator-lost, heartbeats-dropped, response-lost, throttled, old-broker.
+
+Formats: text; json (one object per exchange or finding).
+Ctrl+C or --for ends it with status 0.
+
+Examples:
+  bscope proxy -b kafka-1:9092 --listen 127.0.0.1:19092
+  bscope proxy --profile staging --filter 'error!=NONE' --record run.bsrec
+  bscope proxy -b kafka-1:9092 --findings --rule 'clientId:billing-2 => preset heartbeats-dropped')";
+
+constexpr ExchangeStoreLimits kProxyStoreLimits{20'000, 67'108'864};
+constexpr std::chrono::milliseconds kProxyIdlePause{20};
+constexpr std::chrono::milliseconds kProxyStatusInterval{200};
+
+struct ProxyCommandOptions {
+    std::string listen = ProxySettings().listen.toString();
+    std::string advertise;
+    bool allowsRemote = false;
+    bool passesSasl = false;
+    std::string certificate;
+    std::string key;
+    std::string generatedCertificate;
+    std::string filter;
+    std::string rulesFile;
+    std::vector<std::string> rules;
+    bool findings = false;
+    std::string duration;
+};
+
+Result<std::vector<FaultRule>> readRules(const CommandContext& context, const ProxyCommandOptions& options) {
+    std::vector<std::pair<std::string, std::string>> sources;  // name, text
+    if (!options.rulesFile.empty()) {
+        auto text = readInput(options.rulesFile, context.streams.in, messageInput(context.limits));
+        if (!text) {
+            return tl::unexpected(std::move(text.error()));
+        }
+        sources.emplace_back(options.rulesFile, std::move(*text));
+    }
+    for (const std::string& rule : options.rules) {
+        sources.emplace_back("--rule '" + rule + "'", rule);
+    }
+    std::vector<FaultRule> rules;
+    for (const auto& [name, text] : sources) {
+        auto parsed = parseFaultRules(text, context.registry());
+        if (!parsed) {
+            return failure(MessageId::Other, {name + ": " + parsed.error().text()});
+        }
+        for (FaultRule& rule : *parsed) {
+            if (rule.action == FaultAction::Pause) {
+                return failure(MessageId::Other, {name + ": line " + std::to_string(rule.line) +
+                                                  ": pause needs the window's Proxy page"});
+            }
+            rules.push_back(std::move(rule));
+        }
+    }
+    return rules;
+}
+
+Result<ProxySettings> readProxySettings(const CommandContext& context, const ProxyCommandOptions& options) {
+    auto upstream = clusterSettings(context);
+    const auto listen = parseListenAddress(options.listen);
+    if (!upstream || !listen) {
+        return upstream ? ofOption("--listen", listen.error()) : tl::unexpected(upstream.error());
+    }
+    ProxySettings settings{std::move(*upstream), *listen, options.advertise, options.allowsRemote,
+                           options.passesSasl,   {}};
+    Result<std::shared_ptr<const TlsContext>> tls;
+    if (!options.certificate.empty()) {
+        const char* password = std::getenv("BROKERSCOPE_TLS_PASSWORD");
+        tls = givenClientTls(options.certificate, options.key, password != nullptr ? password : "");
+    } else if (!options.generatedCertificate.empty()) {
+        tls = context.checkOutput(options.generatedCertificate, options.rulesFile).and_then([&] {
+            return generatedClientTls(options.advertise.empty() ? listen->host : options.advertise,
+                                      options.generatedCertificate);
+        });
+    }
+    return tls.map([&settings](std::shared_ptr<const TlsContext> made) {
+        settings.clientTls = std::move(made);
+        return std::move(settings);
+    });
+}
+
+Result<CapturePrinting> readProxyPrinting(const CommandContext& context, const ProxyCommandOptions& options) {
+    return context.format({"text", "json"}).and_then([&](const std::string& format) {
+        return Filter::parse(options.filter, exchangeVocabulary(context.registry())).map([&format](Filter filter) {
+            return CapturePrinting{std::move(filter), std::nullopt, false, false, format == "json"};
+        });
+    });
+}
+
+// Until Ctrl+C or the end of `duration`; returns the last status.
+ProxyStatus followProxy(const Proxy& proxy, ProxyOutput& output, std::chrono::milliseconds duration,
+                        const Interruption& interruption) {
+    using Clock = std::chrono::steady_clock;
+    const Clock::time_point began = Clock::now();
+    Clock::time_point reported;
+    while (!interruption.isAsked() && (duration.count() == 0 || Clock::now() - began < duration)) {
+        if (Clock::now() - reported >= kProxyStatusInterval) {
+            output.printStatus(proxy.status());
+            reported = Clock::now();
+        }
+        if (!output.printExchanges()) {
+            std::this_thread::sleep_for(kProxyIdlePause);
+        }
+    }
+    return proxy.status();
+}
+
+int runProxy(const CommandContext& context, const ProxyCommandOptions& options) {
+    const auto application = qtApplicationUnlessPresent();
+    auto printing = readProxyPrinting(context, options);
+    const auto duration = printing.and_then([&](const auto&) {
+        return options.duration.empty() ? std::chrono::milliseconds(0) : parseDuration("--for", options.duration);
+    });
+    const auto rules = duration.and_then([&](const auto&) { return readRules(context, options); });
+    const auto settings = rules.and_then([&](const auto&) { return readProxySettings(context, options); });
+    const auto store = std::make_shared<ExchangeStore>(kProxyStoreLimits);
+    auto recording = settings.and_then([&](const auto&) -> Result<std::unique_ptr<RunRecording>> {
+        const auto& path = context.connection.record;
+        return path ? RunRecording::begin(*path, store, settings->upstream, context.global.unmask) : nullptr;
+    });
+    auto proxy = recording.and_then([&](const auto&) { return Proxy::start(*settings, store, *rules); });
+    if (!proxy) {
+        return context.fail(proxy.error());
+    }
+    const Interruption interruption;
+    warnOfUnverifiedTls(context, settings->upstream);
+    context.remark("listening; set bootstrap.servers=" + (*proxy)->status().bootstrap.toString());
+    ProxyOutput output(context, *store, std::move(*printing), options.findings);
+    const ProxyStatus status = followProxy(**proxy, output, *duration, interruption);
+    proxy->reset();
+    while (output.printExchanges()) {
+    }
+    output.finish(status, *rules);
+    if (*recording != nullptr) {
+        finishRecording(context, **recording);
+    }
+    return kDone;
+}
+
+}  // namespace
+
+void addProxyCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
+    auto options = std::make_shared<ProxyCommandOptions>();
+    CLI::App* command = app.add_subcommand("proxy", "Show a client's traffic live, and inject faults");
+    command->footer(kProxyFooter);
+    command->add_option("--listen", options->listen, "Address for clients; port 0 takes free ports")
+        ->type_name("HOST:PORT")
+        ->capture_default_str();
+    command
+        ->add_option("--advertise", options->advertise, "Host name that clients are given, such as one for containers")
+        ->type_name("HOST");
+    command->add_flag("--allow-remote", options->allowsRemote, "Allow an address other than loopback");
+    command->add_flag("--sasl-passthrough", options->passesSasl, "Let clients log in themselves");
+    auto* certificate = command->add_option("--tls-cert", options->certificate,
+                                            "Offer TLS with this key store (password: $BROKERSCOPE_TLS_PASSWORD)");
+    command->add_option("--tls-key", options->key, "The key, if it is not in --tls-cert")
+        ->type_name("FILE")
+        ->needs(certificate);
+    command
+        ->add_option("--tls-generate", options->generatedCertificate,
+                     "Offer TLS with a new certificate, written to FILE")
+        ->type_name("FILE")
+        ->excludes(certificate->type_name("FILE"));
+    auto* filter = command->add_option("--filter", options->filter, "Show only exchanges that match the filter");
+    command->add_option("--rules", options->rulesFile, "Inject the faults in this file")->type_name("FILE");
+    command->add_option("--rule", options->rules, "Inject this fault (repeatable)")
+        ->type_name("RULE")
+        ->allow_extra_args(false);
+    command->add_flag("--findings", options->findings, "Print findings instead of exchanges")
+        ->excludes(filter->type_name("FILTER"));
+    command->add_option("--for", options->duration, "Stop after this time")->type_name("DURATION");
+    command->callback(
+        [&context, &action, options] { action = [&context, options] { return runProxy(context, *options); }; });
+}
+
+}  // namespace brokerscope

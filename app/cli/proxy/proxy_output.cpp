@@ -1,0 +1,83 @@
+#include "app/cli/proxy/proxy_output.h"
+
+#include "app/cli/proxy/finding_output.h"
+#include "app/cli/support/counted.h"
+#include "core/capture/recorded_exchanges.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kExchangesPerStep = 64;
+
+}  // namespace
+
+ProxyOutput::ProxyOutput(const CommandContext& context, const ExchangeStore& store, CapturePrinting printing,
+                         bool printsFindings)
+    : m_context(context), m_store(store), m_isJson(printing.isJson), m_printer(context, std::move(printing), 0) {
+    if (printsFindings) {
+        m_analysis.emplace(context.registry(), context.choice(), context.limits);
+    }
+}
+
+bool ProxyOutput::printExchanges() {
+    const auto exchanges = m_store.since(m_last, kExchangesPerStep);
+    CaptureOutput output;
+    for (const auto& exchange : exchanges) {
+        const auto number = static_cast<std::uint64_t>(exchange->id);
+        m_evicted += number - static_cast<std::uint64_t>(std::exchange(m_last, exchange->id)) - 1;
+        if (m_analysis) {
+            m_analysis->add(*exchange, number);
+        } else {
+            RecordedExchange recorded;
+            recorded.exchange = *exchange;
+            output.exchanges.push_back(capturedExchange(std::move(recorded), exchange->connection, number, 0));
+            output.exchanges.back().client = *exchange->client;
+        }
+    }
+    m_printer.print(std::move(output));
+    m_printer.flush();
+    return !exchanges.empty();
+}
+
+void ProxyOutput::printStatus(const ProxyStatus& status) {
+    for (; m_ports < status.ports.size(); ++m_ports) {
+        const ProxyPort& port = status.ports[m_ports];
+        m_context.remark(fmt::format("{} forwards to broker {} at {}", port.advertised.toString(), port.brokerId,
+                                     port.broker.toString()));
+    }
+    for (; m_notices < status.notices.size(); ++m_notices) {
+        m_context.fail(kDone, "warning: " + status.notices[m_notices]);
+    }
+    if (const std::uint64_t skipped = status.skipped + m_evicted; skipped > m_reportedSkipped) {
+        m_context.remark(
+            fmt::format("the output fell behind: {} forwarded but not shown",
+                        counted(skipped - std::exchange(m_reportedSkipped, skipped), "exchange", "exchanges")));
+    }
+    printFindings(false);
+}
+
+void ProxyOutput::printFindings(bool includesChanged) {
+    for (const Finding& finding : m_analysis ? m_analysis->findings() : std::vector<Finding>()) {
+        std::uint64_t& printed = m_printedCounts[{finding.code, finding.subject}];
+        if (printed == 0 || (includesChanged && printed != finding.count)) {
+            printFinding(m_context, finding, m_isJson);
+            printed = finding.count;
+        }
+    }
+    m_printer.flush();
+}
+
+void ProxyOutput::finish(const ProxyStatus& status, const std::vector<FaultRule>& rules) {
+    printStatus(status);
+    printFindings(true);
+    for (std::size_t i = 0; i < rules.size(); ++i) {
+        m_context.remark(fmt::format("{}: {}", counted(status.ruleHits[i], "hit", "hits"), rules[i].text));
+    }
+    m_context.remark(fmt::format("{} on {}",
+                                 counted(m_store.status().appended + status.skipped, "exchange", "exchanges"),
+                                 counted(status.connections, "connection", "connections")));
+}
+
+}  // namespace brokerscope

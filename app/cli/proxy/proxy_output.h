@@ -1,0 +1,41 @@
+#pragma once
+
+#include "app/cli/captures/capture_printer.h"
+#include "core/exchange/exchange_store.h"
+#include "core/findings/finding_analysis.h"
+#include "core/proxy/fault_rule.h"
+#include "core/proxy/proxy_status.h"
+
+namespace brokerscope {
+
+// What `bscope proxy` prints while it runs: exchanges or findings on stdout, ports and notices on stderr. Borrows the
+// context and the store. Not thread safe.
+class ProxyOutput {
+public:
+    ProxyOutput(const CommandContext& context, const ExchangeStore& store, CapturePrinting printing,
+                bool printsFindings);
+
+    // Prints some of the store's new exchanges; false: there were none.
+    bool printExchanges();
+    // Prints what has changed since the last call, and new findings.
+    void printStatus(const ProxyStatus& status);
+    // Prints the findings whose count has grown, and the totals.
+    void finish(const ProxyStatus& status, const std::vector<FaultRule>& rules);
+
+private:
+    void printFindings(bool includesChanged);
+
+    const CommandContext& m_context;
+    const ExchangeStore& m_store;
+    bool m_isJson;
+    CapturePrinter m_printer;
+    std::optional<FindingAnalysis> m_analysis;
+    std::map<std::pair<std::string, FindingSubject>, std::uint64_t> m_printedCounts;
+    ExchangeId m_last = ExchangeId::None;
+    std::uint64_t m_evicted = 0;  // from the store before they were printed
+    std::uint64_t m_reportedSkipped = 0;
+    std::size_t m_ports = 0;
+    std::size_t m_notices = 0;
+};
+
+}  // namespace brokerscope
