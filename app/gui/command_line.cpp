@@ -26,7 +26,7 @@ QString helpText() {
         "  --bootstrap HOST:PORT[,…]    bootstrap servers; connects to the first that responds\n"
         "  --profile NAME               connect with a saved profile\n"
         "  --config FILE                connect with a client configuration file for Kafka's tools or kcat\n"
-        "  --page NAME                  open on cluster, compose, traffic, groups, topics, files or reference\n"
+        "  --page NAME                  open on cluster, compose, traffic, groups, topics, files, reference or proxy\n"
         "  --theme NAME                 colour theme: light, dark, high-contrast-light, high-contrast-dark or system\n"
         "  --schemas PATH               additional message definitions: a folder, jar or source checkout (repeatable)\n"
         "  --first-steps                send a Metadata request, print the request and response, and exit\n"

@@ -106,7 +106,9 @@ enum class ActionId : int {
     ShowInReference,
     ClearRecentFiles,
     ShowUserGuide,
-    ShowAbout
+    ShowAbout,
+    ShowProxy,
+    ShowFindings
 };
 
 }  // namespace brokerscope

@@ -35,6 +35,9 @@ bool ConnectionMonitor::setSnapshot(const std::shared_ptr<const ClusterSnapshot>
 }
 
 void ConnectionMonitor::observe(const Exchange& exchange) {
+    if (exchange.client != nullptr) {
+        return;  // the proxy may have generated the response
+    }
     const auto before = std::pair(health(), message());
     if (exchange.response != nullptr) {
         // A lone broker has two addresses, if it was bootstrapped by another name than it advertises.

@@ -1,6 +1,5 @@
 #include "ui/shell/main_window.h"
 
-#include "core/topology/release_guess.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/profile_import.h"
 #include "ui/inspector/bytes_pane.h"
@@ -16,6 +15,7 @@
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/reference/reference_page.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topics_page.h"
@@ -31,6 +31,7 @@
 #include "ui/shell/destinations.h"
 #include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
+#include "ui/shell/proxy_link.h"
 #include "ui/shell/quick_go.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/window_title.h"
@@ -65,25 +66,9 @@ namespace {
 constexpr QSize kFirstSize(1440, 900);
 const QString kReferenceState = QStringLiteral("reference/state");
 const QString kTrafficState = QStringLiteral("traffic/state");
+const QString kProxyState = QStringLiteral("proxy/state");
 const QString kEnvironment = QStringLiteral("compose/environment");
 constexpr ExchangeStoreLimits kKeptOfARun{.count = 1'000'000};
-
-QString factsText(const SchemaRegistry& registry, const ClusterView& view) {
-    QStringList facts;
-    if (view.snapshot) {
-        facts.append(
-            view.snapshot->fromController
-                ? countText(view.snapshot->brokers.size(), MainWindow::tr("controller"), MainWindow::tr("controllers"))
-                : countText(view.snapshot->brokers.size(), MainWindow::tr("broker"), MainWindow::tr("brokers")));
-    }
-    if (view.versions) {
-        const QString release = QString::fromStdString(guessRelease(registry, *view.versions));
-        if (!release.isEmpty()) {
-            facts.append(MainWindow::tr("Kafka %1").arg(release));
-        }
-    }
-    return facts.join(QStringLiteral(" · "));
-}
 
 }  // namespace
 
@@ -113,6 +98,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     m_topics = new TopicsPage(m_workbench, m_context, this);
     m_files = new FilesPage(m_context, this);
     m_reference = new ReferencePage(*m_registry, this);
+    m_proxy = new ProxyPage(m_workbench, m_context, this);
     m_monitor = new ConnectionMonitor(m_workbench, this);
     m_launcher = new FileLauncher(*this, *m_actions);
     setUpLayout();
@@ -121,6 +107,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     setUpTopics();
     setUpFiles();
     setUpReference();
+    linkProxyPage(*this, *m_actions);
     setUpWorkbench();
     showState(ClusterState::Disconnected, {});
     restore();
@@ -157,7 +144,7 @@ void MainWindow::setUpLayout() {
     for (QWidget* page :
          {static_cast<QWidget*>(m_cluster), static_cast<QWidget*>(m_compose), static_cast<QWidget*>(m_traffic),
           static_cast<QWidget*>(m_groups), static_cast<QWidget*>(m_topics), static_cast<QWidget*>(m_files),
-          static_cast<QWidget*>(m_reference)}) {
+          static_cast<QWidget*>(m_reference), static_cast<QWidget*>(m_proxy)}) {
         m_pages->addWidget(page);
     }
     for (const Page page : kPages) {
@@ -238,7 +225,7 @@ void MainWindow::setUpFiles() {
 void MainWindow::setUpWorkbench() {
     connect(&m_workbench, &Workbench::stateChanged, this, &MainWindow::showState);
     connect(&m_workbench, &Workbench::clusterChanged, this, &MainWindow::showCluster);
-    connect(&m_workbench, &Workbench::exchangesAppended, this, [this] {
+    const auto takeExchanges = [this] {
         for (const auto& exchange : m_workbench.exchanges()->since(m_counted)) {
             m_counted = exchange->id;
             m_warnings += hasProblem(*exchange) ? 1 : 0;
@@ -246,7 +233,9 @@ void MainWindow::setUpWorkbench() {
         }
         m_traffic->takeNew();
         showStatus();
-    });
+    };
+    connect(&m_workbench, &Workbench::exchangesAppended, this, takeExchanges);
+    connect(m_proxy, &ProxyPage::exchangesAppended, this, takeExchanges);
     connect(m_monitor, &ConnectionMonitor::healthChanged, this, [this] {
         if (m_state == ClusterState::Connected) {
             m_bar->setHealth(m_monitor->health(), m_monitor->message());
@@ -278,6 +267,7 @@ void MainWindow::restore() {
     }
     m_reference->restoreState(m_settings.layouts.value(kReferenceState));
     m_traffic->tools().restoreState(m_settings.layouts.value(kTrafficState));
+    m_proxy->restoreState(m_settings.layouts.value(kProxyState));
     m_cluster->setAddress(m_settings.bootstrap);
     m_launcher->setRecentFiles(m_settings.recentFiles);
     if (!m_settings.dataFolder.isEmpty()) {
@@ -316,6 +306,7 @@ WindowSettings MainWindow::settings() const {
         settings.layouts.insert(kEnvironment, box.currentData().toByteArray());
     }
     settings.layouts.insert(kReferenceState, m_reference->state());
+    settings.layouts.insert(kProxyState, m_proxy->state());
     settings.layouts.insert(kTrafficState, m_traffic->tools().state());
     return settings;
 }
@@ -393,6 +384,7 @@ void MainWindow::connectTo(const QString& bootstrap) {
 
 // What was meant for one cluster must not reach another.
 void MainWindow::leaveCluster() {
+    m_proxy->stop();
     m_compose->collection().leaveCluster();
     m_compose->tools().leaveCluster();
     if (m_replay != nullptr) {
@@ -413,6 +405,7 @@ void MainWindow::setReadOnly(bool readOnly) {
     m_readOnly = readOnly;
     m_bar->setReadOnly(readOnly);
     m_workbench.setReadOnly(readOnly);
+    m_proxy->setReadOnly(readOnly);
 }
 
 void MainWindow::takeLook(const WindowSettings& other) {
@@ -458,6 +451,7 @@ void MainWindow::showState(ClusterState state, const QString& sentence) {
     }
     m_bar->setState(state, sentence);
     m_compose->setState(state);
+    m_proxy->setConnected(state == ClusterState::Connected);
     m_cluster->setState(state, sentence);
     m_status->setActivity(state == ClusterState::Connecting ? sentence : tr("Ready"));
     if (state == ClusterState::Disconnected) {
@@ -485,7 +479,7 @@ void MainWindow::showCluster(const ClusterView& view) {
         m_replay->setCluster(m_clusterName);
     }
     if (view.snapshot) {
-        m_bar->setCluster(answering, factsText(*m_registry, view));
+        m_bar->setCluster(answering, clusterSummary(*m_registry, view));
         // Only now does every page know the cluster.
         if (std::exchange(m_announcing, false)) {
             Q_EMIT connected(view);

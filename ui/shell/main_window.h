@@ -58,6 +58,7 @@ public:
     TopicsPage& topics() const { return *m_topics; }
     FilesPage& files() const { return *m_files; }
     ReferencePage& reference() const { return *m_reference; }
+    ProxyPage& proxy() const { return *m_proxy; }
     StatusLine& statusLine() const { return *m_status; }
     ComparisonWindow& comparison();  // made when it is first asked for
     ReplayWindow& replay();          // the same
@@ -140,6 +141,7 @@ private:
     TopicsPage* m_topics = nullptr;
     FilesPage* m_files = nullptr;
     ReferencePage* m_reference = nullptr;
+    ProxyPage* m_proxy = nullptr;
     ComparedMessage m_compared;  // chosen to compare others with
     ComparisonWindow* m_comparison = nullptr;
     ReplayWindow* m_replay = nullptr;

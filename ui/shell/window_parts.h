@@ -18,6 +18,7 @@ class Inspector;
 class KeptSizes;
 class MessageNavigator;
 class PageRail;
+class ProxyPage;
 class QuickGo;
 class ReferencePage;
 class ReplayWindow;

@@ -1,5 +1,7 @@
 #include "ui/shell/window_title.h"
 
+#include "core/topology/release_guess.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/topics/topic_picker.h"
@@ -37,6 +39,23 @@ QString windowTitleOf(const MainWindow& window, const QString& cluster) {
     QStringList parts{shownFileOf(window), cluster, MainWindow::tr("Brokerscope")};
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" – "));
+}
+
+QString clusterSummary(const SchemaRegistry& registry, const ClusterView& view) {
+    QStringList facts;
+    if (view.snapshot) {
+        facts.append(
+            view.snapshot->fromController
+                ? countText(view.snapshot->brokers.size(), MainWindow::tr("controller"), MainWindow::tr("controllers"))
+                : countText(view.snapshot->brokers.size(), MainWindow::tr("broker"), MainWindow::tr("brokers")));
+    }
+    if (view.versions) {
+        const QString release = QString::fromStdString(guessRelease(registry, *view.versions));
+        if (!release.isEmpty()) {
+            facts.append(MainWindow::tr("Kafka %1").arg(release));
+        }
+    }
+    return facts.join(QStringLiteral(" · "));
 }
 
 }  // namespace brokerscope

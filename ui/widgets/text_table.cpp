@@ -30,6 +30,21 @@ void TextTable::addTexts(const QStringList& texts) {
     appendRow(items);
 }
 
+void TextTable::setTexts(const std::vector<QStringList>& rows) {
+    int row = 0;
+    for (const QStringList& texts : rows) {
+        if (row == rowCount()) {
+            addTexts(texts);
+        }
+        for (int column = 0; column < texts.size(); ++column) {
+            item(row, column)->setText(texts[column]);
+            item(row, column)->setToolTip(texts[column]);
+        }
+        ++row;
+    }
+    setRowCount(row);
+}
+
 QTableView* TextTable::makeView(const QString& accessibleName, QWidget* parent) {
     QTableView* view = makePlainTable(*this, accessibleName, parent);
     for (int column = 0; column + 1 < columnCount(); ++column) {

@@ -2,6 +2,8 @@
 
 #include <QStandardItemModel>
 
+#include <vector>
+
 class QTableView;
 
 namespace brokerscope {
@@ -14,7 +16,9 @@ public:
     // The columns from `firstNumber` up to, but without, `endOfNumbers` are numbers.
     TextTable(const QStringList& titles, int firstNumber, int endOfNumbers, QObject* parent = nullptr);
 
-    void addTexts(const QStringList& texts);                               // as the last row
+    void addTexts(const QStringList& texts);  // as the last row
+    // Changes only the cells that differ, so that the selection and the scroll position stay.
+    void setTexts(const std::vector<QStringList>& rows);
     QTableView* makeView(const QString& accessibleName, QWidget* parent);  // whose columns fit what they hold
 
 private:

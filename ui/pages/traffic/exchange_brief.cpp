@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <map>
 
 namespace brokerscope {
@@ -45,6 +46,12 @@ QString briefOf(MessageId id) {
 }
 
 }  // namespace
+
+QString alterationText(const Exchange& exchange) {
+    const auto found =
+        std::ranges::find_if(exchange.notes, [](const Diagnostic& note) { return note.code().starts_with("PROXY_"); });
+    return found != exchange.notes.end() ? QString::fromStdString(found->text()) : QString();
+}
 
 QString briefText(const Exchange& exchange) {
     if (const auto& failed = exchange.failure) {

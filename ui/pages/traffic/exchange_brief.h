@@ -11,4 +11,7 @@ namespace brokerscope {
 // the sentence. Any thread.
 QString briefText(const Exchange& exchange);
 
+// How the proxy altered it, or that it is the broker's side of such an exchange; else empty.
+QString alterationText(const Exchange& exchange);
+
 }  // namespace brokerscope

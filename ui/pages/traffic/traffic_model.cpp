@@ -359,6 +359,9 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
 }
 
 QString TrafficModel::summary(const Exchange& exchange) const {
+    if (QString alteration = alterationText(exchange); !alteration.isEmpty()) {
+        return alteration;
+    }
     if (QString brief = briefText(exchange); !brief.isEmpty() && !isOddlyRead(exchange)) {
         return brief;
     }

@@ -11,6 +11,8 @@
 #include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/traffic/assumed_request_box.h"
 #include "ui/pages/traffic/cell_filter.h"
+#include "ui/pages/traffic/exchange_brief.h"
+#include "ui/pages/traffic/findings_panel.h"
 #include "ui/pages/traffic/traffic_exporter.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_sources.h"
@@ -79,6 +81,8 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(m_sources);
     layout->addWidget(makeBar());
     layout->addWidget(m_messages);
+    setUpFindings();
+    layout->addWidget(m_findings);
     layout->addWidget(m_rows, 1);
     layout->addWidget(m_empty, 1);
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
@@ -87,7 +91,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
         m_messages->showMessage(StatusKind::Error, message, tr("Exchanges after the damage are missing."));
     });
     connect(m_sources, &TrafficSources::grew, this, [this] {
-        m_tools->setShowsClients(m_sources->hasClients());
+        followSource();
         m_model->append();
     });
     connect(m_exporter, &TrafficExporter::finished, this, [this](bool isGood, const QString& sentence) {
@@ -135,7 +139,7 @@ void TrafficPage::showSource() {
     m_model->setStore(m_sources->store());
     // A recording of a group watch has nothing else.
     m_internal->setChecked(m_sources->isCapture());
-    m_tools->setShowsClients(m_sources->hasClients());
+    followSource();
     m_table->scrollToTop();
     m_tools->setFollowing(!m_sources->isCapture());
 }
@@ -170,10 +174,53 @@ QWidget* TrafficPage::makeBar() {
     m_replay->setToolTip(tr("Resend the shown requests and compare the responses"));
     connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
     m_export = makeExport(bar);
-    for (QPushButton* button : {open, m_replay, m_export}) {
+    m_findingsButton = new QPushButton(icon(QStringLiteral("warning")), tr("Findings"), bar);
+    m_findingsButton->setToolTip(tr("Look for problems in the clients' traffic"));
+    m_findingsButton->setCheckable(true);
+    for (QPushButton* button : {m_findingsButton, open, m_replay, m_export}) {
         layout->addWidget(button);
     }
     return bar;
+}
+
+void TrafficPage::setUpFindings() {
+    m_findings = new FindingsPanel(m_context, this);
+    m_findings->hide();
+    connect(m_findingsButton, &QPushButton::toggled, this, [this](bool isShown) {
+        m_findings->setVisible(isShown);
+        followSource();
+    });
+    connect(m_findings, &FindingsPanel::findingsChanged, this, [this] {
+        const std::size_t count = m_findings->findings().size();
+        m_findingsButton->setText(count == 0 ? tr("Findings") : tr("Findings (%1)").arg(count));
+    });
+    connect(m_findings, &FindingsPanel::evidenceChosen, this, [this](quint64 number) {
+        const ExchangeId id{number};
+        const auto exchange = m_sources->store()->find(id);
+        if (exchange == nullptr) {
+            m_messages->showMessage(StatusKind::Info, tr("That exchange is no longer stored."));
+            return;
+        }
+        m_tools->setFollowing(false);
+        showExchange(exchange);
+        choose(id);
+    });
+}
+
+void TrafficPage::followSource() {
+    m_tools->setShowsClients(m_sources->isCapture() ? m_sources->hasClients() : m_runHasClients);
+    if (m_findingsButton->isChecked() || m_runHasClients || !m_findings->findings().empty()) {
+        m_findings->analyse(m_sources->store());
+    }
+}
+
+void TrafficPage::expectClients() {
+    m_runHasClients = true;
+    followSource();
+}
+
+void TrafficPage::showFindings() {
+    m_findingsButton->setChecked(true);
 }
 
 void TrafficPage::addCellFilter() {
@@ -317,6 +364,9 @@ void TrafficPage::setCluster(const ClusterView& view) {
 
 void TrafficPage::takeNew() {
     m_model->append();
+    if (m_findingsButton->isChecked() || m_runHasClients) {
+        m_findings->analyse(m_sources->store());
+    }
 }
 
 void TrafficPage::updateCount() {
@@ -475,7 +525,10 @@ void TrafficPage::showTree() {
     m_assumedBox->setVisible(!request && lacksRequest(*m_chosen));
     const QString version = m_shown->apiVersion ? QStringLiteral(" v%1").arg(*m_shown->apiVersion) : QString();
     const QString heading = apiText(m_context.registry(), *m_shown) + version;
-    title.setHeading(isAssumed ? tr("%1 (assumed)").arg(heading) : heading);
+    const bool isAltered = !m_chosen->internal && !alterationText(*m_chosen).isEmpty();
+    title.setHeading(isAssumed   ? tr("%1 (assumed)").arg(heading)
+                     : isAltered ? tr("%1 (altered)").arg(heading)
+                                 : heading);
     if (request) {
         title.setStatus({});
         title.setFacts(tr("%1 · %2 · correlation ID %3")
@@ -487,7 +540,7 @@ void TrafficPage::showTree() {
         title.setStatus(outcomeText(m_context.registry(), *m_shown), outcomeKind(*m_shown));
         title.setFacts(isAssumed ? tr("request not captured · %1").arg(factsText(*m_shown)) : factsText(*m_shown));
         m_inspector->setEmptyText(tr("This request has no response."));
-        showFailure(m_inspector->emptyPage(), *m_chosen);
+        showFailure(m_inspector->emptyPage(), *m_chosen, alterationText(*m_chosen));
     }
     m_inspector->setDocument(request ? m_request : m_response);
 }

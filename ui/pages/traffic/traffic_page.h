@@ -23,6 +23,7 @@ namespace brokerscope {
 class AssumedRequestBox;
 class ElidedLabel;
 class FilterField;
+class FindingsPanel;
 class Inspector;
 class ListPlaceholder;
 class MessageBar;
@@ -44,7 +45,10 @@ public:
                 QWidget* parent = nullptr);
 
     void setCluster(const ClusterView& view);
-    void takeNew();    // the run has new exchanges
+    void takeNew();  // the run has new exchanges
+    // The run has clients' exchanges from now on: shows their columns, and looks for findings in the background.
+    void expectClients();
+    void showFindings();
     void readAgain();  // what is shown, with the limits as they are now
     void openCapture(const QString& path) { openCapture(QStringList{path}); }
     void openCapture(const QStringList& paths);  // as one stream
@@ -68,6 +72,7 @@ public:
     AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
     TrafficSources& sources() const { return *m_sources; }
     QTableView& table() const { return *m_table; }
+    FindingsPanel& findings() const { return *m_findings; }
     TrafficTools& tools() const { return *m_tools; }
     Inspector& inspector() const { return *m_inspector; }
     QPushButton& compose() const { return *m_compose; }
@@ -89,6 +94,8 @@ private:
     QPushButton* makeExport(QWidget* bar);
     QWidget* makeDetails();
     void setUpTable();
+    void setUpFindings();
+    void followSource();
     void addCellFilter();
     void readFilter();
     void afterLooking();
@@ -122,6 +129,9 @@ private:
     TrafficExporter* m_exporter = nullptr;
     QAction* m_withSecrets = nullptr;
     std::weak_ptr<const ExchangeStore> m_recorded;  // whose marks the last export took along
+    FindingsPanel* m_findings = nullptr;
+    QPushButton* m_findingsButton = nullptr;
+    bool m_runHasClients = false;
     QPushButton* m_replay = nullptr;
     QPushButton* m_export = nullptr;
     AssumedRequestBox* m_assumedBox = nullptr;

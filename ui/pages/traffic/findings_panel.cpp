@@ -1,0 +1,141 @@
+#include "ui/pages/traffic/findings_panel.h"
+
+#include "core/findings/finding_analysis.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/font_follower.h"
+#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/status_kind.h"
+#include "ui/widgets/text_table.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QTableView>
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kAnalysedPerStep = 2000;
+constexpr int kFindingsTableHeight = 124;
+
+}  // namespace
+
+struct FindingsPanel::Progress {
+    explicit Progress(const ReadingContext& context) : analysis(context.registry(), {}, context.limits()) {}
+
+    FindingAnalysis analysis;            // the pool's
+    ExchangeId last = ExchangeId::None;  // that was handed to the pool
+};
+
+FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
+    : QFrame(parent)
+    , m_context(std::move(context))
+    , m_model(new TextTable({tr("Finding"), tr("Subject"), tr("Details")}, 0, 0, this))
+    , m_table(m_model->makeView(tr("Findings"), this))
+    , m_advice(new QLabel(this))
+    , m_evidence(new QLabel(this)) {
+    setFrameShape(QFrame::StyledPanel);
+    followFont(*m_table, [this] { m_table->setFixedHeight(scaledToFont(kFindingsTableHeight)); });
+    new ListPlaceholder(*m_table, tr("No findings"));
+    m_advice->setWordWrap(true);
+    m_advice->setTextFormat(Qt::PlainText);
+    m_advice->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_evidence->setTextFormat(Qt::RichText);
+    m_evidence->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    m_evidence->setAccessibleName(tr("Evidence"));
+    connect(m_evidence, &QLabel::linkActivated, this,
+            [this](const QString& id) { Q_EMIT evidenceChosen(id.toULongLong()); });
+    m_table->setFrameShape(QFrame::NoFrame);
+    auto* details = new QHBoxLayout;
+    details->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, Metrics::Spacing);
+    details->addWidget(m_advice, 1);
+    details->addWidget(m_evidence);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 1, 1, 1);
+    layout->addWidget(m_table);
+    layout->addLayout(details);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FindingsPanel::showSelected);
+}
+
+void FindingsPanel::analyse(const std::shared_ptr<const ExchangeStore>& store) {
+    const bool isOther = std::exchange(m_store, store).lock() != store;
+    if (isOther) {
+        std::erase_if(m_progress, [](const auto& entry) { return entry.first.expired(); });
+        showFindings({});
+    }
+    if (m_work.isRunning()) {
+        return;
+    }
+    std::shared_ptr<Progress>& progress = m_progress[store];
+    progress = progress != nullptr ? progress : std::make_shared<Progress>(m_context);
+    auto exchanges = store->since(progress->last, kAnalysedPerStep);
+    if (exchanges.empty()) {
+        showFindings(progress->analysis.findings());
+        return;
+    }
+    progress->last = exchanges.back()->id;
+    m_work.start(
+        this,
+        [progress, exchanges = std::move(exchanges)](const CancelToken&) {
+            for (const auto& exchange : exchanges) {
+                progress->analysis.add(*exchange, static_cast<std::uint64_t>(exchange->id));
+            }
+            return progress->analysis.findings();
+        },
+        [this, analysed = m_store](const std::vector<Finding>& findings) {
+            if (const auto shown = m_store.lock()) {
+                if (shown == analysed.lock()) {
+                    showFindings(findings);
+                }
+                analyse(shown);
+            }
+        });
+}
+
+void FindingsPanel::showFindings(std::vector<Finding> findings) {
+    if (findings == m_findings) {
+        return;
+    }
+    const int before = m_table->currentIndex().row();
+    const auto same = std::ranges::find_if(findings, [&](const Finding& finding) {
+        const Finding* selected = before >= 0 ? &m_findings[static_cast<std::size_t>(before)] : nullptr;
+        return selected != nullptr && finding.code == selected->code && finding.subject == selected->subject;
+    });
+    const int selected = same != findings.end() ? static_cast<int>(same - findings.begin()) : 0;
+    m_findings = std::move(findings);
+    std::vector<QStringList> rows;
+    for (const Finding& finding : m_findings) {
+        rows.push_back({QString::fromStdString(finding.code), QString::fromStdString(finding.subject.toString()),
+                        QString::fromStdString(finding.message)});
+    }
+    m_model->setTexts(rows);
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        const Severity severity = m_findings[static_cast<std::size_t>(row)].severity;
+        const StatusKind kind = severity == Severity::Note    ? StatusKind::Info
+                                : severity == Severity::Error ? StatusKind::Error
+                                                              : StatusKind::Warning;
+        m_model->item(row)->setIcon(icon(statusIconName(kind), statusIconRole(kind)));
+        m_model->item(row)->setAccessibleDescription(statusName(kind));
+    }
+    if (selected != before) {
+        m_table->setCurrentIndex(m_model->index(selected, 0));
+    }
+    showSelected();
+    Q_EMIT findingsChanged();
+}
+
+void FindingsPanel::showSelected() {
+    const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
+    const Finding finding = row < m_findings.size() ? m_findings[row] : Finding();
+    m_advice->setText(QString::fromStdString(finding.advice));
+    QStringList links;
+    for (const std::uint64_t number : finding.evidence) {
+        links.append(QStringLiteral("<a href=\"%1\">%1</a>").arg(number));
+    }
+    m_evidence->setText(links.isEmpty() ? QString()
+                                        : tr("Evidence: exchange %1").arg(links.join(QStringLiteral(", "))));
+}
+
+}  // namespace brokerscope
