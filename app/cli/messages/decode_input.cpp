@@ -20,7 +20,10 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
         auto readings = readNotation(fmt::format("{}", fmt::join(words, " ")), context.limits);
         // Hex may be split between the two digits of a byte.
         auto digits = fromHex(fmt::format("{}", fmt::join(words, "")));
-        return readings || !digits ? readings : NotationReadings{{Notation::Hex, std::move(*digits)}};
+        if (readings || !digits) {
+            return readings;
+        }
+        return NotationReadings{{Notation::Hex, std::move(*digits)}};
     }
     return readMessageFile(file, context.streams.in, context.limits)
         .and_then([&](const std::string& content) -> Result<NotationReadings> {

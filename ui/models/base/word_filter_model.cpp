@@ -5,8 +5,15 @@
 namespace brokerscope {
 
 void WordFilterModel::setFilterText(const QString& text) {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    beginFilterChange();
+#endif
     m_words = text.toLower().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    endFilterChange();
+#else
     invalidateFilter();
+#endif
 }
 
 bool WordFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex& sourceParent) const {

@@ -9,8 +9,15 @@ FileFilterModel::FileFilterModel(QObject* parent) : WordFilterModel(parent) {
 }
 
 void FileFilterModel::setShowsEmpty(bool shown) {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    beginFilterChange();
+#endif
     m_showsEmpty = shown;
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    endFilterChange();
+#else
     invalidateFilter();
+#endif
 }
 
 QString FileFilterModel::searchedText(const QModelIndex& row) const {
