@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures side by side in one run: scripts/bench.sh codec [--release R] [--seconds S], scripts/bench.sh fetch [--release R] [--records N],
 # scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
-# scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify
+# scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify, scripts/bench.sh proxy
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
 #   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio. --secure: over SASL_SSL.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
@@ -12,13 +12,14 @@
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
+#   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 # records, capture, ui and offsets make their data in build/bench, where it is kept; all but ui print the greatest memory of each.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,15s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,16s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -292,7 +293,18 @@ bench_identify() {
     tests/unit/core/capture/kcat.pcap "tests/conformance/vectors/$release.jsonl.zst"
 }
 
+bench_proxy() {
+  scripts/install.sh build kafka test >&2
+  cmake --preset release >/dev/null
+  cmake --build build/release --target bscope >&2
+  local broker
+  trap 'scripts/kafka.sh stop --name bench-proxy >&2' EXIT
+  broker=$(scripts/kafka.sh start --name bench-proxy --port 0)
+  scripts/bench_proxy.py build/release/app/cli/bscope "$(sed -n 's/^bootstrap=//p' <<<"$broker")" "$(sed -n 's/^data=//p' <<<"$broker")"
+}
+
 case $what in
+  proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;
   fetch) bench_fetch ;;

@@ -11,8 +11,8 @@ import unittest
 from pathlib import Path
 
 from bscope import Follower, bscope, objects, wait_until
+from real_kafka import KAFKA, Peer, kafka
 
-KAFKA = Path(__file__).resolve().parents[2] / "scripts" / "kafka.sh"
 NAME = "failover"
 NODES = (1, 2, 3)
 SETTINGS = (
@@ -29,27 +29,6 @@ SETTINGS = (
 # Clients leave a frozen broker soon, and no member is lost however slow the machine is.
 QUICK = {"request.timeout.ms": "3000", "socket.connection.setup.timeout.ms": "1000", "metadata.max.age.ms": "1000"}
 CLASSIC = QUICK | {"session.timeout.ms": "300000", "heartbeat.interval.ms": "300"}
-
-
-def kafka(*arguments):
-    output = subprocess.run([KAFKA, *arguments], stdout=subprocess.PIPE, text=True, check=True).stdout
-    return dict(line.split("=", 1) for line in output.splitlines() if line)
-
-
-class Peer:
-    """tests/kafka/peers/README.md"""
-
-    def __init__(self, bootstrap):
-        self.process = subprocess.Popen([KAFKA, "peer", "--bootstrap", bootstrap], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-
-    def do(self, command, **arguments):
-        self.process.stdin.write(json.dumps({"id": 1, "do": command} | arguments).encode() + b"\n")
-        self.process.stdin.flush()
-        return next(line for line in map(json.loads, self.process.stdout) if "id" in line)
-
-    def close(self):
-        self.process.kill()
-        self.process.communicate()
 
 
 class Cluster(unittest.TestCase):

@@ -83,3 +83,12 @@ class Follower:
         self.process.wait()
         for reader in self.readers:
             reader.join()
+
+
+class Proxy(Follower):
+    """`bscope proxy` on free ports; `address` is for the clients."""
+
+    def __init__(self, *arguments, rules=()):
+        super().__init__("proxy", "--listen", "0", *arguments, *(word for rule in rules for word in ("--rule", rule)))
+        self.wait_for_message("bootstrap.servers=")
+        self.address = next(line for line in self.messages if "bootstrap.servers=" in line).split("=")[1].strip()

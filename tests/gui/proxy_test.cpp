@@ -1,0 +1,98 @@
+#include "tests/gui/connected_window.h"
+
+#include "core/schema/api_keys.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/proxy/fault_rules_panel.h"
+#include "ui/pages/proxy/proxy_form.h"
+#include "ui/pages/proxy/proxy_page.h"
+#include "ui/pages/traffic/findings_panel.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_page.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QTableView>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+// The window's proxy, with a second workbench as its client.
+class ProxiedWindow : public ConnectedWindow {
+protected:
+    void SetUp() override {
+        ConnectedWindow::SetUp();
+        page().form().listenField().setText(QStringLiteral("0"));
+        page().start();
+        ASSERT_TRUE(page().isRunning()) << page().messages().cause().toStdString();
+        ClusterSettings settings;
+        settings.bootstrap = {page().status().bootstrap};
+        settings.clientId = "guest";
+        ASSERT_TRUE(m_client.connectToCluster(settings).result());
+    }
+
+    ProxyPage& page() { return m_window.proxy(); }
+
+    void enableLastRule() {
+        QStandardItemModel& rules = page().rules().model();
+        rules.item(rules.rowCount() - 1)->setCheckState(Qt::Checked);
+    }
+
+    QFuture<Result<SendResult>> listGroups() {
+        SendRequest request;
+        request.apiKey = api_key::kListGroups;
+        return m_client.send(std::move(request));
+    }
+
+    Workbench m_client;
+};
+
+TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
+    page().rules().addRule(QStringLiteral("clientId:guest api:ListGroups => error GROUP_AUTHORIZATION_FAILED"));
+    EXPECT_TRUE(listGroups().result()->exchange->errors.isEmpty());
+    enableLastRule();
+    EXPECT_EQ(listGroups().result()->exchange->errors.count, 1U);
+
+    FindingsPanel& panel = m_window.traffic().findings();
+    ASSERT_TRUE(waitUntil([&] { return !panel.findings().empty(); }));
+    EXPECT_EQ(panel.findings().front().code, "ACL_DENIED");
+    const QString evidence = QString::number(panel.findings().front().evidence.front());
+    EXPECT_TRUE(panel.evidenceLinks().text().contains(evidence));
+    Q_EMIT panel.evidenceLinks().linkActivated(evidence);
+    EXPECT_EQ(m_window.traffic().chosenAsShown()->apiKey, api_key::kListGroups);
+    const TrafficModel& rows = m_window.traffic().model();
+    const QModelIndex summary =
+        rows.indexOf(m_window.traffic().chosenAsShown()->id).siblingAtColumn(TrafficModel::SummaryColumn);
+    EXPECT_THAT(summary.data().toString().toStdString(), ::testing::StartsWith("altered by the proxy: clientId:guest"));
+    EXPECT_EQ(page().clientTable().model()->index(0, 0).data().toString(), u"guest");
+}
+
+TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {
+    page().rules().addRule(QStringLiteral("api:ListGroups => pause"));
+    enableLastRule();
+    const auto listing = listGroups();
+    ASSERT_TRUE(waitUntil([&] { return !page().status().paused.empty(); }));
+    ASSERT_TRUE(clickLast(page().pausedBar(), QStringLiteral("Edit in Compose")));
+    ASSERT_TRUE(waitUntil([&] { return m_window.compose().apiKey() == api_key::kListGroups; }));
+    EXPECT_FALSE(listing.isFinished());
+    ASSERT_TRUE(clickLast(page().pausedBar(), QStringLiteral("Forward edited")));
+    EXPECT_NE(listing.result()->exchange->response, nullptr);
+}
+
+TEST_F(ProxiedWindow, RulesComeBackSwitchedOffAndABadOneSaysWhy) {
+    page().rules().addPreset(faultPresets().front());
+    enableLastRule();
+    MainWindow later(nullptr, m_window.settings());
+    FaultRulesPanel& restored = later.proxy().rules();
+    EXPECT_EQ(restored.texts(), QStringList{QStringLiteral("=> preset leader-moved")});
+    EXPECT_TRUE(restored.enabledRules().empty());
+    page().rules().model().item(0)->setText(QStringLiteral("=> explode"));
+    EXPECT_THAT(page().rules().messages().cause().toStdString(),
+                ::testing::StartsWith("line 1, column 4: expected an action"));
+    EXPECT_TRUE(page().rules().enabledRules().empty());
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,19 @@
+# The proxy between real clients and real brokers, and the findings on what it recorded of them.
+if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
+set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
+  PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
+
+add_test(NAME ${preset}/proxy:findings COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/findings_test.py)
+# Debian's own Python has its confluent_kafka.
+foreach(suite secured cluster)
+  add_test(NAME ${preset}/proxy:${suite} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+endforeach()
+foreach(suite findings secured cluster)
+  set_tests_properties(${preset}/proxy:${suite} PROPERTIES TIMEOUT 900 ENVIRONMENT "${environment}")
+endforeach()
+set_tests_properties(${preset}/proxy:secured PROPERTIES LABELS kafka FIXTURES_REQUIRED secure)
+set_tests_properties(${preset}/proxy:cluster PROPERTIES LABELS kafka-full PROCESSORS 2)

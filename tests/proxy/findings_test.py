@@ -1,0 +1,64 @@
+#!/usr/bin/env python3
+"""`bscope findings` on stored traffic of real clients. record_findings.py regenerates the recordings."""
+
+import json
+import unittest
+from pathlib import Path
+
+from bscope import bscope, objects
+
+PROJECT = Path(__file__).resolve().parents[2]
+RECORDINGS = Path(__file__).parent / "recordings"
+CATALOG = json.loads((PROJECT / "resources/findings.json").read_text())
+
+
+def findings(path):
+    result = bscope("findings", path, "--format", "json")
+    return result.returncode, {finding["code"]: finding for finding in objects(result)}
+
+
+def code_of(path):
+    return path.name.split(".")[0].split("__")[0].upper()
+
+
+class Findings(unittest.TestCase):
+    def test_every_finding_has_a_recording_and_is_documented(self):
+        self.assertEqual({code_of(path) for path in RECORDINGS.glob("*.bad.*")}, set(CATALOG))
+        manual = (PROJECT / "docs/findings.md").read_text()
+        self.assertEqual([code for code in CATALOG if f"`{code}`" not in manual], [])
+
+    def test_a_problem_is_found_with_its_evidence(self):
+        for path in sorted(RECORDINGS.glob("*.bad.*")):
+            with self.subTest(path.name):
+                status, found = findings(path)
+                self.assertIn(code_of(path), found)
+                self.assertEqual(status, int(any(finding["severity"] != "note" for finding in found.values())))
+                self.assertTrue(found[code_of(path)]["evidence"])
+
+    def test_the_healthy_twin_has_no_warning(self):
+        for bad in sorted(RECORDINGS.glob("*.bad.*")):
+            with self.subTest(bad.name):
+                status, found = findings(bad.with_name(bad.name.replace(".bad.", ".healthy.")))
+                self.assertEqual(status, 0, found)
+                self.assertNotIn(code_of(bad), found)
+
+    def test_other_healthy_clients_have_no_warning(self):
+        for client in ("franz-go", "kafka-go", "kafka-python"):
+            self.assertEqual(findings(PROJECT / f"tests/faults/data/{client}.pcapng")[0], 0, client)
+
+    def test_a_killed_member_is_named_with_its_last_heartbeat(self):
+        capture = PROJECT / "tests/kafka/data/groups/classic-range.pcap"
+        timeout = findings(capture)[1]["SESSION_TIMEOUT"]
+        self.assertEqual(timeout["subject"], {"clientId": "b", "group": "classic-range", "topic": None})
+        shown = [
+            bscope("capture", capture, "--filter", f"frame:{n}", "--fields", "api,clientId").stdout for n in timeout["evidence"]
+        ]
+        self.assertEqual(shown, ["Heartbeat\tb\n", "JoinGroup\ta\n"])
+
+    def test_numbered_producers_count_as_one_subject(self):
+        finding = findings(RECORDINGS / "client_per_record.bad.bsrec.xz")[1]["CLIENT_PER_RECORD"]
+        self.assertEqual((finding["subject"]["clientId"], finding["count"]), ("producer-*", 12))
+
+
+if __name__ == "__main__":
+    unittest.main()
