@@ -32,7 +32,7 @@ void FindingTallies::miss(std::string_view code, const FindingSubject& subject) 
     }
 }
 
-void FindingTallies::hit(std::string_view code, const FindingSubject& subject, Occurrence occurrence) {
+void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
     const FindingKind& kind = findingCatalog().find(code)->second;
     Tally* tally = tallyOf(code, subject);
     if (tally == nullptr) {

@@ -25,7 +25,7 @@ public:
     static constexpr std::size_t kMaxTallies = 20'000;
 
     // `code` must be in the catalog.
-    void hit(std::string_view code, const FindingSubject& subject, Occurrence occurrence);
+    void hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);
     // A case that was fine; it lowers the share.
     void miss(std::string_view code, const FindingSubject& subject);
     // Errors first, then by code and subject.

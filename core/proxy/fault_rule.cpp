@@ -25,7 +25,7 @@ constexpr std::array kFaultPresets{
 constexpr std::array<std::string_view, 7> kActionNames{"delay", "drop", "close", "error", "set", "cap", "pause"};
 constexpr std::array<std::string_view, 5> kResponseColumns{"error", "latency", "throttle", "responseBytes", "answered"};
 constexpr double kMaxRuleMs = 86'400'000;
-constexpr std::string_view kBlanks = " \t";
+constexpr std::string_view kRuleBlanks = " \t";
 
 bool testsResponse(const FilterNode& node, const FilterVocabulary& vocabulary) {
     if (node.kind == FilterNode::Kind::Test) {
@@ -87,7 +87,7 @@ private:
     }
 
     std::string_view takeWord() {
-        m_rest.remove_prefix(std::min(m_rest.find_first_not_of(kBlanks), m_rest.size()));
+        m_rest.remove_prefix(std::min(m_rest.find_first_not_of(kRuleBlanks), m_rest.size()));
         const std::string_view word = m_rest.substr(0, findUnquoted(m_rest, {" ", "\t"}));
         m_rest.remove_prefix(word.size());
         return word;
@@ -241,8 +241,8 @@ Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const Sche
         std::string_view line = text.substr(0, text.find_first_of("\r\n"));
         text.remove_prefix(line.size());
         text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min<std::size_t>(text.size(), 1));
-        line = line.substr(0, line.find_last_not_of(kBlanks) + 1);
-        if (line.empty() || line[line.find_first_not_of(kBlanks)] == '#') {
+        line = line.substr(0, line.find_last_not_of(kRuleBlanks) + 1);
+        if (line.empty() || line[line.find_first_not_of(kRuleBlanks)] == '#') {
             continue;
         }
         if (rules.size() == kMaxFaultRules) {

@@ -66,7 +66,7 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
     const QModelIndex summary =
         rows.indexOf(m_window.traffic().chosenAsShown()->id).siblingAtColumn(TrafficModel::SummaryColumn);
     EXPECT_THAT(summary.data().toString().toStdString(), ::testing::StartsWith("altered by the proxy: clientId:guest"));
-    EXPECT_EQ(page().clientTable().model()->index(0, 0).data().toString(), u"guest");
+    EXPECT_TRUE(waitUntil([&] { return page().clientTable().model()->index(0, 0).data().toString() == u"guest"; }));
 }
 
 TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {

@@ -160,8 +160,8 @@ QWidget* TrafficPage::makeBar() {
     connect(m_internal, &QCheckBox::toggled, m_model, &TrafficModel::setShowInternal);
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(Metrics::Margin);
-    layout->addWidget(m_filter, 2);
+    layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_filter, 4);
     layout->addWidget(m_internal);
     layout->addWidget(m_count, 1);
     m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
