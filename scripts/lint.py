@@ -89,53 +89,26 @@ def unit_of(tree: Tree, path: Path) -> Path:
     return next(with_targets, path.parent)
 
 
-def include_lines(path: Path, number: int) -> str:
-    """Programs share a unit, so each entry point gets a name of its own."""
-    line = f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n'
-    if path.parent.as_posix() not in PROGRAM_FOLDERS:
-        return line
-    return f"#define LLVMFuzzerTestOneInput LLVMFuzzerTestOneInput{number}\n{line}#undef LLVMFuzzerTestOneInput\n"
-
-
 def clang_tidy(tree: Tree) -> bool:
-    """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per top-level folder."""
+    """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per folder."""
     files = tree.new_files("c++")
-    groups: dict[Path, list[Path]] = defaultdict(list)
+    units: dict[Path, list[Path]] = defaultdict(list)
     for path in files:
         if path.suffix in (".h", ".cpp"):
-            groups[Path(*path.parent.parts[: 2 if path.parts[0] == "tests" else 1])].append(path)
+            units[unit_of(tree, path)].append(path)
     output = tree.build / "lint"
     shutil.rmtree(output, ignore_errors=True)
     output.mkdir()
     (output / "compile_flags.txt").write_text("\n".join(compile_flags(tree)) + "\n")
+    sources = [output / ("_".join(unit.parts) + ".cpp") for unit in units]
+    for source, members in zip(sources, units.values(), strict=True):
+        source.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n' for path in members))
     only_new = "/(" + "|".join(re.escape(path.as_posix()) for path in files) + ")$"
-    command = [
-        "clang-tidy-16",
-        "--quiet",
-        f"--config-file={PROJECT / '.clang-tidy'}",
-        f"-p={output}",
-        f"--header-filter={only_new}",
-    ]
-
-    def check(name: Path, members: list[Path]) -> bool:
-        source = output / ("_".join(name.parts) + ".cpp")
-        source.write_text("".join(include_lines(path, number) for number, path in enumerate(members)))
-        result = subprocess.run([*command, source], cwd=tree.root, capture_output=True, text=True, check=False)
-        units: dict[Path, list[Path]] = defaultdict(list)
-        for path in members:
-            units[unit_of(tree, path)].append(path)
-        if "clang-diagnostic-error" in result.stdout and len(units) > 1:
-            error = next(line for line in result.stdout.splitlines() if "clang-diagnostic-error" in line)
-            print(f"{name} does not compile as one unit, so it is checked the slow way: {error}", flush=True)
-            results = [check(unit, its_files) for unit, its_files in units.items()]
-            return all(results)
-        if result.returncode != 0:
-            print(result.stdout + result.stderr, flush=True)
-        return result.returncode == 0
-
-    names = sorted(groups, key=lambda name: -len(groups[name]))
+    command: list[str | Path] = ["clang-tidy-16", "--quiet", f"--config-file={PROJECT / '.clang-tidy'}"]
+    command += [f"-p={output}", f"--header-filter={only_new}"]
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        return all(list(pool.map(lambda name: check(name, groups[name]), names)))
+        results = list(pool.map(lambda source: run(tree, command, [source]), sources))
+    return all(results)
 
 
 def ruff(tree: Tree) -> bool:

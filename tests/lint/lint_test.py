@@ -54,12 +54,6 @@ class LintTest(unittest.TestCase):
         files = {"core/base/old.h": NULL_AS_ZERO, "core/base/new.cpp": '#include "core/base/old.h"\n'}
         self.assertEqual(lint("clang-tidy", files, ["core/base/old.h"]).returncode, 0)
 
-    def test_libraries_whose_names_clash_are_checked_apart(self):
-        clash = "namespace {\nint helper() { return 1; }\n}\n"
-        files = {"core/base/a.cpp": clash, "core/net/a.cpp": clash}
-        self.assertEqual(lint("clang-tidy", files).returncode, 0)
-        self.assertIn("modernize-use-nullptr", lint("clang-tidy", files | {"core/net/b.h": NULL_AS_ZERO}).stdout)
-
     def test_tests_need_no_types(self):
         self.assertEqual(lint("mypy", {"tests/a.py": UNTYPED}).returncode, 0)
 
