@@ -18,11 +18,6 @@ constexpr std::int64_t kDefaultMinSessionMs = 6000;  // group.min.session.timeou
 // A consumer group's session timeout is not on the wire; so many missed heartbeats stand for it.
 constexpr std::int64_t kMissedHeartbeats = 3;
 
-ByteView bytesField(const NodeRef& structure, std::string_view name) {
-    const auto field = structure.findField(name);
-    return field ? field->content() : ByteView();
-}
-
 bool isPresent(const NodeRef& structure, std::string_view name) {
     const auto field = structure.findField(name);
     return field && !field->isNull();

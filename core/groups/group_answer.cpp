@@ -34,11 +34,6 @@ std::int32_t int32Field(const NodeRef& structure, std::string_view field) {
     return static_cast<std::int32_t>(integerField(structure, field, -1));
 }
 
-ByteView bytesField(const NodeRef& structure, std::string_view field) {
-    const auto found = structure.findField(field);
-    return found && found->kind() == NodeKind::Bytes && !found->isNull() ? found->content() : ByteView();
-}
-
 bool isEqual(const ByteBuffer& left, ByteView right) {
     return std::ranges::equal(left, right);
 }

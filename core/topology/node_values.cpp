@@ -28,6 +28,11 @@ std::optional<std::string> textField(const NodeRef& structure, std::string_view 
                                                       : std::nullopt;
 }
 
+ByteView bytesField(const NodeRef& structure, std::string_view jsonName) {
+    const auto field = presentField(structure, jsonName);
+    return field && field->kind() == NodeKind::Bytes ? field->content() : ByteView();
+}
+
 std::uint16_t portField(const NodeRef& structure) {
     constexpr std::int64_t kGreatest = 65535;
     const std::int64_t port = integerField(structure, "port", 0);

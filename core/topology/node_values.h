@@ -16,6 +16,8 @@ namespace brokerscope {
 std::int64_t integerField(const NodeRef& structure, std::string_view jsonName, std::int64_t fallback);
 bool boolField(const NodeRef& structure, std::string_view jsonName, bool fallback);
 std::optional<std::string> textField(const NodeRef& structure, std::string_view jsonName);
+// A view into the tree of `structure`; the fallback is empty.
+ByteView bytesField(const NodeRef& structure, std::string_view jsonName);
 // The int32 `port` that answers have; 0 for what is no port, which nothing listens on.
 std::uint16_t portField(const NodeRef& structure);
 Uuid uuidField(const NodeRef& structure, std::string_view jsonName);

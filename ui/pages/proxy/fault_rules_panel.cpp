@@ -2,6 +2,7 @@
 
 #include "core/base/output_file.h"
 #include "core/input/input_path.h"
+#include "ui/pages/parts/filter_field.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/list_placeholder.h"
@@ -20,10 +21,6 @@ namespace brokerscope {
 namespace {
 
 enum RuleColumn : int { RuleTextColumn, RuleHitsColumn };
-
-QString quotedValue(QString text) {
-    return u'"' + text.replace(u'\\', QStringLiteral("\\\\")).replace(u'"', QStringLiteral("\\\"")) + u'"';
-}
 
 QString textOfView(std::string_view text) {
     return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
@@ -93,8 +90,8 @@ void FaultRulesPanel::setTarget(const QString& clientId, const QString& memberId
 void FaultRulesPanel::addPreset(const FaultPreset& preset) {
     // Only requests to the coordinator name the member.
     const bool isOfMember = !m_memberId.isEmpty() && preset.rule.starts_with("api:Heartbeat");
-    const QString filter = isOfMember              ? QStringLiteral("request.memberId:%1 ").arg(quotedValue(m_memberId))
-                           : !m_clientId.isEmpty() ? QStringLiteral("clientId:%1 ").arg(quotedValue(m_clientId))
+    const QString filter = isOfMember ? QStringLiteral("request.memberId:%1 ").arg(quotedForFilter(m_memberId))
+                           : !m_clientId.isEmpty() ? QStringLiteral("clientId:%1 ").arg(quotedForFilter(m_clientId))
                                                    : QString();
     addRule(filter + QStringLiteral("=> preset ") + textOfView(preset.name));
 }

@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/findings_panel.h"
 
 #include "core/findings/finding_analysis.h"
+#include "ui/forms/severity_kind.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
@@ -112,10 +113,7 @@ void FindingsPanel::showFindings(std::vector<Finding> findings) {
     }
     m_model->setTexts(rows);
     for (int row = 0; row < m_model->rowCount(); ++row) {
-        const Severity severity = m_findings[static_cast<std::size_t>(row)].severity;
-        const StatusKind kind = severity == Severity::Note    ? StatusKind::Info
-                                : severity == Severity::Error ? StatusKind::Error
-                                                              : StatusKind::Warning;
+        const StatusKind kind = kindOf(m_findings[static_cast<std::size_t>(row)].severity);
         m_model->item(row)->setIcon(icon(statusIconName(kind), statusIconRole(kind)));
         m_model->item(row)->setAccessibleDescription(statusName(kind));
     }
