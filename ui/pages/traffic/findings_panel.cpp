@@ -28,6 +28,7 @@ struct FindingsPanel::Progress {
 
     FindingAnalysis analysis;            // the pool's
     ExchangeId last = ExchangeId::None;  // that was handed to the pool
+    std::vector<Finding> findings;       // after the last finished step
 };
 
 FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
@@ -73,7 +74,7 @@ void FindingsPanel::analyse(const std::shared_ptr<const ExchangeStore>& store) {
     progress = progress != nullptr ? progress : std::make_shared<Progress>(m_context);
     auto exchanges = store->since(progress->last, kAnalysedPerStep);
     if (exchanges.empty()) {
-        showFindings(progress->analysis.findings());
+        showFindings(progress->findings);
         return;
     }
     progress->last = exchanges.back()->id;
@@ -85,7 +86,8 @@ void FindingsPanel::analyse(const std::shared_ptr<const ExchangeStore>& store) {
             }
             return progress->analysis.findings();
         },
-        [this, analysed = m_store](const std::vector<Finding>& findings) {
+        [this, progress, analysed = m_store](const std::vector<Finding>& findings) {
+            progress->findings = findings;
             if (const auto shown = m_store.lock()) {
                 if (shown == analysed.lock()) {
                     showFindings(findings);
