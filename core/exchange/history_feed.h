@@ -11,8 +11,8 @@
 namespace brokerscope {
 
 // Keeps in a history what was sent, without making anybody wait for masking or the disk. What the program sent for
-// itself is not kept, nor are repeats. What cannot be written is counted, and the history's status says why. All
-// functions may be called from any thread.
+// itself is not kept, nor are repeats or the exchanges of a proxy's clients. What cannot be written is counted, and the
+// history's status says why. All functions may be called from any thread.
 class HistoryFeed {
 public:
     // `history` is not null. `told` is called in a thread of the feed whenever an exchange is in the history, or could

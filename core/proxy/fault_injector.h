@@ -10,8 +10,6 @@ namespace brokerscope {
 // The rules of a proxy, and how much of each count and duration is used up. Not thread safe.
 class FaultInjector {
 public:
-    explicit FaultInjector(std::uint32_t seed = std::random_device()()) : m_random(seed) {}
-
     // A rule whose text was there before keeps its hits.
     void setRules(std::vector<FaultRule> rules);
     bool hasRules(bool isOnResponse) const;
@@ -31,7 +29,7 @@ private:
     };
 
     std::vector<ActiveRule> m_rules;
-    std::mt19937 m_random;
+    std::mt19937 m_random{std::random_device()()};
 };
 
 }  // namespace brokerscope

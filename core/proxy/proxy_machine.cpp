@@ -108,7 +108,7 @@ void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
     enqueue(entry);
 }
 
-// With a `cause` the bytes are shown as an exchange. Read-only mode cannot tell what they would do.
+// With a `cause` the bytes are shown as an exchange. Read-only mode refuses them: they might be a write.
 void ProxyMachine::takeUnframedRequest(ByteBuffer bytes, const std::optional<Error>& cause, StreamTime now) {
     const auto shared = std::make_shared<const ByteBuffer>(std::move(bytes));
     if (cause) {
