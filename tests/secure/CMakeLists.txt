@@ -27,3 +27,5 @@ foreach(test start seed stop ${suites})
 endforeach()
 # It starts a JVM for each client file.
 set_tests_properties(${preset}/secure:OtherClients PROPERTIES LABELS kafka-full)
+# It captures every connection to the broker's port, and has no TLS secrets for those of other suites.
+set_tests_properties(${preset}/secure:Captures PROPERTIES RUN_SERIAL ON)
