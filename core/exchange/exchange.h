@@ -91,7 +91,7 @@ struct Exchange {
     bool isResponseMasked = false;
     bool noResponseByDesign = false;  // Produce with acks=0, a last SASL token that the server does not answer
     std::optional<TransportError> failure;
-    std::shared_ptr<const Endpoint> client = {};  // set by readCapture(); null: not known
+    std::shared_ptr<const Endpoint> client = {};  // set by readCapture() and the proxy; null: not known
 
     // No request at all: a broker that had been reached could not be reached again, and `failure` says why.
     bool isOutage() const { return failure && request == nullptr && response == nullptr; }
