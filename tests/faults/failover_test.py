@@ -145,6 +145,10 @@ class Cluster(unittest.TestCase):
         events = lambda *names: [event for event in watch.objects if event["event"] in names]  # noqa: E731
         watch.wait_until(lambda: len({event["group"] for event in events("committed")}) == 2, "commits of both groups")
 
+        # A record that a failover delays corrects what Describe showed first, so an event may be printed again as a correction.
+        def rebalances():
+            return {(event["group"], event["number"]): event["why"] for event in events("rebalanceEnded")}
+
         def produce():
             for partition in range(3):
                 self.assertTrue(producer.do("produce", topic="orders", partition=partition, count=5, config=QUICK)["ok"])
@@ -160,7 +164,7 @@ class Cluster(unittest.TestCase):
             produce()
             join()
             count = 2 * (len(joined["classic"]) - 1)
-            watch.wait_until(lambda count=count: len(events("rebalanceEnded")) >= count, "the rebalances of a join", 240)
+            watch.wait_until(lambda count=count: len(rebalances()) >= count, "the rebalances of a join", 240)
             self.signal(node, signal.SIGCONT)
             self.balance()
             self.kill(node)
@@ -181,12 +185,13 @@ class Cluster(unittest.TestCase):
         )
         places = [one["offset"] for one in metadata.objects]
         self.assertEqual(places, sorted(set(places)))
-        story = "\n".join(json.dumps(event) for event in watch.objects if event["event"] != "committed")
-        self.assertEqual(events("memberLeft", "violation", "groupDeleted"), [], story)
-        self.assertEqual(len(events("memberJoined")), 6, story)
-        for group in joined:
-            started = {event["number"]: event["why"] for event in events("rebalanceEnded") if event["group"] == group}
-            self.assertEqual(list(started.values()), ["joined"] * 3, story)
+        self.assertEqual(events("memberLeft", "violation", "groupDeleted"), [])
+        joins = events("memberJoined")
+        story = "\n".join(map(json.dumps, joins))
+        self.assertEqual(len({event["member"] for event in joins}), 6, story)
+        uncorrected = [event["member"] for event in joins if not event.get("correction")]
+        self.assertEqual(len(uncorrected), len(set(uncorrected)), story)
+        self.assertEqual(rebalances(), {(group, number): "joined" for group in joined for number in (1, 2, 3)})
 
     def test_3_an_unclean_election_is_reported(self):
         self.create("unclean", [[1, 2]], unclean_leader_election_enable="true", min_insync_replicas="1")
