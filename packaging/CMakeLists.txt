@@ -22,7 +22,7 @@ foreach(program bscope brokerscope)
 endforeach()
 install(DIRECTORY ../resources/samples DESTINATION ${data_dir})
 install(DIRECTORY ../docs DESTINATION ${doc_dir})
-install(FILES ../README.md ../CHANGELOG.md DESTINATION ${doc_dir})
+install(FILES ../README.md ../CHANGELOG.md ../CONTRIBUTING.md DESTINATION ${doc_dir})
 install(FILES copyright DESTINATION ${doc_dir})
 install(DIRECTORY ../LICENSES/ DESTINATION ${licenses_dir})
 

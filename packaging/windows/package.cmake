@@ -51,4 +51,5 @@ set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS [[
 set(CPACK_NSIS_EXTRA_UNINSTALL_COMMANDS [[
   DeleteRegKey SHCTX "Software\Classes\.bsrec"
   DeleteRegKey SHCTX "Software\Classes\Brokerscope.Recording"
+  DeleteRegKey SHCTX "Software\Brokerscope contributors"
 ]])
