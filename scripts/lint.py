@@ -91,6 +91,7 @@ def unit_of(tree: Tree, path: Path) -> Path:
 
 def clang_tidy(tree: Tree) -> bool:
     """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per folder."""
+    os.nice(19)
     files = tree.new_files("c++")
     units: dict[Path, list[Path]] = defaultdict(list)
     for path in files:
@@ -104,7 +105,7 @@ def clang_tidy(tree: Tree) -> bool:
     for source, members in zip(sources, units.values(), strict=True):
         source.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n' for path in members))
     only_new = "/(" + "|".join(re.escape(path.as_posix()) for path in files) + ")$"
-    command: list[str | Path] = ["clang-tidy-16", "--quiet", f"--config-file={PROJECT / '.clang-tidy'}"]
+    command: list[str | Path] = ["clang-tidy-22", "--quiet", f"--config-file={PROJECT / '.clang-tidy'}"]
     command += [f"-p={output}", f"--header-filter={only_new}"]
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         results = list(pool.map(lambda source: run(tree, command, [source]), sources))

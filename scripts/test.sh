@@ -135,8 +135,8 @@ build_without_qt &
 without_qt=$! status=0
 say "running the tests"
 export QT_QPA_PLATFORM=${QT_QPA_PLATFORM:-offscreen}
-# One more than there are processors: those with brokers wait much of their time.
-ctest --test-dir build/dev --output-on-failure --no-tests=error -j "$(($(nproc 2>/dev/null || echo 2) + 1))" \
+# Two more than there are processors: tests with brokers wait much of their time, and clang-tidy takes only what the others leave.
+ctest --test-dir build/dev --output-on-failure --no-tests=error -j "$(($(nproc 2>/dev/null || echo 2) + 2))" \
   ${filter[@]+"${filter[@]}"} -LE "$left_out" | tee build/test-run.log || status=$?
 [ $status = 0 ] || repeat_failure build/test-run.log
 wait $without_qt || fail "The build without Qt failed: see build/test-core-only.log."

@@ -14,8 +14,14 @@ endforeach()
 set_tests_properties(${preset}/lint:install PROPERTIES LABELS python-lint FIXTURES_SETUP python-linters)
 set_tests_properties(${preset}/lint:planted-faults ${preset}/lint:ruff ${preset}/lint:mypy PROPERTIES LABELS python-lint
                                                                                                      FIXTURES_REQUIRED python-linters)
-# It runs a process per core.
-set_tests_properties(${preset}/lint:clang-tidy PROPERTIES PROCESSORS 2)
+# clang-tidy runs at the lowest priority beside the other tests, in the time that they wait for brokers. CTest starts the test with the
+# longest chain of dependent tests first, hence this chain.
+set_tests_properties(${preset}/lint:clang-tidy PROPERTIES TIMEOUT 3600)
+set(previous clang-tidy)
+foreach(check shellcheck exempt-list ruff mypy planted-faults)
+  set_tests_properties(${preset}/lint:${check} PROPERTIES DEPENDS ${preset}/lint:${previous})
+  set(previous ${check})
+endforeach()
 
 foreach(target macos mingw)
   add_test(NAME ${preset}/lint:compiles-for-${target} COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/scripts/check_target.py ${target})
