@@ -9,6 +9,11 @@ namespace {
 
 constexpr std::int64_t kMaxTimeMs = std::int64_t{1} << 52;  // differences of foreign times must not overflow
 
+// A fault rule or a refusal; notes of that code are changes that cause no error.
+bool isAlteration(const Diagnostic& note) {
+    return note.severity > Severity::Note && messageCode(note.id) == "PROXY_ALTERED";
+}
+
 // Bytes that a capture lacks are not the client's fault.
 std::optional<std::string> whyMalformed(const Exchange& exchange) {
     const MessageId failure = exchange.failure ? exchange.failure->error.id : MessageId::Other;
@@ -30,6 +35,9 @@ FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaCho
 void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     if (exchange.internal || exchange.request == nullptr || exchange.saslMechanism) {
         return;
+    }
+    if (std::ranges::any_of(exchange.notes, isAlteration)) {
+        m_tallies.markAltered(number);
     }
     const auto request = requestTree(m_registry, exchange, m_choice, m_limits);
     const std::int64_t sentMs = std::clamp<std::int64_t>(exchange.times.wallMs, 0, kMaxTimeMs);

@@ -32,6 +32,13 @@ void FindingTallies::miss(std::string_view code, const FindingSubject& subject) 
     }
 }
 
+void FindingTallies::markAltered(std::uint64_t number) {
+    m_altered.insert(number);
+    if (m_altered.size() > kMaxTallies) {
+        m_altered.erase(m_altered.begin());
+    }
+}
+
 void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
     const FindingKind& kind = findingCatalog().find(code)->second;
     Tally* tally = tallyOf(code, subject);
@@ -43,6 +50,8 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         return;
     }
     ++tally->count;
+    const auto isAltered = [this](std::uint64_t number) { return m_altered.contains(number); };
+    tally->altered += std::ranges::any_of(occurrence.evidence, isAltered) ? 1 : 0;
     tally->sum += occurrence.value;
     tally->firstMs = std::min(tally->firstMs, occurrence.timeMs);
     tally->lastMs = std::max(tally->lastMs, occurrence.timeMs);
@@ -77,16 +86,22 @@ std::vector<Finding> FindingTallies::findings() const {
             continue;
         }
         const FindingKind& kind = findingCatalog().find(key.first)->second;
-        const std::string message = fmt::format(
+        std::string message = fmt::format(
             fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
             fmt::arg("seconds", fmt::format("{:.1f}", static_cast<double>(tally.lastMs - tally.firstMs) / 1000)),
             fmt::arg("value", fmt::format("{:.0f}", tally.sum / static_cast<double>(tally.count))),
             fmt::arg("detail", tally.detail));
+        if (tally.altered > 0) {
+            message += tally.altered == tally.count ? ". Injected by the proxy"
+                                                    : fmt::format(". {} of them injected by the proxy", tally.altered);
+        }
         findings.push_back(
             {std::string(key.first), kind.severity, key.second, tally.count, message, kind.advice, tally.evidence});
         std::ranges::sort(findings.back().evidence);
     }
-    std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
+    std::ranges::stable_sort(findings, {}, [](const Finding& finding) {
+        return std::pair(-static_cast<int>(finding.severity), finding.evidence.empty() ? 0 : finding.evidence.front());
+    });
     return findings;
 }
 

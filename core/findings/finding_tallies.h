@@ -28,7 +28,9 @@ public:
     void hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);
     // A case that was fine; it lowers the share.
     void miss(std::string_view code, const FindingSubject& subject);
-    // Errors first, then by code and subject.
+    // The proxy altered this exchange: findings that cite it say so.
+    void markAltered(std::uint64_t number);
+    // Errors first, then by their first evidence, so that a cause precedes its effects.
     std::vector<Finding> findings() const;
 
 private:
@@ -36,6 +38,7 @@ private:
     struct Tally {
         std::uint64_t count = 0;
         std::uint64_t total = 0;
+        std::uint64_t altered = 0;  // of `count`
         double sum = 0;
         std::int64_t firstMs = INT64_MAX;
         std::int64_t lastMs = INT64_MIN;
@@ -49,6 +52,7 @@ private:
 
     std::map<Key, Tally> m_tallies;
     std::set<Key> m_unreached;
+    std::set<std::uint64_t> m_altered;  // the latest kMaxTallies
 };
 
 // The entry of a map that peers can grow; a new one first evicts another once there are `max`.
