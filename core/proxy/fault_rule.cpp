@@ -169,6 +169,9 @@ private:
         m_rule.path = *parsed;
         m_rule.value = test->root()->test.literal;
         m_rule.isOnResponse = parsed->scope == PathScope::Response;
+        if (auto why = whyNotSettable(*m_vocabulary.registry, m_rule.path, m_rule.value)) {
+            return invalid(word.substr(path.size() + 1), std::move(*why));
+        }
         return {};
     }
 

@@ -2,8 +2,10 @@
 
 #include "core/codec/encoder.h"
 #include "core/exchange/request_frame.h"
+#include "core/schema/default_value.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -28,7 +30,8 @@ void visitBelow(DraftValue& value, const FieldSpec& field, std::span<const PathS
 std::optional<DraftValue> valueOfLiteral(const SchemaRegistry& registry, const FieldSpec& field, bool isElement,
                                          const FilterLiteral& literal) {
     if (!literal.isQuoted && literal.text == "null") {
-        return DraftNull{};
+        const bool isNullable = !isElement && !field.nullableVersions.isEmpty();
+        return isNullable ? std::optional<DraftValue>(DraftNull{}) : std::nullopt;
     }
     if (field.isArray && !isElement) {
         return std::nullopt;
@@ -51,10 +54,24 @@ std::optional<DraftValue> valueOfLiteral(const SchemaRegistry& registry, const F
             break;
     }
     const auto number =
-        literal.integer
+        literal.integer || !field.jsonName.ends_with("rrorCode")
             ? literal.integer
             : literalFor(literal, FilterKind::ErrorCode, field.jsonName, &registry).value_or(literal).integer;
-    return number ? std::optional<DraftValue>(*number) : std::nullopt;
+    const auto limits = integerLimits(field.type);
+    const bool fits = number && limits && *number >= limits->least && *number <= limits->greatest;
+    return fits ? std::optional<DraftValue>(*number) : std::nullopt;
+}
+
+const FieldSpec* fieldAtPath(const StructSpec& root, std::span<const PathStep> path) {
+    const FieldSpec* field = nullptr;
+    const StructSpec* structure = &root;
+    for (const PathStep& step : path) {
+        if (!step.isElement) {
+            field = structure != nullptr ? structure->find(step.name) : nullptr;
+            structure = field != nullptr ? field->structure : nullptr;
+        }
+    }
+    return field;
 }
 
 std::int64_t draftInteger(const DraftStruct& structure, std::string_view name) {
@@ -91,6 +108,25 @@ FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, 
         });
         return isSet;
     });
+}
+
+std::optional<std::string> whyNotSettable(const SchemaRegistry& registry, const FilterPath& path,
+                                          const FilterLiteral& value) {
+    std::string why = "no message has a field at this path";
+    for (const ApiInfo& api : registry.apis()) {
+        const auto spec = registry.spec(api.name + (path.scope == PathScope::Request ? "Request" : "Response"));
+        const FieldSpec* field = spec ? fieldAtPath((*spec)->root, path.steps) : nullptr;
+        if (field == nullptr) {
+            continue;
+        }
+        const bool isElement = path.steps.back().isElement;
+        if (valueOfLiteral(registry, *field, isElement, value)) {
+            return std::nullopt;
+        }
+        why = fmt::format("{} cannot be set to {}: its type is {}{}", field->jsonName, value.text,
+                          field->isArray && !isElement ? "[]" : "", fieldTypeName(field->type));
+    }
+    return why;
 }
 
 FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,

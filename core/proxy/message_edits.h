@@ -31,6 +31,10 @@ void visitDraftValues(DraftStruct& structure, std::span<const PathStep> path,
 FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, const FilterPath& path,
                         const FilterLiteral& value);
 
+// Why no API's field at this path of a request or response takes the value; nothing: one does.
+std::optional<std::string> whyNotSettable(const SchemaRegistry& registry, const FilterPath& path,
+                                          const FilterLiteral& value);
+
 // An ApiVersions response with lower max versions. Null where none is above its cap. `onCap` gets each API that was,
 // and the version that the broker listed.
 FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,
