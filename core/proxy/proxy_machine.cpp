@@ -2,6 +2,7 @@
 
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/no_response.h"
+#include "core/exchange/sasl_token.h"
 #include "core/exchange/topic_names.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
@@ -19,6 +20,10 @@ constexpr std::uint64_t kMaxPendingBytes = 67'108'864;
 constexpr std::size_t kMaxPendingRequests = 10'000;
 constexpr std::uint8_t kTlsHandshakeRecord = 0x16;
 constexpr std::size_t kResponseHeadBytes = 8;  // size, correlation id
+
+bool isRawHandshake(const Exchange& exchange) {
+    return exchange.apiKey == api_key::kSaslHandshake && exchange.apiVersion == 0;
+}
 
 ByteBuffer joined(const ByteBuffer& first, ByteView second) {
     ByteBuffer bytes = first;
@@ -77,9 +82,15 @@ void ProxyMachine::fromClient(ByteView bytes, StreamTime now) {
 }
 
 void ProxyMachine::clientClosed(StreamTime now) {
+    m_hasClientClosed = true;
     if (!m_requests.error() && !m_requests.partial().empty()) {
         takeUnframedRequest(m_requests.partial(), std::nullopt, now);
     }
+}
+
+// A raw SASL token that does not wait for the response to its handshake is a secret all the same.
+bool ProxyMachine::isEarlyToken(ByteView frame) const {
+    return m_hasOpenHandshake && !readsAsRequest(m_policy.registry(), frame);
 }
 
 void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
@@ -89,12 +100,21 @@ void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
     exchange.request = std::move(frame);
     if (m_sasl.takesFromClient(*exchange.request)) {
         exchange.saslMechanism = m_sasl.mechanism();
+    } else if (isEarlyToken(*exchange.request)) {
+        exchange.saslMechanism = std::string();
+        // The handshake may yet fail, and the broker then read it as a request.
+        if (m_policy.options().readOnly) {
+            m_shouldClose = true;
+            finish(*entry, "read-only mode refuses a SASL token before the handshake's response");
+            return;
+        }
     } else {
         const FrameFacts facts = frameFacts(*exchange.request);
         exchange.apiKey = facts.apiKey;
         exchange.apiVersion = facts.apiVersion;
         exchange.correlationId = facts.correlationId;
         exchange.noResponseByDesign = hasNoResponse(m_policy.registry(), *exchange.request);
+        m_hasOpenHandshake = m_hasOpenHandshake || isRawHandshake(exchange);
     }
     if (m_dropsRequests) {
         finish(*entry, "it follows a dropped request on its connection");
@@ -248,10 +268,10 @@ ProxyMachine::Entry& ProxyMachine::takeUnpairedResponse(FrameBytes bytes, Stream
 void ProxyMachine::noteSasl(const Entry& entry) {
     const Exchange& exchange = entry.exchange;
     const ByteBuffer& response = *entry.received;
+    m_hasOpenHandshake = m_hasOpenHandshake && !isRawHandshake(exchange);
     if (exchange.saslMechanism) {
         m_sasl.tookFromServer(response);
-    } else if (exchange.apiKey == api_key::kSaslHandshake && exchange.apiVersion == 0 &&
-               response.size() >= kResponseHeadBytes + 2 &&
+    } else if (isRawHandshake(exchange) && response.size() >= kResponseHeadBytes + 2 &&
                readInteger(FieldType::Int16, response.data() + kResponseHeadBytes) == 0) {
         const auto& options = m_policy.options();
         const NodeRef request = bodyOf(requestTree(m_policy.registry(), exchange, options.schemas, options.limits));
@@ -332,7 +352,11 @@ void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {
         exchange.times.firstByteNs = exchange.times.lastByteNs = -1;
         // GSSAPI's last token has no response.
         exchange.noResponseByDesign |= exchange.saslMechanism && entry.isWritten && entry.isComplete;
-        if (!exchange.noResponseByDesign) {
+        // Every consumer that exits leaves a long poll open.
+        const bool isLongPoll = exchange.apiKey == api_key::kFetch || exchange.apiKey == api_key::kShareFetch;
+        if (isLongPoll && m_hasClientClosed && entry.isWritten && exchange.notes.empty()) {
+            exchange.notes.push_back({Severity::Note, message::kProxyNoResponse, {whyNoResponse}, {}, {}});
+        } else if (!exchange.noResponseByDesign) {
             exchange.failure = {{message::kProxyNoResponse, {whyNoResponse}, std::nullopt, {}}, std::nullopt};
         }
     }

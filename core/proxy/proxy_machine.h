@@ -64,6 +64,7 @@ private:
     using SharedEntry = std::shared_ptr<Entry>;
 
     SharedEntry newEntry(StreamTime now) const;
+    bool isEarlyToken(ByteView frame) const;
     void takeRequest(FrameBytes frame, StreamTime now);
     void takeUnframedRequest(ByteBuffer bytes, const std::optional<Error>& cause, StreamTime now);
     void enqueue(const SharedEntry& entry);
@@ -87,6 +88,8 @@ private:
     std::uint64_t m_pendingBytes = 0;   // of the requests in m_pending
     std::uint64_t m_receivedBytes = 0;  // of the broker's responses in m_pending
     std::size_t m_inFlight = 0;
+    bool m_hasOpenHandshake = false;  // of version 0, without a response yet
+    bool m_hasClientClosed = false;
     bool m_dropsRequests = false;
     bool m_dropsResponses = false;
     bool m_shouldClose = false;

@@ -205,6 +205,26 @@ TEST_F(ProxiedConnection, ReadOnlyModeForwardsNoWrite) {
     EXPECT_TRUE(m_machine.shouldClose());
 }
 
+TEST_F(ProxiedConnection, ATokenBeforeTheHandshakesResponseIsASecretToo) {
+    const Frames sent{requestOf(kSaslHandshake, 0, 1, R"({"mechanism":"PLAIN"})"), *fromHex("00000004 00750070")};
+    const Frames responses{responseOf(kSaslHandshake, 0, 1), *fromHex("00000000")};
+    EXPECT_EQ(fromClient(sent), sent);
+    EXPECT_EQ(fromBroker(responses), responses);
+    ASSERT_EQ(m_published.size(), 2U);
+    EXPECT_TRUE(m_published.back().saslMechanism);
+    EXPECT_EQ(*m_published.back().request, sent.back());
+}
+
+TEST_F(ProxiedConnection, AnOpenFetchOfAClientThatExitsIsNoFailure) {
+    fromClient({requestOf(kFetch, 12, 1), requestOf(kHeartbeat, 4, 2)});
+    m_machine.clientClosed(m_now);
+    m_machine.end("the client closed the connection");
+    ASSERT_EQ(m_published.size(), 2U);
+    EXPECT_FALSE(m_published[0].failure);
+    EXPECT_EQ(m_published[0].notes.at(0).text(), "no response: the client closed the connection");
+    EXPECT_TRUE(m_published[1].failure);
+}
+
 TEST_F(ProxiedConnection, RawSaslTokensPassAndAreMarkedAsSecrets) {
     fromClient({requestOf(kSaslHandshake, 0, 1, R"({"mechanism":"PLAIN"})")});
     fromBroker({responseOf(kSaslHandshake, 0, 1)});
