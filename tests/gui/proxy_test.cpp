@@ -77,6 +77,7 @@ TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {
     ASSERT_TRUE(clickLast(page().pausedBar(), QStringLiteral("Edit in Compose")));
     ASSERT_TRUE(waitUntil([&] { return m_window.compose().apiKey() == api_key::kListGroups; }));
     EXPECT_FALSE(listing.isFinished());
+    EXPECT_TRUE(page().pausedBar().isVisibleTo(&m_window));
     ASSERT_TRUE(clickLast(page().pausedBar(), QStringLiteral("Forward edited")));
     EXPECT_NE(listing.result()->exchange->response, nullptr);
 }

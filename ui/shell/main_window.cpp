@@ -39,6 +39,7 @@
 #include "ui/style/icons.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/page_focus.h"
 #include "ui/widgets/page_rail.h"
 
@@ -156,7 +157,10 @@ void MainWindow::setUpLayout() {
     layout->setMenuBar(&m_actions->menuBar());
     layout->addWidget(m_bar, 0, 0, 1, 2);
     layout->addWidget(m_rail, 1, 0);
-    layout->addWidget(m_pages, 1, 1);
+    auto* content = new QVBoxLayout;
+    content->addWidget(&m_proxy->pausedBar());
+    content->addWidget(m_pages, 1);
+    layout->addLayout(content, 1, 1);
     layout->addWidget(m_status, 2, 0, 1, 2);
     layout->setRowStretch(1, 1);
     layout->setColumnStretch(1, 1);

@@ -66,6 +66,10 @@ void MessageBar::buildContents() {
     row->addWidget(m_close, 0, Qt::AlignTop);
 }
 
+void MessageBar::hideCloseButton() {
+    m_close->hide();
+}
+
 void MessageBar::setNarrow() {
     layout()->removeItem(m_actions);
     m_actions->setParent(nullptr);
@@ -100,7 +104,7 @@ QCheckBox* MessageBar::addOption(const QString& text) {
 }
 
 void MessageBar::keyPressEvent(QKeyEvent* event) {
-    event->key() == Qt::Key_Escape ? clear() : QFrame::keyPressEvent(event);
+    event->key() == Qt::Key_Escape && !m_close->isHidden() ? clear() : QFrame::keyPressEvent(event);
 }
 
 QPushButton* MessageBar::addUndo() {

@@ -23,6 +23,8 @@ public:
 
     // For narrow places: buttons stand below the sentences.
     void setNarrow();
+    // For a message that needs one of its buttons pressed: neither the cross nor Escape dismisses it.
+    void hideCloseButton();
     // Shows a message and forgets the buttons of the one before. `nextStep` may be empty.
     void showMessage(StatusKind kind, const QString& cause, const QString& nextStep = {});
     // Adds a button that offers the next step; the caller connects to its clicked().

@@ -67,9 +67,9 @@ ProxyPage::ProxyPage(Workbench& workbench, const ReadingContext& context, QWidge
     layout->addLayout(top);
     layout->addLayout(makeStatusRow());
     layout->addWidget(m_messages);
-    layout->addWidget(m_pausedBar);
     layout->addLayout(panels, 1);
 
+    m_pausedBar->hideCloseButton();
     connect(m_toggle, &QPushButton::clicked, this, [this] { isRunning() ? stop() : start(); });
     connect(m_clientTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ProxyPage::chooseTarget);
     connect(m_rules, &FaultRulesPanel::rulesChanged, this, [this] {
@@ -223,7 +223,7 @@ void ProxyPage::chooseTarget() {
 void ProxyPage::showPaused() {
     const Exchange* first = m_status.paused.empty() ? nullptr : &m_status.paused.front();
     const auto key = first != nullptr ? std::optional(std::pair(first->connection, first->times.sentNs)) : std::nullopt;
-    if (std::exchange(m_shownPaused, key) == key && (first == nullptr || !m_pausedBar->isHidden())) {
+    if (std::exchange(m_shownPaused, key) == key) {
         return;
     }
     m_pausedBar->clear();

@@ -44,6 +44,7 @@ public:
     FaultRulesPanel& rules() const { return *m_rules; }
     QTableView& clientTable() const { return *m_clientTable; }
     MessageBar& messages() const { return *m_messages; }
+    // Not in the page's layout: the window shows it above every page, since a paused request is edited in Compose.
     MessageBar& pausedBar() const { return *m_pausedBar; }
 
 Q_SIGNALS:
