@@ -130,7 +130,13 @@ constexpr std::array kColumns{
                       visitText(visit, *c.exchange.saslMechanism);
                   }
               }},
-    ColumnRow{"note", Text, "diagnostics, and the reason for a missing response", visitNotes}};
+    ColumnRow{"note", Text, "diagnostics, and the reason for a missing response", visitNotes},
+    ColumnRow{"software", Text, "client software and version, from the connection's ApiVersions",
+              [](Captured c, Registry, Visitor visit) {
+                  if (c.exchange.clientSoftware != nullptr) {
+                      visitText(visit, *c.exchange.clientSoftware);
+                  }
+              }}};
 
 }  // namespace
 

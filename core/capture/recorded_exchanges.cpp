@@ -52,7 +52,7 @@ CapturedExchange capturedExchange(RecordedExchange recorded, ConnectionId connec
     captured.exchange.isResponseMasked = recorded.isResponseMasked;
     captured.exchange.connection = connection;
     countFrom1970(captured.exchange.times, wallBehindMs);
-    captured.client = namedConnection(captured.exchange.connection);
+    captured.client = captured.exchange.client != nullptr ? *captured.exchange.client : namedConnection(connection);
     (captured.exchange.request ? captured.requestPackets : captured.responsePackets) = {number};
     return captured;
 }

@@ -92,6 +92,8 @@ struct Exchange {
     bool noResponseByDesign = false;  // Produce with acks=0, a last SASL token that the server does not answer
     std::optional<TransportError> failure;
     std::shared_ptr<const Endpoint> client = {};  // set by readCapture() and the proxy; null: not known
+    // "librdkafka 2.3.0", from the ApiVersions request of its connection; null: not known
+    std::shared_ptr<const std::string> clientSoftware = {};
 
     // No request at all: a broker that had been reached could not be reached again, and `failure` says why.
     bool isOutage() const { return failure && request == nullptr && response == nullptr; }

@@ -37,6 +37,7 @@ ExchangeSummarizer::ExchangeSummarizer(const SchemaRegistry& registry, SchemaCho
 void ExchangeSummarizer::request(Exchange& exchange) {
     exchange.topicNames = m_topicNames;
     checkRequest(exchange);
+    noteClientSoftware(exchange);
     if (exchange.apiKey == api_key::kProduce) {
         const auto odd = m_produceSequences.requested(m_registry, *exchange.request, m_choice, m_limits);
         exchange.notes.insert(exchange.notes.end(), odd.begin(), odd.end());
@@ -57,6 +58,20 @@ void ExchangeSummarizer::checkRequest(Exchange& exchange) const {
     if (exchange.malformed) {
         std::string& path = exchange.malformed->path;
         path = path.empty() ? std::string(kRequestPath) : fmt::format("{}.{}", kRequestPath, path);
+    }
+}
+
+void ExchangeSummarizer::noteClientSoftware(Exchange& exchange) {
+    constexpr std::size_t kMaxSoftwareBytes = 200;
+    if (exchange.apiKey == api_key::kApiVersions) {
+        const NodeRef body = bodyOf(requestTree(m_registry, exchange, m_choice, m_limits));
+        if (const auto name = body.isValid() ? textField(body, "clientSoftwareName") : std::nullopt) {
+            const std::string software = *name + ' ' + textField(body, "clientSoftwareVersion").value_or("");
+            m_clientSoftware = std::make_shared<const std::string>(software.substr(0, kMaxSoftwareBytes));
+        }
+    }
+    if (m_clientSoftware != nullptr) {
+        exchange.clientSoftware = m_clientSoftware;
     }
 }
 

@@ -30,6 +30,7 @@ public:
 
 private:
     void checkRequest(Exchange& exchange) const;
+    void noteClientSoftware(Exchange& exchange);
     void followFetch(Exchange& exchange);
 
     const SchemaRegistry& m_registry;
@@ -38,6 +39,7 @@ private:
     std::shared_ptr<TopicNames> m_topicNames;
     FetchSessions m_fetchSessions;
     ProduceSequences m_produceSequences;
+    std::shared_ptr<const std::string> m_clientSoftware;
 };
 
 }  // namespace brokerscope

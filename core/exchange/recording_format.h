@@ -67,21 +67,22 @@ struct RecordingRun {
     }
 };
 
-// Exchange version 2, the facts that an index needs first:
+// Exchange version 3, the facts that an index needs first:
 //   wallMs:int64 connection:uint32 apiKey:int16 apiVersion:int16 flags:uint16
 //   id:uint64 correlationId:int32 token:uint64 brokerId:int32 brokerPort:uint16 brokerHost:text
 //   queuedNs sentNs writtenNs firstByteNs lastByteNs connectNs:int64 unread:uint64 saslMechanism:text
-//   failure? note* request? response? annotation?
+//   failure? note* request? response? annotation? client?
 //   failure = message cause?      cause = reason:text sentence:text logLine:text
 //   note    = severity:uint8 message
 //   message = code:text argument:text* offset:uint64 length:uint64 path:text text:text
 //   request, response = length:uint32 bytes
 //   annotation = target:text pieceBytes:uint32 pauseMs:uint32 marks:uint8 note:text     since version 2
+//   client  = port:uint16 host:text software:text                                     since version 3
 // `text` of a message is its English sentence, for programs that do not know the code. Left out because they are made
 // again: error codes, throttle time, remarks of the decode, fetch session, topic names, and the notes that tell of
 // these. flags: 1 apiKey, 2 apiVersion, 4 correlationId, 8 SASL mechanism, 16 failure, 32 its cause, 64 its place, 128
 // request, 256 response, 512 internal, 1024 no response by design, 2048 and 4096 secrets of request and response are
-// masked, 8192 annotation. marks: 1 without ApiVersions, 2 repeat, 4 pinned
+// masked, 8192 annotation, 16384 client. marks: 1 without ApiVersions, 2 repeat, 4 pinned
 struct RecordedExchange {
     Exchange exchange;  // `id` and `connection` as in the run that it is from
     bool isRequestMasked = false;

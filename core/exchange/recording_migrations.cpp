@@ -19,10 +19,10 @@ std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
 }  // namespace
 
 const RecordingMigrations& RecordingMigrations::own() {
-    static const RecordingMigrations migrations({withVersion(RecordingKind::RunHead),
-                                                 withVersion(RecordingKind::Exchange), withVersion(RecordingKind::Lost),
-                                                 withVersion(RecordingKind::RunEnd)},
-                                                {{RecordingKind::Exchange, 1, keptAsItIs}});
+    static const RecordingMigrations migrations(
+        {withVersion(RecordingKind::RunHead), withVersion(RecordingKind::Exchange), withVersion(RecordingKind::Lost),
+         withVersion(RecordingKind::RunEnd)},
+        {{RecordingKind::Exchange, 1, keptAsItIs}, {RecordingKind::Exchange, 2, keptAsItIs}});
     return migrations;
 }
 

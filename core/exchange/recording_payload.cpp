@@ -24,7 +24,8 @@ enum ExchangeFlag : std::uint16_t {
     HasNoResponseByDesign = 1024,
     MasksRequest = 2048,
     MasksResponse = 4096,
-    HasAnnotation = 8192
+    HasAnnotation = 8192,
+    HasClient = 16384
 };
 
 enum AnnotationMark : std::uint8_t { SkipsApiVersions = 1, IsRepeat = 2, IsPinned = 4 };
@@ -92,7 +93,7 @@ std::uint16_t flagsOf(const RecordedExchange& recorded) {
         flag(exchange.request != nullptr, HasRequest) | flag(exchange.response != nullptr, HasResponse) |
         flag(exchange.internal, IsInternal) | flag(exchange.noResponseByDesign, HasNoResponseByDesign) |
         flag(recorded.isRequestMasked, MasksRequest) | flag(recorded.isResponseMasked, MasksResponse) |
-        flag(exchange.annotation != nullptr, HasAnnotation));
+        flag(exchange.annotation != nullptr, HasAnnotation) | flag(exchange.client != nullptr, HasClient));
 }
 
 void putFacts(ByteWriter& out, const Exchange& exchange, std::uint16_t flags) {
@@ -168,6 +169,20 @@ ExchangeAnnotation readAnnotation(RecordingFields& fields) {
     said.isPinned = (marks & IsPinned) != 0;
     said.note = fields.text();
     return said;
+}
+
+void putClient(ByteWriter& out, const Exchange& exchange) {
+    out.putFixed(exchange.client->port, 2);
+    putText(out, exchange.client->host);
+    putText(out, exchange.clientSoftware != nullptr ? *exchange.clientSoftware : std::string());
+}
+
+void readClient(RecordingFields& fields, Exchange& exchange) {
+    const auto port = fields.integer<std::uint16_t>();
+    exchange.client = std::make_shared<const Endpoint>(Endpoint{fields.text(), port});
+    if (std::string software = fields.text(); !software.empty()) {
+        exchange.clientSoftware = std::make_shared<const std::string>(std::move(software));
+    }
 }
 
 TransportError readFailure(RecordingFields& fields, std::uint16_t flags) {
@@ -294,6 +309,9 @@ ByteBuffer exchangePayload(const RecordedExchange& recorded) {
     if (exchange.annotation != nullptr) {
         putAnnotation(out, *exchange.annotation);
     }
+    if (exchange.client != nullptr) {
+        putClient(out, exchange);
+    }
     return out.finish();
 }
 
@@ -318,6 +336,9 @@ std::optional<RecordedExchange> readExchange(ByteView payload) {
     exchange.response = readFrame(fields, (flags & HasResponse) != 0);
     if ((flags & HasAnnotation) != 0) {
         exchange.annotation = std::make_shared<const ExchangeAnnotation>(readAnnotation(fields));
+    }
+    if ((flags & HasClient) != 0) {
+        readClient(fields, exchange);
     }
     exchange.internal = (flags & IsInternal) != 0;
     exchange.noResponseByDesign = (flags & HasNoResponseByDesign) != 0;

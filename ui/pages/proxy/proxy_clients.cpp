@@ -31,9 +31,6 @@ void ProxyClients::observe(const Exchange& exchange, const Limits& limits) {
             return;
         }
         connection.key = {textField(*header, "clientId").value_or(""), exchange.client->host, {}};
-        if (const auto name = textField(body, "clientSoftwareName")) {
-            connection.software = *name + ' ' + textField(body, "clientSoftwareVersion").value_or("");
-        }
         if (isGroupHeartbeat(*exchange.apiKey)) {
             m_clients.erase(connection.key);
             connection.key.memberId = textField(body, "memberId").value_or("");
@@ -48,8 +45,8 @@ void ProxyClients::observe(const Exchange& exchange, const Limits& limits) {
         return;
     }
     Client& client = boundedEntry(m_clients, connection.key, kMaxClientRows);
-    client = {connection.software.empty() ? client.software : connection.software, group.value_or(client.group),
-              connection.seenMs};
+    client = {exchange.clientSoftware != nullptr ? *exchange.clientSoftware : client.software,
+              group.value_or(client.group), connection.seenMs};
 }
 
 void ProxyClients::expire(std::int64_t nowMs) {

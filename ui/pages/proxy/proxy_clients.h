@@ -33,7 +33,6 @@ public:
 private:
     struct ConnectionInfo {
         Key key;
-        std::string software;
         std::int64_t seenMs = 0;
     };
 

@@ -53,6 +53,8 @@ QString testOfCell(const Exchange& exchange, int column, const QString& shown) {
             return test("clientId:", quotedForFilter(shown));
         case TrafficModel::ClientColumn:
             return test("client:", quotedForFilter(shown));
+        case TrafficModel::SoftwareColumn:
+            return test("software:", quotedForFilter(shown));
         default:
             break;
     }

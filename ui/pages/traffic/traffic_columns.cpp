@@ -11,8 +11,9 @@ static_assert(TrafficColumns::kCount == TrafficModel::ColumnCount);
 namespace {
 
 // The first to go first.
-constexpr std::array kGoing{TrafficModel::ThrottleColumn, TrafficModel::CorrelationColumn,
-                            TrafficModel::ConnectionColumn, TrafficModel::RequestColumn, TrafficModel::ResponseColumn};
+constexpr std::array kGoing{TrafficModel::ThrottleColumn,   TrafficModel::CorrelationColumn,
+                            TrafficModel::ConnectionColumn, TrafficModel::RequestColumn,
+                            TrafficModel::ResponseColumn,   TrafficModel::SoftwareColumn};
 
 }  // namespace
 

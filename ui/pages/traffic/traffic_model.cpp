@@ -439,6 +439,8 @@ QString TrafficModel::text(const Exchange& exchange, int column) const {
             return clientIdText(exchange);
         case ClientColumn:
             return exchange.client ? QString::fromStdString(exchange.client->toString()) : QString();
+        case SoftwareColumn:
+            return exchange.clientSoftware ? QString::fromStdString(*exchange.clientSoftware) : QString();
         case SummaryColumn:
             return note(exchange.id).isEmpty() ? summary(exchange)
                                                : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
@@ -495,9 +497,9 @@ QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole) {
         return {};
     }
-    const QStringList titles{tr("Time"),        tr("Conn."),     tr("Broker"),   tr("API"),     tr("Version"),
-                             tr("Correlation"), tr("Request"),   tr("Response"), tr("Latency"), tr("Throttle"),
-                             tr("Error"),       tr("Client ID"), tr("Client"),   tr("Summary")};
+    const QStringList titles{tr("Time"),        tr("Conn."),     tr("Broker"),   tr("API"),      tr("Version"),
+                             tr("Correlation"), tr("Request"),   tr("Response"), tr("Latency"),  tr("Throttle"),
+                             tr("Error"),       tr("Client ID"), tr("Client"),   tr("Software"), tr("Summary")};
     return titles.value(section);
 }
 

@@ -47,6 +47,7 @@ public:
         ErrorColumn,
         ClientIdColumn,
         ClientColumn,  // its address
+        SoftwareColumn,
         SummaryColumn,
         ColumnCount
     };

@@ -26,10 +26,20 @@ namespace {
 
 constexpr int kLeastSummaryLetters = 26;
 // Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
-constexpr std::array kUsualRow{
-    "00:00:00.000",           "Connection",       "127.0.0.1:00000",  "AddPartitionsToTxn", "Version",
-    "Correlation ID",         "999.9 MB",         "Response",         "999.9 ms",           "Throttle",
-    "NOT_LEADER_OR_FOLLOWER", "consumer-group-1", "192.168.0.1:00000"};
+constexpr std::array kUsualRow{"00:00:00.000",
+                               "Connection",
+                               "127.0.0.1:00000",
+                               "AddPartitionsToTxn",
+                               "Version",
+                               "Correlation ID",
+                               "999.9 MB",
+                               "Response",
+                               "999.9 ms",
+                               "Throttle",
+                               "NOT_LEADER_OR_FOLLOWER",
+                               "consumer-group-1",
+                               "192.168.0.1:00000",
+                               "apache-kafka-java 4.0.0"};
 
 // Exchanges the marks of a row for others, and back.
 class MarkChange : public QUndoCommand {
@@ -127,6 +137,7 @@ void TrafficTools::setUpHeader() {
     // Their numbers come last because stored widths go by number.
     header->moveSection(TrafficModel::ClientIdColumn, 1);
     header->moveSection(TrafficModel::ClientColumn, 2);
+    header->moveSection(TrafficModel::SoftwareColumn, 3);
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header, &QWidget::customContextMenuRequested, this,
             [this, header](QPoint at) { m_columns->popup(header->mapToGlobal(at)); });
@@ -188,7 +199,7 @@ void TrafficTools::fitColumns() {
                               ? m_widths[column]
                               : metrics.horizontalAdvance(QLatin1String(kUsualRow[at])) + Metrics::CellRoom;
         m_table.setColumnWidth(column, width);
-        const bool isOfClient = column == TrafficModel::ClientIdColumn || column == TrafficModel::ClientColumn;
+        const bool isOfClient = column >= TrafficModel::ClientIdColumn;
         wished[at] = (m_chosen.contains(column) ? m_chosen[column] : !isOfClient || m_showsClients) ? width : 0;
     }
     const auto hidden = TrafficColumns::hidden(m_room, wished);

@@ -105,6 +105,7 @@ TEST_F(WindowFrame, TheCaptureSampleNamesItsClientsAndTheWarningCountOpensItsErr
     const auto cell = [&page](int column) { return page.model().index(0, column).data().toString(); };
     EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::ClientColumn));
     EXPECT_EQ(cell(TrafficModel::ClientIdColumn), QStringLiteral("invoice-writer"));
+    EXPECT_EQ(cell(TrafficModel::SoftwareColumn).section(u' ', 0, 0), QStringLiteral("librdkafka"));
     EXPECT_TRUE(cell(TrafficModel::ClientColumn).startsWith(u"127.0.0.1:"));
     const auto warnings = static_cast<int>(page.sources().warnings());
     m_window.findChild<QToolButton*>(QStringLiteral("warnings"))->click();

@@ -11,7 +11,7 @@ namespace {
 
 using Widths = std::array<int, TrafficColumns::kCount>;
 
-constexpr Widths kWished{99, 55, 126, 142, 66, 90, 84, 80, 80, 70, 215, 0, 0, 180};
+constexpr Widths kWished{99, 55, 126, 142, 66, 90, 84, 80, 80, 70, 215, 0, 0, 0, 180};
 
 int shownWidth(const std::array<bool, TrafficColumns::kCount>& hidden) {
     int sum = 0;
