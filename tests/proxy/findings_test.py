@@ -55,6 +55,11 @@ class Findings(unittest.TestCase):
         ]
         self.assertEqual(shown, ["Heartbeat\tb\n", "JoinGroup\ta\n"])
 
+    def test_an_injected_error_is_marked(self):
+        message = lambda code: findings(RECORDINGS / f"{code.lower()}.bad.bsrec.xz")[1][code]["message"]  # noqa: E731
+        self.assertIn("Injected by the proxy", message("STALE_LEADER"))
+        self.assertNotIn("proxy", message("RECORD_TOO_LARGE"))
+
     def test_numbered_producers_count_as_one_subject(self):
         finding = findings(RECORDINGS / "client_per_record.bad.bsrec.xz")[1]["CLIENT_PER_RECORD"]
         self.assertEqual((finding["subject"]["clientId"], finding["count"]), ("producer-*", 12))

@@ -262,5 +262,25 @@ TEST(RecordingMigrations, AFileWithExchangesOfVersion1IsRead) {
     EXPECT_EQ(entries->front().facts.apiKey, 17);
 }
 
+// As bscope proxy wrote it of an ApiVersions request that a fault rule refused.
+TEST(RecordingMigrations, AFileWithExchangesOfVersion3HasItsClient) {
+    const ReadRecording read = readRecording(*fromHex(
+        "b54253520d0a1a0a00010000bbd7970becfebc6289868cb8bbd7970becfebc62000100010000002efb3e65ee00000005302e312e3000"
+        "0001a2b62da8b000000000010000000f3132372e302e302e313a32393638320000000000233b5b83bbd7970becfebc62000200030000"
+        "0143fe558828000001a2b62daedf000000010012000341870000000000000001000000010000000000000000ffffffff73f200000009"
+        "3132372e302e302e31ffffffffffffffff000044e083a26959ffffffffffffffff000044e083bcb033000044e083bcb033ffffffffff"
+        "ffffff00000000000000000000000000000001010000000d50524f58595f414c544552454400000001000000183d3e206572726f7220"
+        "494e56414c49445f5245515545535400000000000000000000000000000000000000000000002e616c74657265642062792074686520"
+        "70726f78793a203d3e206572726f7220494e56414c49445f524551554553540000001f0000001b001200030000000100066273636f70"
+        "65000564656d6f04312e3000000000100000000c00000001002a010000000000be34000000093132372e302e302e310000000864656d"
+        "6f20312e30b9cbf717bbd7970becfebc620004000100000010aa467a6100000000000000010000000000000000b64e4ca2"));
+    EXPECT_TRUE(read.remarks.empty());
+    ASSERT_EQ(read.exchanges.size(), 1u);
+    const Exchange& exchange = read.exchanges.front().exchange;
+    ASSERT_TRUE(exchange.client && exchange.clientSoftware);
+    EXPECT_EQ(exchange.client->toString(), "127.0.0.1:48692");
+    EXPECT_EQ(*exchange.clientSoftware, "demo 1.0");
+}
+
 }  // namespace
 }  // namespace brokerscope
