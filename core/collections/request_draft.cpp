@@ -3,6 +3,7 @@
 #include "core/collections/json_merge.h"
 #include "core/collections/text_place.h"
 #include "core/collections/variable_text.h"
+#include "core/records/record_json.h"
 #include "core/value/draft_json.h"
 
 #include <algorithm>
@@ -30,7 +31,7 @@ Result<DraftWithRemarks> bodyDraft(const RequestFile& file, std::shared_ptr<cons
     if (!expanded) {
         return tl::unexpected(movedBy(expanded.error(), file.bodyBegin(), size));
     }
-    auto draft = draftFromJson(std::move(spec), expanded->text, limits);
+    auto draft = bodyFromJson(std::move(spec), expanded->text, limits);
     if (!draft) {
         draft.error().where = placeInBody(file, *json, draft.error().path);
     }

@@ -3,7 +3,7 @@
 #include "core/collections/request_headers.h"
 #include "core/collections/text_place.h"
 #include "core/collections/variable_text.h"
-#include "core/value/json_reader.h"
+#include "core/records/record_json.h"
 
 #include <algorithm>
 
@@ -61,7 +61,7 @@ void planBody(const RequestFile& file, const VariableScope& scope, const PlanCon
     plan.pending = plan.pending.empty() ? expansion->pending : plan.pending;
     plan.body = std::move(expansion->text);
     const auto spec = plan.apiKey ? bodySpec(plan, context) : tl::unexpected(Error{});
-    const auto draft = spec ? draftFromJson(*spec, *plan.body, context.limits) : tl::unexpected(spec.error());
+    const auto draft = spec ? bodyFromJson(*spec, *plan.body, context.limits) : tl::unexpected(spec.error());
     if (draft || !spec) {
         return;
     }

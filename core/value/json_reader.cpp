@@ -16,6 +16,8 @@ constexpr std::string_view kSizeSuffix = "SizeInBytes";
 
 class DraftReader {
 public:
+    explicit DraftReader(RecordListReader readRecordList) : m_readRecordList(readRecordList) {}
+
     Result<DraftStruct> readStruct(const StructSpec& spec, const JsonValue& json, bool isTop) {
         const auto* members = json.as<JsonValue::Object>();
         if (members == nullptr) {
@@ -99,6 +101,9 @@ private:
     }
 
     Result<DraftValue> readOne(const FieldSpec& field, const JsonValue& json) {
+        if (field.type == FieldType::Records && m_readRecordList != nullptr && json.as<JsonValue::Array>() != nullptr) {
+            return m_readRecordList(json, m_path).map([](ByteBuffer bytes) { return DraftValue(std::move(bytes)); });
+        }
         if (field.type != FieldType::Struct) {
             remarkEmptyRecords(field, json);
             auto value = scalarFromJson(field.type, json, m_path);
@@ -172,6 +177,7 @@ private:
             Error{MessageId::InvalidValue, {m_path, name, "unique in its object"}, std::nullopt, m_path});
     }
 
+    RecordListReader m_readRecordList;
     std::string m_path;
     ByteBuffer m_trailing;
     std::vector<Diagnostic> m_diagnostics;
@@ -181,11 +187,16 @@ private:
 
 Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                        const Limits& limits) {
+    return draftFromJson(std::move(spec), json, limits, nullptr);
+}
+
+Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
+                                       const Limits& limits, RecordListReader readRecordList) {
     const Result<JsonValue> document = parseJson(json, limits);
     if (!document) {
         return tl::unexpected<Error>(document.error());
     }
-    DraftReader reader;
+    DraftReader reader(readRecordList);
     auto root = reader.readStruct(spec->root, *document, true);
     if (!root) {
         return tl::unexpected<Error>(std::move(root.error()));

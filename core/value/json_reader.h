@@ -21,4 +21,11 @@ struct DraftWithRemarks {
 Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                        const Limits& limits = {});
 
+struct JsonValue;
+// Gives the bytes of a records field that the text has as an array; errors name the path.
+using RecordListReader = Result<ByteBuffer> (*)(const JsonValue& list, const std::string& path);
+// The same, where such a field is accepted; bodyFromJson() in core/records passes its reader.
+Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
+                                       const Limits& limits, RecordListReader readRecordList);
+
 }  // namespace brokerscope

@@ -1,8 +1,8 @@
 #include "core/workbench/mutation.h"
 
 #include "core/codec/encoder.h"
+#include "core/records/record_json.h"
 #include "core/schema/overlays.h"
-#include "core/value/json_reader.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>
@@ -28,7 +28,7 @@ Result<std::optional<std::string>> changeByBody(const SchemaRegistry& registry, 
     if (!layout) {
         return tl::unexpected(layout.error());
     }
-    const auto draft = draftFromJson((*layout)->spec, json, limits);
+    const auto draft = bodyFromJson((*layout)->spec, json, limits);
     if (!draft) {
         return tl::unexpected(draft.error());
     }

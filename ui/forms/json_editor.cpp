@@ -3,8 +3,8 @@
 #include "core/collections/commented_json.h"
 #include "core/collections/json_completion.h"
 #include "core/collections/text_place.h"
+#include "core/records/record_json.h"
 #include "core/value/draft_json.h"
-#include "core/value/json_reader.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/popup_click.h"
@@ -62,7 +62,7 @@ void JsonEditor::read() {
     const std::string text = toPlainText().toStdString();
     const auto json = CommentedJson::parse(text);
     const auto draft =
-        json.and_then([this](const CommentedJson& read) { return draftFromJson(m_layout->spec, read.plain()); });
+        json.and_then([this](const CommentedJson& read) { return bodyFromJson(m_layout->spec, read.plain()); });
     m_isReadable = draft.has_value();
     QString problem = draft ? QString() : QString::fromStdString(draft.error().text());
     if (draft) {

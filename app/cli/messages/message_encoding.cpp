@@ -1,8 +1,8 @@
 #include "app/cli/messages/message_encoding.h"
 
 #include "core/codec/encoder.h"
+#include "core/records/record_json.h"
 #include "core/schema/definition_choice.h"
-#include "core/value/json_reader.h"
 
 #include <algorithm>
 
@@ -20,7 +20,7 @@ Result<Part> readPart(std::shared_ptr<const MessageLayout> layout, std::string_v
         ValueDraft draft = ValueDraft::fromDefaults(layout->spec);
         return Part{std::move(layout), std::move(draft)};
     }
-    auto read = draftFromJson(layout->spec, json, limits);
+    auto read = bodyFromJson(layout->spec, json, limits);
     if (!read) {
         return tl::unexpected<Error>(read.error());
     }

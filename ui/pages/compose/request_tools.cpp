@@ -6,12 +6,12 @@
 #include "core/collections/pasted_request.h"
 #include "core/collections/variable_text.h"
 #include "core/exchange/frame_facts.h"
+#include "core/records/record_json.h"
 #include "core/schema/error_codes.h"
 #include "core/schema/overlays.h"
 #include "core/text/request_commands.h"
 #include "core/topology/node_values.h"
 #include "core/value/draft_json.h"
-#include "core/value/json_reader.h"
 #include "core/value/overlay_values.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
@@ -77,7 +77,7 @@ Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scop
     }
     return CommentedJson::parse(json)
         .and_then([&scope](const CommentedJson& text) { return expandJson(text, lookUpIn(scope)); })
-        .and_then([&typed](const JsonExpansion& expanded) { return draftFromJson(typed.spec, expanded.text); })
+        .and_then([&typed](const JsonExpansion& expanded) { return bodyFromJson(typed.spec, expanded.text); })
         .map([](DraftWithRemarks read) { return std::move(read.draft); });
 }
 

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "core/records/compression_type.h"
+
+#include "core/base/bytes.h"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+// A record as a producer gives it. Absent bytes are null.
+struct NewRecord {
+    struct Header {
+        std::string key;
+        std::optional<ByteBuffer> value;
+    };
+
+    std::optional<ByteBuffer> key;
+    std::optional<ByteBuffer> value;
+    std::vector<Header> headers;
+    std::optional<std::int64_t> timestampMs;  // absent: the time at which its batch is written
+
+    // An upper bound of its bytes in an uncompressed batch.
+    std::size_t maxSize() const;
+};
+
+// One batch (magic 2) without a producer id. `records` is not empty; timestamps are -1 or more.
+ByteBuffer batchOfRecords(std::span<const NewRecord> records, CompressionType compression = CompressionType::None);
+
+// The partition that Kafka's default partitioner gives a key: its MurmurHash2, modulo `partitions` (above 0).
+std::int32_t partitionOfKey(ByteView key, std::int32_t partitions);
+
+}  // namespace brokerscope

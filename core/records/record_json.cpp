@@ -1,0 +1,135 @@
+#include "core/records/record_json.h"
+
+#include "core/value/json_reader_document.h"
+#include "core/value/json_reader_scalars.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::array<std::string_view, 5> kFetchOnlyMembers{"topic", "partition", "offset", "sequence", "decoded"};
+constexpr std::int64_t kMaxJsonTimestamp = INT64_MAX - 1;  // so that the difference from -1 fits
+
+enum class RecordJsonForm : std::uint8_t { Written, Fetched };
+
+tl::unexpected<Error> invalidMember(const std::string& path, const JsonMember& member, std::string expected) {
+    return tl::unexpected(Error{MessageId::InvalidValue, {path, member.name, std::move(expected)}, std::nullopt, path});
+}
+
+Result<void> readJsonBytes(const JsonValue& json, RecordJsonForm form, const std::string& path,
+                           std::optional<ByteBuffer>& bytes) {
+    const auto* text = json.as<std::string>();
+    const auto* object = json.as<JsonValue::Object>();
+    const bool isWrapped = object != nullptr && object->size() == 1 && object->front().name == "base64";
+    if (text != nullptr && form == RecordJsonForm::Written) {
+        bytes.emplace(text->begin(), text->end());
+        return {};
+    }
+    if (text == nullptr && !isWrapped && !json.isNull()) {
+        return wrongType(path, R"(a string, null or {"base64":…})", json);
+    }
+    return scalarFromJson(FieldType::Bytes, isWrapped ? object->front().value : json, path).map([&](DraftValue value) {
+        auto* decoded = std::get_if<ByteBuffer>(&value);
+        bytes = decoded != nullptr ? std::optional(std::move(*decoded)) : std::nullopt;
+    });
+}
+
+Result<void> readJsonHeader(const JsonValue& json, RecordJsonForm form, const std::string& path,
+                            NewRecord::Header& header) {
+    const auto* members = json.as<JsonValue::Object>();
+    if (members == nullptr || std::ranges::count(*members, "key", &JsonMember::name) != 1) {
+        return wrongType(path, "an object with a key and a value", json);
+    }
+    for (const JsonMember& member : *members) {
+        if (member.name == "value") {
+            if (auto read = readJsonBytes(member.value, form, path + ".value", header.value); !read) {
+                return read;
+            }
+        } else if (member.name != "key") {
+            return invalidMember(path, member, "key or value");
+        } else if (const auto* key = member.value.as<std::string>()) {
+            header.key = *key;
+        } else {
+            return wrongType(path + ".key", "a string", member.value);
+        }
+    }
+    return {};
+}
+
+Result<void> readJsonHeaders(const JsonValue& json, RecordJsonForm form, const std::string& path,
+                             std::vector<NewRecord::Header>& headers) {
+    Result<void> read;
+    if (const auto* list = json.as<JsonValue::Array>()) {
+        for (std::size_t i = 0; read && i < list->size(); ++i) {
+            read = readJsonHeader((*list)[i], form, fmt::format("{}[{}]", path, i), headers.emplace_back());
+        }
+    } else if (const auto* members = json.as<JsonValue::Object>()) {
+        for (auto member = members->begin(); read && member != members->end(); ++member) {
+            headers.push_back({member->name, std::nullopt});
+            read = readJsonBytes(member->value, form, path + '.' + member->name, headers.back().value);
+        }
+    } else if (!json.isNull()) {
+        return wrongType(path, "an array or an object", json);
+    }
+    return read;
+}
+
+Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const std::string& path) {
+    const auto* members = json.as<JsonValue::Object>();
+    if (members == nullptr) {
+        return wrongType(path, "an object with a key, a value and headers", json);
+    }
+    NewRecord record;
+    for (const JsonMember& member : *members) {
+        const std::string at = path + '.' + member.name;
+        const bool isFetched = form == RecordJsonForm::Fetched;
+        Result<void> read;
+        if (member.name == "key" || member.name == "value") {
+            read = readJsonBytes(member.value, form, at, member.name == "key" ? record.key : record.value);
+        } else if (member.name == "headers") {
+            read = readJsonHeaders(member.value, form, at, record.headers);
+        } else if (member.name == "timestamp" && !member.value.isNull()) {
+            read =
+                integerFromJson(member.value, -1, kMaxJsonTimestamp, at).map([&](auto ms) { record.timestampMs = ms; });
+        } else if (isFetched && (member.name == "masked" || member.name == "notRead")) {
+            read = invalidMember(path, member, "allowed: the record's own bytes are missing");
+        } else if (member.name != "timestamp" &&
+                   !(isFetched && std::ranges::count(kFetchOnlyMembers, member.name) > 0)) {
+            read = invalidMember(path, member, "key, value, headers or timestamp");
+        }
+        if (!read) {
+            return tl::unexpected(std::move(read.error()));
+        }
+    }
+    return record;
+}
+
+Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& path) {
+    std::vector<NewRecord> records;
+    for (const JsonValue& element : *json.as<JsonValue::Array>()) {
+        auto record = readJsonRecord(element, RecordJsonForm::Written, fmt::format("{}[{}]", path, records.size()));
+        if (!record) {
+            return tl::unexpected(std::move(record.error()));
+        }
+        records.push_back(std::move(*record));
+    }
+    return records.empty() ? ByteBuffer() : batchOfRecords(records);
+}
+
+}  // namespace
+
+Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
+                                      const Limits& limits) {
+    return draftFromJson(std::move(spec), json, limits, batchOfJsonRecords);
+}
+
+Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits) {
+    return parseJson(json, limits).and_then([](const JsonValue& value) {
+        return readJsonRecord(value, RecordJsonForm::Fetched, "record");
+    });
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "core/records/new_record.h"
+#include "core/value/json_reader.h"
+
+namespace brokerscope {
+
+// draftFromJson() for what users write: a `records` field is base64, or a list of records that becomes one batch:
+//   {"key":"k", "value":{"base64":"AAE="}, "headers":[{"key":"h","value":null}], "timestamp":1700000000000}
+// Every member is optional. Strings are UTF-8 text, and `headers` may also be an object of names and values.
+Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
+                                      const Limits& limits = {});
+
+// One record as `bscope fetch --format json` prints it: keys and values are base64, and its place is ignored. Errors:
+// as draftFromJson(); InvalidValue for a record that was masked or not read whole.
+Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits = {});
+
+}  // namespace brokerscope
