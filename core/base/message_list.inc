@@ -405,3 +405,6 @@ BROKERSCOPE_MESSAGE(RuleInvalid, "RULE_INVALID", "line {0}, column {1}: {2}")
 BROKERSCOPE_MESSAGE(ProxyAltered, "PROXY_ALTERED", "altered by the proxy: {0}")  // {0} the rule, or another cause
 BROKERSCOPE_MESSAGE(ProxyBrokerSide, "PROXY_BROKER_SIDE", "the broker's side of the altered exchange before it")
 BROKERSCOPE_MESSAGE(ProxyNoResponse, "PROXY_NO_RESPONSE", "no response: {0}")  // {0} why
+BROKERSCOPE_MESSAGE(TopicIdUnknown, "TOPIC_ID_UNKNOWN", "the cluster metadata has no ID for topic {0}, which v{1} needs: sending the zero ID")
+BROKERSCOPE_MESSAGE(SeveralLeaders, "SEVERAL_LEADERS", "the partitions are led by brokers {0}, but a request goes to one broker, which rejects the partitions of the others")
+BROKERSCOPE_MESSAGE(OneCoordinator, "ONE_COORDINATOR", "{0} covers only the broker that receives it, one of {1}")

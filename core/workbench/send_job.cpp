@@ -3,10 +3,13 @@
 #include "core/cluster/auto_target.h"
 #include "core/cluster/coordinator_topic_flow.h"
 #include "core/cluster/flow_runner.h"
+#include "core/cluster/request_coverage.h"
+#include "core/cluster/topic_ids.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/exchange_annotation.h"
+#include "core/records/record_json.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
@@ -240,32 +243,38 @@ std::int16_t SendJob::layoutVersionOf(std::int16_t version) const {
 
 Result<DraftWithRemarks> SendJob::makeBody(const MessageLayout& layout, const BrokerVersions* versions) const {
     const auto fromJson = [&](const std::shared_ptr<const MessageSpec>& spec, const std::string& text) {
-        return draftFromJson(spec, text, m_session.settings().limits);
+        return bodyFromJson(spec, text, m_session.settings().limits);
     };
     // The table of minimal requests has the fields of the newest definition; those that a chosen release lacks go when
     // the draft is bound to it.
     const auto newest = m_session.registry().request(m_request.apiKey, layout.version);
     const auto& minimalSpec = newest ? (*newest)->spec : layout.spec;
+    const auto withTopicIds = [&](DraftWithRemarks made) {
+        std::ranges::move(fillTopicIds(made.draft.root, layout.version, m_session.view().snapshot.get()),
+                          std::back_inserter(made.diagnostics));
+        return made;
+    };
     const auto withProblems = [&](DraftWithRemarks made) {
         std::vector<Diagnostic> problems = validateDraft(layout, made.draft);
         std::move(problems.begin(), problems.end(), std::back_inserter(made.diagnostics));
         return made;
     };
     return std::visit(
-        Overloaded{[&](const MinimalBody&) {
-                       const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
-                       // Only brokers serve Produce.
-                       const bool onController = snapshot != nullptr ? snapshot->fromController
-                                                                     : versions != nullptr && !versions->apis.empty() &&
-                                                                           versions->api(api_key::kProduce) == nullptr;
-                       return fromJson(minimalSpec, minimalBodyText(MinimalRequests::embedded().find(
-                                                                        m_request.apiKey, layout.version, onController),
-                                                                    requestVariables(snapshot)));
-                   },
-                   [&](const JsonBody& json) { return fromJson(layout.spec, json.text).map(withProblems); },
-                   [&](const ValueDraft& draft) -> Result<DraftWithRemarks> {
-                       return withProblems({draft.clone(), {}});
-                   }},
+        Overloaded{
+            [&](const MinimalBody&) {
+                const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
+                // Only brokers serve Produce.
+                const bool onController = snapshot != nullptr ? snapshot->fromController
+                                                              : versions != nullptr && !versions->apis.empty() &&
+                                                                    versions->api(api_key::kProduce) == nullptr;
+                return fromJson(minimalSpec, minimalBodyText(MinimalRequests::embedded().find(
+                                                                 m_request.apiKey, layout.version, onController),
+                                                             requestVariables(snapshot)));
+            },
+            [&](const JsonBody& json) { return fromJson(layout.spec, json.text).map(withTopicIds).map(withProblems); },
+            [&](const ValueDraft& draft) -> Result<DraftWithRemarks> {
+                return withProblems({draft.clone(), {}});
+            }},
         m_request.body);
 }
 
@@ -514,6 +523,13 @@ void SendJob::answered(const AnsweredResult& result) {
     sent.request = requestTree(m_session.registry(), **result, settings.schemas, settings.limits);
     sent.response = responseTree(m_session.registry(), **result, settings.schemas, settings.limits);
     sent.remarks = m_remarks;
+    // Whoever names a broker knows that it is one of several.
+    const auto& cluster = m_session.view().snapshot;
+    if (cluster != nullptr && m_request.target.kind == TargetKind::Auto) {
+        if (auto note = coverageNote(m_session.registry(), m_request.apiKey, m_version, bodyOf(m_tree), *cluster)) {
+            sent.remarks.push_back(std::move(*note));
+        }
+    }
     sent.followers = m_tokens.size() - 1;
     finish(std::move(sent));
 }

@@ -118,6 +118,17 @@ class Cluster(unittest.TestCase):
                 self.assertIn(f"would create {topic}", result.stdout + result.stderr)
         self.assertEqual(list(self.topics()), ["orders"])
 
+    def test_1_send_reports_what_one_broker_cannot_cover(self):
+        def messages(api, body):
+            return bscope("-b", self.bootstrap, "send", api, "--body", json.dumps(body)).stderr
+
+        def fetch(*partitions):
+            return messages("Fetch", {"topics": [{"topic": "orders", "partitions": [{"partition": n} for n in partitions]}]})
+
+        self.assertIn("led by brokers 1, 3", fetch(0, 2))
+        self.assertEqual(fetch(1), "")
+        self.assertIn("ListGroups covers only the broker that receives it, one of 3", messages("ListGroups", {}))
+
     def test_2_nothing_is_lost_repeated_or_invented(self):
         members, producer = Peer(self.bootstrap), Peer(self.bootstrap)
         self.addCleanup(members.close)
