@@ -16,7 +16,7 @@ CORE = {"QObject", "QString", "QStringList", "QStringLiteral", "QByteArray", "QV
         "QItemSelection", "QItemSelectionModel", "QModelIndex", "QPersistentModelIndex", "QIODevice", "QMetaObject",
         "QMetaType", "QEvent", "QEventLoop", "QRect", "QRectF", "QPoint", "QPointF", "QSize", "QSizeF", "QMargins",
         "QRegularExpression", "QStringView", "QSignalBlocker", "QScopedValueRollback", "QtGlobal", "QDeadlineTimer",
-        "QSaveFile", "QLibrary", "QProcess",
+        "QSaveFile", "QLibrary", "QProcess", "QTextBoundaryFinder",
         "QCommandLineParser", "QCommandLineOption", "QStandardPaths", "QMimeData", "QTranslator", "QBasicTimer",
         "QTimerEvent", "QReadWriteLock", "QWaitCondition", "QSemaphore", "QRandomGenerator", "QUuid", "QCollator",
         "QTextStream", "QJsonObject", "QJsonArray", "QJsonValue", "QJsonParseError", "QAtomicInt", "QIdentityProxyModel", "QStringListModel", "QLibraryInfo", "QProcess", "QJsonDocument",

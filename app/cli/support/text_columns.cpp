@@ -1,5 +1,7 @@
 #include "app/cli/support/text_columns.h"
 
+#include "app/cli/support/terminal_width.h"
+
 #include <algorithm>
 #include <string_view>
 
@@ -8,12 +10,6 @@ namespace {
 
 constexpr std::size_t kBetween = 2;
 constexpr std::string_view kDigits = "0123456789";
-
-std::size_t widthOf(const std::string& cell) {
-    constexpr unsigned kContinued = 0x80;
-    return static_cast<std::size_t>(std::ranges::count_if(
-        cell, [](char byte) { return (static_cast<unsigned char>(byte) & 0xc0U) != kContinued; }));
-}
 
 bool isNumber(const std::string& cell) {
     const std::size_t sign = cell.starts_with('-') ? 1 : 0;
@@ -34,7 +30,7 @@ std::string TextColumns::text() const {
     };
     for (std::size_t at = 0; at < columns; ++at) {
         for (const auto& row : m_rows) {
-            widths[at] = std::max(widths[at], widthOf(cellOf(row, at)));
+            widths[at] = std::max(widths[at], terminalWidth(cellOf(row, at)));
             const bool isHead = &row == &m_rows.front();
             isRight[at] = isRight[at] && (isHead || isNumber(cellOf(row, at)));
             hasDigits[at] = hasDigits[at] || (!isHead && cellOf(row, at).find_first_of(kDigits) != std::string::npos);
@@ -46,7 +42,7 @@ std::string TextColumns::text() const {
         std::string line;
         for (std::size_t at = 0; at < columns; ++at) {
             const std::string& cell = cellOf(row, at);
-            const std::string space(widths[at] - widthOf(cell), ' ');
+            const std::string space(widths[at] - terminalWidth(cell), ' ');
             line += (at == 0 ? "" : std::string(kBetween, ' ')) + (isRight[at] ? space + cell : cell + space);
         }
         line.erase(line.find_last_not_of(' ') + 1);

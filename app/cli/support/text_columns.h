@@ -7,7 +7,7 @@
 namespace brokerscope {
 
 // Rows of cells as lines whose columns stand below each other, two blanks between them. A column whose cells below the
-// first row are numbers, "-" among them allowed, stands to the right. Widths are counted in characters of UTF-8.
+// first row are numbers, "-" among them allowed, stands to the right. Widths are counted in terminal cells.
 class TextColumns {
 public:
     explicit TextColumns(std::vector<std::string> head) { m_rows.push_back(std::move(head)); }
