@@ -126,7 +126,13 @@ void GroupLagFlow::planTopics() {
 
 void GroupLagFlow::addAlsoPartitions(GroupOffsets& told) const {
     const auto placeOf = [](const PartitionOffsets& offsets) { return std::tie(offsets.topic, offsets.partition); };
-    for (const auto& [topic, partitions] : m_options.alsoPartitions) {
+    auto wanted = m_options.alsoPartitions;
+    if (const auto own = m_options.assignedPartitions.find(told.group); own != m_options.assignedPartitions.end()) {
+        for (const auto& [topic, partitions] : own->second) {
+            wanted[topic].insert(partitions.begin(), partitions.end());
+        }
+    }
+    for (const auto& [topic, partitions] : wanted) {
         for (const std::int32_t partition : partitions) {
             const auto at = std::ranges::lower_bound(told.partitions, std::tie(topic, partition), {}, placeOf);
             if (at == told.partitions.end() || placeOf(*at) != std::tie(topic, partition)) {

@@ -15,6 +15,8 @@ struct GroupOffsetsOptions {
     std::map<std::string, std::set<std::int32_t>> alsoPartitions;  // by topic; for every group of `groups`
     std::set<std::string> shareGroups;                             // those of `groups` that are share groups
     bool isReadingCommitted = false;  // last stable offsets too, up to which read_committed consumers read
+    // As `alsoPartitions`, for one group each.
+    std::map<std::string, std::map<std::string, std::set<std::int32_t>>> assignedPartitions = {};
 };
 
 // How far a group has come with one partition. Offsets of -1 are not known.

@@ -1,6 +1,6 @@
 #include "app/cli/groups/groups_command.h"
 
-#include "app/cli/groups/groups_output.h"
+#include "app/cli/groups/group_overview.h"
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
@@ -8,7 +8,6 @@
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
 #include "core/text/assignment_text.h"
-#include "core/workbench/groups/group_location.h"
 #include "core/workbench/groups/group_watch.h"
 #include "core/workbench/groups/kept_groups.h"
 
@@ -24,8 +23,9 @@ namespace {
 constexpr const char* kGroupsFooter =
     R"(Supports all group types: classic, consumer (KIP-848), share (KIP-932) and streams (KIP-1071).
 
-list      every group in the cluster, as described by its coordinator
-describe  one group: members, current and target assignments, committed offsets and lag (log end offset minus
+list      every group in the cluster, as described by its coordinator. --lag adds the sum over the partitions that it
+          has committed offsets for; it is unknown (null) if there are none, or a log end offset is missing
+describe  each GROUP: members, current and target assignments, committed offsets and lag (log end offset minus
           committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
           coordinator reports
 watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
@@ -44,7 +44,7 @@ a reason derived from them (from the member's last commit and the session timeou
 marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked: the
 unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
 
-JSON: list prints an array, describe an object, and watch one object per line:
+JSON: list prints an array, describe and watch one object per line:
   {"time":"...","group":"orders","type":"consumer","event":"memberLeft","source":"offsets","epoch":17,...}
 Events: state, memberJoined, memberLeft, memberChanged, rebalanceStarted, rebalanceEnded, targetAssignment, assignment,
 coordinatorChanged, committed, groupDeleted, blind, violation. Classic groups have generationId instead of epoch.
@@ -53,7 +53,7 @@ The exit status is 1 if a group does not exist or access to it is denied, and 3 
 --timeout.
 
 Examples:
-  bscope --bootstrap 127.0.0.1:9092 groups list
+  bscope --bootstrap 127.0.0.1:9092 groups list --lag
   bscope --bootstrap 127.0.0.1:9092 groups describe orders --format json
   bscope --bootstrap 127.0.0.1:9092 groups watch orders payments --since 2h
   bscope --bootstrap 127.0.0.1:9092 --record night.bsrec groups watch orders --for 30m --report
@@ -63,7 +63,6 @@ Examples:
 constexpr std::chrono::milliseconds kPatience{100};
 // A group that nothing was heard of for so long is said not to be there yet.
 constexpr std::chrono::milliseconds kSilence{3000};
-constexpr std::chrono::milliseconds kRecordSearchTime{1000};
 constexpr std::size_t kWidestGroup = 32;
 // That a classic group lost a member is in no record before its rebalance ends, and is to be told within a second.
 constexpr std::int64_t kNamedGroupsCalmMs = 750;
@@ -79,6 +78,8 @@ struct GroupsOptions {
     std::string since;
     std::string pace;
     bool report = false;
+    bool all = false;
+    bool lag = false;
 };
 
 struct SourceName {
@@ -126,136 +127,15 @@ std::string groupsMisuse(const GroupsOptions& options) {
     if (options.action == "list" && !options.groups.empty()) {
         return "groups list takes no GROUP; use groups describe";
     }
-    if (options.action == "describe" && options.groups.size() != 1) {
-        return "groups describe takes exactly one GROUP";
+    if ((options.all && options.action != "describe") || (options.lag && options.action != "list")) {
+        return options.all ? "--all applies only to groups describe" : "--lag applies only to groups list";
+    }
+    if (options.action == "describe" && options.groups.empty() != options.all) {
+        return "groups describe takes one or more GROUPs, or --all";
     }
     return !options.files.empty() && !options.duration.empty()
                ? "--for cannot be used with --file: the watch stops at the end of the file"
                : std::string();
-}
-
-// Surveys; `status` is what the command ends with where that is no data.
-std::optional<GroupSurveyResult> survey(const CommandContext& context, LiveCluster& cluster,
-                                        const GroupsOptions& options, int& status) {
-    status = cluster.connect(context);
-    if (status != kDone) {
-        return std::nullopt;
-    }
-    GroupSurveyOptions wanted;
-    wanted.choice = context.choice();
-    wanted.groups = {options.groups.begin(), options.groups.end()};
-    wanted.patience = cluster.workbench().settings().timeout;
-    GroupSurveyResult result = surveyGroups(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
-    if (result.problem) {
-        status = cluster.fail(context, *result.problem);
-        return std::nullopt;
-    }
-    for (const std::string& sentence : result.unanswered) {
-        status = context.fail(kNoAnswer, sentence);
-    }
-    return result;
-}
-
-int tellProblems(const CommandContext& context, const GroupSurveyResult& survey, int status) {
-    for (const SurveyedGroup& group : survey.groups) {
-        if (group.outcome != SurveyOutcome::Told) {
-            const auto kind = group.outcome == SurveyOutcome::Unanswered ? kNoAnswer : kDataError;
-            status = std::max(status,
-                              context.fail(kind, fmt::format("group {}: {}", escapedName(group.group), group.problem)));
-        }
-    }
-    return status;
-}
-
-int listGroups(const CommandContext& context, const GroupsOptions& options, bool isJson) {
-    LiveCluster cluster(kKeptExchanges);
-    int status = kDone;
-    const auto found = survey(context, cluster, options, status);
-    if (!found) {
-        return status;
-    }
-    const std::string text = isJson ? groupListJson(*found) + '\n' : groupListText(*found);
-    context.streams.out << text << std::flush;
-    return tellProblems(context, *found, status);
-}
-
-GroupOffsetsOptions offsetsWanted(const SurveyedGroup& group) {
-    GroupOffsetsOptions wanted;
-    wanted.groups = {group.group};
-    wanted.isReadingCommitted = true;
-    if (group.type == GroupType::Share) {
-        wanted.shareGroups = {group.group};
-    }
-    for (const MemberStatus& member : group.members) {
-        // Tasks of streams groups are counted by subtopology.
-        if (group.type == GroupType::Streams || member.assigned == nullptr) {
-            continue;
-        }
-        for (const AssignedTopic& topic : *member.assigned) {
-            if (!topic.name.empty()) {
-                wanted.alsoPartitions[topic.name].insert(topic.partitions.begin(), topic.partitions.end());
-            }
-        }
-    }
-    return wanted;
-}
-
-// Where its records are not found in time, the partition that it hashes to, unless another broker leads that.
-void findRecords(LiveCluster& cluster, const GroupSurveyResult& survey, DescribedForPrint& printed) {
-    const SurveyedGroup& group = printed.group;
-    if (survey.offsetsPartitions <= 0) {
-        return;
-    }
-    const std::int32_t hashed = groupPartition(group.group, survey.offsetsPartitions);
-    const auto until = std::chrono::steady_clock::now() + kRecordSearchTime;
-    GroupSearch search{group.group, hashed, [until] { return std::chrono::steady_clock::now() >= until; }};
-    GroupLocation location = group.isThere ? locateGroup(cluster.workbench(), search) : GroupLocation();
-    if (location.isAbsent) {
-        search.partition.reset();
-        location = locateGroup(cluster.workbench(), search);
-    }
-    const bool mayBeHashed =
-        group.coordinator < 0 || survey.offsetsLeaders.at(static_cast<std::size_t>(hashed)) == group.coordinator;
-    printed.offsetsPartition = location.partition.value_or(mayBeHashed ? hashed : -1);
-    printed.isPartitionInferred = !location.partition;
-}
-
-int describe(const CommandContext& context, const GroupsOptions& options, bool isJson) {
-    LiveCluster cluster(kKeptExchanges);
-    int status = kDone;
-    const auto found = survey(context, cluster, options, status);
-    if (!found) {
-        return status;
-    }
-    status = tellProblems(context, *found, status);
-    const SurveyedGroup& group = found->groups.front();
-    if (!group.isThere && !isJson) {
-        return status;
-    }
-    std::optional<GroupOffsets> offsets;
-    if (group.isThere) {
-        auto asking = cluster.workbench().groupOffsets(offsetsWanted(group));
-        asking.waitForFinished();
-        if (const auto answered = asking.result(); answered && !answered->empty()) {
-            offsets = answered->front();
-        } else if (!answered) {
-            status = std::max(status, context.fail(kNoAnswer, answered.error().text()));
-        }
-    }
-    if (offsets && !offsets->problem.empty()) {
-        status = std::max(status, context.fail(kDataError, "offsets: " + offsets->problem));
-    }
-    if (offsets) {
-        const auto unanswered = std::ranges::find_if(offsets->partitions, &PartitionOffsets::isEndUnanswered);
-        if (unanswered != offsets->partitions.end()) {
-            status =
-                std::max(status, context.fail(kNoAnswer, "log end offsets are missing: " + unanswered->endProblem));
-        }
-    }
-    DescribedForPrint printed{group, -1, offsets ? &*offsets : nullptr};
-    findRecords(cluster, *found, printed);
-    context.streams.out << (isJson ? groupJson(printed) + '\n' : groupText(printed)) << std::flush;
-    return status;
 }
 
 WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson, std::set<EventSource> sources) {
@@ -434,10 +314,10 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
     }
     const bool isJson = *format == "json";
     if (options.action == "list") {
-        return listGroups(context, options, isJson);
+        return listGroups(context, options.lag, isJson);
     }
     if (options.action == "describe") {
-        return describe(context, options, isJson);
+        return describeGroups(context, options.groups, isJson);
     }
     auto sources = readSources(options);
     if (!sources) {
@@ -457,7 +337,9 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_option("ACTION", options->action, "list, describe or watch")
         ->required()
         ->check(CLI::IsMember({"list", "describe", "watch"}));
-    command->add_option("GROUP", options->groups, "Group to describe, or groups to watch (default: all)");
+    command->add_option("GROUP", options->groups, "Groups to describe, or to watch (default: all)");
+    command->add_flag("--all", options->all, "Describe every group");
+    command->add_flag("--lag", options->lag, "List each group's total lag too");
     command
         ->add_option("--source", options->source,
                      "Event sources: describe, offsets or describe,offsets (default: both)")

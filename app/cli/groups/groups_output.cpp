@@ -51,7 +51,24 @@ void addProblem(JsonObject& object, std::string& out, const SurveyedGroup& group
     error.add("message", shownName(group.problem));
 }
 
-void addListed(std::string& out, const SurveyedGroup& group) {
+// An offset beyond the log end counts as no lag, so that it hides none.
+std::optional<std::int64_t> totalLag(const OffsetsByGroup& offsets, const SurveyedGroup& group) {
+    const auto found = offsets.find(group.group);
+    if (found == offsets.end()) {
+        return std::nullopt;
+    }
+    std::optional<std::int64_t> total;
+    for (const PartitionOffsets& partition : found->second.partitions) {
+        if (const auto lag = partition.lag()) {
+            total = total.value_or(0) + std::clamp<std::int64_t>(*lag, 0, INT64_MAX - total.value_or(0));
+        } else if (partition.committed >= 0 || partition.errorCode != 0) {
+            return std::nullopt;
+        }
+    }
+    return total;
+}
+
+void addListed(std::string& out, const SurveyedGroup& group, const OffsetsByGroup* lag) {
     JsonObject object(out);
     object.add("group", shownName(group.group));
     object.add("type", groupTypeName(group.type));
@@ -60,6 +77,9 @@ void addListed(std::string& out, const SurveyedGroup& group) {
     addTextOrNull(object, "assignor", group.status.assignor);
     object.add("members", memberCount(group));
     object.add("coordinator", knownNumber(group.coordinator));
+    if (lag != nullptr) {
+        object.add("lag", totalLag(*lag, group));
+    }
     addProblem(object, out, group);
 }
 
@@ -194,30 +214,31 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
 
 }  // namespace
 
-std::string groupListText(const GroupSurveyResult& survey) {
+std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup* lag) {
     const bool hasAny = std::ranges::any_of(survey.groups, &SurveyedGroup::isThere);
     if (!hasAny) {
         return survey.unanswered.empty() ? "no groups\n" : "";
     }
-    TextColumns table({"GROUP", "TYPE", "STATE", "PROTOCOL", "ASSIGNOR", "MEMBERS", "COORDINATOR"});
+    TextColumns table(
+        {"GROUP", "TYPE", "STATE", "PROTOCOL", "ASSIGNOR", "MEMBERS", "COORDINATOR", lag != nullptr ? "LAG" : ""});
     for (const SurveyedGroup& group : survey.groups) {
         if (group.isThere) {
             table.add({escapedName(group.group), std::string(groupTypeName(group.type)), orDash(group.status.state),
                        orDash(group.status.protocolType), orDash(group.status.assignor), numberText(memberCount(group)),
-                       numberText(group.coordinator)});
+                       numberText(group.coordinator), lag != nullptr ? numberText(totalLag(*lag, group)) : ""});
         }
     }
     return table.text();
 }
 
-std::string groupListJson(const GroupSurveyResult& survey) {
+std::string groupListJson(const GroupSurveyResult& survey, const OffsetsByGroup* lag) {
     std::string out;
     {
         JsonArray array(out);
         for (const SurveyedGroup& group : survey.groups) {
             if (group.isThere) {
                 array.next();
-                addListed(out, group);
+                addListed(out, group, lag);
             }
         }
     }

@@ -1,21 +1,22 @@
 #pragma once
 
 #include "core/workbench/groups/group_survey.h"
+#include "core/workbench/workbench.h"
 
 #include <string>
 
 namespace brokerscope {
 
-struct GroupOffsets;
+using OffsetsByGroup = std::map<std::string, GroupOffsets>;
 
 // What `groups list` and `groups describe` print. Names that are no UTF-8 or have control characters are escaped in
 // texts; in JSON what is not known is null.
 
-// One line a group under a head; none: a sentence.
-std::string groupListText(const GroupSurveyResult& survey);
+// One line a group under a head; none: a sentence. With `lag`, both forms add each group's total.
+std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup* lag = nullptr);
 // An array of {"group","type","state","protocol","assignor","members","coordinator"}, and "error" where a group could
 // not be described.
-std::string groupListJson(const GroupSurveyResult& survey);
+std::string groupListJson(const GroupSurveyResult& survey, const OffsetsByGroup* lag = nullptr);
 
 // `offsets` may be null: they were not asked for. Those of share groups are start offsets, and have `startOffset`
 // beside a `committed` that is null.

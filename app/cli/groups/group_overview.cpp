@@ -1,0 +1,171 @@
+#include "app/cli/groups/group_overview.h"
+
+#include "app/cli/groups/groups_output.h"
+#include "app/cli/live/live_cluster.h"
+#include "core/text/assignment_text.h"
+#include "core/workbench/groups/group_location.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <ostream>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::chrono::milliseconds kRecordSearchTime{1000};
+constexpr ExchangeStoreLimits kOverviewExchanges{1000, 16 * 1024 * 1024};
+
+// Surveys; `status` is what the command ends with where that is no data.
+std::optional<GroupSurveyResult> survey(const CommandContext& context, LiveCluster& cluster,
+                                        const std::vector<std::string>& names, int& status) {
+    status = cluster.connect(context);
+    if (status != kDone) {
+        return std::nullopt;
+    }
+    GroupSurveyOptions wanted;
+    wanted.choice = context.choice();
+    wanted.groups = {names.begin(), names.end()};
+    wanted.patience = cluster.workbench().settings().timeout;
+    GroupSurveyResult result = surveyGroups(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
+    if (result.problem) {
+        status = cluster.fail(context, *result.problem);
+        return std::nullopt;
+    }
+    for (const std::string& sentence : result.unanswered) {
+        status = context.fail(kNoAnswer, sentence);
+    }
+    return result;
+}
+
+int tellProblems(const CommandContext& context, const GroupSurveyResult& survey, int status) {
+    for (const SurveyedGroup& group : survey.groups) {
+        if (group.outcome != SurveyOutcome::Told) {
+            const auto kind = group.outcome == SurveyOutcome::Unanswered ? kNoAnswer : kDataError;
+            status = std::max(status,
+                              context.fail(kind, fmt::format("group {}: {}", escapedName(group.group), group.problem)));
+        }
+    }
+    return status;
+}
+
+void addAssignedPartitions(const SurveyedGroup& group, GroupOffsetsOptions& wanted) {
+    for (const MemberStatus& member : group.members) {
+        // Tasks of streams groups are counted by subtopology.
+        if (group.type == GroupType::Streams || member.assigned == nullptr) {
+            continue;
+        }
+        for (const AssignedTopic& topic : *member.assigned) {
+            if (!topic.name.empty()) {
+                wanted.assignedPartitions[group.group][topic.name].insert(topic.partitions.begin(),
+                                                                          topic.partitions.end());
+            }
+        }
+    }
+}
+
+// Reports what is missing, and raises `status` for it.
+OffsetsByGroup readGroupOffsets(const CommandContext& context, LiveCluster& cluster, const GroupSurveyResult& survey,
+                                bool isDetailed, int& status) {
+    GroupOffsetsOptions wanted;
+    wanted.isReadingCommitted = isDetailed;
+    for (const SurveyedGroup& group : survey.groups) {
+        if (!group.isThere) {
+            continue;
+        }
+        wanted.groups.push_back(group.group);
+        if (group.type == GroupType::Share) {
+            wanted.shareGroups.insert(group.group);
+        }
+        if (isDetailed) {
+            addAssignedPartitions(group, wanted);
+        }
+    }
+    OffsetsByGroup byGroup;
+    auto result = wanted.groups.empty() ? std::vector<GroupOffsets>()
+                                        : cluster.workbench().groupOffsets(std::move(wanted)).result();
+    if (!result) {
+        status = context.fail(kNoAnswer, result.error().text());
+        return byGroup;
+    }
+    std::set<std::string> endProblems;
+    for (GroupOffsets& offsets : *result) {
+        if (!offsets.problem.empty()) {
+            const std::string subject = survey.groups.size() > 1 ? " of " + escapedName(offsets.group) : "";
+            status = std::max(status, context.fail(kDataError, fmt::format("offsets{}: {}", subject, offsets.problem)));
+        }
+        const auto unanswered = std::ranges::find_if(offsets.partitions, &PartitionOffsets::isEndUnanswered);
+        if (unanswered != offsets.partitions.end() && endProblems.insert(unanswered->endProblem).second) {
+            status = context.fail(kNoAnswer, "log end offsets are missing: " + unanswered->endProblem);
+        }
+        const std::string name = offsets.group;
+        byGroup.emplace(name, std::move(offsets));
+    }
+    return byGroup;
+}
+
+// Where its records are not found in time, the partition that it hashes to, unless another broker leads that.
+void findRecords(LiveCluster& cluster, const GroupSurveyResult& survey, DescribedForPrint& printed) {
+    const SurveyedGroup& group = printed.group;
+    if (survey.offsetsPartitions <= 0) {
+        return;
+    }
+    const std::int32_t hashed = groupPartition(group.group, survey.offsetsPartitions);
+    const auto until = std::chrono::steady_clock::now() + kRecordSearchTime;
+    GroupSearch search{group.group, hashed, [until] { return std::chrono::steady_clock::now() >= until; }};
+    // A search for each of many groups would take too long.
+    GroupLocation location =
+        group.isThere && survey.groups.size() == 1 ? locateGroup(cluster.workbench(), search) : GroupLocation();
+    if (location.isAbsent) {
+        search.partition.reset();
+        location = locateGroup(cluster.workbench(), search);
+    }
+    const bool mayBeHashed =
+        group.coordinator < 0 || survey.offsetsLeaders.at(static_cast<std::size_t>(hashed)) == group.coordinator;
+    printed.offsetsPartition = location.partition.value_or(mayBeHashed ? hashed : -1);
+    printed.isPartitionInferred = !location.partition;
+}
+
+}  // namespace
+
+int listGroups(const CommandContext& context, bool withLag, bool isJson) {
+    LiveCluster cluster(kOverviewExchanges);
+    int status = kDone;
+    const auto found = survey(context, cluster, {}, status);
+    if (!found) {
+        return status;
+    }
+    const OffsetsByGroup offsets =
+        withLag ? readGroupOffsets(context, cluster, *found, false, status) : OffsetsByGroup();
+    const OffsetsByGroup* lag = withLag ? &offsets : nullptr;
+    context.streams.out << (isJson ? groupListJson(*found, lag) + '\n' : groupListText(*found, lag)) << std::flush;
+    return tellProblems(context, *found, status);
+}
+
+int describeGroups(const CommandContext& context, const std::vector<std::string>& names, bool isJson) {
+    LiveCluster cluster(kOverviewExchanges);
+    int status = kDone;
+    const auto found = survey(context, cluster, names, status);
+    if (!found) {
+        return status;
+    }
+    status = tellProblems(context, *found, status);
+    const OffsetsByGroup offsets = readGroupOffsets(context, cluster, *found, true, status);
+    std::string_view separator;
+    for (const SurveyedGroup& group : found->groups) {
+        if (!group.isThere && !isJson) {
+            continue;
+        }
+        const auto own = offsets.find(group.group);
+        DescribedForPrint printed{group, -1, own != offsets.end() ? &own->second : nullptr};
+        findRecords(cluster, *found, printed);
+        context.streams.out << separator << (isJson ? groupJson(printed) + '\n' : groupText(printed));
+        separator = isJson ? "" : "\n";
+    }
+    if (found->groups.empty() && status == kDone) {
+        context.remark("no groups");
+    }
+    context.streams.out.flush();
+    return status;
+}
+
+}  // namespace brokerscope
