@@ -12,7 +12,8 @@ enum class FetchFrom : std::uint8_t {
     Beginning,  // LogStartOffset
     End,        // the HighWatermark, or the LastStableOffset with ReadCommitted
     Offset,     // `value`
-    Timestamp   // the first record at or after `value`, in ms since 1970; the end where there is none
+    Timestamp,  // the first record at or after `value`, in ms since 1970; the end where there is none
+    BeforeEnd   // `value` offsets before the end, or the beginning; only for Workbench::fetch()
 };
 
 // Which records of a topic are wanted. A value.

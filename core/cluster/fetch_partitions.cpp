@@ -187,6 +187,8 @@ void FetchPartitions::startTold(FetchPartition& partition, std::int64_t offset) 
         partition.first = m_options.value;
     } else if (offset < 0) {
         partition.first = partition.logEnd;
+    } else if (m_options.from == FetchFrom::BeforeEnd && !partition.isAdded) {
+        partition.first = std::max(offset, partition.logEnd - m_options.value);
     }
     place(partition);
 }

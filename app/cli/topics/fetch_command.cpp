@@ -14,12 +14,16 @@ constexpr const char* kFetchFooter =
     R"(Fetches the records of a topic, or of one partition, from the leaders. By default it reads from the beginning to the end
 offset at startup. --from takes beginning, end, an offset, or @ and a time: epoch milliseconds, or a time such as
 2026-11-30T12:00:00Z (UTC if it has no zone). Reading starts at the first record at or after that time.
+--from -N starts N offsets before the end of each partition; transaction markers and compacted records count.
 
 Text output has one record per line: PARTITION:OFFSET, timestamp in epoch milliseconds, key, value, headers. JSON has
 one object per record:
   {"topic":"orders","partition":0,"offset":7,"timestamp":...,"key":"<base64>","value":"<base64>","headers":[],"sequence":-1}
 Records are in order within a partition; partitions are interleaved. Records of internal topics are decoded as in dump
 (--decode). Control records (transaction markers) are never printed.
+
+--print takes kcat's tokens: %t topic, %p partition, %o offset, %T timestamp, %k key, %s value, %K and %S their sizes,
+%h headers, \n and \t. It prints the bytes as they are; only on a terminal are control characters escaped.
 
 By default, records of open and aborted transactions are printed too. --isolation read_committed omits them and stops at
 the last stable offset. If that is before the end of the log, the offset is reported; a consumer cannot see which
@@ -33,6 +37,7 @@ reported on stderr.
 Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders
   bscope --bootstrap 127.0.0.1:9092 fetch orders:0 --from 1200 --max 10
+  bscope --bootstrap 127.0.0.1:9092 fetch orders --from -5 --print '%p:%o %k %s\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from @2026-11-30T12:00:00Z --format json
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from end --follow --isolation read_committed
   bscope --bootstrap 127.0.0.1:9092 fetch __consumer_offsets --decode offsets)";
@@ -45,6 +50,7 @@ struct FetchCommandOptions {
     std::string from = "beginning";
     std::string isolation = "read_uncommitted";
     std::optional<std::uint64_t> most;
+    std::optional<std::string> print;
     bool follow = false;
     DecodeOption decode;
 };
@@ -54,7 +60,7 @@ Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
     if (const auto read = readFetchTopic(options.topic, fetch); !read) {
         return tl::unexpected<Error>(read.error());
     }
-    if (const auto read = readFetchFrom(options.from, fetch); !read) {
+    if (const auto read = readFetchFromOrTail(options.from, fetch); !read) {
         return tl::unexpected<Error>(read.error());
     }
     fetch.follow = options.follow;
@@ -72,11 +78,20 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     if (!fetch) {
         return context.fail(fetch.error());
     }
+    FetchPrinterOptions printing{*format == "json", fetch->isolation, options.most, options.decode};
+    if (options.print) {
+        auto parsed = RecordFormat::parse(*options.print);
+        if (!parsed || printing.isJson) {
+            return context.fail(kUsageError,
+                                "--print: " + (parsed ? "cannot be used with --format json" : parsed.error().text()));
+        }
+        printing.format = std::move(*parsed);
+    }
     LiveCluster cluster(kKept);
     if (const int status = cluster.connect(context); status != kDone) {
         return status;
     }
-    FetchPrinter printer(context, {*format == "json", fetch->isolation, options.most, options.decode});
+    FetchPrinter printer(context, std::move(printing));
     const int status = runFetch(
         context, cluster, *fetch,
         {[&printer](const FetchPiece& piece) { return printer.print(piece); }, [&printer] { printer.flush(); }});
@@ -94,10 +109,12 @@ void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& acti
     CLI::App* command = app.add_subcommand("fetch", "Fetch the records of a topic from a broker");
     command->footer(kFetchFooter);
     command->add_option("TOPIC", options->topic, "Topic, or TOPIC:PARTITION for one partition")->required();
-    command->add_option("--from", options->from, "Start position: beginning, end, OFFSET or @TIMESTAMP")
+    command->add_option("--from", options->from, "Start position: beginning, end, OFFSET, -N or @TIMESTAMP")
         ->type_name("WHERE")
         ->capture_default_str();
     command->add_option("--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
+    command->add_option("--print", options->print, "Print each record in this format, such as '%k %s\\n'")
+        ->type_name("FORMAT");
     command->add_flag("--follow", options->follow, "Keep printing new records until Ctrl+C");
     command->add_option("--isolation", options->isolation, "Isolation level: read_uncommitted or read_committed")
         ->check(CLI::IsMember({"read_uncommitted", "read_committed"}))

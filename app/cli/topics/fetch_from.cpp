@@ -40,6 +40,19 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
     return {};
 }
 
+Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options) {
+    const auto count = text.starts_with('-') ? wholeNumber(text.substr(1)) : std::nullopt;
+    if (!count) {
+        return readFetchFrom(text, options).map_error([](Error error) {
+            error.arguments.back().insert(0, "-N, ");
+            return error;
+        });
+    }
+    options.from = FetchFrom::BeforeEnd;
+    options.value = *count;
+    return {};
+}
+
 Result<void> readFetchTopic(std::string_view text, FetchOptions& options) {
     const std::size_t colon = text.rfind(':');
     options.topic = text.substr(0, colon);

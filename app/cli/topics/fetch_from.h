@@ -11,6 +11,9 @@ namespace brokerscope {
 // it; without a zone it is UTC, as every time here. Errors: InvalidValue.
 Result<void> readFetchFrom(std::string_view text, FetchOptions& options);
 
+// The same, and -N for N offsets before the end.
+Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options);
+
 // TOPIC or TOPIC:PARTITION. Errors: InvalidValue.
 Result<void> readFetchTopic(std::string_view text, FetchOptions& options);
 

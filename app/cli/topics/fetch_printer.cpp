@@ -51,7 +51,7 @@ void FetchPrinter::beginPartition(const FetchPiece& piece) {
             m_options.decode.isAuto() ? reader.topic(m_topic) : decodedTopic(reader, m_options.decode, std::nullopt);
         m_partition = -1;
         // What is decoded has to be there as a whole.
-        m_reader.handOutLarge(m_decodedTopic == nullptr);
+        m_reader.handOutLarge(m_decodedTopic == nullptr && !m_options.format);
     }
     if (piece.partition == m_partition) {
         return;
@@ -128,7 +128,9 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
 }
 
 void FetchPrinter::printRecord(const RecordView& record) {
-    if (m_options.isJson) {
+    if (m_options.format) {
+        appendFormatted(record);
+    } else if (m_options.isJson) {
         m_out += m_prefix;
         appendMembers(record);
         m_out += '\n';
@@ -136,6 +138,15 @@ void FetchPrinter::printRecord(const RecordView& record) {
         appendText(record);
     }
     spill();
+}
+
+void FetchPrinter::appendFormatted(const RecordView& record) {
+    const auto masked =
+        isDecoded(record)
+            ? m_topicRecords.masked(m_topicRecords.reader().read(*m_decodedTopic, record.key, record.value), record)
+            : std::nullopt;
+    m_options.format->append(m_out, m_topic, m_partition, masked ? masked->view : record,
+                             m_context.streams.outIsTerminal);
 }
 
 // Of its object, behind where it is.

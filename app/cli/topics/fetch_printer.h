@@ -3,6 +3,7 @@
 #include "app/cli/support/command_context.h"
 #include "app/cli/support/decode_option.h"
 #include "core/records/record_reader.h"
+#include "core/text/record_format.h"
 #include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
 #include "core/workbench/workbench.h"
@@ -20,6 +21,7 @@ struct FetchPrinterOptions {
     IsolationLevel isolation = IsolationLevel::ReadUncommitted;
     std::optional<std::uint64_t> most;  // records
     DecodeOption decode;
+    std::optional<RecordFormat> format = {};
 };
 
 // Prints the records of fetched pieces, one a line, and says on stderr what is wrong with them. Control records are no
@@ -46,6 +48,7 @@ private:
     bool printEntry(const FetchPiece& piece, const BatchEntry& entry);
     void printRecord(const RecordView& record);
     void appendText(const RecordView& record);
+    void appendFormatted(const RecordView& record);
     void appendMembers(const RecordView& record);
     void tellProblem(const FetchPiece& piece);
     void tellRemark(const FetchPiece& piece, const BatchEntry& entry, const Diagnostic& remark);

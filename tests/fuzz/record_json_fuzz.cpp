@@ -1,0 +1,31 @@
+#include "core/records/batch_iterator.h"
+#include "core/records/record_json.h"
+#include "core/records/record_reader.h"
+#include "core/schema/schema_registry.h"
+#include "core/text/record_format.h"
+
+#include <cstdlib>
+
+using namespace brokerscope;
+
+// The input as a Produce body, a fetched record and a print format. An accepted record reads back with its value.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    const std::string_view text = asText({data, size});
+    (void)bodyFromJson(*SchemaRegistry::embedded().spec("ProduceRequest"), text);
+    const auto accepted = fetchedRecordFromJson(text);
+    const NewRecord record = accepted.value_or(NewRecord{ByteBuffer(data, data + size), {}, {{"h", {}}}, 0});
+    const ByteBuffer batch = batchOfRecords({&record, 1});
+    BatchEntry entry;
+    BatchIterator(batch).next(entry);
+    RecordReader reader{Limits()};
+    reader.open(entry);
+    if (!reader.next() || reader.record().value.isNull == record.value.has_value() ||
+        asText(reader.record().value.bytes) != asText(record.value.value_or(ByteBuffer()))) {
+        std::abort();
+    }
+    if (const auto format = RecordFormat::parse(text)) {
+        std::string out;
+        format->append(out, "t", 0, reader.record(), size % 2 == 0);
+    }
+    return 0;
+}
