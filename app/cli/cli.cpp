@@ -90,17 +90,13 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
     app.add_flag("--no-negotiation", options.noNegotiation, "Skip the initial ApiVersions request")->group(kConnection);
 }
 
-// The first argument that looks like a command, for the sentence about an unknown one.
-std::string unknownCommand(const CLI::App& app, const std::vector<std::string>& arguments) {
+// The first argument that is no option or option value, for the sentence about an unknown one.
+std::string unknownCommand(const CLI::App& app) {
     if (!app.get_subcommands().empty()) {
         return {};
     }
-    for (const std::string& argument : arguments) {
-        if (!argument.starts_with('-')) {
-            return argument;
-        }
-    }
-    return {};
+    const std::vector<std::string> unknown = app.remaining();
+    return unknown.empty() || unknown.front().starts_with('-') ? std::string() : unknown.front();
 }
 
 std::vector<std::string> optionNames(const CLI::App& app) {
@@ -244,7 +240,7 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
     if (const CLI::App* command = commandBesideVersion(app)) {
         return context.fail(kUsageError, sentenceOfVersion(*command));
     }
-    const std::string unknown = unknownCommand(app, arguments);
+    const std::string unknown = unknownCommand(app);
     const bool isExtra = error.get_exit_code() == static_cast<int>(CLI::ExitCodes::ExtrasError);
     if (isExtra && !unknown.empty() && app.get_option("-X")->count() == 0 &&
         std::string(error.what()).find(unknown) != std::string::npos) {

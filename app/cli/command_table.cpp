@@ -21,6 +21,8 @@
 #include "app/cli/requests/send_command.h"
 #include "app/cli/requests/versions_command.h"
 #include "app/cli/topics/fetch_command.h"
+#include "app/cli/topics/produce_command.h"
+#include "app/cli/topics/topics_command.h"
 
 #include <array>
 
@@ -28,13 +30,14 @@ namespace brokerscope {
 
 std::span<const CommandEntry> commandTable() {
     static constexpr std::array kCommands{
-        CommandEntry{addApisCommand},      CommandEntry{addSchemaCommand},      CommandEntry{addEncodeCommand},
-        CommandEntry{addDecodeCommand},    CommandEntry{addBatchCommand},       CommandEntry{addSendCommand},
-        CommandEntry{addCheckCommand},     CommandEntry{addVersionsCommand},    CommandEntry{addRecordsCommand},
-        CommandEntry{addDumpCommand},      CommandEntry{addCaptureCommand},     CommandEntry{addFetchCommand},
-        CommandEntry{addGroupsCommand},    CommandEntry{addOffsetsCommand},     CommandEntry{addRunCommand},
-        CommandEntry{addRecordingCommand}, CommandEntry{addDiagnoseCommand},    CommandEntry{addProxyCommand},
-        CommandEntry{addFindingsCommand},  CommandEntry{addCompletionsCommand}, CommandEntry{addHelpCommand},
+        CommandEntry{addApisCommand},        CommandEntry{addSchemaCommand},   CommandEntry{addEncodeCommand},
+        CommandEntry{addDecodeCommand},      CommandEntry{addBatchCommand},    CommandEntry{addSendCommand},
+        CommandEntry{addCheckCommand},       CommandEntry{addVersionsCommand}, CommandEntry{addRecordsCommand},
+        CommandEntry{addDumpCommand},        CommandEntry{addCaptureCommand},  CommandEntry{addTopicsCommand},
+        CommandEntry{addProduceCommand},     CommandEntry{addFetchCommand},    CommandEntry{addGroupsCommand},
+        CommandEntry{addOffsetsCommand},     CommandEntry{addRunCommand},      CommandEntry{addRecordingCommand},
+        CommandEntry{addDiagnoseCommand},    CommandEntry{addProxyCommand},    CommandEntry{addFindingsCommand},
+        CommandEntry{addCompletionsCommand}, CommandEntry{addHelpCommand},
     };
     return kCommands;
 }

@@ -115,6 +115,10 @@ add_test(NAME ${preset}/kafka:workload COMMAND ${Python3_EXECUTABLE} ${CMAKE_CUR
 set_tests_properties(${preset}/kafka:workload PROPERTIES TIMEOUT 600 FIXTURES_REQUIRED workload ENVIRONMENT "${environment}")
 set_tests_properties(${preset}/kafka:workload ${preset}/kafka:start-workload ${preset}/kafka:stop-workload PROPERTIES LABELS kafka-full)
 
+kafka_fixture(everyday 4.4.0 GROUPS_FAST)
+add_test(NAME ${preset}/kafka:everyday-commands COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/everyday_commands_test.py everyday)
+set_tests_properties(${preset}/kafka:everyday-commands PROPERTIES TIMEOUT 600 LABELS kafka FIXTURES_REQUIRED everyday ENVIRONMENT "${environment}")
+
 # The program against Kafka's own classes: what is stored and how it is laid out, and fresh random messages both ways. The seed is in
 # the output. They need no broker, but the jars, which scripts/test.sh fetches beforehand.
 add_test(NAME ${preset}/kafka:schemas COMMAND ${CMAKE_SOURCE_DIR}/scripts/check_schemas --bscope $<TARGET_FILE:bscope>)

@@ -1,0 +1,42 @@
+#include "app/cli/topics/topic_lookup.h"
+
+#include "core/base/nearest_name.h"
+#include "core/text/assignment_text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+
+int connectWithMetadata(const CommandContext& context, LiveCluster& cluster) {
+    if (context.connection.noNegotiation) {
+        return context.fail(kUsageError, "this command requires Metadata and cannot be used with --no-negotiation");
+    }
+    if (const int status = cluster.connect(context); status != kDone) {
+        return status;
+    }
+    const auto& snapshot = cluster.view().snapshot;
+    return snapshot != nullptr && !snapshot->fromController
+               ? kDone
+               : context.fail(kNoAnswer, "the cluster did not list its topics; connect to a broker's listener");
+}
+
+const TopicInfo* lookUpTopic(const CommandContext& context, const ClusterSnapshot& cluster, const std::string& name) {
+    const TopicInfo* topic = cluster.topic(name);
+    if (topic != nullptr && !topic->partitions.empty()) {
+        return topic;
+    }
+    std::string cause = "it does not exist, or ACLs hide it";
+    if (topic != nullptr) {
+        cause = topic->errorCode != 0 ? context.registry().errorName(topic->errorCode) : "it has no partitions";
+    } else {
+        std::vector<std::string> names;
+        std::ranges::transform(cluster.topics, std::back_inserter(names), &TopicInfo::name);
+        const std::string nearest = nearestName(name, names);
+        cause += nearest.empty() ? "" : fmt::format("; did you mean \"{}\"?", escapedName(nearest));
+    }
+    context.fail(kDataError, fmt::format("topic {}: {}", escapedName(name), cause));
+    return nullptr;
+}
+
+}  // namespace brokerscope

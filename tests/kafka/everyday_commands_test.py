@@ -1,0 +1,128 @@
+#!/usr/bin/env python3
+"""topics, produce, fetch, groups and send against real brokers, with kcat as the other side."""
+
+import json
+import subprocess
+import sys
+import unittest
+from base64 import b64encode
+
+from bscope import command, objects, wait_until
+from real_kafka import kafka
+
+BROKER = kafka("status", "--name", sys.argv.pop(1))["bootstrap"]
+
+
+def run(*arguments, given=""):
+    return subprocess.run(command("-b", BROKER, *arguments), input=given, capture_output=True, text=True, timeout=120)
+
+
+def send(api, body, *options):
+    return run("send", api, "--body", json.dumps(body), "--yes", "--format", "json", *options)
+
+
+def kcat(*arguments, given=""):
+    return subprocess.check_output(["kcat", "-b", BROKER, *arguments], input=given, text=True, timeout=120)
+
+
+def read(topic, form):
+    return kcat("-C", "-e", "-q", "-t", topic, "-f", form)
+
+
+class Commands(unittest.TestCase):
+    def topic(self, partitions=1, suffix="", **configs):
+        name = self.id().rsplit(".", 1)[1] + suffix
+        entries = [{"name": key.replace("_", "."), "value": value} for key, value in configs.items()]
+        topic = {"name": name, "numPartitions": partitions, "replicationFactor": 1, "configs": entries}
+        self.assertEqual(send("CreateTopics", {"topics": [topic], "timeoutMs": 30_000}).returncode, 0)
+        self.addCleanup(send, "DeleteTopics", {"topics": [{"name": name}], "timeoutMs": 30_000})
+        wait_until(lambda: run("topics", name).returncode == 0, name)
+        return name
+
+    def produce(self, target, given, *options):
+        result = run("produce", target, "--yes", *options, given=given)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return result
+
+    def test_keys_go_where_the_default_partitioner_puts_them(self):
+        ours, theirs = self.topic(7), self.topic(7, "-kcat")
+        lines = "".join(f"{'ké'[n % 2] * (n % 9)}{n}:value:{n}\n" for n in range(200))
+        self.produce(ours, lines, "--key-separator", ":")
+        kcat("-P", "-t", theirs, "-K", ":", "-X", "partitioner=murmur2", given=lines)
+        placed = sorted(read(ours, "%p %o %k %s\n").splitlines())
+        self.assertEqual(len(placed), 200)
+        self.assertEqual(placed, sorted(read(theirs, "%p %o %k %s\n").splitlines()))
+
+    def test_every_codec_and_acks_arrives_in_order(self):
+        topic, lines = self.topic(), "".join(f"{n:0200}\n" for n in range(4000))
+        for codec, acks in (("none", "all"), ("gzip", "1"), ("snappy", "-1"), ("lz4", "1"), ("zstd", "0")):
+            self.produce(topic, lines, "--compression", codec, "--acks", acks)
+        wait_until(lambda: read(topic, "%s\n") == lines * 5, "all records")
+
+    def test_print_is_as_kcats(self):
+        topic, form = self.topic(), r"%t %p %o %T %k(%K) %s(%S) %h\t\n"
+        self.produce(topic, "a\tb\r\nno key\n\n\tx\x1b", "--key-separator", r"\t", "--header", "h=1=2", "--header", "n")
+        self.assertEqual(run("fetch", topic, "--print", form).stdout, read(topic, form))
+        self.assertEqual(read(topic, "%K %s|"), "1 b|-1 no key|-1 |0 x\x1b|")
+        self.assertEqual(read(topic, "%h|"), "h=1=2,n=NULL|" * 4)
+
+    def test_from_minus_n_counts_in_each_partition(self):
+        topic = self.topic(3)
+        self.produce(f"{topic}:0", "a\nb\nc\n")
+        self.produce(f"{topic}:1", "d\n")
+        self.assertEqual(sorted(run("fetch", topic, "--from", "-2", "--print", "%s").stdout), ["b", "c", "d"])
+        listed = objects(run("topics", topic, "--format", "json"))[0][0]
+        self.assertEqual([(one["logStart"], one["logEnd"]) for one in listed["partitions"]], [(0, 3), (0, 1), (0, 0)])
+        self.assertIn([topic, "3", "1", "0", "4"], [line.split() for line in run("topics").stdout.splitlines()])
+
+    def test_fetched_json_is_produced_again(self):
+        source, copy = self.topic(), self.topic(1, "-copy")
+        records = [{"key": "k", "value": {"base64": "AP8K"}, "headers": {"h": None}}, {"value": "é", "timestamp": 17 * 10**11}]
+        sent = send("Produce", {"acks": 1, "topicData": [{"name": source, "partitionData": [{"records": records}]}]})
+        self.assertEqual((sent.returncode, sent.stderr), (0, ""))
+        fetched = run("fetch", source, "--format", "json")
+        self.assertEqual([one["value"] for one in objects(fetched)], ["AP8K", b64encode("é".encode()).decode()])
+        written = self.produce(copy, fetched.stdout, "--input", "json", "--format", "json")
+        self.assertEqual(objects(written), [{"topic": copy, "partition": 0, "baseOffset": 0, "count": 2}])
+        self.assertEqual(objects(run("fetch", copy, "--format", "json")), [one | {"topic": copy} for one in objects(fetched)])
+
+    def test_a_failure_names_its_cause_and_keeps_what_came_before(self):
+        topic = self.topic(max_message_bytes="1000")
+        for arguments, given, status, message in (
+            ([topic], "a\n", 2, "pass --yes"),
+            ([topic, "--yes", "--read-only"], "a\n", 2, "read-only"),
+            ([topic + "x", "--yes"], "a\n", 1, f'did you mean "{topic}"'),
+            ([topic + ":1", "--yes"], "a\n", 1, "has partitions 0 to 0"),
+            ([topic, "--yes"], "a" * 2000, 1, "1 record rejected: MESSAGE_TOO_LARGE"),
+            ([topic, "--yes", "--input", "json"], '{"value":"YQ=="}\n\n{"value":1}\n{}\n', 2, "line 3: "),
+        ):
+            result = run("produce", *arguments, given=given)
+            self.assertEqual(result.returncode, status, result.stderr)
+            self.assertIn(message, result.stderr)
+        self.assertEqual(read(topic, "%s\n"), "a\n")
+
+    def test_groups_are_described_together_and_listed_with_their_lag(self):
+        topic = self.topic(2)
+        self.produce(f"{topic}:0", "a\nb\nc\n")
+        self.produce(f"{topic}:1", "d\n")
+        lags = {f"{topic}-한글": 3, f"{topic}-b": 1}
+        for group, lag in lags.items():
+            partitions = [{"partitionIndex": 0, "committedOffset": 4 - lag}, {"partitionIndex": 1, "committedOffset": 0}]
+            body = {"groupId": group, "topics": [{"name": topic, "partitions": partitions}]}
+            wait_until(lambda body=body: send("OffsetCommit", body).returncode == 0, "the commit")
+        listed = objects(run("groups", "list", "--lag", "--format", "json"))[0]
+        self.assertEqual({one["group"]: one["lag"] for one in listed if one["group"] in lags}, lags)
+        for selection in (["--all"], lags):
+            described = objects(run("groups", "describe", *selection, "--format", "json"))
+            totals = {one["group"]: sum(part["lag"] for part in one["offsets"]) for one in described if one["group"] in lags}
+            self.assertEqual(totals, lags)
+        asked = {"groups": [{"groupId": f"{topic}-b", "topics": [{"name": topic, "partitionIndexes": [0]}]}]}
+        self.assertIn('"committedOffset":3', send("OffsetFetch", asked).stdout)
+
+    def test_an_unknown_topic_name_is_reported_where_an_id_is_sent(self):
+        result = send("Fetch", {"topics": [{"topic": "no-such-topic", "partitions": [{}]}]})
+        self.assertIn("no ID for topic no-such-topic", result.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
