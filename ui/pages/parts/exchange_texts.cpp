@@ -1,5 +1,7 @@
 #include "ui/pages/parts/exchange_texts.h"
 
+#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>
@@ -272,8 +274,14 @@ bool isOddlyRead(const Exchange& exchange) {
 }
 
 bool hasProblem(const Exchange& exchange) {
-    return exchange.failure || exchange.errors.count > 0 || exchange.unread > 0 || exchange.responseDiagnostics > 0 ||
-           exchange.requestDiagnostics > 0;
+    // Background requests look for topics that may not exist yet, such as __consumer_offsets on a new cluster.
+    const auto isMissingTopic = [](const ErrorFinding& error) {
+        return error.code == error_code::kUnknownTopicOrPartition;
+    };
+    const bool isProbe = exchange.internal && exchange.apiKey == api_key::kMetadata &&
+                         std::ranges::all_of(exchange.errors.findings, isMissingTopic);
+    return exchange.failure || (exchange.errors.count > 0 && !isProbe) || exchange.unread > 0 ||
+           exchange.responseDiagnostics > 0 || exchange.requestDiagnostics > 0;
 }
 
 }  // namespace brokerscope

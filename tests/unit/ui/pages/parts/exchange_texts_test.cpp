@@ -38,6 +38,16 @@ TEST(ExchangeTexts, sizesAndTimesHaveUnitsThatFit) {
     EXPECT_EQ(millisText(-1), QStringLiteral("–"));
 }
 
+TEST(ExchangeTexts, ABackgroundProbeForAMissingTopicIsNoWarning) {
+    Exchange exchange = answeredMetadata();
+    exchange.errors = {{{"topics[0].errorCode", 3}}, 1};
+    EXPECT_TRUE(hasProblem(exchange));
+    exchange.internal = true;
+    EXPECT_FALSE(hasProblem(exchange));
+    exchange.errors.findings.front().code = 29;
+    EXPECT_TRUE(hasProblem(exchange));
+}
+
 TEST(ExchangeTexts, outcomeOfAGoodAnswer) {
     const Exchange exchange = answeredMetadata();
     EXPECT_EQ(outcomeText(testing::registry(), exchange), QStringLiteral("no error"));
