@@ -64,6 +64,7 @@ bool GroupRows::markDeleted(const GroupEvent& event) {
         return false;
     }
     found->second.members = 0;
+    m_wireRosters.erase(event.group);
     found->second.problem.clear();
     m_deleted.push_back({event.group, event.timeMs});
     if (m_deleted.size() > m_mostDeleted) {
@@ -71,6 +72,29 @@ bool GroupRows::markDeleted(const GroupEvent& event) {
         m_deleted.pop_front();
     }
     return true;
+}
+
+// In a capture no later roster says that the last member has left.
+void GroupRows::followLeaves(const GroupEvent& event, GroupRow& row) {
+    const bool isOfWire = event.evidence.source == EventSource::Exchange;
+    if (const auto* roster = std::get_if<MemberRoster>(&event.said)) {
+        m_wireRosters.erase(event.group);
+        if (isOfWire && roster->memberIds != nullptr) {
+            m_wireRosters.emplace(event.group, *roster->memberIds);
+        }
+        return;
+    }
+    const auto* gone = std::get_if<MemberGone>(&event.said);
+    const auto roster = gone != nullptr && isOfWire ? m_wireRosters.find(event.group) : m_wireRosters.end();
+    if (roster == m_wireRosters.end()) {
+        return;
+    }
+    if (!gone->replacedBy.empty()) {
+        std::ranges::replace(roster->second, gone->memberId, gone->replacedBy);
+    } else if (std::erase(roster->second, gone->memberId) > 0) {
+        row.members = static_cast<std::int32_t>(roster->second.size());
+        row.state = row.members == 0 ? "Empty" : row.state;
+    }
 }
 
 bool GroupRows::take(std::span<const GroupEvent> events) {
@@ -95,6 +119,7 @@ bool GroupRows::take(std::span<const GroupEvent> events) {
             found->second.type = event.type;
         }
         std::visit(RowUpdate(event, found->second), event.said);
+        followLeaves(event, found->second);
         hasChanged = hasChanged || isNew || found->second != before;
     }
     return hasChanged;

@@ -44,10 +44,13 @@ private:
     };
 
     bool markDeleted(const GroupEvent& event);
+    void followLeaves(const GroupEvent& event, GroupRow& row);
 
     std::size_t m_mostDeleted;
     std::map<std::string, GroupRow> m_rows;
     std::deque<Deleted> m_deleted;  // in the order in which they went
+    // Of the groups whose latest roster is from a JoinGroup response.
+    std::map<std::string, std::vector<std::string>> m_wireRosters;
 };
 
 }  // namespace brokerscope

@@ -40,6 +40,19 @@ TEST(GroupRows, KeepWhatWasToldLast) {
     EXPECT_EQ(rows.rows().at("g").members, 0);
 }
 
+TEST(GroupRows, FollowTheLeavesOfACapture) {
+    GroupRows rows;
+    const auto take = [&](GroupSaying said) {
+        rows.take(std::vector{rowEvent("g", std::move(said), GroupType::Classic, EventSource::Exchange)});
+        return std::pair(rows.rows().at("g").state, rows.rows().at("g").members);
+    };
+    take(rosterOf({"a", "b"}));
+    take(stateOf("Stable"));
+    take(MemberGone{"a", GroupReason::Left, {}, {}});
+    EXPECT_EQ(take(MemberGone{"a", GroupReason::Fenced, {}, {}}), std::pair(std::string("Stable"), 1));
+    EXPECT_EQ(take(MemberGone{"b", GroupReason::Left, {}, {}}), std::pair(std::string("Empty"), 0));
+}
+
 TEST(GroupRows, TheGroupsThatWereDeletedLastStay) {
     GroupRows rows(1);
     rows.take(std::vector{rowEvent("g", stateOf("Empty")), rowEvent("h", stateOf("Stable"))});
