@@ -86,6 +86,15 @@ std::vector<OffsetsCommitted::Position> offsetsIn(const NodeRef& request, const 
     return offsets;
 }
 
+// A heartbeat or commit that the proxy lost commits nothing, and must not shorten the silence before a timeout.
+bool isLostInProxy(const Exchange& exchange, const GroupExchange& opened) {
+    const bool isPlainHeartbeat =
+        opened.apiKey == api_key::kHeartbeat || (HeartbeatSteps::heartbeatType(opened.apiKey) != GroupType::Unknown &&
+                                                 integerField(opened.request, "memberEpoch", 0) > 0);
+    const bool isCommit = opened.apiKey == api_key::kOffsetCommit || opened.apiKey == api_key::kTxnOffsetCommit;
+    return (isPlainHeartbeat || isCommit) && exchange.failure && exchange.failure->error.code() == "PROXY_NO_RESPONSE";
+}
+
 // The group is spoken of again after the connection was lost.
 void sayWatchedAgain(const GroupExchange& exchange, FollowedGroup& group, EventList& events) {
     if (group.blindSinceMs) {
@@ -229,7 +238,7 @@ bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
     const GroupExchange opened = m_followed->opened(exchange);
     const auto id = textField(opened.request, "groupId");
     FollowedGroup* group = id ? m_followed->group(*id) : nullptr;
-    if (group == nullptr) {
+    if (group == nullptr || isLostInProxy(exchange, opened)) {
         return true;
     }
     group->type = m_followed->typeOf(opened.apiKey, *id, *group);

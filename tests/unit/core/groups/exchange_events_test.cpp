@@ -73,6 +73,18 @@ TEST(ExchangeEvents, E10TheFirstJoinIsGivenAnId) {
     EXPECT_EQ(std::get<MemberStep>(wire.all[0].said).answeredMs, 1004);
 }
 
+TEST(ExchangeEvents, WhatTheProxyLostIsNoSignOfLife) {
+    Wire wire;
+    for (const auto& [api, version] : {std::pair("Heartbeat", 4), std::pair("OffsetCommit", 8)}) {
+        Exchange exchange = exchangeOf(api, version, R"({"groupId":"g","memberId":"m"})", "{}", 1000, 1001);
+        EXPECT_FALSE(wire.take(exchange).empty()) << api;
+        exchange.response = nullptr;
+        exchange.failure = {{messageIdOf("PROXY_NO_RESPONSE"), {"the proxy dropped it"}, std::nullopt, {}},
+                            std::nullopt};
+        EXPECT_TRUE(wire.take(exchange).empty()) << api;
+    }
+}
+
 // It joins when it asks with the id, under the client id that its requests have.
 TEST(ExchangeEvents, TheJoinIsTheOneWithTheId) {
     Wire wire;
