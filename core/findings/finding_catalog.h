@@ -19,7 +19,9 @@ struct FindingKind {
     double maxValue = 0;
     std::vector<std::string> errors;  // names of error codes: each response with one is an occurrence
     std::vector<std::string> apis;    // in which those count; empty: all
-    std::string message;              // with {count}, {total}, {seconds}, {value} (the mean) and {detail} (the latest)
+    // With {count}, {total}, {seconds}, {value} (the mean), {detail} (the latest) and {repeats} (the count, if above
+    // 1).
+    std::string message;
     std::string advice;
 };
 

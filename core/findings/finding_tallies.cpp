@@ -90,7 +90,8 @@ std::vector<Finding> FindingTallies::findings() const {
             fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
             fmt::arg("seconds", fmt::format("{:.1f}", static_cast<double>(tally.lastMs - tally.firstMs) / 1000)),
             fmt::arg("value", fmt::format("{:.0f}", tally.sum / static_cast<double>(tally.count))),
-            fmt::arg("detail", tally.detail));
+            fmt::arg("detail", tally.detail),
+            fmt::arg("repeats", tally.count > 1 ? fmt::format(" ({} in all)", tally.count) : ""));
         if (tally.altered > 0) {
             message += tally.altered == tally.count ? ". Injected by the proxy"
                                                     : fmt::format(". {} of them injected by the proxy", tally.altered);
