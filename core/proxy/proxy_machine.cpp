@@ -199,6 +199,8 @@ FrameBytes ProxyMachine::takeForBroker(StreamTime now) {
     m_toBroker.pop_front();
     m_queuedBytes -= entry->forwarded->size();
     entry->isWritten = true;
+    entry->brokerTimes.wallMs = now.wallMs;
+    entry->brokerTimes.sentNs = now.steadyNs;
     if (entry->exchange.noResponseByDesign) {
         finish(*entry, {});
     } else if (entry->exchange.request != nullptr) {
@@ -248,8 +250,8 @@ void ProxyMachine::takeResponse(const TimedFrame& frame) {
     Entry& entry = **found;
     entry.received = frame.bytes;
     m_receivedBytes += frame.bytes->size();
-    entry.exchange.times.firstByteNs = frame.first.steadyNs;
-    entry.exchange.times.lastByteNs = frame.last.steadyNs;
+    entry.exchange.times.firstByteNs = entry.brokerTimes.firstByteNs = frame.first.steadyNs;
+    entry.exchange.times.lastByteNs = entry.brokerTimes.lastByteNs = frame.last.steadyNs;
     noteSasl(entry);
     m_policy.applyToResponse(entry, frame.last.steadyNs);
     entry.dueNs = frame.last.steadyNs + entry.delayNs;
@@ -345,6 +347,7 @@ void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {
         brokerSide = exchange;
         brokerSide->request = entry.forwarded;
         brokerSide->response = entry.received;
+        brokerSide->times = entry.brokerTimes;
         brokerSide->internal = true;
         brokerSide->notes = {{Severity::Note, message::kProxyBrokerSide, {}, {}, {}}};
     }

@@ -58,6 +58,7 @@ public:
 private:
     struct Entry : ProxiedExchange {
         std::int64_t dueNs = 0;
+        ExchangeTimes brokerTimes;  // without the proxy's delays and pauses
         bool isWritten = false;
         bool isComplete = false;  // nothing more comes from the broker
     };

@@ -215,6 +215,19 @@ TEST_F(ProxiedConnection, ATokenBeforeTheHandshakesResponseIsASecretToo) {
     EXPECT_EQ(*m_published.back().request, sent.back());
 }
 
+TEST_F(ProxiedConnection, TheBrokersSideHasTheBrokersOwnLatency) {
+    useRules("=> pause");
+    fromClient({requestOf(kHeartbeat, 4, 1)});
+    m_now.steadyNs += 20'000'000;
+    m_machine.resume(std::make_shared<const ByteBuffer>(requestOf(kHeartbeat, 4, 1, R"({"groupId":"g"})")));
+    fromClient({});
+    m_now.steadyNs += 3'000'000;
+    fromBroker({responseOf(kHeartbeat, 4, 1)});
+    ASSERT_EQ(m_published.size(), 2U);
+    EXPECT_DOUBLE_EQ(timingOf(m_published[0].times).totalMs, 23);
+    EXPECT_DOUBLE_EQ(timingOf(m_published[1].times).totalMs, 3);
+}
+
 TEST_F(ProxiedConnection, AnOpenFetchOfAClientThatExitsIsNoFailure) {
     fromClient({requestOf(kFetch, 12, 1), requestOf(kHeartbeat, 4, 2)});
     m_machine.clientClosed(m_now);
