@@ -163,6 +163,7 @@ ProxyStatus ProxyServer::status() {
     status.openConnections = m_connections.size();
     status.ruleHits = m_policy.faults().hits();
     for (const auto& [id, connection] : m_connections) {
+        status.openConnectionIds.push_back(id);
         if (const Exchange* paused = connection->paused()) {
             status.paused.push_back(*paused);
         }

@@ -19,6 +19,7 @@ struct ProxyStatus {
     std::vector<ProxyPort> ports;  // in the order in which they were opened
     std::uint64_t connections = 0;
     std::uint64_t openConnections = 0;
+    std::vector<ConnectionId> openConnectionIds;
     std::uint64_t exchanges = 0;
     std::uint64_t skipped = 0;         // forwarded, but not stored: decoding fell behind
     std::vector<std::string> notices;  // oldest first, each once; the first hundred

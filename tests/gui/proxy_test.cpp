@@ -67,6 +67,10 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
         rows.indexOf(m_window.traffic().chosenAsShown()->id).siblingAtColumn(TrafficModel::SummaryColumn);
     EXPECT_THAT(summary.data().toString().toStdString(), ::testing::StartsWith("altered by the proxy: clientId:guest"));
     EXPECT_TRUE(waitUntil([&] { return page().clientTable().model()->index(0, 0).data().toString() == u"guest"; }));
+    const auto state = [&] { return page().clientTable().model()->index(0, 5).data().toString(); };
+    EXPECT_TRUE(waitUntil([&] { return state() == u"Connected"; }));
+    m_client.disconnectFromCluster();
+    EXPECT_TRUE(waitUntil([&] { return state() == u"Gone"; }));
 }
 
 TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {

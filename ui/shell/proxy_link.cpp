@@ -24,7 +24,7 @@ void linkProxyPage(MainWindow& window, Actions& actions) {
     QObject::connect(page, &ProxyPage::connectWanted, actions.action(ActionId::Connect), &QAction::trigger);
     QObject::connect(page, &ProxyPage::composeWanted, page, [&window](const std::shared_ptr<const Exchange>& exchange) {
         window.showPage(Page::Compose);
-        window.compose().openExchange(exchange);
+        window.compose().openPausedExchange(exchange);
     });
     QObject::connect(page, &ProxyPage::trafficWanted, page, [&window] {
         window.traffic().sources().showLive();

@@ -375,6 +375,12 @@ void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) 
     });
 }
 
+void ComposePage::openPausedExchange(const std::shared_ptr<const Exchange>& exchange) {
+    openFrame(exchange, [this](const OpenedRequest& /*opened*/) {
+        m_response->clear(tr("Edit the paused request and click Forward edited. Its response appears in Traffic."));
+    });
+}
+
 void ComposePage::restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked) {
     openFrame(exchange, [this, exchange, isMasked](const OpenedRequest& opened) {
         // Only here: the target of somebody's recording is of another cluster.

@@ -52,6 +52,8 @@ public:
     // A request that was sent before, to be changed and sent again. What no form can say is opened as bytes.
     // exchangeOpened follows when the frame has been read.
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
+    // The same for a request that the proxy holds, which is to be forwarded and not sent.
+    void openPausedExchange(const std::shared_ptr<const Exchange>& exchange);
     void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
     // The same with its target and the answer that it got. `isMasked`: secrets of the request are '*', which is said.
     void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);

@@ -49,6 +49,16 @@ void ProxyClients::observe(const Exchange& exchange, const Limits& limits) {
               group.value_or(client.group), connection.seenMs};
 }
 
+std::set<ProxyClients::Key> ProxyClients::usersOf(const std::vector<ConnectionId>& connections) const {
+    std::set<Key> users;
+    for (const ConnectionId id : connections) {
+        if (const auto found = m_connections.find(id); found != m_connections.end()) {
+            users.insert(found->second.key);
+        }
+    }
+    return users;
+}
+
 void ProxyClients::expire(std::int64_t nowMs) {
     std::erase_if(m_clients, [nowMs](const auto& entry) { return nowMs - entry.second.seenMs > kClientExpiryMs; });
 }

@@ -4,6 +4,7 @@
 #include "core/schema/schema_registry.h"
 
 #include <map>
+#include <set>
 #include <string>
 
 namespace brokerscope {
@@ -28,6 +29,7 @@ public:
 
     void observe(const Exchange& exchange, const Limits& limits);
     void expire(std::int64_t nowMs);
+    std::set<Key> usersOf(const std::vector<ConnectionId>& connections) const;
     const std::map<Key, Client>& clients() const { return m_clients; }
 
 private:

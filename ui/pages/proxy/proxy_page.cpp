@@ -45,8 +45,8 @@ ProxyPage::ProxyPage(Workbench& workbench, const ReadingContext& context, QWidge
     , m_messages(new MessageBar(this))
     , m_pausedBar(new MessageBar(this))
     , m_portModel(new TextTable({tr("Proxy address"), tr("Broker"), tr("Broker address")}, 0, 0, this))
-    , m_clientModel(
-          new TextTable({tr("Client ID"), tr("Host"), tr("Software"), tr("Group"), tr("Member ID")}, 0, 0, this))
+    , m_clientModel(new TextTable(
+          {tr("Client ID"), tr("Host"), tr("Software"), tr("Group"), tr("Member ID"), tr("State")}, 0, 0, this))
     , m_clientTable(m_clientModel->makeView(tr("Clients"), this))
     , m_rules(new FaultRulesPanel(context.registry(), this)) {
     QTableView* ports = m_portModel->makeView(tr("Ports"), this);
@@ -195,12 +195,14 @@ void ProxyPage::showClients() {
     };
     const int selectedRow = m_clientTable->selectionModel()->selectedRows().value(0).row();
     const auto selected = identity(selectedRow);
+    const std::set<ProxyClients::Key> connected = m_clients.usersOf(m_status.openConnectionIds);
     std::vector<QStringList> rows;
     for (const auto& [key, client] : m_clients.clients()) {
         QStringList& row = rows.emplace_back();
         for (const std::string& text : {key.clientId, key.host, client.software, client.group, key.memberId}) {
             row.append(QString::fromStdString(text));
         }
+        row.append(connected.contains(key) ? tr("Connected") : tr("Gone"));
     }
     m_clientModel->setTexts(rows);
     if (selectedRow >= 0 && identity(selectedRow) != selected) {
@@ -252,7 +254,7 @@ void ProxyPage::showPaused() {
             m_proxy->resume(*paused, frame);
         } else {
             m_pausedBar->setNextStep(
-                tr("Compose holds another API or version, whose response the client could not read."));
+                tr("Compose holds another API or version. Click Edit in Compose to load this request again."));
         }
     });
     connect(m_pausedBar->addAction(tr("Forward unchanged")), &QPushButton::clicked, this,
