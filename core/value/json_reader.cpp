@@ -101,7 +101,10 @@ private:
     }
 
     Result<DraftValue> readOne(const FieldSpec& field, const JsonValue& json) {
-        if (field.type == FieldType::Records && m_readRecordList != nullptr && json.as<JsonValue::Array>() != nullptr) {
+        if (field.type == FieldType::Records && m_readRecordList != nullptr && json.as<std::string>() == nullptr) {
+            if (json.as<JsonValue::Array>() == nullptr) {
+                return wrongType(m_path, "an array of records or a base64 string", json);
+            }
             return m_readRecordList(json, m_path).map([](ByteBuffer bytes) { return DraftValue(std::move(bytes)); });
         }
         if (field.type != FieldType::Struct) {
