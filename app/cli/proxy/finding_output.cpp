@@ -16,10 +16,10 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
                                  fmt::join(finding.evidence, ", ")));
         return;
     }
-    using Json = nlohmann::ordered_json;
-    const auto part = [](const std::optional<std::string>& text) { return text ? Json(*text) : Json(); };
+    using OrderedJson = nlohmann::ordered_json;
+    const auto part = [](const std::optional<std::string>& text) { return text ? OrderedJson(*text) : OrderedJson(); };
     const FindingSubject& subject = finding.subject;
-    const Json object{
+    const OrderedJson object{
         {"code", finding.code},
         {"severity", severityName(finding.severity)},
         {"subject",
@@ -28,7 +28,7 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
         {"message", finding.message},
         {"advice", finding.advice},
         {"evidence", finding.evidence}};
-    context.line(object.dump(-1, ' ', true, Json::error_handler_t::replace));
+    context.line(object.dump(-1, ' ', true, OrderedJson::error_handler_t::replace));
 }
 
 }  // namespace brokerscope

@@ -234,10 +234,12 @@ TEST(TopicReading, SegmentsAreReadWithoutKeepingTheirBytes) {
     const TopicReadingStatus status = reading.status();
     EXPECT_EQ(status.done, status.wanted);
     EXPECT_EQ(status.partitionsWanted, 1);
-    TopicRecordCursor cursor;
-    const RecordView* record = cursor.record(*pieces.back(), pieces.back()->rows.back());
-    ASSERT_NE(record, nullptr);
-    EXPECT_EQ(asText(record->value.bytes), "second");
+    {
+        TopicRecordCursor cursor;  // on Windows a deleted file keeps its name while this has it open
+        const RecordView* record = cursor.record(*pieces.back(), pieces.back()->rows.back());
+        ASSERT_NE(record, nullptr);
+        EXPECT_EQ(asText(record->value.bytes), "second");
+    }
     std::filesystem::remove(topics->front().segments.front().path);
     EXPECT_FALSE(batchBytes(pieces.front()->batches.front()));
 }
