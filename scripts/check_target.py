@@ -37,7 +37,10 @@ def library_flags() -> list[str]:
 
 def compiler(target: str) -> list[str]:
     if target == "mingw":
-        return ["x86_64-w64-mingw32-g++-posix", "-fsyntax-only", "-Wno-subobject-linkage", "-DNOMINMAX"]
+        # Debian's snappy header is configured for Linux, and wants this one for its struct iovec.
+        (OUTPUT / "mingw/sys").mkdir(parents=True, exist_ok=True)
+        (OUTPUT / "mingw/sys/uio.h").write_text("struct iovec;\n")
+        return ["x86_64-w64-mingw32-g++-posix", "-fsyntax-only", "-Wno-subobject-linkage", "-DNOMINMAX", f"-I{OUTPUT / 'mingw'}"]
     python = OUTPUT / "venv/bin/python"
     if not python.exists():
         subprocess.run([sys.executable, "-m", "venv", OUTPUT / "venv"], check=True)
