@@ -12,8 +12,8 @@ namespace {
 
 // The first to go first.
 constexpr std::array kGoing{TrafficModel::ThrottleColumn,   TrafficModel::CorrelationColumn,
-                            TrafficModel::ConnectionColumn, TrafficModel::RequestColumn,
-                            TrafficModel::ResponseColumn,   TrafficModel::SoftwareColumn};
+                            TrafficModel::ConnectionColumn, TrafficModel::SoftwareColumn,
+                            TrafficModel::RequestColumn,    TrafficModel::ResponseColumn};
 
 }  // namespace
 

@@ -461,6 +461,9 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
             if (index.column() == LatencyColumn) {
                 return allTimingText(*row);
             }
+            if (index.column() == ClientIdColumn && row->clientSoftware) {
+                return QStringLiteral("%1 (%2)").arg(text(*row, ClientIdColumn), text(*row, SoftwareColumn));
+            }
             if (index.column() == SummaryColumn && (row->failure || !briefText(*row).isEmpty())) {
                 return row->failure ? failureText(*row) : summaryBesideError(m_context.registry(), *row);
             }
