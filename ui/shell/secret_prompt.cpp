@@ -27,7 +27,7 @@ void withSecrets(QWidget& parent, Profile profile, std::function<void(const Prof
         done(profile);
         return;
     }
-    const QString key = *missing;
+    const QString& key = *missing;
     const auto take = [&parent, profile, key, done = std::move(done)](const QString& value) {
         Profile more = profile;
         more.secretValues.insert(key, value);
