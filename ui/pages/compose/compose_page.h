@@ -49,10 +49,8 @@ public:
     void stepVersion(int by);
     void chooseNewestVersion();
     void renewExample();  // with the topics and groups that are known now, unless it was edited or sent
-    // A request that was sent before, to be changed and sent again. What no form can say is opened as bytes.
-    // exchangeOpened follows when the frame has been read.
+    // A request to edit: one that was sent before, or one that the proxy holds. What no form can say opens as bytes.
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
-    // The same for a request that the proxy holds, which is to be forwarded and not sent.
     void openPausedExchange(const std::shared_ptr<const Exchange>& exchange);
     void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
     // The same with its target and the answer that it got. `isMasked`: secrets of the request are '*', which is said.
@@ -86,7 +84,7 @@ public:
 Q_SIGNALS:
     void answered(const brokerscope::SendResult& result);
     void notSent(const QString& sentence);
-    void exchangeOpened();
+    void exchangeOpened();  // its frame has been read
     void editingBytesChanged(bool editing);
     void pathHovered(const QString& text);
     void connectWanted();
