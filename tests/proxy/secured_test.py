@@ -111,7 +111,7 @@ class Secured(unittest.TestCase):
         self.assertEqual((finding["code"], finding["subject"]["clientId"]), ("SESSION_TIMEOUT", "b"))
         evidence = " or ".join(f"frame:{number}" for number in finding["evidence"])
         self.assertIn(f"altered by the proxy: {rule}", bscope("capture", recording, "--filter", evidence).stdout)
-        clients = bscope("capture", recording, "--filter", "software~librdkafka", "--fields", "connection").stdout
+        clients = bscope("capture", recording, "--filter", "software~confluent-kafka-python", "--fields", "connection").stdout
         self.assertRegex(clients, r"^127\.0\.0\.1:\d+-")
         events = objects(bscope("groups", "watch", "--file", recording, "--format", "json"))
         self.assertIn("sessionTimeout", [event["reason"] for event in events if event["event"] == "memberLeft"])
