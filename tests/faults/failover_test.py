@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from bscope import Follower, bscope, objects, wait_until
+from bscope import Follower, bscope, command, objects, wait_until
 from real_kafka import KAFKA, Peer, kafka
 
 NAME = "failover"
@@ -166,6 +166,7 @@ class Cluster(unittest.TestCase):
             produced = 15 * next(rounds)
             records.wait_until(lambda: len(records.objects) >= produced, f"{produced} records")
 
+        self.create("retried", [[1, 2, 3], [2, 3, 1], [3, 1, 2]])
         rounds = itertools.count(1)
         for node in NODES:
             self.balance()
@@ -179,12 +180,17 @@ class Cluster(unittest.TestCase):
             self.signal(node, signal.SIGCONT)
             self.balance()
             self.kill(node)
+            # The cluster names the dead leader until its session ends.
+            arguments = command(*at, "produce", f"retried:{node - 1}", "--yes", "--timeout", "60s")
+            written = subprocess.run(arguments, input="a\n", capture_output=True, text=True)
+            self.assertEqual(written.returncode, 0, written.stderr)
             self.wait_for_failover(node)
             produce()
             self.restart(node)
         self.wait_for_health()
         produce()
 
+        self.assertEqual(self.kcat("retried"), [(0, 0), (1, 0), (2, 0)])
         members.close()
         for follower, topic in ((records, "orders"), (offsets, "__consumer_offsets")):
             read = lambda follower=follower: sorted((one["partition"], one["offset"]) for one in follower.objects)  # noqa: E731

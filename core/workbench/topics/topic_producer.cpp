@@ -101,8 +101,8 @@ void TopicProducer::sendPending(bool mayRetry) {
         const Result<SendResult> sent = future.result();
         ProducedBatch batch{partition, m_pending.at(partition).size()};
         readProduceResult(sent, batch);
-        const bool isUnreached = !sent && sent.error().id == MessageId::ConnectRefused;
-        if (!mayRetry || !(isLeaderError(batch.errorCode) || isUnreached)) {
+        // An error of send() means that nothing went out: no leader is known, or it cannot be reached.
+        if (!mayRetry || (sent && !isLeaderError(batch.errorCode))) {
             m_pending.erase(partition);
             m_hasFailed = m_hasFailed || !batch.isWritten();
             m_onBatch(batch);

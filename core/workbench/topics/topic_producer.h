@@ -9,10 +9,10 @@
 namespace brokerscope {
 
 struct ProduceOptions {
-    std::optional<std::int32_t>
-        partition;  // absent: by key; records without one share a partition until the next flush
+    // Absent: by key; records without one share a partition until the next flush.
+    std::optional<std::int32_t> partition;
     CompressionType compression = CompressionType::None;
-    std::int16_t acks = -1;
+    std::int16_t acks = -1;  // as in Produce: -1 all in-sync replicas, 1 the leader, 0 no response
 };
 
 // What became of the records of one partition.
@@ -32,7 +32,7 @@ struct ProducedBatch {
 // the only one that may call it.
 class TopicProducer {
 public:
-    // `topic` has partitions, and that of the options among them.
+    // Borrows the workbench. `topic` has partitions, and that of the options among them.
     TopicProducer(Workbench& workbench, const TopicInfo& topic, ProduceOptions options,
                   std::function<void(const ProducedBatch&)> onBatch);
 
