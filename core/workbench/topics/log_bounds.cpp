@@ -2,8 +2,7 @@
 
 #include "core/cluster/fetch_requests.h"
 #include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
-#include "core/value/json_text.h"
+#include "core/text/json_object.h"
 
 #include <fmt/format.h>
 
@@ -12,36 +11,42 @@ namespace {
 
 using LedPartitions = std::map<std::string_view, std::vector<std::int32_t>>;
 
+void appendLedTopic(std::string& json, std::string_view topic, const std::vector<std::int32_t>& partitions,
+                    std::int64_t timestamp) {
+    JsonObject object(json);
+    object.add("name", topic);
+    object.addKey("partitions");
+    for (JsonArray array(json); const std::int32_t partition : partitions) {
+        array.next();
+        json += fmt::format(R"({{"partitionIndex":{},"timestamp":{}}})", partition, timestamp);
+    }
+}
+
+// As JSON, because a draft is bound to a version and the leader's is not known yet.
 SendRequest boundsRequest(std::int32_t leader, const LedPartitions& topics, std::int64_t timestamp) {
-    std::string json = R"({"replicaId":-1,"topics":[)";
-    for (const auto& [topic, partitions] : topics) {
-        json += json.ends_with('[') ? R"({"name":)" : R"(,{"name":)";
-        appendJsonString(json, topic);
-        json += R"(,"partitions":[)";
-        for (const std::int32_t partition : partitions) {
-            json += fmt::format(R"({}{{"partitionIndex":{},"timestamp":{}}})", json.ends_with('[') ? "" : ",",
-                                partition, timestamp);
-        }
-        json += "]}";
+    std::string json;
+    for (JsonArray array(json); const auto& [topic, partitions] : topics) {
+        array.next();
+        appendLedTopic(json, topic, partitions, timestamp);
     }
     SendRequest request;
     request.apiKey = api_key::kListOffsets;
-    request.body = JsonBody{json + "]}"};
+    request.body = JsonBody{fmt::format(R"({{"replicaId":-1,"topics":{}}})", json)};
     request.target.kind = TargetKind::Broker;
     request.target.brokerId = leader;
     return request;
 }
 
-void takeBounds(const NodeRef& response, std::int64_t timestamp, TopicBounds& result) {
-    for (const NodeRef& topic : elementsField(response, "topics")) {
-        const std::string name = textField(topic, "name").value_or("");
-        for (const NodeRef& partition : elementsField(topic, "partitions")) {
-            LogBounds& bounds = result.partitions[{name, integerField(partition, "partitionIndex", -1)}];
-            const std::int64_t offset = integerField(partition, "offset", -1);
-            if (const auto code = static_cast<std::int16_t>(integerField(partition, "errorCode", 0)); code != 0) {
-                bounds.errorCode = code;
-            } else if (offset >= 0) {
-                (timestamp == kEarliestOffset ? bounds.start : bounds.end) = offset;
+void takeBounds(const ClusterSettings& settings, const Exchange& exchange, std::int64_t timestamp,
+                TopicBounds& result) {
+    const SchemaRegistry& registry = settings.registry != nullptr ? *settings.registry : SchemaRegistry::embedded();
+    for (const auto& [topic, partitions] : listedOffsets(registry, exchange, settings.schemas, settings.limits)) {
+        for (const auto& [partition, listed] : partitions) {
+            LogBounds& bounds = result.partitions[{topic, partition}];
+            if (listed.errorCode != 0) {
+                bounds.errorCode = listed.errorCode;
+            } else if (listed.offset >= 0) {
+                (timestamp == kEarliestOffset ? bounds.start : bounds.end) = listed.offset;
             }
         }
     }
@@ -72,7 +77,7 @@ TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicI
         } else if (const auto failed = failureOf(*sent->exchange, sent->response.get())) {
             result.failedLeaders.emplace(leader, failed->error);
         } else {
-            takeBounds(bodyOf(sent->response), timestamp, result);
+            takeBounds(workbench.settings(), *sent->exchange, timestamp, result);
         }
     }
     return result;

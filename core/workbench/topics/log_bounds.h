@@ -15,11 +15,11 @@ struct LogBounds {
 
 struct TopicBounds {
     std::map<std::pair<std::string, std::int32_t>, LogBounds> partitions;  // those that a leader responded for
-    std::map<std::int32_t, Error> failedLeaders;
+    std::map<std::int32_t, Error> failedLeaders;                           // by broker id
 };
 
-// Asks the leaders of the topics' partitions, all at once. Blocks the calling thread, which must not be the network
-// thread.
+// Asks the leaders of the topics' partitions, all at once. Blocks the thread that owns the workbench, the only one that
+// may call it.
 TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics);
 
 }  // namespace brokerscope
