@@ -70,6 +70,12 @@ RequestTarget brokerTarget(const RouteRule& rule, const ReadOverlayValues& read)
 
 }  // namespace
 
+const TopicInfo* routedTopic(const ClusterSnapshot& cluster, const std::string& nameOrId) {
+    const TopicInfo* named = cluster.topic(nameOrId);
+    const auto id = Uuid::fromString(nameOrId);
+    return named == nullptr && id && !id->isZero() ? cluster.topic(*id) : named;
+}
+
 RequestTarget autoTarget(const SchemaRegistry& registry, int apiKey, int version, const NodeRef& body) {
     const ApiFacts* facts = registry.overlays().api(apiKey);
     const ReadOverlayValues read = overlayValues(body);

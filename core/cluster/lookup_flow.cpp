@@ -1,5 +1,6 @@
 #include "core/cluster/lookup_flow.h"
 
+#include "core/cluster/auto_target.h"
 #include "core/cluster/coordinator_topic.h"
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/group_requests.h"
@@ -36,8 +37,7 @@ RouteTarget routeOf(TargetKind kind) {
 
 // A partition that was named by its topic's id, by the name that the metadata has for it.
 RequestTarget withTopicName(RequestTarget target, const ClusterSnapshot& snapshot) {
-    const auto id = Uuid::fromString(target.topic);
-    const TopicInfo* topic = id && snapshot.topic(target.topic) == nullptr ? snapshot.topic(*id) : nullptr;
+    const TopicInfo* topic = routedTopic(snapshot, target.topic);
     if (topic != nullptr && !topic->name.empty()) {
         target.topic = topic->name;
     }
@@ -129,11 +129,7 @@ std::string LookupFlow::whyNoBroker() const {
 }
 
 const PartitionInfo* LookupFlow::partition(const ClusterSnapshot& snapshot) const {
-    const auto id = Uuid::fromString(m_target.topic);
-    const TopicInfo* topic = snapshot.topic(m_target.topic);
-    if (topic == nullptr && id) {
-        topic = snapshot.topic(*id);
-    }
+    const TopicInfo* topic = routedTopic(snapshot, m_target.topic);
     if (topic == nullptr) {
         return nullptr;
     }

@@ -1,5 +1,6 @@
 #include "core/cluster/request_coverage.h"
 
+#include "core/cluster/auto_target.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
@@ -20,12 +21,7 @@ namespace {
 
 const TopicInfo* topicByNameOrId(const ClusterSnapshot& cluster, const std::vector<OverlayValue>& values) {
     const auto* text = values.empty() ? nullptr : std::get_if<std::string>(&values.front());
-    if (text == nullptr) {
-        return nullptr;
-    }
-    const TopicInfo* named = cluster.topic(*text);
-    const auto id = Uuid::fromString(*text);
-    return named == nullptr && id && !id->isZero() ? cluster.topic(*id) : named;
+    return text != nullptr ? routedTopic(cluster, *text) : nullptr;
 }
 
 // The paths of the rule begin with the same array: "topics[].topic" and "topics[].partitions[].partition".
