@@ -3,6 +3,7 @@
 #include "core/codec/encoder.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/default_value.h"
+#include "core/schema/field_path.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -53,25 +54,14 @@ std::optional<DraftValue> valueOfLiteral(const SchemaRegistry& registry, const F
         default:
             break;
     }
+    const bool takesErrorName = field.jsonName == "errorCode" || field.jsonName.ends_with("ErrorCode");
     const auto number =
-        literal.integer || !field.jsonName.ends_with("rrorCode")
+        literal.integer || !takesErrorName
             ? literal.integer
             : literalFor(literal, FilterKind::ErrorCode, field.jsonName, &registry).value_or(literal).integer;
     const auto limits = integerLimits(field.type);
     const bool fits = number && limits && *number >= limits->least && *number <= limits->greatest;
     return fits ? std::optional<DraftValue>(*number) : std::nullopt;
-}
-
-const FieldSpec* fieldAtPath(const StructSpec& root, std::span<const PathStep> path) {
-    const FieldSpec* field = nullptr;
-    const StructSpec* structure = &root;
-    for (const PathStep& step : path) {
-        if (!step.isElement) {
-            field = structure != nullptr ? structure->find(step.name) : nullptr;
-            structure = field != nullptr ? field->structure : nullptr;
-        }
-    }
-    return field;
 }
 
 std::int64_t draftInteger(const DraftStruct& structure, std::string_view name) {
@@ -112,10 +102,14 @@ FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, 
 
 std::optional<std::string> whyNotSettable(const SchemaRegistry& registry, const FilterPath& path,
                                           const FilterLiteral& value) {
+    std::string anyElement;
+    for (const PathStep& step : path.steps) {
+        anyElement += step.isElement ? "[]" : (anyElement.empty() ? "" : ".") + step.name;
+    }
     std::string why = "no message has a field at this path";
     for (const ApiInfo& api : registry.apis()) {
         const auto spec = registry.spec(api.name + (path.scope == PathScope::Request ? "Request" : "Response"));
-        const FieldSpec* field = spec ? fieldAtPath((*spec)->root, path.steps) : nullptr;
+        const FieldSpec* field = spec ? fieldAt(**spec, anyElement) : nullptr;
         if (field == nullptr) {
             continue;
         }

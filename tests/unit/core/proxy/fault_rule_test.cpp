@@ -49,6 +49,7 @@ TEST(FaultRule, AnErrorHasItsPlaceAndCause) {
              {"=> set request.acks=70000", "line 1, column 21: acks cannot be set to 70000: its type is int16"},
              {"=> set request.acks=all", "line 1, column 21: acks cannot be set to all"},
              {"=> set response.throttleTimeMs=null", "line 1, column 32: throttleTimeMs cannot be set to null"},
+             {"=> set request.topicData[0].partitionData[].index=x", "line 1, column 51: index cannot be set to x"},
              {"=> cap Fetch", "line 1, column 8: expected API=VERSION"},
              {"=> drop count=0", "line 1, column 9: expected count=N"},
              {"=> drop probability=2", "line 1, column 9: expected count=N"},
