@@ -160,7 +160,6 @@ void ProxyServer::notify(std::string notice) {
 
 ProxyStatus ProxyServer::status() {
     ProxyStatus status = m_status;
-    status.openConnections = m_connections.size();
     status.ruleHits = m_policy.faults().hits();
     for (const auto& [id, connection] : m_connections) {
         status.openConnectionIds.push_back(id);

@@ -18,7 +18,6 @@ struct ProxyStatus {
     Endpoint bootstrap;            // for the clients' bootstrap.servers
     std::vector<ProxyPort> ports;  // in the order in which they were opened
     std::uint64_t connections = 0;
-    std::uint64_t openConnections = 0;
     std::vector<ConnectionId> openConnectionIds;
     std::uint64_t exchanges = 0;
     std::uint64_t skipped = 0;         // forwarded, but not stored: decoding fell behind

@@ -168,7 +168,7 @@ void ProxyPage::showState() {
     m_copy->setVisible(isRunning());
     m_address->setText(isRunning() ? QString::fromStdString("bootstrap.servers=" + m_status.bootstrap.toString())
                                    : tr("Proxy stopped"));
-    QStringList counts{countText(m_status.openConnections, tr("connection"), tr("connections")),
+    QStringList counts{countText(m_status.openConnectionIds.size(), tr("connection"), tr("connections")),
                        countText(m_status.exchanges, tr("exchange"), tr("exchanges"))};
     if (m_status.skipped > 0) {
         counts.append(tr("%1 forwarded but not shown").arg(grouped(static_cast<std::int64_t>(m_status.skipped))));
