@@ -13,8 +13,8 @@ namespace brokerscope {
 
 // The columns of an exchange, as filters call them: api, version, error, topic, latency, throttle, correlationId,
 // clientId, client, broker, connection, frame, bytes, requestBytes, responseBytes, answered, mechanism, note, software.
-// A column that says nothing of an exchange (latency without an answer) has no value; `error` of an answer without one
-// is NONE.
+// A column that does not apply to an exchange (latency without a response) has no value; `error` of a response without
+// one is NONE.
 FilterVocabulary exchangeVocabulary(const SchemaRegistry& registry);
 
 // An exchange as a filter asks it. Columns come from the summary, but for `topic` and `clientId`, which walk over the

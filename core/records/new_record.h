@@ -1,8 +1,7 @@
 #pragma once
 
-#include "core/records/compression_type.h"
-
 #include "core/base/bytes.h"
+#include "core/records/compression_type.h"
 
 #include <optional>
 #include <span>
@@ -21,7 +20,7 @@ struct NewRecord {
     std::optional<ByteBuffer> key;
     std::optional<ByteBuffer> value;
     std::vector<Header> headers;
-    std::optional<std::int64_t> timestampMs;  // absent: the time at which its batch is written
+    std::optional<std::int64_t> timestampMs;  // since 1970; absent: when its batch is written
 
     // An upper bound of its bytes in an uncompressed batch.
     std::size_t maxSize() const;
@@ -30,7 +29,8 @@ struct NewRecord {
 // One batch (magic 2) without a producer id. `records` is not empty; timestamps are -1 or more.
 ByteBuffer batchOfRecords(std::span<const NewRecord> records, CompressionType compression = CompressionType::None);
 
-// The partition that Kafka's default partitioner gives a key: its MurmurHash2, modulo `partitions` (above 0).
+// The partition that Kafka's default partitioner gives a key: its MurmurHash2, modulo `partitions` (above 0). The
+// seed and the sign mask are those of the Java client and of librdkafka's partitioner=murmur2.
 std::int32_t partitionOfKey(ByteView key, std::int32_t partitions);
 
 }  // namespace brokerscope
