@@ -100,7 +100,8 @@ class Logins(WithFolder):
     def test_every_kind_of_connection(self):
         recording = self.folder / "run.bsrec"
         for arguments in (
-            ["--record", recording, "send", "ListGroups"],
+            # Other suites create groups and topics meanwhile; the response to this request stays the same.
+            ["--record", recording, "send", "DescribeCluster"],
             ["recording", recording, "--replay"],
             ["send", "Metadata", "--pieces", "3"],
             ["--no-negotiation", "send", "Metadata", "--version", "12"],
