@@ -298,7 +298,11 @@ void FilesPage::choose(const std::string& path) {
         m_showsEmpty->setChecked(true);
         row = m_filtered->mapFromSource(m_model->indexOf(path));
     }
-    m_tree->setCurrentIndex(row);
+    if (m_tree->currentIndex().siblingAtColumn(row.column()) != row) {
+        m_tree->setCurrentIndex(row);
+    } else if (chosen() != nullptr && chosen()->content == FileContent::Capture) {
+        showChosen();
+    }
     m_tree->scrollTo(row);
 }
 
@@ -423,7 +427,8 @@ const FileEntry* FilesPage::chosen() const {
 
 void FilesPage::showChosen() {
     const FileEntry* file = chosen();
-    if (file == nullptr) {
+    // The list selects its first row when it gets the focus; the rest of a rotation may not be listed yet.
+    if (file == nullptr || (file->content == FileContent::Capture && !m_toShow.empty())) {
         return;
     }
     m_pasted = nullptr;

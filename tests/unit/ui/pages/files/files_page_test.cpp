@@ -249,6 +249,25 @@ TEST_F(FilesPageTest, RotatedCapturesOpenTogetherAndOthersApart) {
     EXPECT_EQ(wanted.first().first().toStringList(), rotated);
 }
 
+// As happens when the list gets the focus from the empty page.
+TEST_F(FilesPageTest, SelectingTheFirstOfRotatedCapturesWhileListingOpensThemOnce) {
+    QSignalSpy wanted(&page, &FilesPage::captureWanted);
+    auto* list = &page.tree();
+    QObject::connect(&page, &FilesPage::opened, list, [list] {
+        list->expandAll();
+        QModelIndex row = list->model()->index(0, 0);
+        while (list->model()->rowCount(row) > 0) {
+            row = list->model()->index(0, 0, row);
+        }
+        list->setCurrentIndex(row);
+    });
+    const QStringList rotated{captureData("captures/rotated.pcap0"), captureData("captures/rotated.pcap1")};
+    page.open(rotated);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isListing(); }));
+    ASSERT_EQ(wanted.count(), 1);
+    EXPECT_EQ(wanted.first().first().toStringList(), rotated);
+}
+
 TEST_F(FilesPageTest, APastedConversationIsACapture) {
     QFile text(captureData("captures/tcpdump-X-conversation.txt"));
     ASSERT_TRUE(text.open(QIODevice::ReadOnly));
