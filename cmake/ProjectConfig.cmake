@@ -38,6 +38,8 @@ else()
     target_compile_options(
       brokerscope_config INTERFACE $<$<NOT:$<CONFIG:Debug>>:-Wno-error=restrict -Wno-error=array-bounds
                                    -Wno-error=stringop-overflow -Wno-error=stringop-overread -Wno-error=maybe-uninitialized>)
+    # Otherwise -fPIC keeps it from inlining any function that has external linkage.
+    target_compile_options(brokerscope_config INTERFACE $<$<CONFIG:Release>:-fno-semantic-interposition>)
     if(CMAKE_UNITY_BUILD)
       # In a unity build a source looks like a header, whose unnamed types would have another meaning in every file.
       target_compile_options(brokerscope_config INTERFACE -Wno-subobject-linkage)

@@ -15,10 +15,19 @@ constexpr unsigned char kDelete = 0x7f;
 constexpr unsigned char kLeadOfC1 = 0xc2;
 constexpr unsigned char kLastC1 = 0x9f;
 
+// Without an early exit, so that the compiler vectorizes it.
+bool isPrintableAscii(std::string_view text) {
+    unsigned char highest = 0;
+    for (const char c : text) {
+        highest = std::max(highest, static_cast<unsigned char>(c - kFirstPrintable));
+    }
+    return highest < kDelete - kFirstPrintable;
+}
+
 }  // namespace
 
 std::string escapedControls(std::string_view text, LineBreaks breaks) {
-    if (std::ranges::all_of(text, [](unsigned char byte) { return byte >= kFirstPrintable && byte < kDelete; })) {
+    if (isPrintableAscii(text)) {
         return std::string(text);
     }
     const std::string shown = displayUtf8(asBytes(text));

@@ -3,7 +3,6 @@
 #include "core/base/utf8.h"
 
 #include <algorithm>
-#include <cstring>
 
 namespace brokerscope {
 namespace {
@@ -27,14 +26,19 @@ bool hasControls(ByteView bytes) {
     return found;
 }
 
-// What follows the first words whose eight bytes are all from 0x20 to 0x7e.
+// What follows the first blocks whose bytes are all from 0x20 to 0x7e. The compiler vectorizes the inner loop.
 ByteView behindPrintableAscii(ByteView bytes) {
-    constexpr std::uint64_t kEachByte = 0x0101010101010101ULL;
-    for (std::uint64_t word = 0; bytes.size() >= sizeof(word); bytes = bytes.subspan(sizeof(word))) {
-        std::memcpy(&word, bytes.data(), sizeof(word));
-        if (((word | (word - kEachByte * 0x20) | (word + kEachByte)) & kEachByte * 0x80) != 0) {
+    constexpr std::size_t kBlockBytes = 512;
+    while (!bytes.empty()) {
+        const ByteView block = bytes.first(std::min(bytes.size(), kBlockBytes));
+        std::uint8_t highest = 0;
+        for (const std::uint8_t byte : block) {
+            highest = std::max(highest, static_cast<std::uint8_t>(byte - 0x20));
+        }
+        if (highest > 0x7e - 0x20) {
             break;
         }
+        bytes = bytes.subspan(block.size());
     }
     return bytes;
 }

@@ -10,8 +10,9 @@ namespace brokerscope {
 std::string Uuid::toString() const {
     std::string text = toBase64(bytes);
     text.resize(22);
-    std::replace(text.begin(), text.end(), '+', '-');
-    std::replace(text.begin(), text.end(), '/', '_');
+    for (char& c : text) {
+        c = c == '+' ? '-' : c == '/' ? '_' : c;
+    }
     return text;
 }
 

@@ -2,6 +2,8 @@
 
 #include "core/value/json_text.h"
 
+#include <fmt/format.h>
+
 namespace brokerscope {
 
 void JsonObject::addKey(std::string_view key) {
@@ -20,12 +22,14 @@ void JsonObject::add(std::string_view key, std::string_view text) {
 
 void JsonObject::add(std::string_view key, std::int64_t number) {
     addKey(key);
-    m_out += std::to_string(number);
+    const fmt::format_int digits(number);
+    m_out.append(digits.data(), digits.size());
 }
 
 void JsonObject::add(std::string_view key, std::uint64_t number) {
     addKey(key);
-    m_out += std::to_string(number);
+    const fmt::format_int digits(number);
+    m_out.append(digits.data(), digits.size());
 }
 
 void JsonObject::add(std::string_view key, bool value) {

@@ -22,7 +22,7 @@ namespace {
 void appendInteger(std::string& out, std::int64_t value) {
     std::array<char, 24> digits;
     const auto [end, error] = std::to_chars(digits.data(), digits.data() + digits.size(), value);
-    out.append(digits.data(), end);
+    out.append(digits.data(), static_cast<std::size_t>(end - digits.data()));
 }
 
 // What is not to be held as text at once.

@@ -45,9 +45,26 @@ bool isAscii(std::string_view text) {
                        [](char c) { return static_cast<unsigned char>(c) < 0x80; });
 }
 
+// Printable ASCII without quotes and backslashes. Without an early exit, so that the compiler vectorizes it.
+bool isVerbatimJson(std::string_view text) {
+    unsigned char special = 0;
+    for (const char c : text) {
+        special |= static_cast<unsigned char>(static_cast<unsigned char>(c - 0x20) >= kDeleteByte - 0x20);
+        special |= static_cast<unsigned char>(c == '"');
+        special |= static_cast<unsigned char>(c == '\\');
+    }
+    return special == 0;
+}
+
 }  // namespace
 
 void appendJsonString(std::string& out, std::string_view text) {
+    if (isVerbatimJson(text)) {
+        out += '"';
+        out += text;
+        out += '"';
+        return;
+    }
     if (!isAscii(text) && firstInvalidUtf8(asBytes(text))) {
         appendJsonString(out, displayUtf8(asBytes(text)));
         return;

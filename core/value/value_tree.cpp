@@ -119,6 +119,16 @@ Node ValueTree::numberElement(const Node& array, std::uint64_t index) const {
 }
 
 std::int64_t readInteger(FieldType type, const std::uint8_t* bytes) {
+    // The common widths, which the compiler turns into one load each.
+    const auto word = [](const std::uint8_t* at) {
+        return std::uint32_t{at[0]} << 24 | std::uint32_t{at[1]} << 16 | std::uint32_t{at[2]} << 8 | at[3];
+    };
+    if (type == FieldType::Int32) {
+        return static_cast<std::int32_t>(word(bytes));
+    }
+    if (type == FieldType::Int64) {
+        return static_cast<std::int64_t>(std::uint64_t{word(bytes)} << 32 | word(bytes + 4));
+    }
     std::uint64_t value = 0;
     const std::uint32_t size = fixedSize(type);
     for (std::uint32_t i = 0; i < size; ++i) {
@@ -129,8 +139,6 @@ std::int64_t readInteger(FieldType type, const std::uint8_t* bytes) {
             return static_cast<std::int8_t>(value);
         case FieldType::Int16:
             return static_cast<std::int16_t>(value);
-        case FieldType::Int32:
-            return static_cast<std::int32_t>(value);
         default:
             return static_cast<std::int64_t>(value);
     }
