@@ -5,7 +5,8 @@
 namespace brokerscope {
 
 Result<ByteBuffer> ByteSource::bytes(std::uint64_t offset, std::uint64_t length) const {
-    const auto all = size();
+    constexpr std::uint64_t kMaxUncheckedBytes = 4096;
+    const auto all = length <= kMaxUncheckedBytes && offset <= INT32_MAX ? offset + length : size();
     if (!all) {
         return tl::unexpected<Error>(all.error());
     }

@@ -19,6 +19,9 @@ public:
     // Fills `into` with the bytes from `offset` on and gives how many there were: fewer than asked for only at the
     // present end, none beyond it. Errors: FileUnreadable.
     virtual Result<std::size_t> read(std::uint64_t offset, std::span<std::uint8_t> into) const = 0;
+    // The first position from `offset` on that may hold a byte other than zero: it skips the holes of a sparse file.
+    // The present size, if a hole reaches the end.
+    virtual std::uint64_t skipHole(std::uint64_t offset) const { return offset; }
 
     // As many of `length` bytes from `offset` on as there are now. Errors: FileUnreadable.
     Result<ByteBuffer> bytes(std::uint64_t offset, std::uint64_t length) const;

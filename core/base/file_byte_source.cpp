@@ -8,6 +8,9 @@
 #include <fcntl.h>
 #include <io.h>
 #include <windows.h>
+#else
+#include <algorithm>
+#include <unistd.h>
 #endif
 
 namespace brokerscope {
@@ -39,9 +42,6 @@ std::int64_t seekFile(std::FILE* file, std::int64_t offset, int origin) {
 std::FILE* openForReading(const std::string& path) {
     return std::fopen(path.c_str(), "rb");
 }
-std::int64_t seekFile(std::FILE* file, std::int64_t offset, int origin) {
-    return ::fseeko(file, offset, origin) == 0 ? ::ftello(file) : -1;
-}
 #endif
 
 }  // namespace
@@ -65,6 +65,7 @@ Result<std::unique_ptr<FileByteSource>> FileByteSource::open(const std::string& 
     return source;
 }
 
+#ifdef _WIN32
 Result<std::uint64_t> FileByteSource::size() const {
     const std::lock_guard lock(m_mutex);
     const std::int64_t end = seekFile(m_file.get(), 0, SEEK_END);
@@ -86,5 +87,44 @@ Result<std::size_t> FileByteSource::read(std::uint64_t offset, std::span<std::ui
     const std::size_t count = std::fread(into.data(), 1, into.size(), m_file.get());
     return std::ferror(m_file.get()) == 0 ? Result<std::size_t>(count) : tl::unexpected<Error>(broken());
 }
+
+std::uint64_t FileByteSource::skipHole(std::uint64_t offset) const {
+    return offset;
+}
+#else
+Result<std::uint64_t> FileByteSource::size() const {
+    const off_t end = ::lseek(::fileno(m_file.get()), 0, SEEK_END);
+    return end >= 0 ? Result<std::uint64_t>(static_cast<std::uint64_t>(end)) : tl::unexpected<Error>(broken());
+}
+
+Result<std::size_t> FileByteSource::read(std::uint64_t offset, std::span<std::uint8_t> into) const {
+    std::size_t filled = 0;
+    while (filled < into.size()) {
+        const ssize_t count = ::pread(::fileno(m_file.get()), into.data() + filled, into.size() - filled,
+                                      static_cast<off_t>(offset + filled));
+        if (count == 0) {
+            break;
+        }
+        if (count < 0 && errno != EINTR) {
+            return tl::unexpected<Error>(broken());
+        }
+        filled += count > 0 ? static_cast<std::size_t>(count) : 0;
+    }
+    return filled;
+}
+
+std::uint64_t FileByteSource::skipHole(std::uint64_t offset) const {
+#ifdef SEEK_DATA
+    const off_t data = ::lseek(::fileno(m_file.get()), static_cast<off_t>(offset), SEEK_DATA);
+    if (data >= 0) {
+        return static_cast<std::uint64_t>(data);
+    }
+    if (errno == ENXIO) {
+        return std::max(offset, size().value_or(offset));
+    }
+#endif
+    return offset;
+}
+#endif
 
 }  // namespace brokerscope

@@ -19,6 +19,7 @@ public:
 
     Result<std::uint64_t> size() const override;
     Result<std::size_t> read(std::uint64_t offset, std::span<std::uint8_t> into) const override;
+    std::uint64_t skipHole(std::uint64_t offset) const override;
     const std::string& path() const { return m_path; }
 
 private:
@@ -26,7 +27,7 @@ private:
     Error broken() const { return {MessageId::FileUnreadable, {m_path, "read error"}, std::nullopt, {}}; }
 
     std::string m_path;
-    mutable std::mutex m_mutex;  // the stream has one place to read at
+    mutable std::mutex m_mutex;  // on Windows, where the stream has one position to read at
     std::unique_ptr<std::FILE, int (*)(std::FILE*)> m_file{nullptr, nullptr};
 };
 

@@ -75,17 +75,19 @@ Result<InputLocation> locateInput(const std::string& path, const Limits* limits,
     std::error_code code;
     fs::path outer(path);
     OuterFile file = findNamed(path);
-    while (!file.source && !fs::exists(outer, code) && outer.has_relative_path() && outer.has_parent_path()) {
+    fs::file_status status;
+    while (!file.source && !fs::exists(status = fs::status(outer, code)) && outer.has_relative_path() &&
+           outer.has_parent_path()) {
         outer = outer.parent_path();
         file = findNamed(outer.string());
     }
     const bool isWhole = outer.string().size() == path.size();
-    if (!file.source && isWhole && fs::is_directory(outer, code)) {
+    if (!file.source && isWhole && fs::is_directory(status)) {
         return InputLocation();
     }
     if (!file.source) {
         // The system's own reason where nothing on the way is a file.
-        auto opened = FileByteSource::open(fs::is_regular_file(outer, code) ? outer.string() : path);
+        auto opened = FileByteSource::open(fs::is_regular_file(status) ? outer.string() : path);
         if (!opened) {
             return tl::unexpected(std::move(opened.error()));
         }

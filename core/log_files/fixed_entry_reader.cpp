@@ -3,17 +3,24 @@
 #include "core/records/crc.h"
 
 #include <algorithm>
+#include <cstring>
 #include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::size_t kEntriesPiece = 1048576;
+// Most indexes of a log directory have few entries, followed by megabytes of preallocated space.
+constexpr std::size_t kFirstEntriesChunk = 4096;
+
+std::size_t chunkSizeAt(std::uint64_t position) {
+    return static_cast<std::size_t>(std::clamp<std::uint64_t>(position, kFirstEntriesChunk, kEntriesPiece));
+}
 constexpr std::uint64_t kCrcAt = 2;
 constexpr std::uint64_t kCrcEnd = 6;
 
 bool isZero(ByteView bytes) {
-    return std::all_of(bytes.begin(), bytes.end(), [](std::uint8_t byte) { return byte == 0; });
+    return bytes.empty() || (bytes.front() == 0 && std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
 }
 
 }  // namespace
@@ -85,7 +92,7 @@ bool FixedEntryReader::fill() {
     if (m_piece.size() - m_at >= m_format.entrySize) {
         return true;
     }
-    ByteBuffer piece(kEntriesPiece / m_format.entrySize * m_format.entrySize);
+    ByteBuffer piece(chunkSizeAt(m_position) / m_format.entrySize * m_format.entrySize);
     const auto count = m_source.read(m_position, piece);
     if (!count) {
         addRemark({Severity::Error, count.error().id, count.error().arguments, {}, {}});
@@ -124,15 +131,19 @@ bool FixedEntryReader::isUnusedFrom(ByteView entry) {
     if (!m_format.isPreallocated || !isZero(entry) || m_position < m_nonZero) {
         return false;
     }
-    ByteBuffer piece(kEntriesPiece);
+    ByteBuffer piece;
     std::uint64_t at = m_position;
-    for (;;) {
+    for (std::uint64_t scanned = 0;; scanned += piece.size()) {
+        at = m_source.skipHole(at);
+        piece.resize(chunkSizeAt(scanned));
         const std::size_t count = m_source.read(at, piece).value_or(0);
         if (count == 0) {
             break;
         }
         const auto end = piece.begin() + static_cast<std::ptrdiff_t>(count);
-        const auto found = std::find_if(piece.begin(), end, [](std::uint8_t byte) { return byte != 0; });
+        const auto found = isZero(ByteView(piece).first(count))
+                               ? end
+                               : std::find_if(piece.begin(), end, [](std::uint8_t byte) { return byte != 0; });
         at += static_cast<std::uint64_t>(found - piece.begin());
         if (found != end) {
             m_nonZero = at;

@@ -16,6 +16,9 @@ namespace fs = std::filesystem;
 
 // The last part of a path, whether or not a separator stands behind it.
 std::string lastPart(const std::string& path) {
+    if (std::string name = fs::path(path).filename().string(); !name.empty() && name != "." && name != "..") {
+        return name;
+    }
     const fs::path normal = fs::absolute(fs::path(path)).lexically_normal();
     return (normal.has_filename() ? normal : normal.parent_path()).filename().string();
 }
@@ -45,11 +48,6 @@ Result<std::string> logFolderIn(const std::string& path, const Limits& limits) {
     return folders.empty() ? path : folders.size() == 1 ? *folders.begin() : *directories.begin();
 }
 
-auto orderOf(const std::string& path) {
-    const auto name = readPartitionName(lastPart(path)).value_or(PartitionName());
-    return std::tuple(name.topic, name.partition, path);
-}
-
 }  // namespace
 
 bool LogFolder::isKnown() const {
@@ -70,10 +68,15 @@ Result<LogFolder> readLogFolder(const std::string& path, const Limits& limits) {
     for (InputFile& file : listed->files) {
         folder.files.push_back({std::move(file.name), std::move(file.path), file.size});
     }
-    std::ranges::copy_if(listed->folders, std::back_inserter(folder.partitions),
-                         [](const std::string& below) { return readPartitionName(lastPart(below)).has_value(); });
-    std::sort(folder.partitions.begin(), folder.partitions.end(),
-              [](const std::string& a, const std::string& b) { return orderOf(a) < orderOf(b); });
+    std::set<std::tuple<std::string, std::int32_t, std::string>> partitions;
+    for (const std::string& below : listed->folders) {
+        if (const auto name = readPartitionName(lastPart(below))) {
+            partitions.emplace(name->topic, name->partition, below);
+        }
+    }
+    for (const auto& [topic, partition, below] : partitions) {
+        folder.partitions.push_back(below);
+    }
     return folder;
 }
 

@@ -98,5 +98,23 @@ class CopiedFiles(unittest.TestCase):
         self.assertIn("CRC", result.stderr)
 
 
+class LiveLogDirectory(unittest.TestCase):
+    def test_many_partitions_with_preallocated_indexes_are_listed_in_order(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for partition in range(200):
+            (folder / f"orders-{partition}").mkdir()
+            (folder / f"orders-{partition}/{0:020}.log").write_bytes(logs.batch(0))
+            with (folder / f"orders-{partition}/{0:020}.index").open("wb") as index:
+                if partition == 150:
+                    index.seek(80_000)
+                    index.write(b"\xff")
+                index.truncate(100_000)
+        result = bscope("dump", folder, "--format", "json")
+        indexes = [file for file in objects(result) if file["kind"] == "index"]
+        self.assertEqual([file["partition"] for file in indexes], list(range(200)))
+        self.assertEqual([file["entries"] for file in indexes], [0] * 150 + [10_001] + [0] * 49)
+        self.assertEqual(result.returncode, 1)
+
+
 if __name__ == "__main__":
     unittest.main()

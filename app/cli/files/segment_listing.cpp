@@ -1,17 +1,24 @@
 #include "app/cli/files/segment_listing.h"
 
 #include "app/cli/support/counted.h"
+#include "app/cli/support/ordered_work.h"
+#include "core/base/control_characters.h"
 #include "core/base/utf8.h"
 #include "core/input/input_path.h"
+#include "core/log_files/log_check.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/hex_dump.h"
 #include "core/text/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <ostream>
+#include <utility>
 
 namespace brokerscope {
 namespace {
+
+constexpr std::size_t kPartitionsPerJob = 64;
 
 std::string shown(const std::string& name) {
     return displayUtf8(asBytes(name));
@@ -21,103 +28,27 @@ std::optional<std::int64_t> asNumber(const std::optional<std::uint64_t>& number)
     return number ? std::optional(static_cast<std::int64_t>(*number)) : std::nullopt;
 }
 
-}  // namespace
-
-Result<void> SegmentListing::list(const std::string& path) {
-    const auto folder = readLogFolder(path, m_context.limits);
-    if (!folder) {
-        return tl::unexpected<Error>(folder.error());
-    }
-    const auto isPartition = [this](const std::string& below) {
-        const auto partition = readLogFolder(below, m_context.limits);
-        return partition && partition->isKnown();
-    };
-    if (!folder->isKnown() && std::none_of(folder->partitions.begin(), folder->partitions.end(), isPartition)) {
-        return failure(MessageId::FileUnreadable, {path, "it contains no broker files and no partitions"});
-    }
-    if (!folder->files.empty()) {
-        listFolder(*folder);
-    }
-    for (const std::string& partition : folder->partitions) {
-        if (const auto below = readLogFolder(partition, m_context.limits)) {
-            listFolder(*below);
-        } else {
-            m_context.fail(below.error());
-            m_hasError = true;
-        }
-    }
-    return {};
-}
-
-void SegmentListing::listFolder(const LogFolder& folder) {
-    if (!m_isJson) {
-        std::uint64_t size = 0;
-        for (const ListedFile& file : folder.files) {
-            size += file.size;
-        }
-        m_context.line(
-            fmt::format("{}: {}, {} bytes", shown(folder.path), counted(folder.files.size(), "file", "files"), size));
-    }
-    m_lastOffset.reset();
-    for (const ListedFile& file : folder.files) {
-        listFile(folder, file);
-    }
-}
-
-Result<FileSummary> SegmentListing::summarize(const ListedFile& file) const {
-    const auto source = openInput(file.path, m_context.limits);
-    if (!source) {
-        return tl::unexpected<Error>(source.error());
-    }
-    const auto recognized = recognizeFile(file.name, **source, m_context.limits);
-    if (!recognized) {
-        return tl::unexpected<Error>(recognized.error());
-    }
-    const auto log = openInput(logBeside(file.path), m_context.limits);
-    auto summary = summarizeFile(*recognized, **source, log ? log->get() : nullptr, m_context.limits);
-    if (summary && summary->kind == LogFileKind::Unknown) {
-        summary->remarks.push_back({Severity::Note, MessageId::FileNotKnown, {spacedHex(recognized->first)}, {}, {}});
-    }
-    return summary;
-}
-
-void SegmentListing::listFile(const LogFolder& folder, const ListedFile& file) {
-    auto summary = summarize(file);
-    if (!summary) {
-        const Error& error = summary.error();
-        summary = FileSummary();
-        summary->size = file.size;
-        summary->remarks.push_back({Severity::Error, error.id, error.arguments, {}, {}});
-    }
-    addOverlap(file, *summary);
-    m_hasError = m_hasError || std::any_of(summary->remarks.begin(), summary->remarks.end(),
-                                           [](const auto& remark) { return remark.severity == Severity::Error; });
-    if (m_isJson) {
-        printJson(folder, file, *summary);
-    } else {
-        printText(file, *summary);
-    }
-    if (m_printLog && summary->kind == LogFileKind::Log) {
-        m_printLog(file.path);
-    }
+void appendListingLine(std::string& out, std::string_view line) {
+    out += escapedControls(line, LineBreaks::Kept);
+    out += '\n';
 }
 
 // Segments of a partition follow each other; what is about to go, or to come, may overlap with them.
-void SegmentListing::addOverlap(const ListedFile& file, FileSummary& summary) {
+void addOverlap(const ListedFile& file, FileSummary& summary, std::optional<std::int64_t>& lastOffset) {
     if (summary.kind != LogFileKind::Log || !summary.baseOffset || !readLogFileName(file.name).suffix.empty()) {
         return;
     }
-    if (m_lastOffset && *summary.baseOffset <= *m_lastOffset) {
+    if (lastOffset && *summary.baseOffset <= *lastOffset) {
         summary.remarks.push_back({Severity::Error,
                                    MessageId::EntryOrder,
-                                   {"baseOffset", std::to_string(*summary.baseOffset), std::to_string(*m_lastOffset)},
+                                   {"baseOffset", std::to_string(*summary.baseOffset), std::to_string(*lastOffset)},
                                    {BufferId::Main, 0, 8},
                                    "baseOffset"});
     }
-    m_lastOffset = std::max(m_lastOffset.value_or(*summary.lastOffset), *summary.lastOffset);
+    lastOffset = std::max(lastOffset.value_or(*summary.lastOffset), *summary.lastOffset);
 }
 
-void SegmentListing::printText(const ListedFile& file, const FileSummary& summary) {
+void appendFileText(std::string& out, const ListedFile& file, const FileSummary& summary) {
     std::string line = fmt::format("  {}: {}, {}", shown(file.name), logFileKindName(summary.kind),
                                    counted(summary.size, "byte", "bytes"));
     if (summary.batches) {
@@ -132,14 +63,13 @@ void SegmentListing::printText(const ListedFile& file, const FileSummary& summar
     if (summary.entries) {
         line += ", " + counted(*summary.entries, "entry", "entries");
     }
-    m_context.line(line);
+    appendListingLine(out, line);
     for (const Diagnostic& remark : summary.remarks) {
-        m_context.line("    ! " + diagnosticLine(remark));
+        appendListingLine(out, "    ! " + diagnosticLine(remark));
     }
 }
 
-void SegmentListing::printJson(const LogFolder& folder, const ListedFile& file, const FileSummary& summary) {
-    std::string out;
+void appendFileJson(std::string& out, const LogFolder& folder, const ListedFile& file, const FileSummary& summary) {
     {
         JsonObject object(out);
         object.add("file", shown(file.path));
@@ -161,7 +91,122 @@ void SegmentListing::printJson(const LogFolder& folder, const ListedFile& file, 
         object.addKey("diagnostics");
         appendDiagnosticsJson(out, summary.remarks);
     }
-    m_context.line(out);
+    out += '\n';
+}
+
+}  // namespace
+
+Result<void> SegmentListing::list(const std::string& path) {
+    const auto folder = readLogFolder(path, m_context.limits);
+    if (!folder) {
+        return tl::unexpected<Error>(folder.error());
+    }
+    const auto isPartition = [this](const std::string& below) {
+        const auto partition = readLogFolder(below, m_context.limits);
+        return partition && partition->isKnown();
+    };
+    if (!folder->isKnown() && std::none_of(folder->partitions.begin(), folder->partitions.end(), isPartition)) {
+        return failure(MessageId::FileUnreadable, {path, "it contains no broker files and no partitions"});
+    }
+    if (!folder->files.empty()) {
+        std::string out;
+        listFolder(*folder, out);
+        m_context.streams.out << out;
+    }
+    listPartitions(folder->partitions);
+    return {};
+}
+
+// Side by side, unless logs are printed in between.
+void SegmentListing::listPartitions(const std::vector<std::string>& partitions) {
+    std::vector<std::optional<Error>> errors(partitions.size());
+    const auto listFrom = [&](std::size_t first, std::string& out) {
+        for (std::size_t i = first; i < std::min(first + kPartitionsPerJob, partitions.size()); ++i) {
+            if (const auto folder = readLogFolder(partitions[i], m_context.limits)) {
+                listFolder(*folder, out);
+            } else {
+                errors[i] = folder.error();
+            }
+        }
+    };
+    std::optional<OrderedWork> work;
+    if (!m_printLog && partitions.size() > kPartitionsPerJob) {
+        work.emplace(m_context.streams.out, OrderedWork::workersOfMachine());
+    }
+    for (std::size_t first = 0; first < partitions.size(); first += kPartitionsPerJob) {
+        if (work) {
+            work->give(
+                [&listFrom, first](std::size_t, std::string& out, const OrderedWork::Print&) { listFrom(first, out); });
+        } else {
+            std::string out;
+            listFrom(first, out);
+            m_context.streams.out << out;
+        }
+    }
+    work.reset();
+    for (const auto& error : errors) {
+        if (error) {
+            m_context.fail(*error);
+            m_hasError = true;
+        }
+    }
+}
+
+void SegmentListing::listFolder(const LogFolder& folder, std::string& out) {
+    if (!m_isJson) {
+        std::uint64_t size = 0;
+        for (const ListedFile& file : folder.files) {
+            size += file.size;
+        }
+        appendListingLine(out, fmt::format("{}: {}, {} bytes", shown(folder.path),
+                                           counted(folder.files.size(), "file", "files"), size));
+    }
+    FolderText text{out};
+    for (const ListedFile& file : folder.files) {
+        listFile(folder, file, text);
+    }
+}
+
+Result<FileSummary> SegmentListing::summarize(const ListedFile& file) const {
+    const auto source = openInput(file.path, m_context.limits);
+    if (!source) {
+        return tl::unexpected<Error>(source.error());
+    }
+    const auto recognized = recognizeFile(file.name, **source, m_context.limits);
+    if (!recognized) {
+        return tl::unexpected<Error>(recognized.error());
+    }
+    const auto log = LogCheck::isFor(recognized->kind)
+                         ? openInput(logBeside(file.path), m_context.limits).value_or(nullptr)
+                         : nullptr;
+    auto summary = summarizeFile(*recognized, **source, log.get(), m_context.limits);
+    if (summary && summary->kind == LogFileKind::Unknown) {
+        summary->remarks.push_back({Severity::Note, MessageId::FileNotKnown, {spacedHex(recognized->first)}, {}, {}});
+    }
+    return summary;
+}
+
+void SegmentListing::listFile(const LogFolder& folder, const ListedFile& file, FolderText& text) {
+    auto summary = summarize(file);
+    if (!summary) {
+        const Error& error = summary.error();
+        summary = FileSummary();
+        summary->size = file.size;
+        summary->remarks.push_back({Severity::Error, error.id, error.arguments, {}, {}});
+    }
+    addOverlap(file, *summary, text.lastOffset);
+    if (std::ranges::find(summary->remarks, Severity::Error, &Diagnostic::severity) != summary->remarks.end()) {
+        m_hasError = true;
+    }
+    if (m_isJson) {
+        appendFileJson(text.out, folder, file, *summary);
+    } else {
+        appendFileText(text.out, file, *summary);
+    }
+    if (m_printLog && summary->kind == LogFileKind::Log) {
+        m_context.streams.out << std::exchange(text.out, {});
+        m_printLog(file.path);
+    }
 }
 
 }  // namespace brokerscope

@@ -4,8 +4,10 @@
 #include "core/log_files/file_summary.h"
 #include "core/log_files/log_folder.h"
 
+#include <atomic>
 #include <functional>
 #include <string>
+#include <vector>
 
 namespace brokerscope {
 
@@ -28,18 +30,21 @@ public:
     bool hasError() const { return m_hasError; }
 
 private:
-    void listFolder(const LogFolder& folder);
-    void listFile(const LogFolder& folder, const ListedFile& file);
+    // The output for one folder.
+    struct FolderText {
+        std::string& out;
+        std::optional<std::int64_t> lastOffset = {};  // of its logs so far
+    };
+
+    void listPartitions(const std::vector<std::string>& partitions);
+    void listFolder(const LogFolder& folder, std::string& out);
+    void listFile(const LogFolder& folder, const ListedFile& file, FolderText& text);
     Result<FileSummary> summarize(const ListedFile& file) const;
-    void addOverlap(const ListedFile& file, FileSummary& summary);
-    void printText(const ListedFile& file, const FileSummary& summary);
-    void printJson(const LogFolder& folder, const ListedFile& file, const FileSummary& summary);
 
     const CommandContext& m_context;
     bool m_isJson;
     PrintLog m_printLog;
-    std::optional<std::int64_t> m_lastOffset;  // of the folder's logs so far
-    bool m_hasError = false;
+    std::atomic<bool> m_hasError = false;
 };
 
 }  // namespace brokerscope

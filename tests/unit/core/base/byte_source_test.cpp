@@ -80,5 +80,18 @@ TEST(FileByteSource, WhatCannotBeOpenedSaysWhy) {
     EXPECT_FALSE(device);
 }
 
+TEST(ByteSource, SkippingAHoleSkipsNoData) {
+    constexpr std::uint64_t kDataAt = 3'000'000;
+    const FileOf file("a");
+    std::filesystem::resize_file(file.path, kDataAt);
+    file.append("b");
+    std::filesystem::resize_file(file.path, 2 * kDataAt);
+    const auto source = FileByteSource::open(file.path.string()).value();
+    EXPECT_EQ(source->skipHole(0), 0U);
+    EXPECT_THAT(source->skipHole(100'000), ::testing::AllOf(::testing::Ge(100'000U), ::testing::Le(kDataAt)));
+    EXPECT_LE(source->skipHole(2 * kDataAt - 1), 2 * kDataAt);
+    EXPECT_EQ(source->skipHole(3 * kDataAt), 3 * kDataAt);
+}
+
 }  // namespace
 }  // namespace brokerscope
