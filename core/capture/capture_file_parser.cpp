@@ -115,7 +115,7 @@ void CaptureFileParser::feed(ByteView bytes) {
     if (m_error || bytes.empty()) {
         return;
     }
-    if (m_at == m_buffer.size() || m_at > kCompactAt) {
+    if (m_at >= m_buffer.size() - m_at || m_at > kCompactAt) {
         m_buffer.erase(m_buffer.begin(), m_buffer.begin() + static_cast<std::ptrdiff_t>(m_at));
         m_at = 0;
     }

@@ -359,9 +359,7 @@ void KafkaConversation::giveUpAll(const Error& error) {
 
 void KafkaConversation::decodeAnswer(const CapturedFrame& frame) {
     const std::size_t head = std::min<std::size_t>(frame.bytes->size(), kFrameSizeBytes);
-    // In two pieces, so that the times of its first and last byte are known.
-    m_decoder->responseBytes(ByteView(*frame.bytes).first(head), timeOf(frame.first));
-    m_decoder->responseBytes(ByteView(*frame.bytes).subspan(head), timeOf(frame.last));
+    m_decoder->responseFrame({frame.bytes, timeOf(frame.first), timeOf(frame.last)});
     collect(&frame);
     if (m_decoder->brokenResponses()) {
         const Error error = *m_decoder->brokenResponses();

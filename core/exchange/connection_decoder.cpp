@@ -168,6 +168,19 @@ void ConnectionDecoder::responseBytes(ByteView bytes, StreamTime now) {
     }
 }
 
+void ConnectionDecoder::responseFrame(const TimedFrame& frame) {
+    const ByteView bytes = *frame.bytes;
+    if (m_responses.acceptWhole(bytes)) {
+        answer(frame);
+        allowTokens();
+        return;
+    }
+    // In two chunks, so that the times of its first and last byte are known.
+    const std::size_t head = std::min<std::size_t>(bytes.size(), kFrameSizeBytes);
+    responseBytes(bytes.first(head), frame.first);
+    responseBytes(bytes.subspan(head), frame.last);
+}
+
 std::size_t ConnectionDecoder::inFlight() const {
     return static_cast<std::size_t>(
         std::count_if(m_waiting.begin(), m_waiting.end(), [](const Waiting& waiting) { return !waiting.givenUp; }));

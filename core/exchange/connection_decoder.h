@@ -59,6 +59,8 @@ public:
     void requestWritten(std::uint64_t token, StreamTime now);
     // Bytes from the broker, in any pieces.
     void responseBytes(ByteView bytes, StreamTime now);
+    // The same for bytes that are already framed; the exchange shares them.
+    void responseFrame(const TimedFrame& frame);
 
     // Nobody waits any longer for that request: it is finished with `error`, and with what came of its answer. A late
     // answer becomes an exchange of its own that says so.

@@ -11,6 +11,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kFirstReserve = 65536;
+// Reserved memory is not touched until bytes arrive, and every growth copies the frame.
+constexpr std::size_t kReserveFactor = 64;
 
 }  // namespace
 
@@ -50,6 +52,15 @@ TimedFrame FrameSplitter::takeFrame(StreamTime now) {
     return frame;
 }
 
+bool FrameSplitter::acceptWhole(ByteView frame) {
+    const bool isAccepted = m_frames > 0 && m_frame.empty() && !m_error &&
+                            frame.size() >= kFrameSizeBytes + kLeastFrameSize &&
+                            frame.size() - kFrameSizeBytes <= m_limit &&
+                            readInteger(FieldType::Int32, frame.data()) == std::ssize(frame.subspan(kFrameSizeBytes));
+    m_frames += isAccepted ? 1 : 0;
+    return isAccepted;
+}
+
 std::optional<TimedFrame> FrameSplitter::next(ByteView& bytes, StreamTime now) {
     while (!bytes.empty() && !m_error) {
         if (m_frame.empty()) {
@@ -57,6 +68,9 @@ std::optional<TimedFrame> FrameSplitter::next(ByteView& bytes, StreamTime now) {
         }
         const std::size_t goal = m_wanted == 0 ? kFrameSizeBytes : m_wanted;
         const std::size_t take = std::min(bytes.size(), goal - m_frame.size());
+        if (m_frame.size() + take > m_frame.capacity()) {
+            m_frame.reserve(std::min(goal, (m_frame.size() + take) * kReserveFactor));
+        }
         m_frame.insert(m_frame.end(), bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(take));
         bytes = bytes.subspan(take);
         if (m_wanted == 0 && m_frame.size() == kFrameSizeBytes && !acceptSize(bytes)) {

@@ -20,8 +20,8 @@ struct TimedFrame {
 // Cuts one direction of a connection into frames:
 //   stream = *frame      frame = size:int32 message:size*byte
 // A size that cannot be one (negative, 0-3, above the limit) breaks the stream for good: nothing after it can be
-// believed. Sizes 0-3 are legal while raw SASL tokens flow. No memory is taken before that check, nor ahead of the
-// bytes that came. Not thread safe.
+// believed. Sizes 0-3 are legal while raw SASL tokens flow. No memory is taken before that check, and none is
+// touched ahead of the bytes that came. Not thread safe.
 class FrameSplitter {
 public:
     explicit FrameSplitter(std::uint64_t limit) : m_limit(limit) {}
@@ -29,6 +29,8 @@ public:
     // The next frame that `bytes` complete; takes from their front what it used. Nothing: all are used, or dropped
     // after a break. One frame a call, since a frame may change what the next one is.
     std::optional<TimedFrame> next(ByteView& bytes, StreamTime now);
+    // True, and counted as a frame, if next() would only return a copy of these bytes. False: give them to next().
+    bool acceptWhole(ByteView frame);
 
     // Whether frames may be shorter than any message.
     void setTokensLegal(bool legal) { m_tokensLegal = legal; }

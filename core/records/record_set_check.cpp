@@ -77,8 +77,7 @@ private:
 void visitRecordSet(ByteView set, const Limits& limits, const std::function<bool(const SegmentPart&)>& take,
                     std::uint64_t position) {
     SegmentReader reader(limits, position);
-    reader.feed(set);
-    reader.finish();
+    reader.borrow(set);
     for (SegmentPart part; reader.next(part);) {
         // What a file ends inside of, a limit of the Fetch has cut.
         if (part.remark && part.remark->id == MessageId::BatchIncomplete) {

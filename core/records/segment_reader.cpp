@@ -114,8 +114,9 @@ bool SegmentReader::readPartial(SegmentPart& part, const BatchEntry& entry) {
     }
     m_checkable = kMostChecked;
     // A length that is wrong may reach beyond the end too: then good entries follow within.
-    for (std::size_t at = 1; at + kHead <= rest().size(); ++at) {
-        if (entryAt(rest().subspan(at)) == Verdict::Good) {
+    const ByteView bytes = rest();
+    for (std::size_t at = 1; at + kHead <= bytes.size(); ++at) {
+        if (isKnownMagic(bytes[at + BatchHeader::kMagicAt]) && entryAt(bytes.subspan(at)) == Verdict::Good) {
             return startSearch(part, fmt::format("length {} extends past the end of the file", entry.length));
         }
     }

@@ -42,6 +42,12 @@ public:
     // The same without a copy: room for so many bytes, and how many of them were filled.
     std::span<std::uint8_t> room(std::size_t size);
     void filled(std::size_t count) { m_end += count; }
+    // In place of feed() and finish(): all of the segment, which must outlive the reader.
+    void borrow(ByteView bytes) {
+        m_borrowed = bytes;
+        m_end = bytes.size();
+        finish();
+    }
     // Nothing more comes.
     void finish() { m_isFinished = true; }
     // False: more bytes are needed, or it is at its end.
@@ -61,11 +67,12 @@ private:
     bool endSearch(SegmentPart& part, std::size_t at, bool isFound);
     Verdict continuesAt(std::uint64_t at) const;
     Verdict entryAt(ByteView bytes);
-    ByteView rest() const { return ByteView(m_buffer).subspan(m_at, m_end - m_at); }
+    ByteView rest() const { return (m_borrowed.empty() ? ByteView(m_buffer) : m_borrowed).subspan(m_at, m_end - m_at); }
     std::uint64_t position() const { return m_base + m_at; }
 
     std::uint64_t m_limit;
     ByteBuffer m_buffer;  // may be longer than what is there
+    ByteView m_borrowed;
     std::size_t m_at = 0;
     std::size_t m_end = 0;  // behind the last byte that is there
     std::uint64_t m_base;   // position of the buffer's first byte

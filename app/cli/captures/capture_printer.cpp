@@ -4,6 +4,7 @@
 #include "app/cli/support/text_stream.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/topic_names.h"
+#include "core/topology/node_values.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -120,20 +121,44 @@ bool CapturePrinter::passes(const CapturedExchange& captured) const {
                                               m_context.registry(), captured, m_context.choice(), m_context.limits));
 }
 
+// Gives the exchanges a copy of the reader's topic names, which changes only while no worker prints. False: the copy
+// lacks some, and they keep the reader's.
+bool CapturePrinter::useOwnNames(std::vector<CapturedExchange>& exchanges) {
+    const auto names = exchanges.back().exchange.topicNames;
+    const std::size_t count = names != nullptr ? names->size() : 0;
+    if (count > 0 && names != m_namesSource) {
+        m_namesSource = names;
+        m_names = std::make_shared<TopicNames>();
+    }
+    if (count > 0 && count != m_names->size()) {
+        m_work->finish();
+        for (const CapturedExchange& captured : exchanges) {
+            m_names->learn(
+                bodyOf(responseTree(m_context.registry(), captured.exchange, m_context.choice(), m_context.limits)));
+        }
+    }
+    const auto isOfOtherRun = [&names](const CapturedExchange& one) {
+        return one.exchange.topicNames != nullptr && one.exchange.topicNames != names;
+    };
+    if (count > 0 && (count != m_names->size() || std::ranges::any_of(exchanges, isOfOtherRun))) {
+        return false;
+    }
+    for (CapturedExchange& captured : exchanges) {
+        captured.exchange.topicNames = count > 0 && captured.exchange.topicNames != nullptr ? m_names : nullptr;
+    }
+    return true;
+}
+
 void CapturePrinter::giveAll(std::vector<CapturedExchange> exchanges) {
     if (exchanges.empty()) {
         return;
     }
     // Names that are told while others print must not show there: that would be another text each time.
-    const auto& names = exchanges.back().exchange.topicNames;
-    const bool hasNames = names != nullptr && names->size() > 0;
+    const bool hasOwnNames = useOwnNames(exchanges);
     auto chunk = std::make_shared<Chunk>();
     std::uint64_t bytes = 0;
     for (CapturedExchange& captured : exchanges) {
         bytes += captured.exchange.requestBytes() + captured.exchange.responseBytes();
-        if (!hasNames) {
-            captured.exchange.topicNames = nullptr;
-        }
         chunk->exchanges.push_back(std::move(captured));
         if (bytes >= kBlock) {
             give(std::exchange(chunk, std::make_shared<Chunk>()));
@@ -141,7 +166,7 @@ void CapturePrinter::giveAll(std::vector<CapturedExchange> exchanges) {
         }
     }
     give(std::move(chunk));
-    if (hasNames) {
+    if (!hasOwnNames) {
         m_work->finish();
     }
 }

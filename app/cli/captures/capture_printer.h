@@ -48,6 +48,7 @@ private:
     };
 
     void printExchange(const Writer& writer, const CapturedExchange& captured, GroupFacts& groups);
+    bool useOwnNames(std::vector<CapturedExchange>& exchanges);
     void giveAll(std::vector<CapturedExchange> exchanges);
     void give(std::shared_ptr<Chunk> chunk);
     std::shared_ptr<GroupFacts> groupsFor(const std::vector<CapturedExchange>& exchanges);
@@ -58,6 +59,8 @@ private:
     CapturePrinting m_printing;
     CaptureSummary m_summary;
     GroupFacts m_groups;  // of all given so far
+    std::shared_ptr<const TopicNames> m_namesSource;
+    std::shared_ptr<TopicNames> m_names;  // its copy
     bool m_hasKafka = false;
     std::atomic<bool> m_hasError = false;
     std::unique_ptr<Writer> m_writer;                // of this thread
