@@ -67,22 +67,6 @@ std::string withMeaning(std::string text, const NodeRef& ref, const ReadableOpti
     return text;
 }
 
-std::string uuidText(const NodeRef& node, const ReadableOptions& options) {
-    const Uuid uuid = Uuid::fromBytes(node.content());
-    if (uuid.isZero()) {
-        return "none (" + uuid.toString() + ')';
-    }
-    Uuid metadataTopic;
-    metadataTopic.bytes.back() = kMetadataTopicLastByte;
-    if (uuid == metadataTopic) {
-        return uuid.toString() + " (__cluster_metadata)";
-    }
-    const FieldMeaning* meaning = node.field() != nullptr ? node.field()->spec->meaning : nullptr;
-    const bool isTopic = options.topicNames != nullptr && meaning != nullptr && meaning->entity == "topicId";
-    const auto name = isTopic ? options.topicNames->name(uuid) : std::nullopt;
-    return name ? shortened(*name, options.longest) + " (" + uuid.toString() + ')' : uuid.toString();
-}
-
 std::string contentText(const NodeRef& node, std::size_t longest) {
     const ByteView content = node.content();
     const std::size_t shown = longest == 0 ? content.size() : std::min(content.size(), longest / 3);
@@ -128,8 +112,24 @@ std::string number(const NodeRef& ref, const Node& node, const ReadableOptions& 
     return meaning.empty() ? text : text += " (" + meaning + ')';
 }
 
-std::string numberMeaning(const FieldMeaning& meaning, std::int64_t number, int version,
-                          const SchemaRegistry& registry) {
+}  // namespace
+
+std::string readableUuid(const Uuid& uuid, const FieldMeaning* meaning, const ReadableOptions& options) {
+    if (uuid.isZero()) {
+        return "none (" + uuid.toString() + ')';
+    }
+    Uuid metadataTopic;
+    metadataTopic.bytes.back() = kMetadataTopicLastByte;
+    if (uuid == metadataTopic) {
+        return uuid.toString() + " (__cluster_metadata)";
+    }
+    const bool isTopic = options.topicNames != nullptr && meaning != nullptr && meaning->entity == "topicId";
+    const auto name = isTopic ? options.topicNames->name(uuid) : std::nullopt;
+    return name ? shortened(*name, options.longest) + " (" + uuid.toString() + ')' : uuid.toString();
+}
+
+std::string readableMeaning(const FieldMeaning& meaning, std::int64_t number, int version,
+                            const SchemaRegistry& registry) {
     if (meaning.isErrorCode) {
         const ErrorCodeInfo* info = registry.errorCode(static_cast<int>(number));
         return info != nullptr ? info->name : "unknown";
@@ -149,8 +149,6 @@ std::string numberMeaning(const FieldMeaning& meaning, std::int64_t number, int 
     return meaning.enumeration != nullptr && !meaning.enumeration->open ? "unknown" : std::string();
 }
 
-}  // namespace
-
 std::string readableMeaning(const NodeRef& ref, const ReadableOptions& options) {
     const Node node = ref.node();
     if (const std::string* says = options.registry != nullptr ? emptyMeaning(ref, node) : nullptr) {
@@ -167,7 +165,7 @@ std::string readableMeaning(const NodeRef& ref, const ReadableOptions& options) 
     if (node.field->spec->meaning == nullptr) {
         return {};
     }
-    return numberMeaning(*node.field->spec->meaning, node.integer, versionOf(ref), *options.registry);
+    return readableMeaning(*node.field->spec->meaning, node.integer, versionOf(ref), *options.registry);
 }
 
 std::string readableValue(const NodeRef& ref, const ReadableOptions& options) {
@@ -184,7 +182,8 @@ std::string readableValue(const NodeRef& ref, const ReadableOptions& options) {
         case NodeKind::Size:
             return std::to_string(node.integer);
         case NodeKind::Uuid:
-            return uuidText(ref, options);
+            return readableUuid(Uuid::fromBytes(ref.content()),
+                                node.field != nullptr ? node.field->spec->meaning : nullptr, options);
         case NodeKind::String:
             return stringText(ref, options);
         case NodeKind::Bytes:

@@ -26,4 +26,9 @@ std::string readableValue(const NodeRef& node, const ReadableOptions& options);
 // null; empty: nothing.
 std::string readableMeaning(const NodeRef& node, const ReadableOptions& options);
 
+// The same for values that were read without a tree. `version` is the message's. Of a number: what is known beside it.
+std::string readableMeaning(const FieldMeaning& meaning, std::int64_t number, int version,
+                            const SchemaRegistry& registry);
+std::string readableUuid(const Uuid& uuid, const FieldMeaning* meaning, const ReadableOptions& options);
+
 }  // namespace brokerscope

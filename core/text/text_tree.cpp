@@ -170,7 +170,7 @@ private:
         }
         for (const FieldLayout& field : layout->tagged) {
             if (!ref.findField(field.spec->jsonName)) {
-                line(depth, field.spec->name + ": " + defaultWords(*field.spec) + " (default, not on the wire)");
+                line(depth, absentTagLine(*field.spec));
             }
         }
     }
@@ -221,6 +221,10 @@ private:
 };
 
 }  // namespace
+
+std::string absentTagLine(const FieldSpec& field) {
+    return field.name + ": " + defaultWords(field) + " (default, not on the wire)";
+}
 
 bool writeTree(const NodeRef& root, const ReadableOptions& options, const std::function<void(std::string_view)>& take,
                const NestedView& nested) {

@@ -29,4 +29,7 @@ bool writeStructure(const NestedStructure& structure, std::string_view label, st
                     const ReadableOptions& options, const std::function<void(std::string_view)>& take,
                     const NestedView& nested = {});
 
+// The line of a tagged field that is not on the wire, without its indent.
+std::string absentTagLine(const FieldSpec& field);
+
 }  // namespace brokerscope

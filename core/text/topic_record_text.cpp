@@ -62,12 +62,7 @@ std::string TopicRecordText::json(const TopicRecord& record, const RecordView& v
     return out;
 }
 
-void TopicRecordText::addTo(JsonObject& object, const TopicRecord& record, const RecordView& view, ByteView bytes,
-                            std::vector<Diagnostic>& remarks) const {
-    for (const Diagnostic& remark : record.remarks) {
-        remarks.push_back(remark);
-        remarks.back().span.offset += offsetWithin(bytes, remark.path.starts_with("key") ? view.key : view.value);
-    }
+void TopicRecordText::addType(JsonObject& object, const TopicRecord& record) {
     if (record.name.empty()) {
         object.addNull("type");
     } else {
@@ -77,6 +72,15 @@ void TopicRecordText::addTo(JsonObject& object, const TopicRecord& record, const
     addStatus(object, record);
     const StructurePrefix* version = record.value.find("version");
     object.add("version", version != nullptr ? std::optional(version->value) : std::nullopt);
+}
+
+void TopicRecordText::addTo(JsonObject& object, const TopicRecord& record, const RecordView& view, ByteView bytes,
+                            std::vector<Diagnostic>& remarks) const {
+    for (const Diagnostic& remark : record.remarks) {
+        remarks.push_back(remark);
+        remarks.back().span.offset += offsetWithin(bytes, remark.path.starts_with("key") ? view.key : view.value);
+    }
+    addType(object, record);
     object.addJson("key", partJson(record.key, view.key, "key", offsetWithin(bytes, view.key), remarks));
     object.addJson("value",
                    !view.value.isNull && isHidden(record)

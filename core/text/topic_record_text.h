@@ -57,7 +57,9 @@ public:
     // (RecordReader::bytes()), which `bytes` are, and their paths begin with "key" or "value".
     std::string json(const TopicRecord& record, const RecordView& view, ByteView bytes,
                      std::vector<Diagnostic>& remarks) const;
-    // The same as keys of an object under construction.
+    // Its members before "key".
+    static void addType(JsonObject& object, const TopicRecord& record);
+    // All of them, as members of an object under construction.
     void addTo(JsonObject& object, const TopicRecord& record, const RecordView& view, ByteView bytes,
                std::vector<Diagnostic>& remarks) const;
 

@@ -8,6 +8,7 @@
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/text/record_texts.h"
+#include "core/value/json_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -21,6 +22,7 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
     , m_texts(context.registry(), context.choice(), context.limits, context.readable())
     , m_current(m_texts.reader(), context.limits)
     , m_topic(*m_texts.reader().topic(m_printing.decodedAs))
+    , m_flat(m_texts, m_topic, context.limits, context.readable())
     , m_reader(context.limits)
     , m_filter(m_printing.filter,
                {&context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf},
@@ -41,6 +43,7 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
     m_out = &out;
     m_partition = entry.partition;
     m_checkpoint = entry.checkpoint;
+    m_jsonPlace.clear();
     m_filter.open(entry.partition, entry.entry);
     std::uint64_t printed = 0;
     forEachRecord(entry, [&](const RecordView& record) {
@@ -89,12 +92,16 @@ bool OffsetsText::isWanted(const TopicRecord& read, const RecordPhrase& subject)
            (read.type && m_printing.types.contains(std::to_string(*read.type)));
 }
 
-void OffsetsText::addPlace(JsonObject& object, const RecordView& record) const {
+void OffsetsText::addPartition(JsonObject& object) const {
     object.add("topic", m_printing.topic);
     object.add("partition", m_partition);
     if (m_checkpoint >= 0) {
         object.add("checkpoint", m_checkpoint);
     }
+}
+
+void OffsetsText::addPlace(JsonObject& object, const RecordView& record) const {
+    addPartition(object);
     object.add("offset", record.offset);
     object.add("timestamp", record.timestamp);
 }
@@ -109,6 +116,9 @@ void OffsetsText::appendPlace() const {
 
 // False: it is none of those that are wanted.
 bool OffsetsText::appendData(const RecordView& record) {
+    if (!m_reader.header().isTransactional() && m_flat.read(record)) {
+        return appendFlat(record);
+    }
     const TopicRecord read = m_texts.reader().read(m_topic, record.key, record.value);
     const TopicRecordTrees trees = m_printing.isJson ? TopicRecordTrees() : m_texts.trees(read, record);
     const RecordPhrase subject = m_printing.isJson ? phraseOf(read, record, m_nameOf, m_context.limits)
@@ -123,6 +133,52 @@ bool OffsetsText::appendData(const RecordView& record) {
         appendLines(read, trees, subject, record);
     }
     return true;
+}
+
+bool OffsetsText::appendFlat(const RecordView& record) {
+    if (!isWanted(m_flat.record(), m_flat.phrase())) {
+        return false;
+    }
+    ++m_printed;
+    if (m_printing.isJson) {
+        appendFlatObject(record);
+    } else {
+        appendPlace();
+        appendRecordLine(*m_out, record, m_flat.heading());
+        *m_out += '\n';
+        m_flat.appendTrees(*m_out);
+    }
+    return true;
+}
+
+// As appendObject() outside a transaction. Escaping each key again would take a third of the time.
+void OffsetsText::appendFlatObject(const RecordView& record) {
+    using namespace std::string_view_literals;
+    std::string& out = *m_out;
+    const auto addNumber = [&out](std::string_view before, std::int64_t number) {
+        const fmt::format_int digits(number);
+        out.append(before).append(digits.data(), digits.size());
+    };
+    const auto addText = [&out](std::string_view before, const std::string* text) {
+        out += before;
+        if (text == nullptr) {
+            out += "null"sv;
+        } else {
+            appendJsonString(out, *text);
+        }
+    };
+    if (m_jsonPlace.empty()) {
+        JsonObject object(m_jsonPlace);
+        addPartition(object);
+        object.addKey("offset");
+    }
+    addNumber(std::string_view(m_jsonPlace).substr(0, m_jsonPlace.size() - 1), record.offset);
+    addNumber(R"(,"timestamp":)"sv, record.timestamp);
+    m_flat.appendMembers(out);
+    const RecordPhrase& subject = m_flat.phrase();
+    addText(R"(,"group":)"sv, subject.group());
+    addText(R"(,"about":)"sv, subject.text.empty() ? nullptr : &subject.text);
+    out += ",\"deletes\":null,\"transactional\":false,\"diagnostics\":[]}\n"sv;
 }
 
 void OffsetsText::appendLines(const TopicRecord& read, const TopicRecordTrees& trees, const RecordPhrase& subject,

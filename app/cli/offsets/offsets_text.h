@@ -4,6 +4,7 @@
 #include "app/cli/support/command_context.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/records/record_reader.h"
+#include "core/text/flat_record_text.h"
 #include "core/text/topic_record_text.h"
 #include "core/workbench/state/topic_state_fold.h"
 #include "core/workbench/topics/entry_filter.h"
@@ -76,9 +77,12 @@ private:
     bool appendData(const RecordView& record);
     bool isWanted(const TopicRecord& read, const RecordPhrase& subject) const;
     void appendPlace() const;
+    bool appendFlat(const RecordView& record);
+    void appendFlatObject(const RecordView& record);
     void appendLines(const TopicRecord& read, const TopicRecordTrees& trees, const RecordPhrase& subject,
                      const RecordView& record);
     void appendObject(const TopicRecord& read, const RecordPhrase& subject, const RecordView& record);
+    void addPartition(JsonObject& object) const;
     void addPlace(JsonObject& object, const RecordView& record) const;
     void tell(std::string& told, std::int64_t offset);
 
@@ -88,9 +92,11 @@ private:
     TopicRecordText m_texts;
     CurrentSentence m_current;
     const InternalTopicFacts& m_topic;
+    FlatRecordText m_flat;
     RecordReader m_reader;
     EntryFilter m_filter;
     std::string* m_out = nullptr;  // of the entry under way
+    std::string m_jsonPlace;       // of that entry, as an object that ends after the key "offset"; empty: not made yet
     std::int32_t m_partition = -1;
     std::int64_t m_checkpoint = -1;
     std::uint64_t m_printed = 0;
