@@ -47,7 +47,9 @@ void forEachRecordSet(const NodeRef& message, const TakeRecordSet& take) {
 }
 
 std::optional<Diagnostic> loneBatchRemark(const NodeRef& message) {
-    if (!message.isValid() || message.tree().layouts.empty()) {
+    // Loading the record formats takes longer than decoding most messages.
+    if (!message.isValid() || message.tree().layouts.empty() ||
+        message.tree().layouts.back()->spec->component != "records") {
         return std::nullopt;
     }
     const RecordFormats& formats = RecordFormats::embedded();

@@ -175,7 +175,9 @@ const FieldMeanings& FieldMeanings::embedded() {
     static const FieldMeanings* const meanings = [] {
         std::vector<OverlayText> texts;
         for (const SchemaBlob::Text& text : SchemaBlob::embedded().textsUnder("schemas/overlays/")) {
-            texts.push_back({std::string(text.path), text.text});
+            if (hasFieldRules(text.path)) {
+                texts.push_back({std::string(text.path), text.text});
+            }
         }
         auto result = read(texts);
         return new FieldMeanings(result ? std::move(*result) : FieldMeanings(std::make_unique<Impl>()));

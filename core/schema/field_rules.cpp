@@ -293,6 +293,11 @@ std::string writtenType(const FieldSpec& field) {
     return (field.isArray ? "[]" : "") + std::string(fieldTypeName(field.type));
 }
 
+bool hasFieldRules(std::string_view path) {
+    return std::ranges::any_of(
+        kAspects, [path](const AspectWord& word) { return path.ends_with(fmt::format("/{}.json", word.overlay)); });
+}
+
 void readFieldRules(const nlohmann::json& json, const std::string& file, MeaningTables& tables,
                     std::vector<FieldRule>& rules) {
     const auto overlay = overlayName(json);

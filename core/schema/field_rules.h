@@ -46,6 +46,9 @@ struct MeaningTables {
     std::map<std::string, std::unique_ptr<BitTable>, std::less<>> bits;
 };
 
+// Whether the embedded overlay at this path, which is named after its kind, has rules about fields.
+bool hasFieldRules(std::string_view path);
+
 // Reads one overlay file whose rules are about fields into `rules` and `tables`; a file about whole messages adds
 // nothing. Throws SchemaFault.
 void readFieldRules(const nlohmann::json& json, const std::string& file, MeaningTables& tables,

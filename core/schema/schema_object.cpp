@@ -23,6 +23,13 @@ std::string linePlace(std::string_view text, std::size_t byte) {
     return fmt::format("line {}, column {}", line, column);
 }
 
+bool isDeeperThan(const nlohmann::json& json, int depth) {
+    return depth < 0 ||
+           (json.is_structured() && std::any_of(json.begin(), json.end(), [depth](const nlohmann::json& child) {
+                return isDeeperThan(child, depth - 1);
+            }));
+}
+
 }  // namespace
 
 std::string quotedJson(const nlohmann::json& value) {
@@ -41,14 +48,13 @@ std::string quotedJson(const nlohmann::json& value) {
 }
 
 nlohmann::json parseDefinitionText(std::string_view text, const std::string& file) {
-    const auto refuseDepth = [&file](int depth, nlohmann::json::parse_event_t, const nlohmann::json&) {
-        if (depth > kDeepest) {
+    try {
+        // The parser does not recurse, and a callback that checks the depth would double its time.
+        nlohmann::json json = nlohmann::json::parse(text, nullptr, true, true);
+        if (isDeeperThan(json, kDeepest)) {
             refuseDefinition(file, {}, fmt::format("nested deeper than {}", kDeepest));
         }
-        return true;
-    };
-    try {
-        return nlohmann::json::parse(text, refuseDepth, true, true);
+        return json;
     } catch (const nlohmann::json::parse_error& fault) {
         refuseDefinition(file, linePlace(text, fault.byte), "invalid JSON: " + jsonFaultReason(fault.what()));
     } catch (const nlohmann::json::exception&) {

@@ -4,6 +4,7 @@
 #include "core/schema/definition_lookup.h"
 #include "core/schema/definition_store.h"
 #include "core/schema/embedded_text.h"
+#include "core/schema/field_rules.h"
 #include "core/schema/header_versions.h"
 #include "core/schema/overlays.h"
 #include "core/schema/own_formats.h"
@@ -23,7 +24,10 @@ using Index = DefinitionStore::Index;
 std::vector<OverlayText> embeddedOverlays() {
     std::vector<OverlayText> texts;
     for (const SchemaBlob::Text& text : SchemaBlob::embedded().textsUnder("schemas/overlays/")) {
-        texts.push_back({std::string(text.path), text.text});
+        // Parsing the others for nothing would delay every start.
+        if (!hasFieldRules(text.path) || text.path.ends_with("/entities.json")) {
+            texts.push_back({std::string(text.path), text.text});
+        }
     }
     return texts;
 }

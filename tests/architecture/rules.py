@@ -48,7 +48,7 @@ MAY_INCLUDE = {
     "ui/inspector": (OFFLINE + ["ui/models", "ui/selection", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
     "ui/pages": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES, WIDGETS),
     "ui/shell": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES + ["ui/pages"], WIDGETS),
-    "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore"]),
+    "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore", "archive"]),
     "app/gui": (["core/workbench", "ui/shell"], WIDGETS),
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
@@ -81,7 +81,7 @@ LIBRARY_OF_TARGET = {
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
 }
 # Targets of the build that are no libraries of others.
-OWN_TARGETS = {"Threads::Threads", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config"}
+OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config"}
 
 # The standard library, and what the systems offer for files and terminals. What is in no table is refused.
 STANDARD = set("""
@@ -91,6 +91,6 @@ functional future initializer_list iomanip ios iosfwd iostream istream iterator 
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex
 source_location span sstream stack stdexcept streambuf string string_view system_error thread tuple type_traits typeindex
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
-SYSTEM = {"fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
+SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/stat.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
           "arm_acle.h", "intrin.h", "nmmintrin.h", "sys/auxv.h"}
 SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/records", "core/security", "core/workbench"}
