@@ -48,7 +48,7 @@ void EventOrder::endBatch() {
         const auto first = std::upper_bound(m_events.begin(), middle, *middle, isBefore);
         std::inplace_merge(first, middle, m_events.end(), isBefore);
     }
-    m_batch.clear();
+    m_batch = std::vector<GroupEvent>();
 }
 
 EventOrder::Clock& EventOrder::clockOf(const EventEvidence& evidence) {

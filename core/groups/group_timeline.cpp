@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -59,6 +60,8 @@ struct GroupTimeline::Fold {
         , views(state, triggers, tracker)
         , end(state, tracker, writer) {}
 
+    void append(std::span<const GroupEvent> events);
+    void finish();
     void foldFrom(std::int64_t timeMs);
     void foldMoment(std::span<const GroupEvent> moment);
     void mark(std::int64_t timeMs, bool isForced);
@@ -74,7 +77,6 @@ struct GroupTimeline::Fold {
     SourceViews views;
     MomentEnd end;
     std::deque<Checkpoint> checkpoints;
-    std::vector<GroupEvent> moment;
     TimelineStatus status;
     std::int64_t firstMs = 0;
     std::int64_t lastMs = 0;
@@ -108,6 +110,7 @@ void GroupTimeline::Fold::foldFrom(std::int64_t timeMs) {
     const auto& events = order.events();
     auto next = std::ranges::lower_bound(events, timeMs, {}, &GroupEvent::timeMs);
     std::size_t moments = 0;
+    std::vector<GroupEvent> moment;
     while (next != events.end()) {
         const std::int64_t momentMs = next->timeMs;
         moment.clear();
@@ -198,67 +201,50 @@ void GroupTimeline::Fold::publish() {
     ++revision;
 }
 
-GroupTimeline::GroupTimeline(std::string group, const TimelineLimits& limits)
-    : m_fold(std::make_unique<Fold>(std::move(group), limits)) {}
-GroupTimeline::~GroupTimeline() = default;
-GroupTimeline::GroupTimeline(GroupTimeline&&) noexcept = default;
-GroupTimeline& GroupTimeline::operator=(GroupTimeline&&) noexcept = default;
-
-void GroupTimeline::append(std::span<const GroupEvent> events) {
-    Fold& fold = *m_fold;
-    if (fold.isFinished) {
+void GroupTimeline::Fold::append(std::span<const GroupEvent> events) {
+    if (isFinished) {
         return;
     }
     std::vector<const GroupEvent*> sorted;
     for (const GroupEvent& event : events) {
-        if (event.group == fold.state.id) {
+        if (event.group == state.id) {
             sorted.push_back(&event);
         }
     }
     std::ranges::stable_sort(sorted, {}, &GroupEvent::evidence);
     std::int64_t fromMs = INT64_MAX;
-    fold.order.beginBatch();
+    order.beginBatch();
     for (const GroupEvent* event : sorted) {
-        ++fold.status.events;
-        const EventOrder::Put put = fold.order.put(*event);
+        ++status.events;
+        const EventOrder::Put put = order.put(*event);
         if (put.place == EventOrder::Place::Duplicate) {
-            ++fold.status.duplicates;
+            ++status.duplicates;
         } else if (put.place == EventOrder::Place::TooLate) {
-            ++fold.status.tooLate;
+            ++status.tooLate;
         } else {
             fromMs = std::min(fromMs, put.timeMs);
         }
-        const bool beginsUndated = isUndated(put.timeMs) && !std::exchange(fold.hasUndated, true);
+        const bool beginsUndated = isUndated(put.timeMs) && !std::exchange(hasUndated, true);
         if (put.clockSetByMs != 0 || put.clockBehindMs || beginsUndated) {
-            fold.clockJumps[put.timeMs] = {event->evidence, clockWords(put)};
+            clockJumps[put.timeMs] = {event->evidence, clockWords(put)};
         }
     }
-    fold.order.endBatch();
+    order.endBatch();
     if (fromMs == INT64_MAX) {
         return;
     }
-    fold.foldFrom(fromMs);
-    fold.lastMs = std::max(fold.lastMs, fold.order.newestMs());
-    fold.firstMs = fold.firstMs == 0 ? fromMs : std::min(fold.firstMs, fromMs);
-    fold.publish();
+    foldFrom(fromMs);
+    lastMs = std::max(lastMs, order.newestMs());
+    firstMs = firstMs == 0 ? fromMs : std::min(firstMs, fromMs);
+    publish();
 }
 
-void GroupTimeline::advance(std::int64_t nowMs) {
-    Fold& fold = *m_fold;
-    if (fold.isFinished || fold.firstMs == 0 || nowMs <= fold.lastMs) {
+void GroupTimeline::Fold::finish() {
+    if (isFinished) {
         return;
     }
-    fold.lastMs = nowMs;
-    ++fold.revision;
-}
-
-void GroupTimeline::finish() {
-    Fold& fold = *m_fold;
-    if (fold.isFinished) {
-        return;
-    }
-    fold.isFinished = true;
-    const std::int64_t endMs = fold.lastMs + 1;
+    isFinished = true;
+    const std::int64_t endMs = lastMs + 1;
     const auto closeAll = [endMs](auto& list) {
         for (std::size_t i = 0; i < list.size(); ++i) {
             if (list[i].span.toMs == kStillGoing) {
@@ -273,43 +259,142 @@ void GroupTimeline::finish() {
             }
         }
     };
-    closeAll(fold.state.lanes.states);
-    closeAll(fold.state.lanes.blind);
-    closeLanes(fold.state.lanes.members);
-    closeLanes(fold.state.lanes.partitions);
-    ++fold.revision;
+    closeAll(state.lanes.states);
+    closeAll(state.lanes.blind);
+    closeLanes(state.lanes.members);
+    closeLanes(state.lanes.partitions);
+    ++revision;
+}
+
+// What a fold can be built from again.
+struct GroupTimeline::Seed {
+    static constexpr std::size_t kMaxEvents = 16;
+
+    // False: there are too many.
+    bool add(std::span<const GroupEvent> batch) {
+        const auto isUnchanged = [](const GroupEvent& event) { return std::holds_alternative<Unchanged>(event.said); };
+        for (const GroupEvent& event : batch) {
+            if (!events.empty() && isUnchanged(event) && isUnchanged(events.back()) && event.group == group &&
+                event.evidence.source == events.back().evidence.source && isBefore(events.back(), event)) {
+                events.pop_back();
+            }
+            if (events.size() == kMaxEvents) {
+                return false;
+            }
+            events.push_back(event);
+        }
+        return true;
+    }
+
+    std::string group;
+    TimelineLimits limits;
+    std::vector<GroupEvent> events = {};
+    // The rest is valid while hibernating.
+    TimelineStatus status = {};
+    std::int64_t firstMs = 0;
+    std::int64_t lastMs = 0;
+    std::uint64_t revision = 0;
+    bool isFinished = false;
+};
+
+GroupTimeline::GroupTimeline(std::string group, const TimelineLimits& limits)
+    : m_fold(std::make_unique<Fold>(group, limits)), m_seed(std::make_unique<Seed>(Seed{std::move(group), limits})) {}
+GroupTimeline::~GroupTimeline() = default;
+GroupTimeline::GroupTimeline(GroupTimeline&&) noexcept = default;
+GroupTimeline& GroupTimeline::operator=(GroupTimeline&&) noexcept = default;
+
+void GroupTimeline::append(std::span<const GroupEvent> events) {
+    Fold& fold = awake();
+    if (fold.isFinished) {
+        return;
+    }
+    fold.append(events);
+    const bool isRegular = fold.status.duplicates == 0 && fold.status.tooLate == 0 && fold.clockJumps.empty();
+    if (m_seed != nullptr && !(isRegular && fold.state.rebalances.empty() && m_seed->add(events))) {
+        m_seed = nullptr;
+    }
+}
+
+void GroupTimeline::hibernate() {
+    if (m_seed == nullptr || m_fold == nullptr) {
+        return;
+    }
+    m_concluded = takeEvents();
+    m_concluded.shrink_to_fit();
+    m_seed->events.shrink_to_fit();
+    m_seed->status = m_fold->status;
+    m_seed->firstMs = m_fold->firstMs;
+    m_seed->lastMs = m_fold->lastMs;
+    m_seed->revision = m_fold->revision;
+    m_seed->isFinished = m_fold->isFinished;
+    m_fold = nullptr;
+}
+
+GroupTimeline::Fold& GroupTimeline::awake() const {
+    if (m_fold == nullptr) {
+        m_fold = std::make_unique<Fold>(m_seed->group, m_seed->limits);
+        m_fold->append(m_seed->events);
+        m_fold->state.conclusions.take();
+        m_fold->status = m_seed->status;
+        m_fold->firstMs = m_seed->firstMs;
+        m_fold->lastMs = m_seed->lastMs;
+        if (m_seed->isFinished) {
+            m_fold->finish();
+        }
+        m_fold->revision = m_seed->revision;
+    }
+    return *m_fold;
+}
+
+void GroupTimeline::advance(std::int64_t nowMs) {
+    const auto advanceTo = [nowMs](auto& known) {
+        if (!known.isFinished && known.firstMs != 0 && nowMs > known.lastMs) {
+            known.lastMs = nowMs;
+            ++known.revision;
+        }
+    };
+    m_fold != nullptr ? advanceTo(*m_fold) : advanceTo(*m_seed);
+}
+
+void GroupTimeline::finish() {
+    if (m_fold != nullptr) {
+        m_fold->finish();
+    } else if (!std::exchange(m_seed->isFinished, true)) {
+        ++m_seed->revision;
+    }
 }
 
 const std::string& GroupTimeline::group() const {
-    return m_fold->state.id;
+    return awake().state.id;
 }
 GroupType GroupTimeline::type() const {
-    return m_fold->state.group.type;
+    return awake().state.group.type;
 }
 const GroupLanes& GroupTimeline::lanes() const {
-    return m_fold->state.lanes;
+    return awake().state.lanes;
 }
 const RebalanceList& GroupTimeline::rebalances() const {
-    return m_fold->state.rebalances;
+    static const RebalanceList s_none;
+    return isHibernating() ? s_none : m_fold->state.rebalances;
 }
 const ViolationList& GroupTimeline::violations() const {
-    return m_fold->state.violations;
+    return awake().state.violations;
 }
 const TimelineStatus& GroupTimeline::status() const {
-    return m_fold->status;
+    return awake().status;
 }
 std::int64_t GroupTimeline::firstMs() const {
-    return m_fold->firstMs;
+    return awake().firstMs;
 }
 std::int64_t GroupTimeline::lastMs() const {
-    return m_fold->lastMs;
+    return awake().lastMs;
 }
 std::uint64_t GroupTimeline::revision() const {
-    return m_fold->revision;
+    return isHibernating() ? m_seed->revision : m_fold->revision;
 }
 
 SharedTimeline GroupTimeline::snapshot() const {
-    Fold& fold = *m_fold;
+    Fold& fold = awake();
     if (fold.published == nullptr || fold.published->revision != fold.revision) {
         const TimelineState& state = fold.state;
         fold.published = std::make_shared<const TimelineSnapshot>(
@@ -320,7 +405,11 @@ SharedTimeline GroupTimeline::snapshot() const {
 }
 
 std::vector<TimelineEvent> GroupTimeline::takeEvents() {
-    return m_fold->state.conclusions.take();
+    std::vector<TimelineEvent> events = std::exchange(m_concluded, {});
+    if (!isHibernating()) {
+        std::ranges::move(m_fold->state.conclusions.take(), std::back_inserter(events));
+    }
+    return events;
 }
 
 }  // namespace brokerscope

@@ -74,9 +74,19 @@ public:
     // What was concluded since the last call, by time.
     std::vector<TimelineEvent> takeEvents();
 
+    // Frees most of the memory of a group with few events and no rebalance; otherwise does nothing. The timeline
+    // stays the same: it is folded again when needed. Invalidates references.
+    void hibernate();
+    bool isHibernating() const { return m_fold == nullptr; }
+
 private:
     struct Fold;
-    std::unique_ptr<Fold> m_fold;
+    struct Seed;
+    Fold& awake() const;
+
+    mutable std::unique_ptr<Fold> m_fold;    // null: hibernating
+    std::unique_ptr<Seed> m_seed;            // null: too much has happened to fold it again
+    std::vector<TimelineEvent> m_concluded;  // before it hibernated, and not yet taken
 };
 
 }  // namespace brokerscope

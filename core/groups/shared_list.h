@@ -92,7 +92,8 @@ public:
     void push_back(T value) {
         if (m_size % Each == 0) {
             m_chunks.push_back({std::make_shared<std::vector<T>>(), m_copies.load()});
-            m_chunks.back().values->reserve(Each);
+            // Most lists of a cluster with many groups stay short.
+            m_chunks.back().values->reserve(m_size == 0 ? 1 : Each);
         }
         own(m_chunks.size() - 1).push_back(std::move(value));
         ++m_size;
@@ -124,7 +125,7 @@ private:
         Chunk& chunk = m_chunks[number];
         if (chunk.copies != m_copies.load()) {
             auto values = std::make_shared<std::vector<T>>();
-            values->reserve(Each);
+            values->reserve(number == 0 ? 1 : Each);
             values->assign(chunk.values->begin(), chunk.values->end());
             chunk = {std::move(values), m_copies.load()};
         }

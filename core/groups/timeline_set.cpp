@@ -7,11 +7,15 @@
 namespace brokerscope {
 
 void TimelineSet::append(std::span<const GroupEvent> events) {
-    std::map<std::string, std::vector<GroupEvent>, std::less<>> batches;
+    std::map<std::string_view, std::vector<const GroupEvent*>> batches;
     for (const GroupEvent& event : events) {
-        batches[event.group].push_back(event);
+        batches[event.group].push_back(&event);
     }
-    for (const auto& [group, batch] : batches) {
+    std::vector<GroupEvent> batch;
+    for (const auto& [name, ofGroup] : batches) {
+        const std::string& group = ofGroup.front()->group;
+        batch.clear();
+        std::ranges::transform(ofGroup, std::back_inserter(batch), [](const GroupEvent* event) { return *event; });
         GroupTimeline* timeline = timelineOf(group);
         if (timeline == nullptr) {
             m_leftOut += batch.size();
@@ -21,7 +25,15 @@ void TimelineSet::append(std::span<const GroupEvent> events) {
         timeline->append(batch);
         if (timeline->revision() != before) {
             m_changed.insert(group);
+            m_untaken.insert(group);
         }
+        rest(*timeline);
+    }
+}
+
+void TimelineSet::rest(GroupTimeline& timeline) const {
+    if (m_timelines.size() > kMaxAwake) {
+        timeline.hibernate();
     }
 }
 
@@ -48,8 +60,8 @@ void TimelineSet::finish() {
 
 std::vector<TimelineEvent> TimelineSet::takeEvents() {
     std::vector<TimelineEvent> events;
-    for (auto& [group, timeline] : m_timelines) {
-        std::ranges::move(timeline.takeEvents(), std::back_inserter(events));
+    for (const std::string& group : std::exchange(m_untaken, {})) {
+        std::ranges::move(m_timelines.find(group)->second.takeEvents(), std::back_inserter(events));
     }
     std::ranges::stable_sort(events, {}, &TimelineEvent::timeMs);
     return events;
@@ -57,10 +69,12 @@ std::vector<TimelineEvent> TimelineSet::takeEvents() {
 
 TimelineNews TimelineSet::takeNews() {
     TimelineNews news;
+    m_untaken.clear();
     for (const std::string& group : std::exchange(m_changed, {})) {
         GroupTimeline& timeline = m_timelines.find(group)->second;
         news.changed.push_back(timeline.snapshot());
         std::ranges::move(timeline.takeEvents(), std::back_inserter(news.concluded));
+        rest(timeline);
     }
     std::ranges::stable_sort(news.concluded, {}, &TimelineEvent::timeMs);
     return news;

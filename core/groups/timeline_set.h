@@ -29,6 +29,8 @@ class TimelineSet {
 public:
     // More groups than this have no timeline: what a peer sends must not fill the memory.
     static constexpr std::size_t kMost = 100'000;
+    // With more groups than this, those that can hibernate do.
+    static constexpr std::size_t kMaxAwake = 1'000;
 
     explicit TimelineSet(const TimelineLimits& limits = {}, std::size_t mostGroups = kMost)
         : m_limits(limits), m_mostGroups(mostGroups) {}
@@ -49,12 +51,14 @@ public:
 
 private:
     GroupTimeline* timelineOf(const std::string& group);  // null: there are too many
+    void rest(GroupTimeline& timeline) const;
 
     TimelineLimits m_limits;
     std::size_t m_mostGroups;
     std::uint64_t m_leftOut = 0;
     std::map<std::string, GroupTimeline, std::less<>> m_timelines;
     std::set<std::string> m_changed;  // since takeNews()
+    std::set<std::string> m_untaken;  // changed since then, or since takeEvents()
 };
 
 }  // namespace brokerscope

@@ -101,5 +101,32 @@ TEST(TimelineSet, aSnapshotIsTheSameUntilSomethingChanges) {
     EXPECT_EQ(&timeline.snapshot()->lanes.members[0], &first->lanes.members[0]) << "what did not change is shared";
 }
 
+TEST(TimelineSet, idleGroupsOfALargeClusterHibernate) {
+    TimelineSet set;
+    GroupEvent event;
+    event.evidence.source = EventSource::Describe;
+    const auto poll = [&](const GroupSaying& said) {
+        event.said = said;
+        event.earliestMs = event.timeMs += 2000;
+        event.evidence.exchange = ExchangeId{static_cast<std::uint64_t>(event.timeMs)};
+        for (std::size_t group = 0; group <= TimelineSet::kMaxAwake; ++group) {
+            event.group = std::to_string(group);
+            set.append({&event, 1});
+        }
+    };
+    GroupStatus empty;
+    empty.state = "Empty";
+    poll(empty);
+    for (int i = 0; i < 20; ++i) {
+        poll(Unchanged{});
+    }
+    set.finish();
+    const GroupTimeline& timeline = set.timelines().at("0");
+    EXPECT_TRUE(timeline.isHibernating());
+    ASSERT_EQ(timeline.lanes().states.size(), 1U);
+    EXPECT_EQ(timeline.lanes().states[0].span.toMs, event.timeMs + 1);
+    EXPECT_EQ(timeline.status().events, 21U);
+}
+
 }  // namespace
 }  // namespace brokerscope

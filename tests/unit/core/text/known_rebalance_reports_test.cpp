@@ -1,4 +1,6 @@
+#include "core/text/group_event_json.h"
 #include "core/text/group_report.h"
+#include "core/text/group_report_json.h"
 #include "tests/unit/core/groups/known_rebalances.h"
 
 #include <gtest/gtest.h>
@@ -250,6 +252,37 @@ Observation gaps: 0
 
 Events: 18, 0 duplicate, 0 late, 0 stale
 )");
+}
+
+TEST(HibernatingTimeline, ReportsAndConcludesTheSame) {
+    int hibernations = 0;
+    for (std::vector<GroupEvent> events : {classicOnTheWire(), classicInRecords(), classicDescribed(),
+                                           consumerInRecords(), consumerOnTheWire(), consumerDescribed()}) {
+        std::ranges::sort(events, isBefore);
+        GroupTimeline awake(events.front().group);
+        GroupTimeline resting(events.front().group);
+        const auto conclusions = [](GroupTimeline& timeline) {
+            std::string json;
+            for (const TimelineEvent& event : timeline.takeEvents()) {
+                appendEventJson(json, event);
+            }
+            return json;
+        };
+        for (const GroupEvent& event : events) {
+            awake.append({&event, 1});
+            resting.append({&event, 1});
+            resting.hibernate();
+            hibernations += resting.isHibernating() ? 1 : 0;
+            awake.advance(event.timeMs + 1);
+            resting.advance(event.timeMs + 1);
+            EXPECT_EQ(conclusions(resting), conclusions(awake));
+            EXPECT_EQ(resting.revision(), awake.revision());
+            EXPECT_EQ(timelineJson(*resting.snapshot()), timelineJson(*awake.snapshot()));
+            resting.hibernate();
+        }
+        EXPECT_FALSE(resting.isHibernating()) << "it has rebalanced";
+    }
+    EXPECT_GT(hibernations, 6);
 }
 
 }  // namespace
