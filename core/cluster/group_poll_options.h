@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -16,6 +17,20 @@ struct GroupPollOptions {
     std::int64_t metadataMs = 10'000;
     std::int64_t configsMs = -1;  // how long members may be silent, of groups whose configuration says it; -1: never
     bool reportsBrokers = false;  // each broker that does not list its groups, with the reason
+    // The cap on all requests of the poll, on average; a second's worth may go at once.
+    std::int64_t maxRequestsPerSecond = 50;
+    // Groups that are neither named, visible nor reported as busy share this rate. 0: all keep `calmMs`.
+    std::int64_t maxGroupsPerSecond = 250;
+
+    // The interval of those groups in a cluster with so many: `calmMs`, or longer.
+    std::int64_t backgroundMs(std::size_t groupCount) const {
+        const bool isShared = groups.empty() && maxGroupsPerSecond > 0;
+        return std::max(calmMs, isShared ? static_cast<std::int64_t>(groupCount) * 1000 / maxGroupsPerSecond : 0);
+    }
+    // The interval of lists: `listMs`, or a millisecond for each group.
+    std::int64_t listIntervalMs(std::size_t groupCount) const {
+        return std::max(listMs, static_cast<std::int64_t>(groupCount));
+    }
 };
 
 }  // namespace brokerscope

@@ -48,6 +48,13 @@ PollSteps GroupPoller::setBusy(const std::string& group, bool isBusy, std::int64
     return advance();
 }
 
+PollSteps GroupPoller::setVisible(std::set<std::string> groups, std::int64_t nowNs) {
+    m_nowNs = nowNs;
+    m_visible = std::move(groups);
+    describeBy(m_groups, m_visible, nowNs + m_options.calmMs * kMsInNs);
+    return advance();
+}
+
 PollSteps GroupPoller::setTopics(std::vector<std::string> topics, std::int64_t nowNs) {
     m_nowNs = nowNs;
     m_topics = std::move(topics);
@@ -160,6 +167,13 @@ void GroupPoller::lookAfterStalled() {
 
 PollSteps GroupPoller::advance() {
     lookAfterStalled();
+    // A round is sent whole or not at all, so that no broker is starved.
+    if (const std::int64_t allowedNs = m_budget.allowedNs(); m_nowNs < allowedNs) {
+        if (std::exchange(m_wakeNs, allowedNs) != allowedNs) {
+            m_steps.emplace_back(poll_step::Wake{allowedNs});
+        }
+        return std::exchange(m_steps, {});
+    }
     wantMetadata();
     findCoordinators();
     const DueGroups due = m_options.isDescribing ? dueGroups(m_groups, m_nowNs, kMostGroupsAsked) : DueGroups();
@@ -222,6 +236,7 @@ std::string GroupPoller::ask(const Endpoint& broker, Link& link, std::int16_t ap
         m_groups[group].isAsking = true;
     }
     link.asking[apiKey] = m_nowNs;
+    m_budget.spend(m_nowNs);
     m_steps.emplace_back(
         poll_step::Ask{++m_lastId, broker, apiKey, version, std::move(*body), m_context.timeoutNs / kMsInNs});
     m_asked.emplace(m_lastId, Asked{apiKey, broker, std::move(groups), m_nowNs});
@@ -455,7 +470,7 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
         listRefused(asked.broker, list.errorCode);
         return;
     }
-    link.listAtNs = m_nowNs + m_options.listMs * kMsInNs;
+    link.listAtNs = m_nowNs + m_options.listIntervalMs(list.groups.size()) * kMsInNs;
     link.listTroubleSinceNs = -1;
     link.isListBlind = false;
     link.hasListed = true;
@@ -528,8 +543,7 @@ void GroupPoller::describeAnswered(const Asked& asked, const Exchange& exchange)
         }
         group.isBlind = false;
         group.isDescribedBusy = std::ranges::find(kCalmStates, told.state) == kCalmStates.end();
-        const bool isBusy = group.isDescribedBusy || group.isToldBusy;
-        group.dueNs = m_nowNs + (isBusy ? m_options.busyMs : m_options.calmMs) * kMsInNs;
+        group.dueNs = m_nowNs + group.intervalMs(m_options, m_groups.size(), m_visible.contains(told.group)) * kMsInNs;
     }
     for (const std::string& group : left) {
         m_groups[group].dueNs = m_nowNs + m_options.calmMs * kMsInNs;

@@ -6,6 +6,7 @@
 #include "core/cluster/poll_links.h"
 #include "core/cluster/poll_step.h"
 #include "core/cluster/polled_group.h"
+#include "core/cluster/request_budget.h"
 
 #include <cstdint>
 #include <map>
@@ -49,6 +50,8 @@ public:
     PollSteps wake(std::int64_t nowNs);
     // A source that sees more than describe answers says that something goes on in the group, or no more.
     PollSteps setBusy(const std::string& group, bool isBusy, std::int64_t nowNs);
+    // The groups on the screen: they are described every `calmMs`, however many others there are.
+    PollSteps setVisible(std::set<std::string> groups, std::int64_t nowNs);
     // Topics that metadata is asked of, now and then, beside __consumer_offsets.
     PollSteps setTopics(std::vector<std::string> topics, std::int64_t nowNs);
     // All is asked and told once more, as at the start, and from then on at that pace.
@@ -109,6 +112,8 @@ private:
     PolledGroups m_groups;
     std::map<std::uint64_t, Asked> m_asked;
     std::vector<std::string> m_topics;
+    std::set<std::string> m_visible;
+    RequestBudget m_budget{m_options.maxRequestsPerSecond};
     std::uint64_t m_lastId = 0;
     std::size_t m_metadataRefusals = 0;  // in a row
     std::int64_t m_metadataDueNs = 0;

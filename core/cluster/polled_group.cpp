@@ -1,5 +1,6 @@
 #include "core/cluster/polled_group.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace brokerscope {
@@ -8,6 +9,23 @@ void PolledGroup::setCoordinator(const Endpoint& broker, std::int64_t nowNs) {
     if (std::exchange(coordinator, broker) != broker) {
         movedNs = nowNs;
         isAsking = false;
+    }
+}
+
+std::int64_t PolledGroup::intervalMs(const GroupPollOptions& options, std::size_t groupCount, bool isVisible) const {
+    const std::int64_t backgroundMs = options.backgroundMs(groupCount);
+    const bool isInBackground = !isVisible && backgroundMs > options.calmMs;
+    if (isToldBusy || (isDescribedBusy && !isInBackground)) {
+        return options.busyMs;
+    }
+    return isInBackground && !isDescribedBusy ? backgroundMs : options.calmMs;
+}
+
+void describeBy(PolledGroups& groups, const std::set<std::string>& names, std::int64_t dueNs) {
+    for (const std::string& name : names) {
+        if (const auto found = groups.find(name); found != groups.end()) {
+            found->second.dueNs = std::min(found->second.dueNs, dueNs);
+        }
     }
 }
 

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "core/cluster/group_poll_options.h"
 #include "core/cluster/group_requests.h"
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +27,8 @@ struct PolledGroup {
 
     // What another coordinator was asked is not waited for.
     void setCoordinator(const Endpoint& broker, std::int64_t nowNs);
+    // From its last description to the next, in a cluster with so many groups.
+    std::int64_t intervalMs(const GroupPollOptions& options, std::size_t groupCount, bool isVisible) const;
     // Whether a response is of a request from before the group moved to another broker.
     bool isStale(const Endpoint& broker, std::int64_t sentNs) const {
         return sentNs < movedNs && coordinator != broker;
@@ -35,6 +39,9 @@ using PolledGroups = std::map<std::string, PolledGroup>;
 // The groups to describe now, by coordinator and API: at most `max` of each.
 using DueGroups = std::map<Endpoint, std::map<std::int16_t, std::vector<std::string>>>;
 DueGroups dueGroups(const PolledGroups& groups, std::int64_t nowNs, std::size_t max);
+
+// Those of the named groups that would be described later than `dueNs` are described then.
+void describeBy(PolledGroups& groups, const std::set<std::string>& names, std::int64_t dueNs);
 
 // The groups of this coordinator lose it; gives their names.
 std::vector<std::string> orphanGroups(PolledGroups& groups, const Endpoint& coordinator);

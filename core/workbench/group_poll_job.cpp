@@ -42,6 +42,9 @@ void GroupPollJob::woken() {
     if (wishes.calmMs) {
         perform(m_poller->askAnew(*wishes.calmMs, steadyNow()));
     }
+    if (wishes.visible) {
+        perform(m_poller->setVisible(std::move(*wishes.visible), steadyNow()));
+    }
     if (wishes.topics) {
         perform(m_poller->setTopics(std::move(*wishes.topics), steadyNow()));
     }

@@ -40,6 +40,12 @@ void GroupPollStream::setBusy(const std::string& group, bool isBusy) {
     wakeJob();
 }
 
+void GroupPollStream::setVisible(std::set<std::string> groups) {
+    const std::lock_guard lock(m_mutex);
+    m_wishes.visible = std::move(groups);
+    wakeJob();
+}
+
 void GroupPollStream::setTopics(std::vector<std::string> topics) {
     const std::lock_guard lock(m_mutex);
     m_wishes.topics = std::move(topics);

@@ -8,6 +8,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -38,6 +39,7 @@ public:
         std::vector<std::pair<std::string, bool>> busy;  // groups in which something goes on, or no more
         std::optional<std::vector<std::string>> topics;  // that metadata is asked of
         std::optional<std::int64_t> calmMs;              // all is to be asked anew, at this pace
+        std::optional<std::set<std::string>> visible = {};
     };
 
     // For the reader.
@@ -49,6 +51,7 @@ public:
     std::uint64_t requests() const;  // sent since the start
     std::uint64_t lost() const;
     void setBusy(const std::string& group, bool isBusy);
+    void setVisible(std::set<std::string> groups);
     void setTopics(std::vector<std::string> topics);
     void askAnew(std::int64_t calmMs);
     void cancel();

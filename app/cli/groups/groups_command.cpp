@@ -37,7 +37,8 @@ permission to read the topic, it prints a warning and continues with describe; o
 the records written meanwhile. --report prints a report at the end. --file reads a recording (--record), a capture or
 segments instead of a broker: members' requests in the file are then a third source (exchange), and the watch stops at
 the end of the file. A missing segment is an observation gap. --since starts with the records that the topic still has
-for that period; compaction removes old rebalances.
+for that period; compaction removes old rebalances. Polling sends at most 50 requests per second. Without GROUP and
+--pace it describes at most 250 stable groups per second.
 
 Only a member's own requests show why it left. The other sources cannot distinguish leaving from a session timeout, so
 a reason derived from them (from the member's last commit and the session timeout, which is read from the broker) is
@@ -186,8 +187,9 @@ std::int64_t wallMs() {
 // Follows until it is asked to stop, the time is over or nothing can be asked.
 class LiveWatch {
 public:
-    LiveWatch(const CommandContext& context, const GroupsOptions& options, GroupWatch& watch, WatchedGroups& watched)
-        : m_context(context), m_options(options), m_watch(watch), m_watched(watched) {}
+    LiveWatch(const CommandContext& context, const GroupsOptions& options, GroupPollOptions poll, GroupWatch& watch,
+              WatchedGroups& watched)
+        : m_context(context), m_options(options), m_poll(std::move(poll)), m_watch(watch), m_watched(watched) {}
 
     void run(std::optional<std::chrono::milliseconds> duration) {
         const Interruption interruption;
@@ -206,6 +208,7 @@ public:
             m_watched.print();
             tellFirstSight(passed > kSilence);
             tellBusy();
+            reportInterval();
             tellSilence(passed > kSilence);
         }
     }
@@ -218,6 +221,16 @@ private:
                 told = isBusy;
                 m_watch.setBusy(group, isBusy);
             }
+        }
+    }
+    // Again whenever it has doubled.
+    void reportInterval() {
+        const std::int64_t intervalMs = m_poll.backgroundMs(m_watched.groupCount());
+        if (m_poll.isDescribing && intervalMs > std::max(m_poll.calmMs, 2 * m_reportedMs)) {
+            m_reportedMs = intervalMs;
+            m_context.remark(fmt::format("bscope: {} groups: stable ones are described every {} s. Name groups or set "
+                                         "--pace to poll faster",
+                                         m_watched.groupCount(), intervalMs / 1000));
         }
     }
     // A calm group says nothing for long: that it is there is said, once its members were told.
@@ -254,11 +267,13 @@ private:
 
     const CommandContext& m_context;
     const GroupsOptions& m_options;
+    GroupPollOptions m_poll;
     GroupWatch& m_watch;
     WatchedGroups& m_watched;
     std::map<std::string, bool> m_busy;
     std::set<std::string> m_told;  // groups whose first sight was
     std::string m_recordsProblem;
+    std::int64_t m_reportedMs = 0;
     bool m_isSilenceTold = false;
     bool m_isPastTold = false;
 };
@@ -287,9 +302,10 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     wanted.isReadingRecords = printing.sources.contains(EventSource::Offsets);
     wanted.recordsSinceMs = since ? std::optional(wallMs() - since->count()) : std::nullopt;
     wanted.poll.calmMs = pace ? pace->count() : options.groups.empty() ? wanted.poll.calmMs : kNamedGroupsCalmMs;
+    wanted.poll.maxGroupsPerSecond = pace ? 0 : wanted.poll.maxGroupsPerSecond;
     WatchedGroups watched(context, std::move(printing));
-    GroupWatch watch(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
-    LiveWatch(context, options, watch, watched).run(duration);
+    GroupWatch watch(cluster.workbench(), context.registry(), wanted, context.limits);
+    LiveWatch(context, options, wanted.poll, watch, watched).run(duration);
     if (const auto problem = watch.problem()) {
         return cluster.fail(context, *problem);
     }

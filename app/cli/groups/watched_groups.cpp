@@ -19,16 +19,25 @@
 namespace brokerscope {
 
 void WatchedGroups::take(const std::vector<GroupEvent>& events) {
-    std::vector<GroupEvent> wanted;
-    std::ranges::copy_if(events, std::back_inserter(wanted), [this](const GroupEvent& event) {
+    const auto isWanted = [this](const GroupEvent& event) {
         return event.evidence.source == EventSource::Metadata || m_printing.sources.contains(event.evidence.source);
-    });
+    };
+    std::vector<GroupEvent> some;
+    const bool areAllWanted = std::ranges::all_of(events, isWanted);
+    if (!areAllWanted) {
+        std::ranges::copy_if(events, std::back_inserter(some), isWanted);
+    }
+    const std::vector<GroupEvent>& wanted = areAllWanted ? events : some;
     m_timelines.append(wanted);
     for (const GroupEvent& event : wanted) {
         const auto timeline = m_timelines.timelines().find(event.group);
         if (timeline != m_timelines.timelines().end()) {
             const RebalanceList& rebalances = timeline->second.rebalances();
-            m_busy[event.group] = !rebalances.empty() && rebalances.back().span.toMs == kStillGoing;
+            if (!rebalances.empty()) {
+                m_busy[event.group] = rebalances.back().span.toMs == kStillGoing;
+            } else if (const auto busy = m_busy.find(event.group); busy != m_busy.end()) {
+                busy->second = false;
+            }
             tellRefusal(event);
         }
     }

@@ -34,11 +34,12 @@ public:
     // The report of each group, by name.
     void printReports() const;
 
-    // Whether a rebalance goes on in a group.
+    // Whether a rebalance goes on, for each group that has had one.
     const std::map<std::string, bool>& busy() const { return m_busy; }
     // "orders: consumer, Stable, 2 members: c-1 c-2"; empty: its state, or without `isEnough` its members, are not told
     // yet.
     std::string sightOf(const std::string& group, bool isEnough) const;
+    std::size_t groupCount() const { return m_timelines.timelines().size(); }
     bool hasSeen(const std::string& group) const { return m_timelines.timelines().contains(group); }
 
     // Neither a state of it is known, nor a time at which it could not be seen.

@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -84,6 +85,8 @@ public:
     virtual void start() = 0;
     // The group that is looked at now: its events come, and it is asked about most often; empty: none.
     virtual void watch(const std::string& group) = 0;
+    // The groups whose rows are on the screen. A cluster with many groups is asked less often about the others.
+    virtual void setVisibleGroups(const std::set<std::string>& /*groups*/) {}
 
 Q_SIGNALS:
     // The whole list, in any order: a group that is not in it is no more.

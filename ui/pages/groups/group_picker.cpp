@@ -65,6 +65,16 @@ bool GroupPicker::choose(const QString& group) {
     return true;
 }
 
+std::set<std::string> GroupPicker::visibleGroups() const {
+    std::set<std::string> groups;
+    for (QModelIndex row = m_list->indexAt({0, 0});
+         row.isValid() && m_list->visualRect(row).top() < m_list->viewport()->height(); row = m_list->indexBelow(row)) {
+        groups.insert(row.data(GroupListModel::GroupRole).toString().toStdString());
+    }
+    groups.erase("");  // headings
+    return groups;
+}
+
 void GroupPicker::expand() {
     m_list->expandAll();
 }

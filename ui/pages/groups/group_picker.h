@@ -2,6 +2,7 @@
 
 #include <QWidget>
 
+#include <set>
 #include <string>
 
 class QTreeView;
@@ -21,6 +22,7 @@ public:
 
     // False: the list does not have it.
     bool choose(const QString& group);
+    std::set<std::string> visibleGroups() const;
     void expand();
     void focusFilter();
     GroupListModel& model() const { return *m_model; }

@@ -402,6 +402,7 @@ void GroupsPage::tick() {
     const std::int64_t now = m_feed->nowMs();
     if (now - m_refreshedMs >= kRefreshMs) {
         m_refreshedMs = now;
+        m_feed->setVisibleGroups(m_picker->visibleGroups());
         refreshStories();
         refreshStory();
     }
@@ -537,6 +538,9 @@ void GroupsPage::showEvent(QShowEvent* event) {
 void GroupsPage::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
     m_ticker->stop();
+    if (m_feed) {
+        m_feed->setVisibleGroups({});
+    }
 }
 
 }  // namespace brokerscope

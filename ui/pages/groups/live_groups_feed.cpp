@@ -18,6 +18,8 @@ constexpr std::chrono::milliseconds kListenMs{200};
 constexpr std::chrono::milliseconds kBatchMs{16};
 constexpr int kLagMs = 5000;
 constexpr std::size_t kLagTurn = 20;  // groups beside the watched one
+// With more groups, those on the screen would wait too long for their turn: only they are asked about.
+constexpr std::size_t kMaxGroupsWithLag = 200;
 constexpr std::int64_t kRateMs = 2000;
 constexpr std::size_t kDeletedGroupsListed = 20;
 constexpr std::uint64_t kLargePastRecords = 500'000;
@@ -84,6 +86,7 @@ void LiveGroupsFeed::setRunning(bool isRunning) {
     m_isEnding = false;
     m_requests = 0;
     m_watch->resume();
+    m_watch->setVisible(m_visible);
     m_thread = std::thread([this] { listen(); });
     m_lagTimer.start();
     watch(std::exchange(m_watched, {}));
@@ -101,6 +104,13 @@ void LiveGroupsFeed::watch(const std::string& group) {
         m_watch->setBusy(m_watched, true);
     }
     askLag();
+}
+
+void LiveGroupsFeed::setVisibleGroups(const std::set<std::string>& groups) {
+    if (m_watch != nullptr && groups != m_visible) {
+        m_visible = groups;
+        m_watch->setVisible(groups);
+    }
 }
 
 void LiveGroupsFeed::setPace(std::chrono::milliseconds calm) {
@@ -168,11 +178,17 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
         return;
     }
     std::vector<FeedSource> sources;
-    sources.push_back({tr("List and describe: %1 requests/s").arg(m_rate, 0, 'f', 1),
+    sources.push_back({tr("List and describe: %1 requests/s (max %2)")
+                           .arg(m_rate, 0, 'f', 1)
+                           .arg(m_options.poll.maxRequestsPerSecond),
                        status.lost == 0
                            ? QString()
                            : tr("%1 responses were dropped: they arrived faster than they could be processed.")
                                  .arg(static_cast<qulonglong>(status.lost))});
+    if (const std::int64_t backgroundMs = m_options.poll.backgroundMs(m_listed.size());
+        backgroundMs > m_options.poll.calmMs) {
+        sources.push_back({tr("Stable groups that are not on the screen: every %1 s").arg(backgroundMs / 1000), {}});
+    }
     sources.push_back({tr("Lag: every %1 s").arg(kLagMs / 1000), {}});
     const QString records = tr("__consumer_offsets: %1 records").arg(static_cast<qulonglong>(status.records));
     if (status.isCatchingUp) {
@@ -196,9 +212,11 @@ std::vector<std::string> LiveGroupsFeed::groupsToAsk() {
     if (!m_watched.empty()) {
         groups.push_back(m_watched);
     }
+    const bool isVisibleOnly = m_listed.size() > kMaxGroupsWithLag;
     for (std::size_t count = 0; count < m_listed.size() && groups.size() <= kLagTurn; ++count) {
         const GroupListing& listing = m_listed[m_lagTurn++ % m_listed.size()];
-        if (listing.row.state != kDeletedGroup && listing.group != m_watched) {
+        if (listing.row.state != kDeletedGroup && listing.group != m_watched &&
+            (!isVisibleOnly || m_visible.contains(listing.group))) {
             groups.push_back(listing.group);
         }
     }

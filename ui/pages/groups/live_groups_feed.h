@@ -31,6 +31,7 @@ public:
     std::int64_t nowMs() const override;
     void start() override;
     void watch(const std::string& group) override;
+    void setVisibleGroups(const std::set<std::string>& groups) override;
     void setPace(std::chrono::milliseconds calm);
     // Asks at once for what is asked only now and then, such as the lengths of sessions.
     void askAnew() { setPace(std::chrono::milliseconds(m_options.poll.calmMs)); }
@@ -70,6 +71,7 @@ private:
     bool m_isListed = false;
     std::atomic<bool> m_isEnding = false;
     std::string m_watched;
+    std::set<std::string> m_visible;
     QTimer m_lagTimer;
     bool m_isAskingLag = false;
     std::size_t m_lagTurn = 0;  // which of the listed groups is asked about next

@@ -485,5 +485,45 @@ TEST(GroupPoller, AskedAnewItDescribesAtOnceAndThenAtTheNewPace) {
     EXPECT_THAT(poll.asked(), describes);
 }
 
+TEST(GroupPoller, OfManyGroupsOnlyVisibleAndBusyOnesKeepThePace) {
+    GroupPollOptions options;
+    options.maxGroupsPerSecond = 1;
+    options.calmMs = 500;
+    ScriptedPoll poll = begunPoll(options);
+    poll.answer("a", 16, list({listed("g1", "classic"), listed("g2", "consumer")}));
+    poll.answer("b", 16, list({listed("g3", "classic")}));
+    poll.answer("a", 15, classicAnswer("g1", "Stable"));
+    poll.answer("a", 69, consumerAnswer("g2", "Stable"));
+    poll.answer("b", 15, classicAnswer("g3", "PreparingRebalance"));
+    poll.setVisible({"g2"});
+    poll.pass(499);
+    EXPECT_THAT(poll.asked(), IsEmpty());
+    poll.pass(1);
+    EXPECT_THAT(poll.asked(), ElementsAre("a:69 g2", "b:15 g3"));
+    poll.answer("a", 69, consumerAnswer("g2", "Stable"));
+    poll.answer("b", 15, classicAnswer("g3", "Stable"));
+    poll.pass(2499);
+    EXPECT_THAT(poll.asked(), ElementsAre("a:69 g2"));
+    poll.pass(1);
+    EXPECT_THAT(poll.asked(), ElementsAre("a:15 g1", "a:69 g2"));
+}
+
+TEST(GroupPoller, TheRequestRateIsCapped) {
+    GroupPollOptions options;
+    options.maxRequestsPerSecond = 10;
+    options.calmMs = 1;
+    ScriptedPoll poll = begunPoll(options);
+    poll.answer("a", 16, list({listed("g1", "classic")}));
+    poll.answer("b", 16, list());
+    int requests = 3;
+    for (const std::int64_t endNs = poll.nowNs + 3000 * kMs; poll.nowNs < endNs; poll.pass(poll.wakeMs())) {
+        if (!poll.questions.empty()) {
+            poll.answer("a", 15, classicAnswer("g1", "Stable"));
+            ++requests;
+        }
+    }
+    EXPECT_EQ(requests, 40) << "ten at once, and ten per second";
+}
+
 }  // namespace
 }  // namespace brokerscope

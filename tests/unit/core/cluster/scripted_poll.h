@@ -80,6 +80,7 @@ public:
     }
     void setTopics(std::vector<std::string> topics) { perform(m_poller.setTopics(std::move(topics), nowNs)); }
     void setBusy(const std::string& group, bool isBusy) { perform(m_poller.setBusy(group, isBusy, nowNs)); }
+    void setVisible(std::set<std::string> groups) { perform(m_poller.setVisible(std::move(groups), nowNs)); }
     void askAnew(std::int64_t calmMs) { perform(m_poller.askAnew(calmMs, nowNs)); }
     void setUnreachable(std::set<std::string> brokers) { m_unreachable = std::move(brokers); }
     // ms from now to the earliest wake that was asked for and is to come.
