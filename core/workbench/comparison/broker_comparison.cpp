@@ -7,12 +7,18 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <thread>
+#include <utility>
 
 namespace brokerscope {
 namespace {
 
 using SurveyedByName = std::map<std::string, SurveyedGroup>;
+using SurveyedRange = std::ranges::subrange<SurveyedByName::const_iterator>;
+
+// Their committed offsets are held together, several times over.
+constexpr std::ptrdiff_t kGroupsPerComparison = 1000;
 
 bool isGivenUp(const BrokerAsking& asking) {
     return asking.survey.isCancelled && asking.survey.isCancelled();
@@ -24,12 +30,13 @@ Result<Value> awaitedResult(QFuture<Result<Value>> future) {
     return future.isCanceled() ? failure(MessageId::Cancelled) : future.result();
 }
 
-// What no broker lists is not there.
-SurveyedByName groupsOfBothSides(const BrokerAsking& asking, const GroupSurveyResult& survey,
+// What no broker lists is not there. Takes the groups out of the survey.
+SurveyedByName groupsOfBothSides(const BrokerAsking& asking, GroupSurveyResult& survey,
                                  const TopicStateFold::States& states) {
     SurveyedByName told;
-    for (const SurveyedGroup& group : survey.groups) {
-        told[group.group] = group;
+    for (SurveyedGroup& group : std::exchange(survey.groups, {})) {
+        std::string name = group.group;
+        told[std::move(name)] = std::move(group);
     }
     for (const auto& [partition, folded] : states) {
         for (const StateObjectId& object : folded->objects()) {
@@ -46,7 +53,7 @@ SurveyedByName groupsOfBothSides(const BrokerAsking& asking, const GroupSurveyRe
 }
 
 // Share groups commit no offsets.
-Result<std::map<std::string, GroupOffsets>> committedByGroup(Workbench& workbench, const SurveyedByName& told) {
+Result<std::map<std::string, GroupOffsets>> committedByGroup(Workbench& workbench, const SurveyedRange& told) {
     GroupOffsetsOptions asked;
     for (const auto& [name, group] : told) {
         if (group.isThere && group.type != GroupType::Share) {
@@ -66,28 +73,34 @@ Result<std::map<std::string, GroupOffsets>> committedByGroup(Workbench& workbenc
 }
 
 Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const TopicStateFold::States& states) {
-    const GroupSurveyResult survey = surveyGroups(asking.workbench, asking.registry, asking.survey, asking.limits);
+    GroupSurveyOptions options = asking.survey;
+    options.storesEvents = false;
+    GroupSurveyResult survey = surveyGroups(asking.workbench, asking.registry, std::move(options), asking.limits);
     if (survey.problem) {
         return tl::unexpected(*survey.problem);
     }
     const SurveyedByName told = groupsOfBothSides(asking, survey, states);
-    const auto offsets = committedByGroup(asking.workbench, told);
-    if (!offsets) {
-        return tl::unexpected(offsets.error());
-    }
     StateComparison found;
     found.unanswered = survey.unanswered;
     const TopicRecordReader reader(asking.registry, asking.survey.choice);
     const GroupStateReplay nothing(reader, -1);
-    for (const auto& [name, group] : told) {
-        const GroupStateReplay* replay = &nothing;
-        for (const auto& [partition, folded] : states) {
-            const GroupStateReplay& candidate = dynamic_cast<const GroupTopicState&>(*folded).replay();
-            replay = candidate.find(name) != nullptr ? &candidate : replay;
+    for (auto first = told.begin(); first != told.end();) {
+        const SurveyedRange some(first, std::ranges::next(first, kGroupsPerComparison, told.end()));
+        first = some.end();
+        const auto offsets = committedByGroup(asking.workbench, some);
+        if (!offsets) {
+            return tl::unexpected(offsets.error());
         }
-        const auto committed = offsets->find(name);
-        compareGroup(*replay, replay->find(name), group, committed == offsets->end() ? nullptr : &committed->second,
-                     found);
+        for (const auto& [name, group] : some) {
+            const GroupStateReplay* replay = &nothing;
+            for (const auto& [partition, folded] : states) {
+                const GroupStateReplay& candidate = dynamic_cast<const GroupTopicState&>(*folded).replay();
+                replay = candidate.find(name) != nullptr ? &candidate : replay;
+            }
+            const auto committed = offsets->find(name);
+            compareGroup(*replay, replay->find(name), group, committed == offsets->end() ? nullptr : &committed->second,
+                         found);
+        }
     }
     return found;
 }

@@ -60,6 +60,9 @@ void GroupSurvey::take(const Exchange& exchange) {
     const std::size_t first = m_events.size();
     m_sources.exchange(exchange, m_events);
     takeEvents(first);
+    if (!m_options.storesEvents) {
+        m_events = std::vector<GroupEvent>();
+    }
     if (exchange.apiKey == api_key::kMetadata) {
         takeMetadata(exchange);
     } else if (exchange.apiKey == api_key::kListGroups) {
@@ -265,6 +268,7 @@ GroupSurveyResult GroupSurvey::result() const {
                                                     endpoint.toString(), why.empty() ? "" : ": " + why));
         }
     }
+    result.groups.reserve(m_found.size());
     for (const auto& [name, found] : m_found) {
         SurveyedGroup& group = result.groups.emplace_back(found.as);
         for (const auto& [id, member] : found.members) {

@@ -24,6 +24,7 @@ struct GroupSurveyOptions {
     bool isDescribing = true;      // false: the lists alone
     std::chrono::milliseconds patience{30'000};
     std::function<bool()> isCancelled;  // may be empty
+    bool storesEvents = true;           // false: the result has none
 };
 
 enum class SurveyOutcome : std::uint8_t {
