@@ -26,6 +26,9 @@
 namespace brokerscope {
 namespace {
 
+// The trees of a larger exchange are built on a worker thread, so that other connections are not stalled.
+constexpr std::size_t kMaxBytesDecodedInline = 262'144;
+
 template <class... Alternatives>
 struct Overloaded : Alternatives... {
     using Alternatives::operator()...;
@@ -519,9 +522,6 @@ void SendJob::answered(const AnsweredResult& result) {
     }
     SendResult sent = routed();
     sent.exchange = *result;
-    const ClusterSettings& settings = m_session.settings();
-    sent.request = requestTree(m_session.registry(), **result, settings.schemas, settings.limits);
-    sent.response = responseTree(m_session.registry(), **result, settings.schemas, settings.limits);
     sent.remarks = m_remarks;
     // Whoever names a broker knows that it is one of several.
     const auto& cluster = m_session.view().snapshot;
@@ -531,7 +531,30 @@ void SendJob::answered(const AnsweredResult& result) {
         }
     }
     sent.followers = m_tokens.size() - 1;
-    finish(std::move(sent));
+    decodeAndFinish(std::move(sent));
+}
+
+void SendJob::decodeAndFinish(SendResult sent) {
+    const auto decode = [&registry = m_session.registry(), schemas = m_session.settings().schemas,
+                         limits = m_session.settings().limits](SendResult& result) {
+        result.request = requestTree(registry, *result.exchange, schemas, limits);
+        result.response = responseTree(registry, *result.exchange, schemas, limits);
+    };
+    if (sent.exchange->requestBytes() + sent.exchange->responseBytes() <= kMaxBytesDecodedInline) {
+        decode(sent);
+        finish(std::move(sent));
+        return;
+    }
+    // The job must not be destroyed on the worker, hence the weak pointer.
+    m_session.workers().start([decode, sent = std::move(sent), session = &m_session, job = weak_from_this()]() mutable {
+        decode(sent);
+        const auto done = [job, sent = std::move(sent)] {
+            if (const auto running = job.lock()) {
+                running->finish(sent);
+            }
+        };
+        QMetaObject::invokeMethod(session, done, Qt::QueuedConnection);
+    });
 }
 
 void SendJob::fail(const Error& error) {

@@ -51,6 +51,7 @@ private:
     std::vector<std::shared_ptr<const ByteBuffer>> frames() const;
     ConnectionPool* sendingPool() const;  // null: no cluster is in use
     void answered(const AnsweredResult& result);
+    void decodeAndFinish(SendResult sent);
     SendResult routed() const;
     void fail(const Error& error);
     void finish(Result<SendResult> result);

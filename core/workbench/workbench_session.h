@@ -8,6 +8,7 @@
 
 #include <QObject>
 #include <QPromise>
+#include <QThreadPool>
 
 #include <functional>
 #include <memory>
@@ -58,6 +59,8 @@ public:
     void findCluster(const Found& found);
     void start(std::shared_ptr<Job> job) { m_jobs.insert(std::move(job)); }
     void finished(const std::shared_ptr<Job>& job) { m_jobs.erase(job); }
+    // For work that would stall the connections. The session waits for it when it is destroyed.
+    QThreadPool& workers() { return m_workers; }
 
 Q_SIGNALS:
     void stateChanged(brokerscope::ClusterState state, const QString& sentence);
@@ -83,6 +86,7 @@ private:
     quint64 m_lastExchange = 0;
     bool m_exchangeTold = true;
     bool m_isDropping = false;  // what is cancelled meanwhile is no failure of the cluster
+    QThreadPool m_workers;
 };
 
 }  // namespace brokerscope

@@ -59,6 +59,23 @@ TEST(Workbench, ConnectsAndSendsWithTheHighestCommonVersion) {
     EXPECT_EQ(bench.exchanges()->status().appended, 6u);
 }
 
+TEST(Workbench, TheTreesOfALargeExchangeComeFromAWorker) {
+    const StubBroker broker;
+    Workbench bench;
+    ASSERT_TRUE(connected(bench, broker.settings()));
+    std::string body = R"({"topics":[{"name":"first"})";
+    for (int i = 0; i < 20; ++i) {
+        body += R"(,{"name":")" + std::string(20'000, 'a') + R"("})";
+    }
+    SendRequest request = requestFor(3);
+    request.body = JsonBody{body + "]}"};
+    const auto result = sent(bench, std::move(request));
+    ASSERT_TRUE(result) << result.error().text();
+    ASSERT_TRUE(result->request != nullptr && result->response != nullptr);
+    EXPECT_GT(result->request->bytes->size(), 400'000U);
+    EXPECT_FALSE(result->response->hasErrors());
+}
+
 TEST(Workbench, ReadOnlyModeRefusesBeforeSending) {
     const StubBroker broker;
     Workbench bench;
