@@ -11,6 +11,15 @@ std::string keptForm(const QString& text) {
     return text.toCaseFolded().toStdString();
 }
 
+std::string caseFolded(std::string text) {
+    bool isAscii = true;
+    for (char& c : text) {
+        isAscii &= static_cast<unsigned char>(c) < 0x80;
+        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    }
+    return isAscii ? std::move(text) : keptForm(QString::fromStdString(text));
+}
+
 bool hasAll(const std::string& text, const std::vector<std::string>& words) {
     return std::ranges::all_of(words,
                                [&text](const std::string& word) { return text.find(word) != std::string::npos; });
@@ -27,15 +36,20 @@ std::vector<std::string> FilterTexts::wordsOf(const QString& filter) {
 }
 
 bool FilterTexts::haveAll(ExchangeId id, const std::vector<std::string>& words, const MakeText& make) {
+    return haveAll(id, words, [&make] { return make().toStdString(); });
+}
+
+bool FilterTexts::haveAll(ExchangeId id, const std::vector<std::string>& words,
+                          const std::function<std::string()>& makeUtf8) {
     std::string* slot = slotOf(id);
     if (slot != nullptr && !slot->empty()) {
         return hasAll(*slot, words);
     }
-    std::string text = keptForm(make());
+    const std::string text = caseFolded(makeUtf8());
     const bool has = hasAll(text, words);
     if (slot != nullptr && m_bytes + text.size() <= m_mostBytes) {
         m_bytes += text.size();
-        *slot = std::move(text);
+        *slot = text;  // without the spare capacity
     }
     return has;
 }

@@ -26,6 +26,7 @@ public:
     static std::vector<std::string> wordsOf(const QString& filter);
     // Whether the text has every one of the words. `make` gives it where it is not kept.
     bool haveAll(ExchangeId id, const std::vector<std::string>& words, const MakeText& make);
+    bool haveAll(ExchangeId id, const std::vector<std::string>& words, const std::function<std::string()>& makeUtf8);
     void forget(ExchangeId id);      // it is another one now
     void dropUpTo(ExchangeId last);  // these exchanges are gone
     void clear();

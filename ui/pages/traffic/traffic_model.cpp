@@ -9,6 +9,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <utility>
 
@@ -26,6 +27,35 @@ constexpr std::size_t kSummariesAsked = 8192;
 
 std::uint64_t numberOf(ExchangeId id) {
     return static_cast<std::uint64_t>(id);
+}
+
+// The number that alone decides the text of a cell, if there is one.
+std::optional<std::int64_t> cellKey(const Exchange& exchange, int column) {
+    const auto keyIf = [](bool decides, auto key) {
+        return decides ? std::optional(static_cast<std::int64_t>(key)) : std::nullopt;
+    };
+    switch (column) {
+        case TrafficModel::ConnectionColumn:
+            return keyIf(true, exchange.connection);
+        case TrafficModel::BrokerColumn:
+            return keyIf(exchange.brokerId >= 0, exchange.brokerId);
+        case TrafficModel::ApiColumn:
+            return keyIf(exchange.apiKey && !exchange.saslMechanism, exchange.apiKey.value_or(0));
+        case TrafficModel::VersionColumn:
+            return keyIf(exchange.apiVersion.has_value(), exchange.apiVersion.value_or(0));
+        case TrafficModel::RequestColumn:
+            return keyIf(exchange.request != nullptr, requestWireBytes(exchange));
+        case TrafficModel::ResponseColumn:
+            return keyIf(exchange.response != nullptr, responseWireBytes(exchange));
+        case TrafficModel::LatencyColumn: {
+            // Below 100 ms it is shown in tenths. Close to a half, the last bit decides the rounding.
+            const double tenths = timingOf(exchange.times).totalMs * 10;
+            return keyIf(tenths >= 0 && tenths < 999 && std::abs(tenths - std::round(tenths)) < 0.49,
+                         std::llround(tenths));
+        }
+        default:
+            return std::nullopt;
+    }
 }
 
 }  // namespace
@@ -171,7 +201,7 @@ void TrafficModel::askFilter() {
     m_digests->read(rows);
     std::vector<std::string> texts(rows.size());
     if (m_filter.looksAtRow) {
-        std::ranges::transform(rows, texts.begin(), [this](const Row& row) { return allTexts(*row).toStdString(); });
+        std::ranges::transform(rows, texts.begin(), [this](const Row& row) { return allTexts(*row); });
     }
     const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
     m_asking.start(
@@ -323,20 +353,35 @@ bool TrafficModel::matches(const Exchange& exchange) {
     }
     if (m_filter.filter != nullptr) {
         // It was asked already; only its texts can be others now.
-        return m_filter.looksAtRow &&
-               m_filter.matches(m_context.registry(), exchange, allTexts(exchange).toStdString());
+        return m_filter.looksAtRow && m_filter.matches(m_context.registry(), exchange, allTexts(exchange));
     }
     return m_filter.words.empty() || m_texts.haveAll(exchange.id, m_filter.words, [&] { return allTexts(exchange); });
 }
 
 // No word goes over the end of a column.
-QString TrafficModel::allTexts(const Exchange& exchange) const {
-    QString texts;
+std::string TrafficModel::allTexts(const Exchange& exchange) {
+    constexpr std::size_t kUsualBytes = 160;
+    std::string texts;
+    texts.reserve(kUsualBytes);
     for (int column = 0; column < ColumnCount; ++column) {
-        texts += text(exchange, column);
-        texts += QLatin1Char('\n');
+        const auto cell = [&] { return text(exchange, column); };
+        if (column == TimeColumn && exchange.times.wallMs > 0) {
+            // The text of the same second, with other milliseconds.
+            texts += m_cells.text(column, exchange.times.wallMs / 1000, cell);
+            texts.replace(texts.size() - 3, 3, std::to_string(1000 + exchange.times.wallMs % 1000), 1);
+        } else if (column == CorrelationColumn && exchange.correlationId) {
+            texts += std::to_string(*exchange.correlationId);
+        } else if (const auto key = cellKey(exchange, column)) {
+            texts += m_cells.text(column, *key, cell);
+        } else if (const QString shown = cell(); !shown.isEmpty()) {
+            texts += shown.toStdString();
+        }
+        texts += '\n';
     }
-    return briefText(exchange).isEmpty() ? texts : texts + summaryBesideError(m_context.registry(), exchange);
+    if (!briefText(exchange).isEmpty()) {
+        texts += summaryBesideError(m_context.registry(), exchange).toStdString();
+    }
+    return texts;
 }
 
 void TrafficModel::showDigests(const std::vector<Row>& rows) {

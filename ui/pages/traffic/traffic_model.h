@@ -4,6 +4,7 @@
 #include "core/schema/schema_registry.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/traffic/cell_text_cache.h"
 #include "ui/pages/traffic/filter_texts.h"
 #include "ui/pages/traffic/traffic_filter.h"
 #include "ui/pages/traffic/traffic_marks.h"
@@ -114,7 +115,7 @@ private:
     QString summary(const Exchange& exchange) const;
     void dropEvicted();
     bool matches(const Exchange& exchange);
-    QString allTexts(const Exchange& exchange) const;
+    std::string allTexts(const Exchange& exchange);
     QString text(const Exchange& exchange, int column) const;
 
     ReadingContext m_context;
@@ -126,6 +127,7 @@ private:
     std::uint64_t m_evicted = 0;           // exchanges, the oldest ones
     ExchangeDigests* m_digests = nullptr;
     FilterTexts m_texts;
+    CellTextCache m_cells;
     TrafficFilter m_filter;
     LatestWork m_asking;  // the filter, of the next rows
     QTimer m_more;

@@ -145,6 +145,24 @@ TEST_F(TrafficModelTest, filtersByEveryWordInAnyColumn) {
     EXPECT_EQ(model.rowCount(), 3);
 }
 
+TEST_F(TrafficModelTest, similarCellsAreFoundByTheirOwnTexts) {
+    for (const std::int64_t step : {0, 1, 2}) {
+        Exchange exchange = answeredMetadata();
+        exchange.times.wallMs = 1'700'000'000'007 + step * 100;
+        exchange.times.lastByteNs += step * 100'000;
+        store->append(exchange);
+    }
+    model.append();
+    QStringList cells;
+    for (const int row : {0, 1, 2}) {
+        cells << text(row, TrafficModel::TimeColumn) << text(row, TrafficModel::LatencyColumn);
+    }
+    for (const QString& cell : std::as_const(cells)) {
+        model.setFilter({FilterTexts::wordsOf(cell), nullptr, false});
+        EXPECT_EQ(model.rowCount(), 1) << cell.toStdString();
+    }
+}
+
 TEST_F(TrafficModelTest, aGoodAnswerIsSummedUpALittleLater) {
     const QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
     store->append(heartbeat());
