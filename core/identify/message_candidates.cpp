@@ -19,6 +19,8 @@ using SharedTree = std::shared_ptr<const ValueTree>;
 constexpr std::size_t kPrefixBytes = 2;
 constexpr std::size_t kMaxCandidates = 10;
 constexpr std::size_t kMaxAccidentalFit = 32;  // bytes
+// Megabytes of zeros fit hundreds of definitions for most of their length: the search ends after so many bytes.
+constexpr std::uint64_t kMaxDecodedBytes = 268'435'456;
 // In bits, as all costs.
 constexpr double kMaxBehindBest = 40;
 constexpr double kMissingFramingCost = 4;
@@ -82,6 +84,11 @@ public:
 
 private:
     bool isWanted(std::string_view name) const { return m_name.empty() || m_name == name; }
+    bool mayTry(std::string_view name) const { return isWanted(name) && m_decodedBytes < kMaxDecodedBytes; }
+    SharedTree charged(SharedTree tree) {
+        m_decodedBytes += m_bytes->size() - std::min<std::uint64_t>(tree->unread, m_bytes->size());
+        return tree;
+    }
     ByteSpan all() const { return {BufferId::Main, 0, m_bytes->size()}; }
 
     void add(SharedTree tree, Framing framing, double extraCost, bool isGuess = true) {
@@ -122,23 +129,22 @@ private:
 
     void tryApi(const ApiInfo& api) {
         const auto& [registry, choice, limits] = m_context;
-        for (int version = api.response.min; isWanted(api.name + "Response") && version <= api.response.max;
-             ++version) {
+        for (int version = api.response.min; mayTry(api.name + "Response") && version <= api.response.max; ++version) {
             const auto layout = registry.response(api.key, version, choice);
             if (!layout) {
                 continue;
             }
             if (m_mayBeFrame) {
-                addResponse(decodeResponseFrame(registry, api.key, version, m_bytes, choice, limits), Framing::Frame,
-                            version);
+                addResponse(charged(decodeResponseFrame(registry, api.key, version, m_bytes, choice, limits)),
+                            Framing::Frame, version);
             }
-            addResponse(decodeResponseWithin(registry, api.key, version, m_bytes, all(), choice, limits),
+            addResponse(charged(decodeResponseWithin(registry, api.key, version, m_bytes, all(), choice, limits)),
                         Framing::Header, version);
-            add(decodeMessage(*layout, m_bytes, limits), Framing::Body, kMissingFramingCost);
+            add(charged(decodeMessage(*layout, m_bytes, limits)), Framing::Body, kMissingFramingCost);
         }
-        for (int version = api.request.min; isWanted(api.name + "Request") && version <= api.request.max; ++version) {
+        for (int version = api.request.min; mayTry(api.name + "Request") && version <= api.request.max; ++version) {
             if (const auto layout = registry.request(api.key, version, choice)) {
-                add(decodeMessage(*layout, m_bytes, limits), Framing::Body, kMissingFramingCost);
+                add(charged(decodeMessage(*layout, m_bytes, limits)), Framing::Body, kMissingFramingCost);
             }
         }
     }
@@ -161,9 +167,8 @@ private:
             }
         }
         for (const std::string& name : names) {
-            if (auto candidate =
-                    isWanted(name) ? decodeVersioned(m_context, name, m_bytes) : failure(MessageId::Other)) {
-                add(std::move(candidate->tree), Framing::Versioned, kMissingFramingCost);
+            if (auto candidate = mayTry(name) ? decodeVersioned(m_context, name, m_bytes) : failure(MessageId::Other)) {
+                add(charged(std::move(candidate->tree)), Framing::Versioned, kMissingFramingCost);
             }
         }
     }
@@ -209,6 +214,7 @@ private:
     SharedBytes m_bytes;
     std::string_view m_name;
     double m_rawCost;
+    std::uint64_t m_decodedBytes = 0;
     bool m_isWholeFrame = false;
     bool m_mayBeFrame = false;
     std::vector<Candidate> m_found;
