@@ -1,9 +1,12 @@
 #include "app/cli/cli.h"
 #include "app/cli/support/console.h"
+#include "app/cli/support/exit_status.h"
 #include "app/cli/support/standard_output.h"
 
+#include <cstdio>
 #include <cstdlib>
 #include <iostream>
+#include <new>
 #include <ostream>
 #include <string_view>
 
@@ -16,10 +19,18 @@ bool wantsNoColor() {
     return (noColor != nullptr && *noColor != '\0') || (terminal != nullptr && std::string_view(terminal) == "dumb");
 }
 
+// On any thread, and without allocating.
+[[noreturn]] void endOutOfMemory() {
+    static_cast<void>(
+        std::fputs("bscope: out of memory. Lower a limit on the input with --limit NAME=VALUE\n", stderr));
+    std::_Exit(brokerscope::kUsageError);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
     using brokerscope::StandardStream;
+    std::set_new_handler(endOutOfMemory);
     const bool hasColours = brokerscope::prepareStandardStreams();
 #ifdef _WIN32
     std::ostream& out = std::cout;
