@@ -1,25 +1,32 @@
 #!/usr/bin/env bash
 # Measures side by side in one run: scripts/bench.sh codec [--release R] [--seconds S], scripts/bench.sh fetch [--release R] [--records N],
 # scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
-# scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify, scripts/bench.sh proxy
+# scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify, scripts/bench.sh proxy,
+# scripts/bench.sh commits [--records N], scripts/bench.sh bulk, scripts/bench.sh startup, scripts/bench.sh logdir,
+# scripts/bench.sh groups [--baseline BSCOPE]
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
 #   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio. --secure: over SASL_SSL.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
 #   capture a loopback capture of N bytes (220000000): tshark and ours in turns, all fields to text and six columns.
 #   ui      ours alone, offscreen: first window, a segment of N bytes (1 GiB), N exchanges (1000000) filtered, a large request and answer.
 #   offsets N offset commits (10000000) replayed to the state of their groups, indexed, and jumped to; from segment files; and from a
-#           local broker, where plain fetch and the console consumer with its offsets formatter read the same in turns.
+#           local broker, beside a plain fetch.
+#   commits N offset commits (2000000) printed: from a segment beside DumpLogSegments, from a local broker beside the console consumer.
+#   bulk    as capture, but of real traffic: 330 MB of large Produce and Fetch frames from Kafka's perf tools and kcat.
+#   startup bscope decode of one frame, the whole process, beside kcat -V.
+#   logdir  dump of a running broker's log directory with 5 000 partitions, beside cat of the used bytes.
+#   groups  processor time and memory of an idle watch and of offsets --diff-broker with 20 000 groups; then those of a baseline.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
-# records, capture, ui and offsets make their data in build/bench, where it is kept; all but ui print the greatest memory of each.
+# Generated segments and captures stay in build/bench.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,16s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,23s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -27,16 +34,17 @@ case $what in
   '') usage >&2; exit 2 ;;
 esac
 shift
-release=4.4.0 seconds=5 records= bytes= secure=()
+release=4.4.0 seconds=5 records= bytes= secure=() baseline=()
 while [ $# -gt 0 ]; do
   case $1 in
-    --release|--seconds|--records|--bytes)
+    --release|--seconds|--records|--bytes|--baseline)
       [ $# -ge 2 ] || { echo "bench.sh: $1 needs a value." >&2; exit 2; } ;;&
     --secure) secure=(--secure); shift ;;
     --release) release=$2; shift 2 ;;
     --seconds) seconds=$2; shift 2 ;;
     --records) records=$2; shift 2 ;;
     --bytes) bytes=$2; shift 2 ;;
+    --baseline) baseline=("$2"); shift 2 ;;
     *) echo "bench.sh: Unknown option $1." >&2; usage >&2; exit 2 ;;
   esac
 done
@@ -66,10 +74,8 @@ seconds_of() {
 }
 
 fill_topic() {
-  local jars
-  jars=$(scripts/kafka.sh jars --version "$release")
-  java -cp "$jars/*" org.apache.kafka.tools.ProducerPerformance --topic bench --num-records "$records" --record-size 100 \
-    --throughput -1 --producer-props "bootstrap.servers=$1" acks=1 batch.size=65536 linger.ms=5 >&2
+  kafka_tool ProducerPerformance --topic bench --num-records "$records" --record-size 100 \
+    --throughput -1 --producer-props "bootstrap.servers=$1" acks=1 batch.size=65536 linger.ms=5
 }
 
 bench_fetch() {
@@ -158,18 +164,78 @@ bench_records() {
   side_by_side "headers, checksums verified" "$megabytes" kafka bscope_headers DumpLogSegments bscope
 }
 
-bench_capture() {
-  scripts/install.sh build test >&2
+build_targets() {
+  scripts/install.sh build kafka test >&2
   cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
-  cmake --build build/release --target bscope capture_maker >&2
-  local file=build/bench/kafka.pcap megabytes wanted found
-  data_file capture_maker "$file" "${bytes:-220000000}"
+  cmake --build build/release --target "$@" >&2
+}
+
+# Starts a broker that is stopped when the script ends, and sets bootstrap and data.
+start_broker() {
+  local broker
+  # shellcheck disable=SC2064  # the name is wanted as it is now
+  trap "scripts/kafka.sh stop --name bench-$what >&2" EXIT
+  broker=$(scripts/kafka.sh start --name "bench-$what" --port 0 --version "$release" "$@")
+  bootstrap=$(sed -n 's/^bootstrap=//p' <<<"$broker")
+  data=$(sed -n 's/^data=//p' <<<"$broker")
+}
+
+kafka_tool() {
+  java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*" "org.apache.kafka.tools.$1" "${@:2}" >&2
+}
+
+# Kafka's perf tools and kcat each write 80 MB, and each read what they wrote.
+record_bulk_capture() {
+  local file=$1 dumpcap records=80000 topic
+  start_broker
+  for topic in java kcat; do
+    kafka_tool TopicCommand --bootstrap-server "$bootstrap" --create --topic $topic --partitions 3
+  done
+  rm -f "$file.part"
+  dumpcap -q -i lo -B 512 -P -f "tcp port ${bootstrap##*:}" -w "$file.part" &
+  dumpcap=$!
+  until [ -s "$file.part" ]; do
+    kill -0 $dumpcap || fail "dumpcap may not capture on lo"
+    sleep 0.1
+  done
+  kafka_tool ProducerPerformance --topic java --num-records $records --record-size 1000 --throughput -1 \
+    --producer-props "bootstrap.servers=$bootstrap" batch.size=262144 linger.ms=20
+  awk -v n=$records 'BEGIN { for (i = 0; i < n; i++) printf "%01000d\n", i }' | kcat -b "$bootstrap" -P -t kcat
+  kafka_tool ConsumerPerformance --bootstrap-server "$bootstrap" --topic java --num-records $records
+  kcat -b "$bootstrap" -C -t kcat -e -q >/dev/null
+  # It passes packets on once a second.
+  sleep 2
+  kill $dumpcap
+  wait $dumpcap
+  mv "$file.part" "$file"
+  scripts/kafka.sh stop --name "bench-$what" >&2
+  trap - EXIT
+}
+
+bench_bulk() {
+  build_targets bscope
+  local file=build/bench/bulk.pcap port
+  mkdir -p build/bench
+  [ -e $file ] || record_bulk_capture $file
+  port=$(tshark -n -r $file -c 1000 -Y 'tcp.flags == 0x002' -T fields -e tcp.dstport 2>/dev/null | sed -n 1p)
+  compare_on_capture $file -d "tcp.port==$port,kafka"
+}
+
+bench_capture() {
+  build_targets bscope capture_maker
+  data_file capture_maker build/bench/kafka.pcap "${bytes:-220000000}"
+  compare_on_capture build/bench/kafka.pcap
+}
+
+# compare_on_capture FILE [TSHARK_OPTION...]
+compare_on_capture() {
+  local file=$1 megabytes wanted found
   megabytes=$(($(stat -c %s "$file") / 1000000))
   local bscope=(build/release/app/cli/bscope capture "$file")
   # shellcheck disable=SC2034  # used by name
   local bscope_all=("${bscope[@]}" --verbose)
   local bscope_columns=("${bscope[@]}" --fields frame,time,api,api.version,correlationId,topic)
-  local tshark=(tshark -n -r "$file")
+  local tshark=(tshark -n -r "$file" "${@:2}")
   # shellcheck disable=SC2034  # used by name
   local tshark_all=("${tshark[@]}" -V)
   local tshark_columns=("${tshark[@]}" -Y kafka -T fields)
@@ -177,10 +243,12 @@ bench_capture() {
     tshark_columns+=(-e "$column")
   done
   wanted=$("${tshark_columns[@]}" 2>/dev/null | awk -F '\t' '$3 != "" && $6 != "" { n += split($5, ids, ",") } END { print n }')
-  found=$("${bscope_columns[@]}" | wc -l)
+  # Real traffic has error codes.
+  found=$("${bscope_columns[@]}" | wc -l) || [ $? = 1 ]
   # A request and a response each; both must have found the same before their times are worth anything.
-  [ "$wanted" -eq $((2 * found)) ] || fail "tshark says $wanted messages, bscope $found exchanges"
-  echo "$megabytes MB, exchanges: $found"
+  # Of real traffic, tshark does not know the newest versions.
+  [ "$what" = bulk ] || [ "$wanted" -eq $((2 * found)) ] || fail "tshark says $wanted messages, bscope $found exchanges"
+  echo "$megabytes MB, exchanges: $found; messages with a topic by tshark: $wanted"
   side_by_side "all fields to text" "$megabytes" tshark_all bscope_all "tshark -V" "bscope --verbose"
   side_by_side "six columns" "$megabytes" tshark_columns bscope_columns "tshark -T fields" "bscope --fields"
 }
@@ -230,18 +298,15 @@ in_turns() {
     END { for (i = 1; i <= count; i++) { name = order[i]; title = name; gsub("_", " ", title)
             printf "  %-22s %8.2f s %7.2f M records/s %6d MiB\n", title, best[name], n / best[name] / 1e6, most[name] }
           if ("fetch" in best && "offsets_state" in best)
-            printf "  offsets --state at %.0f %% of the rate of fetch\n", 100 * best["fetch"] / best["offsets_state"]
-          if ("console_consumer" in best && "offsets" in best)
-            printf "  ratio to the console consumer: offsets %.1fx, offsets --state %.1fx\n",
-              best["console_consumer"] / best["offsets"], best["console_consumer"] / best["offsets_state"] }'
+            printf "  offsets --state at %.0f %% of the rate of fetch\n", 100 * best["fetch"] / best["offsets_state"] }'
 }
 
 # A broker that has the segments of a folder as those of a topic: it takes them when it starts.
 start_with_segments() {
   local folder=$1 topic=$2 data
   scripts/kafka.sh start --name bench-offsets --port 0 --version "$release" >"$work/facts"
-  java -cp "$(scripts/kafka.sh jars --version "$release")/*" org.apache.kafka.tools.TopicCommand --create --topic "$topic" \
-    --bootstrap-server "$(sed -n 's/^bootstrap=//p' "$work/facts")" --config retention.ms=-1 >&2
+  kafka_tool TopicCommand --create --topic "$topic" \
+    --bootstrap-server "$(sed -n 's/^bootstrap=//p' "$work/facts")" --config retention.ms=-1
   data=$(sed -n 's/^data=//p' "$work/facts")
   scripts/kafka.sh stop --name bench-offsets --keep-data >&2
   rm "$data/$topic-0/"*.{log,index,timeindex}
@@ -276,13 +341,77 @@ bench_offsets() {
   bootstrap=$(sed -n 's/^bootstrap=//p' "$work/facts")
   local live=("$bscope" --bootstrap "$bootstrap")
   # shellcheck disable=SC2034  # used by name
-  local fetch=("${live[@]}" fetch "$topic") offsets=("${live[@]}" offsets --topic "$topic") \
-    offsets_state=("${live[@]}" offsets --topic "$topic" --state --group "$group") \
-    console_consumer=(java -Xmx512m -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*" org.apache.kafka.tools.consumer.ConsoleConsumer
-      --bootstrap-server "$bootstrap" --topic "$topic" --from-beginning --max-messages "$records"
-      --formatter org.apache.kafka.tools.consumer.OffsetsMessageFormatter)
+  local fetch=("${live[@]}" fetch "$topic") offsets_state=("${live[@]}" offsets --topic "$topic" --state --group "$group")
   echo "from a local broker:"
-  in_turns "$records" fetch offsets_state offsets console_consumer
+  in_turns "$records" fetch offsets_state
+}
+
+# shellcheck disable=SC2034  # the commands are used by name
+bench_commits() {
+  build_targets bscope offset_maker
+  records=${records:-2000000}
+  local bscope=build/release/app/cli/bscope logs=build/bench/commits/__consumer_offsets-0 topic=bench-offsets work megabytes found
+  work=$(mktemp -d)
+  # shellcheck disable=SC2064  # the name is wanted as it is now
+  trap "scripts/kafka.sh stop --name bench-offsets >&2; rm -r '$work'" EXIT
+  data_file offset_maker $logs "$records"
+  megabytes=$(($(cat $logs/*.log | wc -c) / 1000000))
+  local java=(java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*")
+  local dump_log=("${java[@]}" org.apache.kafka.tools.DumpLogSegments --offsets-decoder --files "$(IFS=,; files=("$logs"/*.log); echo "${files[*]}")")
+  local text=("$bscope" offsets --file "$logs")
+  local json=("${text[@]}" --format json)
+  found=$("${json[@]}" | wc -l)
+  [ "$found" -eq "$records" ] || fail "bscope printed $found records of $records"
+  side_by_side "from segments, text" "$megabytes" dump_log text DumpLogSegments bscope
+  side_by_side "from segments, JSON" "$megabytes" dump_log json DumpLogSegments bscope
+  start_with_segments $logs $topic
+  local bootstrap
+  bootstrap=$(sed -n 's/^bootstrap=//p' "$work/facts")
+  local live=("$bscope" --bootstrap "$bootstrap" offsets --topic "$topic")
+  local consumer=("${java[@]}" -Xmx512m org.apache.kafka.tools.consumer.ConsoleConsumer --bootstrap-server "$bootstrap" --topic "$topic"
+    --from-beginning --max-messages "$records" --formatter org.apache.kafka.tools.consumer.OffsetsMessageFormatter)
+  side_by_side "from a local broker, text" "$megabytes" consumer live "console consumer" bscope
+}
+
+bench_startup() {
+  build_targets bscope
+  local bscope=build/release/app/cli/bscope frame round kcat ours
+  frame=$($bscope encode Metadata --version 12 --frame --body '{"topics":[{"name":"orders"}]}')
+  repeat() { for _ in {1..100}; do "$@"; done; }
+  for round in 1 2 3 4 5; do
+    kcat=$(seconds_of repeat kcat -V)
+    ours=$(seconds_of repeat $bscope decode "$frame")
+    echo "$kcat $ours"
+  done | awk '{ if (!k || $1 < k) k = $1; if (!b || $2 < b) b = $2 }
+    END { printf "kcat -V %.1f ms   bscope decode %.1f ms   %.1f times as long\n", 10 * k, 10 * b, b / k }'
+}
+
+# shellcheck disable=SC2034  # the commands are used by name
+bench_logdir() {
+  build_targets bscope
+  local used=build/bench/logdir-used topic megabytes
+  start_broker
+  for topic in {0..9}; do
+    kafka_tool TopicCommand --bootstrap-server "$bootstrap" --create --topic "topic-$topic" --partitions 500
+    awk 'BEGIN { for (i = 0; i < 50000; i++) printf "%d:%0100d\n", i, i }' | kcat -b "$bootstrap" -P -t "topic-$topic" -K :
+  done
+  # A running broker's indexes are preallocated to 10 MB. Their used bytes end at the first hole.
+  rm -rf $used
+  mkdir -p build/bench
+  cp -r --sparse=always "$data" $used
+  find $used -name '*index' -printf '%b %p\n' | awk '$1 == 0 { print $2 }' | xargs -r truncate -s 0
+  find $used -name '*index' -size +4k -exec truncate -s 4096 {} +
+  find $used -type f >$used.list
+  megabytes=$(du -sm $used | cut -f1)
+  echo "$(wc -l <$used.list) files, $megabytes MB used"
+  local cat=(xargs -a "$used.list" cat) dump=(build/release/app/cli/bscope dump "$data")
+  side_by_side "a log directory" "$megabytes" cat dump cat "bscope dump"
+}
+
+bench_groups() {
+  build_targets bscope
+  start_broker
+  scripts/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
 }
 
 bench_identify() {
@@ -304,6 +433,7 @@ bench_proxy() {
 }
 
 case $what in
+  commits|bulk|startup|logdir|groups) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;
