@@ -266,6 +266,12 @@ void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& 
                                 : QString::fromStdString(files.error().text()));
         return;
     }
+    const auto segment = std::ranges::find_if(
+        *files, [](const FileEntry& file) { return file.kind == LogFileKind::Log && file.size > 0; });
+    const auto capture = std::ranges::find(*files, FileContent::Capture, &FileEntry::content);
+    if (m_toShow.empty()) {
+        m_toShow = (segment != files->end() ? *segment : capture != files->end() ? *capture : files->front()).path;
+    }
     // Filtering again after each of thousands of rows would take long.
     m_filtered->setDynamicSortFilter(false);
     m_model->add(*files);
@@ -273,12 +279,6 @@ void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& 
     m_filtered->invalidate();
     updateShown();
     Q_EMIT opened(path);
-    const auto segment = std::ranges::find_if(
-        *files, [](const FileEntry& file) { return file.kind == LogFileKind::Log && file.size > 0; });
-    const auto capture = std::ranges::find(*files, FileContent::Capture, &FileEntry::content);
-    if (m_toShow.empty()) {
-        m_toShow = (segment != files->end() ? *segment : capture != files->end() ? *capture : files->front()).path;
-    }
     if (files->front().path != path.toStdString() &&
         std::ranges::find(*files, FileContent::Batches, &FileEntry::content) != files->end()) {
         Q_EMIT segmentsListed(path);
