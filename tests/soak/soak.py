@@ -5,6 +5,7 @@ import itertools
 import json
 import os
 import random
+import shutil
 import signal
 import statistics
 import subprocess
@@ -150,7 +151,8 @@ class Clients:
             thread.start()
 
     def produce(self):
-        producer = Producer(self.config | {"enable.idempotence": True, "linger.ms": 100})
+        # Not idempotent: before 2.3, librdkafka can then fail for good after a disconnection.
+        producer = Producer(self.config | {"acks": "all", "linger.ms": 100})
 
         def delivered(error, record):
             if error is None:
@@ -215,7 +217,8 @@ def soak(stack, folder, seconds):
     stack.callback(kafka, "stop", "--name", NAME)
     config = start_cluster(folder)
     proxied, watched, events = Exchanges("proxy"), Exchanges("watch"), collections.Counter()
-    proxy = Program(stack, folder, "proxy", command(*config, "proxy", "--listen", "0", "--format", "json"), proxied.take)
+    arguments = command(*config, "--record", folder / "proxy.bsrec", "proxy", "--listen", "0", "--format", "json")
+    proxy = Program(stack, folder, "proxy", arguments, proxied.take)
     arguments = command(*config, "--record", folder / "watch.bsrec", "groups", "watch", "--format", "json")
     watch = Program(stack, folder, "watch", arguments, lambda line: events.update([json.loads(line)["event"]]))
     window = Program(stack, folder, "window", [os.environ["BROKERSCOPE"], *config, "--page", "groups"])
@@ -248,7 +251,16 @@ def soak(stack, folder, seconds):
         problems.append("the window is not connected as expected, no member was seen, or nothing re-authenticated")
 
 
+def thread_failed(failure):
+    problems.append(f"{failure.thread.name}: {failure.exc_value}")
+
+
+threading.excepthook = thread_failed
+work = Path(tempfile.mkdtemp(prefix="soak-"))
+print(f"Logs and recordings are in {work}; they stay there unless all checks pass.", flush=True)
 with ExitStack() as cleanup:
-    soak(cleanup, Path(cleanup.enter_context(tempfile.TemporaryDirectory())), float(sys.argv[1]) * 60)
+    soak(cleanup, work, float(sys.argv[1]) * 60)
+if not problems:
+    shutil.rmtree(work)
 print(*problems[:20], f"{len(problems)} problems", sep="\n")
 sys.exit(1 if problems else 0)
