@@ -75,9 +75,9 @@ BatchOutline::BatchOutline(const ByteSource& source, OutlineMark mark, const Lim
 ByteView BatchOutline::headAt(std::uint64_t position) {
     const bool isThere = position >= m_windowAt && position + kHead <= m_windowAt + m_window.size();
     if (!isThere) {
-        const std::uint64_t left = std::max(m_source.size().value_or(0), position) - position;
+        const auto left = [&] { return std::max(m_source.size().value_or(0), position) - position; };
         m_window.resize(m_lastSize >= kLargeBatch ? kHead
-                                                  : static_cast<std::size_t>(std::min<std::uint64_t>(left, kWindow)));
+                                                  : static_cast<std::size_t>(std::min<std::uint64_t>(left(), kWindow)));
         m_window.resize(m_source.read(position, m_window).value_or(0));
         m_windowAt = position;
     }
