@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <ostream>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -129,8 +130,9 @@ bool CapturePrinter::useOwnNames(std::vector<CapturedExchange>& exchanges) {
     if (count > 0 && names != m_namesSource) {
         m_namesSource = names;
         m_names = std::make_shared<TopicNames>();
+        m_sourceNameCount = 0;
     }
-    if (count > 0 && count != m_names->size()) {
+    if (count > 0 && std::exchange(m_sourceNameCount, count) != count) {
         m_work->finish();
         for (const CapturedExchange& captured : exchanges) {
             m_names->learn(

@@ -61,6 +61,7 @@ private:
     GroupFacts m_groups;  // of all given so far
     std::shared_ptr<const TopicNames> m_namesSource;
     std::shared_ptr<TopicNames> m_names;  // its copy
+    std::size_t m_sourceNameCount = 0;    // when the copy was last extended
     bool m_hasKafka = false;
     std::atomic<bool> m_hasError = false;
     std::unique_ptr<Writer> m_writer;                // of this thread
