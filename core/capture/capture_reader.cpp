@@ -14,7 +14,7 @@ extern const MessageId kPacketsSkipped;
 
 namespace {
 
-// Packets of a large piece are handed out before the next part is copied, while they are in the processor's cache.
+// Packets of a large chunk are emitted before the next part is copied, while they are in the processor's cache.
 constexpr std::size_t kLargestPiece = 131072;
 constexpr std::uint32_t kTlsKeyLogSecrets = 0x544c534b;
 

@@ -131,7 +131,7 @@ struct FlatRecordText::Shape {
     Part key;
     Part value;
     std::string jsonHead;                        // up to the first field of the key
-    std::vector<const FlatField*> phraseFields;  // by piece of the phrase; null: fixed text
+    std::vector<const FlatField*> phraseFields;  // by part of the phrase; null: fixed text
     const std::vector<SubjectPiece>* phrase = nullptr;
     std::string heading;  // without the phrase
 };

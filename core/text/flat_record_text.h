@@ -21,7 +21,8 @@ public:
     FlatRecordText(const FlatRecordText&) = delete;
     FlatRecordText& operator=(const FlatRecordText&) = delete;
 
-    // False: it is not flat. Otherwise the functions below are about this record.
+    // False: it is not flat. Otherwise the functions below are about this record until the next read(),
+    // which invalidates their references. They must not be called after a read() that failed.
     bool read(const RecordView& view);
 
     const TopicRecord& record() const;

@@ -59,6 +59,7 @@ public:
     GroupWatchStatus status() const;
     // Describe it at the quick pace, or no more.
     void setBusy(const std::string& group, bool isBusy) { m_poll->setBusy(group, isBusy); }
+    // The groups on the screen keep their pace, however many others there are. In the workbench's thread.
     void setVisible(std::set<std::string> groups) { m_poll->setVisible(std::move(groups)); }
     void setPace(std::int64_t calmMs) { m_poll->askAnew(m_calmMs = calmMs); }  // from any thread
     // From any thread: nothing more is wanted, and a next() that waits comes back at once.

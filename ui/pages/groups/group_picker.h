@@ -22,6 +22,7 @@ public:
 
     // False: the list does not have it.
     bool choose(const QString& group);
+    // Those whose rows are at least partly within the viewport.
     std::set<std::string> visibleGroups() const;
     void expand();
     void focusFilter();

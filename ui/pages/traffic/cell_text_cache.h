@@ -10,6 +10,7 @@ namespace brokerscope {
 
 // Remembers the UTF-8 text of table cells that depend on a single number, such as an API key or a size. Formatting
 // them again for each of a million rows would dominate a search. Its size is fixed: entries replace each other.
+// Not thread safe.
 class CellTextCache {
 public:
     // `make` returns a QString, the same for the same column and key. The result is valid until the next call.
