@@ -1,5 +1,6 @@
 #include "core/proxy/proxy_server.h"
 
+#include "core/base/open_file_limit.h"
 #include "core/net/connection_ids.h"
 
 #include <algorithm>
@@ -10,12 +11,22 @@ namespace {
 
 constexpr std::size_t kMaxProxyPorts = 1000;
 constexpr std::size_t kMaxProxyConnections = 10'000;
+constexpr std::size_t kSpareFiles = 1024;  // for the rest of the program
+// With the default of 50, clients that start together wait a second for their SYN to be resent.
+constexpr int kListenBacklog = 1024;
 constexpr std::size_t kMaxNotices = 100;
 constexpr std::uint32_t kMaxPortAttempts = 100;
 constexpr std::chrono::seconds kAcceptPause{1};
 
 QHostAddress addressOfHost(const std::string& host) {
     return host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(QString::fromStdString(host));
+}
+
+std::unique_ptr<QTcpServer> makeListener(QObject* parent) {
+    auto listener = std::make_unique<QTcpServer>(parent);
+    listener->setListenBacklogSize(kListenBacklog);
+    listener->setMaxPendingConnections(kListenBacklog);
+    return listener;
 }
 
 }  // namespace
@@ -73,8 +84,9 @@ bool ProxyServer::isUpstreamPort(std::uint16_t port) const {
 }
 
 Result<void> ProxyServer::listen() {
+    raiseOpenFileLimit(2 * kMaxProxyConnections + kMaxProxyPorts + kSpareFiles);
     return chooseAddress().and_then([this]() -> Result<void> {
-        auto* listener = new QTcpServer(this);
+        QTcpServer* listener = makeListener(this).release();
         if (!listener->listen(m_address, m_settings.listen.port)) {
             return failure(message::kProxyCannotListen,
                            {m_settings.listen.toString(), listener->errorString().toStdString()});
@@ -93,7 +105,7 @@ Endpoint ProxyServer::portFor(const Endpoint& broker, std::int32_t brokerId) {
         known->brokerId = brokerId;
         return known->advertised;
     }
-    auto listener = std::make_unique<QTcpServer>(this);
+    auto listener = makeListener(this);
     m_status.ports.push_back({m_status.bootstrap, broker, brokerId});
     for (std::uint32_t port = m_nextPort; port < m_nextPort + kMaxPortAttempts && port <= UINT16_MAX; ++port) {
         const auto wanted = static_cast<std::uint16_t>(m_settings.listen.port == 0 ? 0 : port);
