@@ -7,11 +7,12 @@ get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
   PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
 
-foreach(suite archives copied_files failover hostile_text limits mock_cluster other_clients output_files pasted_bytes unusual_brokers)
+foreach(suite archives copied_files failover hostile_text limits mock_cluster other_clients output_files pasted_bytes proxy_limits
+              unusual_brokers)
   add_test(NAME ${preset}/faults:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(${preset}/faults:${suite} PROPERTIES TIMEOUT 600 ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/faults:mock_cluster PROPERTIES LABELS kafka)
 set_tests_properties(${preset}/faults:failover PROPERTIES LABELS kafka PROCESSORS 2 TIMEOUT 900)
-# It writes a gigabyte, and needs a system that enforces RLIMIT_DATA.
-set_tests_properties(${preset}/faults:limits PROPERTIES LABELS full)
+# They move gigabytes, and need a system that enforces RLIMIT_DATA.
+set_tests_properties(${preset}/faults:limits ${preset}/faults:proxy_limits PROPERTIES LABELS full)

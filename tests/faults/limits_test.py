@@ -14,7 +14,7 @@ import zipfile
 from pathlib import Path
 
 from bscope import command
-from logs import NOW, batch, crc32c, string, varint
+from logs import NOW, batch, crc32c, heartbeat, offset_commit, string, varint
 
 MIB = 1 << 20
 TIMEOUT_SECONDS = 120
@@ -36,16 +36,23 @@ def zstd_batch(value_bytes, block_bytes, window_log=20):
     return struct.pack(">qiibI", 0, 9 + len(checked), 0, 2, crc32c(checked)) + checked
 
 
+def ip_packet(payload, protocol=6, identification=0, flags=0):
+    header = struct.pack(">BBHHHBBH", 0x45, 0, 20 + len(payload), identification, flags, 64, protocol, 0)
+    return header + bytes([127, 0, 0, 1]) * 2 + payload
+
+
+def pcap_record(packet):
+    return struct.pack("<4I", 1, 0, len(packet), len(packet)) + packet
+
+
+def pcapng_block(kind, body):
+    return struct.pack("<II", kind, 12 + len(body)) + body + struct.pack("<I", 12 + len(body))
+
+
 def tcp_packet(port, sequence, payload=b"", flags=0x18, is_reply=False):
     ports = (9092, port) if is_reply else (port, 9092)
     tcp = struct.pack(">HHIIBBHHH", *ports, sequence, 1, 0x50, flags, 65535, 0, 0) + payload
-    ip = struct.pack(">BBHIBBH", 0x45, 0, 20 + len(tcp), 0, 64, 6, 0) + bytes([127, 0, 0, 1]) * 2 + tcp
-    return struct.pack("<4I", 1, 0, len(ip), len(ip)) + ip
-
-
-def heartbeat(correlation_id):
-    frame = struct.pack(">hhi", 12, 0, correlation_id) + string("c") + string("g") + bytes(4) + string("m")
-    return struct.pack(">i", len(frame)) + frame
+    return pcap_record(ip_packet(tcp))
 
 
 class Limits(unittest.TestCase):
@@ -69,7 +76,7 @@ class Limits(unittest.TestCase):
         with tempfile.TemporaryFile() as output:
             streams = {"stdin": subprocess.DEVNULL, "stdout": output, "stderr": output}
             process = subprocess.run(command(*arguments), preexec_fn=cap_memory, timeout=TIMEOUT_SECONDS, check=False, **streams)
-            output.seek(max(0, output.tell() - 4 * MIB))
+            output.seek(max(0, output.tell() - 16 * MIB))
             text = output.read().decode()
         self.assertTrue(message in text, f"{message!r} is not in: {text[-600:]}")
         self.assertEqual(process.returncode, status, text[-600:])
@@ -83,6 +90,10 @@ class Limits(unittest.TestCase):
         self.assert_reports(
             'size 104857601 exceeds the "frame" limit of 104857600', "decode", "--frame", "--file", frame, max_mib=1024
         )
+
+    def test_identification(self):
+        zeros = self.file("zeros", bytes(99 * MIB))
+        self.assert_reports("with errors (guess)", "decode", "--file", zeros, max_mib=1024)
 
     def test_nodes(self):
         self.assert_json_is_refused('"nodes" limit of 4000000', b'{"topics":[' + b"0," * 4_000_000 + b"0]}", max_mib=512)
@@ -174,6 +185,50 @@ class Limits(unittest.TestCase):
         packets = map(connection, range(20_000, 30_001))
         self.assert_capture_reports("the connection was not tracked to its end", packets, status=0)
 
+    def test_capture_kept_blocks(self):
+        section = pcapng_block(0x0A0D0D0A, struct.pack("<IHHq", 0x1A2B3C4D, 1, 0, -1))
+        secrets = pcapng_block(10, struct.pack("<II", 0x544C534B, MIB) + b"#" * MIB)
+        capture = self.file("keys.pcapng", section + secrets * 17)
+        self.assert_reports("beyond 16777216 bytes are dropped", "capture", capture, status=0)
+
+    def test_capture_fragments(self):
+        packets = (pcap_record(ip_packet(bytes(65_000), identification=number, flags=0x2000)) for number in range(1025))
+        self.assert_capture_reports("incomplete datagrams: 1025", packets)
+
+    def test_capture_tunnels(self):
+        packet = ip_packet(bytes(20))
+        for _ in range(9):
+            packet = ip_packet(packet, protocol=4)
+        self.assert_capture_reports("more than 8 nested tunnels", [pcap_record(packet)])
+
+    def test_capture_unrecognized_connection(self):
+        """It starts in the middle of a large message."""
+        filler = [tcp_packet(40000, 1 + number * 60_000, b"\xff" * 60_000) for number in range(71)]
+        size = len(heartbeat(0))
+        requests = [tcp_packet(40000, 1 + 71 * 60_000 + number * size, heartbeat(number)) for number in range(3)]
+        self.assert_capture_reports("Heartbeat", filler + requests, status=0)
+
+    def test_capture_waiting_in_all_connections(self):
+        def connection(port):
+            behind_a_hole = (tcp_packet(port, 100 + number * 60_000, bytes(60_000)) for number in range(120))
+            return tcp_packet(port, 0, flags=2) + tcp_packet(port, 1, heartbeat(1)) + b"".join(behind_a_hole)
+
+        self.assert_capture_reports("limit reached", map(connection, range(40_000, 40_040)), max_mib=512)
+
+    def test_timelines(self):
+        commits = (batch(number, *offset_commit(f"group-{number}", "t")) for number in range(100_001))
+        segment = self.file(f"__consumer_offsets-0/{SEGMENT}", b"".join(commits))
+        self.assert_reports("of groups beyond the first 100000", "groups", "watch", "--file", segment, status=0, max_mib=1024)
+
+    def test_request_files(self):
+        for number in range(10_001):
+            self.file(f"many/{number}.request", b"")
+        self.assert_reports("more than 10000 request files", "run", self.folder / "many", "-b", self.own_address(), status=2)
+
+    def test_request_folders(self):
+        self.file("deep/" * 18 + "last.request", b"")
+        self.assert_reports("nested more than 16 deep", "run", self.folder / "deep", "-b", self.own_address(), status=2)
+
     def test_filter(self):
         capture = self.file("empty.pcap", PCAP_HEADER)
         self.assert_reports("expected at most 10000 bytes", "capture", capture, "--filter", "a" * 10_001, status=2)
@@ -189,7 +244,7 @@ class Limits(unittest.TestCase):
         self.assert_reports(
             "maximum size of a collection file (16777216)",
             "run",
-            self.file("big.kafka", b"#" * (16 * MIB + 1)),
+            self.file("big.request", b"#" * (16 * MIB + 1)),
             "-b",
             self.own_address(),
             status=2,

@@ -31,6 +31,11 @@ def sized(data):
     return struct.pack(">i", -1) if data is None else struct.pack(">i", len(data)) + data
 
 
+def heartbeat(correlation_id, trailer=b""):
+    """A request frame, v0."""
+    return sized(struct.pack(">hhi", 12, 0, correlation_id) + string("c") + string("g") + bytes(4) + string("m") + trailer)
+
+
 def batch(offset, key=None, value=b"v", epoch=0, timestamp=NOW, header=None):
     """One record."""
     field = lambda data: varint(-1) if data is None else varint(len(data)) + data  # noqa: E731
