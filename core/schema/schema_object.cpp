@@ -51,6 +51,9 @@ nlohmann::json parseDefinitionText(std::string_view text, const std::string& fil
     try {
         // The parser does not recurse, and a callback that checks the depth would double its time.
         nlohmann::json json = nlohmann::json::parse(text, nullptr, true, true);
+        if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
+            refuseDefinition(file, linePlace(text, zero + 1), fmt::format("invalid JSON: {}", kJsonZeroByteReason));
+        }
         if (isDeeperThan(json, kDeepest)) {
             refuseDefinition(file, {}, fmt::format("nested deeper than {}", kDeepest));
         }

@@ -45,15 +45,18 @@ public:
 
     bool parse_error(std::size_t position, const std::string&, const nlohmann::json::exception& reason) override {
         // The position counts the bytes read, the offending one included.
-        const std::size_t offset = std::min(position == 0 ? 0 : position - 1, m_text.size());
+        syntaxError(std::min(position == 0 ? 0 : position - 1, m_text.size()), jsonFaultReason(reason.what()));
+        return false;
+    }
+
+    void syntaxError(std::size_t offset, std::string reason) {
         const std::string_view before = m_text.substr(0, offset);
         const auto line = 1 + std::count(before.begin(), before.end(), '\n');
         const std::size_t lineStart = before.rfind('\n') + 1;
         m_error = Error{MessageId::JsonSyntax,
-                        {jsonFaultReason(reason.what()), std::to_string(line), std::to_string(offset - lineStart + 1)},
+                        {std::move(reason), std::to_string(line), std::to_string(offset - lineStart + 1)},
                         ByteSpan{BufferId::Main, offset, 0},
                         {}};
-        return false;
     }
 
     Result<JsonValue> take() {
@@ -125,7 +128,10 @@ Result<JsonValue> parseJson(std::string_view text, const Limits& limits) {
                                                   std::to_string(limits.jsonInput)});
     }
     DocumentBuilder builder(text, limits);
-    nlohmann::json::sax_parse(text.begin(), text.end(), &builder);
+    const bool isParsed = nlohmann::json::sax_parse(text.begin(), text.end(), &builder);
+    if (const std::size_t zero = text.find('\0'); isParsed && zero != std::string_view::npos) {
+        builder.syntaxError(zero, kJsonZeroByteReason);
+    }
     return builder.take();
 }
 

@@ -123,6 +123,9 @@ Result<BatchLine> BatchLine::parse(std::string_view line) {
     if (!Json::accept(line)) {
         return syntaxError(line);
     }
+    if (const std::size_t zero = line.find('\0'); zero != std::string_view::npos) {
+        return failure(MessageId::JsonSyntax, {kJsonZeroByteReason, "1", std::to_string(zero + 1)});
+    }
     Slicer slicer(line);
     if (slicer.skipSpaces() != '{') {
         return failure(MessageId::JsonWrongType, {"line", "an object", kindOf(slicer.value())});

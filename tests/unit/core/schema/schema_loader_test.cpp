@@ -177,6 +177,7 @@ TEST(SchemaLoader, SaysWhyATextIsNoJson) {
     const std::string said = refusal("{\"name\": }");
     EXPECT_NE(said.find("line 1, column 10: invalid JSON: "), std::string::npos) << said;
     EXPECT_NE(said.find("'}'"), std::string::npos) << said;
+    EXPECT_EQ(refusal(std::string("{}") + '\0' + "{}"), "line 1, column 3: invalid JSON: unexpected zero byte");
 }
 
 TEST(SchemaLoader, StartsTagsAnewInNestedStructs) {

@@ -195,6 +195,7 @@ TEST(JsonReader, SyntaxErrorsSayLineAndColumn) {
     EXPECT_EQ(place("{\"topics\":[]}\n\n x"), "3:2");
     EXPECT_EQ(place("{\"topics\":[{\"name\":\"a\xff\"}]}"), "1:22");
     EXPECT_EQ(place("{\"topics\":null,}"), "1:16");
+    EXPECT_EQ(place(std::string("{}\n") + '\0' + "{}"), "2:1");
 }
 
 TEST(JsonReader, SyntaxErrorsGiveTheReason) {

@@ -218,6 +218,11 @@ TEST(LineReader, RefusesLinesBeyondTheLimitAndGoesOn) {
     EXPECT_FALSE(reader.isTooLong());
 }
 
+TEST(Batch, AZeroByteDoesNotEndALine) {
+    const json response = json::parse(answerTo(std::string("{}") + '\0' + "{}"));
+    EXPECT_EQ(response["error"]["message"], "invalid JSON at line 1, column 3: unexpected zero byte");
+}
+
 // What comes in may be no text; what goes out is JSON all the same.
 TEST(Batch, AnswersAreJsonWhateverComesIn) {
     const json broken = json::parse(answerTo("{\"op\":\"decode\xff\"}"));
