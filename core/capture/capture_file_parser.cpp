@@ -364,11 +364,7 @@ bool CaptureFileParser::beginSection() {
         return false;
     }
     m_isBig = !isLittle;
-    const std::uint32_t size = EndianReader(bytes, m_isBig).u32(4);
-    // Interfaces go when the section's block is taken, not each time that more of it is waited for.
-    if (size <= bytes.size() || size > m_limits.block || m_isWhole) {
-        m_interfaces.clear();
-    }
+    m_interfaces.clear();
     return true;
 }
 

@@ -157,6 +157,25 @@ TEST(PcapngFile, AnewSectionHasItsOwnOrderAndInterfaces) {
     EXPECT_EQ(packets[1], (Seen{2, 2000, 101, 5, kPacket}));
 }
 
+TEST(PcapngFile, ACorruptSectionHeaderEndsTheInterfacesInChunksOfAnySize) {
+    PcapngWriter file(false);
+    file.interface(1);
+    const std::size_t section = file.bytes.size();
+    file.section(false);
+    file.bytes[section + 4] = 37;  // an invalid block length
+    file.interface(101);
+    file.packet(0, 2, kPacket);
+    for (const std::size_t chunk : {file.bytes.size(), std::size_t{1}}) {
+        CaptureFileParser parser;
+        std::vector<Seen> packets;
+        for (std::size_t at = 0; at < file.bytes.size(); at += chunk) {
+            parser.feed(ByteView(file.bytes).subspan(at, chunk));
+            packets = packetsOf(parser);
+        }
+        EXPECT_EQ(packets, (std::vector<Seen>{{1, 2000, 101, 5, kPacket}})) << chunk;
+    }
+}
+
 TEST(PcapngFile, SimpleAndOldPacketBlocks) {
     PcapngWriter file(true);
     file.interface(101, {}, 4);
