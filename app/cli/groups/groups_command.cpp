@@ -24,7 +24,8 @@ constexpr const char* kGroupsFooter =
     R"(Supports all group types: classic, consumer (KIP-848), share (KIP-932) and streams (KIP-1071).
 
 list      every group in the cluster, as described by its coordinator. --lag adds the sum over the partitions that it
-          has committed offsets for; it is unknown (null) if there are none, or a log end offset is missing
+          has committed offsets for, with 0 for an offset beyond the log end; it is unknown (null) if there are none,
+          or a log end offset is missing
 describe  each GROUP: members, current and target assignments, committed offsets and lag (log end offset minus
           committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
           coordinator reports

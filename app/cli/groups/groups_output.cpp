@@ -51,21 +51,9 @@ void addProblem(JsonObject& object, std::string& out, const SurveyedGroup& group
     error.add("message", shownName(group.problem));
 }
 
-// An offset beyond the log end counts as no lag, so that it hides none.
 std::optional<std::int64_t> totalLag(const OffsetsByGroup& offsets, const SurveyedGroup& group) {
     const auto found = offsets.find(group.group);
-    if (found == offsets.end()) {
-        return std::nullopt;
-    }
-    std::optional<std::int64_t> total;
-    for (const PartitionOffsets& partition : found->second.partitions) {
-        if (const auto lag = partition.lag()) {
-            total = total.value_or(0) + std::clamp<std::int64_t>(*lag, 0, INT64_MAX - total.value_or(0));
-        } else if (partition.committed >= 0 || partition.errorCode != 0) {
-            return std::nullopt;
-        }
-    }
-    return total;
+    return found != offsets.end() ? found->second.totalLag() : std::nullopt;
 }
 
 void addListed(std::string& out, const SurveyedGroup& group, const OffsetsByGroup* lag) {

@@ -25,8 +25,8 @@ GroupLag lagOf(const GroupOffsets& offsets, const SchemaRegistry& registry, std:
         const std::string refused = one.errorCode != 0 ? registry.errorName(one.errorCode) : std::string();
         partitions->push_back({one.topic, one.partition, one.shareStart >= 0 ? one.shareStart : one.committed,
                                one.logEnd, one.lastStable, one.lag(), refused.empty() ? one.endProblem : refused});
-        lag.lag = one.lag() ? std::max<std::int64_t>(lag.lag, 0) + *one.lag() : lag.lag;
     }
+    lag.lag = offsets.totalLag().value_or(-1);
     lag.partitions = std::move(partitions);
     return lag;
 }

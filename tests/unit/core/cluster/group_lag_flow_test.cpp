@@ -123,6 +123,22 @@ TEST(GroupLagFlow, AnAnswerThatDoesNotDecodeTellsNothing) {
     EXPECT_TRUE(lag.outcome()[0].partitions.empty());
 }
 
+TEST(GroupOffsets, TheTotalLagHidesNoLagAndGuessesNone) {
+    const auto total = [](const std::vector<std::pair<std::int64_t, std::int64_t>>& committedAndEnd) {
+        GroupOffsets group;
+        for (const auto& [committed, end] : committedAndEnd) {
+            group.partitions.emplace_back().committed = committed;
+            group.partitions.back().logEnd = end;
+        }
+        return group.totalLag();
+    };
+    EXPECT_EQ(total({{5, 25}, {50, 45}, {-1, 9}}), 20);
+    EXPECT_EQ(total({{100, 25}}), 0);
+    EXPECT_EQ(total({{0, INT64_MAX}, {0, 1}}), INT64_MAX);
+    EXPECT_EQ(total({{5, 25}, {5, -1}}), std::nullopt);
+    EXPECT_EQ(total({{-1, 9}}), std::nullopt);
+}
+
 TEST(GroupLagFlow, AsksCoordinatorThenLeaders) {
     ScriptedLag lag(ofGroups({"g1"}));
     lag.answer(kG1AtB);
