@@ -110,6 +110,9 @@ void LiveGroupsFeed::setVisibleGroups(const std::set<std::string>& groups) {
     if (m_watch != nullptr && groups != m_visible) {
         m_visible = groups;
         m_watch->setVisible(groups);
+        if (m_listed.size() > kMaxGroupsWithLag && !groups.empty()) {
+            askLag();
+        }
     }
 }
 
@@ -187,7 +190,8 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
                                  .arg(static_cast<qulonglong>(status.lost))});
     if (const std::int64_t backgroundMs = m_options.poll.backgroundMs(m_listed.size());
         backgroundMs > m_options.poll.calmMs) {
-        sources.push_back({tr("Stable groups that are not on the screen: every %1 s").arg(backgroundMs / 1000), {}});
+        sources.push_back(
+            {tr("Stable groups that are not on the screen: every %1 s").arg((backgroundMs + 500) / 1000), {}});
     }
     sources.push_back({tr("Lag: every %1 s").arg(kLagMs / 1000), {}});
     const QString records = tr("__consumer_offsets: %1 records").arg(static_cast<qulonglong>(status.records));
@@ -223,7 +227,21 @@ std::vector<std::string> LiveGroupsFeed::groupsToAsk() {
     return groups;
 }
 
+// A lag that is no longer polled would look current when its group is scrolled back to.
+void LiveGroupsFeed::dropHiddenLags() {
+    std::vector<GroupOffsets> unknown;
+    for (const auto& [group, lag] : m_lags) {
+        if (lag >= 0 && group != m_watched && !m_visible.contains(group)) {
+            unknown.push_back({group, 0, tr("The group was off the screen.").toStdString(), {}});
+        }
+    }
+    takeOffsets(unknown);
+}
+
 void LiveGroupsFeed::askLag() {
+    if (m_listed.size() > kMaxGroupsWithLag) {
+        dropHiddenLags();
+    }
     GroupOffsetsOptions options;
     options.groups = m_isAskingLag || m_isEnding ? std::vector<std::string>() : groupsToAsk();
     if (options.groups.empty()) {

@@ -55,6 +55,7 @@ private:
     void stopListening();
     void fold(const std::vector<GroupEvent>& events);
     void take(const News& news);
+    void dropHiddenLags();
     void askLag();
     std::vector<std::string> groupsToAsk();
     void takeOffsets(const std::vector<GroupOffsets>& answer);
