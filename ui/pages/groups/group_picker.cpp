@@ -3,6 +3,7 @@
 #include "ui/models/groups/group_list_model.h"
 #include "ui/pages/groups/group_delegate.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/search_field.h"
 
 #include <QHeaderView>
@@ -19,7 +20,9 @@ GroupPicker::GroupPicker(QWidget* parent)
     , m_list(new QTreeView(this)) {
     m_filtered->setSourceModel(m_model);
     setUpList();
-    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
+    auto* placeholder = new ListPlaceholder(*m_list, {});
+    connect(m_filter, &QLineEdit::textChanged, this, [this, placeholder](const QString& text) {
+        placeholder->setText(text.isEmpty() ? QString() : tr("No group matches the filter."));
         m_filtered->setFilterText(text);
         expand();
     });

@@ -23,6 +23,7 @@
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
@@ -31,7 +32,9 @@
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/search_field.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
@@ -198,6 +201,18 @@ TEST_F(GroupsPageTest, pinnedMomentIsComparedWithEveryOther) {
     page.timeline().selectRebalance(2);
     EXPECT_TRUE(page.tables().assignment().isComparison());
     EXPECT_EQ(page.tables().assignment().differenceCount(), 4);
+}
+
+TEST_F(GroupsPageTest, aFilterWithoutMatchesSaysSo) {
+    StoryFeed feed;
+    showPayments(feed, paymentsStory());
+    const auto* picker = page.findChild<GroupPicker*>();
+    const auto* placeholder = picker->findChild<ListPlaceholder*>();
+    picker->findChild<SearchField*>()->setText(QStringLiteral("no-such-group"));
+    EXPECT_TRUE(placeholder->isVisible());
+    EXPECT_EQ(placeholder->text().toStdString(), "No group matches the filter.");
+    picker->findChild<SearchField*>()->setText(QStringLiteral("bill"));
+    EXPECT_FALSE(placeholder->isVisible());
 }
 
 TEST_F(GroupsPageTest, lagIsToldOfEachPartitionOfTheGroupThatIsShown) {
