@@ -1,6 +1,7 @@
 #include "app/cli/cli.h"
 
 #include "app/cli/command_table.h"
+#include "app/cli/help_command.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/support/command_context.h"
 #include "core/base/nearest_name.h"
@@ -244,14 +245,7 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
     const bool isExtra = error.get_exit_code() == static_cast<int>(CLI::ExitCodes::ExtrasError);
     if (isExtra && !unknown.empty() && app.get_option("-X")->count() == 0 &&
         std::string(error.what()).find(unknown) != std::string::npos) {
-        std::vector<std::string> names;
-        for (const CLI::App* command : app.get_subcommands({})) {
-            names.push_back(command->get_name());
-        }
-        const std::string nearest = nearestName(unknown, names);
-        return context.fail(kUsageError,
-                            "unknown command \"" + unknown + '"' +
-                                (nearest.empty() ? " (see bscope help)" : "; did you mean \"" + nearest + "\"?"));
+        return failUnknownCommand(app, context, unknown);
     }
     const auto parsed = app.get_subcommands();
     const CLI::App* const command = parsed.empty() ? nullptr : parsed.front();

@@ -1,5 +1,7 @@
 #include "app/cli/help_command.h"
 
+#include "core/base/nearest_name.h"
+
 #include <CLI/CLI.hpp>
 #include <ostream>
 
@@ -20,10 +22,21 @@ int runHelp(const CommandContext& context, const CLI::App& app, const std::strin
         context.streams.out << command->help("bscope");
         return kDone;
     }
-    return context.fail(kUsageError, "unknown command \"" + name + "\" (see bscope help)");
+    return failUnknownCommand(app, context, name);
 }
 
 }  // namespace
+
+int failUnknownCommand(const CLI::App& app, const CommandContext& context, const std::string& name) {
+    std::vector<std::string> names;
+    for (const CLI::App* command : app.get_subcommands({})) {
+        names.push_back(command->get_name());
+    }
+    const std::string nearest = nearestName(name, names);
+    return context.fail(kUsageError,
+                        "unknown command \"" + name + '"' +
+                            (nearest.empty() ? " (see bscope help)" : "; did you mean \"" + nearest + "\"?"));
+}
 
 void addHelpCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto name = std::make_shared<std::string>();

@@ -388,6 +388,7 @@ TEST(CommandLine, UnknownCommandsAreNamed) {
     const CliRun near = runBscope({"decod", "x"});
     EXPECT_EQ(near.status, 2);
     EXPECT_EQ(near.err, "bscope: unknown command \"decod\"; did you mean \"decode\"?\n");
+    EXPECT_EQ(runBscope({"help", "decod"}).err, near.err);
     EXPECT_EQ(runBscope({"-b", "k:9092", "topic"}).err,
               "bscope: unknown command \"topic\"; did you mean \"topics\"?\n");
     EXPECT_EQ(runBscope({"records"}).status, 2);
