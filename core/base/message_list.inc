@@ -407,4 +407,4 @@ BROKERSCOPE_MESSAGE(ProxyBrokerSide, "PROXY_BROKER_SIDE", "the broker's side of 
 BROKERSCOPE_MESSAGE(ProxyNoResponse, "PROXY_NO_RESPONSE", "no response: {0}")  // {0} why
 BROKERSCOPE_MESSAGE(TopicIdUnknown, "TOPIC_ID_UNKNOWN", "the cluster metadata has no ID for topic {0}, which v{1} needs: sending the zero ID")
 BROKERSCOPE_MESSAGE(SeveralLeaders, "SEVERAL_LEADERS", "the partitions are led by brokers {0}, but a request goes to one broker, which rejects the partitions of the others")
-BROKERSCOPE_MESSAGE(OneCoordinator, "ONE_COORDINATOR", "{0} covers only the broker that receives it, one of {1}")
+BROKERSCOPE_MESSAGE(OneCoordinator, "ONE_COORDINATOR", "{0} covers only the broker that receives it, one of {1}; send it to each broker for a complete list")

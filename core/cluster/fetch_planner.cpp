@@ -459,8 +459,8 @@ void FetchPlanner::adopt(const ClusterSnapshot& snapshot, const TopicInfo& topic
     }
     if (m_partitions.isEmpty() && !m_partitions.make(topic)) {
         giveUp(m_partitions.problemOf(error_code::kUnknownTopicOrPartition,
-                                      fmt::format("the topic has {} partitions and no partition {}",
-                                                  topic.partitions.size(), m_options.partition.value_or(0))));
+                                      fmt::format("the topic has no partition {} (partition count: {})",
+                                                  m_options.partition.value_or(0), topic.partitions.size())));
         return;
     }
     m_partitionsKnownNs = m_nowNs;

@@ -101,14 +101,16 @@ FlowStep LookupFlow::found(Endpoint endpoint, std::int32_t brokerId, std::string
 }
 
 FlowStep LookupFlow::unknown(const std::string& why) {
+    const std::string target =
+        (m_context.snapshot != nullptr ? withTopicName(m_target, *m_context.snapshot) : m_target).describe();
     if (m_context.mayFallBack) {
         const BrokerInfo* broker =
             m_context.snapshot != nullptr ? m_context.snapshot->brokerAt(m_context.home) : nullptr;
         return found(m_context.home, broker != nullptr ? broker->id : kBootstrapNode,
-                     m_target.describe() + " is unknown (" + why + "): any broker");
+                     target + " is unknown (" + why + "): any broker");
     }
-    m_outcome = tl::unexpected(TransportError{
-        {MessageId::NoBroker, {m_target.describe() + " (" + why + ')'}, std::nullopt, {}}, std::nullopt});
+    m_outcome = tl::unexpected(
+        TransportError{{MessageId::NoBroker, {target + " (" + why + ')'}, std::nullopt, {}}, std::nullopt});
     return flow_step::Done{};
 }
 

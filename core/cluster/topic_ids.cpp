@@ -46,9 +46,9 @@ struct TopicIdFiller {
         if (topic == nullptr || topic->id.isZero()) {
             warnings.push_back(
                 {Severity::Warning, message::kTopicIdUnknown, {name->bytes, std::to_string(version)}, {}, {}});
-            return;
+        } else {
+            structure.fields[idField->index] = topic->id;
         }
-        structure.fields[idField->index] = topic->id;
         structure.fields[nameField->index] = std::monostate();
     }
 

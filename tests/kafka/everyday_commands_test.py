@@ -92,7 +92,7 @@ class Commands(unittest.TestCase):
             ([topic], "a\n", 2, "pass --yes"),
             ([topic, "--yes", "--read-only"], "a\n", 2, "read-only"),
             ([topic + "x", "--yes"], "a\n", 1, f'did you mean "{topic}"'),
-            ([topic + ":1", "--yes"], "a\n", 1, "has partitions 0 to 0"),
+            ([topic + ":1", "--yes"], "a\n", 1, "has no partition 1 (partition count: 1)"),
             ([topic, "--yes"], "a" * 2000, 1, "1 record rejected: MESSAGE_TOO_LARGE"),
             ([topic, "--yes", "--input", "json"], '{"value":"YQ=="}\n\n{"value":1}\n{}\n', 2, "line 3: "),
         ):
@@ -122,6 +122,12 @@ class Commands(unittest.TestCase):
     def test_an_unknown_topic_name_is_reported_where_an_id_is_sent(self):
         result = send("Fetch", {"topics": [{"topic": "no-such-topic", "partitions": [{}]}]})
         self.assertIn("no ID for topic no-such-topic", result.stderr)
+        self.assertNotIn("omitted", result.stderr)
+
+    def test_a_missing_partition_is_named_by_its_topic_where_an_id_is_sent(self):
+        topic = self.topic()
+        result = run("send", "Fetch", "--body", json.dumps({"topics": [{"topic": topic, "partitions": [{"partition": 9}]}]}))
+        self.assertIn(f"leader of {topic}-9 is unknown", result.stdout)
 
 
 if __name__ == "__main__":

@@ -20,7 +20,8 @@ namespace {
 constexpr const char* kProduceFooter =
     R"(Writes one record per line of standard input. It needs confirmation on a terminal, and --yes elsewhere. The topic must
 exist. Keys go to the partition that Kafka's default partitioner (murmur2) gives them; records without a key change
-partition with each batch. A line without the --key-separator has no key.
+partition with each batch. A line without the --key-separator has no key. A carriage return at the end of a line is
+dropped, and an empty line is a record with an empty value. For binary data use --input json.
 
 --input json reads the objects that fetch --format json prints: key, value and header values are base64, and the
 timestamp is kept. Their topic, partition and offset are ignored.
@@ -161,8 +162,9 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
         return std::max<int>(status, kDataError);
     }
     if (static_cast<std::size_t>(target.partition.value_or(0)) >= topic->partitions.size()) {
-        return context.fail(kDataError, fmt::format("topic {} has partitions 0 to {}", escapedName(topic->name),
-                                                    topic->partitions.size() - 1));
+        return context.fail(kDataError,
+                            fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic->name),
+                                        target.partition.value_or(0), topic->partitions.size()));
     }
     std::uint64_t written = 0;
     const ProduceOptions options = produceOptions(arguments, target.partition);

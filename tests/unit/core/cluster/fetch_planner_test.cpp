@@ -346,7 +346,7 @@ TEST(FetchPlanner, TopicsThatAreNotThere) {
     ScriptedFetch noPartition(options);
     noPartition.answer(metadata({1, 1}));
     ASSERT_TRUE(noPartition.done && noPartition.done->problem);
-    EXPECT_NE(noPartition.done->problem->error.text().find("2 partitions and no partition 7"), std::string::npos);
+    EXPECT_NE(noPartition.done->problem->error.text().find("no partition 7 (partition count: 2)"), std::string::npos);
 }
 
 TEST(FetchPlanner, ATopicThatIsDeletedMeanwhileEnds) {
