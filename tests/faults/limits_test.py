@@ -14,7 +14,7 @@ import zipfile
 from pathlib import Path
 
 from bscope import command
-from logs import NOW, batch, crc32c, heartbeat, offset_commit, string, varint
+from logs import NOW, batch, crc32c, group_metadata, heartbeat, offset_commit, string, varint
 
 MIB = 1 << 20
 TIMEOUT_SECONDS = 120
@@ -219,6 +219,16 @@ class Limits(unittest.TestCase):
         commits = (batch(number, *offset_commit(f"group-{number}", "t")) for number in range(100_001))
         segment = self.file(f"__consumer_offsets-0/{SEGMENT}", b"".join(commits))
         self.assert_reports("of groups beyond the first 100000", "groups", "watch", "--file", segment, status=0, max_mib=1024)
+
+    def test_one_timeline(self):
+        """Each generation replaces a member and moves most of 40 partitions."""
+
+        def generation(number):
+            members = {f"m{at + number % 2}": [(at * 4 + each + number) % 40 for each in range(4)] for at in range(10)}
+            return batch(number, *group_metadata("g", number + 1, members), timestamp=NOW + number * 20_000)
+
+        segment = self.file(f"__consumer_offsets-0/{SEGMENT}", b"".join(map(generation, range(10_100))))
+        self.assert_reports("Dropped to save memory", "groups", "watch", "--report", "--file", segment, status=0, max_mib=1024)
 
     def test_request_files(self):
         for number in range(10_001):
