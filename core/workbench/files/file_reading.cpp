@@ -91,6 +91,10 @@ public:
 
     // False once enough is kept.
     bool take(const LogFileEntry& entry) {
+        if (++m_count > kMostEntries) {
+            m_piece.progress.isCut = true;
+            return false;
+        }
         m_piece.progress.read = entry.position + entry.size;
         if (m_isOneEntry) {
             for (const EntryField& field : entry.fields) {
@@ -112,8 +116,7 @@ public:
         if (m_pace.isDue()) {
             hand();
         }
-        m_piece.progress.isCut = ++m_count >= kMostEntries;
-        return !m_piece.progress.isCut;
+        return true;
     }
 
     void finish(EntryReader& reader, std::vector<Diagnostic> remarks) {

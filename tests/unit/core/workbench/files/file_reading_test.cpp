@@ -119,6 +119,24 @@ TEST(FileReading, EntriesHaveColumnsAndPropertiesAreRows) {
     EXPECT_EQ(metadata.back().rows->back().values.back(), "0EfGZqGhTQGPWXCEEMAgkA");
 }
 
+TEST(FileReading, AListIsIncompleteOnlyAboveItsLimit) {
+    const std::string folder = partitionFolder();
+    for (const std::size_t count : {kMostEntries, kMostEntries + 1}) {
+        std::string text = "0\n" + std::to_string(count) + '\n';
+        for (std::size_t epoch = 0; epoch < count; ++epoch) {
+            text += std::to_string(epoch) + ' ' + std::to_string(epoch) + '\n';
+        }
+        write(folder + "/leader-epoch-checkpoint", asBytes(text));
+        const auto pieces = piecesOf(readEntries(listFiles(folder).value()[1]));
+        std::size_t rows = 0;
+        for (const EntryPiece& piece : pieces) {
+            rows += piece.rows->size();
+        }
+        EXPECT_EQ(rows, kMostEntries);
+        EXPECT_EQ(pieces.back().progress.isCut, count > kMostEntries);
+    }
+}
+
 TEST(FileReading, ACaptureFillsAStore) {
     const auto store = std::make_shared<ExchangeStore>();
     const auto pieces = piecesOf(
