@@ -1,5 +1,7 @@
 #include "core/security/digest.h"
 
+#include "core/security/openssl_handle.h"
+
 #include <array>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>

@@ -4,11 +4,16 @@
 
 #include <memory>
 #include <openssl/bio.h>
+#include <openssl/crypto.h>
 #include <openssl/err.h>
 #include <string>
 
 // For the sources of core/security alone: no other header includes OpenSSL's.
 namespace brokerscope {
+
+// Keeps OpenSSL from freeing its state in exit(). Qt's threads are detached: one that has been waited for may still be
+// running OpenSSL's thread destructors then. It takes effect only before the first use.
+inline const int kOpenSslWithoutExitHandler = OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 
 template <typename Object, auto Free>
 using OpenSslHandle = std::unique_ptr<Object, std::integral_constant<decltype(Free), Free>>;
