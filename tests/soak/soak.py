@@ -60,7 +60,17 @@ def start_cluster(folder):
     (folder / "client.properties").write_text("\n".join(client + trust) + "\n")
     config = ["--config", str(folder / "client.properties")]
     topic = {"topics": [{"name": TOPIC, "numPartitions": 6, "replicationFactor": 3}], "timeoutMs": 30_000}
-    wait_until(lambda: bscope(*config, "--yes", "send", "CreateTopics", "--body", json.dumps(topic)).returncode == 0, "the topic")
+    attempts = []
+
+    def exists():
+        """A request that timed out may have created it."""
+        result = bscope(*config, "--yes", "send", "CreateTopics", "--body", json.dumps(topic))
+        attempts.append(result.stdout[-500:] + result.stderr)
+        if "Sanitizer" in result.stderr:
+            problems.append(result.stderr)
+        return "TOPIC_ALREADY_EXISTS" in result.stdout
+
+    wait_until(exists, lambda: f"the topic:\n{attempts[0]}\n{attempts[-1]}")
     return config
 
 
