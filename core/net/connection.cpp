@@ -75,6 +75,7 @@ void Connection::perform(connection_command::OpenSocket&) {
 }
 
 void Connection::socketConnected(QTcpSocket* socket) {
+    socket->setParent(nullptr);
     m_socket.reset(socket);
     m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
     connect(m_socket.get(), &QTcpSocket::readyRead, this, &Connection::readAvailable);

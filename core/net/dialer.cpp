@@ -61,7 +61,6 @@ void Dialer::attemptConnected(QTcpSocket* socket) {
             attempt->abort();
         }
     }
-    socket->setParent(nullptr);
     Q_EMIT connected(socket);
 }
 

@@ -20,7 +20,7 @@ public:
     void dial(const QList<QHostAddress>& addresses, quint16 port);
 
 Q_SIGNALS:
-    void connected(QTcpSocket* socket);                                      // the receiver owns it
+    void connected(QTcpSocket* socket);                                      // a child; reparent it to keep it
     void failed(QAbstractSocket::SocketError error, const QString& reason);  // of the last address
 
 private:

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>
+#include <QPointer>
 #include <QTcpServer>
 
 #include <gtest/gtest.h>
@@ -15,8 +16,10 @@ namespace {
 class Dialling : public ::testing::Test {
 protected:
     Dialling() {
-        QObject::connect(&m_dialer, &Dialer::connected, &m_dialer,
-                         [this](QTcpSocket* socket) { m_socket.reset(socket); });
+        QObject::connect(&m_dialer, &Dialer::connected, &m_dialer, [this](QTcpSocket* socket) {
+            socket->setParent(nullptr);
+            m_socket.reset(socket);
+        });
         QObject::connect(&m_dialer, &Dialer::failed, &m_dialer,
                          [this](QAbstractSocket::SocketError error) { m_error = error; });
     }
@@ -52,6 +55,21 @@ TEST_F(Dialling, AnAddressThatDropsPacketsDoesNotHoldUpTheNext) {
     EXPECT_EQ(m_socket->peerAddress(), QHostAddress(QHostAddress::LocalHost));
 }
 #endif
+
+TEST_F(Dialling, ASocketThatNobodyTakesIsClosedWithTheDialer) {
+    QTcpServer server;
+    ASSERT_TRUE(server.listen(QHostAddress::LocalHost));
+    auto dialer = std::make_unique<Dialer>();
+    QPointer<QTcpSocket> socket;
+    QObject::connect(dialer.get(), &Dialer::connected, &server, [&](QTcpSocket* opened) { socket = opened; });
+    dialer->dial(QStringLiteral("127.0.0.1"), server.serverPort());
+    for (const QDeadlineTimer deadline(20'000); !socket && !deadline.hasExpired();) {
+        QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
+    }
+    ASSERT_FALSE(socket.isNull());
+    dialer.reset();
+    EXPECT_TRUE(socket.isNull());
+}
 
 TEST_F(Dialling, FailsWhenEveryAddressHas) {
     QTcpServer closed;
