@@ -118,7 +118,9 @@ class Program:
     def __init__(self, stack, folder, name, arguments, take=None):
         self.name, self.log, self.megabytes = name, folder / f"{name}.log", []
         homes = {f"XDG_{kind}_HOME": str(folder / "home") for kind in ("CONFIG", "DATA", "CACHE")}
-        environment = os.environ | homes | {"QT_QPA_PLATFORM": "offscreen", "ASAN_OPTIONS": "quarantine_size_mb=16"}
+        # The sanitizer keeps each distinct allocation stack, and frames beyond Qt's, which has no frame pointers, are random.
+        sanitizer = "quarantine_size_mb=16" + (":malloc_context_size=2" if name == "window" else "")
+        environment = os.environ | homes | {"QT_QPA_PLATFORM": "offscreen", "ASAN_OPTIONS": sanitizer}
         with self.log.open("w") as log:
             output = subprocess.PIPE if take else subprocess.DEVNULL
             self.process = subprocess.Popen(arguments, env=environment, stdout=output, stderr=log, text=True)
