@@ -78,18 +78,19 @@ class Exchanges:
     """Checks that each request is there once, and that its response is about the same partitions or groups."""
 
     def __init__(self, source):
-        self.source, self.apis, self.ids = source, collections.Counter(), collections.defaultdict(list)
-        self.starts = collections.Counter()
+        self.source, self.apis = source, collections.Counter()
+        self.ids, self.predecessors = collections.Counter(), collections.Counter()
 
     def take(self, line):
         exchange = json.loads(line)
         api, request, response = (exchange.get("api") or {}).get("name"), exchange.get("request"), exchange.get("response")
         self.apis[api] += 1
-        # Ports are reused; each connection starts with ApiVersions.
-        connection = exchange["connection"]
-        self.starts[connection] += api == "ApiVersions"
+        # Connections can share a name, even at the same time: a client's port may connect to two ports of the proxy that
+        # lead to one broker. Each starts with ApiVersions, and every other request needs a predecessor of its own.
         if request is not None and not api.startswith("Sasl"):
-            self.ids[connection, self.starts[connection]].append(exchange["correlationId"])
+            connection, correlation_id = exchange["connection"], exchange["correlationId"]
+            self.ids[connection, correlation_id] += 1
+            self.predecessors[connection, correlation_id - 1] += api != "ApiVersions"
         is_mispaired = any(one["code"].startswith("CORRELATION") for one in exchange["diagnostics"])
         if is_mispaired or (request and response and self.subjects(api, request) != self.subjects(api, response)):
             problems.append(f"{self.source}: mispaired: {line[:600]}")
@@ -106,12 +107,11 @@ class Exchanges:
         return None
 
     def check_sequences(self):
-        for connection, ids in self.ids.items():
-            if sorted(ids) != list(range(min(ids), max(ids) + 1)):
-                problems.append(f"{self.source}: {connection} has {len(ids)} exchanges with ids {min(ids)} to {max(ids)}")
+        for connection, correlation_id in self.predecessors - self.ids:
+            problems.append(f"{self.source}: {connection} lacks id {correlation_id}, or repeats the next")
 
     def report(self):
-        print(f"{self.source}: {self.apis.total()} exchanges on {len(self.ids)} connections: {dict(self.apis.most_common(8))}")
+        print(f"{self.source}: {self.apis.total()} exchanges: {dict(self.apis.most_common(8))}")
 
 
 class Program:
@@ -259,7 +259,7 @@ def soak(stack, folder, seconds):
     proxied.report()
     watched.report()
     print(f"brokers: {dict(faults)}; events of the watch: {dict(events.most_common(6))}; sockets of the window: {sockets}")
-    if not 3 <= sockets <= 20 or not events["memberJoined"] or watched.apis["SaslAuthenticate"] <= len(watched.ids):
+    if not 3 <= sockets <= 20 or not events["memberJoined"] or watched.apis["SaslAuthenticate"] <= watched.apis["ApiVersions"]:
         problems.append("the window is not connected as expected, no member was seen, or nothing re-authenticated")
 
 
