@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""bscope still has every flag, exit status, JSON key and JSON value that the released program had. It may have more."""
+"""bscope still has every flag, exit status, JSON key and JSON value that the released programs had. It may have more."""
 
 import argparse
 import json
@@ -9,7 +9,8 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-RELEASED = HERE / "b457a55a"
+RELEASES = ["b457a55a", "10f86e45"]
+INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
 BATCH_INPUT = f"""\
@@ -18,7 +19,7 @@ BATCH_INPUT = f"""\
 {{"op":"decode","name":"MetadataResponse","version":1,"hex":"000000010000"}}
 not JSON
 """
-# Arguments by the name of the stored output. They run in the fixture folder, with --format json.
+# Arguments by the name of the stored output. They run in the folder INPUTS, with --format json.
 OFFLINE = {
     "apis": "apis --release 3.9.2",
     "schema": "schema FetchRequest --version 13 --release 3.9.2",
@@ -42,6 +43,12 @@ OFFLINE = {
     "recording": "recording run.bsrec",
     "recording-export": "recording data/history.bsrec --to json",
     "recording-diff": "recording run.bsrec --diff data/history.bsrec",
+    "decode-identify": f"decode {API_VERSIONS_FRAME}",
+    "offsets-diagnostics": "offsets --file logs --diagnostics",
+    "findings": "findings ../../proxy/recordings/client_per_record.bad.bsrec.xz",
+    "recording-proxy": "recording ../10f86e45/proxy.bsrec",
+    "recording-history": "recording ../10f86e45/data/history.bsrec",
+    "diagnose-config": "diagnose -b 127.0.0.1:1 -X security.protocol=TLS",
 }
 # These need a Kafka 4.4.0 that `scripts/kafka.sh seed` has filled.
 LIVE = {
@@ -54,11 +61,15 @@ LIVE = {
     "groups-describe": "groups describe shipping",
     "run": "run collection --env local",
     "recording-replay": "recording data/history.bsrec --replay",
+    "diagnose": "diagnose",
+    "topics": "topics customers",
+    "groups-lag": "groups list --lag",
+    "produce": "produce customers:0 --yes",  # last: it changes the offsets
 }
 # Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
-SENTENCE_KEYS = {"cause", "help", "hiddenBecause", "message", "note", "why", "words"}
+SENTENCE_KEYS = {"advice", "cause", "help", "hiddenBecause", "message", "next", "note", "why", "words"}
 VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
-VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs"}
+VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs", "ms", "address", "bootstrap", "brokers"}
 
 
 def kind(value):
@@ -85,7 +96,7 @@ def differences(stored, present, volatile, path="", key=""):
 
 
 def run(command):
-    return subprocess.run(command, cwd=RELEASED, input=BATCH_INPUT, capture_output=True, encoding="utf-8", check=False)
+    return subprocess.run(command, cwd=INPUTS, input=BATCH_INPUT, capture_output=True, encoding="utf-8", check=False)
 
 
 def output_of(command):
@@ -99,7 +110,7 @@ def flags_of(bscope):
     commands = re.findall(r"^  ([a-z]+)  ", overview, re.M)
     helps = {"bscope": overview} | {command: run([bscope, command, "--help"]).stdout for command in commands}
     options = {name: " ".join(re.findall(r"^  (-\S+)", text, re.M)) for name, text in helps.items()}
-    return [{name: dict.fromkeys(re.findall(r"--[a-z-]+", text), True) for name, text in options.items()}]
+    return [{name: dict.fromkeys(re.findall(r"--?[A-Za-z][a-z0-9-]*", text), True) for name, text in options.items()}]
 
 
 def bootstrap_of(broker):
@@ -117,7 +128,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bscope", type=lambda path: Path(path).resolve())
     parser.add_argument("--broker", help="run the live commands on this broker of scripts/kafka.sh")
-    parser.add_argument("--record", action="store_true", help="store what a released bscope prints")
+    parser.add_argument("--record", choices=RELEASES, help="store what this release prints, where earlier ones differ")
     options = parser.parse_args()
     check_the_comparison()
     program = [options.bscope, *(["--bootstrap", bootstrap_of(options.broker)] if options.broker else [])]
@@ -127,11 +138,14 @@ def main():
         outputs["flags"] = flags_of(options.bscope)
     problems = []
     for name, lines in outputs.items():
-        file = RELEASED / "output" / f"{name}.jsonl"
-        if options.record:
-            file.write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in lines))
-        stored = [json.loads(line) for line in file.read_text().splitlines()]
-        problems += differences(stored, lines, volatile, name)
+        files = {release: HERE / release / "output" / f"{name}.jsonl" for release in RELEASES}
+        stored = [[json.loads(line) for line in file.read_text().splitlines()] for file in files.values() if file.exists()]
+        if options.record and all(any(differences(lines, earlier, volatile)) for earlier in stored):
+            files[options.record].write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in lines))
+        elif not stored:
+            problems.append(f"{name}: no release has this output")
+        for released in stored:
+            problems += differences(released, lines, volatile, name)
     print("\n".join(problems) or f"{len(outputs)} outputs are compatible")
     return 1 if problems else 0
 

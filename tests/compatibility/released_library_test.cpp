@@ -10,13 +10,15 @@
 namespace brokerscope {
 namespace {
 
-std::vector<std::string> releasedList(const std::string& name) {
-    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/b457a55a/" + name);
+std::vector<std::string> releasedList(const std::string& name, const std::string& release = "b457a55a") {
+    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/" + release + '/' + name);
     return {std::istream_iterator<std::string>(file), {}};
 }
 
 TEST(ReleasedLibrary, EveryIncludePathResolves) {
-    const auto headers = releasedList("headers.txt");
+    auto headers = releasedList("headers.txt");
+    std::ranges::copy(releasedList("headers.txt", "10f86e45"), std::back_inserter(headers));
+    ASSERT_THAT(headers, ::testing::Contains("core/proxy/proxy.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/workbench/hanging_producers.h"));
     for (const std::string& header : headers) {
         EXPECT_TRUE(std::filesystem::exists(BROKERSCOPE_SOURCE_DIR "/" + header) ||
@@ -34,6 +36,14 @@ TEST(ReleasedLibrary, EveryDiagnosticCodeHasItsEnumerator) {
         codes.emplace_back(messageCode(static_cast<MessageId>(id)));
     }
     EXPECT_EQ(codes, releasedList("diagnostic_codes.txt"));
+}
+
+TEST(ReleasedLibrary, EveryLaterDiagnosticCodeHasItsMessage) {
+    const auto codes = releasedList("diagnostic_codes.txt", "10f86e45");
+    ASSERT_THAT(codes, ::testing::Contains("PROXY_NO_RESPONSE"));
+    for (const std::string& code : codes) {
+        EXPECT_EQ(messageCode(messageIdOf(code)), code);
+    }
 }
 
 }  // namespace

@@ -1,11 +1,15 @@
-// What the window of commit b457a55a stored opens whole. cli_output_test.py covers recordings, and runs the collection.
+// What the released windows stored opens whole. cli_output_test.py covers recordings, and runs the collection.
 #include "app/gui/stored_settings.h"
 #include "core/collections/collection.h"
 #include "core/collections/draft_file.h"
 #include "core/exchange/exchange_history.h"
+#include "core/proxy/fault_rule.h"
+#include "core/security/client_config.h"
 #include "core/value/draft_json.h"
+#include "core/workbench/client_settings.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/history/request_history.h"
+#include "ui/pages/proxy/proxy_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
 
@@ -24,8 +28,8 @@ namespace {
 // On a copy, because opening a history writes to it.
 class ReleasedFiles : public ::testing::Test {
 protected:
-    ReleasedFiles() {
-        std::filesystem::copy(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/b457a55a", m_folder.path().toStdString(),
+    explicit ReleasedFiles(const std::string& release = "b457a55a") {
+        std::filesystem::copy(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/" + release, m_folder.path().toStdString(),
                               std::filesystem::copy_options::recursive);
         QCoreApplication::setOrganizationName(QStringLiteral("brokerscope"));
         QCoreApplication::setApplicationName(QStringLiteral("brokerscope"));
@@ -138,6 +142,59 @@ TEST_F(ReleasedFiles, TheWindowStartsFromThem) {
     const ComposePage& compose = window.compose();
     ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 15 && window.compose().history().file(); }, 30'000));
     EXPECT_EQ(window.compose().history().file()->list()->size(), 2U);
+}
+
+class FilesOf10f86e45 : public ReleasedFiles {
+protected:
+    FilesOf10f86e45() : ReleasedFiles("10f86e45") {}
+};
+
+TEST_F(FilesOf10f86e45, Profiles) {
+    QList<Profile> profiles = loadProfiles(path("config/brokerscope/profiles.json")).value();
+    ASSERT_EQ(profiles.size(), 2);
+    EXPECT_EQ(profiles[1].config, QStringLiteral("/srv/kafka/client.properties"));
+    Profile& staging = profiles[0];
+    EXPECT_EQ(staging.id, QStringLiteral("3b0d6c1e-52a4-4f0b-9d57-6a1f0c2e8b44"));
+    EXPECT_TRUE(staging.unknownKeys.isEmpty());
+    ASSERT_EQ(staging.secrets, QStringList{QStringLiteral("sasl.password")});
+    staging.secretValues.insert(staging.secrets[0], QStringLiteral("made-up"));
+    const ClusterSettings settings = staging.clusterSettings().value();
+    EXPECT_TRUE(settings.readOnly);
+    EXPECT_EQ(settings.clientId, "ops-tool");
+    EXPECT_EQ(settings.resolve.at(settings.bootstrap.at(0)).toString(), "127.0.0.1:29093");
+    EXPECT_EQ(securityProtocolName(securityOf(settings)), "SASL_SSL");
+    EXPECT_EQ(staging.clientConfig()->text("sasl.username"), "alice");
+}
+
+TEST_F(FilesOf10f86e45, TheKeysOfKeychainEntriesKeepTheirMeaning) {
+    for (const char* key : {"ssl.truststore.password", "ssl.keystore.password", "ssl.keystore.key", "ssl.key.password",
+                            "sasl.password", "sasl.oauthbearer.token", "sasl.oauthbearer.client.secret"}) {
+        Profile profile;
+        profile.secretValues.insert(QLatin1String(key), QStringLiteral("made-up"));
+        EXPECT_EQ(profile.clientConfig().value().text(key), "made-up");
+        EXPECT_TRUE(ClientConfig::isSupported(key) && ClientConfig::isSecret(key)) << key;
+    }
+}
+
+TEST_F(FilesOf10f86e45, FaultRules) {
+    QFile file(path("faults.rules"));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const auto rules = parseFaultRules(file.readAll().toStdString(), SchemaRegistry::embedded()).value();
+    ASSERT_EQ(rules.size(), 12U);
+    EXPECT_EQ(std::tuple(rules[0].action, rules[0].errorCode, rules[0].count), std::tuple(FaultAction::Error, 6, 3U));
+    EXPECT_EQ(std::tuple(rules[1].isOnResponse, rules[1].delayMs, rules[1].probability, rules[1].durationMs),
+              std::tuple(true, 200.0, 0.1, 30'000.0));
+    EXPECT_EQ(rules[5].caps, (VersionCaps{{0, 7}, {1, 11}}));
+}
+
+TEST_F(FilesOf10f86e45, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    EXPECT_TRUE(window.proxy().state().contains("api:Produce topic:orders => error NOT_LEADER_OR_FOLLOWER count=3"));
+    ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 60 && compose.history().file(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->list()->size(), 1U);
 }
 
 }  // namespace
