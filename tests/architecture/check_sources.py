@@ -22,9 +22,14 @@ def sources(root, tops=("core", "ui", "app")):
                 yield path
 
 
+def owner_of(path):
+    """The folder that a file counts as part of: `detail/` in core/ belongs to the folder above it."""
+    return path.parent.parent if path.parent.name == "detail" and "core" in path.parts else path.parent
+
+
 def folder_of(root, path):
     """The folder of the library or test program that the file is compiled into."""
-    parent = path.parent.relative_to(root)
+    parent = owner_of(path).relative_to(root)
     for folder in SUBFOLDERS:
         for candidate in (folder, f"tests/unit/{folder}"):
             if parent.is_relative_to(candidate):
@@ -33,7 +38,7 @@ def folder_of(root, path):
 
 
 def subfolder_of(root, path):
-    return path.parent.relative_to(root / folder_of(root, path)).as_posix()
+    return owner_of(path).relative_to(root / folder_of(root, path)).as_posix()
 
 
 def library_of(name):
@@ -169,7 +174,7 @@ def format(root):
 
 def file_map(root):
     text = (root / "docs/architecture.md").read_text()
-    folders = {name for p in sources(root) for name in (folder_of(root, p), p.parent.relative_to(root).as_posix())}
+    folders = {name for p in sources(root) for name in (folder_of(root, p), owner_of(p).relative_to(root).as_posix())}
     named = set(re.findall(r"^\| `([a-z_/]+)` \|", text, re.M))
     for folder in sorted(folders - named):
         yield f"docs/architecture.md: the file map lacks {folder}"
