@@ -135,9 +135,10 @@ BROKERSCOPE_MESSAGE(SaslTokenUnanswered, "SASL_TOKEN_UNANSWERED",
 BROKERSCOPE_MESSAGE(FetchSession, "FETCH_SESSION", "fetch session {0}: {1}")  // {0} session id, {1} what is known of it
 // {0} what it looks like, {1} " 127.0.0.1:9092" where it is known
 BROKERSCOPE_MESSAGE(NotKafka, "NOT_KAFKA", "the peer{1} does not use the Kafka protocol: {0}")
-BROKERSCOPE_MESSAGE(ConnectRefused, "CONNECT_FAILED", "cannot connect to {0}: {1}")  // {0} address, {1} reason
-BROKERSCOPE_MESSAGE(HostUnknown, "HOST_UNKNOWN", "cannot resolve host {0}: {1}")     // {0} host, {1} reason
-BROKERSCOPE_MESSAGE(TimedOut, "TIMED_OUT", "{0}: no response within {1:ms}")         // {0} what, {1} ms
+// {2} of these three is optional: further sentences, starting with ". "
+BROKERSCOPE_MESSAGE(ConnectRefused, "CONNECT_FAILED", "cannot connect to {0}: {1}{2}")  // {0} address, {1} reason
+BROKERSCOPE_MESSAGE(HostUnknown, "HOST_UNKNOWN", "cannot resolve host {0}: {1}{2}")     // {0} host, {1} reason
+BROKERSCOPE_MESSAGE(TimedOut, "TIMED_OUT", "{0}: no response within {1:ms}{2}")         // {0} what, {1} ms
 // {0} address, {1} cause
 BROKERSCOPE_MESSAGE(ConnectionClosed, "CONNECTION_CLOSED", "{0} closed the connection without a response: {1}")
 // {0} broker, {1} first byte that does not decode, {2} reason
@@ -408,3 +409,7 @@ BROKERSCOPE_MESSAGE(ProxyNoResponse, "PROXY_NO_RESPONSE", "no response: {0}")  /
 BROKERSCOPE_MESSAGE(TopicIdUnknown, "TOPIC_ID_UNKNOWN", "the cluster metadata has no ID for topic {0}, which v{1} needs: sending the zero ID")
 BROKERSCOPE_MESSAGE(SeveralLeaders, "SEVERAL_LEADERS", "the partitions are led by brokers {0}, but a request goes to one broker, which rejects the partitions of the others")
 BROKERSCOPE_MESSAGE(OneCoordinator, "ONE_COORDINATOR", "{0} covers only the broker that receives it, one of {1}; send it to each broker for a complete list")
+// {0} evidence with both ids, {1} next step
+BROKERSCOPE_MESSAGE(ClusterMismatch, "CLUSTER_MISMATCH", "{0}. {1}")
+BROKERSCOPE_MESSAGE(BrokerMismatch, "BROKER_MISMATCH", "{0}. {1}")
+BROKERSCOPE_MESSAGE(PossibleSaslToken, "POSSIBLE_SASL_TOKEN", "this frame has no request header and may be a SASL token, so it is masked; brokers accept raw tokens only after SaslHandshake v0")

@@ -5,6 +5,7 @@
 #include "core/codec/null_sink.h"
 #include "core/exchange/exchange_walk.h"
 #include "core/exchange/no_response.h"
+#include "core/exchange/sasl_token.h"
 #include "core/exchange/unanswered_request.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
@@ -88,7 +89,8 @@ void ConnectionDecoder::requestFrame(std::shared_ptr<const ByteBuffer> frame, co
 }
 
 void ConnectionDecoder::read(Exchange& exchange, bool isToken) {
-    const FrameFacts facts = isToken ? FrameFacts() : frameFacts(*exchange.request);
+    const bool isStray = !isToken && m_sasl.takesStrayToken(*exchange.request);
+    const FrameFacts facts = isToken || isStray ? FrameFacts() : frameFacts(*exchange.request);
     exchange.apiKey = facts.apiKey;
     exchange.apiVersion = facts.apiVersion;
     exchange.correlationId = facts.correlationId;
@@ -97,6 +99,11 @@ void ConnectionDecoder::read(Exchange& exchange, bool isToken) {
     exchange.notes.clear();
     exchange.malformed.reset();
     exchange.requestDiagnostics = 0;
+    if (isStray) {
+        exchange.saslMechanism = kUnknownSaslMechanism;
+        exchange.notes.push_back(pairingNote(Severity::Warning, message::kPossibleSaslToken, {}));
+        return;
+    }
     if (isToken) {
         exchange.saslMechanism = m_sasl.mechanism();
         exchange.notes.push_back(
@@ -110,7 +117,8 @@ void ConnectionDecoder::read(Exchange& exchange, bool isToken) {
 
 void ConnectionDecoder::readAgain(WaitingIterator from, bool asTokens) {
     for (auto waiting = from; waiting != m_waiting.end();) {
-        const bool differs = waiting->exchange.saslMechanism.has_value() != asTokens;
+        const bool differs = waiting->exchange.saslMechanism.has_value() != asTokens ||
+                             (asTokens && waiting->exchange.saslMechanism == kUnknownSaslMechanism);
         if (differs) {
             read(waiting->exchange, asTokens);
         }
@@ -193,7 +201,8 @@ ConnectionDecoder::WaitingIterator ConnectionDecoder::findWaiting(std::int32_t c
 }
 
 ConnectionDecoder::WaitingIterator ConnectionDecoder::findToken() {
-    if (!m_sasl.hasBegun()) {
+    // Some servers respond to a token without a handshake.
+    if (!m_sasl.hasBegun() && (m_waiting.size() != 1 || !m_waiting.front().exchange.saslMechanism)) {
         return m_waiting.end();
     }
     return std::find_if(m_waiting.begin(), m_waiting.end(),
@@ -249,7 +258,9 @@ void ConnectionDecoder::beginTokens(const Exchange& handshake) {
 
 void ConnectionDecoder::answerToken(WaitingIterator found, const TimedFrame& frame) {
     Exchange exchange = answered(found, frame);
-    noteServerToken(exchange);
+    if (m_sasl.hasBegun()) {
+        noteServerToken(exchange);
+    }
     finish(std::move(exchange));
     if (!m_sasl.tokensFlow()) {
         // Sent before the last server token was there, and taken for tokens.

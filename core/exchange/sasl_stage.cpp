@@ -1,6 +1,8 @@
 #include "core/exchange/sasl_stage.h"
 
+#include "core/exchange/frame_facts.h"
 #include "core/exchange/sasl_token.h"
+#include "core/schema/api_keys.h"
 
 #include <algorithm>
 #include <array>
@@ -25,6 +27,7 @@ void SaslStage::begin(std::string mechanism) {
     m_serverTokens = 0;
     m_tokensFlow = true;
     m_hasBegun = true;
+    m_followsHandshake = false;
 }
 
 bool SaslStage::takesFromClient(ByteView frame) {
@@ -32,6 +35,17 @@ bool SaslStage::takesFromClient(ByteView frame) {
         m_tokensFlow = false;
     }
     return m_tokensFlow;
+}
+
+bool SaslStage::takesStrayToken(ByteView frame) {
+    // A malformed SaslAuthenticate, or a newer one, is masked as a request.
+    const auto apiKey = frameFacts(frame).apiKey;
+    if (mayBeSaslToken(m_registry, frame) ||
+        (m_followsHandshake && apiKey != kSaslAuthenticateKey && !readsAsRequest(m_registry, frame))) {
+        return true;
+    }
+    m_followsHandshake = apiKey == api_key::kSaslHandshake;
+    return false;
 }
 
 void SaslStage::tookFromServer(ByteView frame) {

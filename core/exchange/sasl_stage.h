@@ -34,6 +34,10 @@ public:
 
     // Whether the client's next frame is a token; ends the stage where it is not.
     bool takesFromClient(ByteView frame);
+    // Whether a frame that takesFromClient() did not take must be masked like a token: mayBeSaslToken(), or anything
+    // but a request right after a SaslHandshake, whatever its version and outcome. Call it for each such frame in
+    // order.
+    bool takesStrayToken(ByteView frame);
     // A server token came, whole frame; ends the stage where it was the last one. Only while tokens flow.
     void tookFromServer(ByteView frame);
 
@@ -43,6 +47,7 @@ private:
     std::uint32_t m_serverTokens = 0;
     bool m_tokensFlow = false;
     bool m_hasBegun = false;
+    bool m_followsHandshake = false;
 };
 
 }  // namespace brokerscope

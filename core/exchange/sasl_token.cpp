@@ -1,10 +1,13 @@
 #include "core/exchange/sasl_token.h"
 
 #include "core/base/utf8.h"
+#include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/field_meaning.h"
 #include "core/schema/schema_loader.h"
 #include "core/value/value_tree.h"
+
+#include <algorithm>
 
 namespace brokerscope {
 namespace {
@@ -23,6 +26,17 @@ std::shared_ptr<const MessageLayout> makeLayout() {
     spec->root.fields.front().meaning = meaning.get();
     spec->meanings = std::move(meaning);
     return MessageLayout::make(spec, 0);
+}
+
+// Separators are NUL in PLAIN, which has two, and ^A in OAUTHBEARER. Some clients end with a line break or another NUL.
+bool isTokenText(ByteView bytes) {
+    constexpr std::ptrdiff_t kMaxNuls = 3;
+    const auto isPrintable = [](std::uint8_t byte) { return byte >= ' ' && byte != 0xff; };
+    const auto isAllowed = [&](std::uint8_t byte) {
+        return isPrintable(byte) || byte <= 1 || byte == '\t' || byte == '\r' || byte == '\n';
+    };
+    return std::ranges::all_of(bytes, isAllowed) && std::ranges::count(bytes, 0) <= kMaxNuls &&
+           2 * std::ranges::count_if(bytes, isPrintable) > std::ssize(bytes);
 }
 
 }  // namespace
@@ -52,6 +66,18 @@ bool readsAsRequest(const SchemaRegistry& registry, ByteView frame) {
     }
     const auto size = static_cast<std::size_t>(length);
     return size <= rest.size() && !firstInvalidUtf8(rest.first(size));
+}
+
+bool mayBeSaslToken(const SchemaRegistry& registry, ByteView frame) {
+    constexpr std::uint8_t kGssInitialToken = 0x60;  // RFC 2743, section 3.1
+    const ByteView content = frame.subspan(std::min(frame.size(), kFrameSizeBytes));
+    if (content.empty() || (content.front() != kGssInitialToken && !isTokenText(content))) {
+        return false;
+    }
+    // Text in place of the size is another protocol, which users need to see, unless it has a token's separators.
+    const bool isOtherProtocol = frame.front() >= ' ' && !asText(frame).starts_with("n,") &&
+                                 std::ranges::none_of(frame, [](std::uint8_t byte) { return byte <= 1; });
+    return !isOtherProtocol && !readsAsRequest(registry, frame);
 }
 
 }  // namespace brokerscope

@@ -16,4 +16,18 @@ std::shared_ptr<const MessageLayout> saslTokenLayout();
 // within the frame and is text. False for anything shorter than a header.
 bool readsAsRequest(const SchemaRegistry& registry, ByteView frame);
 
+// Whether a client's frame outside a SASL exchange may be a token all the same: it is no request, and it is text, as
+// the tokens of PLAIN, SCRAM, OAUTHBEARER and AWS_MSK_IAM are, or starts like a GSS-API token. A request of an unknown
+// API or version is neither: its header has several zero and control bytes.
+bool mayBeSaslToken(const SchemaRegistry& registry, ByteView frame);
+
+inline constexpr std::int16_t kSaslAuthenticateKey = 36;
+
+// Exchange::saslMechanism of such a frame.
+inline constexpr std::string_view kUnknownSaslMechanism = "?";
+
+namespace message {
+extern const MessageId kPossibleSaslToken;
+}
+
 }  // namespace brokerscope

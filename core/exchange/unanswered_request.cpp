@@ -1,5 +1,7 @@
 #include "core/exchange/unanswered_request.h"
 
+#include "core/exchange/sasl_token.h"
+
 namespace brokerscope {
 
 TransportError whyUnanswered(const SchemaRegistry& registry, const TransportError& error, const Exchange& exchange,
@@ -13,6 +15,10 @@ TransportError whyUnanswered(const SchemaRegistry& registry, const TransportErro
             CloseCause{CloseReason::UnexpectedClose,
                        "it stopped after " + std::to_string(exchange.response->size()) + " bytes of the response",
                        {}};
+    } else if (exchange.saslMechanism == kUnknownSaslMechanism) {
+        // The usual sentence quotes the first bytes as API key and version.
+        closed.cause = CloseCause{
+            closeCause(registry, *exchange.request, peer).reason, "the frame has no valid request header", {}};
     } else if (exchange.saslMechanism) {
         closed.cause =
             CloseCause{CloseReason::UnexpectedClose, "brokers close the connection when they reject a SASL token", {}};

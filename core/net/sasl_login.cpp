@@ -3,6 +3,7 @@
 #include "core/base/control_characters.h"
 #include "core/base/utf8.h"
 #include "core/exchange/request_frame.h"
+#include "core/exchange/sasl_token.h"
 #include "core/net/connection_security.h"
 #include "core/net/connection_settings.h"
 #include "core/schema/api_keys.h"
@@ -14,7 +15,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int16_t kSaslAuthenticateKey = 36;
 constexpr std::int64_t kUnsupportedSaslMechanism = 33;
 constexpr std::int64_t kIllegalSaslState = 34;
 constexpr std::size_t kMaxSaslMessages = 20;
