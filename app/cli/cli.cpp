@@ -73,10 +73,15 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
            "Client ID in request headers (default bscope)")
         ->group(kConnection)
         ->type_name("ID");
-    app.add_option("--resolve", options.resolve, "Connect to the second address instead of the first (repeatable)")
+    app.add_option("--resolve", options.resolve,
+                   "Connect to the second address instead of the first; * matches or keeps a host or port (repeatable)")
         ->group(kConnection)
         ->type_name("HOST:PORT=HOST:PORT")
         ->allow_extra_args(false);
+    app.add_option("--socks5", options.socks5,
+                   "Reach brokers through a SOCKS5 proxy, such as ssh -D; it resolves their names")
+        ->group(kConnection)
+        ->type_name("[USER:PASSWORD@]HOST:PORT");
     app.add_flag(
            "--read-only", options.readOnly,
            "Refuse requests that change the cluster, including coordinator lookups that would create an internal topic")

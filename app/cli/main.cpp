@@ -46,6 +46,7 @@ int main(int argc, char** argv) {
                                           isTerminal(StandardStream::Input),
                                           isTerminal(StandardStream::Output),
                                           wantsNoColor() || !hasColours,
-                                          isTerminal(StandardStream::Error)};
+                                          isTerminal(StandardStream::Error),
+                                          stderr};
     return brokerscope::runCli({argv + 1, argv + argc}, streams);
 }

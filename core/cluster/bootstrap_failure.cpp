@@ -1,14 +1,16 @@
 #include "core/cluster/bootstrap_failure.h"
 
 #include "core/security/security_error.h"
+#include "core/topology/detail/cluster_identity.h"
 
 #include <algorithm>
 
 namespace brokerscope {
 
 TransportError bootstrapFailure(const std::vector<AddressFailure>& failures) {
-    const auto refused =
-        std::ranges::find_if(failures, [](const AddressFailure& one) { return isSecurityError(one.error.error.id); });
+    const auto refused = std::ranges::find_if(failures, [](const AddressFailure& one) {
+        return isSecurityError(one.error.error.id) || isMismatch(one.error.error);
+    });
     if (refused != failures.end()) {
         return refused->error;
     }

@@ -13,8 +13,8 @@ struct AddressFailure {
 };
 
 // Why none of the bootstrap addresses could be used; `failures` are theirs, in the order in which they were tried. One
-// failure is itself, and so is the first TLS or SASL failure among several; others become NoBroker with the address
-// and reason of each, none NoBroker.
+// failure is itself, and so is the first TLS or SASL failure or mismatch among several; others become NoBroker with the
+// address and reason of each, none NoBroker.
 TransportError bootstrapFailure(const std::vector<AddressFailure>& failures);
 
 }  // namespace brokerscope

@@ -3,7 +3,9 @@
 #include "core/base/limits.h"
 #include "core/schema/schema_registry.h"
 #include "core/security/connection_step.h"
+#include "core/topology/address_mapping.h"
 #include "core/topology/endpoint.h"
+#include "core/topology/socks5_proxy.h"
 
 #include <chrono>
 #include <map>
@@ -13,6 +15,7 @@
 
 namespace brokerscope {
 
+class ClusterIdentity;
 class ConnectionSecurity;
 class VersionFallbacks;
 
@@ -21,7 +24,7 @@ struct ClusterSettings {
     std::vector<Endpoint> bootstrap;            // tried in this order
     std::string clientId = "brokerscope";       // ClientId of request headers
     std::chrono::milliseconds timeout{30'000};  // of every request, connecting and negotiation included
-    std::map<Endpoint, Endpoint> resolve;       // connect to the second where the first is meant
+    AddressMappings resolve;                    // connect to the second where the first is meant
     bool negotiate = true;                      // ask ApiVersions first on every connection
     bool readOnly = false;                      // refuse requests that change the cluster
     Limits limits;
@@ -30,6 +33,11 @@ struct ClusterSettings {
     std::shared_ptr<ConnectionSecurity> security = {};  // null: PLAINTEXT
     StepObserver onStep = {};                           // gets the steps of every connection; may be empty
     std::shared_ptr<VersionFallbacks> fallbacks = {};   // shared by all connections; a workbench makes its own
+    std::optional<Socks5Proxy> socks5 = {};
+    // Connections are verified against it; null: none are. A workbench creates its own, a proxy where there is none.
+    std::shared_ptr<ClusterIdentity> identity = {};
+    // Called in the network thread, repeatedly, while an advertised address that has never worked is still being tried.
+    std::function<void(const Endpoint&, const Error&)> onUnusableBroker = {};
 };
 
 }  // namespace brokerscope

@@ -1,8 +1,14 @@
 #include "core/cluster/connection_pool.h"
 
+#include "core/cluster/reconnect_backoff.h"
 #include "core/net/connection_ids.h"
+#include "core/net/connection_security.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/detail/cluster_identity.h"
+#include "core/topology/node_values.h"
 
 #include <QMetaObject>
+#include <QPointer>
 #include <QTimer>
 
 #include <algorithm>
@@ -40,16 +46,81 @@ ConnectionPool::Entry& ConnectionPool::entryFor(const Endpoint& endpoint) {
     settings.security = m_settings.security;
     settings.onStep = m_settings.onStep;
     settings.nextConnectionId = nextConnectionId;
-    const auto resolved = m_settings.resolve.find(endpoint);
-    const Endpoint& address = resolved != m_settings.resolve.end() ? resolved->second : endpoint;
+    settings.socks5 = m_settings.socks5;
+    settings.identity = mustVerify(endpoint) ? m_settings.identity : nullptr;
+    const Endpoint address = mappedAddress(m_settings.resolve, endpoint);
     if (address != endpoint) {
         settings.dialled = address;
     }
     entry.connection = new Connection(m_registry, std::move(settings), address, this);
     follow(endpoint, entry.connection);
+    watchDialling(endpoint, entry.connection);
     // Later, so that no callback comes from within prepare() or send().
     QMetaObject::invokeMethod(entry.connection, &Connection::open, Qt::QueuedConnection);
     return entry;
+}
+
+// A user who skips the negotiation or the login sends the first request to a bootstrap server by hand.
+bool ConnectionPool::mustVerify(const Endpoint& endpoint) const {
+    const bool isManual =
+        !m_settings.negotiate || (m_settings.security != nullptr && m_settings.security->settings().skipsLogin);
+    return m_settings.identity != nullptr && !(isManual && m_settings.identity->isBootstrap(endpoint));
+}
+
+// Here, so that no flow or planner can act on an advertised address before the cluster id is known.
+void ConnectionPool::learnIdentity(const Exchange& exchange) {
+    ClusterIdentity* const identity = m_settings.identity.get();
+    const bool isMetadata = exchange.apiKey == api_key::kMetadata;
+    if ((!isMetadata && exchange.apiKey != api_key::kDescribeCluster) || !exchange.internal || identity == nullptr ||
+        identity->clusterId() || !identity->isBootstrap(exchange.broker) || failureOf(exchange) ||
+        refusalOf(exchange)) {
+        return;
+    }
+    const NodeRef body = bodyOf(responseTree(m_registry, exchange, m_settings.schemas, m_settings.limits));
+    const ClusterSnapshot cluster = isMetadata ? snapshotFromMetadata(body) : snapshotFromDescribeCluster(body);
+    identity->learn(cluster, exchange.broker);
+    for (const BrokerInfo& broker : cluster.brokers) {
+        m_brokerIds.try_emplace(broker.endpoint, broker.id);
+    }
+    // The open connections are unverified. Even this one may lead to another broker than the one with its address.
+    std::erase_if(m_entries, [&](const auto& item) {
+        const auto& [endpoint, entry] = item;
+        const bool isDoubtful = endpoint != exchange.broker ||
+                                (cluster.brokers.size() > 1 && soleBrokerAt(cluster.brokers, endpoint) >= 0 &&
+                                 IdentityCheck::canVerifyBroker(m_registry, entry.versions.get(), m_settings.schemas));
+        const bool isReplaced = entry.ready && isDoubtful && !cluster.clusterId.empty() && mustVerify(endpoint);
+        if (isReplaced) {
+            leave(entry.connection);
+        }
+        return isReplaced;
+    });
+}
+
+// Retries, and an address that drops packets, end only at the timeout; users get the likely cause long before.
+void ConnectionPool::watchDialling(const Endpoint& endpoint, Connection* connection) {
+    static constexpr auto kAfter =
+        std::chrono::ceil<std::chrono::milliseconds>(std::chrono::nanoseconds(kStalledAfterNs));
+    if (m_settings.identity == nullptr || m_settings.identity->wasReached(endpoint)) {
+        return;
+    }
+    QTimer::singleShot(kAfter, this, [this, endpoint, attempt = QPointer(connection)] {
+        if (attempt != nullptr && attempt->isDialling()) {
+            const auto slow =
+                failure(MessageId::TimedOut, {"connecting to " + endpoint.toString(), std::to_string(kAfter.count())});
+            m_settings.identity->noteFailure(endpoint, slow.value(), true);
+        }
+        if (const auto problems = m_settings.identity->problems();
+            m_settings.onUnusableBroker && problems.contains(endpoint)) {
+            m_settings.onUnusableBroker(endpoint, problems.at(endpoint).error);
+        }
+    });
+}
+
+TransportError ConnectionPool::explained(const Endpoint& endpoint, TransportError error) const {
+    if (m_settings.identity != nullptr) {
+        error.error = m_settings.identity->noteFailure(endpoint, std::move(error.error));
+    }
+    return error;
 }
 
 void ConnectionPool::follow(const Endpoint& endpoint, Connection* connection) {
@@ -69,12 +140,14 @@ void ConnectionPool::follow(const Endpoint& endpoint, Connection* connection) {
             m_entries.erase(entry);
             leave(connection);
         }
+        learnIdentity(exchange);
         exchangeFinished(exchange);
     });
-    connect(connection, &Connection::notSent, this,
-            [this](quint64 token, const TransportError& error) { answer(token, tl::unexpected(error)); });
+    connect(connection, &Connection::notSent, this, [this, endpoint](quint64 token, const TransportError& error) {
+        answer(token, tl::unexpected(explained(endpoint, error)));
+    });
     connect(connection, &Connection::ended, this, [this, endpoint, connection](const TransportError& error) {
-        connectionEnded(endpoint, connection, error);
+        connectionEnded(endpoint, connection, explained(endpoint, error));
     });
 }
 
@@ -113,6 +186,9 @@ void ConnectionPool::connectionReady(const Endpoint& endpoint, const std::shared
     Entry& entry = m_entries[endpoint];
     entry.ready = true;
     m_reached.insert(endpoint);
+    if (m_settings.identity != nullptr) {
+        m_settings.identity->noteReached(endpoint);
+    }
     entry.versions = versions;
     for (const Prepared& callback : std::exchange(entry.waiting, {})) {
         callback(versions);
@@ -129,6 +205,10 @@ void ConnectionPool::connectionEnded(const Endpoint& endpoint, Connection* conne
         if (!wasReady && m_reached.erase(endpoint) > 0) {
             storeOutage(endpoint, error);
         }
+    }
+    // The address may have passed to another broker: the next connection goes by the current metadata.
+    if (error.error.id == message::kBrokerMismatch && !m_settings.identity->isBootstrap(endpoint)) {
+        m_brokerIds.erase(endpoint);
     }
     // What was handed over by queued calls and not yet taken is told by the ended machine as not sent, before this
     // deletion.

@@ -23,6 +23,8 @@ namespace brokerscope {
 // network thread; callbacks are called there, never from within the call that gives them.
 // Where an address that was reached cannot be reached again, the store gets an exchange without bytes that says why,
 // once an outage.
+// With an identity in the settings, every connection is verified before it is used, except the one whose Metadata
+// response sets the cluster id.
 class ConnectionPool : public QObject {
     Q_OBJECT
 
@@ -57,6 +59,10 @@ private:
     };
 
     Entry& entryFor(const Endpoint& endpoint);
+    bool mustVerify(const Endpoint& endpoint) const;
+    void learnIdentity(const Exchange& exchange);
+    void watchDialling(const Endpoint& endpoint, Connection* connection);
+    TransportError explained(const Endpoint& endpoint, TransportError error) const;
     void follow(const Endpoint& endpoint, Connection* connection);
     void connectionReady(const Endpoint& endpoint, const std::shared_ptr<const BrokerVersions>& versions);
     void connectionEnded(const Endpoint& endpoint, Connection* connection, const TransportError& error);

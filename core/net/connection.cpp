@@ -6,20 +6,6 @@
 #include <utility>
 
 namespace brokerscope {
-namespace {
-
-// `address` is what was dialled, where --resolve has it elsewhere than the broker says.
-Error socketError(QAbstractSocket::SocketError error, const Endpoint& broker, const Endpoint& address,
-                  const QString& reason) {
-    const std::string text = reason.toStdString();
-    const std::string at = address == broker ? std::string() : " at " + address.toString();
-    if (error == QAbstractSocket::HostNotFoundError) {
-        return {MessageId::HostUnknown, {at.empty() ? broker.host : broker.host + at, text}, std::nullopt, {}};
-    }
-    return {MessageId::ConnectRefused, {broker.toString() + at, text}, std::nullopt, {}};
-}
-
-}  // namespace
 
 StreamTime currentTime() {
     using namespace std::chrono;
@@ -31,7 +17,8 @@ Connection::Connection(const SchemaRegistry& registry, ConnectionSettings settin
     : QObject(parent)
     , m_machine(registry, settings)
     , m_address(std::move(address))
-    , m_broker(std::move(settings.broker)) {}
+    , m_broker(std::move(settings.broker))
+    , m_socks5(std::move(settings.socks5)) {}
 
 void Connection::open() {
     handle(connection_event::Open{});
@@ -69,9 +56,9 @@ void Connection::perform(connection_command::OpenSocket&) {
     m_dialer = new Dialer(this);
     connect(m_dialer, &Dialer::connected, this, &Connection::socketConnected);
     connect(m_dialer, &Dialer::failed, this, [this](QAbstractSocket::SocketError error, const QString& reason) {
-        handle(connection_event::SocketFailed{socketError(error, m_broker, m_address, reason)});
+        handle(connection_event::SocketFailed{dialError(error, m_broker, m_address, reason)});
     });
-    m_dialer->dial(QString::fromStdString(m_address.host), m_address.port);
+    m_dialer->dial(m_address, m_socks5);
 }
 
 void Connection::socketConnected(QTcpSocket* socket) {

@@ -35,6 +35,7 @@ public:
     // The node behind it became known, for exchanges that finish from now on.
     void nameBroker(std::int32_t brokerId);
 
+    bool isDialling() const { return m_machine.isDialling(); }
     bool isReady() const { return m_machine.isReady(); }
     bool hasEnded() const { return m_machine.hasEnded(); }
 
@@ -67,6 +68,7 @@ private:
     std::unordered_map<std::uint64_t, std::unique_ptr<QTimer>> m_timers;  // by TimerId
     Endpoint m_address;
     Endpoint m_broker;
+    std::optional<Socks5Proxy> m_socks5;
     Dialer* m_dialer = nullptr;            // a child; of the socket that is being opened
     std::unique_ptr<QTcpSocket> m_socket;  // once it is connected
     struct Written {

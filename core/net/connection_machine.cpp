@@ -5,6 +5,7 @@
 #include "core/net/connection_security.h"
 #include "core/net/tls_layer.h"
 #include "core/schema/api_keys.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/topology/node_values.h"
 #include "core/topology/own_versions.h"
 
@@ -18,6 +19,7 @@ constexpr int kSoftwareNameSince = 3;
 constexpr std::uint64_t kNegotiationToken = UINT64_MAX;
 constexpr std::uint64_t kLoginToken = UINT64_MAX - 1;
 constexpr std::uint64_t kMaskedLoginToken = UINT64_MAX - 2;
+constexpr std::uint64_t kIdentityToken = UINT64_MAX - 3;
 constexpr std::int64_t kCredentialsPollNs = 2'000'000;
 
 bool isOfLogin(const Exchange& exchange) {
@@ -235,7 +237,11 @@ void ConnectionMachine::on(const connection_event::Written& event) {
 void ConnectionMachine::deliverFinished() {
     std::optional<Exchange> versions;
     std::optional<Exchange> login;
+    std::optional<Exchange> identity;
     for (Exchange& exchange : m_decoder->take()) {
+        if (exchange.token == kIdentityToken) {
+            identity = exchange;
+        }
         if (m_login != nullptr && isOfLogin(exchange)) {
             login = exchange;
         }
@@ -251,12 +257,14 @@ void ConnectionMachine::deliverFinished() {
         end(*versions->failure);
     } else if (login) {
         continueLogin(m_login->take(*login));
+    } else if (identity && m_state == State::Verifying) {
+        continueVerifying(m_check->take(*identity));
     }
 }
 
 void ConnectionMachine::tellFinished(Exchange exchange) {
     exchange.isRequestMasked = exchange.token == kMaskedLoginToken;
-    if (exchange.token == kNegotiationToken || isOfLogin(exchange)) {
+    if (exchange.token == kNegotiationToken || exchange.token == kIdentityToken || isOfLogin(exchange)) {
         exchange.token = 0;
     }
     stopWaiting(exchange.token);
@@ -315,7 +323,7 @@ void ConnectionMachine::negotiated(std::shared_ptr<const BrokerVersions> version
         m_state = State::LoggingIn;
         beginLogin();
     } else {
-        becomeReady();
+        verifyPeer();
     }
 }
 
@@ -348,9 +356,28 @@ void ConnectionMachine::continueLogin(const Result<SaslLogin::Step>& step) {
         m_commands.emplace_back(connection_command::StartTimer{TimerId::Login, m_session->renewAtNs()});
     }
     if (m_state == State::LoggingIn) {
-        becomeReady();
+        verifyPeer();
     } else {
         m_commands.emplace_back(connection_command::StopTimer{TimerId::Connect});
+    }
+}
+
+void ConnectionMachine::verifyPeer() {
+    if (m_settings.identity == nullptr || m_settings.identity->clusterId().value_or("").empty()) {
+        becomeReady();
+        return;
+    }
+    m_state = State::Verifying;
+    continueVerifying(m_check.emplace(m_registry, m_settings, m_versions).start());
+}
+
+void ConnectionMachine::continueVerifying(const IdentityCheck::Step& step) {
+    if (!step) {
+        end({step.error(), std::nullopt});
+    } else if (*step == nullptr) {
+        becomeReady();
+    } else {
+        write({{kIdentityToken, *step, true, true}, m_now.steadyNs});
     }
 }
 
@@ -433,6 +460,8 @@ void ConnectionMachine::on(const connection_event::TimerExpired& event) {
     } else if (m_login != nullptr || (m_state == State::Layers && m_settings.security != nullptr)) {
         const std::string awaited = m_login != nullptr ? m_login->awaited() : "TLS handshake";
         end(timedOut(m_settings.broker.toString() + " (" + awaited + ')', milliseconds(m_settings.timeoutNs)));
+    } else if (m_state == State::Verifying) {
+        end(timedOut(m_settings.broker.toString() + " (verifying the cluster id)", milliseconds(m_settings.timeoutNs)));
     } else if (m_state == State::Layers || m_state == State::Negotiating) {
         end(timedOut(m_settings.broker.toString() + " (ApiVersions v" + std::to_string(m_negotiation.version()) + ")",
                      milliseconds(m_settings.timeoutNs)));
@@ -485,6 +514,8 @@ void ConnectionMachine::end(const TransportError& error) {
             if (exchange.token == kNegotiationToken) {
                 // What became of the negotiation is why the connection is of no use.
                 reason = exchange.failure.value_or(error);
+            } else if (exchange.token == kIdentityToken && exchange.failure) {
+                reason = {m_check->take(exchange).error(), std::nullopt};
             } else if (m_login != nullptr && isOfLogin(exchange) && exchange.failure) {
                 reason = {m_login->take(exchange).error(), std::nullopt};
             }

@@ -4,6 +4,7 @@
 #include "core/net/byte_layer.h"
 #include "core/net/connection_events.h"
 #include "core/net/connection_settings.h"
+#include "core/net/detail/identity_check.h"
 #include "core/net/sasl_login.h"
 #include "core/net/sasl_session.h"
 #include "core/net/version_negotiation.h"
@@ -20,7 +21,8 @@ namespace brokerscope {
 
 // One connection to a broker as a state machine: events and times in, commands out. No socket and no clock in it.
 //
-//   Idle -Open-> Opening -SocketConnected-> Layers -ready-> Negotiating -ApiVersions-> LoggingIn -> Ready -> Ended
+//   Idle -Open-> Opening -SocketConnected-> Layers -ready-> Negotiating -ApiVersions-> LoggingIn
+//        -> Verifying (IdentityCheck, once the cluster id is known) -> Ready -> Ended
 //
 // Requests sent before Ready wait. After it they are written at once (pipelining); answers come as Finished in the
 // order in which the broker gives them. A peer that closes, breaks the framing or is not Kafka ends the connection and
@@ -36,11 +38,12 @@ public:
     // The node behind the connection became known, for exchanges that finish from now on.
     void nameBroker(std::int32_t brokerId);
 
+    bool isDialling() const { return m_state == State::Opening; }
     bool isReady() const { return m_state == State::Ready; }
     bool hasEnded() const { return m_state == State::Ended; }
 
 private:
-    enum class State : std::uint8_t { Idle, Opening, Layers, Negotiating, LoggingIn, Ready, Ended };
+    enum class State : std::uint8_t { Idle, Opening, Layers, Negotiating, LoggingIn, Verifying, Ready, Ended };
 
     struct Queued {
         OutgoingRequest request;
@@ -73,6 +76,8 @@ private:
     void negotiated(std::shared_ptr<const BrokerVersions> versions);
     void beginLogin();
     void continueLogin(const Result<SaslLogin::Step>& step);
+    void verifyPeer();
+    void continueVerifying(const IdentityCheck::Step& step);
     void becomeReady();
     void writeQueued();
     void report(ConnectionStep step, StepDetails details = {}) const;
@@ -95,6 +100,7 @@ private:
     PacedWrites m_writes;
     VersionNegotiation m_negotiation;
     std::shared_ptr<const BrokerVersions> m_versions;
+    std::optional<IdentityCheck> m_check;
     std::unique_ptr<SaslLogin> m_login;    // null: none is under way
     std::optional<SaslSession> m_session;  // nothing: it has no end
     bool m_isFollowed = false;             // the next request belongs to the last write

@@ -4,6 +4,7 @@
 #include "core/net/byte_layer.h"
 #include "core/net/software_version.h"
 #include "core/security/connection_step.h"
+#include "core/topology/socks5_proxy.h"
 
 #include <functional>
 #include <memory>
@@ -13,6 +14,7 @@
 
 namespace brokerscope {
 
+class ClusterIdentity;
 class ConnectionSecurity;
 
 struct ConnectionSettings {
@@ -33,6 +35,8 @@ struct ConnectionSettings {
     std::function<std::vector<std::unique_ptr<ByteLayer>>()> makeLayers;
     std::shared_ptr<ConnectionSecurity> security = {};  // null: PLAINTEXT. Its TLS layer goes above the others
     StepObserver onStep = {};                           // may be empty
+    std::optional<Socks5Proxy> socks5 = {};
+    std::shared_ptr<ClusterIdentity> identity = {};  // the cluster that the peer must belong to; null: any
 };
 
 }  // namespace brokerscope

@@ -1,9 +1,13 @@
 #pragma once
 
+#include "core/topology/socks5_proxy.h"
+
 #include <QHostAddress>
 #include <QObject>
 #include <QTcpSocket>
 #include <QTimer>
+
+#include <optional>
 
 namespace brokerscope {
 
@@ -16,6 +20,8 @@ class Dialer : public QObject {
 public:
     explicit Dialer(QObject* parent = nullptr);
 
+    // A proxy gets the host name unresolved.
+    void dial(const Endpoint& address, const std::optional<Socks5Proxy>& proxy);
     void dial(const QString& host, quint16 port);
     void dial(const QList<QHostAddress>& addresses, quint16 port);
 
@@ -33,5 +39,9 @@ private:
     quint16 m_port = 0;
     QTimer m_delay;
 };
+
+// The arguments of Dialer::failed() as an error. `address` is what was dialled for `broker`.
+Error dialError(QAbstractSocket::SocketError error, const Endpoint& broker, const Endpoint& address,
+                const QString& reason);
 
 }  // namespace brokerscope

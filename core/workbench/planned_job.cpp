@@ -1,6 +1,7 @@
 #include "core/workbench/planned_job.h"
 
 #include "core/exchange/request_frame.h"
+#include "core/topology/detail/cluster_identity.h"
 
 #include <QTimer>
 
@@ -54,11 +55,33 @@ void PlannedJob::run() {
 }
 
 void PlannedJob::prepare(const Endpoint& broker, std::function<void(const PreparedResult&)> take) {
-    m_pool->prepare(broker, [weak = weak_from_this(), take = std::move(take)](const PreparedResult& result) {
-        if (const auto job = weak.lock(); job != nullptr && !job->m_isOver) {
+    m_pool->prepare(broker, [weak = weak_from_this(), broker, take = std::move(take)](const PreparedResult& result) {
+        const auto job = weak.lock();
+        if (job != nullptr && !job->m_isOver && !result) {
+            job->connectionFailed(broker, result.error().error);
+        }
+        if (job != nullptr && !job->m_isOver) {
             take(result);
         }
     });
+}
+
+void PlannedJob::connectionFailed(const Endpoint& broker, const Error& error) {
+    const auto identity = m_session.settings().identity;
+    if (identity == nullptr) {
+        return;
+    }
+    // An address that has worked may lead to another broker for a while, as when pods are replaced.
+    const bool hasWorked = identity->wasReached(broker);
+    const bool mayRecover = error.id == message::kBrokerMismatch && hasWorked && !identity->isBootstrap(broker);
+    if (isMismatch(error) ? !mayRecover : !hasWorked && identity->isEveryBrokerUnusable()) {
+        failed(error);
+    } else if (!hasWorked && !std::exchange(m_hasTriedAllBrokers, true)) {
+        // The others show whether this broker is down, or the advertised addresses are of no use from here.
+        for (const BrokerInfo& other : identity->brokers()) {
+            prepare(other.endpoint, [](const PreparedResult&) {});
+        }
+    }
 }
 
 void PlannedJob::ask(const Question& question, std::function<void(const AnsweredResult&)> take) {

@@ -46,9 +46,13 @@ protected:
     bool end();
 
 private:
+    // Fails the job where retrying cannot help.
+    void connectionFailed(const Endpoint& broker, const Error& error);
+
     WorkbenchSession& m_session;
     ConnectionPool* m_pool = nullptr;  // the session's child, deleted later when this ends
     bool m_isOver = false;
+    bool m_hasTriedAllBrokers = false;
 };
 
 // Of the steady clock, in ns.

@@ -46,6 +46,7 @@ QJsonObject objectOfProfile(const Profile& profile) {
     }
     object[u"properties"] = properties;
     object[u"secrets"] = QJsonArray::fromStringList(profile.secrets);
+    object[u"socks5"] = profile.socks5;
     return object;
 }
 
@@ -68,7 +69,8 @@ Profile profileOfObject(const QJsonObject& object) {
             .readOnly = object[u"readOnly"].toBool(),
             .config = object[u"config"].toString(),
             .properties = properties,
-            .secrets = object[u"secrets"].toVariant().toStringList()};
+            .secrets = object[u"secrets"].toVariant().toStringList(),
+            .socks5 = object[u"socks5"].toString()};
 }
 
 Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
@@ -110,6 +112,9 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
                                           key.toStdString()));
             }
         }
+        if (!Socks5Proxy::parse({}, profile.socks5.toStdString()).value_or(Socks5Proxy()).password.empty()) {
+            return refuse(path + ".socks5", R"(has a password: remove it, and list "socks5.password" in "secrets")");
+        }
         if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
             return refuse(path, "needs a unique \"name\"");
         }
@@ -119,16 +124,6 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
 }
 
 }  // namespace
-
-Result<std::pair<Endpoint, Endpoint>> parseAddressMapping(const std::string& what, const std::string& text) {
-    const std::size_t equals = text.find('=');
-    const auto from = Endpoint::parse(text.substr(0, equals));
-    const auto to = Endpoint::parse(equals == std::string::npos ? std::string() : text.substr(equals + 1));
-    if (!from || !to) {
-        return failure(MessageId::InvalidValue, {what, text, "HOST:PORT=HOST:PORT"});
-    }
-    return std::pair{*from, *to};
-}
 
 std::vector<Diagnostic> Profile::warnings() const {
     std::vector<Diagnostic> diagnostics;
@@ -178,6 +173,13 @@ Result<ClusterSettings> Profile::clusterSettings() const {
             return tl::unexpected(mapping.error());
         }
         settings.resolve[mapping->first] = mapping->second;
+    }
+    if (!socks5.isEmpty()) {
+        const auto proxy = Socks5Proxy::parse("SOCKS5 proxy", socks5.toStdString());
+        if (!proxy) {
+            return tl::unexpected(proxy.error());
+        }
+        settings.socks5 = {proxy->address, proxy->user, secretValues.value(kSocks5PasswordKey).toStdString()};
     }
     return settings;
 }

@@ -34,6 +34,7 @@ struct Profile {
     QMap<QString, QString> properties = {};    // canonical keys of ClientConfig that override it; never a secret
     QStringList secrets = {};                  // the keys whose values are in the keychain, or are asked for
     QMap<QString, QString> secretValues = {};  // those values, as far as they are known; never saved
+    QString socks5 = {};                       // [USER@]HOST:PORT; empty: none
 
     // A warning for each unknown key.
     std::vector<Diagnostic> warnings() const;
@@ -44,8 +45,8 @@ struct Profile {
     bool operator==(const Profile&) const = default;
 };
 
-// "HOST:PORT=HOST:PORT". Errors: InvalidValue of `what`.
-Result<std::pair<Endpoint, Endpoint>> parseAddressMapping(const std::string& what, const std::string& text);
+// In Profile::secrets, beside the keys of ClientConfig.
+inline constexpr QLatin1String kSocks5PasswordKey("socks5.password");
 
 // The file is {"version":1,"profiles":[{…}]}, its keys the names above; one without "version" is read as version 1. All
 // functions wait for the disk; any thread.

@@ -136,7 +136,7 @@ void SendJob::timeIsOver() {
 
 void SendJob::prepare(const Endpoint& endpoint, void (SendJob::*done)(const PreparedResult&)) {
     m_isConnecting = true;
-    m_session.pool()->prepare(endpoint, [self = shared_from_this(), done](const PreparedResult& result) {
+    pool()->prepare(endpoint, [self = shared_from_this(), done](const PreparedResult& result) {
         self->m_isConnecting = false;
         if (!self->m_done) {
             return;
@@ -377,10 +377,11 @@ void SendJob::lookUp() {
 std::vector<CoordinatorLookUp> SendJob::doubtfulLookUps(const LookupFlow& routing) const {
     const ClusterSettings& settings = m_session.settings();
     const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
+    const bool mayBeElsewhere = settings.readOnly && pool() != m_session.pool();
     std::vector<CoordinatorLookUp> doubtful;
     const auto consider = [&](std::optional<CoordinatorLookUp> made) {
-        if (made &&
-            (snapshot != nullptr ? !topicMadeByLookUp(snapshot, made->coordinator).empty() : settings.readOnly)) {
+        if (made && (snapshot != nullptr ? mayBeElsewhere || !topicMadeByLookUp(snapshot, made->coordinator).empty()
+                                         : settings.readOnly)) {
             doubtful.push_back(std::move(*made));
         }
     };
@@ -398,7 +399,7 @@ void SendJob::checkLookUps(std::vector<CoordinatorLookUp> lookUps, const std::sh
     const ClusterSettings& settings = m_session.settings();
     const auto self = shared_from_this();
     if (lookUps.empty()) {
-        runFlow(*m_session.pool(), m_session.registry(), settings, routing, [self, routing] {
+        runFlow(*pool(), m_session.registry(), settings, routing, [self, routing] {
             if (!routing->outcome()) {
                 self->fail(routing->outcome().error().error);
             } else if (self->m_done) {
@@ -414,7 +415,7 @@ void SendJob::checkLookUps(std::vector<CoordinatorLookUp> lookUps, const std::sh
     lookUps.pop_back();
     // Without negotiation the request stays the first on its connection.
     ConnectionPool* const ownPool = settings.negotiate ? nullptr : m_session.newPool();
-    runFlow(ownPool != nullptr ? *ownPool : *m_session.pool(), m_session.registry(), settings, check,
+    runFlow(ownPool != nullptr ? *ownPool : *pool(), m_session.registry(), settings, check,
             [self, check, ownPool, lookUps, routing] {
                 if (ownPool != nullptr) {
                     ownPool->deleteLater();
@@ -434,7 +435,7 @@ void SendJob::targetFound(const ResolvedTarget& target) {
         return;
     }
     if (target.brokerId >= 0) {
-        m_session.pool()->nameBroker(target.endpoint, target.brokerId);
+        pool()->nameBroker(target.endpoint, target.brokerId);
     }
     prepare(target.endpoint, &SendJob::targetPrepared);
 }
@@ -451,8 +452,14 @@ void SendJob::targetPrepared(const PreparedResult& result) {
     sendFrame();
 }
 
+// The address of an internal request comes from a response, not from the user.
+ConnectionPool* SendJob::pool() const {
+    const bool isNamed = m_request.target.kind == TargetKind::Address && !m_request.isInternal;
+    return isNamed ? m_session.poolForAddress(m_request.target.address) : m_session.pool();
+}
+
 ConnectionPool* SendJob::sendingPool() const {
-    return m_ownPool != nullptr ? m_ownPool : m_session.pool();
+    return m_ownPool != nullptr ? m_ownPool : pool();
 }
 
 // Bytes whose size prefix is wrong are one malformed request, however a broker cuts them.
@@ -469,7 +476,10 @@ std::vector<std::shared_ptr<const ByteBuffer>> SendJob::frames() const {
 
 void SendJob::sendFrame() {
     if (m_request.delivery != Delivery()) {
-        m_ownPool = m_session.newPool(!m_request.delivery.skipsApiVersions);
+        // Where nothing may precede the request, targetFound() has verified the address on the usual connection.
+        const bool negotiates = !m_request.delivery.skipsApiVersions;
+        m_ownPool =
+            negotiates && pool() == m_session.pool() ? m_session.newPool() : m_session.newUnverifiedPool(negotiates);
     }
     const auto all = frames();
     m_unanswered = all.size();

@@ -49,7 +49,8 @@ private:
     void prepare(const Endpoint& endpoint, void (SendJob::*done)(const PreparedResult&));
     void sendFrame();
     std::vector<std::shared_ptr<const ByteBuffer>> frames() const;
-    ConnectionPool* sendingPool() const;  // null: no cluster is in use
+    ConnectionPool* pool() const;         // null: no cluster is in use
+    ConnectionPool* sendingPool() const;  // the same
     void answered(const AnsweredResult& result);
     void decodeAndFinish(SendResult sent);
     SendResult routed() const;

@@ -1,6 +1,7 @@
 #include "core/workbench/workbench.h"
 
 #include "core/schema/overlays.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/workbench/fetch_job.h"
 #include "core/workbench/group_poll_job.h"
 #include "core/workbench/minimal_requests.h"
@@ -37,6 +38,11 @@ constexpr std::array kRouteTexts{
     RouteText{RouteTarget::PartitionLeader, "partition leader"},
 };
 
+ClusterSettings withNewIdentity(ClusterSettings settings) {
+    settings.identity = std::make_shared<ClusterIdentity>(settings.bootstrap, settings.resolve);
+    return settings;
+}
+
 }  // namespace
 
 Workbench::Workbench(std::shared_ptr<ExchangeStore> store, QObject* parent)
@@ -70,7 +76,7 @@ void Workbench::adopt(WorkbenchSession& session) {
 }
 
 QFuture<Result<ClusterView>> Workbench::connectToCluster(ClusterSettings settings) {
-    m_settings = std::move(settings);
+    m_settings = withNewIdentity(std::move(settings));
     m_view = {};
     auto promise = startedPromise<Result<ClusterView>>();
     QMetaObject::invokeMethod(
@@ -79,7 +85,7 @@ QFuture<Result<ClusterView>> Workbench::connectToCluster(ClusterSettings setting
 }
 
 QFuture<Result<ClusterView>> Workbench::reachCluster(ClusterSettings settings) {
-    m_settings = std::move(settings);
+    m_settings = withNewIdentity(std::move(settings));
     m_view = {};
     auto promise = startedPromise<Result<ClusterView>>();
     QMetaObject::invokeMethod(
@@ -88,7 +94,7 @@ QFuture<Result<ClusterView>> Workbench::reachCluster(ClusterSettings settings) {
 }
 
 void Workbench::useCluster(ClusterSettings settings) {
-    m_settings = std::move(settings);
+    m_settings = withNewIdentity(std::move(settings));
     m_view = {};
     QMetaObject::invokeMethod(m_session, [session = m_session, copy = m_settings] { session->use(copy); });
 }

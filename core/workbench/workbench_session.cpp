@@ -3,6 +3,7 @@
 #include "core/cluster/bootstrap_flow.h"
 #include "core/cluster/flow_runner.h"
 #include "core/net/connection_security.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/topology/version_fallbacks.h"
 #include "core/workbench/check_job.h"
 #include "core/workbench/group_offsets_job.h"
@@ -97,6 +98,7 @@ void WorkbenchSession::drop() {
         job->cancel();
     }
     m_isDropping = false;
+    m_addressPools.clear();
     m_pool.reset();
     m_view = {};
     m_unusable.clear();
@@ -120,7 +122,32 @@ void WorkbenchSession::use(const ClusterSettings& settings) {
 ConnectionPool* WorkbenchSession::newPool(bool mayNegotiate) {
     ClusterSettings settings = m_settings;
     settings.negotiate = settings.negotiate && mayNegotiate;
-    auto* const pool = new ConnectionPool(registry(), std::move(settings), m_store, this);
+    return newPool(std::move(settings), this);
+}
+
+ConnectionPool* WorkbenchSession::newUnverifiedPool(bool mayNegotiate) {
+    ClusterSettings settings = m_settings;
+    settings.negotiate = settings.negotiate && mayNegotiate;
+    settings.identity = nullptr;
+    return newPool(std::move(settings), this);
+}
+
+ConnectionPool* WorkbenchSession::poolForAddress(const Endpoint& address) {
+    if (m_pool == nullptr || std::ranges::count(m_settings.bootstrap, address) > 0) {
+        return m_pool.get();
+    }
+    ConnectionPool*& pool = m_addressPools[address];
+    if (pool == nullptr) {
+        // Look-ups that start there stay within the cluster that it belongs to.
+        ClusterSettings settings = m_settings;
+        settings.identity = std::make_shared<ClusterIdentity>(std::vector{address}, settings.resolve);
+        pool = newPool(std::move(settings), m_pool.get());
+    }
+    return pool;
+}
+
+ConnectionPool* WorkbenchSession::newPool(ClusterSettings settings, QObject* parent) {
+    auto* const pool = new ConnectionPool(registry(), std::move(settings), m_store, parent);
     connect(pool, &ConnectionPool::stored, this, &WorkbenchSession::noteExchange);
     if (m_view.snapshot != nullptr) {
         for (const BrokerInfo& broker : m_view.snapshot->brokers) {
@@ -169,8 +196,13 @@ std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
             job->finish(tl::unexpected(flow->outcome().error()));
             return;
         }
-        adopt({std::make_shared<const ClusterSnapshot>(flow->outcome()->snapshot), flow->outcome()->versions,
-               flow->outcome()->unusable});
+        const ClusterSnapshot& cluster = flow->outcome()->snapshot;
+        if (const auto& identity = m_settings.identity; identity && !identity->learn(cluster, cluster.answeredBy)) {
+            job->finish(tl::unexpected(
+                TransportError{identity->clusterMismatch(cluster.answeredBy, cluster.clusterId), std::nullopt}));
+            return;
+        }
+        adopt({std::make_shared<const ClusterSnapshot>(cluster), flow->outcome()->versions, flow->outcome()->unusable});
         job->finish(*m_home);
     });
     return job;

@@ -50,6 +50,10 @@ public:
     ConnectionPool* pool() { return m_pool.get(); }  // null: no cluster in use
     // Another pool to the same cluster, the session's child: delete it when it has served.
     ConnectionPool* newPool(bool mayNegotiate = true);
+    // The same without verification, for connections on which nothing may precede the user's request.
+    ConnectionPool* newUnverifiedPool(bool mayNegotiate);
+    // For an address that the user named. It may belong to any cluster, so routed requests never share its connection.
+    ConnectionPool* poolForAddress(const Endpoint& address);
     const ClusterView& view() const { return m_view; }
     // The address that "any" means: the one that answered when connecting; without that the first that can be connected
     // to.
@@ -73,12 +77,14 @@ private:
     // Calls `found` when it is done; the job is the looking.
     std::shared_ptr<Job> lookUp(const Found& found);
     void tryAddress(std::size_t index, std::vector<AddressFailure> failures, const Found& found);
+    ConnectionPool* newPool(ClusterSettings settings, QObject* parent);
     void noteExchange(quint64 id);
     void adopt(const ClusterView& view);
 
     std::shared_ptr<ExchangeStore> m_store;
     ClusterSettings m_settings;
     std::unique_ptr<ConnectionPool> m_pool;
+    std::map<Endpoint, ConnectionPool*> m_addressPools;  // children of m_pool
     ClusterView m_view;
     std::optional<Endpoint> m_home;
     std::vector<AddressFailure> m_unusable;  // addresses that findHome() tried before it

@@ -63,6 +63,11 @@ Result<void> applyProfile(CommandContext& context) {
     context.clientConfig = mergedClientConfig(*profile, options).and_then([&](ClientConfig config) {
         return addProfileSecrets(context, *profile, config).map([&config] { return config; });
     });
+    if (const auto proxy = options.socks5.empty() ? profileSocks5(context, *profile) : options.socks5) {
+        options.socks5 = *proxy;
+    } else {
+        context.clientConfig = tl::unexpected(proxy.error());
+    }
     if (context.clientConfig) {
         for (const std::string& warning : context.clientConfig->warnings()) {
             context.remark("warning: " + warning);
@@ -129,6 +134,13 @@ Result<ClusterSettings> readSettings(const CommandContext& context) {
             return tl::unexpected(mapping.error());
         }
         settings.resolve[mapping->first] = mapping->second;
+    }
+    if (!options.socks5.empty()) {
+        const auto proxy = Socks5Proxy::parse("--socks5", options.socks5);
+        if (!proxy) {
+            return tl::unexpected(proxy.error());
+        }
+        settings.socks5 = *proxy;
     }
     settings.negotiate = !options.noNegotiation;
     settings.readOnly = options.readOnly;

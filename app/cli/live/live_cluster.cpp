@@ -4,6 +4,7 @@
 #include "app/cli/live/qt_application.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
+#include "core/base/control_characters.h"
 #include "core/base/hex.h"
 #include "core/exchange/exchange.h"
 #include "core/schema/api_keys.h"
@@ -12,6 +13,7 @@
 #include "core/text/diagnostic_json.h"
 #include "core/text/missing_acl.h"
 #include "core/text/text_tree.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/topology/version_fallbacks.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/failure_cause.h"
@@ -35,6 +37,21 @@ constexpr std::size_t kToldBytes = 256;  // of an answer that cannot be read
 std::string withAddress(const Endpoint& endpoint, const std::string& sentence) {
     const std::string address = endpoint.toString();
     return sentence.find(address) != std::string::npos ? sentence : address + ": " + sentence;
+}
+
+// The command's own thread is waiting meanwhile.
+void warnOfUnusableBrokers(const CommandContext& context, ClusterSettings& settings) {
+    if (context.global.quiet || context.streams.threadSafeErr == nullptr) {
+        return;
+    }
+    settings.onUnusableBroker = [file = context.streams.threadSafeErr,
+                                 reported = std::make_shared<std::set<Endpoint>>()](const Endpoint& broker,
+                                                                                    const Error& error) {
+        if (reported->insert(broker).second) {
+            const std::string line = "bscope: warning: " + escapedControls(error.text(), LineBreaks::Escaped) + '\n';
+            std::ignore = std::fputs(line.c_str(), file);
+        }
+    };
 }
 
 }  // namespace
@@ -124,6 +141,7 @@ int LiveCluster::connect(const CommandContext& context) {
         return context.fail(settings.error());
     }
     warnOfUnverifiedTls(context, *settings);
+    warnOfUnusableBrokers(context, *settings);
     if (const int status = beginRecording(context, *settings); status != kDone) {
         return status;
     }
@@ -301,6 +319,9 @@ int LiveCluster::readVersions(const CommandContext& context,
         return fail(context, answered.error());
     }
     for (const auto& broker : *answered) {
+        if (broker->failure && isMismatch(*broker->failure)) {
+            return fail(context, *broker->failure);
+        }
         if (broker->failure) {
             context.remark("bscope: broker " + std::to_string(broker->brokerId) + " (" + broker->endpoint.toString() +
                            ") did not report its API versions: " + errorLine(*broker->failure));
@@ -321,7 +342,7 @@ int statusOfError(const Error& error) {
     if (error.id == MessageId::AnswerMalformed || error.id == message::kRequestRefused) {
         return kDataError;
     }
-    if (isSecurityError(error.id)) {
+    if (isSecurityError(error.id) || isMismatch(error)) {
         return isConfigError(error.id) ? kUsageError : kNoAnswer;
     }
     static constexpr std::array kUnreached{

@@ -42,13 +42,28 @@ Result<std::string> secretOf(const CommandContext& context, const Profile& profi
         return *known;
     }
     return securityError(message::kBadConfig, fmt::format("{} is required, but {}", what, problem),
-                         "Run this in a terminal to be prompted for it, or set it in a --config file.");
+                         fmt::format("Run this in a terminal to be prompted for it, or set it {}.",
+                                     key == kSocks5PasswordKey ? "with --socks5" : "in a --config file"));
 }
 
 }  // namespace
 
+Result<std::string> profileSocks5(const CommandContext& context, const Profile& profile) {
+    const std::string proxy = profile.socks5.toStdString();
+    const std::size_t at = proxy.rfind('@');
+    if (at == std::string::npos || !profile.secrets.contains(kSocks5PasswordKey)) {
+        return proxy;
+    }
+    return secretOf(context, profile, kSocks5PasswordKey).map([&](const std::string& password) {
+        return proxy.substr(0, at) + ':' + password + proxy.substr(at);
+    });
+}
+
 Result<void> addProfileSecrets(const CommandContext& context, const Profile& profile, ClientConfig& config) {
     for (const QString& key : profile.secrets) {
+        if (key == kSocks5PasswordKey) {
+            continue;
+        }
         // The profile's own file comes before its secrets, the command line after.
         const ClientConfig::Entry* given = config.find(key.toStdString());
         if (given != nullptr &&

@@ -9,4 +9,7 @@ namespace brokerscope {
 // echo. Errors: BadConfig.
 Result<void> addProfileSecrets(const CommandContext& context, const Profile& profile, ClientConfig& config);
 
+// The profile's proxy as --socks5 takes it, with its password from the same sources; empty: none.
+Result<std::string> profileSocks5(const CommandContext& context, const Profile& profile);
+
 }  // namespace brokerscope

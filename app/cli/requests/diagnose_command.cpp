@@ -18,9 +18,9 @@ constexpr const char* kDiagnoseFooter =
 first failure ends the list, with its cause, the evidence and the next step. Secrets are masked.
 
 JSON: {"ok":false,"steps":[{"step":"tls","ok":false,"ms":4.1,"details":{...}}],"cause":"HOSTNAME_MISMATCH",
-"message":"...","next":"..."}. "cause" is null on success.
+"message":"...","next":"...","warnings":[{"code":"...","message":"...","next":"..."}]}. "cause" is null on success.
 
-The exit status is 2 for an unusable configuration or key store, and 3 for any other failure.
+The exit status is 2 for an unusable configuration or key store, and 3 for any other failure. Warnings do not change it.
 
 Examples:
   bscope --config client.properties diagnose
@@ -42,11 +42,16 @@ std::string diagnosisJson(const ConnectionDiagnosis& diagnosis) {
     const auto part = [&diagnosis](std::string FailureCause::*member) {
         return diagnosis.cause ? DiagnosisJson(*diagnosis.cause.*member) : DiagnosisJson();
     };
+    DiagnosisJson warnings = DiagnosisJson::array();
+    for (const FailureCause& warning : diagnosis.warnings) {
+        warnings.push_back({{"code", warning.code}, {"message", warning.message}, {"next", warning.nextStep}});
+    }
     const DiagnosisJson all{{"ok", !diagnosis.cause},
                             {"steps", steps},
                             {"cause", part(&FailureCause::code)},
                             {"message", part(&FailureCause::message)},
-                            {"next", part(&FailureCause::nextStep)}};
+                            {"next", part(&FailureCause::nextStep)},
+                            {"warnings", warnings}};
     return all.dump(-1, ' ', true, DiagnosisJson::error_handler_t::replace);
 }
 
@@ -62,6 +67,11 @@ void printDiagnosis(const CommandContext& context, const ConnectionDiagnosis& di
                 print(fmt::format("       {:<18} {}", std::exchange(label, {}), line));
             }
         }
+    }
+    for (const FailureCause& warning : diagnosis.warnings) {
+        print("");
+        print("warning: " + warning.code + ": " + warning.message);
+        print("Next: " + warning.nextStep);
     }
     if (diagnosis.cause) {
         print("");

@@ -28,6 +28,7 @@ struct ConnectionOptions {
     std::string timeout = "30s";
     std::optional<std::string> clientId;  // absent: bscope
     std::vector<std::string> resolve;     // HOST:PORT=HOST:PORT
+    std::string socks5;                   // [USER:PASSWORD@]HOST:PORT
     bool readOnly = false;
     bool yes = false;
     bool noNegotiation = false;

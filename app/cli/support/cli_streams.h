@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdio>
 #include <iosfwd>
 
 namespace brokerscope {
@@ -13,6 +14,7 @@ struct CliStreams {
     bool outIsTerminal = false;
     bool noColor = false;  // the environment asks for none: --color auto keeps to it
     bool errIsTerminal = false;
+    std::FILE* threadSafeErr = nullptr;  // `err` for other threads; null: they print nothing
 };
 
 }  // namespace brokerscope

@@ -2,7 +2,10 @@
 
 #include "core/net/connection_security.h"
 #include "core/security/security_error.h"
+#include "core/topology/detail/cluster_identity.h"
+#include "core/topology/node_values.h"
 #include "core/workbench/client_settings.h"
+#include "core/workbench/connecting/detail/cluster_warnings.h"
 #include "core/workbench/workbench.h"
 
 #include <QElapsedTimer>
@@ -76,31 +79,50 @@ ConnectionStep stepAfter(ConnectionStep last, const SecuritySettings& security, 
     return last < ConnectionStep::Sasl && wantsSasl ? ConnectionStep::Sasl : ConnectionStep::Metadata;
 }
 
-ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterSnapshot& cluster, StepLog& log,
+ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& view, StepLog& log,
                                     const CancelToken& cancel) {
+    const ClusterSnapshot& cluster = *view.snapshot;
     std::vector<std::string> lines;
     std::optional<FailureCause> cause;
+    std::set<std::int32_t> failedBrokers;
     using AllVersions = std::vector<std::shared_ptr<const BrokerVersions>>;
     for (const auto& broker : awaitResult(workbench.brokerVersions(), cancel).value_or(AllVersions())) {
         const std::string address = broker->endpoint.toString();
         const BrokerInfo* advertised = cluster.broker(broker->brokerId);
         const bool isFenced = advertised != nullptr && advertised->fenced;
-        const FailureCause own = broker->failure ? failureCause(*broker->failure) : FailureCause{{}, "reachable", {}};
+        const FailureCause own =
+            broker->failure ? failureCause(withoutExplanation(*broker->failure)) : FailureCause{{}, "reachable", {}};
         lines.push_back(
             fmt::format("{} at {}{}: {}", broker->brokerId, address, isFenced ? " (fenced)" : "", own.message));
-        if (broker->failure && !isFenced && !cause) {
-            cause = isSecurityError(broker->failure->id)
-                        ? own
-                        : FailureCause{
-                              std::string(messageCode(message::kAdvertisedListenerUnreachable)),
-                              fmt::format("{} is reachable, but broker {} advertises {}: {}",
-                                          cluster.answeredBy.toString(), broker->brokerId, address, own.message),
-                              fmt::format("Correct advertised.listeners, or map the address: --resolve {}=HOST:PORT.",
-                                          address)};
+        if (!broker->failure || isFenced) {
+            continue;
+        }
+        failedBrokers.insert(broker->brokerId);
+        if (isMismatch(*broker->failure) || (!cause && isSecurityError(broker->failure->id))) {
+            cause = own;
+        } else if (!cause) {
+            const auto explanation = workbench.settings().identity->explainUnreachable(broker->endpoint);
+            cause = {std::string(messageCode(message::kAdvertisedListenerUnreachable)),
+                     explanation.evidence + ": " + own.message, explanation.nextStep};
         }
     }
     log.add(ConnectionStep::Brokers, !cause, {{"brokers", std::move(lines)}});
-    return log.finish(std::move(cause));
+    ConnectionDiagnosis diagnosis = log.finish(std::move(cause));
+    diagnosis.warnings = clusterWarnings(cluster, [&](std::int16_t apiKey, std::string body, std::int32_t brokerId) {
+        SendRequest request;
+        request.apiKey = apiKey;
+        request.body = JsonBody{std::move(body)};
+        request.target.kind = brokerId < 0 || failedBrokers.contains(brokerId) ? TargetKind::Any : TargetKind::Broker;
+        request.target.brokerId = brokerId;
+        request.mayChange = false;
+        request.isInternal = true;
+        if (view.versions == nullptr || view.versions->api(apiKey) == nullptr) {
+            return NodeRef();
+        }
+        const auto sent = awaitResult(workbench.send(std::move(request)), cancel);
+        return sent && !failureOf(*sent->exchange) ? bodyOf(sent->response) : NodeRef();
+    });
+    return diagnosis;
 }
 
 Result<StepDetails> checkConfig(const ClusterSettings& settings) {
@@ -113,8 +135,9 @@ Result<StepDetails> checkConfig(const ClusterSettings& settings) {
 }
 
 Result<StepDetails> checkDns(const ClusterSettings& settings) {
-    const auto mapped = settings.resolve.find(settings.bootstrap.front());
-    const std::string& host = (mapped != settings.resolve.end() ? mapped->second : settings.bootstrap.front()).host;
+    // A proxy resolves the brokers' names itself.
+    const std::string host =
+        (settings.socks5 ? settings.socks5->address : mappedAddress(settings.resolve, settings.bootstrap.front())).host;
     const QHostAddress literal(QString::fromStdString(host));
     const QHostInfo info = literal.isNull() ? QHostInfo::fromName(QString::fromStdString(host)) : QHostInfo();
     std::vector<std::string> addresses;
@@ -124,7 +147,11 @@ Result<StepDetails> checkDns(const ClusterSettings& settings) {
     if (addresses.empty()) {
         return failure(MessageId::HostUnknown, {host, info.errorString().toStdString()});
     }
-    return StepDetails{{"addresses", std::move(addresses)}};
+    StepDetails details{{"addresses", std::move(addresses)}};
+    if (settings.socks5) {
+        details.emplace_back("socks5", settings.socks5->toString());
+    }
+    return details;
 }
 
 ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const CancelToken& cancel) {
@@ -141,7 +168,10 @@ ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const CancelToken&
     Workbench workbench;
     const auto view = awaitResult(workbench.connectToCluster(settings), cancel);
     if (!view) {
-        const FailureCause cause = failureCause(view.error(), workbench.exchanges()->since({}));
+        FailureCause cause = failureCause(view.error(), workbench.exchanges()->since({}));
+        if (settings.socks5 && log.lastStep() == ConnectionStep::Dns) {
+            cause.nextStep = "Check that the SOCKS5 proxy runs, accepts your login, and can reach this address.";
+        }
         return log.fail(stepAfter(log.lastStep(), securityOf(settings), cause), cause);
     }
     const ClusterSnapshot& cluster = *view->snapshot;
@@ -156,7 +186,7 @@ ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const CancelToken&
             {{"clusterId", cluster.clusterId},
              {"brokers", std::ssize(cluster.brokers)},
              {"topics", std::ssize(cluster.topics)}});
-    return diagnoseBrokers(workbench, cluster, log, cancel);
+    return diagnoseBrokers(workbench, *view, log, cancel);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "core/workbench/connecting/failure_cause.h"
 
 #include "core/security/security_error.h"
+#include "core/topology/detail/cluster_identity.h"
 
 #include <algorithm>
 #include <array>
@@ -32,7 +33,7 @@ bool gotTlsAlert(const std::shared_ptr<const Exchange>& exchange) {
 }  // namespace
 
 FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<const Exchange>>& exchanges) {
-    if (isSecurityError(error.id) && error.arguments.size() >= 2) {
+    if ((isSecurityError(error.id) || isMismatch(error)) && error.arguments.size() >= 2) {
         return {std::string(error.code()), error.arguments[0], error.arguments[1]};
     }
     if (const auto known = std::ranges::find(kTransportCauses, error.id, &TransportCause::id);

@@ -86,7 +86,7 @@ TEST(CommandLine, BrokenBodiesAreSaidWithLineColumnAndName) {
 
 // Names of the options that a help text explains, in the order they stand there.
 std::vector<std::string> optionsIn(const std::string& help) {
-    static const std::regex s_option("\n  (?:-[a-z],)?(--[a-z-]+)");
+    static const std::regex s_option("\n  (?:-[a-z],)?(--[a-z0-9-]+)");
     std::vector<std::string> names;
     for (std::sregex_iterator at(help.begin(), help.end(), s_option), end; at != end; ++at) {
         names.push_back((*at)[1]);
