@@ -2,9 +2,10 @@
 
 #include "core/net/connection.h"
 #include "core/net/dialer.h"
+#include "core/proxy/detail/upstream_guard.h"
+#include "core/topology/detail/cluster_identity.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -13,9 +14,11 @@ constexpr qint64 kSocketBufferBytes = 1'048'576;
 constexpr std::int64_t kLoginPollNs = 5'000'000;
 constexpr std::chrono::seconds kMaxLinger{30};  // for the last bytes to a peer that does not read
 
-ConnectionSettings upstreamSettings(const ClusterSettings& cluster, const Endpoint& broker) {
+ConnectionSettings upstreamSettings(const ClusterSettings& cluster, const ProxyRoute& route) {
     ConnectionSettings settings;
-    settings.broker = broker;
+    settings.broker = route.broker;
+    settings.brokerId = route.brokerId;
+    settings.identity = cluster.identity;
     settings.clientId = cluster.clientId;
     settings.timeoutNs = std::chrono::nanoseconds(cluster.timeout).count();
     settings.limits = cluster.limits;
@@ -48,13 +51,15 @@ bool hasRoom(const QTcpSocket& socket) {
 ProxyConnection::ProxyConnection(QTcpSocket* client, const ProxyRoute& route, const ProxySettings& settings,
                                  ProxyPolicy& policy, std::function<void(Exchange)> publish)
     : m_policy(policy)
-    , m_brokerName(route.broker.toString())
+    , m_brokerAddress(route.broker)
     , m_timeoutNs(std::chrono::nanoseconds(settings.upstream.timeout).count())
     , m_machine(policy, route, std::move(publish))
     , m_upstream(
-          policy.registry(), upstreamSettings(settings.upstream, route.broker), !settings.passesSaslThrough,
+          policy.registry(), upstreamSettings(settings.upstream, route), !settings.passesSaslThrough,
           [this](ByteView bytes) { writeTo(*m_broker, bytes); },
           [this](ByteView bytes) { m_machine.fromBroker(bytes, currentTime()); })
+    , m_guard(new UpstreamGuard(policy, m_machine, m_upstream, settings.upstream,
+                                upstreamSettings(settings.upstream, route), this))
     , m_client(client) {
     if (settings.clientTls != nullptr) {
         m_clientTls.emplace(settings.clientTls);
@@ -71,12 +76,12 @@ ProxyConnection::ProxyConnection(QTcpSocket* client, const ProxyRoute& route, co
         m_upstream.receive({}, currentTime());
         pump();
     });
-    connect(dialer, &Dialer::failed, this, [this](QAbstractSocket::SocketError, const QString& reason) {
-        fail(fmt::format("cannot connect to {}: {}", m_brokerName, reason.toStdString()));
+    const Endpoint address = mappedAddress(settings.upstream.resolve, route.broker);
+    connect(dialer, &Dialer::failed, this, [this, address](QAbstractSocket::SocketError error, const QString& reason) {
+        failToConnect(dialError(error, m_brokerAddress, address, reason));
     });
-    const auto resolved = settings.upstream.resolve.find(route.broker);
-    const Endpoint& address = resolved != settings.upstream.resolve.end() ? resolved->second : route.broker;
-    dialer->dial(QString::fromStdString(address.host), address.port);
+    connect(m_guard, &UpstreamGuard::progressed, this, &ProxyConnection::pump, Qt::QueuedConnection);
+    dialer->dial(address, settings.upstream.socks5);
 }
 
 ProxyConnection::~ProxyConnection() {
@@ -168,7 +173,7 @@ bool ProxyConnection::readBroker(StreamTime now) {
 
 bool ProxyConnection::writeBroker(StreamTime now) {
     if (m_broker == nullptr || !isOpen(*m_broker) || !hasRoom(*m_broker) || !m_machine.hasRequestsToForward() ||
-        !m_upstream.prepareToSend(now, m_machine.awaitsBroker())) {
+        !m_upstream.prepareToSend(now, m_machine.awaitsBroker()) || !m_guard->admitsNext(now)) {
         return false;
     }
     const FrameBytes frame = m_machine.takeForBroker(now);
@@ -210,12 +215,15 @@ void ProxyConnection::endIfDone(StreamTime now) {
     if (m_isEnding) {
         if (m_client->state() == QAbstractSocket::UnconnectedState &&
             (m_broker == nullptr || m_broker->state() == QAbstractSocket::UnconnectedState)) {
-            Q_EMIT ended(m_broker != nullptr);
+            Q_EMIT ended(m_broker != nullptr && !m_guard->failure());
         }
-    } else if (const auto& failure = m_upstream.failure()) {
+    } else if (const auto& failure = m_guard->failure() ? m_guard->failure() : m_upstream.failure()) {
         fail(failure->text());
     } else if (m_openingSinceNs && now.steadyNs - *m_openingSinceNs >= m_timeoutNs) {
-        fail(fmt::format("timed out connecting to {}", m_brokerName));
+        failToConnect({MessageId::TimedOut,
+                       {"connecting to " + m_brokerAddress.toString(), std::to_string(m_timeoutNs / 1'000'000)},
+                       {},
+                       {}});
     } else if (m_machine.shouldClose()) {
         end("the proxy closed the connection");
     } else if (m_isBrokerDone && !m_machine.hasResponsesToForward()) {
@@ -223,6 +231,13 @@ void ProxyConnection::endIfDone(StreamTime now) {
     } else if (m_isClientDone && (!m_machine.hasRequestsToForward() || m_machine.paused() != nullptr)) {
         end("the client closed the connection");
     }
+}
+
+void ProxyConnection::failToConnect(const Error& error) {
+    const auto& identity = m_policy.options().identity;
+    fail((identity != nullptr && !identity->isBootstrap(m_brokerAddress) ? identity->noteFailure(m_brokerAddress, error)
+                                                                         : error)
+             .text());
 }
 
 void ProxyConnection::fail(const std::string& reason) {

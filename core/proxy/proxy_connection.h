@@ -10,6 +10,8 @@
 
 namespace brokerscope {
 
+class UpstreamGuard;
+
 // The driver of one ProxyMachine: owns the client's socket and the broker's, and reads from one only while the other
 // keeps up. Lives in the proxy's thread; after ended() delete it with deleteLater().
 class ProxyConnection : public QObject {
@@ -36,14 +38,16 @@ private:
     bool writeClient(StreamTime now);
     void scheduleNext(StreamTime now);
     void endIfDone(StreamTime now);
+    void failToConnect(const Error& error);
     void fail(const std::string& reason);
     void end(const std::string& reason);
 
     ProxyPolicy& m_policy;
-    const std::string m_brokerName;
+    const Endpoint m_brokerAddress;
     const std::int64_t m_timeoutNs;
     ProxyMachine m_machine;
     UpstreamChannel m_upstream;
+    UpstreamGuard* m_guard;  // a child
     std::optional<TlsSession> m_clientTls;
     QTcpSocket* m_client;            // a child
     QTcpSocket* m_broker = nullptr;  // a child, once it is connected

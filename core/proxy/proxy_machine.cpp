@@ -25,6 +25,11 @@ bool isRawHandshake(const Exchange& exchange) {
     return exchange.apiKey == api_key::kSaslHandshake && exchange.apiVersion == 0;
 }
 
+bool startsWithNoError(const ByteBuffer& response) {
+    return response.size() >= kResponseHeadBytes + 2 &&
+           readInteger(FieldType::Int16, response.data() + kResponseHeadBytes) == 0;
+}
+
 ByteBuffer joined(const ByteBuffer& first, ByteView second) {
     ByteBuffer bytes = first;
     bytes.insert(bytes.end(), second.begin(), second.end());
@@ -100,12 +105,16 @@ void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
     exchange.request = std::move(frame);
     if (m_sasl.takesFromClient(*exchange.request)) {
         exchange.saslMechanism = m_sasl.mechanism();
-    } else if (isEarlyToken(*exchange.request)) {
-        exchange.saslMechanism = std::string();
-        // The handshake may yet fail, and the broker then read it as a request.
+    } else if (const bool isEarly = isEarlyToken(*exchange.request);
+               isEarly || m_sasl.takesStrayToken(*exchange.request)) {
+        exchange.saslMechanism = isEarly ? std::string_view() : kUnknownSaslMechanism;
+        if (!isEarly) {
+            exchange.notes.push_back({Severity::Warning, message::kPossibleSaslToken, {}, {}, {}});
+        }
+        // Without a successful handshake the broker reads it as a request.
         if (m_policy.options().readOnly) {
             m_shouldClose = true;
-            finish(*entry, "read-only mode refuses a SASL token before the handshake's response");
+            finish(*entry, "read-only mode refuses a SASL token without a successful SaslHandshake v0");
             return;
         }
     } else {
@@ -135,6 +144,9 @@ void ProxyMachine::takeUnframedRequest(ByteBuffer bytes, const std::optional<Err
         Exchange exchange = newEntry(now)->exchange;
         exchange.times.sentNs = now.steadyNs;
         exchange.request = shared;
+        if (m_sasl.tokensFlow() || m_sasl.takesStrayToken(*shared)) {
+            exchange.saslMechanism = kUnknownSaslMechanism;
+        }
         exchange.failure = {*cause, std::nullopt};
         m_publish(std::move(exchange));
     }
@@ -191,8 +203,29 @@ void ProxyMachine::resume(const FrameBytes& edited) {
     }
 }
 
+// GSSAPI's last token gets no response.
+bool ProxyMachine::awaitsBroker() const {
+    return std::ranges::any_of(m_pending, [this](const SharedEntry& entry) {
+        return entry->isWritten && !entry->isComplete && (!entry->exchange.saslMechanism || m_sasl.tokensFlow());
+    });
+}
+
+const ProxiedExchange* ProxyMachine::nextForBroker(StreamTime now) const {
+    const bool isDue =
+        !m_toBroker.empty() && !m_toBroker.front()->isPaused && m_toBroker.front()->dueNs <= now.steadyNs;
+    return isDue ? m_toBroker.front().get() : nullptr;
+}
+
+void ProxyMachine::refuseNext(std::int16_t errorCode, std::string reason) {
+    Entry& entry = *m_toBroker.front();
+    m_queuedBytes -= entry.forwarded->size();
+    m_policy.refuse(entry, errorCode, std::move(reason));
+    settleUnforwarded(entry);
+    m_toBroker.pop_front();
+}
+
 FrameBytes ProxyMachine::takeForBroker(StreamTime now) {
-    if (m_toBroker.empty() || m_toBroker.front()->isPaused || m_toBroker.front()->dueNs > now.steadyNs) {
+    if (nextForBroker(now) == nullptr) {
         return nullptr;
     }
     const SharedEntry entry = std::move(m_toBroker.front());
@@ -203,8 +236,6 @@ FrameBytes ProxyMachine::takeForBroker(StreamTime now) {
     entry->brokerTimes.sentNs = now.steadyNs;
     if (entry->exchange.noResponseByDesign) {
         finish(*entry, {});
-    } else if (entry->exchange.request != nullptr) {
-        ++m_inFlight;
     }
     return entry->forwarded;
 }
@@ -246,13 +277,16 @@ void ProxyMachine::takeResponse(const TimedFrame& frame) {
         return;
     }
     // Brokers respond in order, so the requests before it get no response.
-    std::for_each(m_pending.begin(), found + 1, [this](const SharedEntry& entry) { complete(*entry); });
+    std::for_each(m_pending.begin(), found + 1, [](const SharedEntry& entry) { entry->isComplete = true; });
     Entry& entry = **found;
     entry.received = frame.bytes;
     m_receivedBytes += frame.bytes->size();
     entry.exchange.times.firstByteNs = entry.brokerTimes.firstByteNs = frame.first.steadyNs;
     entry.exchange.times.lastByteNs = entry.brokerTimes.lastByteNs = frame.last.steadyNs;
     noteSasl(entry);
+    if (entry.exchange.apiKey == api_key::kApiVersions && startsWithNoError(*frame.bytes)) {
+        m_negotiation.emplace(entry.exchange).response = frame.bytes;
+    }
     m_policy.applyToResponse(entry, frame.last.steadyNs);
     entry.dueNs = frame.last.steadyNs + entry.delayNs;
 }
@@ -273,19 +307,13 @@ void ProxyMachine::noteSasl(const Entry& entry) {
     m_hasOpenHandshake = m_hasOpenHandshake && !isRawHandshake(exchange);
     if (exchange.saslMechanism) {
         m_sasl.tookFromServer(response);
-    } else if (isRawHandshake(exchange) && response.size() >= kResponseHeadBytes + 2 &&
-               readInteger(FieldType::Int16, response.data() + kResponseHeadBytes) == 0) {
+    } else if (isRawHandshake(exchange) && startsWithNoError(response)) {
         const auto& options = m_policy.options();
         const NodeRef request = bodyOf(requestTree(m_policy.registry(), exchange, options.schemas, options.limits));
         m_sasl.begin(request.isValid() ? textField(request, "mechanism").value_or("") : "");
     }
     m_requests.setTokensLegal(m_sasl.tokensFlow());
     m_responses.setTokensLegal(m_sasl.tokensFlow());
-}
-
-void ProxyMachine::complete(Entry& entry) {
-    m_inFlight -= entry.isWritten && !entry.isComplete ? 1 : 0;
-    entry.isComplete = true;
 }
 
 FrameBytes ProxyMachine::takeForClient(StreamTime now) {
@@ -334,7 +362,7 @@ void ProxyMachine::end(const std::string& reason) {
         entry->exchange.response = nullptr;
         finish(*entry, reason);
     }
-    m_queuedBytes = m_pendingBytes = m_receivedBytes = m_inFlight = 0;
+    m_queuedBytes = m_pendingBytes = m_receivedBytes = 0;
 }
 
 void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {

@@ -48,8 +48,15 @@ public:
     bool acceptsResponses() const;
     bool hasRequestsToForward() const { return !m_toBroker.empty(); }
     bool hasResponsesToForward() const { return !m_pending.empty() && m_pending.front()->isComplete; }
-    bool awaitsBroker() const { return m_inFlight > 0; }
+    bool awaitsBroker() const;
     bool shouldClose() const { return m_shouldClose; }
+
+    // The frame that takeForBroker() would return; null: none.
+    const ProxiedExchange* nextForBroker(StreamTime now) const;
+    // Responds to that request with an error instead of forwarding it.
+    void refuseNext(std::int16_t errorCode, std::string reason);
+    // The client's last successful ApiVersions exchange as the broker saw it; nothing: none yet.
+    const std::optional<Exchange>& negotiation() const { return m_negotiation; }
 
     // The request that a pause rule holds; null: none. resume() is as ProxyPolicy's.
     const Exchange* paused() const;
@@ -73,7 +80,6 @@ private:
     void takeResponse(const TimedFrame& frame);
     Entry& takeUnpairedResponse(FrameBytes bytes, StreamTime now);
     void noteSasl(const Entry& entry);
-    void complete(Entry& entry);
     void finish(Entry& entry, const std::string& whyNoResponse);
 
     ProxyPolicy& m_policy;
@@ -83,13 +89,13 @@ private:
     FrameSplitter m_requests;
     FrameSplitter m_responses;
     SaslStage m_sasl;
+    std::optional<Exchange> m_negotiation;
     std::deque<SharedEntry> m_toBroker;
     std::deque<SharedEntry> m_pending;  // those that end towards the client, in the order of their requests
     std::uint64_t m_queuedBytes = 0;    // of the requests in m_toBroker
     std::uint64_t m_pendingBytes = 0;   // of the requests in m_pending
     std::uint64_t m_receivedBytes = 0;  // of the broker's responses in m_pending
-    std::size_t m_inFlight = 0;
-    bool m_hasOpenHandshake = false;  // of version 0, without a response yet
+    bool m_hasOpenHandshake = false;    // of version 0, without a response yet
     bool m_hasClientClosed = false;
     bool m_dropsRequests = false;
     bool m_dropsResponses = false;

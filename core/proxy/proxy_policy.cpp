@@ -1,12 +1,15 @@
 #include "core/proxy/proxy_policy.h"
 
 #include "core/capture/exchange_fields.h"
+#include "core/cluster/fetch_requests.h"
 #include "core/codec/decoder.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/topic_names.h"
+#include "core/proxy/detail/metadata_edits.h"
 #include "core/proxy/error_response.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/mutation.h"
 
@@ -77,6 +80,9 @@ void ProxyPolicy::applyToResponse(ProxiedExchange& proxied, std::int64_t nowNs) 
     proxied.delayNs = 0;
     if (!exchange.apiKey) {
         return;
+    }
+    if (exchange.apiKey == api_key::kMetadata && !proxied.requestedTopics.empty()) {
+        replaceFrame(exchange.response, withOnlyTopics(*decodeResponse(exchange), proxied.requestedTopics));
     }
     applyRules(proxied, true, nowNs);
     if (exchange.apiKey == api_key::kApiVersions) {
@@ -158,15 +164,28 @@ void ProxyPolicy::enforceReadOnly(ProxiedExchange& proxied) const {
         return;
     }
     // Clients ask for topic creation by default, and could do nothing without Metadata.
-    static const FilterPath kAutoCreation = *FilterPath::parse("request.allowAutoTopicCreation");
-    if (facts.apiKey == api_key::kMetadata &&
-        replaceFrame(proxied.forwarded,
-                     withFieldSet(m_registry, *tree, kAutoCreation, FilterLiteral::make("false", false)))) {
+    if (facts.apiKey == api_key::kMetadata && bodyOf(tree).isValid() && preventTopicCreation(proxied, tree)) {
         markAltered(proxied, "read-only mode turned topic creation off", Severity::Note);
-        return;
+    } else {
+        refuse(proxied, refusalCode(*changes), "refused in read-only mode: it may change " + *changes);
     }
-    markAltered(proxied, "refused in read-only mode: it may change " + *changes);
-    if (!respondWithError(proxied, refusalCode(*changes))) {
+}
+
+bool ProxyPolicy::preventTopicCreation(ProxiedExchange& proxied, const Tree& request) const {
+    if (request->layouts.back()->version >= kMetadataNoCreationSince) {
+        static const FilterPath kAutoCreation = *FilterPath::parse("request.allowAutoTopicCreation");
+        return replaceFrame(proxied.forwarded,
+                            withFieldSet(m_registry, *request, kAutoCreation, FilterLiteral::make("false", false)));
+    }
+    for (const NodeRef& topic : elementsField(bodyOf(request), "topics")) {
+        proxied.requestedTopics.push_back(textField(topic, "name").value_or(""));
+    }
+    return replaceFrame(proxied.forwarded, withAllTopicsRequested(*request));
+}
+
+void ProxyPolicy::refuse(ProxiedExchange& proxied, std::int16_t errorCode, std::string reason) const {
+    markAltered(proxied, std::move(reason));
+    if (!respondWithError(proxied, errorCode)) {
         proxied.outcome = ProxiedExchange::Outcome::Close;
         proxied.forwarded = nullptr;
     }
@@ -180,6 +199,18 @@ void ProxyPolicy::capUnknownVersions(ProxiedExchange& proxied) const {
     };
     if (replaceFrame(proxied.exchange.response, withVersionCaps(*decodeResponse(proxied.exchange), caps, report))) {
         markAltered(proxied, "versions with unknown address fields are capped", Severity::Note);
+    }
+}
+
+// From what the broker sent, not from what a rule made of it.
+void ProxyPolicy::learnCluster(const ProxiedExchange& proxied, const Tree& passedOn) const {
+    const Exchange& exchange = proxied.exchange;
+    const NodeRef body = bodyOf(exchange.response == proxied.received
+                                    ? passedOn
+                                    : decodeResponseFrame(m_registry, api_key::kMetadata, *exchange.apiVersion,
+                                                          proxied.received, m_options.schemas, m_options.limits));
+    if (m_options.identity != nullptr && textField(body, "clusterId") && !elementsField(body, "brokers").empty()) {
+        m_options.identity->learn(snapshotFromMetadata(body), exchange.broker);
     }
 }
 
@@ -198,6 +229,7 @@ void ProxyPolicy::rewriteAddresses(ProxiedExchange& proxied) const {
     }
     if (exchange.apiKey == api_key::kMetadata) {
         m_topicNames->learn(bodyOf(tree));  // now: a rule may test the topic of the client's next request
+        learnCluster(proxied, tree);
     }
     replaceFrame(proxied.reply, m_addresses.rewrite(*exchange.apiKey, tree, m_options.mapping));
 }

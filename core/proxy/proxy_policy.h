@@ -6,6 +6,8 @@
 
 namespace brokerscope {
 
+class ClusterIdentity;
+
 namespace message {
 extern const MessageId kProxyAltered;
 extern const MessageId kProxyBrokerSide;
@@ -23,6 +25,8 @@ struct ProxiedExchange {
     Outcome outcome = Outcome::Pass;
     std::int64_t delayNs = 0;  // of the side that was looked at last
     bool isPaused = false;
+    // Of a Metadata request that was forwarded as one for all topics: those that the client asked for.
+    std::vector<std::string> requestedTopics = {};
 };
 
 // What the proxy does to requests and responses: read-only mode, fault rules, version caps and addresses. Shared by all
@@ -34,7 +38,8 @@ public:
         Limits limits;
         bool readOnly = false;
         AddressRewriter::Mapping mapping;
-        std::function<void(std::string)> notify;  // what the user should know; the same text may come often
+        std::function<void(std::string)> notify;         // what the user should know; the same text may come often
+        std::shared_ptr<ClusterIdentity> identity = {};  // learns the brokers from responses; may be null
     };
 
     ProxyPolicy(const SchemaRegistry& registry, Options options);
@@ -45,6 +50,8 @@ public:
     void resume(ProxiedExchange& proxied, const FrameBytes& edited);
     // Takes `received`, and sets `reply` or the outcome.
     void applyToResponse(ProxiedExchange& proxied, std::int64_t nowNs);
+    // Responds with the error in the broker's place, or closes where the API has no field for it.
+    void refuse(ProxiedExchange& proxied, std::int16_t errorCode, std::string reason) const;
 
     const SchemaRegistry& registry() const { return m_registry; }
     const Options& options() const { return m_options; }
@@ -61,6 +68,8 @@ private:
     bool applyRule(const FaultRule& rule, ProxiedExchange& proxied) const;
     bool respondWithError(ProxiedExchange& proxied, std::int16_t code) const;
     void enforceReadOnly(ProxiedExchange& proxied) const;
+    bool preventTopicCreation(ProxiedExchange& proxied, const Tree& request) const;
+    void learnCluster(const ProxiedExchange& proxied, const Tree& passedOn) const;
     void capUnknownVersions(ProxiedExchange& proxied) const;
     void rewriteAddresses(ProxiedExchange& proxied) const;
 

@@ -2,6 +2,8 @@
 
 #include "core/base/open_file_limit.h"
 #include "core/net/connection_ids.h"
+#include "core/topology/detail/cluster_identity.h"
+#include "core/topology/version_fallbacks.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -29,14 +31,24 @@ std::unique_ptr<QTcpServer> makeListener(QObject* parent) {
     return listener;
 }
 
+// The window's proxy has the identity of the window's cluster.
+ProxySettings withSharedState(ProxySettings settings) {
+    ClusterSettings& upstream = settings.upstream;
+    if (upstream.identity == nullptr) {
+        upstream.identity = std::make_shared<ClusterIdentity>(upstream.bootstrap, upstream.resolve);
+    }
+    upstream.fallbacks = std::make_shared<VersionFallbacks>();
+    return settings;
+}
+
 }  // namespace
 
 ProxyServer::ProxyServer(const SchemaRegistry& registry, ProxySettings settings, std::function<bool(Exchange)> publish)
-    : m_settings(std::move(settings))
+    : m_settings(withSharedState(std::move(settings)))
     , m_publish(std::move(publish))
     , m_policy(registry, {m_settings.upstream.schemas, m_settings.upstream.limits, m_settings.upstream.readOnly,
                           [this](const Endpoint& broker, std::int32_t id) { return portFor(broker, id); },
-                          [this](std::string notice) { notify(std::move(notice)); }}) {}
+                          [this](std::string notice) { notify(std::move(notice)); }, m_settings.upstream.identity}) {}
 
 // Connections use the members, which are destroyed before the children.
 ProxyServer::~ProxyServer() {
@@ -74,8 +86,7 @@ Result<void> ProxyServer::chooseAddress() {
 // The port of a local broker is free while that is down, and the proxy would then connect to itself.
 bool ProxyServer::isUpstreamPort(std::uint16_t port) const {
     const auto isThere = [&](const Endpoint& broker) {
-        const auto resolved = m_settings.upstream.resolve.find(broker);
-        const Endpoint& address = resolved != m_settings.upstream.resolve.end() ? resolved->second : broker;
+        const Endpoint address = mappedAddress(m_settings.upstream.resolve, broker);
         return address.port == port &&
                (addressOfHost(address.host).isLoopback() || addressOfHost(address.host) == m_address);
     };

@@ -31,20 +31,35 @@ void UpstreamChannel::receivePlaintext(ByteView bytes, StreamTime now) {
     if (bytes.empty() || m_failure) {
         return;
     }
-    if (m_login == nullptr) {
+    if (m_login == nullptr && !m_onResponse) {
         m_toClient(bytes);
         return;
     }
-    m_loginDecoder->responseBytes(bytes, now);
-    if (const auto exchanges = m_loginDecoder->take(); !exchanges.empty()) {
-        continueLogin(m_login->take(exchanges.back()), now);
+    m_ownDecoder->responseBytes(bytes, now);
+    if (const auto exchanges = m_ownDecoder->take(); exchanges.empty()) {
+        m_failure = m_ownDecoder->brokenResponses();
+    } else if (m_onResponse) {
+        std::exchange(m_onResponse, nullptr)(exchanges.back());
     } else {
-        m_failure = m_loginDecoder->brokenResponses();
+        continueLogin(m_login->take(exchanges.back()), now);
     }
 }
 
+void UpstreamChannel::resetOwnDecoder() {
+    m_ownDecoder = std::make_unique<ConnectionDecoder>(
+        m_registry, ConnectionFacts{{}, m_settings.broker, -1, m_settings.limits, m_settings.schemas, nullptr});
+}
+
+void UpstreamChannel::request(const std::shared_ptr<const ByteBuffer>& frame, StreamTime now,
+                              std::function<void(const Exchange&)> done) {
+    resetOwnDecoder();
+    m_ownDecoder->requestFrame(frame, {.token = 1}, now);
+    m_onResponse = std::move(done);
+    send(*frame);
+}
+
 bool UpstreamChannel::prepareToSend(StreamTime now, bool hasRequestsInFlight) {
-    if (m_failure || (m_tls && !m_tls->isEstablished())) {
+    if (m_failure || m_onResponse || (m_tls && !m_tls->isEstablished())) {
         return false;
     }
     const bool isExpiring = m_session && !m_session->mayWrite(now.steadyNs, false);
@@ -52,8 +67,7 @@ bool UpstreamChannel::prepareToSend(StreamTime now, bool hasRequestsInFlight) {
         (m_needsLogin || (isExpiring && !hasRequestsInFlight && now.steadyNs >= m_session->renewAtNs()))) {
         m_needsLogin = false;
         m_login = std::make_unique<SaslLogin>(m_registry, m_settings, nullptr);
-        m_loginDecoder = std::make_unique<ConnectionDecoder>(
-            m_registry, ConnectionFacts{{}, m_settings.broker, -1, m_settings.limits, m_settings.schemas, nullptr});
+        resetOwnDecoder();
     }
     if (m_login != nullptr && m_login->awaitsCredentials()) {
         continueLogin(m_login->start(), now);
@@ -67,7 +81,7 @@ void UpstreamChannel::continueLogin(const Result<SaslLogin::Step>& step, StreamT
         return;
     }
     if (step->frame != nullptr) {
-        m_loginDecoder->requestFrame(step->masked != nullptr ? step->masked : step->frame, {.token = 1}, now);
+        m_ownDecoder->requestFrame(step->masked != nullptr ? step->masked : step->frame, {.token = 1}, now);
         send(*step->frame);
     }
     if (step->isDone) {
@@ -91,8 +105,10 @@ void UpstreamChannel::closed() {
     if (!m_failure && m_tls) {
         m_failure = m_tls->explainClose();
     }
-    if (!m_failure && m_login != nullptr) {
-        m_failure = {MessageId::ConnectionClosed, {m_settings.broker.toString(), "during the SASL login"}, {}, {}};
+    if (!m_failure && (m_login != nullptr || m_onResponse)) {
+        const char* when = m_login != nullptr ? "during the SASL login"
+                                              : "at a look-up of the proxy; the listener may require a SASL login";
+        m_failure = {MessageId::ConnectionClosed, {m_settings.broker.toString(), when}, {}, {}};
     }
 }
 

@@ -23,10 +23,14 @@ public:
     // Whether send() may be called. Begins a login that is due, once no request awaits its response.
     bool prepareToSend(StreamTime now, bool hasRequestsInFlight);
     void send(ByteView bytes);
+    // In place of send(), while no request awaits its response: one of the proxy's own. The client does not get the
+    // response. `done` is not called after a failure().
+    void request(const std::shared_ptr<const ByteBuffer>& frame, StreamTime now,
+                 std::function<void(const Exchange&)> done);
     void closed();  // by the broker
 
-    // A handshake or login is under way.
-    bool isOpening() const { return m_login != nullptr || (m_tls && !m_tls->isEstablished()); }
+    // A handshake, a login or a request() is under way.
+    bool isOpening() const { return m_login != nullptr || m_onResponse || (m_tls && !m_tls->isEstablished()); }
     // No bytes will tell when sending is possible again: credentials are awaited, or the time to renew the session.
     bool needsPolling(StreamTime now) const {
         return m_login != nullptr ? m_login->awaitsCredentials()
@@ -36,6 +40,7 @@ public:
 
 private:
     void receivePlaintext(ByteView bytes, StreamTime now);
+    void resetOwnDecoder();
     void continueLogin(const Result<SaslLogin::Step>& step, StreamTime now);
 
     const SchemaRegistry& m_registry;
@@ -45,7 +50,8 @@ private:
     std::optional<TlsSession> m_tls;
     bool m_needsLogin;
     std::unique_ptr<SaslLogin> m_login;
-    std::unique_ptr<ConnectionDecoder> m_loginDecoder;
+    std::unique_ptr<ConnectionDecoder> m_ownDecoder;  // of the login and of request()
+    std::function<void(const Exchange&)> m_onResponse;
     std::optional<SaslSession> m_session;
     std::optional<Error> m_failure;
 };

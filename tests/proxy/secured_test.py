@@ -79,6 +79,14 @@ class Secured(unittest.TestCase):
             self.assertEqual(kcat(proxy.address, "-C", "-t", self.topic, "-eq").stdout, "a\n")
         self.assertEqual(self.stored(), ["a"])
 
+    def test_read_only_mode_finds_existing_coordinators_whoever_logs_in(self):
+        login = ("--config", FILES / "plain.properties")
+        find = ("send", "FindCoordinator", "--yes", "--body", '{"coordinatorKeys":["billing"]}')
+        for proxy_options, client_options in (((), ()), (("--sasl-passthrough",), login)):
+            with Proxy(*login, "--read-only", *proxy_options) as proxy:
+                result = bscope(*client_options, "-b", proxy.address, *find)
+                self.assertEqual(result.returncode, 0, (result.stdout, proxy.messages))
+
     def test_records_sent_just_before_closing_arrive(self):
         with Proxy(*PLAINTEXT, rules=["api:Produce => delay 300ms"]) as proxy:
             kcat(proxy.address, "-P", "-t", self.topic, "-X", "acks=0", values="a\nb\n")

@@ -1,0 +1,191 @@
+#!/usr/bin/env python3
+"""Scripted clusters whose advertised addresses lead elsewhere or nowhere."""
+
+import json
+import socket
+import tempfile
+import unittest
+from pathlib import Path
+
+from bscope import Follower, Proxy, bscope, diagnose, objects
+from fake_cluster import OFFSETS, FakeCluster, Partition
+from forwarders import PortForward, Socks5
+
+# Far beyond the time that bscope() allows: a command that waits for it fails the test.
+NO_TIMEOUT = ("--timeout", "1h")
+CHECKS = {"ApiVersions", "Metadata"}
+
+
+class Cluster(FakeCluster):
+    def __init__(self, cluster_id, brokers=1):
+        super().__init__(brokers)
+        self.id, self.offsets_factor = cluster_id, 1
+        self.advertised = {}  # node: (host, port)
+        self.apis |= {"ApiVersions": (18, 0, 5), "Metadata": (3, 0, 13), "DescribeConfigs": (32, 1, 4)}
+        self.topics = {"t": [Partition(leader=brokers)], OFFSETS: [Partition(leader=brokers)]}
+        self.groups = {"g": (brokers, {})}
+
+    def at(self, node):
+        return ("127.0.0.1", self.port(node))
+
+    def advertise(self, entry):
+        return entry | dict(zip(("host", "port"), self.advertised.get(entry["nodeId"], ()), strict=False))
+
+    def used(self):
+        return {request.api for request in self.requests} - CHECKS
+
+    def ApiVersions(self, request):
+        ids = (request.body.get("clusterId"), request.body.get("nodeId", -1))
+        return super().ApiVersions(request) if ids in ((None, -1), (self.id, request.node)) else {"errorCode": 129}
+
+    def Metadata(self, request):
+        body = super().Metadata(request)
+        return body | {"clusterId": self.id, "brokers": list(map(self.advertise, body["brokers"]))}
+
+    def FindCoordinator(self, request):
+        return self.advertise(super().FindCoordinator(request))
+
+    def DescribeConfigs(self, request):
+        return {"results": [{"configs": [{"name": "offsets.topic.replication.factor", "value": str(self.offsets_factor)}]}]}
+
+
+class Addresses(unittest.TestCase):
+    def cluster(self, *arguments):
+        return self.enterContext(Cluster(*arguments))
+
+    def closed_address(self):
+        reserved = self.enterContext(socket.socket())
+        reserved.bind(("127.0.0.1", 0))
+        return reserved.getsockname()
+
+    def expect(self, status, result, *texts):
+        self.assertEqual(result.returncode, status, (result.args, result.stderr))
+        for text in texts:
+            self.assertIn(text, result.stderr, result.args)
+
+    def test_one_broker_of_several_in_another_cluster_ends_each_command(self):
+        remote, local = self.cluster("remote-id", 2), self.cluster("local-id")
+        remote.advertised[2] = local.at(1)
+        commands = "topics,fetch t,fetch t --follow,groups list,groups describe g,groups watch,offsets,versions"
+        for command in (*commands.split(","), "send ListGroups --target 2", "send ListGroups --target 2 --no-negotiation"):
+            self.expect(3, bscope("-b", remote.address, *NO_TIMEOUT, *command.split()), "remote-id", "local-id")
+        self.assertEqual(local.used(), set())
+
+    def test_another_broker_is_refused_with_both_ids(self):
+        cluster = self.cluster("id", 3)
+        mapping = ("--resolve", f"*:{cluster.port(2)}=*:{cluster.port(3)}")
+        self.expect(3, bscope("-b", cluster.address, *mapping, "send", "ListGroups", "--target", 2), "Broker 2", "broker 3")
+        self.assertEqual(diagnose("-b", cluster.address, *mapping)["cause"], "BROKER_MISMATCH")
+        with Proxy("-b", cluster.address, *mapping) as proxy:
+            self.expect(3, bscope("-b", proxy.address, "send", "ListGroups", "--target", 2))
+            proxy.wait_for_message("leads to broker 3")
+        self.assertEqual(cluster.used(), set())
+
+    def test_a_bootstrap_connection_is_not_taken_for_the_broker_that_advertises_its_address(self):
+        cluster = self.cluster("id", 2)
+        cluster.advertised = {1: cluster.at(2), 2: cluster.at(1)}
+        self.expect(3, bscope("-b", cluster.address, "send", "ListGroups", "--target", 2), "Broker 2", "broker 1")
+        self.assertEqual(cluster.used(), set())
+
+    def test_a_reconnect_is_verified(self):
+        remote, local = self.cluster("remote-id"), self.cluster("local-id")
+        forward = self.enterContext(PortForward(remote.port(1)))
+        remote.advertised[1] = forward.server_address
+        with Follower("-b", forward.address, "fetch", "t", "--follow") as fetch, Proxy("-b", forward.address) as proxy:
+            fetch.wait_until(lambda: remote.count("Fetch"), "a fetch")
+            self.expect(0, bscope("-b", proxy.address, "send", "ListGroups"))
+            forward.switch_to(local.port(1))
+            self.assertEqual(fetch.process.wait(120), 3)
+            self.expect(3, bscope("-b", proxy.address, "send", "ListGroups"))
+            proxy.wait_for_message("now leads to cluster local-id")
+        self.assertIn("now leads to cluster local-id", "".join(fetch.messages))
+        self.assertEqual(local.used(), set())
+
+    def test_the_proxy_finds_the_cluster_id_for_clients_that_never_ask_for_it(self):
+        remote, local = self.cluster("remote-id"), self.cluster("local-id")
+        remote.advertised[1] = local.at(1)
+        for api in ("Metadata", "FindCoordinator"):
+            with Proxy("-b", remote.address) as proxy:
+                send = ("--no-negotiation", "--yes", "--format", "json", "send", "--version", 1)
+                response = objects(bscope("-b", proxy.address, *send, api))[0]["response"]
+                self.expect(3, bscope("-b", f"127.0.0.1:{response.get('brokers', [response])[0]['port']}", *send, "ListGroups"))
+                proxy.wait_for_message("leads to cluster local-id")
+        self.assertEqual(local.used(), set())
+
+    def test_brokers_without_a_cluster_id_work(self):
+        for ids in ((None, "id"), ("id", None)):
+            first, second = map(self.cluster, ids)
+            first.advertised[1] = second.at(1)
+            self.expect(0, bscope("-b", first.address, "send", "ListGroups", "--target", 1))
+            self.assertEqual(second.used(), {"ListGroups"})
+
+    def test_a_gateway_works_with_a_warning(self):
+        cluster = self.cluster("id", 3)
+        cluster.advertised = dict.fromkeys((1, 2, 3), cluster.at(2))
+        self.expect(0, bscope("-b", cluster.address, "send", "ListGroups", "--target", 3))
+        diagnosis = diagnose("-b", cluster.address)
+        self.assertEqual((diagnosis["status"], diagnosis["warnings"][0]["code"]), (0, "SHARED_ADVERTISED_ADDRESS"))
+        self.assertIn("1, 2, 3", diagnosis["warnings"][0]["message"])
+
+    def test_an_offsets_topic_that_cannot_be_created_gets_a_warning(self):
+        cluster = self.cluster("id")
+        for factor, topics, hidden, newest, codes in (
+            (3, {}, set(), 13, ["OFFSETS_TOPIC_CANNOT_BE_CREATED"]),
+            (3, {}, set(), 2, ["OFFSETS_TOPIC_CANNOT_BE_CREATED"]),
+            (1, {}, set(), 13, []),
+            (3, cluster.topics, set(), 13, []),
+            (3, cluster.topics, {OFFSETS}, 13, []),
+        ):
+            cluster.offsets_factor, cluster.topics, cluster.hidden = factor, topics, hidden
+            cluster.apis["Metadata"] = (3, 0, newest)
+            self.assertEqual([warning["code"] for warning in diagnose("-b", cluster.address)["warnings"]], codes)
+        self.assertFalse([one for one in cluster.requests if one.api == "Metadata" and one.version < 4 and one.body["topics"]])
+
+    def test_unreachable_addresses_are_explained_without_waiting(self):
+        for brokers in (1, 3):
+            cluster = self.cluster("id", brokers)
+            cluster.advertised = {node: self.closed_address() for node in cluster.servers}
+            for command in ("topics", "fetch t", "groups list", "groups describe g", "groups watch", "offsets"):
+                result = bscope("-b", cluster.address, *NO_TIMEOUT, *command.split())
+                self.expect(3, result, f"{cluster.address} is reachable, but broker", "advertised.listeners", "--resolve")
+
+    def test_one_unreachable_broker_is_explained_while_a_failover_is_awaited(self):
+        cluster = self.cluster("id", 2)
+        cluster.advertised[2] = self.closed_address()
+        with Follower("-b", cluster.address, *NO_TIMEOUT, "fetch", "t") as fetch:
+            fetch.wait_for_message("but broker 2 advertises")
+            cluster.topics["t"][0].leader = 1
+            self.assertEqual(fetch.process.wait(120), 0)
+
+    def behind_socks(self, login=None):
+        cluster = self.cluster("id")
+        cluster.advertised[1] = ("broker.invalid", 9092)
+        return cluster, self.enterContext(Socks5(dict.fromkeys(("bootstrap.invalid", "broker.invalid"), cluster.port(1)), login))
+
+    def test_socks5_resolves_the_names(self):
+        cluster, socks = self.behind_socks()
+        options = ("-b", "bootstrap.invalid", "--socks5", socks.address)
+        self.assertTrue(diagnose(*options)["ok"])
+        with Proxy(*options) as proxy:
+            self.expect(0, bscope("-b", proxy.address, "send", "ListGroups", "--target", 1))
+        profiles = Path(self.enterContext(tempfile.TemporaryDirectory()), "profiles.json")
+        profiles.write_text(json.dumps({"profiles": [{"name": "p", "bootstrap": "bootstrap.invalid", "socks5": socks.address}]}))
+        self.expect(0, bscope("--profile", "p", "topics", environment={"BROKERSCOPE_PROFILES": str(profiles)}))
+        self.assertEqual(cluster.used(), {"ListGroups", "ListOffsets"})
+        self.expect(3, bscope("-b", "other.invalid", "--socks5", socks.address, "topics"), "other.invalid", "SOCKS5 proxy")
+
+    def test_a_socks5_password_is_sent_but_never_printed(self):
+        _, socks = self.behind_socks(("me", "made:up@\u20ac"))
+        for status, login, address in (
+            (0, "me:made:up@\u20ac@", socks.address),
+            (3, "me:made-wrong@", socks.address),
+            (3, "", socks.address),
+            (2, "me:made-up@", "no-port"),
+        ):
+            result = bscope("-b", "bootstrap.invalid", *NO_TIMEOUT, "--socks5", login + address, "diagnose")
+            self.expect(status, result)
+            self.assertNotIn("made", result.stdout + result.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
