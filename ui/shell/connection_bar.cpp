@@ -140,9 +140,7 @@ void ConnectionBar::setCluster(const QString& address, const QString& facts) {
 
 void ConnectionBar::setHealth(StatusKind health, const QString& message) {
     m_health = health;
-    m_facts->setText(health == StatusKind::Ok      ? m_description
-                     : health == StatusKind::Error ? tr("Cluster unreachable: %1").arg(message)
-                                                   : tr("Broker unreachable: %1").arg(message));
+    m_facts->setText(health == StatusKind::Ok ? m_description : message);
     updateDot();
 }
 

@@ -17,6 +17,17 @@ class ConnectionMonitor : public QObject {
 public:
     static constexpr std::chrono::seconds kPollInterval{5};  // longer where Metadata is slow
 
+    // An address that has never worked, or that leads to another cluster or broker.
+    struct AddressProblem {
+        StatusKind severity = StatusKind::Warning;  // Error: no broker can be used
+        QString summary;
+        QString message;
+        QString mapping;          // to the bootstrap address; empty: that would not help
+        bool isReplaced = false;  // the bootstrap address itself leads to another cluster now
+
+        bool operator==(const AddressProblem&) const = default;
+    };
+
     explicit ConnectionMonitor(Workbench& workbench, QObject* parent = nullptr);
 
     void reset();  // for a new connection
@@ -28,13 +39,22 @@ public:
 
     // Ok, Warning (some brokers are unreachable) or Error (all are).
     StatusKind health() const;
-    QString message() const;  // the latest failure; empty while all is well
+    QString message() const;  // the latest outage; empty: none
+    QString summary() const;  // for the connection bar; empty while all is well
+    const std::optional<AddressProblem>& addressProblem() const { return m_addressProblem; }
+
+    // For every later connection to the present bootstrap servers.
+    void addMapping(const QString& mapping);
+    void applyMappings(ClusterSettings& settings) const;
 
 Q_SIGNALS:
     void healthChanged();
+    void addressProblemChanged();
 
 private:
     void poll();
+    void checkAddresses();
+    std::optional<AddressProblem> findAddressProblem() const;
 
     Workbench& m_workbench;
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
@@ -43,6 +63,9 @@ private:
     QString m_message;
     QTimer m_timer;
     bool m_isPollInFlight = false;
+    std::optional<AddressProblem> m_addressProblem;
+    QTimer m_addressTimer;
+    std::map<std::vector<Endpoint>, AddressMappings> m_mappings;  // by bootstrap servers
 };
 
 }  // namespace brokerscope

@@ -25,6 +25,7 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/broker_address_bar.h"
 #include "ui/shell/combo_paste_filter.h"
 #include "ui/shell/connection_bar.h"
 #include "ui/shell/connection_monitor.h"
@@ -143,9 +144,7 @@ void MainWindow::retire() {
 
 void MainWindow::setUpLayout() {
     for (QWidget* page :
-         {static_cast<QWidget*>(m_cluster), static_cast<QWidget*>(m_compose), static_cast<QWidget*>(m_traffic),
-          static_cast<QWidget*>(m_groups), static_cast<QWidget*>(m_topics), static_cast<QWidget*>(m_files),
-          static_cast<QWidget*>(m_reference), static_cast<QWidget*>(m_proxy)}) {
+         QWidgetList{m_cluster, m_compose, m_traffic, m_groups, m_topics, m_files, m_reference, m_proxy}) {
         m_pages->addWidget(page);
     }
     for (const Page page : kPages) {
@@ -158,6 +157,9 @@ void MainWindow::setUpLayout() {
     layout->addWidget(m_bar, 0, 0, 1, 2);
     layout->addWidget(m_rail, 1, 0);
     auto* content = new QVBoxLayout;
+    auto* addresses = new BrokerAddressBar(*m_monitor, this);
+    connect(addresses, &BrokerAddressBar::reconnectRequested, this, [this] { connectTo(m_settings.bootstrap); });
+    content->addWidget(addresses);
     content->addWidget(&m_proxy->pausedBar());
     content->addWidget(m_pages, 1);
     layout->addLayout(content, 1, 1);
@@ -242,7 +244,7 @@ void MainWindow::setUpWorkbench() {
     connect(m_proxy, &ProxyPage::exchangesAppended, this, takeExchanges);
     connect(m_monitor, &ConnectionMonitor::healthChanged, this, [this] {
         if (m_state == ClusterState::Connected) {
-            m_bar->setHealth(m_monitor->health(), m_monitor->message());
+            m_bar->setHealth(m_monitor->health(), m_monitor->summary());
             m_cluster->showOutage(m_monitor->health() == StatusKind::Error ? m_monitor->message() : QString());
         }
     });
@@ -348,6 +350,7 @@ void MainWindow::connectTo(const QString& bootstrap) {
     m_bar->setProfile(profile.name, profile.colour);
     m_bar->setCluster(bootstrap, {});
     ClusterSettings settings = std::move(*read);
+    m_monitor->applyMappings(settings);
     settings.readOnly = m_readOnly;
     settings.registry = m_registry;
     settings.limits = m_settings.limits;

@@ -45,6 +45,22 @@ QList<Profile> withoutSecretValues(QList<Profile> profiles) {
     return profiles;
 }
 
+// A password that is typed into the address goes to the keychain too.
+void setSocks5(Profile& profile, const QString& address, const QString& password) {
+    const auto proxy = Socks5Proxy::parse({}, address.toStdString());
+    profile.socks5 = proxy ? QString::fromStdString(proxy->toString()) : address;
+    profile.secrets.removeAll(kSocks5PasswordKey);
+    profile.secretValues.remove(kSocks5PasswordKey);
+    if (!proxy || proxy->user.empty()) {
+        return;
+    }
+    profile.secrets.append(kSocks5PasswordKey);
+    if (const QString typed = proxy->password.empty() ? password : QString::fromStdString(proxy->password);
+        !typed.isEmpty()) {
+        profile.secretValues.insert(kSocks5PasswordKey, typed);
+    }
+}
+
 // Secrets that are not known yet count as given. A missing file must not keep other profiles from being saved.
 Result<ClusterSettings> settingsToCheck(Profile profile, const QList<Profile>& stored) {
     if (!profile.config.isEmpty() && stored.contains(profile)) {
@@ -146,6 +162,12 @@ QWidget* ProfilesDialog::makeFields() {
     m_environment = field(new QLineEdit, tr("Collection environment"), tr("Environment name, such as staging"));
     m_resolve = field(new QPlainTextEdit, tr("Address mapping"),
                       tr("advertised=reachable, one per line: kafka-1:9092=127.0.0.1:19092"));
+    m_socks5 = field(new QLineEdit, tr("SOCKS5 proxy"), tr("Optional: host:port or user@host:port, as for ssh -D"));
+    m_socks5Password = field(new QLineEdit, tr("SOCKS5 password"), tr("From the keychain, or prompted"));
+    m_socks5Password->setEchoMode(QLineEdit::Password);
+    form->setRowVisible(m_socks5Password, false);
+    connect(m_socks5, &QLineEdit::textChanged, form,
+            [this, form](const QString& text) { form->setRowVisible(m_socks5Password, text.contains(u'@')); });
     m_schemas = field(new QPlainTextEdit, tr("Definitions"), tr("Folders, jars or source checkouts, one per line"));
     m_resolve->setTabChangesFocus(true);
     m_schemas->setTabChangesFocus(true);
@@ -331,6 +353,8 @@ void ProfilesDialog::showProfile(int row) {
     m_clientId->setText(profile.clientId);
     m_environment->setText(profile.environment);
     m_resolve->setPlainText(profile.resolve.join(u'\n'));
+    m_socks5->setText(profile.socks5);
+    m_socks5Password->setText(profile.secretValues.value(kSocks5PasswordKey));
     m_schemas->setPlainText(profile.schemas.join(u'\n'));
     m_readOnly->setChecked(profile.readOnly);
     m_security->load(profile);
@@ -355,6 +379,7 @@ void ProfilesDialog::takeFields() {
                .readOnly = m_readOnly->isChecked(),
                .unknownKeys = profile.unknownKeys};
     m_security->store(profile);
+    setSocks5(profile, m_socks5->text().trimmed(), m_socks5Password->text());
     m_list->item(m_shown)->setText(profile.name);
     m_list->item(m_shown)->setIcon(tintIcon(profile.colour, palette()));
 }

@@ -63,6 +63,8 @@ private:
     QLineEdit* m_name = nullptr;
     QComboBox* m_colour = nullptr;
     QLineEdit* m_bootstrap = nullptr;
+    QLineEdit* m_socks5 = nullptr;
+    QLineEdit* m_socks5Password = nullptr;
     QLineEdit* m_clientId = nullptr;
     QLineEdit* m_environment = nullptr;
     QPlainTextEdit* m_resolve = nullptr;

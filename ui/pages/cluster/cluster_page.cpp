@@ -55,6 +55,10 @@ QStandardItem* textItem(const QString& text) {
     return item;
 }
 
+bool hasVersions(const std::shared_ptr<const BrokerVersions>& broker) {
+    return !broker->failure;
+}
+
 // This column takes what the others leave.
 void stretchColumn(QTableView& table, int column) {
     table.horizontalHeader()->setStretchLastSection(false);
@@ -325,17 +329,20 @@ void ClusterPage::askVersions() {
     whenDone(
         m_workbench.brokerVersions(), this,
         [this, asked = m_view.snapshot](const Result<std::vector<std::shared_ptr<const BrokerVersions>>>& versions) {
-            if (versions && !versions->empty() && asked == m_view.snapshot) {
+            // If no broker can be reached, the bootstrap server's versions stay.
+            if (versions && std::ranges::any_of(*versions, hasVersions) && asked == m_view.snapshot) {
                 showMatrix(*versions);
             }
         });
 }
 
 void ClusterPage::showMatrix(VersionMatrixModel::Brokers brokers) {
-    const bool any = !brokers.empty();
+    const auto first = std::ranges::find_if(brokers, hasVersions) - brokers.begin();
+    const bool any = first < std::ssize(brokers);
     m_matrix->setBrokers(std::move(brokers));
-    m_matrixPanel->setRemark(any ? tr("%1 of %2 supported").arg(m_matrix->usableCount(0)).arg(m_matrix->rowCount())
-                                 : QString());
+    m_matrixPanel->setRemark(
+        any ? tr("%1 of %2 supported").arg(m_matrix->usableCount(static_cast<int>(first))).arg(m_matrix->rowCount())
+            : QString());
 }
 
 void ClusterPage::showStory() {

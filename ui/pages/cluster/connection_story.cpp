@@ -37,6 +37,9 @@ QString resultOf(const SchemaRegistry& registry, const Exchange& exchange, const
     if (exchange.apiKey == api_key::kApiVersions && view.versions) {
         return countText(view.versions->apis.size(), Story::tr("API advertised"), Story::tr("APIs advertised"));
     }
+    if (exchange.apiKey == api_key::kMetadata && view.snapshot && exchange.times.wallMs > view.snapshot->wallMs) {
+        return Story::tr("cluster id check");
+    }
     if (exchange.apiKey == api_key::kMetadata && view.snapshot) {
         return Story::tr("%1, %2").arg(
             countText(view.snapshot->brokers.size(), Story::tr("broker"), Story::tr("brokers")),

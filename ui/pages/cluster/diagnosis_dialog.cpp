@@ -80,9 +80,19 @@ void DiagnosisDialog::showDiagnosis(const ConnectionDiagnosis& diagnosis) {
         }
         row->setExpanded(!step.ok || step.step == ConnectionStep::Tls || step.step == ConnectionStep::Sasl);
     }
+    for (const FailureCause& warning : diagnosis.warnings) {
+        auto* row = new QTreeWidgetItem(m_steps, {tr("Warning"), QString::fromStdString(warning.message)});
+        row->setIcon(0, icon(QStringLiteral("warning"), IconRole::Warning));
+        new QTreeWidgetItem(row, {tr("Next step"), QString::fromStdString(warning.nextStep)});
+        row->setExpanded(true);
+    }
     if (diagnosis.cause) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(diagnosis.cause->message),
                                 QString::fromStdString(diagnosis.cause->nextStep));
+    } else if (!diagnosis.warnings.empty()) {
+        m_messages->showMessage(StatusKind::Warning,
+                                tr("Connected. %1.").arg(QString::fromStdString(diagnosis.warnings.front().message)),
+                                QString::fromStdString(diagnosis.warnings.front().nextStep));
     } else {
         m_messages->showMessage(StatusKind::Ok, tr("Connection successful."));
     }
