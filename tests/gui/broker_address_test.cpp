@@ -1,6 +1,7 @@
 #include "core/schema/api_keys.h"
 #include "tests/gui/connected_window.h"
 #include "tests/unit/core/workbench/stub_broker.h"
+#include "ui/pages/groups/groups_page.h"
 #include "ui/shell/broker_address_bar.h"
 #include "ui/shell/connection_monitor.h"
 
@@ -26,12 +27,16 @@ protected:
         EXPECT_THAT(bar->cause().toStdString(), ::testing::HasSubstr(explanation));
         EXPECT_EQ(monitor->health(), StatusKind::Error);
         EXPECT_FALSE(listGroups());
+        m_window.showPage(Page::Groups);
+        const MessageBar& groups = m_window.groups().messages();
+        ASSERT_TRUE(waitUntil([&] { return groups.cause().contains(QString::fromStdString(explanation)); }));
 
         const QSignalSpy connected(&m_window, &MainWindow::connected);
         ASSERT_TRUE(clickLast(*bar, QStringLiteral("Use the bootstrap address")));
         ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty(); }));
         EXPECT_NE(listGroups().value().response, nullptr);
         EXPECT_EQ(monitor->health(), StatusKind::Ok);
+        EXPECT_TRUE(waitUntil([&] { return groups.isHidden(); }));
     }
 
     Result<SendResult> listGroups() {

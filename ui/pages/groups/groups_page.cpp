@@ -28,6 +28,7 @@
 
 #include <QFileDialog>
 #include <QLabel>
+#include <QPushButton>
 #include <QSplitter>
 #include <QTimeZone>
 #include <QTimer>
@@ -230,6 +231,7 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     m_lags->clear();
     model().setGroups({});
     m_hasList = false;
+    m_empty->clearProblem();
     m_refreshedMs = 0;
     m_feed = feed;
     m_messages->clear();
@@ -254,14 +256,24 @@ void GroupsPage::connectFeed() {
         m_sources->setVisible(!m_sources->text().isEmpty());
     });
     connect(m_feed, &GroupsFeed::finished, this, [this] { m_view->showAll(); });
-    connect(m_feed, &GroupsFeed::failed, this, [this](const QString& sentence) {
-        if (sentence.isEmpty()) {
-            m_messages->clear();
-        } else {
-            m_messages->showMessage(StatusKind::Error, sentence);
-        }
-    });
+    connect(m_feed, &GroupsFeed::failed, this, &GroupsPage::showFailure);
     connect(m_feed, &QObject::destroyed, this, [this] { setFeed(nullptr); });
+}
+
+void GroupsPage::showFailure(const QString& message) {
+    if (message.isEmpty()) {
+        m_messages->clear();
+        m_empty->clearProblem();
+        return;
+    }
+    m_messages->showMessage(StatusKind::Error, message);
+    if (m_feed->isLive()) {
+        m_empty->setProblem(StatusKind::Error, tr("The groups could not be listed."), {}, {});
+        connect(m_messages->addAction(tr("Retry")), &QPushButton::clicked, this, [this] {
+            Q_EMIT sourceBar().watchingWanted(false);
+            Q_EMIT sourceBar().watchingWanted(true);
+        });
+    }
 }
 
 void GroupsPage::takeListings(const SharedListings& groups) {

@@ -88,6 +88,7 @@ private:
     void setUpTables();
     void setUpTicking();
     void connectFeed();
+    void showFailure(const QString& message);  // empty: it is over
     void takeListings(const SharedListings& groups);
     void takeLags(const SharedLags& lags);
     void takeConclusions(const std::vector<TimelineEvent>& events);
