@@ -11,12 +11,15 @@
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
 #include <QCompleter>
+#include <QFile>
 #include <QLineEdit>
 #include <QTableView>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QUndoStack>
 
@@ -50,6 +53,31 @@ TEST_F(ConnectedWindow, AnErrorIsFoundPinnedAndCounted) {
             return table.columnWidth(column) >= table.sizeHintForIndex(sums.index(1, column)).width();
         })) << column;
     }
+}
+
+TEST_F(ConnectedWindow, ExportAndReplayWaitForTheTypedFilter) {
+    for (const int version : {9, 10}) {
+        compose(api_key::kMetadata, version);
+        ASSERT_NE(sendAndWait(), nullptr);
+    }
+    TrafficPage& page = m_window.traffic();
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(QStringLiteral("one.jsonl")));
+    page.filter().setText(QStringLiteral("version:9"));
+    page.exportShown(ExchangeForm::JsonLines, file.fileName());
+    ASSERT_TRUE(waitUntil([&] { return page.messages().kind() == StatusKind::Ok; }));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    EXPECT_EQ(file.readAll().count('\n'), 1);
+
+    std::vector<std::shared_ptr<const Exchange>> replayed;
+    QObject::connect(&page, &TrafficPage::replayWanted, &file, [&](const auto& exchanges) { replayed = exchanges; });
+    page.setFilterText(QStringLiteral("version:11"));
+    page.askForReplay();
+    page.setFilterText(QStringLiteral("version:10"));
+    EXPECT_EQ(page.messages().kind(), StatusKind::Warning);
+    page.askForReplay();
+    ASSERT_TRUE(waitUntil([&] { return replayed.size() == 1; }));
+    EXPECT_EQ(replayed.front()->apiVersion, 10);
 }
 
 TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {

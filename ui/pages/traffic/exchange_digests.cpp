@@ -31,6 +31,7 @@ void ExchangeDigests::readNext() {
         return;
     }
     m_isReading = true;
+    m_firstRead = m_unread.front()->id;
     const auto end = m_unread.begin() + static_cast<std::ptrdiff_t>(std::min(kReadAtOnce, m_unread.size()));
     const std::vector<Row> rows(m_unread.begin(), end);
     m_unread.erase(m_unread.begin(), end);
@@ -70,7 +71,7 @@ void ExchangeDigests::dropUpTo(ExchangeId last) {
 void ExchangeDigests::clear() {
     m_digests.clear();
     m_unread.clear();
-    m_asked = m_dropped = ExchangeId::None;
+    m_asked = m_dropped = m_firstRead = ExchangeId::None;
     ++m_store;
 }
 

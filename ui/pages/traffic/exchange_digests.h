@@ -29,8 +29,9 @@ public:
     // Reads those that were not asked for before; exchanges that say an error or a reason need no digest.
     void read(const std::vector<Row>& rows);
     QString of(ExchangeId id) const;  // empty: nothing to say, or not read yet
-    void dropUpTo(ExchangeId last);   // these exchanges are gone
-    void clear();                     // another store's follow
+    bool isReadingUpTo(ExchangeId last) const { return m_isReading && m_firstRead <= last; }
+    void dropUpTo(ExchangeId last);  // these exchanges are gone
+    void clear();                    // another store's follow
 
 Q_SIGNALS:
     void came(const std::vector<std::shared_ptr<const brokerscope::Exchange>>& rows);
@@ -48,6 +49,7 @@ private:
     ExchangeId m_dropped = ExchangeId::None;
     std::uint64_t m_store = 0;  // counts stores; what the work on an earlier one brings is dropped
     bool m_isReading = false;
+    ExchangeId m_firstRead = ExchangeId::None;  // of those that are being read
 };
 
 }  // namespace brokerscope

@@ -256,6 +256,29 @@ void TrafficModel::setFilter(TrafficFilter filter) {
     }
 }
 
+void TrafficModel::whenFiltered(const std::function<void(bool)>& done) {
+    constexpr std::chrono::milliseconds kCheckInterval{10};
+    auto* const timer = new QTimer(this);
+    const auto finish = [this, timer, done](bool isFiltered) {
+        timer->stop();
+        timer->deleteLater();
+        disconnect(timer);
+        done(isFiltered);
+    };
+    const auto check = [this, finish, last = ExchangeId{m_store->status().appended}] {
+        lookOn();
+        const bool usesDigests = m_filter.looksAtRow || !m_filter.words.empty();
+        if ((m_last >= last || waitingCount() == 0) && !(usesDigests && m_digests->isReadingUpTo(last))) {
+            insertFound();
+            finish(true);
+        }
+    };
+    connect(this, &QAbstractItemModel::modelReset, timer, [finish] { finish(false); });
+    timer->callOnTimeout(timer, check);
+    timer->start(kCheckInterval);
+    check();
+}
+
 void TrafficModel::setShowInternal(bool show) {
     m_showInternal = show;
     reload();

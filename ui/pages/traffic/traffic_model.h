@@ -68,6 +68,9 @@ public:
     void append();
     // Shows what the filter lets through; words are looked for in every column, in any case.
     void setFilter(TrafficFilter filter);
+    // Calls `done` once every exchange that the store has now is filtered, at once if it is; with false if the filter
+    // or the store changes before that.
+    void whenFiltered(const std::function<void(bool)>& done);
     void setShowInternal(bool show);
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
     bool isGrouped() const { return m_isGrouped; }

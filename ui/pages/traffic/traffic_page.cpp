@@ -278,19 +278,38 @@ void TrafficPage::askForExportForm() {
     }
 }
 
-void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
-    const bool isStarted = m_exporter->start(
-        {m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), m_withSecrets->isChecked()}, path);
-    if (!isStarted) {
-        m_messages->showMessage(StatusKind::Info, tr("Another export is in progress."), tr("Wait for it to finish."));
-    } else {
-        m_recorded = form == ExchangeForm::Recording && m_model->showsAllMarks() ? m_sources->store() : nullptr;
+// While the filter is typed or applied, the rows are not yet those that it selects.
+void TrafficPage::whenFiltered(const std::function<void()>& action) {
+    readFilter();
+    if (!m_filter->problem().isEmpty()) {
+        m_messages->showMessage(StatusKind::Error, tr("The filter is invalid."),
+                                tr("Correct or clear it, then try again."));
+        return;
     }
+    m_model->whenFiltered([this, action](bool isFiltered) {
+        if (isFiltered) {
+            action();
+        } else {
+            m_messages->showMessage(StatusKind::Warning, tr("Cancelled: the filter or the source changed."));
+        }
+    });
+}
+
+void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
+    whenFiltered([this, form, path, withSecrets = m_withSecrets->isChecked()] {
+        if (m_exporter->start({m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), withSecrets},
+                              path)) {
+            m_recorded = form == ExchangeForm::Recording && m_model->showsAllMarks() ? m_sources->store() : nullptr;
+        } else {
+            m_messages->showMessage(StatusKind::Info, tr("Another export is in progress."),
+                                    tr("Wait for it to finish."));
+        }
+    });
     m_withSecrets->setChecked(false);  // each time it is said anew
 }
 
 void TrafficPage::askForReplay() {
-    Q_EMIT replayWanted(m_model->shown(), m_sources->name());
+    whenFiltered([this] { Q_EMIT replayWanted(m_model->shown(), m_sources->name()); });
 }
 
 void TrafficPage::setFilterText(const QString& text) {

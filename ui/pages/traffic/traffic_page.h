@@ -98,6 +98,7 @@ private:
     void followSource();
     void addCellFilter();
     void readFilter();
+    void whenFiltered(const std::function<void()>& action);
     void afterLooking();
     void updateCount();
     void showChosen();
