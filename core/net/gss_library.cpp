@@ -7,6 +7,16 @@
 namespace brokerscope::gss {
 namespace {
 
+#if defined(Q_OS_WIN)
+constexpr const char* kInstallAdvice =
+    "Install MIT Kerberos for Windows (64-bit), and add the folder of gssapi64.dll to PATH.";
+#elif defined(Q_OS_MACOS)
+constexpr const char* kInstallAdvice =
+    "Install MIT Kerberos (Homebrew: krb5), and add its lib folder to DYLD_LIBRARY_PATH.";
+#else
+constexpr const char* kInstallAdvice = "Install MIT Kerberos (Debian and Ubuntu: libgssapi-krb5-2; Fedora: krb5-libs).";
+#endif
+
 Result<Library> loadGssLibrary() {
     for (const char* name : {"libgssapi_krb5.so.2", "libgssapi.so.3", "libgssapi_krb5.dylib", "gssapi64"}) {
         QLibrary file(QString::fromLatin1(name));
@@ -25,8 +35,7 @@ Result<Library> loadGssLibrary() {
             return library;
         }
     }
-    return securityError(message::kKerberos, "No GSS-API library is installed",
-                         "Install MIT Kerberos (Debian: libgssapi-krb5-2).");
+    return securityError(message::kKerberos, "No GSS-API library is installed", kInstallAdvice);
 }
 
 }  // namespace
