@@ -3,6 +3,7 @@
 #include "core/base/error.h"
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,20 +16,32 @@ class ClientConfig {
 public:
     struct Entry {
         std::string value;
-        std::string origin;  // where and how it was written: "client.properties:3: ssl.ca.location"
+        std::string origin;          // where and how it was written: "client.properties:3: ssl.ca.location"
+        std::string parent = {};     // the setting that it is an option of, such as sasl.jaas.config
+        std::string folder = {};     // of its file
+        std::string reference = {};  // the value as written, if resolved() replaced it; for messages
+        int layer = 0;               // an entry of a higher layer overrides it
     };
     using Entries = std::map<std::string, Entry, std::less<>>;
 
     // Reads a file's bytes; `name` is for messages. The syntax is librdkafka's if a key is that only librdkafka has
     // and none is that only Java has. A relative path that does not exist is looked for in `folder`. Commands are
-    // dropped with a warning. Errors: BadConfig.
+    // dropped with a warning. References to config providers stay as they are. Errors: BadConfig.
     static Result<ClientConfig> parse(std::string_view bytes, const std::string& name, const std::string& folder = {});
     static Result<ClientConfig> load(const std::string& path);
 
     // A setting that the user typed, in either dialect; it may be a command. Errors: BadConfig.
     Result<void> set(std::string_view key, std::string value, const std::string& place);
-    // The other's entries win.
+    // The other's entries win. A JAAS entry is replaced as a whole.
     void merge(const ClientConfig& other);
+
+    // With each reference such as ${env:NAME} replaced by the value of its config provider. Nothing else reads those
+    // variables and files. Errors: BadConfig.
+    Result<ClientConfig> resolved() const;
+    // What resolved() would read: "environment variable NAME for sasl.password". Errors: BadConfig.
+    Result<std::vector<std::string>> providerSources() const;
+    // Whether resolved() would replace the value.
+    bool isUnresolved(std::string_view key) const;
 
     const Entries& entries() const { return m_entries; }
     const Entry* find(std::string_view key) const;  // null: not set
@@ -40,10 +53,14 @@ public:
     static bool isSecret(std::string_view key);
 
 private:
-    Result<void> setJaas(std::string_view text, const std::string& origin);
+    Result<void> add(std::string_view key, Entry entry);
+    Result<void> addOptions(std::string_view key, const Entry& compound);
+    void put(const std::string& key, Entry entry);
 
     Entries m_entries;
     std::vector<std::string> m_warnings;
+    std::set<std::string> m_compoundKeys;  // that were set, even without options
+    int m_layer = 0;                       // of the next entry
 };
 
 }  // namespace brokerscope

@@ -13,6 +13,7 @@ constexpr auto kTextKey = ConfigKeyKind::Text;
 constexpr auto kConfigKeys = std::to_array<ConfigKey>({
     {"bootstrap.servers", kTextKey, "metadata.broker.list"},
     {"client.id"},
+    {"isolation.level"},
     {"security.protocol"},
     {"ssl.truststore.location", kPathKey, "ssl.ca.location"},
     {"ssl.truststore.certificates", kTextKey, "ssl.ca.pem"},
@@ -32,6 +33,7 @@ constexpr auto kConfigKeys = std::to_array<ConfigKey>({
     {"ssl.cipher.suites"},
     {"ssl.server.name"},
     {"sasl.mechanism", kTextKey, "sasl.mechanisms"},
+    {"sasl.jaas.reference"},
     {"sasl.login.skip"},
     {"sasl.handshake.version"},
     {"sasl.username", kTextKey, "", "username"},
@@ -40,15 +42,26 @@ constexpr auto kConfigKeys = std::to_array<ConfigKey>({
     {"sasl.login.callback.handler.class"},
     {"sasl.client.callback.handler.class"},
     {"sasl.oauthbearer.method"},
-    {"sasl.oauthbearer.token", kSecretKey},
+    {"sasl.oauthbearer.token", kSecretKey, "", "oauth.access.token"},
     {"sasl.oauthbearer.token.command", ConfigKeyKind::Command},
-    {"sasl.oauthbearer.token.endpoint.url"},
-    {"sasl.oauthbearer.client.id", kTextKey, "sasl.oauthbearer.client.credentials.client.id", "clientId"},
-    {"sasl.oauthbearer.client.secret", kSecretKey, "sasl.oauthbearer.client.credentials.client.secret", "clientSecret"},
-    {"sasl.oauthbearer.scope", kTextKey, "", "scope"},
+    {"sasl.oauthbearer.token.endpoint.url", kTextKey, "", "oauth.token.endpoint.uri"},
+    {"sasl.oauthbearer.client.id", kTextKey, "sasl.oauthbearer.client.credentials.client.id",
+     "clientId oauth.client.id"},
+    {"sasl.oauthbearer.client.secret", kSecretKey, "sasl.oauthbearer.client.credentials.client.secret",
+     "clientSecret oauth.client.secret"},
+    {"sasl.oauthbearer.scope", kTextKey, "", "scope oauth.scope"},
+    {"sasl.oauthbearer.audience", kTextKey, "", "oauth.audience"},
+    {"sasl.oauthbearer.header.urlencode"},
     {"sasl.oauthbearer.extensions"},
     {"sasl.oauthbearer.unsecured.subject", kTextKey, "", "unsecuredLoginStringClaim_sub"},
-    {"https.ca.location", kPathKey},
+    {"sasl.oauthbearer.unsecured.scope", kTextKey, "", "unsecuredLoginStringClaim_scope"},
+    {"sasl.oauthbearer.unsecured.extensions"},
+    {"enable.sasl.oauthbearer.unsecure.jwt"},
+    {"https.ca.location", kPathKey, "", "ssl.truststore.location oauth.ssl.truststore.location"},
+    {"https.ca.pem", kTextKey, "", "ssl.truststore.certificates oauth.ssl.truststore.certificates"},
+    {"https.ca.password", kSecretKey, "", "ssl.truststore.password oauth.ssl.truststore.password"},
+    {"https.ca.type", kTextKey, "", "ssl.truststore.type oauth.ssl.truststore.type"},
+    {"https.endpoint.identification.algorithm", kTextKey, "", "oauth.ssl.endpoint.identification.algorithm"},
     {"sasl.kerberos.service.name", kTextKey, "", "serviceName"},
     {"sasl.kerberos.principal", kTextKey, "", "principal"},
     {"sasl.kerberos.keytab", kPathKey, "", "keyTab"},
@@ -61,18 +74,27 @@ constexpr auto kConfigKeys = std::to_array<ConfigKey>({
 
 // In these lists a name that ends with "." or "_" is a prefix.
 
-// Tuning of Java's providers and refresh threads, and settings of brokers.
+// Tuning of Java's providers and refresh threads, settings of brokers, and details of what another key turns on.
+// A profile may hold these as plain properties, so none can be removed from the list.
 constexpr std::string_view kHarmlessKeys =
     "ssl.keymanager.algorithm ssl.trustmanager.algorithm ssl.secure.random.implementation ssl.providers "
-    "ssl.client.auth "
+    "ssl.client.auth ssl.provider ssl.engine.id "
     "ssl.principal.mapping.rules security.inter.broker.protocol sasl.enabled.mechanisms "
     "sasl.mechanism.inter.broker.protocol sasl.login.refresh. sasl.login.retry. sasl.login.connect.timeout.ms "
     "sasl.login.read.timeout.ms sasl.kerberos.min.time.before.relogin sasl.kerberos.ticket.renew. "
     "sasl.oauthbearer.clock.skew.seconds sasl.oauthbearer.expected. sasl.oauthbearer.jwks. "
-    "sasl.oauthbearer.scope.claim.name sasl.oauthbearer.sub.claim.name";
+    "sasl.oauthbearer.scope.claim.name sasl.oauthbearer.sub.claim.name sasl.oauthbearer.allow.unverified. "
+    "sasl.oauthbearer.jwt.validator.class sasl.oauthbearer.assertion.algorithm "
+    "sasl.oauthbearer.assertion.claim.exp.seconds sasl.oauthbearer.assertion.claim.nbf.seconds "
+    "sasl.oauthbearer.assertion.claim.jti.include sasl.server. sasl.mechanism.controller.protocol "
+    "sasl.kerberos.principal.to.local.rules ssl.allow.";
 constexpr std::string_view kHarmlessJaasOptions =
     "useKeyTab useTicketCache storeKey renewTGT renewTicket refreshKrb5Config doNotPrompt client debug awsDebugCreds "
-    "awsMaxRetries awsMaxBackOffTimeMs user_";
+    "awsMaxRetries awsMaxBackOffTimeMs user_ storePass clearPass unsecuredLoginLifetimeSeconds ssl.protocol "
+    "ssl.provider ssl.keymanager.algorithm ssl.trustmanager.algorithm ssl.endpoint.identification.algorithm "
+    "oauth.username. oauth.fallback.username. oauth.access.token.is.jwt oauth.max.token.expiry.seconds "
+    "oauth.connect.timeout.seconds oauth.read.timeout.seconds oauth.http. oauth.enable.metrics oauth.config.id "
+    "oauth.include.accept.header oauth.ssl.secure.random.implementation";
 constexpr std::string_view kJavaOnlyKeys = "sasl.jaas.config ssl.truststore. ssl.keystore.type ssl.keystore.key";
 constexpr std::string_view kLibrdkafkaOnlyKeys =
     "metadata.broker.list sasl.mechanisms sasl.username sasl.password sasl.oauthbearer.method "
@@ -110,6 +132,12 @@ bool affectsSecurity(std::string_view key) {
 
 bool jaasOptionAffectsSecurity(std::string_view option) {
     return !isListed(kHarmlessJaasOptions, option);
+}
+
+bool isProviderKey(std::string_view key) {
+    return key == "config.providers" ||
+           (key.starts_with("config.providers.") && (key.ends_with(".class") || key.ends_with(".param.allowed.paths") ||
+                                                     key.ends_with(".param.allowlist.pattern")));
 }
 
 bool isJavaOnlyKey(std::string_view key) {

@@ -23,6 +23,9 @@ const ConfigKey* findJaasOption(std::string_view option);
 bool affectsSecurity(std::string_view key);
 bool jaasOptionAffectsSecurity(std::string_view option);
 
+// config.providers, a provider's class, and the parameters of the built-in providers.
+bool isProviderKey(std::string_view key);
+
 // Keys that give the dialect of a file away.
 bool isJavaOnlyKey(std::string_view key);
 bool isLibrdkafkaOnlyKey(std::string_view key);

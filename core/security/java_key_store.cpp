@@ -66,6 +66,8 @@ Result<JavaKeyStore> parseJavaKeyStore(ByteView bytes, const std::string& passwo
         if (!key.empty() && store.protectedKey.empty()) {
             store.protectedKey.assign(key.begin(), key.end());
             store.chain = std::move(chain);
+        } else if (!key.empty()) {
+            store.otherKeys.push_back({{key.begin(), key.end()}, std::move(chain)});
         }
     }
     const ByteView content = bytes.first(bytes.size() - cursor.rest().size());

@@ -12,9 +12,15 @@ namespace brokerscope {
 //   entry       = 1:u32 alias:text time:u64 key:bytes count:u32 certificate*  |  2:u32 alias:text time:u64 certificate
 //   certificate = type:text der:bytes        text = length:u16 byte*        bytes = length:u32 byte*
 struct JavaKeyStore {
+    struct KeyEntry {
+        ByteBuffer protectedKey;
+        std::vector<ByteBuffer> chain;
+    };
+
     std::vector<ByteBuffer> trusted;  // DER, the certificates of key entries included
     ByteBuffer protectedKey;          // of the first key entry, as EncryptedPrivateKeyInfo; empty: there is none
     std::vector<ByteBuffer> chain;    // of that entry, the leaf first
+    std::vector<KeyEntry> otherKeys = {};
 };
 
 bool isJavaKeyStore(ByteView bytes);

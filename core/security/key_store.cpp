@@ -10,6 +10,7 @@
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
+#include <openssl/x509v3.h>
 
 namespace brokerscope {
 namespace {
@@ -93,6 +94,18 @@ bool addDerCertificate(ByteView der, KeyStore& store) {
     return certificate != nullptr;
 }
 
+void addOtherIdentity(EVP_PKEY* owned, const std::vector<Certificate>& certificates, KeyStore& store) {
+    const std::shared_ptr<EVP_PKEY> key(owned, EVP_PKEY_free);
+    if (auto chain = key ? chainOfKey(owned, certificates) : std::vector<Certificate>(); !chain.empty()) {
+        store.otherIdentities.push_back({key, std::move(chain)});
+    }
+}
+
+EVP_PKEY* newKeyOfDer(const ByteBuffer& der) {
+    const unsigned char* at = der.data();
+    return d2i_AutoPrivateKey(nullptr, &at, static_cast<long>(der.size()));
+}
+
 Result<void> addJks(ByteView bytes, const StoreRequest& request, KeyStore& store) {
     const auto parsed = parseJavaKeyStore(bytes, request.password, request.name);
     if (!parsed) {
@@ -106,11 +119,35 @@ Result<void> addJks(ByteView bytes, const StoreRequest& request, KeyStore& store
     if (!request.keyPassword || parsed->protectedKey.empty()) {
         return {};
     }
+    for (const JavaKeyStore::KeyEntry& entry : parsed->otherKeys) {
+        KeyStore own;
+        const auto key = recoverJavaKey(entry.protectedKey, *request.keyPassword, request.name);
+        if (key && std::ranges::all_of(entry.chain, [&own](ByteView der) { return addDerCertificate(der, own); })) {
+            addOtherIdentity(newKeyOfDer(*key), own.certificates, store);
+        }
+    }
     return recoverJavaKey(parsed->protectedKey, *request.keyPassword, request.name)
-        .map([&store](const ByteBuffer& der) {
-            const unsigned char* at = der.data();
-            store.key.reset(d2i_AutoPrivateKey(nullptr, &at, static_cast<long>(der.size())), EVP_PKEY_free);
-        });
+        .map([&store](const ByteBuffer& der) { store.key.reset(newKeyOfDer(der), EVP_PKEY_free); });
+}
+
+// PKCS12_parse() returns the first key alone. Keys are encrypted one by one, in safes that are not.
+void addOtherPkcs12Keys(const PKCS12* file, const std::string& password, KeyStore& store) {
+    bool isFirst = true;
+    STACK_OF(PKCS7)* safes = PKCS12_unpack_authsafes(file);
+    for (int i = 0; i < sk_PKCS7_num(safes); ++i) {
+        STACK_OF(PKCS12_SAFEBAG)* bags = PKCS12_unpack_p7data(sk_PKCS7_value(safes, i));
+        for (int j = 0; j < sk_PKCS12_SAFEBAG_num(bags); ++j) {
+            const PKCS12_SAFEBAG* bag = sk_PKCS12_SAFEBAG_value(bags, j);
+            if (PKCS12_SAFEBAG_get_nid(bag) == NID_pkcs8ShroudedKeyBag && !std::exchange(isFirst, false)) {
+                const OpenSslHandle<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free> info(
+                    PKCS12_decrypt_skey(bag, password.c_str(), -1));
+                addOtherIdentity(info ? EVP_PKCS82PKEY(info.get()) : nullptr, store.certificates, store);
+            }
+        }
+        sk_PKCS12_SAFEBAG_pop_free(bags, PKCS12_SAFEBAG_free);
+    }
+    sk_PKCS7_pop_free(safes, PKCS7_free);
+    ERR_clear_error();
 }
 
 // RC2 is in the legacy provider. A context of our own keeps that out of TLS. Keys refer to it, so it is never freed.
@@ -152,6 +189,9 @@ Result<void> addPkcs12(PKCS12* file, const StoreRequest& request, KeyStore& stor
         store.certificates.emplace_back(certificate);
     }
     sk_X509_free(others);
+    if (store.key != nullptr) {
+        addOtherPkcs12Keys(file, request.password, store);
+    }
     return {};
 }
 
@@ -210,6 +250,24 @@ Result<KeyStore> loadKeyStore(const StoreSource& source, const std::optional<std
         added = addPem(source.pem, request, store);
     }
     return added.map([&store] { return std::move(store); });
+}
+
+std::vector<Certificate> chainOfKey(evp_pkey_st* key, std::vector<Certificate> certificates) {
+    std::vector<Certificate> chain;
+    auto next = std::ranges::find_if(certificates, [key](const Certificate& certificate) {
+        return X509_check_private_key(certificate.get(), key) == 1;
+    });
+    while (next != certificates.end()) {
+        X509* const last = chain.emplace_back(*next).get();
+        std::erase_if(certificates, [last](const Certificate& other) { return X509_cmp(other.get(), last) == 0; });
+        // A store may still hold the expired predecessor of a renewed CA certificate.
+        std::ranges::stable_partition(certificates, &Certificate::isValidNow);
+        next = std::ranges::find_if(certificates, [last](const Certificate& issuer) {
+            return X509_self_signed(last, 0) != 1 && X509_check_issued(issuer.get(), last) == X509_V_OK;
+        });
+    }
+    ERR_clear_error();
+    return chain;
 }
 
 }  // namespace brokerscope

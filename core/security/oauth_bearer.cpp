@@ -119,7 +119,14 @@ std::string toBase64Url(std::string_view bytes) {
 }
 
 std::string unsecuredJwt(const std::string& subject, std::int64_t nowMs) {
-    const nlohmann::json claims{{"sub", subject}, {"iat", nowMs / 1000}, {"exp", nowMs / 1000 + 3600}};
+    return scopedUnsecuredJwt(subject, {}, nowMs);
+}
+
+std::string scopedUnsecuredJwt(const std::string& subject, const std::vector<std::string>& scopes, std::int64_t nowMs) {
+    nlohmann::json claims{{"sub", subject}, {"iat", nowMs / 1000}, {"exp", nowMs / 1000 + 3600}};
+    if (!scopes.empty()) {
+        claims["scope"] = scopes;
+    }
     return toBase64Url(R"({"alg":"none"})") + '.' +
            toBase64Url(claims.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)) + '.';
 }

@@ -25,14 +25,6 @@ std::string scramAttribute(std::string_view text, char name) {
     return {};
 }
 
-std::string scramUsername(const std::string& username) {
-    std::string escaped;
-    for (const char c : username) {
-        escaped += c == '=' ? "=3D" : c == ',' ? "=2C" : std::string(1, c);
-    }
-    return escaped;
-}
-
 class ScramMechanism : public SaslMechanism {
 public:
     ScramMechanism(SaslSettings settings, std::string nonce)
@@ -120,6 +112,14 @@ private:
 };
 
 }  // namespace
+
+std::string scramUsername(const std::string& username) {
+    std::string escaped;
+    for (const char c : username) {
+        escaped += c == '=' ? "=3D" : c == ',' ? "=2C" : std::string(1, c);
+    }
+    return escaped;
+}
 
 std::unique_ptr<SaslMechanism> scramMechanism(const SaslSettings& settings, std::string nonce) {
     return std::make_unique<ScramMechanism>(settings, std::move(nonce));

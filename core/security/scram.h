@@ -11,4 +11,7 @@ namespace brokerscope {
 // printable, without a comma, and never used again.
 std::unique_ptr<SaslMechanism> scramMechanism(const SaslSettings& settings, std::string nonce);
 
+// As a token has it: with "=" and "," escaped.
+std::string scramUsername(const std::string& username);
+
 }  // namespace brokerscope

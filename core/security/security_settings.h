@@ -19,6 +19,13 @@ struct StoreSource {
     std::string password;
 };
 
+// A value from a config provider, and the text that messages show in its place.
+struct ProvidedValue {
+    std::string value;
+    std::string reference;
+};
+using ProvidedValues = std::vector<ProvidedValue>;
+
 enum class TlsVersion : std::uint16_t { V12 = 0x0303, V13 = 0x0304 };
 
 struct TlsSettings {
@@ -32,6 +39,7 @@ struct TlsSettings {
     std::string cipherSuites;  // IANA or OpenSSL names; empty: OpenSSL's default
     std::string serverName;    // for SNI and the name check; empty: the broker's host
     std::string keyLogFile;    // empty: none is written
+    ProvidedValues provided = {};
 };
 
 enum class SaslKind : std::uint8_t { Plain, ScramSha256, ScramSha512, OAuthBearer, Gssapi, AwsMskIam };
@@ -48,6 +56,12 @@ struct OAuthSettings {
     std::string scope;
     std::string endpointCaFile;
     std::vector<std::pair<std::string, std::string>> extensions;
+    std::string endpointCaPem = {};
+    std::string endpointCaPassword = {};
+    bool verifyEndpointHostName = true;
+    bool urlEncodesCredentials = false;  // in the Authorization header (RFC 6749, 2.3.1)
+    std::string audience = {};
+    std::vector<std::string> unsecuredScopes = {};
 };
 
 struct KerberosSettings {
@@ -73,6 +87,7 @@ struct SaslSettings {
     OAuthSettings oauth;
     KerberosSettings kerberos;
     AwsSettings aws;
+    ProvidedValues provided = {};
 };
 
 // How connections are secured. A value; it holds secrets.
@@ -83,7 +98,7 @@ struct SecuritySettings {
 };
 
 // Keys of a layer that security.protocol does not use are ignored, as clients do. Reads no files. Errors: BadConfig,
-// which names the key and its place.
+// which names the key and its place; if nothing else is wrong, also for references that are not resolved().
 Result<SecuritySettings> securitySettings(const ClientConfig& config);
 
 }  // namespace brokerscope

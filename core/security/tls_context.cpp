@@ -1,7 +1,7 @@
 #include "core/security/tls_context.h"
 
 #include "core/security/config_text.h"
-#include "core/security/key_store.h"
+#include "core/security/detail/redaction.h"
 #include "core/security/openssl_handle.h"
 #include "core/security/security_error.h"
 #include "core/security/system_roots.h"
@@ -49,7 +49,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::create(TlsSettings setting
     for (const auto step :
          {&TlsContext::setCipherSuites, &TlsContext::loadTrust, &TlsContext::loadIdentity, &TlsContext::openKeyLog}) {
         if (const auto done = (*context.*step)(); !done) {
-            return tl::unexpected(done.error());
+            return tl::unexpected(detail::redacted(done.error(), context->m_settings.provided));
         }
     }
     return context;
@@ -112,17 +112,13 @@ Result<void> TlsContext::loadIdentity() {
                              "No private key found in " + storeName(isKeyApart ? m_settings.key : m_settings.identity),
                              "Use a keystore with a key, or set ssl.key.location.");
     }
-    m_clientChain = identity->certificates;
-    const auto leaf = std::ranges::find_if(m_clientChain, [&](const Certificate& certificate) {
-        return X509_check_private_key(certificate.get(), keyStore->key.get()) == 1;
-    });
-    ERR_clear_error();
-    if (leaf == m_clientChain.end()) {
+    m_clientChain = chainOfKey(keyStore->key.get(), identity->certificates);
+    m_otherIdentities = identity->otherIdentities;
+    if (m_clientChain.empty()) {
         return securityError(
             message::kBadConfig, "No client certificate matches the private key",
             "Check ssl.keystore.location (librdkafka: ssl.certificate.location) and ssl.key.location.");
     }
-    std::rotate(m_clientChain.begin(), leaf, leaf + 1);
     bool isTaken = SSL_CTX_use_cert_and_key(get(), m_clientChain.front().get(), keyStore->key.get(), nullptr, 1) == 1;
     for (std::size_t i = 1; i < m_clientChain.size(); ++i) {
         isTaken = isTaken && SSL_CTX_add1_chain_cert(get(), m_clientChain[i].get()) == 1;
@@ -132,6 +128,20 @@ Result<void> TlsContext::loadIdentity() {
                              "Use a certificate with a stronger key or signature.");
     }
     return {};
+}
+
+const ClientIdentity* TlsContext::otherIdentityFor(const std::vector<std::string>& acceptedIssuers) const {
+    const auto isAccepted = [&acceptedIssuers](const std::vector<Certificate>& chain) {
+        return std::ranges::find_first_of(chain, acceptedIssuers, {}, &Certificate::issuer) != chain.end() &&
+               chain.front().allowsClientAuthentication();
+    };
+    const auto other = std::ranges::find_if(m_otherIdentities, isAccepted, &ClientIdentity::chain);
+    return other == m_otherIdentities.end() || isAccepted(m_clientChain) ? nullptr : &*other;
+}
+
+const std::vector<Certificate>& TlsContext::clientChainFor(const std::vector<std::string>& acceptedIssuers) const {
+    const ClientIdentity* other = otherIdentityFor(acceptedIssuers);
+    return other != nullptr ? other->chain : m_clientChain;
 }
 
 Result<void> TlsContext::openKeyLog() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/security/certificate.h"
+#include "core/security/key_store.h"
 #include "core/security/security_settings.h"
 
 #include <cstdio>
@@ -21,6 +22,11 @@ public:
     ssl_ctx_st* get() const { return m_context.get(); }
     const TlsSettings& settings() const { return m_settings; }
     const std::vector<Certificate>& clientChain() const { return m_clientChain; }  // the leaf first; empty: none
+    // The key to use instead of the keystore's first, if a server accepts its issuer and not the first one's. Else
+    // null.
+    const ClientIdentity* otherIdentityFor(const std::vector<std::string>& acceptedIssuers) const;
+    // The chain that such a server gets.
+    const std::vector<Certificate>& clientChainFor(const std::vector<std::string>& acceptedIssuers) const;
 
 private:
     Result<void> setCipherSuites();
@@ -31,6 +37,7 @@ private:
     TlsSettings m_settings;
     std::shared_ptr<ssl_ctx_st> m_context;
     std::vector<Certificate> m_clientChain;
+    std::vector<ClientIdentity> m_otherIdentities;
     std::shared_ptr<std::FILE> m_keyLog;
 };
 

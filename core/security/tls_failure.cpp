@@ -119,7 +119,7 @@ Error explainTlsFailure(const TlsEvidence& evidence, const TlsContext& context) 
     }
     // Which alert a missing certificate gets depends on the JDK and the TLS version; the request is the evidence.
     if (evidence.isCertificateRequested && !evidence.isAccepted && (evidence.alert || evidence.reason.empty())) {
-        return explainClientCertificate(evidence, context.clientChain()).value();
+        return explainClientCertificate(evidence, context.clientChainFor(evidence.acceptedIssuers)).value();
     }
     return explainHandshake(evidence, context.settings()).value();
 }

@@ -1,5 +1,6 @@
 #include "core/security/tls_session.h"
 
+#include "core/security/detail/redaction.h"
 #include "core/security/openssl_handle.h"
 #include "core/security/security_error.h"
 
@@ -12,14 +13,17 @@ namespace {
 
 constexpr std::size_t kQuotedBytes = 16;
 
-int noteCertificateRequest(SSL* ssl, void* argument) {
-    TlsEvidence& evidence = *static_cast<TlsEvidence*>(argument);
-    evidence.isCertificateRequested = true;
-    const STACK_OF(X509_NAME)* names = SSL_get_client_CA_list(ssl);
-    for (int i = 0; i < sk_X509_NAME_num(names); ++i) {
-        evidence.acceptedIssuers.push_back(distinguishedName(sk_X509_NAME_value(names, i)));
-    }
-    return 1;
+bool isIpAddressText(const std::string& name) {
+    return OpenSslHandle<ASN1_OCTET_STRING, ASN1_OCTET_STRING_free>(a2i_IPADDRESS(name.c_str())) != nullptr;
+}
+
+void requireServerName(X509_VERIFY_PARAM* check, const std::string& name) {
+    isIpAddressText(name) ? X509_VERIFY_PARAM_set1_ip_asc(check, name.c_str())
+                          : X509_VERIFY_PARAM_set1_host(check, name.c_str(), name.size());
+}
+
+void freeCertificateStack(STACK_OF(X509) * stack) {
+    sk_X509_free(stack);
 }
 
 }  // namespace
@@ -33,15 +37,13 @@ TlsSession::TlsSession(std::shared_ptr<const TlsContext> context, const std::str
     SSL* const ssl = m_ssl.get();
     SSL_set_bio(ssl, BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
     SSL_set_connect_state(ssl);
-    SSL_set_cert_cb(ssl, noteCertificateRequest, &m_evidence);
-    const OpenSslHandle<ASN1_OCTET_STRING, ASN1_OCTET_STRING_free> ip(a2i_IPADDRESS(name));
-    if (ip == nullptr) {
+    SSL_set_cert_cb(
+        ssl, [](SSL*, void* self) { return static_cast<TlsSession*>(self)->onCertificateRequest() ? 1 : 0; }, this);
+    if (!isIpAddressText(m_evidence.serverName)) {
         SSL_set_tlsext_host_name(ssl, name);
     }
     if (settings.verifyHostName) {
-        X509_VERIFY_PARAM* const check = SSL_get0_param(ssl);
-        ip != nullptr ? X509_VERIFY_PARAM_set1_ip_asc(check, name)
-                      : X509_VERIFY_PARAM_set1_host(check, name, m_evidence.serverName.size());
+        requireServerName(SSL_get0_param(ssl), m_evidence.serverName);
     }
 }
 
@@ -50,6 +52,23 @@ TlsSession::TlsSession(std::shared_ptr<const TlsContext> context)
     SSL_set_ssl_method(m_ssl.get(), TLS_server_method());
     SSL_set_bio(m_ssl.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
     SSL_set_accept_state(m_ssl.get());
+}
+
+bool TlsSession::onCertificateRequest() {
+    SSL* const ssl = m_ssl.get();
+    m_evidence.isCertificateRequested = true;
+    const STACK_OF(X509_NAME)* names = SSL_get_client_CA_list(ssl);
+    for (int i = 0; i < sk_X509_NAME_num(names); ++i) {
+        m_evidence.acceptedIssuers.push_back(distinguishedName(sk_X509_NAME_value(names, i)));
+    }
+    const ClientIdentity* other = m_context->otherIdentityFor(m_evidence.acceptedIssuers);
+    if (other == nullptr) {
+        return true;
+    }
+    SSL_certs_clear(ssl);
+    return SSL_use_cert_and_key(ssl, other->chain.front().get(), other->key.get(), nullptr, 1) == 1 &&
+           std::all_of(other->chain.begin() + 1, other->chain.end(),
+                       [ssl](const Certificate& issuer) { return SSL_add1_chain_cert(ssl, issuer.get()) == 1; });
 }
 
 bool TlsSession::isEstablished() const {
@@ -124,7 +143,7 @@ Error TlsSession::explain(bool isClose) {
     m_evidence.reason = isClose ? std::string() : takeOpenSslReason();
     m_evidence.chain = peerChain();
     m_evidence.verifyResult = m_context->settings().verifyCertificate ? SSL_get_verify_result(m_ssl.get()) : X509_V_OK;
-    return explainTlsFailure(m_evidence, *m_context);
+    return detail::redacted(explainTlsFailure(m_evidence, *m_context), m_context->settings().provided);
 }
 
 StepDetails TlsSession::details() const {
@@ -142,10 +161,42 @@ StepDetails TlsSession::details() const {
     details.emplace_back("chain", std::move(chain));
     if (m_evidence.isCertificateRequested) {
         details.emplace_back("acceptedIssuers", m_evidence.acceptedIssuers);
-        details.emplace_back("clientCertificate",
-                             m_context->clientChain().empty() ? "none" : m_context->clientChain().front().describe());
+        const std::vector<Certificate>& sent = m_context->clientChainFor(m_evidence.acceptedIssuers);
+        details.emplace_back("clientCertificate", sent.empty() ? "none" : sent.front().describe());
     }
     return details;
+}
+
+Result<void> verifyServerChain(const TlsContext& context, const std::vector<ByteBuffer>& chain,
+                               const std::string& host) {
+    TlsEvidence evidence;
+    evidence.address = evidence.serverName = host;
+    const OpenSslHandle<STACK_OF(X509), freeCertificateStack> sent(sk_X509_new_null());
+    for (const ByteBuffer& der : chain) {
+        const unsigned char* at = der.data();
+        if (X509* certificate = d2i_X509(nullptr, &at, static_cast<long>(der.size()))) {
+            sk_X509_push(sent.get(), evidence.chain.emplace_back(certificate).get());
+        }
+    }
+    const OpenSslHandle<X509_STORE_CTX, X509_STORE_CTX_free> check(X509_STORE_CTX_new());
+    if (chain.empty() || evidence.chain.size() != chain.size() || check == nullptr ||
+        X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context.get()), evidence.chain.front().get(),
+                            sent.get()) != 1) {
+        ERR_clear_error();
+        return securityError(message::kUntrustedCertificate, host + " sent no readable certificate",
+                             "Check the server.");
+    }
+    X509_STORE_CTX_set_default(check.get(), "ssl_server");
+    X509_VERIFY_PARAM* const parameters = X509_STORE_CTX_get0_param(check.get());
+    X509_VERIFY_PARAM_set1(parameters, SSL_CTX_get0_param(context.get()));
+    X509_VERIFY_PARAM_set_auth_level(parameters, SSL_CTX_get_security_level(context.get()));
+    if (context.settings().verifyHostName) {
+        requireServerName(parameters, host);
+    }
+    const bool isTrusted = !context.settings().verifyCertificate || X509_verify_cert(check.get()) == 1;
+    evidence.verifyResult = X509_STORE_CTX_get_error(check.get());
+    ERR_clear_error();
+    return isTrusted ? Result<void>() : tl::unexpected(explainTlsFailure(evidence, context));
 }
 
 }  // namespace brokerscope

@@ -35,6 +35,7 @@ public:
     StepDetails details() const;
 
 private:
+    bool onCertificateRequest();
     std::vector<Certificate> peerChain() const;
     Error explain(bool isClose);
 
@@ -43,5 +44,10 @@ private:
     TlsEvidence m_evidence;
     bool m_hasBytesAfterHandshake = false;
 };
+
+// Checks a server's chain (DER, the leaf first) as a session with `host` would, where another library does the
+// handshake. Errors: UntrustedCertificate, HostnameMismatch, CertificateExpired.
+Result<void> verifyServerChain(const TlsContext& context, const std::vector<ByteBuffer>& chain,
+                               const std::string& host);
 
 }  // namespace brokerscope

@@ -7,6 +7,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace brokerscope;
     const std::string_view text = asText({data, size});
     std::ignore = parseJaas(text);
-    std::ignore = ClientConfig::parse(text, "fuzz").and_then(securitySettings);
+    const auto config = ClientConfig::parse(text, "fuzz");
+    std::ignore = config.and_then(securitySettings);
+    // Not resolved(), which would read the files that the input names.
+    std::ignore = config.and_then(&ClientConfig::providerSources);
     return 0;
 }

@@ -108,6 +108,45 @@ TEST(ClientConfig, ChecksAreOnUnlessTurnedOff) {
     EXPECT_FALSE(tls("enable.ssl.certificate.verification=false").verifyCertificate);
 }
 
+TEST(ClientConfig, KcatDropsBackslashesBeforeSeparators) {
+    EXPECT_EQ(valueIn(R"(sasl.password=a\=b\:c\\d\#f\\=g)", "sasl.password"), R"(a=b:c\\d\#f=g)");
+}
+
+TEST(ClientConfig, KeepsTheIsolationLevel) {
+    EXPECT_EQ(valueIn("isolation.level=read_committed", "isolation.level"), "read_committed");
+    EXPECT_TRUE(ClientConfig::isSupported("isolation.level"));
+    EXPECT_FALSE(ClientConfig::isSecret("isolation.level"));
+}
+
+TEST(ClientConfig, AnOAuthPropertyOverridesItsJaasOptionInTheSameSourceOnly) {
+    const std::string property = "sasl.oauthbearer.client.credentials.client.id=alice\n";
+    const std::string jaas = "sasl.jaas.config=M required clientId=admin;\n";
+    for (const std::string& text : {property + jaas, jaas + property}) {
+        auto config = ClientConfig::parse(text, "f").value();
+        EXPECT_EQ(config.text("sasl.oauthbearer.client.id"), "alice");
+        EXPECT_THAT(config.warnings(), ::testing::Contains(HasSubstr("option clientId is overridden by f:")));
+        config.merge(ClientConfig::parse(jaas, "g").value());
+        EXPECT_EQ(config.text("sasl.oauthbearer.client.id"), "admin");
+    }
+}
+
+TEST(ClientConfig, AKeytabThatJavaWouldNotUseDoesNotLogIn) {
+    const std::string keytab = "sasl.jaas.config=M required useKeyTab=true keyTab=k principal=admin;\n";
+    const std::string cache = "sasl.jaas.config=M required useTicketCache=true useKeyTab=false keyTab=k;\n";
+    EXPECT_EQ(valueIn(keytab, "sasl.kerberos.keytab"), "k");
+    EXPECT_EQ(valueIn(keytab + cache, "sasl.kerberos.keytab"), "(absent)");
+    auto config = ClientConfig::parse(keytab, "f").value();
+    config.merge(ClientConfig::parse(cache, "g").value());
+    EXPECT_TRUE(config.entries().empty());
+}
+
+TEST(ClientConfig, AnUnsecuredSubjectConflictsWithAnEndpointThatIsNotSelected) {
+    const std::string text = "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n"
+                             "sasl.oauthbearer.config=principal=bob\nsasl.oauthbearer.token.endpoint.url=file:/t\n";
+    EXPECT_THAT(configError(text), HasSubstr("option principal conflicts with"));
+    EXPECT_EQ(configError(text + "sasl.oauthbearer.method=oidc"), "no error");
+}
+
 TEST(ClientConfig, OnlyTheUserSetsCommands) {
     auto config =
         ClientConfig::parse("client.id=a\nsasl.oauthbearer.token.command=x\nsasl.kerberos.kinit.cmd=y", "f").value();
