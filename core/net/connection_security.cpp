@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/net/gssapi_mechanism.h"
 #include "core/net/token_sources.h"
+#include "core/security/detail/redaction.h"
 #include "core/security/digest.h"
 #include "core/security/msk_iam.h"
 #include "core/security/scram.h"
@@ -35,7 +36,13 @@ const Result<std::shared_ptr<const TlsContext>>& ConnectionSecurity::tlsContext(
 ConnectionSecurity::PendingMechanism ConnectionSecurity::newMechanism(const std::string& host,
                                                                       std::chrono::milliseconds timeout) {
     const auto task = std::make_shared<std::packaged_task<Result<std::unique_ptr<SaslMechanism>>()>>(
-        [this, host, timeout] { return createMechanism(host, timeout); });
+        [this, host, timeout]() -> Result<std::unique_ptr<SaslMechanism>> {
+            auto created = createMechanism(host, timeout);
+            if (!created) {
+                return tl::unexpected(detail::redacted(created.error(), m_settings.sasl->provided));
+            }
+            return detail::redacted(std::move(*created), m_settings.sasl->provided);
+        });
     PendingMechanism mechanism = task->get_future();
     if (m_settings.sasl->password.empty()) {
         m_worker.start([task] { (*task)(); });

@@ -1,6 +1,8 @@
 #include "core/net/token_sources.h"
 
+#include "core/net/detail/token_endpoint_trust.h"
 #include "core/security/config_text.h"
+#include "core/security/detail/redaction.h"
 #include "core/security/msk_iam.h"
 #include "core/security/security_error.h"
 
@@ -12,7 +14,6 @@
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QProcess>
-#include <QSslConfiguration>
 #include <QTimer>
 
 #include <fmt/format.h>
@@ -46,8 +47,10 @@ std::string awaitSource(const QIODevice& source, const std::function<bool()>& is
 }
 
 // The command line may hold secrets, so messages name its key.
-Result<std::string> commandOutput(const std::string& command, const std::string& key, const TokenWait& wait) {
+Result<std::string> commandOutput(const std::string& command, const std::string& key, const TokenWait& wait,
+                                  const QProcessEnvironment& environment = QProcessEnvironment::systemEnvironment()) {
     QProcess process;
+    process.setProcessEnvironment(environment);
     process.setStandardInputFile(QProcess::nullDevice());
 #ifdef Q_OS_WIN
     process.startCommand(QString::fromStdString(command));
@@ -74,36 +77,63 @@ Result<std::string> commandOutput(const std::string& command, const std::string&
     return process.readAllStandardOutput().toStdString();
 }
 
+// AWS's tools prefer keys in the environment to AWS_PROFILE, so a configured profile has to displace them.
+QProcessEnvironment awsEnvironment(const std::string& profile) {
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (!profile.empty()) {
+        for (const char* name :
+             {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_SECURITY_TOKEN",
+              "AWS_DEFAULT_PROFILE", "AWS_ROLE_ARN", "AWS_WEB_IDENTITY_TOKEN_FILE"}) {
+            environment.remove(QLatin1String(name));
+        }
+        environment.insert(QStringLiteral("AWS_PROFILE"), QString::fromStdString(profile));
+    }
+    return environment;
+}
+
+QByteArray basicCredentials(const OAuthSettings& oauth) {
+    const auto encoded = [&oauth](const std::string& text) {
+        const QByteArray bytes = QByteArray::fromStdString(text);
+        // As java.net.URLEncoder does it.
+        return oauth.urlEncodesCredentials ? bytes.toPercentEncoding(" *", "~").replace(' ', '+') : bytes;
+    };
+    return QByteArray(encoded(oauth.clientId) + ':' + encoded(oauth.clientSecret)).toBase64();
+}
+
 // The client credentials grant (RFC 6749, 4.4). A redirect is not followed: it would take the secret along.
 QNetworkRequest tokenRequest(const OAuthSettings& oauth) {
     QNetworkRequest request(QUrl(QString::fromStdString(oauth.endpoint)));
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
-    request.setRawHeader("Authorization",
-                         "Basic " + QByteArray::fromStdString(oauth.clientId + ':' + oauth.clientSecret).toBase64());
+    request.setRawHeader("Authorization", "Basic " + basicCredentials(oauth));
     request.setRawHeader("Content-Type", "application/x-www-form-urlencoded");
     request.setRawHeader("Accept", "application/json");
-    if (!oauth.endpointCaFile.empty()) {
-        QSslConfiguration tls = request.sslConfiguration();
-        tls.setCaCertificates(QSslCertificate::fromPath(QString::fromStdString(oauth.endpointCaFile)));
-        request.setSslConfiguration(tls);
-    }
     return request;
 }
 
-Result<BearerToken> endpointToken(const OAuthSettings& oauth, const TokenWait& wait) {
-    const QNetworkRequest request = tokenRequest(oauth);
-    const std::string shown = request.url().toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery).toStdString();
+// `shown` names the endpoint in messages.
+Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string& shown, const TokenWait& wait) {
+    QNetworkRequest request = tokenRequest(oauth);
+    detail::TokenEndpointTrust trust;
+    if (const auto prepared = trust.prepare(request, oauth); !prepared) {
+        return tl::unexpected(prepared.error());
+    }
     QByteArray form = "grant_type=client_credentials";
-    if (!oauth.scope.empty()) {
-        form += "&scope=" + QByteArray::fromStdString(oauth.scope).toPercentEncoding();
+    for (const auto& [field, value] : {std::pair{"&scope=", oauth.scope}, {"&audience=", oauth.audience}}) {
+        if (!value.empty()) {
+            form += field + QByteArray::fromStdString(value).toPercentEncoding();
+        }
     }
     QNetworkAccessManager network;
     QNetworkReply* reply = network.post(request, form);
+    trust.watch(*reply);
     reply->setReadBufferSize(2 * kMaxTokenSourceBytes);
     std::string problem = awaitSource(
         *reply, [reply] { return reply->isFinished(); }, wait);
+    if (!trust.rejection().empty()) {
+        problem = trust.rejection();
+    }
     const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    const QJsonObject body = QJsonDocument::fromJson(reply->readAll()).object();
+    const QJsonObject body = QJsonDocument::fromJson(reply->isOpen() ? reply->readAll() : QByteArray()).object();
     if (problem.empty() && status == 200 && body[u"access_token"].isString()) {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         return BearerToken::of(body[u"access_token"].toString().toStdString(), shown, now).map([&](BearerToken token) {
@@ -132,9 +162,8 @@ Result<AwsCredentials> obtainAwsCredentials(const AwsSettings& settings, const T
     if (settings.credentialsCommand.empty()) {
         return localAwsCredentials(settings.profile);
     }
-    return commandOutput(settings.credentialsCommand, key, wait).and_then([&key](const std::string& output) {
-        return awsCredentialsOfJson(output, key);
-    });
+    return commandOutput(settings.credentialsCommand, key, wait, awsEnvironment(settings.profile))
+        .and_then([&key](const std::string& output) { return awsCredentialsOfJson(output, key); });
 }
 
 Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::string& host, const TokenWait& wait) {
@@ -157,15 +186,24 @@ Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::s
     if (const std::string key = "sasl.oauthbearer.token.command"; !oauth.command.empty()) {
         return commandOutput(oauth.command, key, wait).and_then(asToken(key));
     }
-    if (oauth.endpoint.starts_with("file:")) {
-        const std::string path = QUrl(QString::fromStdString(oauth.endpoint)).toLocalFile().toStdString();
-        return readSecurityFile(path).and_then(asToken(path));
+    const QUrl url(QString::fromStdString(oauth.endpoint));
+    const bool isFile = oauth.endpoint.starts_with("file:");
+    const std::string location =
+        (isFile ? url.toLocalFile() : url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)).toStdString();
+    const bool isProvided = std::ranges::count(settings.provided, oauth.endpoint, &ProvidedValue::value) > 0;
+    const std::string shown = isProvided ? "sasl.oauthbearer.token.endpoint.url" : location;
+    if (isFile) {
+        return readSecurityFile(location)
+            .map_error([&](const Error& error) {
+                return detail::redacted(error, {{location, shown}});
+            })
+            .and_then(asToken(shown));
     }
     if (oauth.endpoint.empty()) {
-        return asToken("unsecuredLoginStringClaim_sub")(
-            unsecuredJwt(oauth.unsecuredSubject, QDateTime::currentMSecsSinceEpoch()));
+        return asToken("the unsecured login")(
+            scopedUnsecuredJwt(oauth.unsecuredSubject, oauth.unsecuredScopes, QDateTime::currentMSecsSinceEpoch()));
     }
-    return endpointToken(oauth, wait);
+    return endpointToken(oauth, shown, wait);
 }
 
 }  // namespace brokerscope

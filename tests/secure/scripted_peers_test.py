@@ -141,6 +141,18 @@ class ScriptedPeers(unittest.TestCase):
         url = base64.urlsafe_b64decode(tokens[1].split(" ")[1].rstrip("\x01") + "==").decode()
         self.assertIn("X-Amz-Credential=OTHER%2F", url)
 
+    def test_the_aws_profile_reaches_the_credentials_command(self):
+        tokens = []
+        broker = sasl_broker(lambda token: tokens.append(json.loads(token)) or "{}")
+        # Like AWS's tools, it prefers a key in the environment.
+        command = """printf '{"AccessKeyId":"%s","SecretAccessKey":"s"}' "${AWS_ACCESS_KEY_ID:-$AWS_PROFILE}" """
+        settings = OAUTH | {"sasl.mechanism": "AWS_MSK_IAM", "sasl.aws.credentials.command": command}
+        aws = {"AWS_ACCESS_KEY_ID": "INHERITED", "AWS_PROFILE": "other", "AWS_REGION": "eu-west-1"}
+        for option in ("", 'awsProfileName="staging"'):
+            jaas = {"sasl.jaas.config": f"software.amazon.msk.auth.iam.IAMLoginModule required {option};"}
+            self.expect(broker, settings | jaas, "NOT_KAFKA", "closed", environment=aws)
+        self.assertEqual([token["x-amz-credential"].split("/")[0] for token in tokens], ["INHERITED", "staging"])
+
 
 if __name__ == "__main__":
     unittest.main()
