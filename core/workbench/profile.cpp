@@ -154,7 +154,7 @@ Result<ClientConfig> Profile::clientConfig() const {
 }
 
 Result<ClusterSettings> Profile::clusterSettings() const {
-    const auto client = clientConfig();
+    const auto client = clientConfig().and_then(&ClientConfig::resolved);
     const std::string servers =
         bootstrap.isEmpty() && client ? client->text("bootstrap.servers") : bootstrap.toStdString();
     auto addresses = client.and_then([&servers](const ClientConfig&) { return parseBootstrapServers(servers); });

@@ -7,6 +7,7 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QFormLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 
@@ -73,9 +74,7 @@ SecurityFields::SecurityFields(QFormLayout& form) : QObject(&form), m_form(form)
         {"sasl.aws.credentials.command", QT_TR_NOOP("Credentials command"), Spec::Text, "AWS",
          "aws configure export-credentials"},
     });
-    m_config = addTextRow(tr("Client configuration"), true);
-    m_config->setPlaceholderText(tr("Optional: client.properties or a kcat file"));
-    connect(m_config, &QLineEdit::editingFinished, this, &SecurityFields::readConfigFile);
+    addConfigRows();
     for (const Spec& spec : kSpecs) {
         const QString key = QLatin1String(spec.key);
         if (spec.kind == Spec::Choice) {
@@ -101,6 +100,18 @@ SecurityFields::SecurityFields(QFormLayout& form) : QObject(&form), m_form(form)
     m_others->setPlaceholderText(tr("key=value, one per line"));
     m_others->setTabChangesFocus(true);
     form.addRow(tr("Other settings"), m_others);
+}
+
+void SecurityFields::addConfigRows() {
+    m_config = addTextRow(tr("Client configuration"), true);
+    m_config->setPlaceholderText(tr("Optional: client.properties or a kcat file"));
+    connect(m_config, &QLineEdit::editingFinished, this, &SecurityFields::readConfigFile);
+    m_providerSources = new QLabel;
+    m_providerSources->setObjectName(QStringLiteral("config.providers"));
+    m_providerSources->setTextFormat(Qt::PlainText);
+    m_providerSources->setWordWrap(true);
+    m_providerSources->setToolTip(tr("Read when the profile is saved, tested or used. The values are not stored."));
+    m_form.addRow(tr("Config providers"), m_providerSources);
 }
 
 QLineEdit* SecurityFields::addTextRow(const QString& label, bool isPath) {
@@ -130,6 +141,19 @@ void SecurityFields::readConfigFile() {
                           ClientConfig::isSecret(key) ? QStringLiteral("••••") : QString::fromStdString(entry.value));
     }
     updateRows();
+    showProviderSources();
+}
+
+void SecurityFields::showProviderSources() {
+    Profile profile;
+    store(profile);
+    const auto sources = profile.clientConfig().value_or(ClientConfig()).providerSources();
+    QStringList lines;
+    for (const std::string& source : sources.value_or(std::vector<std::string>())) {
+        lines.append(tr("Reads the %1").arg(QString::fromStdString(source)));
+    }
+    m_providerSources->setText(sources ? lines.join(u'\n') : QString::fromStdString(sources.error().text()));
+    m_form.setRowVisible(m_providerSources, !m_providerSources->text().isEmpty());
 }
 
 QString SecurityFields::ownValue(const Row& row) const {
@@ -214,13 +238,20 @@ void SecurityFields::store(Profile& profile) const {
             set(key, line.section(u'=', 1).trimmed());
         }
     }
+    // What a config provider supplies is unknown here: it may be the password, or make a hidden secret necessary.
+    const auto isProvided = [&](const char* name) {
+        const QString key = QLatin1String(name);
+        return profile.properties.value(key, effectiveValue(key)).contains(u"${");
+    };
+    const bool isLoginKnown = !isProvided("security.protocol") && !isProvided("sasl.mechanism");
     for (const Row& row : m_rows) {
         const QString key = row.editor->objectName();
-        if (row.spec->kind == Spec::Secret && !applies(row)) {
+        if (row.spec->kind == Spec::Secret && isLoginKnown && !applies(row)) {
             profile.secrets.removeAll(key);
         } else if (const QString value = ownValue(row); !value.isEmpty()) {
             set(key, value);
-        } else if (key == u"sasl.password" && !m_fromFile.contains(key)) {
+        } else if (key == u"sasl.password" && isLoginKnown && !m_fromFile.contains(key) &&
+                   !isProvided("sasl.jaas.reference")) {
             profile.secrets.append(key);
         }
     }

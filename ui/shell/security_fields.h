@@ -7,6 +7,7 @@
 #include <vector>
 
 class QFormLayout;
+class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
 
@@ -31,8 +32,10 @@ private:
         QWidget* editor = nullptr;
     };
 
+    void addConfigRows();
     QLineEdit* addTextRow(const QString& label, bool isPath);
     void readConfigFile();
+    void showProviderSources();
     void updateRows();
     QString ownValue(const Row& row) const;
     QString effectiveValue(const QString& key) const;
@@ -40,6 +43,7 @@ private:
 
     QFormLayout& m_form;
     QLineEdit* m_config = nullptr;
+    QLabel* m_providerSources = nullptr;
     std::vector<Row> m_rows;
     QPlainTextEdit* m_others = nullptr;
     QMap<QString, QString> m_fromFile;

@@ -61,7 +61,7 @@ Result<void> applyProfile(CommandContext& context) {
         }
     }
     context.clientConfig = mergedClientConfig(*profile, options).and_then([&](ClientConfig config) {
-        return addProfileSecrets(context, *profile, config).map([&config] { return config; });
+        return addProfileSecrets(context, *profile, config).and_then([&config] { return config.resolved(); });
     });
     if (const auto proxy = options.socks5.empty() ? profileSocks5(context, *profile) : options.socks5) {
         options.socks5 = *proxy;

@@ -17,6 +17,10 @@ Result<ImportedProfile> withoutOwnSecurity(Profile profile, const ClientConfig& 
     if (const auto settings = securitySettings(config); !settings && settings.error().text().starts_with(name)) {
         return tl::unexpected(settings.error());
     }
+    const auto sources = config.providerSources();
+    if (!sources) {
+        return tl::unexpected(sources.error());
+    }
     ImportedProfile imported{std::move(profile), {}};
     imported.profile.config.clear();
     imported.profile.properties.clear();
@@ -24,6 +28,12 @@ Result<ImportedProfile> withoutOwnSecurity(Profile profile, const ClientConfig& 
     imported.profile.secretValues.clear();
     imported.profile.bootstrap =
         QString::fromStdString(config.text("bootstrap.servers", imported.profile.bootstrap.toStdString()));
+    if (config.isUnresolved("bootstrap.servers")) {
+        imported.profile.bootstrap.clear();
+    }
+    for (const std::string& source : *sources) {
+        imported.warnings.append(QString::fromStdString("This profile will read the " + source));
+    }
     std::ranges::transform(config.warnings(), std::back_inserter(imported.warnings), &QString::fromStdString);
     return imported;
 }
@@ -49,7 +59,7 @@ Result<ImportedProfile> importConfigText(Profile profile, const QString& text) {
         return imported;
     }
     for (const auto& [key, entry] : config->entries()) {
-        if (ClientConfig::isSupported(key) && key != "bootstrap.servers") {
+        if (ClientConfig::isSupported(key) && (key != "bootstrap.servers" || config->isUnresolved(key))) {
             auto& values = ClientConfig::isSecret(key) ? imported->profile.secretValues : imported->profile.properties;
             values.insert(QString::fromStdString(key), QString::fromStdString(entry.value));
         }

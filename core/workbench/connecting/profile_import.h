@@ -5,7 +5,8 @@
 namespace brokerscope {
 
 // A profile with a client configuration in place of its security settings, and with its bootstrap servers if it has
-// any.
+// any. An import reads nothing from config providers: the profile keeps the references, and a warning names each
+// variable and file that it will read.
 struct ImportedProfile {
     Profile profile;
     QStringList warnings;

@@ -36,5 +36,29 @@ TEST(ProfileImport, PastedSecretsStayOutOfTheFile) {
     EXPECT_EQ(loadProfiles(file.fileName()), QList<Profile>{profile});
 }
 
+TEST(ProfileImport, NamesWhatProvidersWillReadAndStoresOnlyReferences) {
+    const QTemporaryDir folder;
+    QFile values(folder.filePath(QStringLiteral("values")));
+    const QString text =
+        QStringLiteral(
+            "config.providers=f\nconfig.providers.f.class=org.apache.kafka.common.config.provider.FileConfigProvider\n"
+            "bootstrap.servers=${f:%1:host}\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n"
+            "sasl.username=${f:%1:user}\nsasl.password=${f:%1:password}\n")
+            .arg(values.fileName());
+    // The file does not exist yet, so reading it would fail.
+    const ImportedProfile imported = importConfigText({}, text).value();
+    EXPECT_THAT(imported.warnings,
+                ::testing::Contains(
+                    QStringLiteral("This profile will read the file %1 for sasl.password").arg(values.fileName())));
+    EXPECT_FALSE(importConfigText({}, text + QStringLiteral("ssl.crl.location=x")));
+    ASSERT_TRUE(values.open(QIODevice::WriteOnly));
+    values.write("host=k:1\nuser=carol\npassword=hunter2");
+    values.close();
+    EXPECT_EQ(importConfigText({}, text).value().profile, imported.profile);
+    const ClusterSettings settings = imported.profile.clusterSettings().value();
+    EXPECT_THAT(settings.bootstrap, ::testing::ElementsAre(Endpoint{"k", 1}));
+    EXPECT_EQ(securityOf(settings).sasl->password, "hunter2");
+}
+
 }  // namespace
 }  // namespace brokerscope
