@@ -11,6 +11,11 @@ from client_files import KERBEROS_MODULE, MODULES, OAUTH_MODULE, PASSWORDS, PLAI
 from kerberos import REALM, create_realm
 from tokens import AUDIENCE, ISSUER, key_set, signed_token
 
+SIGNED_JWT = {"oauthbearer.sasl.server.callback.handler.class": f"{MODULES}.oauthbearer.OAuthBearerValidatorCallbackHandler"}
+# With a user in the style of Azure Event Hubs.
+PLAIN_USERS = PASSWORDS | {
+    "$ConnectionString": "Endpoint=sb://localhost/;SharedAccessKeyName=Root;SharedAccessKey=dGVzdA=="
+}
 # name: security protocol, settings of this listener
 LISTENERS: dict[str, tuple[str, dict[str, str]]] = {
     "ssl": ("SSL", {}),
@@ -19,13 +24,15 @@ LISTENERS: dict[str, tuple[str, dict[str, str]]] = {
     "expired": ("SSL", {"ssl.keystore.location": "FOLDER/broker-expired.pem"}),
     "misnamed": ("SSL", {"ssl.keystore.location": "FOLDER/broker-misnamed.pem"}),
     "sasl_plaintext": ("SASL_PLAINTEXT", {"sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256"}),
-    "sasl_ssl": ("SASL_SSL", {"sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER,GSSAPI"}),
+    "sasl_ssl": ("SASL_SSL", {"sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER,GSSAPI", **SIGNED_JWT}),
+    "tokens": ("SASL_PLAINTEXT", {"sasl.enabled.mechanisms": "OAUTHBEARER,GSSAPI", **SIGNED_JWT}),
+    "unsecured": ("SASL_PLAINTEXT", {"sasl.enabled.mechanisms": "OAUTHBEARER"}),
     "reauth": ("SASL_SSL", {"sasl.enabled.mechanisms": "SCRAM-SHA-512", "connections.max.reauth.ms": "2000"}),
     # It advertises the port "closed".
     "unreachable": ("PLAINTEXT", {}),
 }
 LOGIN_MODULES = {
-    "PLAIN": PLAIN_MODULE + "".join(f' user_{name}="{password}"' for name, password in PASSWORDS.items()),
+    "PLAIN": PLAIN_MODULE + "".join(f' user_{name}="{password}"' for name, password in PLAIN_USERS.items()),
     "SCRAM-SHA-256": SCRAM_MODULE,
     "SCRAM-SHA-512": SCRAM_MODULE,
     "OAUTHBEARER": OAUTH_MODULE,
@@ -41,9 +48,6 @@ BROKER_SETTINGS = {
     "sasl.kerberos.service.name": "kafka",
     "sasl.oauthbearer.expected.audience": AUDIENCE,
     "sasl.oauthbearer.expected.issuer": ISSUER,
-    "listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class": (
-        f"{MODULES}.oauthbearer.OAuthBearerValidatorCallbackHandler"
-    ),
     "delegation.token.secret.key": "token-secret",
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     "super.users": "User:alice;User:ANONYMOUS",

@@ -22,9 +22,9 @@ def key_set(folder: Path) -> str:
     return json.dumps({"keys": [{"kty": "RSA", "kid": "test", "alg": "RS256", "use": "sig", "n": modulus, "e": "AQAB"}]})
 
 
-def signed_token(folder: Path, seconds: int, audience: str = AUDIENCE) -> str:
+def signed_token(folder: Path, seconds: int, audience: str = AUDIENCE, subject: str = CLIENT_ID) -> str:
     now = int(time.time())
-    claims = {"iss": ISSUER, "aud": audience, "sub": CLIENT_ID, "iat": now - 60, "exp": now + seconds}
+    claims = {"iss": ISSUER, "aud": audience, "sub": subject, "iat": now - 60, "exp": now + seconds}
     content = ".".join(base64url(json.dumps(part).encode()) for part in ({"alg": "RS256", "kid": "test"}, claims))
     signature = subprocess.check_output(["openssl", "dgst", "-sha256", "-sign", folder / "token.key"], input=content.encode())
     return f"{content}.{base64url(signature)}"
