@@ -1,6 +1,7 @@
 #include "ui/inspector/field_tree.h"
 
 #include "ui/inspector/field_delegate.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/value_tree_model.h"
@@ -192,7 +193,7 @@ void FieldTree::sizeColumns() {
 
 void FieldTree::copy(int format) {
     const NodeRef node = m_model.node(currentIndex());
-    const QString value = currentIndex().data(RawValueRole).toString();
+    const QString value = format == static_cast<int>(CopyFormat::Value) ? copiedText(currentIndex()) : QString();
     if (m_model.document() != nullptr) {
         m_copying.copyNode(*m_model.document(), node, value, static_cast<CopyFormat>(format));
     }

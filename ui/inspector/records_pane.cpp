@@ -2,7 +2,9 @@
 
 #include "ui/inspector/record_full_text.h"
 #include "ui/inspector/record_row_delegate.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/message/copied_values.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
 #include "ui/models/message/record_table_model.h"
@@ -100,6 +102,7 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     , m_committed(new QCheckBox(tr("read_committed"), this))
     , m_text(new QPlainTextEdit(this)) {
     setUpBar(*m_bar);
+    m_model->setCopySource([this](const QModelIndex& cell) { return wholeContent(cell); });
     m_text->setReadOnly(true);
     m_text->setFrameShape(QFrame::NoFrame);
     followMonospaceFont(*m_text);
@@ -349,6 +352,27 @@ void RecordsPane::showChosen() {
         recordFullText(record, masked ? masked->view : record, static_cast<RecordText>(m_form->currentIndex()),
                        isControl ? RecordsOrigin() : originOfSet());
     m_text->setPlainText(isControl ? controlSentence(*row) + QStringLiteral("\n\n") + text : text);
+}
+
+QVariant RecordsPane::wholeContent(const QModelIndex& cell) const {
+    const RecordList::Row& row = *m_model->row(cell);
+    const bool isKey = cell.column() == RecordTableModel::KeyColumn;
+    const bool isHex = static_cast<RecordText>(m_form->currentIndex()) == RecordText::Hex;
+    if (row.kind != RecordList::Kind::Record || (isKey && !isHex && !row.about.empty())) {
+        return {};  // the cell has its whole text
+    }
+    if (!m_record.isValid() || cell.row() != m_table->currentIndex().row()) {
+        return QStringLiteral("");  // its batch is still being opened, and a part must not pass for the value
+    }
+    const RecordView record = viewOf(m_record);
+    if (!isKey && !isHex && !row.deciphered.empty() && !record.value.isNull) {
+        return copiedDecodedValue(record, originOfSet(), m_document->context().limits);
+    }
+    const MaskRecord mask = maskOfSet();
+    const auto masked = mask ? mask(record) : std::nullopt;
+    const RecordView& shown = masked ? masked->view : record;
+    const NullableBytes& content = isKey ? shown.key : shown.value;
+    return content.isNull ? QVariant() : isHex ? copiedHex(content.bytes) : copiedContent(content.bytes);
 }
 
 }  // namespace brokerscope

@@ -65,6 +65,7 @@ private:
     void chooseRecord();
     void selectWanted();
     void showChosen();
+    QVariant wholeContent(const QModelIndex& cell) const;
 
     SelectionLink& m_link;
     std::shared_ptr<OpenDocument> m_document;

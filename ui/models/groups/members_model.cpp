@@ -1,5 +1,6 @@
 #include "ui/models/groups/members_model.h"
 
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 
@@ -123,6 +124,17 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
     }
 }
 
+QVariant MembersModel::wholeValue(const MemberAt& row, int column) const {
+    if (column == MemberColumn && !laneOf(row).memberId.empty()) {
+        return QString::fromStdString(laneOf(row).memberId);
+    }
+    const SharedAssignment& assignment = column == TargetColumn ? intervalOf(row).target : intervalOf(row).assigned;
+    if ((column == CurrentColumn || column == TargetColumn) && sizeOf(assignment) > 0) {
+        return assignmentShown(assignment, m_timeline->type, partitionCount(*assignment));
+    }
+    return {};
+}
+
 QString MembersModel::toolTip(const MemberAt& row) const {
     const MemberInterval& as = intervalOf(row);
     QStringList lines{tr("member ID: %1").arg(QString::fromStdString(laneOf(row).memberId))};
@@ -150,6 +162,8 @@ QVariant MembersModel::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return QVariant::fromValue((isMemberNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) |
                                        Qt::AlignVCenter);
+        case kCopyRole:
+            return wholeValue(row, index.column());
         case kNamedMemberRole:
             return index.column() == MemberColumn ? QVariant(static_cast<uint>(row.member)) : QVariant();
         case MemberRole:

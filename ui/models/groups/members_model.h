@@ -45,6 +45,7 @@ private:
     const MemberInterval& intervalOf(const MemberAt& row) const;
     bool isClassic() const { return m_timeline != nullptr && m_timeline->type == GroupType::Classic; }
     QString cell(const MemberAt& row, int column) const;
+    QVariant wholeValue(const MemberAt& row, int column) const;  // of the cells that are abbreviated
     QString toolTip(const MemberAt& row) const;
 
     SharedTimeline m_timeline;

@@ -1,4 +1,6 @@
 #include "ui/models/message/comparison_model.h"
+#include "ui/models/base/copied_text.h"
+#include "ui/models/message/copied_values.h"
 
 namespace brokerscope {
 
@@ -71,6 +73,11 @@ QVariant ComparisonModel::data(const QModelIndex& index, int role) const {
     }
     if (role == ChangeRole) {
         return static_cast<int>(one->change);
+    }
+    if (role == kCopyRole && index.column() >= BeforeColumn && one->change != TreeDifference::Change::Encoding) {
+        const NodeRef& node = index.column() == BeforeColumn ? one->before : one->after;
+        const auto& document = index.column() == BeforeColumn ? m_before : m_after;
+        return node.isValid() && document != nullptr ? copiedField(*document, m_texts, node) : QString();
     }
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
         return {};

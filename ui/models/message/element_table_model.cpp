@@ -1,4 +1,6 @@
 #include "ui/models/message/element_table_model.h"
+#include "ui/models/base/copied_text.h"
+#include "ui/models/message/copied_values.h"
 
 namespace brokerscope {
 
@@ -54,9 +56,13 @@ QVariant ElementTableModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::TextAlignmentRole && index.isValid()) {
         return alignment(index.column());
     }
-    const NodeRef cell = role == Qt::DisplayRole || role == Qt::ToolTipRole ? node(index) : NodeRef();
+    const NodeRef cell =
+        role == Qt::DisplayRole || role == Qt::ToolTipRole || role == kCopyRole ? node(index) : NodeRef();
     if (!cell.isValid()) {
         return {};
+    }
+    if (role == kCopyRole) {
+        return copiedField(*m_document, m_texts, cell);
     }
     // The text of a structure quotes its fields.
     const bool isHidden = m_document->hides(cell);

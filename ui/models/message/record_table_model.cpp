@@ -4,6 +4,7 @@
 #include "core/base/utf8.h"
 #include "core/text/distinct_text.h"
 #include "core/text/indented_json.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 
 #include <algorithm>
@@ -214,6 +215,9 @@ QVariant RecordTableModel::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return isNumberOfRecord(index.column()) ? QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter)
                                                     : QVariant();
+        case kCopyRole:
+            return m_copySource && (index.column() == KeyColumn || index.column() == ValueColumn) ? m_copySource(index)
+                                                                                                  : QVariant();
         case KindRole:
             return static_cast<int>(found->kind);
         case AbortedRole:

@@ -5,6 +5,7 @@
 
 #include <QAbstractTableModel>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -62,6 +63,8 @@ public:
 
     void setList(std::shared_ptr<const RecordList> list);  // null: none
     void setForm(RecordText form);
+    // The list has only the beginning of each key and value; this provides kCopyRole for them.
+    void setCopySource(std::function<QVariant(const QModelIndex&)> source) { m_copySource = std::move(source); }
     void setShown(ShownRecords shown);  // at first no control records
     const ShownRecords& shown() const { return m_which; }
     const Counts& counts() const { return m_counts; }
@@ -85,6 +88,7 @@ private:
     std::vector<std::uint32_t> m_shown;  // of the list's rows
     ShownRecords m_which;
     Counts m_counts;
+    std::function<QVariant(const QModelIndex&)> m_copySource;
     RecordText m_form = RecordText::Text;
 };
 

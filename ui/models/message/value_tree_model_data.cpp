@@ -1,7 +1,9 @@
 #include "core/document/nested_opener.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/field_tint.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/message/copied_values.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/record_field_texts.h"
 #include "ui/models/message/value_tree_row.h"
@@ -124,17 +126,12 @@ QString ValueTreeModel::rawText(const NodeRef& node, bool isCut) const {
     if (m_document->hides(node)) {
         return FieldTexts::hiddenText();
     }
-    const NodeKind kind = node.kind();
-    const bool isPlain = kind == NodeKind::Scalar || kind == NodeKind::Size || kind == NodeKind::String ||
-                         kind == NodeKind::Array || kind == NodeKind::Uuid;
-    const DocumentPart* part = isPlain || node.isNull() ? nullptr : m_document->partOf(node);
-    if (part == nullptr) {
+    auto span = hexSpan(*m_document, node);
+    if (!span) {
         return isCut ? m_texts.rawBeginning(node) : m_texts.rawValue(node);
     }
-    ByteSpan span = contentSpan(node);
-    span.buffer = part->buffer;
-    span.length = std::min(span.length, kRawBytes + 1);  // one more, so that the text says that there are more
-    return hexText(shownBytes(*m_document, span), kRawBytes);
+    span->length = std::min(span->length, kRawBytes + 1);  // one more, so that the text says that there are more
+    return hexText(shownBytes(*m_document, *span), kRawBytes);
 }
 
 QString ValueTreeModel::text(const Row& row, int column) const {
@@ -200,6 +197,8 @@ QString ValueTreeModel::toolTip(const Row& row, int column) const {
 
 QVariant ValueTreeModel::nodeData(const NodeRef& node, int role) const {
     switch (role) {
+        case kCopyRole:
+            return copiedField(*m_document, m_texts, node);
         case RawValueRole:
             return rawText(node, false);
         case PathRole:

@@ -1,6 +1,8 @@
 #include "ui/pages/topic_data/topic_rows_model.h"
 
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
+#include "ui/pages/topic_data/copied_record.h"
 #include "ui/pages/topic_data/topic_words.h"
 
 #include <algorithm>
@@ -239,6 +241,12 @@ QVariant TopicRowsModel::data(const QModelIndex& index, int role) const {
                        : batchSentence(found.batch(), state(found.batch()));
         case Qt::TextAlignmentRole:
             return isNumberOfRow(index.column()) ? QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
+        case kCopyRole:
+            if (index.column() != AboutColumn && index.column() != SaysColumn) {
+                return {};
+            }
+            return copiedRecordPart(*found.piece, *found.row,
+                                    index.column() == AboutColumn ? CopiedPart::Key : CopiedPart::Value, m_context);
         case TombstoneRole:
             return found.row->isTombstone;
         case ControlRole:

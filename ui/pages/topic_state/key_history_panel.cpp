@@ -141,7 +141,7 @@ void KeyHistoryPanel::take(const MadeHistory& made) {
     facts += made.faults.isEmpty() ? QString() : QStringLiteral(" · ") + made.faults;
     m_bar->setHeading(QString::fromStdString(deletionText(records.object, records.path)));
     m_bar->setFacts(facts);
-    m_model->setRecords(records, m_place.row->offset);
+    m_model->setRecords(records, m_place.row->offset, m_history->context());
     m_table->setColumnHidden(KeyRecordModel::HolderColumn, !records.isOfCommits);
     fitColumns();
     const QModelIndex chosen = m_model->indexOf(m_place.row->offset);

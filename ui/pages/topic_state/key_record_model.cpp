@@ -1,6 +1,8 @@
 #include "ui/pages/topic_state/key_record_model.h"
 
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
+#include "ui/pages/topic_data/copied_record.h"
 
 #include <algorithm>
 
@@ -52,10 +54,11 @@ QString holderText(const PartitionHolder& holder) {
 
 }  // namespace
 
-void KeyRecordModel::setRecords(KeyRecords records, std::int64_t chosen) {
+void KeyRecordModel::setRecords(KeyRecords records, std::int64_t chosen, TopicRowContext context) {
     beginResetModel();
     m_records = std::move(records);
     m_chosen = chosen;
+    m_context = std::move(context);
     endResetModel();
     Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
 }
@@ -108,6 +111,10 @@ QVariant KeyRecordModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case OffsetRole:
             return static_cast<qlonglong>(record.change.record.offset);
+        case kCopyRole:
+            return index.column() == SaysColumn && record.record.row != nullptr
+                       ? copiedRecordPart(*record.record.piece, *record.record.row, CopiedPart::Value, m_context)
+                       : QVariant();
         case ChosenRole:
             return record.change.record.offset == m_chosen;
         case Qt::DisplayRole:

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/state/key_records.h"
+#include "core/workbench/topics/topic_row_fields.h"
 
 #include <QAbstractTableModel>
 
@@ -20,8 +21,8 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    void setRecords(KeyRecords records, std::int64_t chosen);
-    void clear() { setRecords({}, -1); }
+    void setRecords(KeyRecords records, std::int64_t chosen, TopicRowContext context);
+    void clear() { setRecords({}, -1, {}); }
     const KeyRecords& records() const { return m_records; }
     QModelIndex indexOf(std::int64_t offset) const;
 
@@ -34,6 +35,7 @@ private:
     QString text(const KeyRecord& record, int column) const;
 
     KeyRecords m_records;
+    TopicRowContext m_context;
     std::int64_t m_chosen = -1;
 };
 

@@ -20,6 +20,7 @@ public:
     SharedHistory(const TopicRowContext& context, std::int32_t partition, const std::deque<SharedTopicPiece>& pieces)
         : m_context(context), m_partition(partition), m_pieces(pieces.begin(), pieces.end()) {}
 
+    const TopicRowContext& context() const { return m_context; }
     // Whether it is of that place, as far as was read when it was made.
     bool holds(const TopicRowsModel::Place& place, const TopicRowContext& context,
                const std::deque<SharedTopicPiece>& pieces) const;
