@@ -44,7 +44,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QSignalSpy>
-#include <QSpinBox>
 #include <QTableView>
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -413,7 +412,7 @@ TEST_F(ToolsOfARequest, AnEditorTakesAChoiceByItsNameAndATextOfAnyLength) {
         return fieldEditorValue(editor.get());
     };
     EXPECT_EQ(valueOf("keyType", QStringLiteral("transaction")).toInt(), 1);
-    EXPECT_FALSE(valueOf("keyType", QStringLiteral("trans")).isValid());
+    EXPECT_EQ(valueOf("keyType", QStringLiteral("trans")).toString(), QStringLiteral("trans"));
     EXPECT_EQ(valueOf("key", QString(40'000, u'x')).toString().size(), 40'000);
 }
 
@@ -432,7 +431,7 @@ TEST_F(ToolsOfARequest, EditedBytesAreToldAsWhatTheyAre) {
 }
 
 TEST_F(ToolsOfARequest, AFrameThatLacksBytesIsSaidToBeWaitedFor) {
-    m_page.findChild<ComposeHeader*>()->findChild<QSpinBox*>()->setValue(1);
+    m_page.findChild<ComposeHeader*>()->findChild<WholeNumberBox*>()->setValue(1);
     m_page.request().editFrame(*fromHex("00000015 0003 0004 00000007 0000 ffffffff"));
     m_page.send();
     clickLast(m_page, QStringLiteral("Send Metadata"));

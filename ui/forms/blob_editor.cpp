@@ -7,7 +7,9 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/problem_outline.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -35,7 +37,8 @@ BlobEditor::BlobEditor(const QString& name, QWidget* parent)
     , m_null(new QCheckBox(tr("null"), this))
     , m_file(new QToolButton(this))
     , m_size(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
-    , m_text(new QPlainTextEdit(this)) {
+    , m_text(new QPlainTextEdit(this))
+    , m_outline(new ProblemOutline(*m_text)) {
     auto* head = new QHBoxLayout;
     head->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing / 2, 0);
     head->addWidget(m_name);
@@ -73,7 +76,7 @@ void BlobEditor::setUpHead() {
     connect(m_form, &SegmentedControl::currentIndexChanged, this, [this] {
         if (!m_isShowing) {
             m_isFormChosen = true;
-            showBytes();
+            m_outline->hasProblem() ? takeText() : showBytes();
         }
     });
 }
@@ -104,10 +107,24 @@ BytesEditor::Form BlobEditor::form() const {
 
 void BlobEditor::setBytes(const QVariant& bytes) {
     const bool same = bytes.isValid() == m_bytes.isValid() && bytes.toByteArray() == m_bytes.toByteArray();
-    if (!same) {
+    if (!same || m_outline->hasProblem()) {
         m_bytes = bytes;
         showBytes();
     }
+}
+
+void BlobEditor::setInvalidInput(const InvalidInput& input) {
+    const QScopedValueRollback showing(m_isShowing, true);
+    m_form->setItemEnabled(TextItem, true);
+    m_form->setCurrentIndex(
+        static_cast<int>(std::ranges::find(kForms, static_cast<BytesEditor::Form>(input.format)) - kForms.begin()));
+    m_null->setChecked(false);
+    m_text->setReadOnly(false);
+    if (typedText(*m_text) != input.text) {
+        m_text->setPlainText(input.text);
+    }
+    m_size->setText(tr("invalid %1").arg(m_form->items().at(m_form->currentIndex()).toLower()));
+    m_outline->setProblem(input.reason);
 }
 
 // A text document changes some line ends and spaces.
@@ -133,6 +150,7 @@ void BlobEditor::showBytes() {
         m_form->setCurrentIndex(TextItem);
     }
     m_null->setChecked(isNull);
+    m_outline->setProblem({});
     m_text->setReadOnly(isLong());
     m_text->setPlainText(isLong()
                              ? BytesEditor::written(m_bytes.toByteArray().first(kShownOfLong), form()) + QChar(0x2026)
@@ -147,14 +165,17 @@ void BlobEditor::showBytes() {
 }
 
 void BlobEditor::takeText() {
-    if (m_isShowing || isLong()) {
+    if (m_isShowing || m_text->isReadOnly()) {
         return;
     }
-    const auto read = BytesEditor::read(m_text->toPlainText(), form());
+    const auto read = BytesEditor::read(typedText(*m_text), form());
     if (!read) {
-        m_size->setText(tr("invalid %1").arg(m_form->items().at(m_form->currentIndex()).toLower()));
+        const InvalidInput input = BytesEditor::invalidInput(typedText(*m_text), form());
+        setInvalidInput(input);
+        Q_EMIT invalidInputEntered(input);
         return;
     }
+    m_outline->setProblem({});
     m_bytes = read->isNull() ? QByteArray("") : *read;
     m_null->setChecked(false);
     m_form->setItemEnabled(TextItem, staysAsText());

@@ -13,6 +13,7 @@ class QToolButton;
 namespace brokerscope {
 
 class ElidedLabel;
+class ProblemOutline;
 class SegmentedControl;
 
 // A key or value of many lines: bytes written as text, hex or base64 or taken from a file, or null. Text is offered
@@ -27,6 +28,7 @@ public:
 
     // An invalid QVariant is null. Keeps the cursor where these are its bytes.
     void setBytes(const QVariant& bytes);
+    void setInvalidInput(const InvalidInput& input);  // shown until the next setBytes()
     const QVariant& bytes() const { return m_bytes; }
     QPlainTextEdit& textEdit() const { return *m_text; }
 
@@ -34,6 +36,7 @@ public:
 
 Q_SIGNALS:
     void edited(const QVariant& bytes);
+    void invalidInputEntered(const brokerscope::InvalidInput& input);
     void refused(const QString& reason);
 
 private:
@@ -56,6 +59,7 @@ private:
     QToolButton* m_file;
     ElidedLabel* m_size;
     QPlainTextEdit* m_text;
+    ProblemOutline* m_outline;
 };
 
 }  // namespace brokerscope

@@ -71,7 +71,7 @@ BytesEditor::BytesEditor(QWidget* parent)
     setFocusProxy(m_text);
     setAutoFillBackground(true);
     connect(m_text, &QLineEdit::textEdited, this, &BytesEditor::textChanged);
-    connect(m_form, &QComboBox::currentIndexChanged, this, &BytesEditor::showBytes);
+    connect(m_form, &QComboBox::currentIndexChanged, this, [this] { m_isInvalid ? textChanged() : showBytes(); });
     setUpKeys();
 }
 
@@ -107,7 +107,27 @@ void BytesEditor::setBytes(const QByteArray& bytes) {
     showBytes();
 }
 
+InvalidInput BytesEditor::invalidInput(const QString& text, Form form) {
+    return {text,
+            form == Form::Hex ? tr("Enter pairs of hex digits, or select another format.")
+                              : tr("Enter base64, or select another format."),
+            static_cast<int>(form)};
+}
+
+QVariant BytesEditor::input() const {
+    const auto value = bytes();
+    return value ? QVariant(*value) : QVariant::fromValue(invalidInput(m_text->text(), form()));
+}
+
+void BytesEditor::setInvalidInput(const InvalidInput& input) {
+    setBytes({});
+    setForm(static_cast<Form>(input.format));
+    m_text->setText(input.text);
+    m_isInvalid = true;
+}
+
 void BytesEditor::showBytes() {
+    m_isInvalid = false;
     if (form() == Form::Text && read(written(m_bytes, Form::Text), Form::Text) != m_bytes) {
         setForm(Form::Hex);  // which shows them
         return;
@@ -137,7 +157,9 @@ BytesEditor::Form BytesEditor::form() const {
 }
 
 void BytesEditor::textChanged() {
-    if (const auto now = bytes()) {
+    const auto now = bytes();
+    m_isInvalid = !now;
+    if (now) {
         m_bytes = *now;
     }
     Q_EMIT edited();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/models/draft/invalid_input.h"
 #include <QByteArray>
 #include <QWidget>
 #include <optional>
@@ -24,13 +25,16 @@ public:
     explicit BytesEditor(QWidget* parent = nullptr);
 
     void setBytes(const QByteArray& bytes);
-    std::optional<QByteArray> bytes() const;  // nothing: the text is not of that form
+    std::optional<QByteArray> bytes() const;          // nothing: the text is not of that form
+    QVariant input() const;                           // the bytes, or an InvalidInput
+    void setInvalidInput(const InvalidInput& input);  // another form then reads the same text again
     void setForm(Form form);
     Form form() const;
 
     // Between bytes and what stands for them; nothing: the text is not of that form.
     static QString written(const QByteArray& bytes, Form form);
     static std::optional<QByteArray> read(const QString& text, Form form);
+    static InvalidInput invalidInput(const QString& text, Form form);
     // Asks for a file. Nothing: none was chosen; a file that cannot be read, or above 16 MiB, says so in `failure`.
     static std::optional<QByteArray> askForFile(QWidget* parent, QString& failure);
 
@@ -48,6 +52,7 @@ private:
     QToolButton* m_file;
     QToolButton* m_drop;  // of bytes that are not written out
     QByteArray m_bytes;   // of the last text that was right
+    bool m_isInvalid = false;
 };
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/base/diagnostic.h"
 #include "ui/forms/bytes_editor.h"
+#include "ui/forms/cell_keys.h"
 #include "ui/forms/field_editors.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
@@ -58,6 +59,10 @@ void describeValue(FieldCell& cell, const QModelIndex& row, RowKind kind) {
     const bool isField = kind == RowKind::Field || kind == RowKind::Element;
     cell.muted = kind == RowKind::Section || kind == RowKind::Tags || row.data(IsNullRole).toBool() ||
                  (isField && !row.data(TouchedRole).toBool());
+    if (row.data(InvalidInputRole).isValid()) {
+        cell.isError = true;
+        cell.muted = cell.disabled = false;
+    }
 }
 
 FieldCell cellOf(const QModelIndex& index, bool hovered) {
@@ -218,12 +223,21 @@ QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
     auto* self = const_cast<DraftDelegate*>(this);
     auto holder = std::make_shared<QWidget*>(nullptr);
     QWidget* editor = makeFieldEditor(parent, index, [self, holder] {
-        if (*holder != nullptr) {
+        if (*holder != nullptr && (*holder)->property(kFilled).toBool()) {
             (*holder)->setProperty(kEdited, true);
             Q_EMIT self->commitData(*holder);
         }
     });
     *holder = editor;
+    if (editor != nullptr) {
+        Q_EMIT self->editorOpened();
+        connect(this, &QAbstractItemDelegate::closeEditor, editor,
+                [editor, cell = QPersistentModelIndex(index)](const QWidget* closed, EndEditHint hint) {
+                    if (closed == editor && hint == RevertModelCache) {
+                        discardInvalidInput(cell);
+                    }
+                });
+    }
     return editor;
 }
 
@@ -233,17 +247,15 @@ void DraftDelegate::setEditorData(QWidget* editor, const QModelIndex& index) con
         fillFieldEditor(editor, index);
         editor->setProperty(kFilled, true);
     }
+    markFieldEditor(editor, index);
 }
 
 // Opening and leaving an editor touches nothing.
 void DraftDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& index) const {
-    const QVariant value = fieldEditorValue(editor);
-    if (editor->property(kEdited).toBool() && value.isValid()) {
-        model->setData(index, value, Qt::EditRole);
+    if (editor->property(kEdited).toBool()) {
         editor->setProperty(kEdited, false);
-    } else if (auto* draft = qobject_cast<DraftModel*>(model); draft != nullptr && editor->property(kEdited).toBool()) {
-        Q_EMIT draft->editRefused(
-            index, tr("Invalid value for %1. The previous value is kept.").arg(editor->accessibleName()));
+        const QVariant value = fieldEditorValue(editor);
+        model->setData(index, value, asInvalidInput(value) ? int{InvalidInputRole} : int{Qt::EditRole});
     }
 }
 

@@ -32,6 +32,9 @@ public:
     void updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
                               const QModelIndex& index) const override;
 
+Q_SIGNALS:
+    void editorOpened();  // what is typed from now on is a new undo step
+
 protected:
     ShapedTexts& shapedTexts() const { return m_texts; }
 

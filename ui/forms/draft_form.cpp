@@ -48,12 +48,6 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
         m_refusal->show();
     });
     connect(&model, &DraftModel::draftChanged, this, &DraftForm::updateProblems);
-    connect(m_tree->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
-            [this](QWidget* /*editor*/, QAbstractItemDelegate::EndEditHint hint) {
-                if (hint == QAbstractItemDelegate::RevertModelCache) {
-                    m_refusal->hide();  // Escape withdrew the input
-                }
-            });
     updateProblems();
 }
 
@@ -70,12 +64,15 @@ void DraftForm::setUpProblems() {
 void DraftForm::updateProblems() {
     m_refusal->hide();
     QList<ProblemList::Problem> shown;
+    for (const InvalidField& field : m_model.invalidFields()) {
+        shown.append({StatusKind::Error, tr("%1: %2").arg(field.path, field.input.reason), field.path});
+    }
     const auto& problems = m_model.problems();
     for (const Diagnostic& problem : problems) {
         if (problem.id == MessageId::FieldDropped) {
             continue;  // its row says so
         }
-        if (shown.size() == kMostProblems) {
+        if (shown.size() >= kMostProblems) {
             const auto rest = static_cast<std::int64_t>(problems.size()) - kMostProblems;
             shown.append({StatusKind::Info, tr("%1 more problems").arg(grouped(rest)), {}});
             break;
@@ -88,14 +85,6 @@ void DraftForm::updateProblems() {
     }
     m_problems->setProblems(shown);
     m_problems->setVisible(!shown.isEmpty());
-}
-
-QString DraftForm::takeRefusal() {
-    QString refusal = m_refusal->isHidden() ? QString() : m_refusal->text();
-    if (!m_tree->isPersistentEditorOpen(m_tree->currentIndex().siblingAtColumn(TreeColumn::Value))) {
-        m_refusal->hide();
-    }
-    return refusal;
 }
 
 QTreeView* DraftForm::view() const {

@@ -23,8 +23,7 @@ public:
     explicit DraftForm(DraftModel& model, QWidget* parent = nullptr);
 
     QTreeView* view() const;
-    // Why the latest input is not in the draft; empty: it is. Reported for as long as its editor is open, else once.
-    QString takeRefusal();
+
     // Makes the row of a path, or of a node of the preview, current and visible.
     void goTo(const QString& path);
     void goTo(const NodeRef& previewNode);

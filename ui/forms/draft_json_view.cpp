@@ -5,6 +5,7 @@
 #include "ui/models/draft/draft_model.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QScopedValueRollback>
 #include <QVBoxLayout>
@@ -63,10 +64,16 @@ void DraftJsonView::follow() {
         return;
     }
     const std::string before = std::exchange(m_shown, fingerprint());
-    if (m_isTaking || before == m_shown) {
+    const auto invalid = asInvalidInput(m_model.indexOfPath({}).data(InvalidInputRole));
+    const bool isSameText = invalid ? invalid->text == typedText(*m_editor) : m_editor->isReadable();
+    if (m_isTaking || (before == m_shown && isSameText)) {
         m_editor->setVersion(m_model.version());
     } else {
         m_editor->showDraft(m_model.body(), m_model.version());
+        if (invalid) {
+            const QScopedValueRollback restoring(m_isRestoring, true);
+            m_editor->setPlainText(invalid->text);
+        }
         cover();
     }
 }
@@ -76,10 +83,21 @@ void DraftJsonView::take(const ValueDraft* body) {
     m_model.adopt(m_model.writtenHeader().clone(), body->clone(), m_model.version(), m_isSameStep);
 }
 
+void DraftJsonView::storeInvalidText(const QString& reason) {
+    if (m_isRestoring) {
+        return;
+    }
+    if (!m_isSameStep) {
+        take(&m_model.body());  // begins the undo step
+    }
+    const QScopedValueRollback taking(m_isTaking, true);
+    m_model.setInvalidFields({{QString(), {typedText(*m_editor), reason}}});
+}
+
 void DraftJsonView::showProblem(const QString& sentence) {
     if (!m_editor->isReadable()) {
-        m_messages->showMessage(StatusKind::Error, sentence,
-                                tr("The request keeps the values of the last valid JSON."));
+        storeInvalidText(sentence);
+        m_messages->showMessage(StatusKind::Error, sentence, tr("Correct the JSON to send the request."));
     } else if (!sentence.isEmpty()) {
         m_messages->showMessage(StatusKind::Warning, sentence);
     } else if (const auto& problems = m_model.problems(); !problems.empty()) {

@@ -32,6 +32,7 @@ private:
     void follow();
     void cover();
     void take(const ValueDraft* body);
+    void storeInvalidText(const QString& reason);
     void showProblem(const QString& sentence);
     std::string fingerprint() const;
 
@@ -41,7 +42,8 @@ private:
     MessageBar* m_messages;
     std::string m_shown;  // fingerprint of the body that the text stands for
     bool m_isTaking = false;
-    bool m_isSameStep = false;  // the last change of the draft was one of the text
+    bool m_isRestoring = false;  // invalid text from the model is being shown
+    bool m_isSameStep = false;   // the last change of the draft was one of the text
 };
 
 }  // namespace brokerscope

@@ -1,7 +1,9 @@
 #include "ui/forms/draft_tree.h"
 
+#include "ui/forms/cell_keys.h"
 #include "ui/forms/draft_delegate.h"
 #include "ui/forms/structure_dialog.h"
+#include "ui/forms/whole_number_box.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/roles.h"
 #include "ui/style/metrics.h"
@@ -11,7 +13,6 @@
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QGuiApplication>
-#include <QInputDialog>
 #include <QMenu>
 
 #include <algorithm>
@@ -89,6 +90,7 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
     setModel(&model);
     m_columns = new FieldColumns(*this);
     setItemDelegate(m_delegate);
+    connect(m_delegate, &DraftDelegate::editorOpened, &model, &DraftModel::endTyping);
     setEditTriggers(DoubleClicked | SelectedClicked | EditKeyPressed | AnyKeyPressed);
     setAccessibleName(tr("Request fields"));
     connect(this, &QAbstractItemView::entered, this, [this](const QModelIndex& index) {
@@ -184,19 +186,15 @@ void DraftTree::add(const QModelIndex& index) {
 }
 
 void DraftTree::addMany(const QModelIndex& index) {
-    bool taken = false;
-    const int count = QInputDialog::getInt(this, tr("Add multiple elements"), tr("Number of elements:"), 10, 1,
-                                           kMostAtOnce, 1, &taken);
-    if (taken) {
-        m_model.addElements(index, count);
+    if (const auto count =
+            askForInteger(this, tr("Add multiple elements"), tr("Number of elements:"), 10, 1, kMostAtOnce)) {
+        m_model.addElements(index, *count);
     }
 }
 
 void DraftTree::addTag(const QModelIndex& tags) {
-    bool taken = false;
-    const int tag = QInputDialog::getInt(this, tr("Add tagged field"), tr("Tag number:"), 99, 0, 2147483647, 1, &taken);
-    if (taken) {
-        openNew(m_model.addTag(tags, static_cast<std::uint32_t>(tag), {}));
+    if (const auto tag = askForInteger(this, tr("Add tagged field"), tr("Tag number:"), 99, 0, 2147483647)) {
+        openNew(m_model.addTag(tags, static_cast<std::uint32_t>(*tag), {}));
     }
 }
 
@@ -207,11 +205,9 @@ void DraftTree::askForLength(const QModelIndex& field) {
     if (node.isValid() && !node.isNull()) {
         right = static_cast<int>(node.kind() == NodeKind::Array ? node.childCount() : node.content().size());
     }
-    bool taken = false;
-    const int length = QInputDialog::getInt(this, tr("Override length or count"), tr("Prefix value (-1 for null):"),
-                                            right, INT32_MIN, INT32_MAX, 1, &taken);
-    if (taken) {
-        m_model.setWrittenLength(kept, length);
+    if (const auto length = askForInteger(this, tr("Override length or count"), tr("Prefix value (-1 for null):"),
+                                          right, INT32_MIN, INT32_MAX)) {
+        m_model.setWrittenLength(kept, *length);
     }
 }
 
@@ -287,10 +283,7 @@ void DraftTree::keyPressEvent(QKeyEvent* event) {
         edit(row.siblingAtColumn(TreeColumn::Value), EditKeyPressed, event)) {
         return;
     }
-    if (event->matches(QKeySequence::Copy) && row.isValid()) {
-        const QModelIndex value = row.siblingAtColumn(TreeColumn::Value);
-        const QVariant raw = value.data(RawValueRole);
-        QGuiApplication::clipboard()->setText((raw.isValid() ? raw : value.data()).toString());
+    if (handleCellKey(*this, row.siblingAtColumn(TreeColumn::Value), *event)) {
         return;
     }
     // Typing edits the value whatever column is current.
@@ -378,6 +371,9 @@ void DraftTree::contextMenuEvent(QContextMenuEvent* event) {
 
 void DraftTree::resizeEvent(QResizeEvent* event) {
     QTreeView::resizeEvent(event);
+    if (currentIndex().data(InvalidInputRole).isValid()) {
+        scrollTo(currentIndex());  // the message about it takes space from the tree
+    }
     sizeColumns();
 }
 

@@ -7,6 +7,7 @@
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/widgets/popup_click.h"
+#include "ui/widgets/problem_outline.h"
 #include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
@@ -30,6 +31,7 @@ QLineEdit* makeLine(QWidget* parent, const Edited& edited) {
 
 QWidget* makeInteger(QWidget* parent, const QModelIndex& index, const Edited& edited) {
     auto* box = new WholeNumberBox(index.data(LeastRole).toLongLong(), index.data(GreatestRole).toLongLong(), parent);
+    box->setFrame(false);
     QObject::connect(box, &WholeNumberBox::edited, box, [edited] { edited(); });
     return box;
 }
@@ -41,7 +43,6 @@ QWidget* makeText(QWidget* parent, const QModelIndex& /*index*/, const Edited& e
 QWidget* makeUuid(QWidget* parent, const QModelIndex& /*index*/, const Edited& edited) {
     QLineEdit* line = makeLine(parent, edited);
     line->setPlaceholderText(QObject::tr("22 base64 characters or 8-4-4-4-12 hex digits"));
-    line->setProperty("isUuid", true);
     return line;
 }
 
@@ -65,7 +66,8 @@ QComboBox* makeCombo(QWidget* parent, const Edited& edited) {
     combo->completer()->setFilterMode(Qt::MatchContains);
     combo->completer()->setCompletionMode(QCompleter::PopupCompletion);
     passClicksToButtons(*combo->completer()->popup());
-    QObject::connect(combo->lineEdit(), &QLineEdit::textEdited, combo, [edited] { edited(); });
+    // Not textEdited: moving through the completions changes the text too.
+    QObject::connect(combo, &QComboBox::editTextChanged, combo, [edited] { edited(); });
     QObject::connect(combo, &QComboBox::activated, combo, [edited] { edited(); });
     return combo;
 }
@@ -121,19 +123,22 @@ QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edi
     }
     QComboBox* combo = makeCombo(parent, edited);
     combo->addItems(names);
-    combo->setProperty("isUuid", isUuid);
+    // Otherwise the box replaces "Orders" with its entry "orders" when editing ends.
+    combo->completer()->setCaseSensitivity(Qt::CaseSensitive);
     return combo;
 }
 
-// "3", "UNKNOWN_TOPIC_OR_PARTITION" and both together say 3. Invalid: the text says none.
+// "UNKNOWN_TOPIC_OR_PARTITION", alone or after its number, is 3. Any other text is returned as it is.
 QVariant enumerationValue(const QComboBox& combo, const QString& text) {
+    const auto matches = [typed = text.simplified()](const QString& name) {
+        return name.simplified().compare(typed, Qt::CaseInsensitive) == 0;
+    };
     for (int item = 0; item < combo.count(); ++item) {
-        if (combo.itemText(item).section(QStringLiteral("  "), 1).compare(text, Qt::CaseInsensitive) == 0) {
+        if (matches(combo.itemText(item)) || matches(combo.itemText(item).section(QStringLiteral("  "), 1))) {
             return combo.itemData(item);
         }
     }
-    const auto number = parseInteger(text.section(QLatin1Char(' '), 0, 0).toStdString());
-    return number ? QVariant(qlonglong{*number}) : QVariant();
+    return text;
 }
 
 using Maker = QWidget* (*)(QWidget*, const QModelIndex&, const Edited&);
@@ -166,13 +171,15 @@ QWidget* makeFieldEditor(QWidget* parent, const QModelIndex& index, const Edited
 }
 
 void fillFieldEditor(QWidget* editor, const QModelIndex& index) {
-    const QVariant value = index.data(Qt::EditRole);
+    const auto invalid = asInvalidInput(index.data(InvalidInputRole));
+    const bool isInvalid = invalid && !invalid->cells.isValid();
+    const QVariant value = isInvalid ? QVariant(invalid->text) : index.data(Qt::EditRole);
     if (auto* bytes = qobject_cast<BytesEditor*>(editor)) {
-        bytes->setBytes(value.toByteArray());
+        isInvalid ? bytes->setInvalidInput(*invalid) : bytes->setBytes(value.toByteArray());
     } else if (auto* combo = qobject_cast<QComboBox*>(editor)) {
         const bool isByData = combo->property("isEnumeration").toBool() || !combo->isEditable();
         const int at = isByData ? combo->findData(value) : combo->findText(value.toString());
-        if (at >= 0) {
+        if (at >= 0 && !isInvalid) {
             combo->setCurrentIndex(at);
         } else {
             combo->setEditText(value.toString());
@@ -191,31 +198,22 @@ void fillFieldEditor(QWidget* editor, const QModelIndex& index) {
 
 QVariant fieldEditorValue(const QWidget* editor) {
     if (const auto* bytes = qobject_cast<const BytesEditor*>(editor)) {
-        const auto value = bytes->bytes();
-        return value ? QVariant(*value) : QVariant();
+        return bytes->input();
     }
     if (const auto* combo = qobject_cast<const QComboBox*>(editor)) {
         if (!combo->isEditable()) {
             return combo->currentData();
         }
-        const QString text = combo->currentText().trimmed();
-        const int at = combo->findText(text);
-        if (!combo->property("isEnumeration").toBool()) {
-            const bool isUnfinished =
-                at < 0 && combo->property("isUuid").toBool() && !Uuid::fromString(text.toStdString());
-            return isUnfinished ? QVariant() : QVariant(text);
-        }
-        return at >= 0 ? combo->itemData(at) : enumerationValue(*combo, text);
+        const QString text = combo->currentText();
+        return combo->property("isEnumeration").toBool() ? enumerationValue(*combo, text) : QVariant(text);
     }
-    if (const auto* box = qobject_cast<const WholeNumberBox*>(editor)) {
-        return box->value() ? QVariant(box->valueText()) : QVariant();
-    }
-    const auto* line = qobject_cast<const QLineEdit*>(editor);
-    if (line == nullptr || !line->hasAcceptableInput()) {
-        return {};
-    }
-    const bool isUnfinishedUuid = line->property("isUuid").toBool() && !Uuid::fromString(line->text().toStdString());
-    return isUnfinishedUuid ? QVariant() : QVariant(line->text());
+    return editor->property("text");  // of a line edit or a number box
+}
+
+void markFieldEditor(QWidget* editor, const QModelIndex& index) {
+    auto* outline = editor->findChild<ProblemOutline*>();
+    outline = outline != nullptr ? outline : new ProblemOutline(*editor);
+    outline->setProblem(index.data(InvalidInputRole).value<InvalidInput>().reason);
 }
 
 }  // namespace brokerscope

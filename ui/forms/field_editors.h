@@ -8,11 +8,14 @@ namespace brokerscope {
 
 // The editors that the cells of a DraftModel open, one kind for each EditorKind, in a table.
 
-// The editor for a cell; null for a cell that has none. `edited` is called when the value changed by hand.
+// The editor for a cell; null for a cell that has none. `edited` is called when its value changes, also by filling it.
 QWidget* makeFieldEditor(QWidget* parent, const QModelIndex& index, const std::function<void()>& edited);
 // Between the editor and the model's edit value.
 void fillFieldEditor(QWidget* editor, const QModelIndex& index);
-// An invalid QVariant while what was typed is no value yet.
+// Text as it was typed, for the model to judge; the number of a choice; bytes, or an InvalidInput in their place.
 QVariant fieldEditorValue(const QWidget* editor);
+
+// Outlines the editor while its cell has invalid input.
+void markFieldEditor(QWidget* editor, const QModelIndex& index);
 
 }  // namespace brokerscope

@@ -8,6 +8,7 @@
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/popup_click.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -59,7 +60,7 @@ void JsonEditor::read() {
     if (m_isShowing || m_layout == nullptr) {
         return;
     }
-    const std::string text = toPlainText().toStdString();
+    const std::string text = typedText(*this).toStdString();
     const auto json = CommentedJson::parse(text);
     const auto draft =
         json.and_then([this](const CommentedJson& read) { return bodyFromJson(m_layout->spec, read.plain()); });

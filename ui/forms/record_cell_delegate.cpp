@@ -35,6 +35,8 @@ void RecordCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& op
     cell.ground = severityGround(index);
     cell.muted = !index.data(TouchedRole).toBool() || index.data(IsNullRole).toBool() ||
                  (bytes.isValid() && bytes.toByteArray().isEmpty());
+    cell.isError = index.data(InvalidInputRole).isValid();
+    cell.muted = cell.muted && !cell.isError;
     cell.monospace = bytes.isValid() && !bytes.toByteArray().isEmpty();
     const QVariant tint = index.column() == 0 ? index.data(TintRole) : QVariant();
     cell.roomForTint = tint.isValid();

@@ -1,8 +1,10 @@
 #include "ui/forms/record_composer.h"
 
+#include "ui/forms/draft_delegate.h"
 #include "ui/forms/list_tools.h"
 #include "ui/forms/record_detail.h"
 #include "ui/forms/record_tables.h"
+#include "ui/forms/whole_number_box.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_batch_field_model.h"
@@ -17,7 +19,6 @@
 #include <QAction>
 #include <QDateTime>
 #include <QHeaderView>
-#include <QInputDialog>
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -183,8 +184,9 @@ void RecordComposer::setUpFollowing() {
     connect(&m_set, &DraftRecordSet::batchChanged, this, &RecordComposer::showHeadings);
     const auto refuse = [this](const QString& reason) { m_messages->showMessage(StatusKind::Warning, reason); };
     connect(m_batchModel, &DraftBatchListModel::editRefused, this, refuse);
-    connect(m_fieldModel, &DraftBatchFieldModel::editRefused, this, refuse);
-    connect(m_recordModel, &DraftRecordTableModel::editRefused, this, refuse);
+    for (const DraftDelegate* delegate : findChildren<DraftDelegate*>()) {
+        connect(delegate, &DraftDelegate::editorOpened, &m_set, &DraftRecordSet::endTyping);
+    }
     connect(m_detail, &RecordDetail::refused, this, refuse);
 }
 
@@ -241,11 +243,9 @@ void RecordComposer::addRecord() {
 }
 
 void RecordComposer::addManyRecords() {
-    bool taken = false;
-    const int count = QInputDialog::getInt(this, tr("Add multiple records"), tr("Number of records:"), 10, 1,
-                                           kMostRecordsAtOnce, 1, &taken);
-    if (taken) {
-        m_recordModel->add(currentRecord() + 1, count);
+    if (const auto count =
+            askForInteger(this, tr("Add multiple records"), tr("Number of records:"), 10, 1, kMostRecordsAtOnce)) {
+        m_recordModel->add(currentRecord() + 1, *count);
     }
 }
 

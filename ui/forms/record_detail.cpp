@@ -53,12 +53,8 @@ RecordDetail::RecordDetail(DraftRecordSet& set, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(columns);
-    connect(m_key, &BlobEditor::edited, this, [this](const QVariant& bytes) { write("key", bytes); });
-    connect(m_value, &BlobEditor::edited, this, [this](const QVariant& bytes) { write("value", bytes); });
-    for (const BlobEditor* editor : {m_key, m_value}) {
-        connect(editor, &BlobEditor::refused, this, &RecordDetail::refused);
-    }
-    connect(m_fieldModel, &DraftBatchFieldModel::editRefused, this, &RecordDetail::refused);
+    connectEditor(*m_key, "key");
+    connectEditor(*m_value, "value");
     connect(&set, &DraftRecordSet::aboutToRearrange, this, [this] { m_batch = m_record = -1; });
     connect(&set, &DraftRecordSet::batchChanged, this, [this](int batch) {
         if (batch == m_batch) {
@@ -137,17 +133,29 @@ void RecordDetail::showRecord(int batch, int record) {
 
 void RecordDetail::refresh() {
     const bool isThere = m_batch >= 0 && m_record >= 0 && m_record < m_set.batch(m_batch).recordCount();
-    m_key->setBytes(isThere ? blobOf(draftField(m_set.batch(m_batch).record(m_record), "key")) : QVariant());
-    m_value->setBytes(isThere ? blobOf(draftField(m_set.batch(m_batch).record(m_record), "value")) : QVariant());
+    for (const auto& [editor, field] : {std::pair{m_key, "key"}, std::pair{m_value, "value"}}) {
+        if (const auto input = asInvalidInput(m_set.invalidCells().at(cellOf(field)))) {
+            editor->setInvalidInput(*input);
+        } else {
+            editor->setBytes(isThere ? blobOf(draftField(m_set.batch(m_batch).record(m_record), field)) : QVariant());
+        }
+    }
 }
 
-void RecordDetail::write(const char* field, const QVariant& bytes) {
-    if (m_record < 0) {
-        return;
-    }
-    const QString step = QStringLiteral("%1.%2.%3").arg(m_batch).arg(m_record).arg(QLatin1String(field));
-    m_set.change(m_batch, step,
-                 [&](DraftBatch& batch) { setDraftField(batch.record(m_record), field, draftBlob(bytes)); });
+void RecordDetail::connectEditor(BlobEditor& editor, const char* field) {
+    connect(&editor, &BlobEditor::refused, this, &RecordDetail::refused);
+    connect(&editor, &BlobEditor::edited, this, [this, field](const QVariant& bytes) {
+        if (m_record >= 0) {
+            m_set.changeCell(cellOf(field), [&](DraftBatch& batch) {
+                setDraftField(batch.record(m_record), field, draftBlob(bytes));
+            });
+        }
+    });
+    connect(&editor, &BlobEditor::invalidInputEntered, this, [this, field](const InvalidInput& input) {
+        if (m_record >= 0) {
+            m_set.setInvalidInput(cellOf(field), input);
+        }
+    });
 }
 
 }  // namespace brokerscope

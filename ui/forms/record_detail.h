@@ -35,7 +35,8 @@ private:
     void setUpFields();
     QWidget* makeSide();
     void refresh();
-    void write(const char* field, const QVariant& bytes);
+    void connectEditor(BlobEditor& editor, const char* field);
+    RecordCell cellOf(const char* field) const { return {{m_batch, m_record}, QLatin1String(field)}; }
     int currentHeader() const;
 
     DraftRecordSet& m_set;

@@ -1,5 +1,6 @@
 #include "ui/forms/record_tables.h"
 
+#include "ui/forms/cell_keys.h"
 #include "ui/forms/record_cell_delegate.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/plain_table.h"
@@ -20,6 +21,7 @@ QTableView* makeRecordTable(QAbstractItemModel& model, const QString& accessible
             table->edit(index);
         }
     });
+    installCellKeys(*table);
     return table;
 }
 

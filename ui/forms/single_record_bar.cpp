@@ -4,6 +4,7 @@
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_records.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/whole_text.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -37,6 +38,8 @@ SingleRecordBar::SingleRecordBar(DraftModel& draft, QWidget* parent)
     more->setToolTip(tr("Edit headers, timestamps, compression and more records"));
     m_key->setAccessibleName(tr("Record key"));
     m_value->setAccessibleName(tr("Record value"));
+    keepWholeText(*m_key);
+    keepWholeText(*m_value);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing / 2, Metrics::Spacing / 2, Metrics::Spacing / 2);
     layout->addWidget(new QLabel(tr("Key"), this));
@@ -56,7 +59,8 @@ void SingleRecordBar::read() {
         return;
     }
     const QModelIndexList fields = recordsFields(m_draft, 2);
-    m_field = fields.size() == 1 ? fields.front() : QModelIndex();
+    // Writing the field would discard its invalid input.
+    m_field = fields.size() == 1 && !fields.front().data(InvalidInputRole).isValid() ? fields.front() : QModelIndex();
     const bool isSmall = m_field.isValid() && m_field.data(Qt::EditRole).toByteArray().size() <= kMaxInlineBytes;
     const auto batches = isSmall ? batchesOf(m_field, {}) : std::vector<DraftBatch>();
     const auto show = [&batches](QLineEdit& edit, const char* name) {

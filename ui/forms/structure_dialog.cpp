@@ -12,7 +12,6 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QSpinBox>
 
 namespace brokerscope {
 namespace {
@@ -45,7 +44,7 @@ StructureDialog::StructureDialog(const SchemaRegistry& registry, const QStringLi
     : QDialog(parent)
     , m_registry(registry)
     , m_structure(new QComboBox(this))
-    , m_version(new QSpinBox(this))
+    , m_version(new WholeNumberBox(0, 0, this))
     , m_editor(new JsonEditor(this)) {
     setWindowTitle(tr("Embedded structure"));
     m_structure->addItems(structures);
@@ -54,7 +53,11 @@ StructureDialog::StructureDialog(const SchemaRegistry& registry, const QStringLi
         showEmpty();
     }
     connect(m_structure, &QComboBox::activated, this, &StructureDialog::showEmpty);
-    connect(m_version, &QSpinBox::valueChanged, m_editor, &JsonEditor::setVersion);
+    connect(m_version, &WholeNumberBox::edited, this, [this] {
+        if (const auto version = m_version->value()) {
+            m_editor->setVersion(static_cast<int>(*version));
+        }
+    });
     connect(m_editor, &JsonEditor::draftRead, this, [this](const ValueDraft* draft) { m_draft = draft->clone(); });
     resize(firstSize(kStructureDialogSize, *this));
     m_editor->setFocus();
@@ -67,9 +70,15 @@ void StructureDialog::setUpLayout() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_editor, &JsonEditor::problemChanged, this, [this, problem, buttons](const QString& sentence) {
-        problem->setText(sentence);
-        buttons->button(QDialogButtonBox::Ok)->setEnabled(m_editor->isReadable());
+    m_version->setAccessibleName(tr("Version"));
+    const auto update = [this, problem, buttons] {
+        problem->setText(m_version->value() ? m_jsonProblem : m_version->problem());
+        buttons->button(QDialogButtonBox::Ok)->setEnabled(m_editor->isReadable() && m_version->value());
+    };
+    connect(m_version, &WholeNumberBox::textChanged, this, update);
+    connect(m_editor, &JsonEditor::problemChanged, this, [this, update](const QString& sentence) {
+        m_jsonProblem = sentence;
+        update();
     });
     auto* form = new QFormLayout(this);
     form->addRow(tr("Structure"), m_structure);
@@ -91,10 +100,10 @@ bool StructureDialog::showBytes(const QString& structure, ByteView bytes) {
         return false;
     }
     m_draft = draftFromTree(*tree);
-    m_editor->showDraft(m_draft, version);
     m_structure->setCurrentText(structure);
     m_version->setRange(m_draft.spec->validVersions.min, m_draft.spec->validVersions.max);
     m_version->setValue(version);
+    m_editor->showDraft(m_draft, version);
     return true;
 }
 
@@ -105,7 +114,7 @@ void StructureDialog::showEmpty() {
 }
 
 ByteBuffer StructureDialog::bytes() const {
-    return versionedBytes(m_draft, m_version->value());
+    return versionedBytes(m_draft, static_cast<int>(m_version->value().value_or(0)));
 }
 
 }  // namespace brokerscope

@@ -2,11 +2,11 @@
 
 #include "core/schema/schema_registry.h"
 #include "core/value/value_draft.h"
+#include "ui/forms/whole_number_box.h"
 
 #include <QDialog>
 
 class QComboBox;
-class QSpinBox;
 
 namespace brokerscope {
 
@@ -36,8 +36,9 @@ private:
 
     const SchemaRegistry& m_registry;
     ValueDraft m_draft;
+    QString m_jsonProblem;
     QComboBox* m_structure;
-    QSpinBox* m_version;
+    WholeNumberBox* m_version;
     JsonEditor* m_editor;
 };
 

@@ -1,6 +1,7 @@
 #include "ui/shell/proxy_link.h"
 
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/traffic/traffic_page.h"
@@ -20,7 +21,13 @@ void linkProxyPage(MainWindow& window, Actions& actions) {
         window.showPage(Page::Traffic);
         window.traffic().showFindings();
     });
-    page->setEditedFrameSource([&window] { return window.compose().request().frame(); });
+    page->setEditedFrameSource([&window] {
+        if (window.compose().inputGuard().blocks(MainWindow::tr("The request was not forwarded."))) {
+            window.showPage(Page::Compose);
+            return ByteBuffer();
+        }
+        return window.compose().request().frame();
+    });
     QObject::connect(page, &ProxyPage::connectWanted, actions.action(ActionId::Connect), &QAction::trigger);
     QObject::connect(page, &ProxyPage::composeWanted, page, [&window](const std::shared_ptr<const Exchange>& exchange) {
         window.showPage(Page::Compose);

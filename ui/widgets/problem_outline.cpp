@@ -4,12 +4,11 @@
 #include "ui/style/palette.h"
 
 #include <QEvent>
-#include <QLineEdit>
 #include <QPainter>
 
 namespace brokerscope {
 
-ProblemOutline::ProblemOutline(QLineEdit& field) : QWidget(&field), m_field(field) {
+ProblemOutline::ProblemOutline(QWidget& field) : QWidget(&field), m_field(field) {
     setAttribute(Qt::WA_TransparentForMouseEvents);
     field.installEventFilter(this);
     setGeometry(field.rect());

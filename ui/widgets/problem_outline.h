@@ -3,8 +3,6 @@
 #include <QString>
 #include <QWidget>
 
-class QLineEdit;
-
 namespace brokerscope {
 
 // Says that what stands in a field cannot be taken: an outline in the colour of errors, and the reason as the field's
@@ -13,7 +11,7 @@ class ProblemOutline : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ProblemOutline(QLineEdit& field);
+    explicit ProblemOutline(QWidget& field);
 
     void setProblem(const QString& problem);  // empty: the field is good
     bool hasProblem() const { return !isHidden(); }
@@ -24,7 +22,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QLineEdit& m_field;
+    QWidget& m_field;
 };
 
 }  // namespace brokerscope

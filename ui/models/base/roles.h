@@ -31,6 +31,8 @@ enum Role : int {
     GreatestRole,
     ChoicesRole,  // QVariantList of Choice: labels of an enumeration, known error codes, or a ListChoice each
     EntityRole,   // QString: entityType, empty where there is none
+    // InvalidInput, or an invalid QVariant where the cell has none. Setting the latter discards it.
+    InvalidInputRole,
     // API lists.
     ApiKeyRole,       // int; invalid for a family
     ApiVersionsRole,  // QString: "0-13"

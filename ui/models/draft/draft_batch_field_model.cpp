@@ -62,7 +62,7 @@ QString numberText(const FieldSpec& field, std::int64_t value) {
 }  // namespace
 
 DraftBatchFieldModel::DraftBatchFieldModel(DraftRecordSet& set, QObject* parent)
-    : QAbstractTableModel(parent), m_set(set) {
+    : RecordCellModel(set, parent), m_set(set) {
     connect(&set, &DraftRecordSet::aboutToRearrange, this, [this] { show(-1, -1); });
     connect(&set, &DraftRecordSet::batchChanged, this, &DraftBatchFieldModel::follow);
 }
@@ -97,9 +97,18 @@ void DraftBatchFieldModel::follow(int batch) {
         return;
     }
     const auto fields = m_record < 0 ? headFields(shown) : recordFields(shown.format);
-    if (fields.data() != m_fields.data() || fields.size() != m_fields.size()) {
-        show(m_batch, m_record);
-    } else if (!m_fields.empty()) {
+    // Compression adds the fields of a wrapper message below its own row. A reset would close its editor in mid-input.
+    if (const auto count = static_cast<int>(fields.size()); count > rowCount()) {
+        beginInsertRows({}, rowCount(), count - 1);
+        m_fields = fields;
+        endInsertRows();
+    } else if (count < rowCount()) {
+        beginRemoveRows({}, count, rowCount() - 1);
+        m_fields = fields;
+        endRemoveRows();
+    }
+    m_fields = fields;
+    if (!m_fields.empty()) {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
 }
@@ -230,12 +239,21 @@ QVariant DraftBatchFieldModel::editorData(int row, int column, int role) const {
     if (role == ChoicesRole) {
         return choicesOf(field.kind);
     }
+    if (isBits(field.kind)) {
+        return role == LeastRole ? 0 : field.kind == BatchFieldKind::Compression ? int{kCompressionMask} : 1;
+    }
     const FieldSpec* known = spec(field);
     const auto limits = integerLimits(known != nullptr ? known->type : FieldType::Int32);
     return limits ? QVariant(qlonglong{role == LeastRole ? limits->least : limits->greatest}) : QVariant();
 }
 
-QVariant DraftBatchFieldModel::data(const QModelIndex& index, int role) const {
+RecordCell DraftBatchFieldModel::cellAt(const QModelIndex& index) const {
+    const BatchField& field = fieldAt(index.row());
+    return {m_record < 0 ? RecordCell::Rows{m_batch} : RecordCell::Rows{m_batch, m_record},
+            QLatin1String(*field.label != '\0' ? field.label : field.field)};
+}
+
+QVariant DraftBatchFieldModel::cellData(const QModelIndex& index, int role) const {
     if (!index.isValid()) {
         return {};
     }
@@ -282,29 +300,20 @@ Qt::ItemFlags DraftBatchFieldModel::flags(const QModelIndex& index) const {
 }
 
 void DraftBatchFieldModel::change(int row, const std::function<void(DraftStruct&)>& edit) {
-    const QString step = QStringLiteral("%1.%2.%3").arg(m_batch).arg(m_record).arg(row);
-    m_set.change(m_batch, step,
-                 [this, &edit](DraftBatch& batch) { edit(m_record < 0 ? batch.head.root : batch.record(m_record)); });
+    m_set.changeCell(cellAt(index(row, ValueColumn)), [this, &edit](DraftBatch& batch) {
+        edit(m_record < 0 ? batch.head.root : batch.record(m_record));
+    });
 }
 
 bool DraftBatchFieldModel::setNumber(int row, std::optional<std::int64_t> number) {
     const BatchField& field = fieldAt(row);
-    const FieldSpec* known = spec(field);
-    const auto limits = integerLimits(known != nullptr ? known->type : FieldType::Int32);
-    if (number && limits && (*number < limits->least || *number > limits->greatest)) {
-        Q_EMIT editRefused(
-            tr("%1 must be between %2 and %3.").arg(nameText(field)).arg(limits->least).arg(limits->greatest));
-        return false;
-    }
     change(row, [&field, number](DraftStruct& draft) { tellNumber(draft, field, number); });
     return true;
 }
 
 bool DraftBatchFieldModel::setNumberFrom(int row, const QVariant& value) {
-    const auto number = value.typeId() == QMetaType::QString ? parseInteger(value.toString().trimmed().toStdString())
-                                                             : std::optional<std::int64_t>(value.toLongLong());
+    const auto number = acceptInteger(index(row, ValueColumn), value);
     if (!number) {
-        Q_EMIT editRefused(tr("%1 must be an integer (decimal or 0x-prefixed hex).").arg(nameText(fieldAt(row))));
         return false;
     }
     const BatchField& field = fieldAt(row);
@@ -327,7 +336,7 @@ bool DraftBatchFieldModel::setChecked(const QModelIndex& index, bool checked) {
     return setNumber(index.row(), checked ? std::optional(number(index.row()).value_or(0)) : std::nullopt);
 }
 
-bool DraftBatchFieldModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+bool DraftBatchFieldModel::setCellData(const QModelIndex& index, const QVariant& value, int role) {
     if (!index.isValid()) {
         return false;
     }
@@ -341,8 +350,8 @@ bool DraftBatchFieldModel::setData(const QModelIndex& index, const QVariant& val
         return setNumberFrom(index.row(), value);
     }
     const QByteArray bytes = value.toByteArray();
-    m_set.change(m_batch, QStringLiteral("%1.bytes").arg(m_batch),
-                 [&bytes](DraftBatch& batch) { batch.raw = ByteBuffer(bytes.begin(), bytes.end()); });
+    m_set.changeCell(cellAt(index),
+                     [&bytes](DraftBatch& batch) { batch.raw = ByteBuffer(bytes.begin(), bytes.end()); });
     return true;
 }
 

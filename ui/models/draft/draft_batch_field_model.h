@@ -2,15 +2,14 @@
 
 #include "ui/models/draft/draft_batch_fields.h"
 #include "ui/models/draft/draft_record_set.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/draft/record_cell_model.h"
 
 namespace brokerscope {
 
 // The fields of one batch, or of one record of it, a row each: its value, and whether it was set by hand. A number that
 // is computed shows what will be written; editing it sets it by hand, and the box in the last column switches back.
 // Values are refused only beyond their type. GUI thread; the set must outlive it.
-class DraftBatchFieldModel : public QAbstractTableModel {
+class DraftBatchFieldModel : public RecordCellModel {
     Q_OBJECT
 
 public:
@@ -26,14 +25,12 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    bool setData(const QModelIndex& index, const QVariant& value, int role = Qt::EditRole) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
-Q_SIGNALS:
-    void editRefused(const QString& reason);
-
 private:
+    RecordCell cellAt(const QModelIndex& index) const override;
+    QVariant cellData(const QModelIndex& index, int role) const override;
+    bool setCellData(const QModelIndex& index, const QVariant& value, int role) override;
     void show(int batch, int record);
     void follow(int batch);
     const BatchField& fieldAt(int row) const { return m_fields[static_cast<std::size_t>(row)]; }

@@ -57,7 +57,7 @@ int DraftBatchListModel::duplicate(int row) {
     if (!isRow(row)) {
         return -1;
     }
-    m_set.insert(row + 1, m_set.batch(row).clone());
+    m_set.duplicate(row);
     return row + 1;
 }
 
@@ -77,9 +77,20 @@ int DraftBatchListModel::remove(int row) {
     return std::min(row, m_set.count() - 1);
 }
 
+// Another format has other cells, so invalid input would have no place.
+bool DraftBatchListModel::acceptsFormatChange(int row) {
+    for (const auto& [cell, input] : m_set.invalidCells().inputs) {
+        if (cell.rows.front() == row) {
+            Q_EMIT editRefused(tr("%1 is invalid. Correct it before changing the format.").arg(cell.name()));
+            return false;
+        }
+    }
+    return true;
+}
+
 int DraftBatchListModel::readAnyway(int row) {
     auto read = isRow(row) ? brokerscope::readAnyway(m_set.batch(row), m_set.limits()) : std::nullopt;
-    if (!read) {
+    if (!read || !acceptsFormatChange(row)) {
         return -1;
     }
     m_set.replace(row, std::move(*read));
@@ -131,11 +142,11 @@ QVariant DraftBatchListModel::editorData(int column, int role) const {
         return role == EditorRole ? QVariant(static_cast<int>(EditorKind::None)) : QVariant();
     }
     if (role == EditorRole) {
-        return static_cast<int>(EditorKind::Enumeration);
+        return static_cast<int>(EditorKind::ListChoice);
     }
-    return QVariantList{QVariant::fromValue(Choice{2, tr("record batch, Kafka 0.11 and later")}),
-                        QVariant::fromValue(Choice{1, tr("message set, Kafka 0.10")}),
-                        QVariant::fromValue(Choice{0, tr("message set, before Kafka 0.10")})};
+    return QVariantList{QVariant::fromValue(Choice{2, tr("2  record batch, Kafka 0.11 and later")}),
+                        QVariant::fromValue(Choice{1, tr("1  message set, Kafka 0.10")}),
+                        QVariant::fromValue(Choice{0, tr("0  message set, before Kafka 0.10")})};
 }
 
 int DraftBatchListModel::worstOf(int row) const {
@@ -183,7 +194,7 @@ bool DraftBatchListModel::setData(const QModelIndex& index, const QVariant& valu
     }
     const int row = index.row();
     const DraftBatch& batch = m_set.batch(row);
-    if (batch.format == DraftBatch::kRaw || batch.format == format) {
+    if (batch.format == DraftBatch::kRaw || batch.format == format || !acceptsFormatChange(row)) {
         return false;
     }
     FormatChange change = withFormat(batch, format);

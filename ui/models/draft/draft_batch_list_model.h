@@ -36,6 +36,7 @@ Q_SIGNALS:
     void editRefused(const QString& reason);
 
 private:
+    bool acceptsFormatChange(int row);
     bool isRow(int row) const { return row >= 0 && row < m_set.count(); }
     QString text(int row, int column) const;
     QVariant editorData(int column, int role) const;

@@ -26,7 +26,7 @@ DraftArray& headersOf(DraftStruct& record) {
 }  // namespace
 
 DraftHeaderTableModel::DraftHeaderTableModel(DraftRecordSet& set, QObject* parent)
-    : QAbstractTableModel(parent), m_set(set) {
+    : RecordCellModel(set, parent), m_set(set) {
     connect(&set, &DraftRecordSet::aboutToRearrange, this, [this] { show(-1, -1); });
     connect(&set, &DraftRecordSet::batchChanged, this, [this](int batch) {
         if (batch != m_batch) {
@@ -84,6 +84,7 @@ bool DraftHeaderTableModel::add(int row) {
     auto& elements = headersOf(record).elements;
     elements.emplace_back(std::make_unique<DraftStruct>(makeStruct(*record.spec->find("headers")->structure)));
     std::rotate(elements.begin() + row, elements.end() - 1, elements.end());
+    m_set.invalidCells().insertRows({m_batch, m_record}, row, 1);
     endInsertRows();
     m_set.endChange(m_batch, {});
     return true;
@@ -97,6 +98,7 @@ bool DraftHeaderTableModel::move(int row, int by) {
     beginMoveRows({}, row, row, {}, by > 0 ? to + 1 : to);
     auto& elements = headersOf(m_set.beginChange(m_batch, {}).record(m_record)).elements;
     std::swap(elements[static_cast<std::size_t>(row)], elements[static_cast<std::size_t>(to)]);
+    m_set.invalidCells().moveRow({m_batch, m_record}, row, to);
     endMoveRows();
     m_set.endChange(m_batch, {});
     return true;
@@ -109,6 +111,7 @@ bool DraftHeaderTableModel::remove(int row) {
     beginRemoveRows({}, row, row);
     auto& elements = headersOf(m_set.beginChange(m_batch, {}).record(m_record)).elements;
     elements.erase(elements.begin() + row);
+    m_set.invalidCells().removeRows({m_batch, m_record}, row, 1);
     endRemoveRows();
     m_set.endChange(m_batch, {});
     return true;
@@ -131,7 +134,11 @@ Qt::ItemFlags DraftHeaderTableModel::flags(const QModelIndex& index) const {
     return flags | (index.column() == NullColumn ? Qt::ItemIsUserCheckable : Qt::ItemIsEditable);
 }
 
-QVariant DraftHeaderTableModel::data(const QModelIndex& index, int role) const {
+RecordCell DraftHeaderTableModel::cellAt(const QModelIndex& index) const {
+    return {{m_batch, m_record, index.row()}, QLatin1String(index.column() == KeyColumn ? "key" : "value")};
+}
+
+QVariant DraftHeaderTableModel::cellData(const QModelIndex& index, int role) const {
     if (!index.isValid()) {
         return {};
     }
@@ -163,12 +170,11 @@ QVariant DraftHeaderTableModel::data(const QModelIndex& index, int role) const {
 }
 
 void DraftHeaderTableModel::change(int row, const char* field, DraftValue&& value) {
-    const QString step =
-        QStringLiteral("%1.%2.headers.%3.%4").arg(m_batch).arg(m_record).arg(row).arg(QLatin1String(field));
-    m_set.change(m_batch, step, [&](DraftBatch& batch) { setDraftField(header(batch, row), field, std::move(value)); });
+    m_set.changeCell({{m_batch, m_record, row}, QLatin1String(field)},
+                     [&](DraftBatch& batch) { setDraftField(header(batch, row), field, std::move(value)); });
 }
 
-bool DraftHeaderTableModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+bool DraftHeaderTableModel::setCellData(const QModelIndex& index, const QVariant& value, int role) {
     if (!index.isValid()) {
         return false;
     }

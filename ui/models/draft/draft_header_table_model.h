@@ -1,14 +1,13 @@
 #pragma once
 
 #include "ui/models/draft/draft_record_set.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/draft/record_cell_model.h"
 
 namespace brokerscope {
 
 // The record headers of one record that is written, one a row: key as text, value as bytes or null. Order and repeated
 // keys are kept. GUI thread; the set must outlive it.
-class DraftHeaderTableModel : public QAbstractTableModel {
+class DraftHeaderTableModel : public RecordCellModel {
     Q_OBJECT
 
 public:
@@ -25,11 +24,12 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    bool setData(const QModelIndex& index, const QVariant& value, int role = Qt::EditRole) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
+    RecordCell cellAt(const QModelIndex& index) const override;
+    QVariant cellData(const QModelIndex& index, int role) const override;
+    bool setCellData(const QModelIndex& index, const QVariant& value, int role) override;
     void show(int batch, int record);
     const DraftArray* array() const;
     DraftStruct& header(DraftBatch& batch, int row) const;

@@ -49,9 +49,11 @@ void DraftModel::setVersion(int version) {
         m_state->document->setVersion(version);
         Q_EMIT layoutChanged();
     } else {
+        const InvalidFields invalid = invalidFields();
         beginResetModel();
         m_state->document->setVersion(version);
         m_state->resetRows();
+        m_state->rows->markInvalid(invalid);
         endResetModel();
     }
     Q_EMIT versionChanged(version);
@@ -87,6 +89,13 @@ void DraftModel::setOffers(EntityOffers offers) {
 void DraftModel::setNames(const EntityNames& names) {
     m_state->names = names;
     m_state->texts = FieldTexts(registry(), names);
+    for (const InvalidField& field : invalidFields()) {
+        const QModelIndex row = indexOfPath(field.path);
+        if (row.data(EntityRole).toString() == u"topicId" &&
+            !names.topicById.key(field.input.text.trimmed()).isEmpty()) {
+            setData(row, field.input.text);
+        }
+    }
 }
 
 const EntityOffers& DraftModel::offers() const {

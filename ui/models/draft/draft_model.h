@@ -11,7 +11,7 @@ namespace brokerscope {
 
 // A request that is being written, as a tree: header and body, every field of the definitions at any version. Fields
 // that the chosen version lacks are kept and say so by their roles. Editing goes through setData() and the functions
-// below; each edit emits draftChanged() once. Values are refused only when the draft cannot hold them (editRefused);
+// below; each edit emits draftChanged() once. Text that a field cannot hold becomes its InvalidInput;
 // what Kafka would refuse is a problem.
 //
 // Untouched header fields follow the message: api key, version, and what setAutomatic() gave. The value of the
@@ -24,8 +24,7 @@ public:
     explicit DraftModel(FieldTexts texts, QObject* parent = nullptr);
     ~DraftModel() override;
 
-    // Another message; forgets undo steps. `body.spec` is a request.
-    void setDraft(ValueDraft body, int version);
+    void setDraft(ValueDraft body, int version);  // another request; forgets undo steps
     void setDraft(ValueDraft header, ValueDraft body, int version);
     bool isEmpty() const;
     // Another header and body, such as edited bytes say, as a step that can be undone, the version included. They are
@@ -37,8 +36,7 @@ public:
     const SchemaRegistry& registry() const;
     void setVersion(int version);  // keeps all values and rows
     int version() const;
-    // What untouched ClientId and CorrelationId stand for.
-    void setAutomatic(const QString& clientId, std::int32_t correlationId);
+    void setAutomatic(const QString& clientId, std::int32_t correlationId);  // for untouched header fields
     void setOffers(EntityOffers offers);
     const EntityOffers& offers() const;
     // A topic id then takes a name too; where a version has only one of the two, the other follows it.
@@ -50,16 +48,16 @@ public:
     bool holdsSecrets() const;  // that are not empty; looks at the whole request each time
 
     const ValueDraft& body() const;
-    const ValueDraft& writtenBody() const;    // as the version says it: what is sent
-    ValueDraft header() const;                // with its automatic fields filled in
-    const ValueDraft& writtenHeader() const;  // as it was written: automatic fields are untouched
-    // The draft as a frame; null while empty. Encoded when first asked for after a change.
-    std::shared_ptr<const ValueTree> preview() const;
-    // The preview's node of a row; invalid where the row has no bytes.
-    NodeRef node(const QModelIndex& index) const;
+    const ValueDraft& writtenBody() const;             // as the version says it: what is sent
+    ValueDraft header() const;                         // with its automatic fields filled in
+    const ValueDraft& writtenHeader() const;           // as it was written: automatic fields are untouched
+    std::shared_ptr<const ValueTree> preview() const;  // the draft as a frame, encoded on demand; null while empty
+    NodeRef node(const QModelIndex& index) const;      // in the preview; invalid where the row has no bytes
     QModelIndex indexOf(const NodeRef& previewNode) const;
     QModelIndex indexOfPath(const QString& path) const;
-    const std::vector<Diagnostic>& problems() const;  // of header and body; paths as PathRole gives them
+    const std::vector<Diagnostic>& problems() const;     // of header and body; paths as PathRole gives them
+    InvalidFields invalidFields() const;                 // the request must not be sent while there are any
+    void setInvalidFields(const InvalidFields& fields);  // replaces them, within the current undo step
 
     bool takesElements(const QModelIndex& index) const;  // an array, also a null one
     bool isArray(const QModelIndex& index) const;        // and not null
@@ -116,10 +114,11 @@ private:
     bool assign(DraftRow& row, DraftValue value);
     bool setListChoice(const QModelIndex& index, ListChoice choice);
     bool setHeaderVersion(int version);
-    void followTopic(const DraftRow& edited, const QString& text);
+    void followTopic(const DraftRow& edited);
     bool insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values);
     bool setTagBytes(DraftRow& row, const QVariant& value);
-    void restore(ValueDraft header, ValueDraft body, int version);
+    void setInvalidInput(DraftRow& row, const std::optional<InvalidInput>& input);
+    void restore(ValueDraft header, ValueDraft body, int version, const InvalidFields& invalid = {});
     const FieldOverride* overrideOf(const DraftRow& row) const;
     void takeBackBytes(DraftRow& row);
     void dropOverride(DraftRow& row);
@@ -130,6 +129,7 @@ private:
     const DraftValue* shownValue(const DraftRow& row, DraftValue& holder) const;
     QString text(const DraftRow& row, int column) const;
     QString valueText(const DraftRow& row) const;
+    QString copiedValue(const DraftRow& row) const;
     bool isSecret(const DraftRow& row) const;
     QString typeText(const DraftRow& row) const;
     QString absenceText(const DraftRow& row) const;  // why the row has no bytes; empty: it has

@@ -3,6 +3,7 @@
 #include "core/value/draft_defaults.h"
 #include "core/value/draft_emptiness.h"
 #include "ui/models/base/byte_arrays.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/diagnostic_counts.h"
 #include "ui/models/base/field_tint.h"
 #include "ui/models/base/value_format.h"
@@ -130,6 +131,9 @@ QString DraftModel::valueText(const DraftRow& row) const {
     if (!showsSecrets() && isSecret(row)) {
         return withMeaning(FieldTexts::hiddenText(), overrideText(row));
     }
+    if (row.invalid != nullptr && row.kind != RowKind::Section) {
+        return shownText(row.invalid->text);
+    }
     if (row.kind == RowKind::Section) {
         const QString version = QStringLiteral("v%1").arg(m_state->document->layoutVersion(row.isHeader));
         if (row.isHeader) {
@@ -166,6 +170,20 @@ QString DraftModel::valueText(const DraftRow& row) const {
         withMeaning(draftText(m_state->texts, *row.field, value, m_state->document->layoutVersion(row.isHeader)),
                     emptyMeaning(*m_state->document, row, value));
     return withMeaning(shown, overrideText(row));
+}
+
+QString DraftModel::copiedValue(const DraftRow& row) const {
+    if (!showsSecrets() && isSecret(row)) {
+        return FieldTexts::hiddenText();
+    }
+    if (row.invalid != nullptr && row.kind != RowKind::Section) {
+        return row.invalid->text;
+    }
+    const QVariant value = editorOf(row) != EditorKind::ListChoice ? editValue(row) : QVariant();
+    if (value.typeId() == QMetaType::QByteArray) {
+        return copiedHex(viewOf(value.toByteArray()));
+    }
+    return value.isValid() ? value.toString() : withoutGrouping(valueText(row).section(QChar(kMeaningSeparator), 0, 0));
 }
 
 QString DraftModel::typeText(const DraftRow& row) const {
@@ -306,9 +324,11 @@ QVariant DraftModel::draftData(const DraftRow& row, int role) const {
             return static_cast<int>(lossOf(row));
         case TouchedRole:
             return row.kind == RowKind::UnknownTag || row.kind == RowKind::Element || overrideOf(row) != nullptr ||
-                   isTouched(m_state->rows->value(row));
+                   row.invalid != nullptr || isTouched(m_state->rows->value(row));
         case NullableRole:
             return isNullable(row);
+        case InvalidInputRole:
+            return row.invalid != nullptr ? QVariant::fromValue(*row.invalid) : QVariant();
         case IsNullRole:
             return m_state->rows->isNull(row);
         case RowKindRole:
@@ -334,7 +354,7 @@ QVariant DraftModel::remarks(const DraftRow& row, int role) const {
     const PathRemarks& all = m_state->document->remarks();
     const bool isPlace = row.kind != RowKind::Tags && row.kind != RowKind::Section;
     if (role == OwnRemarksRole) {
-        QStringList own;
+        QStringList own = row.invalid != nullptr ? QStringList{row.invalid->reason} : QStringList();
         for (const Diagnostic& problem : isPlace ? all.at(path) : std::vector<Diagnostic>()) {
             own.append(QString::fromStdString(problem.text()));
         }
@@ -347,6 +367,10 @@ QVariant DraftModel::remarks(const DraftRow& row, int role) const {
         summary = all.below(path);
         summary.add(isPlace ? all.summaryAt(path) : PathRemarks::Summary());
     }
+    if (const auto count = static_cast<int>(m_state->rows->invalidFields(row).size()); count > 0) {
+        summary.worst = static_cast<int>(Severity::Error);
+        summary.problems += count;
+    }
     return role == SeverityRole ? summary.worst : summary.problems;
 }
 
@@ -357,11 +381,6 @@ QVariant DraftModel::nodeData(const DraftRow& row, int role) const {
     }
     if (role == TintRole) {
         return tintOf(node);
-    }
-    if (role == RawValueRole) {
-        FieldTexts texts = m_state->texts;
-        texts.showSecrets(showsSecrets());
-        return texts.rawValue(node);
     }
     return static_cast<qulonglong>(role == OffsetRole ? node.span().offset : node.span().length);
 }
@@ -377,6 +396,8 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
             return text(row, index.column());
         case Qt::ToolTipRole:
             return toolTip(row, index.column());
+        case kCopyRole:
+            return copiedValue(row);
         case HelpRole:
             return rowHelp(*m_state->rows, row);
         case Qt::EditRole:
@@ -397,6 +418,7 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
         case NullableRole:
         case IsNullRole:
         case RowKindRole:
+        case InvalidInputRole:
         case PathRole:
             return draftData(row, role);
         case SeverityRole:
@@ -404,7 +426,6 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
         case OwnRemarksRole:
             return remarks(row, role);
         case TintRole:
-        case RawValueRole:
         case OffsetRole:
         case SizeRole:
             return nodeData(row, role);

@@ -45,6 +45,7 @@ bool DraftModel::assign(DraftRow& row, DraftValue value) {
     if (stored == nullptr) {
         return false;
     }
+    row.invalid.reset();
     if (!brokerscope::isArray(row) && !isStructure(row)) {
         *stored = std::move(value);
         return true;
@@ -72,6 +73,10 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
         return false;
     }
     DraftRow& row = *rowOf(index);
+    if (role == InvalidInputRole) {
+        setInvalidInput(row, asInvalidInput(value));
+        return true;
+    }
     if (role == IsNullRole) {
         return setNull(index, value.toBool());
     }
@@ -93,36 +98,34 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     if ((row.kind != RowKind::Field && row.kind != RowKind::Element) || brokerscope::isArray(row) || isStructure(row)) {
         return false;
     }
-    const QString id = entityOf(*row.field) == "topicId" ? m_state->names.topicById.key(value.toString()) : QString();
+    const QString id =
+        entityOf(*row.field) == "topicId" ? m_state->names.topicById.key(value.toString().trimmed()) : QString();
     const QVariant meant = id.isEmpty() ? value : id;
     Result<DraftValue> made = draftValueFrom(*row.field, meant);
     if (!made) {
-        Q_EMIT editRefused(index, QString::fromStdString(made.error().text()));
+        setInvalidInput(row, InvalidInput{value.toString(), expectedInput(*row.field)});
         return false;
     }
     remember(&row);
     takeBackBytes(row);
     assign(row, std::move(*made));
-    followTopic(row, meant.toString());
+    followTopic(row);
     announce();
     return true;
 }
 
 // Else a name that the version leaves out would stand above the id of another topic.
-void DraftModel::followTopic(const DraftRow& edited, const QString& text) {
-    const std::string entity = entityOf(*edited.field);
+void DraftModel::followTopic(const DraftRow& edited) {
     const auto& names = m_state->names.topicById;
-    if (edited.kind != RowKind::Field || names.isEmpty() || (entity != "topicId" && entity != "topicName")) {
-        return;
-    }
-    const bool isId = entity == "topicId";
-    for (const auto& other : m_state->rows->childrenOf(*edited.parent)) {
-        const bool isInPlace = other->kind == RowKind::Field && !other->field->isArray &&
-                               (other->field->versions.max < edited.field->versions.min ||
-                                edited.field->versions.max < other->field->versions.min);
-        if (isInPlace && other->field->ignorable && entityOf(*other->field) == (isId ? "topicName" : "topicId")) {
-            assign(*other, isId ? DraftValue(DraftText{names.value(text).toStdString()})
-                                : DraftValue(Uuid::fromString(names.key(text).toStdString()).value_or(Uuid())));
+    if (DraftRow* other = names.isEmpty() ? nullptr : m_state->rows->topicCounterpart(edited)) {
+        const QString text = editValue(edited).toString();
+        assign(*other, edited.field->type == FieldType::Uuid
+                           ? DraftValue(DraftText{names.value(text).toStdString()})
+                           : DraftValue(Uuid::fromString(names.key(text).toStdString()).value_or(Uuid())));
+        // This version sends the id, so the name counts as typed there.
+        if (other->field->type == FieldType::Uuid && isInVersion(*other) && !text.isEmpty() &&
+            names.key(text).isEmpty()) {
+            other->invalid = std::make_unique<InvalidInput>(InvalidInput{text, expectedInput(*other->field)});
         }
     }
 }
@@ -133,7 +136,9 @@ bool DraftModel::setHeaderVersion(int version) {
         return false;
     }
     header.headerVersion = version >= 0 ? std::optional(static_cast<std::int16_t>(version)) : std::nullopt;
+    const InvalidFields invalid = invalidFields();
     adopt(std::move(header), body().clone(), this->version());
+    setInvalidFields(invalid);
     return true;
 }
 
@@ -162,11 +167,12 @@ bool DraftModel::setTagBytes(DraftRow& row, const QVariant& value) {
     }();
     Result<DraftValue> made = draftValueFrom(kBytes, value);
     if (!made) {
-        Q_EMIT editRefused(indexOfRow(&row), QString::fromStdString(made.error().text()));
+        setInvalidInput(row, InvalidInput{value.toString(), expectedInput(kBytes)});
         return false;
     }
     remember(&row);
     takeBackBytes(row);
+    row.invalid.reset();
     m_state->rows->unknownTag(row)->bytes = std::get<ByteBuffer>(std::move(*made));
     announce();
     return true;
@@ -191,7 +197,7 @@ bool DraftModel::setNull(const QModelIndex& index, bool null) {
 bool DraftModel::resetToDefault(const QModelIndex& index) {
     DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
     const DraftValue* stored = row != nullptr && row->kind == RowKind::Field ? m_state->rows->value(*row) : nullptr;
-    const bool isOverridden = row != nullptr && overrideOf(*row) != nullptr;
+    const bool isOverridden = row != nullptr && (overrideOf(*row) != nullptr || row->invalid != nullptr);
     if (!isOverridden && (stored == nullptr || std::holds_alternative<std::monostate>(*stored))) {
         return false;
     }
@@ -278,6 +284,12 @@ QModelIndex DraftModel::duplicate(const QModelIndex& element) {
     values.push_back(cloneValue(*m_state->rows->value(row)));
     const std::size_t at = row.position + 1;
     insert(*row.parent, at, std::move(values));
+    InvalidFields copied = m_state->rows->invalidFields(row);
+    for (InvalidField& field : copied) {
+        field.path.replace(0, std::ssize(m_state->rows->path(row)),
+                           QString::fromStdString(m_state->rows->path(*row.parent->children[at])));
+    }
+    setInvalidFields(invalidFields() + copied);
     return element.siblingAtColumn(0).siblingAtRow(static_cast<int>(at));
 }
 
@@ -348,9 +360,12 @@ bool DraftModel::canRedo() const {
 
 // A step between versions leads back to the version of then, and forth again.
 DraftModel::State::Snapshot DraftModel::State::now(bool withVersion) const {
-    return {document->header().clone(), document->body().clone(),
+    return {document->header().clone(),
+            document->body().clone(),
             withVersion ? std::optional(document->version()) : std::nullopt,
-            heldBytes(document->body().root) + (editedBytes ? editedBytes->size() : 0), editedBytes};
+            heldBytes(document->body().root) + (editedBytes ? editedBytes->size() : 0),
+            editedBytes,
+            rows->invalidFields(rows->root())};
 }
 
 void DraftModel::State::keep(Snapshot step) {
@@ -370,7 +385,7 @@ void DraftModel::undo() {
         State::Snapshot step = std::move(m_state->undo.back());
         m_state->undo.pop_back();
         m_state->redo.push_back(m_state->now(step.version.has_value()));
-        restore(std::move(step.header), std::move(step.body), step.version.value_or(version()));
+        restore(std::move(step.header), std::move(step.body), step.version.value_or(version()), step.invalid);
         m_state->editedBytes = step.editedBytes;
         Q_EMIT stepped();
     }
@@ -381,7 +396,7 @@ void DraftModel::redo() {
         State::Snapshot step = std::move(m_state->redo.back());
         m_state->redo.pop_back();
         m_state->keep(m_state->now(step.version.has_value()));
-        restore(std::move(step.header), std::move(step.body), step.version.value_or(version()));
+        restore(std::move(step.header), std::move(step.body), step.version.value_or(version()), step.invalid);
         m_state->editedBytes = step.editedBytes;
         Q_EMIT stepped();
     }
@@ -395,6 +410,9 @@ void DraftModel::setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool is
         remember();
     }
     m_state->editedBytes = std::move(frame);
+    if (m_state->editedBytes != nullptr) {
+        setInvalidFields({});
+    }
 }
 
 const std::shared_ptr<const ByteBuffer>& DraftModel::editedBytes() const {
@@ -414,13 +432,14 @@ void DraftModel::endTyping() {
     m_state->typedIn = nullptr;
 }
 
-void DraftModel::restore(ValueDraft header, ValueDraft body, int version) {
+void DraftModel::restore(ValueDraft header, ValueDraft body, int version, const InvalidFields& invalid) {
     const int before = this->version();
     beginResetModel();
     m_state->rows = nullptr;
     m_state->document->replace(std::move(header), std::move(body));
     m_state->document->setVersion(version);
     m_state->resetRows();
+    m_state->rows->markInvalid(invalid);
     endResetModel();
     if (version != before) {
         Q_EMIT versionChanged(version);

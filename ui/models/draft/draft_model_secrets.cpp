@@ -29,6 +29,9 @@ bool DraftModel::isSecret(const DraftRow& row) const {
     if (!mayBe) {
         return false;
     }
+    if (row.invalid != nullptr) {
+        return mayHoldSecrets(m_state->rows->message(row));
+    }
     const DraftValue* value = row.kind == RowKind::Field ? m_state->rows->value(row) : nullptr;
     const bool hasValue = value != nullptr && !isDefault(*row.field, *value) && !m_state->rows->isNull(row);
     const NodeRef node = nodeOf(row);

@@ -19,13 +19,15 @@ struct DraftModel::State {
         std::optional<int> version;  // where the step is one to another version as well
         std::size_t bytes = 0;       // that it holds, about
         std::shared_ptr<const ByteBuffer> editedBytes;
+        InvalidFields invalid;
     };
 
     explicit State(FieldTexts fieldTexts) : texts(std::move(fieldTexts)) {}
     Snapshot now(bool withVersion) const;
     // As the newest step to go back; the oldest ones give way where they are many, or hold much together.
     void keep(Snapshot step);
-    void resetRows();  // after the document got other drafts
+    void resetRows();                  // after the document got other drafts
+    void revertTyping(DraftRow& row);  // to its value in the newest undo step
 
     FieldTexts texts;
     EntityOffers offers;

@@ -6,6 +6,7 @@
 #include "ui/models/draft/draft_size.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -103,6 +104,31 @@ void DraftRecordSet::change(int batch, const QString& step, const std::function<
     endChange(batch, step);
 }
 
+void DraftRecordSet::changeCell(const RecordCell& cell, const std::function<void(DraftBatch&)>& edit) {
+    m_invalid.inputs.erase(cell);
+    change(cell.rows.front(), cell.name(), edit);
+}
+
+void DraftRecordSet::setInvalidInput(const RecordCell& cell, const std::optional<InvalidInput>& input) {
+    changeCell(cell, [&](DraftBatch& batch) {
+        if (input) {
+            batch = m_states.back().batches[static_cast<std::size_t>(cell.rows.front())].clone();
+            m_invalid.inputs.emplace(cell, *input);
+        }
+    });
+}
+
+void DraftRecordSet::setInvalidCells(InvalidCells cells) {
+    endTyping();
+    if (cells.inputs.empty() && m_invalid.inputs.empty()) {
+        return;
+    }
+    m_invalid = std::move(cells);
+    for (int batch = 0; batch < count(); ++batch) {
+        Q_EMIT batchChanged(batch);
+    }
+}
+
 DraftBatch& DraftRecordSet::beginChange(int batch, const QString& step) {
     remember(step);
     return m_batches[static_cast<std::size_t>(batch)];
@@ -116,6 +142,7 @@ void DraftRecordSet::endChange(int batch, const QString& step) {
 }
 
 void DraftRecordSet::insert(int at, DraftBatch batch) {
+    m_invalid.insertRows({}, at, 1);
     rearrange([&] { m_batches.insert(m_batches.begin() + at, std::move(batch)); });
 }
 
@@ -123,11 +150,18 @@ void DraftRecordSet::replace(int at, DraftBatch batch) {
     rearrange([&] { m_batches[static_cast<std::size_t>(at)] = std::move(batch); });
 }
 
+void DraftRecordSet::duplicate(int at) {
+    m_invalid.duplicateRow({}, at);
+    rearrange([&] { m_batches.insert(m_batches.begin() + at + 1, batch(at).clone()); });
+}
+
 void DraftRecordSet::remove(int at) {
+    m_invalid.removeRows({}, at, 1);
     rearrange([&] { m_batches.erase(m_batches.begin() + at); });
 }
 
 void DraftRecordSet::move(int from, int to) {
+    m_invalid.moveRow({}, from, to);
     rearrange([&] {
         DraftBatch moved = std::move(m_batches[static_cast<std::size_t>(from)]);
         m_batches.erase(m_batches.begin() + from);

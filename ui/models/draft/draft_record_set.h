@@ -4,6 +4,7 @@
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/models/draft/draft_batch.h"
+#include "ui/models/draft/invalid_cells.h"
 
 #include <QObject>
 
@@ -48,6 +49,13 @@ public:
 
     // Changes one batch. Changes with the same `step` in a row are one step back; an empty one stands alone.
     void change(int batch, const QString& step, const std::function<void(DraftBatch&)>& edit);
+    // The same for one cell, whose invalid input it replaces. Changes of a cell are one step until endTyping().
+    void changeCell(const RecordCell& cell, const std::function<void(DraftBatch&)>& edit);
+    // The cell returns to the value that it had before this step. Nothing: its invalid input is discarded.
+    void setInvalidInput(const RecordCell& cell, const std::optional<InvalidInput>& input);
+    void endTyping() { m_step.clear(); }
+    InvalidCells& invalidCells() { return m_invalid; }
+    void setInvalidCells(InvalidCells cells);  // those that belong to the bytes of setBytes()
     // Two halves of the same, for models that say what becomes of their rows between them.
     DraftBatch& beginChange(int batch, const QString& step);
     void endChange(int batch, const QString& step);
@@ -55,6 +63,7 @@ public:
     // Changes the list itself: aboutToRearrange() before, rearranged() after.
     void insert(int at, DraftBatch batch);
     void replace(int at, DraftBatch batch);
+    void duplicate(int at);
     void remove(int at);
     void move(int from, int to);
 
@@ -85,6 +94,7 @@ private:
     std::shared_ptr<const ByteBuffer> m_bytes = std::make_shared<const ByteBuffer>();
     std::deque<State> m_states;  // before each step, the newest last
     QString m_step;
+    InvalidCells m_invalid;
     std::vector<Remark> m_remarks;
     LatestWork m_reading;
 };

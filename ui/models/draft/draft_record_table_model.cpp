@@ -36,7 +36,7 @@ bool isTold(const DraftStruct& record, const char* field) {
 }  // namespace
 
 DraftRecordTableModel::DraftRecordTableModel(DraftRecordSet& set, QObject* parent)
-    : QAbstractTableModel(parent), m_set(set) {
+    : RecordCellModel(set, parent), m_set(set) {
     connect(&set, &DraftRecordSet::aboutToRearrange, this, [this] { showBatch(-1); });
     connect(&set, &DraftRecordSet::batchChanged, this, &DraftRecordTableModel::follow);
 }
@@ -70,6 +70,7 @@ bool DraftRecordTableModel::add(int row, int count) {
     for (int i = 0; i < count; ++i) {
         batch.insertRecord(row + i, batch.newRecord());
     }
+    m_set.invalidCells().insertRows({m_batch}, row, count);
     m_shiftedFrom = row + count;
     m_shift = count;
     endInsertRows();
@@ -90,6 +91,7 @@ bool DraftRecordTableModel::duplicate(int row) {
     beginInsertRows({}, row + 1, row + 1);
     DraftBatch& batch = m_set.beginChange(m_batch, {});
     batch.insertRecord(row + 1, cloneStruct(batch.record(row)));
+    m_set.invalidCells().duplicateRow({m_batch}, row);
     m_shiftedFrom = row + 2;
     m_shift = 1;
     endInsertRows();
@@ -104,6 +106,7 @@ bool DraftRecordTableModel::move(int row, int by) {
     }
     beginMoveRows({}, row, row, {}, by > 0 ? to + 1 : to);
     m_set.beginChange(m_batch, {}).moveRecord(row, to);
+    m_set.invalidCells().moveRow({m_batch}, row, to);
     endMoveRows();
     endRowChange();
     return true;
@@ -118,6 +121,7 @@ bool DraftRecordTableModel::remove(int first, int count) {
     for (int i = 0; i < count; ++i) {
         batch.removeRecord(first);
     }
+    m_set.invalidCells().removeRows({m_batch}, first, count);
     m_shiftedFrom = first;
     m_shift = -count;
     endRemoveRows();
@@ -197,7 +201,11 @@ QVariant DraftRecordTableModel::editorData(int column, int role) const {
     return limits ? QVariant(qlonglong{role == LeastRole ? limits->least : limits->greatest}) : QVariant();
 }
 
-QVariant DraftRecordTableModel::data(const QModelIndex& index, int role) const {
+RecordCell DraftRecordTableModel::cellAt(const QModelIndex& index) const {
+    return {{m_batch, index.row()}, QLatin1String(fieldOf(index.column()))};
+}
+
+QVariant DraftRecordTableModel::cellData(const QModelIndex& index, int role) const {
     if (!index.isValid() || m_batch < 0) {
         return {};
     }
@@ -234,24 +242,17 @@ QVariant DraftRecordTableModel::data(const QModelIndex& index, int role) const {
 }
 
 bool DraftRecordTableModel::setNumber(const QModelIndex& index, const QVariant& value) {
-    const auto number = value.typeId() == QMetaType::QString ? parseInteger(value.toString().trimmed().toStdString())
-                                                             : std::optional<std::int64_t>(value.toLongLong());
-    const qlonglong least = editorData(index.column(), LeastRole).toLongLong();
-    const qlonglong greatest = editorData(index.column(), GreatestRole).toLongLong();
-    if (!number || *number < least || *number > greatest) {
-        Q_EMIT editRefused(tr("%1 must be an integer between %2 and %3.")
-                               .arg(headerData(index.column(), Qt::Horizontal).toString())
-                               .arg(least)
-                               .arg(greatest));
+    const auto number = acceptInteger(index, value);
+    if (!number) {
         return false;
     }
     const char* field = fieldOf(index.column());
-    m_set.change(m_batch, QStringLiteral("%1.%2.%3").arg(m_batch).arg(index.row()).arg(QLatin1String(field)),
-                 [&](DraftBatch& batch) { setDraftField(batch.record(index.row()), field, *number); });
+    m_set.changeCell(cellAt(index),
+                     [&](DraftBatch& batch) { setDraftField(batch.record(index.row()), field, *number); });
     return true;
 }
 
-bool DraftRecordTableModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+bool DraftRecordTableModel::setCellData(const QModelIndex& index, const QVariant& value, int role) {
     const char* field = index.isValid() ? fieldOf(index.column()) : nullptr;
     if (field == nullptr || role != Qt::EditRole || m_batch < 0) {
         return false;
@@ -259,8 +260,8 @@ bool DraftRecordTableModel::setData(const QModelIndex& index, const QVariant& va
     if (!isBlob(index.column())) {
         return setNumber(index, value);
     }
-    m_set.change(m_batch, QStringLiteral("%1.%2.%3").arg(m_batch).arg(index.row()).arg(QLatin1String(field)),
-                 [&](DraftBatch& batch) { setDraftField(batch.record(index.row()), field, draftBlob(value)); });
+    m_set.changeCell(cellAt(index),
+                     [&](DraftBatch& batch) { setDraftField(batch.record(index.row()), field, draftBlob(value)); });
     return true;
 }
 

@@ -1,14 +1,13 @@
 #pragma once
 
 #include "ui/models/draft/draft_record_set.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/draft/record_cell_model.h"
 
 namespace brokerscope {
 
 // The records of one batch that is written, one a row, edited in place: numbers as text, keys and values as bytes. Any
 // number of records costs the same to show. GUI thread; the set must outlive it.
-class DraftRecordTableModel : public QAbstractTableModel {
+class DraftRecordTableModel : public RecordCellModel {
     Q_OBJECT
 
 public:
@@ -31,15 +30,13 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    // EditRole of a key or value takes a QByteArray; an invalid QVariant is null.
-    bool setData(const QModelIndex& index, const QVariant& value, int role = Qt::EditRole) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
-Q_SIGNALS:
-    void editRefused(const QString& reason);
-
 private:
+    RecordCell cellAt(const QModelIndex& index) const override;
+    QVariant cellData(const QModelIndex& index, int role) const override;
+    // EditRole of a key or value takes a QByteArray; an invalid QVariant is null.
+    bool setCellData(const QModelIndex& index, const QVariant& value, int role) override;
     void follow(int batch);
     const char* fieldOf(int column) const;  // null: the column is none of this format's fields
     std::optional<std::int64_t> number(int row, int column) const;

@@ -1,4 +1,5 @@
 #include "ui/models/draft/draft_rows.h"
+#include "ui/models/draft/draft_text.h"
 
 #include <algorithm>
 #include <charconv>
@@ -360,6 +361,44 @@ DraftValue DraftRows::newElement(const FieldSpec& array) {
         default:
             return std::int64_t{0};
     }
+}
+
+InvalidFields DraftRows::invalidFields(const DraftRow& row) const {
+    InvalidFields fields;
+    if (row.invalid != nullptr) {
+        fields.append({QString::fromStdString(path(row)), *row.invalid});
+    }
+    for (const auto& child : row.children) {
+        if (child->invalid != nullptr || child->populated) {
+            fields += invalidFields(*child);
+        }
+    }
+    return fields;
+}
+
+void DraftRows::markInvalid(const InvalidFields& fields) {
+    for (const InvalidField& field : fields) {
+        if (DraftRow* row = find(field.path.toStdString())) {
+            row->invalid = std::make_unique<InvalidInput>(field.input);
+        }
+    }
+}
+
+DraftRow* DraftRows::topicCounterpart(const DraftRow& row) {
+    const std::string entity = row.kind == RowKind::Field ? entityOf(*row.field) : std::string();
+    if (entity != "topicId" && entity != "topicName") {
+        return nullptr;
+    }
+    for (const auto& other : childrenOf(*row.parent)) {
+        const bool isInPlace = other->kind == RowKind::Field && !other->field->isArray &&
+                               (other->field->versions.max < row.field->versions.min ||
+                                row.field->versions.max < other->field->versions.min);
+        if (isInPlace && other->field->ignorable &&
+            entityOf(*other->field) == (entity == "topicId" ? "topicName" : "topicId")) {
+            return other.get();
+        }
+    }
+    return nullptr;
 }
 
 }  // namespace brokerscope

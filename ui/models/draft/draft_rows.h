@@ -3,6 +3,7 @@
 #include "core/schema/message_layout.h"
 #include "core/value/value_draft.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/draft/invalid_input.h"
 
 #include <memory>
 #include <string>
@@ -23,6 +24,7 @@ struct DraftRow {
     const StructSpec* structure = nullptr;  // whose fields the children of a Section, a structure or its Tags are
     bool isHeader = false;                  // under the header's section
     bool populated = false;
+    std::unique_ptr<InvalidInput> invalid;  // null: the row shows its value
     std::vector<std::unique_ptr<DraftRow>> children;
 };
 
@@ -65,6 +67,11 @@ public:
     // topics[0].name; header fields begin with "header.", unknown tags end in _unknownTags[9].
     std::string path(const DraftRow& row) const;
     DraftRow* find(std::string_view path);
+
+    InvalidFields invalidFields(const DraftRow& row) const;  // of the row and below it, from the top
+    void markInvalid(const InvalidFields& fields);           // paths that have no row are skipped
+    // The topic name that other versions have in place of a topic id, or the reverse; null: there is none.
+    DraftRow* topicCounterpart(const DraftRow& row);
 
     // The value that a new element of the array has.
     static DraftValue newElement(const FieldSpec& array);

@@ -7,6 +7,7 @@
 #include "core/value/draft_emptiness.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/draft/invalid_input.h"
 
 #include <QCoreApplication>
 
@@ -64,7 +65,10 @@ Result<DraftValue> realFrom(const FieldSpec& field, const QVariant& given) {
 }
 
 Result<DraftValue> uuidFrom(const FieldSpec& field, const QVariant& given) {
-    const auto value = Uuid::fromString(given.toString().trimmed().toStdString());
+    const QString text = given.toString().trimmed();
+    // Base64 ignores the last four bits of 22 characters, which would make a UUID of most topic names of that length.
+    const bool losesBits = (text.size() == 22 || text.size() == 24) && !QStringView(u"AQgw").contains(text[21]);
+    const auto value = losesBits ? std::nullopt : Uuid::fromString(text.toStdString());
     return value ? Result<DraftValue>(DraftValue(*value))
                  : invalid(field, given.toString(), "a UUID (22 base64 characters or 8-4-4-4-12 hex digits)");
 }
@@ -145,6 +149,24 @@ Result<DraftValue> draftValueFrom(const FieldSpec& field, const QVariant& given)
             return invalid(field, given.toString(), "a structure");
         default:
             return integerFrom(field, given);
+    }
+}
+
+QString expectedInput(const FieldSpec& field) {
+    if (const auto limits = integerLimits(field.type)) {
+        return integerExpected(limits->least, limits->greatest);
+    }
+    switch (field.type) {
+        case FieldType::Bool:
+            return draftTranslated("Enter true or false.");
+        case FieldType::Float64:
+            return draftTranslated("Enter a number such as 1067.5, without separators.");
+        case FieldType::Uuid:
+            return entityOf(field) == "topicId"
+                       ? draftTranslated("Unknown topic. Enter a topic name or ID.")
+                       : draftTranslated("Enter a UUID: 22 base64 characters or 8-4-4-4-12 hex digits.");
+        default:
+            return draftTranslated("Enter pairs of hex digits.");
     }
 }
 

@@ -22,6 +22,7 @@ QVariant draftEditValue(const FieldSpec& field, const DraftValue& value);
 // The value that an editor gave. Text is taken for every type: numbers decimal or with 0x, uuids in both forms, bytes
 // as hex. Errors: ValueOutOfRange, InvalidValue, InvalidHex, HexOddDigits with the field's name.
 Result<DraftValue> draftValueFrom(const FieldSpec& field, const QVariant& given);
+QString expectedInput(const FieldSpec& field);  // what to enter instead, as a sentence
 
 // What the field names, by the overlays, else by its definition; empty where it names nothing.
 std::string entityOf(const FieldSpec& field);

@@ -39,8 +39,7 @@ class CollectionPanel : public QWidget {
     Q_OBJECT
 
 public:
-    // What the form holds now; nothing: it cannot be said.
-    using Composed = std::function<std::optional<ComposedRequest>()>;
+    using Composed = std::function<std::optional<ComposedRequest>()>;  // the request in the form, if any
 
     CollectionPanel(Workbench& workbench, const ReadingContext& context, Composed composed, QWidget* parent = nullptr);
     ~CollectionPanel() override;
@@ -59,8 +58,7 @@ public:
     // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
     // replaced by something else. A file that has other bytes than it had is left alone.
     void save();
-    // The form was filled from elsewhere: what is saved next is no request of a file.
-    void forgetFile() { m_edited.reset(); }
+    void forgetFile() { m_edited.reset(); }  // the form was filled from elsewhere, so the next save asks for a file
     void saveAs();
     void saveAs(const QString& path);
     void askToDelete();
@@ -77,6 +75,7 @@ public:
     QStandardItemModel& results() const { return *m_results; }
     MessageBar& messages() const { return *m_messages; }
     QComboBox& environment() const { return *m_environment; }
+    void setSaveCheck(std::function<bool()> maySave) { m_maySave = std::move(maySave); }  // it reports why not
 
 Q_SIGNALS:
     void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened);
@@ -120,6 +119,7 @@ private:
     Workbench& m_workbench;
     ReadingContext m_context;
     Composed m_composed;
+    std::function<bool()> m_maySave = [] { return true; };
     ClusterView m_view;
     ClusterState m_state = ClusterState::Disconnected;
     QString m_path;

@@ -89,6 +89,9 @@ void CollectionPanel::addSaveAs() {
 
 // The file may have been changed by another program since it was opened: that is not ours to throw away.
 void CollectionPanel::saveOver() {
+    if (!m_maySave()) {
+        return;
+    }
     const auto request = m_composed();
     if (!request) {
         return;
@@ -169,6 +172,9 @@ void CollectionPanel::addTemplate(const CollectionTemplate& chain) {
 }
 
 void CollectionPanel::saveAs() {
+    if (!m_maySave()) {
+        return;
+    }
     const QString folder = folderToSaveIn();
     if (folder.isEmpty()) {
         return;
@@ -182,6 +188,9 @@ void CollectionPanel::saveAs() {
 }
 
 void CollectionPanel::saveAs(const QString& path) {
+    if (!m_maySave()) {
+        return;
+    }
     const QFileInfo info(path);
     const auto name = requestFileName(info.fileName().toStdString());
     const auto request = m_composed();

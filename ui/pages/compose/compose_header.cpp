@@ -16,7 +16,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QSpinBox>
 
 #include <algorithm>
 
@@ -59,7 +58,7 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
     , m_target(new TargetBox(this))
-    , m_timeout(new QSpinBox(this)) {
+    , m_timeout(new WholeNumberBox(1, kLongestTimeout, this)) {
     followFont(*this, [this] { m_version->setFont(headingFont()); });
     m_slider->setMaximumWidth(kSliderWidth);
     connect(m_slider, &VersionSlider::versionChanged, this, [this](int version) {
@@ -109,9 +108,8 @@ void ComposeHeader::resizeEvent(QResizeEvent* event) {
 }
 
 void ComposeHeader::setUpSend() {
-    m_timeout->setRange(1, kLongestTimeout);
+    m_timeout->setUnit(tr("s"));
     m_timeout->setValue(kUsualTimeout);
-    m_timeout->setSuffix(tr(" s"));
     m_timeout->setAccessibleName(tr("Timeout in seconds"));
     m_timeout->setAlignment(Qt::AlignRight);
     m_send = new QPushButton(this);
@@ -216,7 +214,7 @@ void ComposeHeader::setVersion(int version) {
 }
 
 std::chrono::milliseconds ComposeHeader::timeout() const {
-    return std::chrono::seconds(m_timeout->value());
+    return std::chrono::seconds(m_timeout->value().value_or(kUsualTimeout));
 }
 
 void ComposeHeader::updateVersion() {

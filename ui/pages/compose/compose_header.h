@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
+#include "ui/forms/whole_number_box.h"
 
 #include <QList>
 #include <QWidget>
@@ -9,7 +10,6 @@
 
 class QLabel;
 class QPushButton;
-class QSpinBox;
 
 namespace brokerscope {
 
@@ -71,7 +71,7 @@ private:
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;
     TargetBox* m_target = nullptr;
-    QSpinBox* m_timeout = nullptr;
+    WholeNumberBox* m_timeout = nullptr;
     QList<QLabel*> m_captions;
     QPushButton* m_send = nullptr;
     QWidget* m_factsRow = nullptr;

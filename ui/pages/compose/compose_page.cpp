@@ -10,6 +10,7 @@
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_side.h"
 #include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
@@ -64,6 +65,8 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_response(new ResponsePanel(context, this)) {
     m_confirmation = new SendConfirmation(*this, *m_header, workbench, context,
                                           [this](RequestTarget target) { return requestTo(std::move(target)); });
+    m_guard = new InputGuard(*this, *m_header);
+    m_collection->setSaveCheck([this] { return !m_guard->blocks(tr("The request was not saved.")); });
     setUpLayout();
     setUpConnections();
     m_apis->choose(api_key::kMetadata);
@@ -124,6 +127,11 @@ void ComposePage::setUpConnections() {
         showAge();
     });
     connect(m_collection, &CollectionPanel::connectWanted, this, &ComposePage::connectWanted);
+    connect(m_guard, &InputGuard::metadataWanted, this, [this] {
+        if (m_state == ClusterState::Connected) {
+            m_workbench.refresh();
+        }
+    });
     connect(m_header, &ComposeHeader::versionChosen, this, &ComposePage::setVersion);
     connect(m_header, &ComposeHeader::sendRequested, this, &ComposePage::send);
     connect(m_header, &ComposeHeader::cancelRequested, this, [this] { m_sending.cancel(); });
@@ -136,7 +144,13 @@ void ComposePage::setUpConnections() {
                 chooseApi(apiKey);
                 replaceDrafts(std::move(*drafts), version);
             });
-    connect(&m_draft, &DraftModel::versionChanged, this, &ComposePage::followVersion);
+    // Undo, or bytes that became the form, may lead to another version.
+    connect(&m_draft, &DraftModel::versionChanged, this, [this](int version) {
+        if (version != m_header->version()) {
+            m_header->setVersion(version);
+            showVersion();
+        }
+    });
     connect(&m_draft, &DraftModel::draftChanged, &m_kept, &KeptDrafts::noteChange);
     connect(m_request, &RequestPane::bytesEdited, &m_kept, &KeptDrafts::noteChange);
     connect(m_request, &RequestPane::editingBytesChanged, &m_kept, &KeptDrafts::noteChange);
@@ -190,6 +204,7 @@ void ComposePage::chooseApi(int apiKey) {
     }
     const bool isOtherApi = m_draft.isEmpty() || m_draft.body().spec->apiKey != apiKey;
     m_kept.keepPresent();
+    m_guard->stash(m_apiKey);
     m_opening = nullptr;
     m_apiKey = apiKey;
     auto kept = m_kept.take(apiKey);
@@ -202,6 +217,7 @@ void ComposePage::chooseApi(int apiKey) {
     }
     if (kept) {
         takeDrafts({std::move(*kept->header), std::move(*kept->body)}, version);
+        m_guard->restore(apiKey);
         if (kept->raw) {
             m_request->editFrame(std::move(*kept->raw));
         }
@@ -354,14 +370,6 @@ void ComposePage::showVersion() {
                                         : VersionStory{unknown, {}, unknown});
     updateSendState();
     showAge();
-}
-
-// A step back, or bytes that became the form, may lead to another version.
-void ComposePage::followVersion(int version) {
-    if (version != m_header->version()) {
-        m_header->setVersion(version);
-        showVersion();
-    }
 }
 
 void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) {

@@ -23,6 +23,7 @@ class CollectionPanel;
 class ComposeHeader;
 class ComposeSide;
 class HistoryPanel;
+class InputGuard;
 class MessageBar;
 class RequestHistory;
 class RequestPane;
@@ -31,8 +32,7 @@ class ResponsePanel;
 class SendConfirmation;
 class TargetBox;
 
-// Makes a request of any API at any version, shows its bytes while it is made, sends it, and shows the answer. Drafts
-// of other APIs are kept. GUI thread. Workbench and registry must outlive it.
+// Edits and sends a request of any API and shows its response. GUI thread. Workbench and registry must outlive it.
 class ComposePage : public QWidget {
     Q_OBJECT
 
@@ -71,11 +71,11 @@ public:
     void showCollection();
     CollectionPanel& collectionInSight();  // for what it has to say; the keyboard stays where it is
     CollectionPanel& collection() const { return *m_collection; }
-    // Opened by the owner, which says where it is kept; follows the exchanges of the workbench.
-    RequestHistory& history() const { return *m_history; }
+    RequestHistory& history() const { return *m_history; }  // opened by the owner; follows the workbench's exchanges
     HistoryPanel& historyPanel() const { return *m_historyPanel; }
     DraftModel& draft() { return m_draft; }
     KeptDrafts& keptDrafts() { return m_kept; }
+    InputGuard& inputGuard() const { return *m_guard; }
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
@@ -106,7 +106,6 @@ private:
     void beginDraft();
     void renewAutomatic();
     void showVersion();
-    void followVersion(int version);
     void updateSendState();
     SendRequest requestTo(RequestTarget target) const;
     void followBytes();
@@ -145,6 +144,7 @@ private:
     RequestPane* m_request = nullptr;
     ResponsePanel* m_response = nullptr;
     SendConfirmation* m_confirmation = nullptr;
+    InputGuard* m_guard = nullptr;
 };
 
 }  // namespace brokerscope

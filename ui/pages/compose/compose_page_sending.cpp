@@ -1,14 +1,12 @@
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
 #include "core/workbench/raw_request.h"
-#include "ui/forms/draft_form.h"
-#include "ui/forms/draft_json_view.h"
-#include "ui/forms/json_editor.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/draft/draft_records.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/request_objects.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
@@ -66,24 +64,10 @@ std::optional<SendRequest> ComposePage::makeRequest() {
         Q_EMIT notSent(m_messages->cause());
         return std::nullopt;
     }
-    if (m_request->isShowingJson() && !m_request->json().editor().isReadable()) {
-        report(tr("The request was not sent: its JSON is invalid. Fix it, or switch back to the form."));
-        connect(
-            &m_request->json().editor(), &JsonEditor::problemChanged, this,
-            [this, said = m_messages->cause()] {
-                if (m_messages->cause() == said) {
-                    m_messages->clear();
-                }
-            },
-            Qt::SingleShotConnection);
+    if (reportInvalidInput()) {
         return std::nullopt;
     }
-    auto target = m_header->target().target();
-    if (!target) {
-        report(QString::fromStdString(target.error().text()));
-        return std::nullopt;
-    }
-    return requestTo(std::move(*target));
+    return requestTo(*m_header->target().target());
 }
 
 SendRequest ComposePage::requestTo(RequestTarget target) const {
@@ -119,13 +103,12 @@ void ComposePage::send() {
     }
 }
 
-// The draft then holds the field's previous value, which is not what the user means to send.
 bool ComposePage::reportInvalidInput() {
-    const QString refusal = m_request->form().takeRefusal();
-    if (!refusal.isEmpty()) {
-        report(tr("The request was not sent. %1").arg(refusal));
+    const bool isBlocked = m_guard->blocks(tr("The request was not sent."));
+    if (isBlocked) {
+        Q_EMIT notSent(m_messages->cause());
     }
-    return !refusal.isEmpty();
+    return isBlocked;
 }
 
 void ComposePage::sendNow(bool isConfirmed) {

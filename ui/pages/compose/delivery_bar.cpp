@@ -6,7 +6,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QSpinBox>
 
 namespace brokerscope {
 namespace {
@@ -17,22 +16,20 @@ constexpr int kUsualWritePauseMs = 10;
 
 DeliveryBar::DeliveryBar(QWidget* parent)
     : QWidget(parent)
-    , m_piece(new QSpinBox(this))
-    , m_pause(new QSpinBox(this))
+    , m_piece(new WholeNumberBox(0, WritePace::kLargestPiece, this))
+    , m_pause(new WholeNumberBox(0, WritePace::kLongestPause.count(), this))
     , m_first(new QCheckBox(tr("Skip ApiVersions"), this)) {
-    m_piece->setRange(0, WritePace::kLargestPiece);
-    m_piece->setSpecialValueText(tr("all"));
-    m_pause->setRange(0, static_cast<int>(WritePace::kLongestPause.count()));
+    m_piece->setValue(0);
+    m_pause->setUnit(tr("ms"));
     m_pause->setValue(kUsualWritePauseMs);
-    m_pause->setSuffix(tr(" ms"));
     m_pause->setEnabled(false);
-    connect(m_piece, &QSpinBox::valueChanged, this, [this](int bytes) { m_pause->setEnabled(bytes > 0); });
+    connect(m_piece, &WholeNumberBox::textChanged, this, [this] { m_pause->setEnabled(m_piece->value() != 0); });
     auto* usual = new QPushButton(tr("Use defaults"), this);
     connect(usual, &QPushButton::clicked, this, &QWidget::hide);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
-    for (const auto& [caption, box] : {std::pair{tr("Bytes per write"), m_piece}, {tr("Pause"), m_pause}}) {
+    for (const auto& [caption, box] : {std::pair{tr("Bytes per write (0 for all)"), m_piece}, {tr("Pause"), m_pause}}) {
         box->setAccessibleName(caption);
         layout->addWidget(new QLabel(caption, this));
         layout->addWidget(box);
@@ -47,7 +44,8 @@ Delivery DeliveryBar::delivery() const {
     if (isHidden()) {
         return {};
     }
-    const WritePace pace{static_cast<std::size_t>(m_piece->value()), std::chrono::milliseconds(m_pause->value())};
+    const WritePace pace{static_cast<std::size_t>(m_piece->value().value_or(0)),
+                         std::chrono::milliseconds(m_pause->value().value_or(0))};
     return {pace.pieceBytes > 0 ? pace : WritePace(), m_first->isChecked()};
 }
 

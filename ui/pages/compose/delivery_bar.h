@@ -1,11 +1,11 @@
 #pragma once
 
 #include "core/base/delivery.h"
+#include "ui/forms/whole_number_box.h"
 
 #include <QWidget>
 
 class QCheckBox;
-class QSpinBox;
 
 namespace brokerscope {
 
@@ -20,8 +20,8 @@ public:
     void showDelivery(const Delivery& delivery);  // the usual one hides it
 
 private:
-    QSpinBox* m_piece;
-    QSpinBox* m_pause;
+    WholeNumberBox* m_piece;
+    WholeNumberBox* m_pause;
     QCheckBox* m_first;
 };
 

@@ -6,8 +6,6 @@
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/message_bar.h"
 
-#include <QSpinBox>
-
 namespace brokerscope {
 namespace {
 
@@ -22,13 +20,12 @@ constexpr double kNsASecond = 1e9;
 
 RepeatWindow::RepeatWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
     : SeriesWindow(workbench, context, parent)
-    , m_times(new QSpinBox(this))
-    , m_atOnce(new QSpinBox(this))
+    , m_times(new WholeNumberBox(1, kMostRepeats, this))
+    , m_atOnce(new WholeNumberBox(1, kMostInFlight, this))
     , m_latencies(new LatencyPanel(this)) {
     setWindowTitle(tr("Repeat"));
-    m_times->setRange(1, kMostRepeats);
     m_times->setValue(kUsualRepeats);
-    m_atOnce->setRange(1, kMostInFlight);
+    m_atOnce->setValue(1);
     m_atOnce->setToolTip(
         tr("A broker processes the requests of a connection in order, so each waits for the previous ones"));
     addControl(tr("Count"), m_times);
@@ -40,11 +37,11 @@ RepeatWindow::RepeatWindow(Workbench& workbench, const ReadingContext& context, 
 }
 
 std::size_t RepeatWindow::count() const {
-    return static_cast<std::size_t>(m_times->value());
+    return static_cast<std::size_t>(m_times->value().value_or(1));
 }
 
 std::size_t RepeatWindow::inFlight() const {
-    return static_cast<std::size_t>(m_atOnce->value());
+    return static_cast<std::size_t>(m_atOnce->value().value_or(1));
 }
 
 SendRequest RepeatWindow::request(std::size_t number) const {

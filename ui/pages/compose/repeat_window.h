@@ -1,11 +1,10 @@
 #pragma once
 
 #include "core/exchange/exchange_statistics.h"
+#include "ui/forms/whole_number_box.h"
 #include "ui/pages/compose/series_window.h"
 
 #include <QTimer>
-
-class QSpinBox;
 
 namespace brokerscope {
 
@@ -19,8 +18,8 @@ class RepeatWindow : public SeriesWindow {
 public:
     RepeatWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent = nullptr);
 
-    QSpinBox& times() const { return *m_times; }
-    QSpinBox& atOnce() const { return *m_atOnce; }
+    WholeNumberBox& times() const { return *m_times; }
+    WholeNumberBox& atOnce() const { return *m_atOnce; }
     LatencyPanel& latencies() const { return *m_latencies; }
 
 private:
@@ -35,8 +34,8 @@ private:
     std::int64_t m_firstNs = 0;  // when the first was sent
     std::int64_t m_lastNs = 0;   // when the last answer came
     QTimer m_showing;
-    QSpinBox* m_times;
-    QSpinBox* m_atOnce;
+    WholeNumberBox* m_times;
+    WholeNumberBox* m_atOnce;
     LatencyPanel* m_latencies;
 };
 

@@ -8,6 +8,7 @@
 #include "core/workbench/raw_request.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
+#include "ui/forms/record_composer.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/change_marks.h"
@@ -83,6 +84,7 @@ void RequestPane::setUpLeft() {
     m_mode->setAccessibleName(tr("Edit mode"));
     connect(m_mode, &SegmentedControl::currentIndexChanged, this,
             [this](int mode) { mode == BytesMode ? setEditingBytes(true) : setShowingJson(mode == JsonMode); });
+    connect(&m_draft, &DraftModel::draftChanged, this, &RequestPane::showInvalidInput);
     connect(&m_draft, &DraftModel::stepped, this, &RequestPane::followStep);
     connect(&m_draft, &DraftModel::draftChanged, this, &RequestPane::showPreview);
     connect(&m_draft, &DraftModel::versionChanged, this, &RequestPane::showPreview);
@@ -154,6 +156,8 @@ void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
 RecordsWindow& RequestPane::records() {
     if (m_records == nullptr) {
         m_records = new RecordsWindow(m_context, m_draft, this);
+        // It edits the form, which is not sent while bytes are edited.
+        connect(this, &RequestPane::editingBytesChanged, &m_records->composer(), &QWidget::setDisabled);
         m_records->bytes().hexView().setOptions(m_bytes->hexView().options());
         connect(&m_records->bytes(), &BytesPane::optionsChosen, m_bytes, &BytesPane::optionsChosen);
     }
@@ -205,7 +209,7 @@ void RequestPane::setUpByteEditing() {
 }
 
 void RequestPane::setEditingBytes(bool editing) {
-    if (editing == isEditingBytes()) {
+    if (editing == isEditingBytes() || (editing && !mayLeaveEditor())) {
         return;
     }
     if (editing) {
@@ -215,7 +219,37 @@ void RequestPane::setEditingBytes(bool editing) {
     }
 }
 
+// Another view would show the previous value in place of invalid input.
+bool RequestPane::mayLeaveEditor() {
+    const InvalidFields invalid = m_draft.invalidFields();
+    if (invalid.isEmpty()) {
+        return true;
+    }
+    showForm();
+    const QString& path = invalid.front().path;
+    m_messages->showMessage(StatusKind::Warning,
+                            path.isEmpty() ? tr("The JSON is invalid.") : tr("Invalid value for %1.").arg(path),
+                            tr("Correct or discard it before switching views."));
+    connect(m_messages->addAction(tr("Discard invalid input")), &QPushButton::clicked, this,
+            [this] { m_draft.adopt(m_draft.writtenHeader().clone(), m_draft.body().clone(), m_draft.version()); });
+    return false;
+}
+
+// Undo, or the draft of another API, may bring back invalid input of the view that is hidden.
+void RequestPane::showInvalidInput() {
+    const InvalidFields invalid = m_draft.invalidFields();
+    if (invalid.isEmpty() && !isEditingBytes()) {
+        m_messages->clear();
+    } else if (!invalid.isEmpty() && m_wantsJson != invalid.front().path.isEmpty()) {
+        m_wantsJson = !m_wantsJson;
+        showForm();
+    }
+}
+
 void RequestPane::setShowingJson(bool showing) {
+    if (showing != m_wantsJson && !mayLeaveEditor()) {
+        return;
+    }
     m_wantsJson = showing;
     isEditingBytes() ? leaveBytes() : showForm();
 }

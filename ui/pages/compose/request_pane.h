@@ -94,6 +94,8 @@ private:
     std::vector<ByteBuffer> secretsOfForm() const;
     void setUpBytes();
     void setUpByteEditing();
+    bool mayLeaveEditor();
+    void showInvalidInput();
     void leaveBytes();
     void takeOver(FrameReading reading);
     void ask(const FrameReading& reading);

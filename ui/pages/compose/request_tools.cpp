@@ -19,6 +19,7 @@
 #include "ui/pages/compose/all_versions_window.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/target_box.h"
@@ -32,6 +33,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <tuple>
 
 namespace brokerscope {
 namespace {
@@ -68,6 +70,13 @@ bool hasVariables(const std::string& json) {
 
 std::string typedJson(const DraftModel& draft) {
     return draftToJson(draft.writtenHeader(), -1).text + draftToJson(draft.body(), -1).text;
+}
+
+// Equal for two states of the page that send the same request to the same target.
+auto requestFingerprint(ComposePage& page) {
+    return std::tuple(page.apiKey(), page.version(), typedJson(page.draft()),
+                      page.isEditingBytes() ? page.request().frame() : ByteBuffer(), page.target().value(),
+                      page.tools().delivery().delivery(), page.inputGuard().problem());
 }
 
 Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scope) {
@@ -152,6 +161,9 @@ void RequestTools::showFaults() {
 }
 
 void RequestTools::malform(FrameFault fault) {
+    if (m_page.inputGuard().blocks(tr("The request was not changed."))) {
+        return;
+    }
     const auto frame = m_page.request().tree();
     if (auto bytes = frame ? withFault(m_context.registry(), frame, fault) : std::nullopt) {
         m_page.messages().clear();
@@ -164,6 +176,10 @@ void RequestTools::malform(FrameFault fault) {
 
 void RequestTools::fillCopies(QMenu& menu) {
     menu.clear();
+    if (!m_page.inputGuard().problem().isEmpty()) {
+        menu.addAction(tr("Correct the invalid input first"))->setEnabled(false);
+        return;
+    }
     auto frame = m_page.request().tree();
     if (frame == nullptr) {
         return;
@@ -285,7 +301,8 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
                          m_view.versions ? apiUsability(m_context.registry(), *m_view.versions, apiKey).usable
                                          : VersionRange(),
                          api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),
-                         m_page.whatIsChanged()};
+                         m_page.whatIsChanged(),
+                         [this, opened = requestFingerprint(m_page)] { return opened == requestFingerprint(m_page); }};
 }
 
 void RequestTools::sendAtAllVersions() {
@@ -301,6 +318,7 @@ void RequestTools::sendAtAllVersions() {
             StatusKind::Info, tr("The client and the broker have no version of %1 in common.").arg(series->name));
     } else {
         series->change += u' ' + tr("Older versions may lack the field that prevents the request from making changes.");
+        series->reload = [this] { sendAtAllVersions(); };
         allVersions().open(std::move(*series));
         allVersions().startOrStop();
     }
@@ -308,6 +326,7 @@ void RequestTools::sendAtAllVersions() {
 
 void RequestTools::askToRepeat() {
     if (auto series = seriesRequest()) {
+        series->reload = [this] { askToRepeat(); };
         repeat().open(std::move(*series));
     }
 }
@@ -356,7 +375,7 @@ bool RequestTools::askAboutVariables() {
     if (*body) {
         connect(messages.addAction(tr("Substitute and send")), &QPushButton::clicked, this,
                 [this, &draft, header, body, json] {
-                    if (typedJson(draft) == json) {
+                    if (typedJson(draft) == json && draft.invalidFields().isEmpty()) {
                         draft.adopt((*header)->clone(), (*body)->clone(), draft.version());
                     }
                     m_page.send();

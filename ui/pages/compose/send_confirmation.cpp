@@ -119,7 +119,8 @@ void SendConfirmation::follow() {
     if (m_button == nullptr) {
         return;
     }
-    if (change() != (m_reason.isEmpty() ? std::optional(m_asked) : std::nullopt)) {
+    if (!m_page.draft().invalidFields().isEmpty() ||
+        change() != (m_reason.isEmpty() ? std::optional(m_asked) : std::nullopt)) {
         m_page.messages().clear();  // this is another request now
         return;
     }

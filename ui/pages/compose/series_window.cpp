@@ -1,5 +1,6 @@
 #include "ui/pages/compose/series_window.h"
 
+#include "ui/forms/whole_number_box.h"
 #include "ui/models/draft/draft_document.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -112,6 +113,15 @@ void SeriesWindow::tellRefusal(const Error& error) {
 }
 
 void SeriesWindow::start(bool mayChange) {
+    if (const WholeNumberBox* box = firstInvalidBox(*this)) {
+        m_messages->showMessage(StatusKind::Error, tr("Nothing was sent. %1").arg(box->problem()));
+        return;
+    }
+    if (!m_wanted.isCurrent()) {
+        m_messages->showMessage(StatusKind::Warning, tr("Nothing was sent: the request has changed in Compose."));
+        connect(m_messages->addAction(tr("Use the changed request")), &QPushButton::clicked, this, m_wanted.reload);
+        return;
+    }
     m_messages->clear();
     clearResults();
     const auto make = [this, mayChange](std::size_t number) {

@@ -5,6 +5,7 @@
 #include "ui/models/base/reading_context.h"
 
 #include <QWidget>
+#include <functional>
 
 class QHBoxLayout;
 class QPushButton;
@@ -19,9 +20,11 @@ struct SeriesRequest {
     ComposedRequest request;
     RequestTarget target;
     std::chrono::milliseconds timeout{0};
-    VersionRange versions;  // that both sides know
-    QString name;           // of the API
-    QString change;         // what it is about and where, in sentences, should it change the cluster
+    VersionRange versions;              // that both sides know
+    QString name;                       // of the API
+    QString change;                     // what it is about and where, in sentences, should it change the cluster
+    std::function<bool()> isCurrent;    // Compose still shows this request
+    std::function<void()> reload = {};  // opens the window again with the one that it shows
 };
 
 // A window that sends one request several times: title, Send and Stop, and the question before what changes the

@@ -1,6 +1,7 @@
 #include "ui/pages/compose/target_box.h"
 
 #include "ui/widgets/elided_line_edit.h"
+#include "ui/widgets/problem_outline.h"
 
 #include <QAbstractItemView>
 #include <QSignalBlocker>
@@ -22,11 +23,13 @@ constexpr int kRoomBesideText = 10;
 TargetBox::TargetBox(QWidget* parent) : QComboBox(parent) {
     setLineEdit(new ElidedLineEdit(this));
     setInsertPolicy(QComboBox::NoInsert);
+    m_outline = new ProblemOutline(*this);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     setAccessibleName(tr("Target"));
     lineEdit()->setPlaceholderText(tr("ID or HOST:PORT"));
     fill();
     connect(this, &QComboBox::currentTextChanged, this, [this] {
+        m_outline->setVisible(!target());
         setToolTip(explanation());
         updateGeometry();
         Q_EMIT targetChanged();
@@ -78,6 +81,7 @@ void TargetBox::fill() {
         choose(value);
     }
     view()->setMinimumWidth(view()->sizeHintForColumn(0) + style()->pixelMetric(QStyle::PM_ScrollBarExtent));
+    m_outline->setVisible(!target());
     setToolTip(explanation());
     updateGeometry();
     Q_EMIT targetChanged();

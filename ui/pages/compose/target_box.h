@@ -9,6 +9,8 @@
 
 namespace brokerscope {
 
+class ProblemOutline;
+
 // Who shall get a request: chosen from what the cluster has, or typed as "any", a broker's id, or HOST:PORT. It wishes
 // to be as wide as its text and gives way; a text that has no room ends in an ellipsis. GUI thread.
 class TargetBox : public QComboBox {
@@ -42,6 +44,7 @@ private:
 
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
     QString m_routing;
+    ProblemOutline* m_outline = nullptr;
 };
 
 }  // namespace brokerscope

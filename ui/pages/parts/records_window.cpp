@@ -153,6 +153,8 @@ void RecordsWindow::read() {
     }
     m_step.clear();
     m_set.setBytes(bytesOf(shown));
+    m_set.setInvalidCells(shown.data(InvalidInputRole).value<InvalidInput>().cells.value<InvalidCells>());
+    showRemarks();
 }
 
 void RecordsWindow::write(const QString& step) {
@@ -167,6 +169,12 @@ void RecordsWindow::write(const QString& step) {
     m_step = step;
     const ByteBuffer& bytes = m_set.bytes();
     m_draft.setData(written.siblingAtColumn(TreeColumn::Value), arrayOf(bytes));
+    if (const InvalidCells& cells = m_set.invalidCells(); !cells.inputs.empty()) {
+        const auto& [cell, first] = *cells.inputs.begin();
+        const InvalidInput input{first.text, tr("%1: %2").arg(cell.name(), first.reason), 0,
+                                 QVariant::fromValue(cells)};
+        m_draft.setData(written, QVariant::fromValue(input), InvalidInputRole);
+    }
 }
 
 void RecordsWindow::showBatch(int batch) {
@@ -176,6 +184,9 @@ void RecordsWindow::showBatch(int batch) {
 
 void RecordsWindow::showRemarks() {
     QList<ProblemList::Problem> found;
+    for (const auto& [cell, input] : m_set.invalidCells().inputs) {
+        found.append({StatusKind::Error, tr("%1: %2").arg(cell.name(), input.reason), cell.rows.front()});
+    }
     for (const DraftRecordSet::Remark& remark : m_set.remarks()) {
         const QString path = QString::fromStdString(remark.diagnostic.path);
         const QString place =

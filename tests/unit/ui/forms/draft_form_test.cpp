@@ -10,7 +10,6 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QDialog>
-#include <QInputDialog>
 #include <QLineEdit>
 #include <QListView>
 #include <QPlainTextEdit>
@@ -92,8 +91,8 @@ TEST_F(DraftFormTest, aWrongLengthBeginsAsTheRightOne) {
         int length = -2;
         form.goTo(QString::fromLatin1(path));
         QTimer::singleShot(0, &form, [&length] {
-            if (auto* dialog = qobject_cast<QInputDialog*>(QApplication::activeModalWidget())) {
-                length = dialog->intValue();
+            if (auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
+                length = dialog->findChild<WholeNumberBox*>()->text().toInt();
                 dialog->reject();
             }
         });
@@ -114,7 +113,7 @@ TEST_F(DraftFormTest, openingAnEditorTouchesNothing) {
     EXPECT_FALSE(at("groupInstanceId").data(TouchedRole).toBool());
 }
 
-TEST_F(DraftFormTest, numbersBeyondTheTypeCannotBeTyped) {
+TEST_F(DraftFormTest, numbersBeyondTheTypeStayAsInvalidInput) {
     show("JoinGroupRequest", 9);
     auto* box = edit<WholeNumberBox>("sessionTimeoutMs");
     ASSERT_NE(box, nullptr);
@@ -122,9 +121,9 @@ TEST_F(DraftFormTest, numbersBeyondTheTypeCannotBeTyped) {
     line->selectAll();
     QTest::keyClicks(line, QStringLiteral("2147483647"));
     EXPECT_EQ(line->text(), QStringLiteral("2147483647"));
-    QTest::keyClicks(line, QStringLiteral("0x"));
-    EXPECT_EQ(line->text(), QStringLiteral("2147483647"));
-    EXPECT_EQ(at("sessionTimeoutMs").siblingAtColumn(TreeColumn::Value).data(Qt::EditRole).toLongLong(), 2147483647);
+    QTest::keyClicks(line, QStringLiteral("0"));
+    EXPECT_EQ(line->text(), QStringLiteral("21474836470"));
+    EXPECT_EQ(model.invalidFields().size(), 1);
 }
 
 TEST_F(DraftFormTest, numbersAreSteppedWithinTheType) {
@@ -376,12 +375,13 @@ TEST(BlobEditor, OfManyBytesTheBeginningIsShown) {
 
 TEST_F(DraftFormTest, typingReplacesANumberAndHalfOfOneIsRemarkedOn) {
     show("JoinGroupRequest", 9);
-    QSignalSpy refused(&model, &DraftModel::editRefused);
     auto* box = edit<QAbstractSpinBox>("rebalanceTimeoutMs");
     ASSERT_NE(box, nullptr);
-    QTest::keyClicks(box, QStringLiteral("-7"));
+    QTest::keyClicks(box, QStringLiteral("-"));
+    EXPECT_EQ(model.invalidFields().size(), 1);
+    QTest::keyClicks(box, QStringLiteral("7"));
     EXPECT_EQ(box->text(), QStringLiteral("-7"));
-    EXPECT_EQ(refused.count(), 1);
+    EXPECT_TRUE(model.invalidFields().isEmpty());
 }
 
 TEST_F(DraftFormTest, linesArePastedIntoANullArray) {

@@ -133,6 +133,7 @@ TEST_F(RecordComposerTest, aRecordInFull) {
     value.textEdit().setPlainText(QStringLiteral("ff"));
     EXPECT_EQ(record(1, DraftRecordTableModel::ValueColumn).data(), QStringLiteral("ff"));
     EXPECT_FALSE(form->isItemEnabled(0)) << "bytes that are no text would be lost as text";
+    set.endTyping();
     const ByteBuffer before = set.bytes();
     value.textEdit().setPlainText(QStringLiteral("f"));
     EXPECT_EQ(set.bytes(), before) << "half a byte is none";

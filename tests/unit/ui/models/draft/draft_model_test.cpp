@@ -104,11 +104,11 @@ TEST_F(DraftModelTest, versionsThatOnlyAnOlderReleaseHasBindTheDraftToIt) {
 
 TEST_F(DraftModelTest, refusesWhatADraftCannotHold) {
     show("HeartbeatRequest", 4);
-    QSignalSpy refusals(&model, &DraftModel::editRefused);
     EXPECT_FALSE(model.setData(at("generationId"), QStringLiteral("2147483648")));
     EXPECT_FALSE(model.setData(at("generationId"), QStringLiteral("many")));
-    EXPECT_EQ(refusals.count(), 2);
-    EXPECT_FALSE(at("generationId").data(TouchedRole).toBool());
+    EXPECT_EQ(text("generationId"), QStringLiteral("many"));
+    EXPECT_EQ(model.invalidFields().size(), 1);
+    EXPECT_EQ(at("generationId").data(Qt::EditRole).toInt(), 0);
     EXPECT_TRUE(model.setData(at("generationId"), QStringLiteral("-0x80000000")));
     EXPECT_EQ(text("generationId"), QStringLiteral("-2147483648"));
 }

@@ -12,6 +12,7 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/message_navigator.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/message/hidden_bytes.h"
@@ -280,11 +281,11 @@ TEST_F(SecretInRequestPane, isMaskedInFormAndBytesUntilItIsAskedFor) {
     EXPECT_EQ(value(kPath).data(Qt::EditRole).toString(), QStringLiteral("hunter22"));
     EXPECT_THAT(shownFrame(), HasSubstr("********"));
     EXPECT_THAT(std::string(asText(pane.frame())), HasSubstr("hunter22")) << "what is sent";
-    EXPECT_EQ(value(kPath).data(RawValueRole).toString(), QStringLiteral("***")) << "what is copied";
+    EXPECT_EQ(copiedText(value(kPath)), QStringLiteral("***")) << "what is copied";
     ASSERT_TRUE(button().isVisible());
     button().click();
     EXPECT_EQ(text(kPath), QStringLiteral("hunter22"));
-    EXPECT_EQ(value(kPath).data(RawValueRole).toString(), QStringLiteral("hunter22"));
+    EXPECT_EQ(copiedText(value(kPath)), QStringLiteral("hunter22"));
     EXPECT_THAT(shownFrame(), HasSubstr("hunter22"));
     model.showSecrets(false);
     EXPECT_FALSE(button().isChecked());
