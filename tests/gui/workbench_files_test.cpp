@@ -379,6 +379,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     {
         MainWindow yesterday(nullptr, settings);
         start(yesterday);
+        press(yesterday, "Ctrl+2");
         for (const int rows : {1, 2}) {
             press(yesterday, "Ctrl+Left");
             press(yesterday, "Ctrl+Return");

@@ -28,6 +28,7 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/clipboard_actions.h"
 #include "ui/shell/help_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/quick_go.h"
@@ -44,6 +45,7 @@
 #include <QTableView>
 #include <QUndoStack>
 
+#include <QStackedWidget>
 #include <algorithm>
 
 namespace brokerscope {
@@ -205,9 +207,17 @@ void MainWindow::setUpRequestActions() {
     setUpEditing();
     const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
     const auto onCompose = std::bind_front(&MainWindow::onPage, this, Page::Compose);
-    onCompose(ActionId::Send, [this] { m_compose->send(); });
-    onCompose(ActionId::SendAtAllVersions, [this] { m_compose->tools().sendAtAllVersions(); });
-    onCompose(ActionId::RepeatRequest, [this] { m_compose->tools().askToRepeat(); });
+    on(ActionId::Send, [this] { m_compose->send(); });
+    on(ActionId::SendAtAllVersions, [this] { m_compose->tools().sendAtAllVersions(); });
+    on(ActionId::RepeatRequest, [this] { m_compose->tools().askToRepeat(); });
+    // Only a request that is on screen can be sent.
+    const auto enableSending = [this](int shown) {
+        for (const ActionId id : {ActionId::Send, ActionId::SendAtAllVersions, ActionId::RepeatRequest}) {
+            m_actions->action(id)->setEnabled(shown == static_cast<int>(Page::Compose));
+        }
+    };
+    connect(m_pages, &QStackedWidget::currentChanged, m_actions, enableSending);
+    enableSending(m_pages->currentIndex());
     onCompose(ActionId::PasteRequest, [this] { m_compose->tools().paste(); });
     onCompose(ActionId::ShowRequestTools, [this] { m_compose->tools().showMenu(); });
     onCompose(ActionId::FilterApis, [this] { m_compose->focusFilter(); });
@@ -242,8 +252,20 @@ void MainWindow::setUpKeepingActions() {
         });
     };
     onCollection(ActionId::OpenCollection, &CollectionPanel::askForFolder);
-    onCollection(ActionId::RunCollection, &CollectionPanel::runOrStop);
-    onCollection(ActionId::RunRequest, &CollectionPanel::runChosen);
+    // A hidden collection is shown first, not run.
+    for (const auto& [id, run] : {std::pair{ActionId::RunCollection, &CollectionPanel::runOrStop},
+                                  std::pair{ActionId::RunRequest, &CollectionPanel::runChosen}}) {
+        m_actions->action(id)->setAutoRepeat(false);
+        m_actions->on(id, this, [this, run = run] {
+            CollectionPanel& collection = m_compose->collection();
+            const bool mayRun = collection.isVisibleTo(this) || collection.isRunning();
+            showPage(Page::Compose);
+            m_compose->showCollection();
+            if (mayRun) {
+                (collection.*run)();
+            }
+        });
+    }
     onCollection(ActionId::EditExpectations, &CollectionPanel::editChosen);
     onCollection(ActionId::EditEnvironment, &CollectionPanel::editEnvironment);
 }
@@ -302,6 +324,7 @@ void MainWindow::setUpEditing() {
         }
     });
     setUpUndo();
+    new ClipboardActions(*m_pages, *m_actions);
 }
 
 // What is not seen is not undone. Bookmarks are, as long as nothing else has been changed on their page.
