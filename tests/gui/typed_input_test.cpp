@@ -1,0 +1,297 @@
+#include "tests/gui/typing_window.h"
+#include "ui/forms/blob_editor.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/forms/record_detail.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/records_pane.h"
+#include "ui/models/draft/draft_batch_list_model.h"
+#include "ui/models/draft/draft_record_table_model.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_table_model.h"
+#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/repeat_window.h"
+#include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/target_box.h"
+#include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topics_page.h"
+#include <QAbstractSpinBox>
+#include <QClipboard>
+#include <QComboBox>
+#include <QCompleter>
+#include <QDir>
+#include <QSignalSpy>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QUuid>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+
+namespace {
+
+class TypedInput : public TypingWindow {
+protected:
+    void expectBlockedBy(const char* name) { EXPECT_THAT(blocker(), ::testing::HasSubstr(name)); }
+
+    // As another client would: the page does not learn of it.
+    QString createTopic(const QString& name = QUuid::createUuid().toString(QUuid::Id128)) {
+        SendRequest request;
+        request.apiKey = api_key::kCreateTopics;
+        request.body = JsonBody{R"({"topics":[{"numPartitions":1,"replicationFactor":1,"name":")" + name.toStdString() +
+                                R"("}]})"};
+        const auto created = m_window.workbench().send(std::move(request));
+        EXPECT_TRUE(waitUntil([&] { return created.isFinished(); }) && created.result());
+        return name;
+    }
+
+    // A new topic takes a moment to reach the metadata, and its partition to accept writes.
+    void produceTo(const QString& topic) {
+        typeIntoField("topicData[0].topicId", topic);
+        ASSERT_TRUE(waitUntil([this] { return blocker().empty(); }));
+        ASSERT_TRUE(waitUntil([this] {
+            const auto sent = sendAndWait("Send Produce");
+            return sent != nullptr && sent->errors.isEmpty();
+        }));
+    }
+
+    static std::string copy(QAbstractItemView& view, const QModelIndex& cell) {
+        view.window()->show();
+        view.activateWindow();
+        view.setFocus();
+        EXPECT_TRUE(waitUntil([&] { return view.hasFocus(); }));
+        view.setCurrentIndex(cell);
+        QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
+        return QGuiApplication::clipboard()->text().toStdString();
+    }
+};
+
+TEST_F(TypedInput, ANewTopicIsNotTakenForItsPrefix) {
+    open("Produce", 13);
+    const QString known = createTopic();
+    produceTo(known);
+    const QString added = known + QStringLiteral("-test");
+    typeIntoField("topicData[0].topicId", added);
+    type(named<QLineEdit>(page(), "Record value"), QStringLiteral("paid"));
+    expectBlockedBy("TopicId");
+    produceTo(createTopic(added));
+    EXPECT_EQ(shown("topicData[0].name"), added.toStdString());
+
+    typeIntoField("topicData[0].topicId", QStringLiteral("a-name-of-22-character"));
+    expectBlockedBy("Unknown topic");
+    typeIntoField("topicData[0].name", QStringLiteral("no-such-topic"));
+    expectBlockedBy("Unknown topic");
+}
+
+TEST_F(TypedInput, AHighlightedCompletionIsTheValue) {
+    open("Fetch", 12);
+    EntityOffers offers;
+    offers.byEntity.insert(QStringLiteral("topicName"), {QStringLiteral("orders-test")});
+    page().draft().setOffers(offers);
+    page().request().form().goTo(QStringLiteral("topics[0].topic"));
+    QTest::keyClick(&form(), Qt::Key_F2);
+    EXPECT_FALSE(page().draft().canUndo());
+    auto& editor = named<QComboBox>(form(), "Topic");
+    QTest::keyClicks(&editor, QStringLiteral("orders"));
+    QTest::keyClick(editor.completer()->popup(), Qt::Key_Down);
+    ASSERT_EQ(editor.currentText(), QStringLiteral("orders-test"));
+    EXPECT_EQ(shown("topics[0].topic"), "orders-test");
+}
+
+TEST_F(TypedInput, InvalidTextFollowsItsField) {
+    open("Fetch", 12);
+    typeIntoField(kOffsetPath, QStringLiteral("1,067"));
+    typeIntoField("minBytes", QStringLiteral("2"));
+    page().draft().undo();
+    page().setVersion(4);
+    page().draft().setData(field("header"), 1);
+    open("Metadata", 12);
+    EXPECT_EQ(blocker(), "");
+    open("Fetch", 12);
+    page().request().setShowingJson(true);
+    page().setEditingBytes(true);
+    EXPECT_TRUE(form().isVisible());
+    EXPECT_EQ(shown(kOffsetPath), "1,067");
+
+    page().draft().duplicate(field("topics[0]"));
+    typeIntoField(kOffsetPath, QStringLiteral("1067"));
+    expectBlockedBy("FetchOffset in topics[1]");
+    page().draft().move(field("topics[1]"), -1);
+    expectBlockedBy("FetchOffset in topics[0]");
+    page().draft().removeElement(field("topics[0]"));
+    EXPECT_EQ(blocker(), "");
+    page().draft().undo();
+    expectBlockedBy("FetchOffset");
+}
+
+TEST_F(TypedInput, EscapeRestoresThePreviousValueAndNotAPrefix) {
+    open("Fetch", 12);
+    typeIntoField(kOffsetPath, QStringLiteral("5"));
+    typeIntoField(kOffsetPath, QStringLiteral("1,067"), Qt::Key_Escape);
+    EXPECT_EQ(shown(kOffsetPath), "5");
+    EXPECT_EQ(blocker(), "");
+}
+
+TEST_F(TypedInput, InvalidJsonStaysUntilItIsDiscarded) {
+    open("Fetch", 12);
+    page().request().setShowingJson(true);
+    type(page().request().json().editor(), QStringLiteral("{} x"));
+    page().setVersion(11);
+    page().request().setShowingJson(false);
+    expectBlockedBy("JSON");
+    open("Metadata", 12);
+    page().request().setShowingJson(false);
+    open("Fetch", 12);
+    EXPECT_EQ(page().request().json().editor().toPlainText(), QStringLiteral("{} x"));
+    page().request().setShowingJson(false);
+    ASSERT_TRUE(clickLast(page().request().messages(), QStringLiteral("Discard invalid input")));
+    EXPECT_TRUE(page().request().json().editor().isReadable());
+    EXPECT_EQ(blocker(), "");
+}
+
+TEST_F(TypedInput, InvalidTextFollowsItsRecord) {
+    open("Produce", 9);
+    RecordComposer& composer = openRecords();
+    DraftRecordTableModel& records = composer.recordModel();
+    typeIntoCell(composer.records(), records.index(0, DraftRecordTableModel::TimeColumn), QStringLiteral("1,067"));
+    records.add(0, 2);
+    records.move(2, -1);
+    composer.batchModel().duplicate(0);
+    records.remove(1, 1);
+    page().request().records().close();
+    expectBlockedBy("Batch 1, record 1, timestampDelta");
+
+    openRecords().chooseBatch(1);
+    const QModelIndex cell = records.index(1, DraftRecordTableModel::TimeColumn);
+    EXPECT_EQ(cell.data().toString(), QStringLiteral("1,067"));
+    composer.records().setCurrentIndex(cell);
+    QTest::keyClick(&composer.records(), Qt::Key_Escape);
+    EXPECT_EQ(cell.data().toString(), QStringLiteral("+0"));
+    EXPECT_EQ(blocker(), "");
+
+    composer.batchModel().add(1, 0);
+    composer.chooseBatch(2);
+    typeIntoCell(composer.fields(), composer.fields().model()->index(0, 1), QStringLiteral("12"));
+    expectBlockedBy("from 0 to 7");
+}
+
+TEST_F(TypedInput, EveryWayToSendOrSaveIsBlocked) {
+    open("Fetch", 12);
+    typeIntoField(kOffsetPath, QStringLiteral("1,067"));
+    const QSignalSpy blocked(&page(), &ComposePage::notSent);
+    page().findChild<QAbstractButton*>(QStringLiteral("send"))->click();
+    for (const ActionId id : {ActionId::Send, ActionId::SendAtAllVersions, ActionId::RepeatRequest}) {
+        trigger(m_window, id);
+    }
+    EXPECT_EQ(blocked.count(), 4);
+    page().tools().malform(FrameFault::TrailingBytes);
+    EXPECT_FALSE(page().isEditingBytes());
+    const QTemporaryDir folder;
+    page().collection().saveAs(folder.filePath(QStringLiteral("fetch")));
+    EXPECT_TRUE(page().messages().cause().contains(u"not saved. Invalid value for FetchOffset"));
+    EXPECT_TRUE(QDir(folder.path()).isEmpty());
+}
+
+TEST_F(TypedInput, RepeatSendsNeitherAnInvalidCountNorAnEarlierRequest) {
+    open("ApiVersions", 3);
+    page().tools().askToRepeat();
+    RepeatWindow& repeat = page().tools().repeat();
+    type(named<QAbstractSpinBox>(repeat, "Count"), QStringLiteral("1.5"));
+    repeat.startOrStop();
+    ASSERT_FALSE(repeat.isRunning());
+    type(named<QAbstractSpinBox>(repeat, "Count"), QStringLiteral("2"));
+    typeIntoField("clientSoftwareName", QStringLiteral("other"));
+    repeat.startOrStop();
+    ASSERT_FALSE(repeat.isRunning());
+    ASSERT_TRUE(clickLast(repeat.messages(), QStringLiteral("Use the changed request")));
+    repeat.startOrStop();
+    EXPECT_TRUE(repeat.isRunning());
+}
+
+TEST_F(TypedInput, AHiddenRequestIsNotSent) {
+    open("ApiVersions", 3);
+    m_window.showPage(Page::Traffic);
+    for (const ActionId id : {ActionId::Send, ActionId::SendAtAllVersions, ActionId::RepeatRequest}) {
+        trigger(m_window, id);
+    }
+    EXPECT_EQ(page().findChild<QAbstractButton*>(QStringLiteral("send"))->text(), QStringLiteral("Send"));
+    EXPECT_EQ(page().findChild<SeriesWindow*>(), nullptr);
+}
+
+TEST_F(TypedInput, ASelectedFieldIsCutAndPasted) {
+    open("Fetch", 12);
+    typeIntoField("maxWaitMs", QStringLiteral("30000"));
+    EXPECT_EQ(copy(form(), field("maxWaitMs")), "30000");
+    form().setCurrentIndex(field("rackId"));
+    QTest::keyClick(&form(), Qt::Key_V, Qt::ControlModifier);
+    EXPECT_EQ(m_window.page(), Page::Compose);
+    EXPECT_EQ(shown("rackId"), "30000");
+
+    const std::string clientId = shown("header.clientId");
+    page().request().form().goTo(QStringLiteral("header.clientId"));
+    chooseEntry(m_window, "Cut");
+    EXPECT_EQ(shown("header.clientId"), "\"\"");
+    form().setCurrentIndex(field("minBytes"));
+    chooseEntry(m_window, "Paste");
+    EXPECT_EQ(shown("minBytes"), clientId);
+    expectBlockedBy("MinBytes");
+}
+
+TEST_F(TypedInput, ASecretStaysMaskedWhetherValidOrNot) {
+    open("SaslAuthenticate", 2);
+    for (const char* text : {"cafe", "cafe!"}) {
+        typeIntoField("authBytes", QLatin1String(text));
+        EXPECT_EQ(copy(form(), field("authBytes")), "***");
+        EXPECT_EQ(shown("authBytes"), "***");
+        EXPECT_EQ(blocker().find("cafe"), std::string::npos);
+    }
+}
+
+TEST_F(TypedInput, ADecodedStructureIsCopiedWholeWithItsSecretsMasked) {
+    open("AlterUserScramCredentials", 0);
+    page().draft().addElement(field("upsertions"));
+    page().draft().setData(field("upsertions[0].saltedPassword"), QByteArray(300, '\xee'));
+    page().setEditingBytes(true);
+    auto& tree = *page().request().findChild<FieldTree*>();
+    const QModelIndex element =
+        tree.model()
+            ->match(tree.model()->index(0, 0), PathRole, QStringLiteral("upsertions[0]"), 1, Qt::MatchRecursive)
+            .value(0);
+    const QString copied = QString::fromStdString(copy(tree, element));
+    EXPECT_GE(copied.count(u"2a"), 300);
+    EXPECT_FALSE(copied.contains(u"ee"));
+}
+
+TEST_F(TypedInput, ALongValueIsSentAndCopiedWhole) {
+    open("Produce", 13);
+    const std::string value = std::string(40'000, 'x') + "\tend";
+    auto& line = named<QLineEdit>(page(), "Record value");
+    line.selectAll();
+    line.insert(QString::fromStdString(value));
+    const QString topic = createTopic();
+    produceTo(topic);
+    EXPECT_GT(copy(form(), field(kRecordsPath)).size(), 3 * value.size());
+    QTableView& composed = openRecords().records();
+    EXPECT_TRUE(copy(composed, composed.model()->index(0, DraftRecordTableModel::ValueColumn)) == value);
+
+    SelectionLink link;
+    RecordsPane pane(link);
+    pane.setDocument(
+        std::make_shared<OpenDocument>(page().request().tree(), ReadingContext(m_window.registry(), {}).document()));
+    auto& decoded = *pane.findChild<QTableView*>();
+    QGuiApplication::clipboard()->clear();
+    EXPECT_TRUE(
+        waitUntil([&] { return copy(decoded, decoded.model()->index(0, RecordTableModel::ValueColumn)) == value; }));
+
+    m_window.showPage(Page::Topics);
+    ASSERT_TRUE(waitUntil([&] { return m_window.topics().chooseTopic(topic); }));
+    trigger(m_window, ActionId::ReadTopic);
+    auto& rows = named<QTableView>(m_window.topics(), "Records of the topic");
+    ASSERT_TRUE(waitUntil([&] { return rows.model()->rowCount() == 1; }));
+    EXPECT_THAT(copy(rows, rows.model()->index(0, TopicRowsModel::SizeColumn)), ::testing::MatchesRegex("400.."));
+    EXPECT_TRUE(copy(rows, rows.model()->index(0, TopicRowsModel::SaysColumn)) == value);
+}
+
+}  // namespace
+
+}  // namespace brokerscope
