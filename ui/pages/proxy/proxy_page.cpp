@@ -249,6 +249,9 @@ void ProxyPage::showPaused() {
     });
     connect(forwardEdited, &QPushButton::clicked, this, [this, paused] {
         const auto frame = std::make_shared<const ByteBuffer>(m_editedFrame());
+        if (frame->empty()) {
+            return;  // Compose reports its invalid input
+        }
         if (const FrameFacts facts = frameFacts(*frame);
             facts.apiKey == paused->apiKey && facts.apiVersion == paused->apiVersion) {
             m_proxy->resume(*paused, frame);
