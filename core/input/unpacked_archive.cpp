@@ -1,6 +1,7 @@
 #include "core/input/unpacked_archive.h"
 
 #include "core/base/control_characters.h"
+#include "core/base/saturated.h"
 #include "core/input/archive_reader.h"
 #include "core/input/temporary_file.h"
 
@@ -9,6 +10,7 @@
 #include <atomic>
 #include <cstring>
 #include <fmt/format.h>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -16,21 +18,30 @@ namespace {
 constexpr std::uint64_t kRatioThreshold = 268435456;  // unpacked bytes before the ratio is checked
 constexpr std::size_t kMaxMemberName = 1024;
 constexpr std::size_t kHoleBytes = 4096;
+// Holes take no space, but time to unpack and to read. They may be so many times archiveSize.
+constexpr std::uint64_t kMaxHoleFactor = 8;
 
+// A file of `size` bytes, of which those after the first `stored` are zeros.
 class SourceSlice : public ByteSource {
 public:
-    SourceSlice(std::shared_ptr<const ByteSource> whole, std::uint64_t offset, std::uint64_t size)
-        : m_whole(std::move(whole)), m_offset(offset), m_size(size) {}
+    SourceSlice(std::shared_ptr<const ByteSource> whole, std::uint64_t offset, std::uint64_t stored, std::uint64_t size)
+        : m_whole(std::move(whole)), m_offset(offset), m_stored(stored), m_size(size) {}
 
     Result<std::uint64_t> size() const override { return m_size; }
     Result<std::size_t> read(std::uint64_t offset, std::span<std::uint8_t> into) const override {
-        offset = std::min(offset, m_size);
-        return m_whole->read(m_offset + offset, into.first(std::min<std::uint64_t>(into.size(), m_size - offset)));
+        const auto upTo = [&](std::uint64_t end) {
+            return into.first(std::min<std::uint64_t>(into.size(), end - std::min(offset, end)));
+        };
+        return m_whole->read(m_offset + offset, upTo(m_stored)).map([&](std::size_t count) {
+            std::ranges::fill(upTo(m_size).subspan(count), std::uint8_t{0});
+            return upTo(m_size).size();
+        });
     }
 
 private:
     std::shared_ptr<const ByteSource> m_whole;
     std::uint64_t m_offset;
+    std::uint64_t m_stored;
     std::uint64_t m_size;
 };
 
@@ -100,7 +111,7 @@ public:
         if (auto done = unpackLayer(m_source, {}, 0); !done) {
             return tl::unexpected(std::move(done.error()));
         }
-        if (m_archive.damage && stored() == 0) {
+        if (m_archive.damage && m_dataBytes == 0 && m_holeBytes == 0) {
             return failure(MessageId::FileUnreadable, m_archive.damage->arguments);
         }
         return std::move(m_archive);
@@ -170,7 +181,8 @@ private:
         if (auto done = storeData(reader, entry, path); !done) {
             return done;
         }
-        std::shared_ptr<const ByteSource> file = std::make_shared<SourceSlice>(m_storage, start, stored() - start);
+        std::shared_ptr<const ByteSource> file =
+            std::make_shared<SourceSlice>(m_storage, start, stored() - start, m_entryBytes);
         if (!entry.hardLink.empty()) {
             const auto target = m_archive.files.find(memberPath(folder, entry.hardLink));
             if (target != m_archive.files.end()) {
@@ -190,13 +202,13 @@ private:
     }
 
     Result<void> storeData(ArchiveReader& reader, const ArchiveEntry& entry, const std::string& path) {
-        const std::uint64_t start = stored();
+        m_entryBytes = 0;
+        m_trailingZeros = 0;
         const bool isIndex = isPreallocated(path.empty() ? m_name : path);
         const auto fillTo = [&](std::uint64_t size) {
-            return storeZeros(size - std::min(size, stored() - start), isIndex);
+            return storeZeros(size - std::min(size, m_entryBytes), isIndex);
         };
-        Result<void> done =
-            check("archiveSize", "an unpacked size", cappedSum(start, entry.size.value_or(0)), m_limits.archiveSize);
+        Result<void> done = check("archiveSize", "an unpacked size", entry.size.value_or(0), m_limits.archiveSize);
         while (done) {
             if (m_cancel.isCancelled()) {
                 return failure(MessageId::Cancelled);
@@ -226,23 +238,33 @@ private:
             while (run < bytes.size() && isAllZero(page(run)) == isZero) {
                 run += page(run).size();
             }
-            done = isZero ? storeZeros(run, isIndex)
-                          : account(run, true).and_then([&] { return m_storage->append(bytes.first(run)); });
+            done = isZero ? storeZeros(run, isIndex) : storeBytes(bytes.first(run));
             bytes = bytes.subspan(run);
         }
         return done;
     }
 
+    Result<void> storeBytes(ByteView bytes) {
+        m_dataBytes += bytes.size();
+        m_storage->appendZeros(std::exchange(m_trailingZeros, 0));
+        return account(bytes.size(), true).and_then([&] { return m_storage->append(bytes); });
+    }
+
     Result<void> storeZeros(std::uint64_t count, bool isIndex) {
-        return account(count, !isIndex).map([&] { m_storage->appendZeros(count); });
+        m_holeBytes = cappedSum(m_holeBytes, count);
+        m_trailingZeros += count;
+        return account(count, !isIndex).and_then([&] {
+            return check("archiveSize", "a total hole size", m_holeBytes,
+                         saturatedProduct(m_limits.archiveSize, kMaxHoleFactor));
+        });
     }
 
     Result<void> account(std::uint64_t count, bool isInRatio) {
+        m_entryBytes = cappedSum(m_entryBytes, count);
         m_ratioBytes = cappedSum(m_ratioBytes, isInRatio ? count : 0);
         const std::uint64_t ratio = m_ratioBytes > kRatioThreshold ? m_ratioBytes / m_source.consumed() : 0;
-        return check("archiveSize", "an unpacked size", cappedSum(stored(), count), m_limits.archiveSize).and_then([&] {
-            return check("archiveRatio", "a compression ratio", ratio, m_limits.archiveRatio);
-        });
+        return check("archiveSize", "an unpacked size", std::max(m_dataBytes, m_entryBytes), m_limits.archiveSize)
+            .and_then([&] { return check("archiveRatio", "a compression ratio", ratio, m_limits.archiveRatio); });
     }
 
     CountingSource m_source;
@@ -253,6 +275,10 @@ private:
     UnpackedArchive m_archive;
     std::uint64_t m_entries = 0;
     std::uint64_t m_ratioBytes = 0;
+    std::uint64_t m_dataBytes = 0;
+    std::uint64_t m_holeBytes = 0;
+    std::uint64_t m_entryBytes = 0;     // of the current entry, with its holes
+    std::uint64_t m_trailingZeros = 0;  // of it; not in the storage, since not every file system has holes
 };
 
 }  // namespace

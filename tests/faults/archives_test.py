@@ -144,6 +144,18 @@ class Archives(unittest.TestCase):
         path = self.write(zstd(tar(files | {f"__consumer_offsets-7/{SEGMENT}": COMMIT})))
         self.assertEqual(bscope("offsets", "--file", path).returncode, 0)
 
+    def test_holes_have_a_larger_limit_than_stored_bytes(self):
+        path = DATA.parent / "copied" / "830-partitions.tar.xz"
+        result = bscope("offsets", "--file", path, "--format", "json")
+        self.assertEqual((result.returncode, len(objects(result))), (0, 2), result.stderr)
+        self.assert_refused(bscope("--limit", f"archiveSize={1024 * MIB}", "offsets", "--file", path), "hole size")
+
+    def test_zeros_within_and_at_the_end_of_a_file_are_read_back(self):
+        segment = logs.batch(0, value=bytes(20_000) + b"x" + bytes(20_000))
+        path = self.write(tar({f"t-{n}/{SEGMENT}": segment for n in range(2)}))
+        result = bscope("--limit", "archiveSize=50000", "dump", path)
+        self.assertEqual(result.returncode, 0, result.stderr)
+
     def test_each_limit_refuses_and_names_itself(self):
         nested = PCAP
         for _ in range(7):
