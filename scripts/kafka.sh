@@ -327,6 +327,7 @@ remove_leftovers() {
 rebalance_protocols() {
   case $1 in
     3.*) echo classic,consumer ;;
+    4.0.*) echo classic,consumer,share ;;
     *) echo classic,consumer,share,streams ;;
   esac
 }

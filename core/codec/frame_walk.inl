@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/codec/frame_walk.h"
+#include "core/codec/response_variant.h"
 
 namespace brokerscope {
 
@@ -110,7 +111,13 @@ std::uint64_t FrameWalk<Sink>::response(const SchemaRegistry& registry, int apiK
     if (!headerVersion) {
         return body(tl::unexpected<Error>(headerVersion.error()));
     }
-    return body(registry.response(apiKey, version, choice));
+    const auto layout = registry.response(apiKey, version, choice);
+    if (const auto variant = layout ? responseVariant(registry, choice, **layout, rest()) : std::nullopt) {
+        diagnose(Severity::Note, MessageId::RecordVariantRead, {(*layout)->spec->name, variant->difference}, m_at,
+                 m_end - m_at, {});
+        return body(variant->layout);
+    }
+    return body(layout);
 }
 
 template <class Sink>
