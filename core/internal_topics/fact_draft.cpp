@@ -303,30 +303,7 @@ std::span<const FieldRow<FactDraft>> factRows() {
     return kRows;
 }
 
-// The element that the fault lies in: what has no name, or no partitions yet, says nothing.
-void FactDraft::dropUnread() {
-    const auto isBegun = [this](std::string_view field) {
-        return std::ranges::any_of(kRows, [&](const FactRow& row) {
-            const bool ends = row.path.ends_with(field);
-            const std::string_view list = ends ? row.path.substr(0, row.path.size() - field.size()) : row.path;
-            return ends && cut->contains(list) && !cut->contains(row.path);
-        });
-    };
-    if (filled != nullptr && !filled->empty() && isBegun(".partitions")) {
-        filled->pop_back();
-    }
-    if (!classicMembers.empty()) {
-        classicMembers.back().cut = cut;
-        if (isBegun(".memberId")) {
-            classicMembers.pop_back();
-        }
-    }
-}
-
 GroupFact FactDraft::take(FactSlot slot, const RecordPlace& record, const ClassicGroupFact* before) {
-    if (cut != nullptr) {
-        dropUnread();
-    }
     switch (slot) {
         case FactSlot::Classic:
             classic.members = sharedMembers(classicMembers, before);

@@ -28,9 +28,6 @@ struct FactDraft {
 
     // The fact at `record`; what was read moves out. Members of a classic group that are as in `before` are its.
     GroupFact take(FactSlot slot, const RecordPlace& record, const ClassicGroupFact* before);
-
-private:
-    void dropUnread();
 };
 
 std::span<const FieldRow<FactDraft>> factRows();

@@ -49,14 +49,10 @@ GroupFact GroupFactReader::read(const GroupRecord& record, const ClassicGroupFac
     FactDraft draft;
     const RecordFields<FactDraft>* fields = m_tables->find(record);
     const bool mayGoOn = fields != nullptr && fields->layout().version != record.version;
-    if (fields == nullptr || !fields->read(record.value, 0, mayGoOn, draft, m_tables->limits)) {
+    if (record.isDoubtful || fields == nullptr || !fields->read(record.value, 0, mayGoOn, draft, m_tables->limits)) {
         isDoubtful = true;
         draft = {};
-        FieldsRead seen;
-        if (fields != nullptr) {
-            fields->read(record.value, 0, mayGoOn, draft, m_tables->limits, &seen);
-        }
-        draft.cut = std::make_shared<const FieldsRead>(std::move(seen));
+        draft.cut = std::make_shared<const FieldsRead>();
     }
     return draft.take(slot, record.place, before);
 }

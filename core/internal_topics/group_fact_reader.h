@@ -16,7 +16,7 @@ public:
     ~GroupFactReader();
 
     // Monostate: a tombstone, an offset commit, or a type that state is not made of. `isDoubtful` is set where the
-    // value did not fit its definition; the fact then says what came before the fault (isRead()). The layout is the one
+    // value did not fit its definition; the fact then has none of its fields (isRead()). The layout is the one
     // that TopicRecordReader shows. Of a GroupMetadata, members that
     // are as in `before` are shared with it (null: nothing to share).
     GroupFact read(const GroupRecord& record, const ClassicGroupFact* before, bool& isDoubtful);

@@ -69,7 +69,7 @@ struct CommitFields {
     std::int64_t expireTimestampMs = -1;  // of v1 alone
     Uuid topicId;                         // from v4
     std::string_view metadata;
-    std::uint8_t unread = 0;  // CommitField bits: of a record that broke, what comes after the fault
+    std::uint8_t unread = 0;  // CommitField bits: of a record that broke, all of them
 };
 
 // One record of __consumer_offsets, read as far as its key and, of offset commits, its value: what work in bulk needs.
@@ -80,7 +80,7 @@ struct GroupRecord {
     std::int64_t producerId = -1;   // -1: outside transactions
     bool isTransactional = false;
     bool isTombstone = false;
-    bool isDoubtful = false;    // key or value did not fit its definition; what came before the fault is here
+    bool isDoubtful = false;    // key or value did not fit its definition; no field of the value is set
     std::int16_t version = -1;  // of the value; -1: tombstone
     GroupRecordKey key;
     CommitFields commit;     // of types 0 and 1 that are no tombstones

@@ -45,18 +45,6 @@ constexpr std::array<RecordRow, 6> kCommitRows{{
     {"topicId", [](GroupRecord& record, const FieldValue& value) { record.commit.topicId = value.uuid(); }},
 }};
 
-// In the order of the rows.
-constexpr std::array kCommitFields{kCommitOffset,    kCommitLeaderEpoch,     kCommitMetadata,
-                                   kCommitTimestamp, kCommitExpireTimestamp, kCommitTopicId};
-
-std::uint8_t unreadOf(const FieldsRead& seen) {
-    unsigned unread = 0;
-    for (std::size_t i = 0; i < kCommitRows.size(); ++i) {
-        unread |= seen.contains(kCommitRows[i].path) ? 0U : static_cast<unsigned>(kCommitFields[i]);
-    }
-    return static_cast<std::uint8_t>(unread);
-}
-
 std::int16_t numberAt(ByteView bytes) {
     return static_cast<std::int16_t>(readInteger(FieldType::Int16, bytes.data()));
 }
@@ -141,6 +129,10 @@ RecordOutcome GroupRecordReader::read(const RecordView& view, std::int32_t parti
     }
     const RecordOutcome outcome = readValue(view.value, record);
     record.isDoubtful = view.isBroken || outcome != RecordOutcome::Read;
+    if (record.isDoubtful && isOffsetCommit(record.key.type)) {
+        record.commit = {};
+        record.commit.unread = kAllCommitFields;
+    }
     return view.isBroken ? RecordOutcome::Doubtful : outcome;
 }
 
@@ -153,7 +145,6 @@ RecordOutcome GroupRecordReader::readValue(const NullableBytes& value, GroupReco
     if (value.isNull) {
         return RecordOutcome::Read;
     }
-    record.commit.unread = isOffsetCommit(record.key.type) ? kAllCommitFields : 0;
     if (value.bytes.size() < kNumberBytes) {
         return RecordOutcome::Doubtful;
     }
@@ -168,13 +159,6 @@ RecordOutcome GroupRecordReader::readValue(const NullableBytes& value, GroupReco
     }
     const bool isNewer = layout.commit->layout().version != record.version;
     const bool isGood = layout.commit->read(value.bytes, kNumberBytes, isNewer, record, m_layouts->limits);
-    if (isGood) {
-        record.commit.unread = 0;
-    } else {
-        FieldsRead seen;
-        layout.commit->read(value.bytes, kNumberBytes, isNewer, record, m_layouts->limits, &seen);
-        record.commit.unread = unreadOf(seen);
-    }
     return isGood ? RecordOutcome::Read : RecordOutcome::Doubtful;
 }
 

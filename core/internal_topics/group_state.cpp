@@ -40,11 +40,21 @@ std::string_view modernStateWord(const GroupState& group) {
     return isStable ? "Stable" : "Reconciling";
 }
 
+bool dependsOnUndecodedRecord(const GroupState& group) {
+    const auto isUndecoded = [](const auto& fact) { return fact != nullptr && fact->cut != nullptr; };
+    return !group.doubtful.empty() &&
+           (isUndecoded(group.classic) || isUndecoded(group.epoch) || isUndecoded(group.targetEpoch) ||
+            std::ranges::any_of(group.members, [&](const auto& member) { return isUndecoded(member.second.current); }));
+}
+
 }  // namespace
 
 std::string_view stateWord(const GroupState& group) {
     if (group.isGone || group.type == GroupType::Unknown) {
         return {};
+    }
+    if (dependsOnUndecodedRecord(group)) {
+        return "Unknown";
     }
     if (group.type == GroupType::Classic) {
         return group.classic == nullptr || group.classic->members.empty() ? "Empty" : "Stable";

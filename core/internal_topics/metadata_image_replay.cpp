@@ -112,10 +112,14 @@ void MetadataImageReplay::data(const RecordView& view) {
     if (!isUsable(made.outcome, made.record, view)) {
         return;
     }
+    // These records have no key, so not even the subject is known.
+    if (made.outcome == RecordOutcome::Doubtful) {
+        setAside(made.record, view);
+        return;
+    }
     MetadataChanges::Change change;
     change.type = static_cast<MetadataRecordType>(*made.record.type);
     change.place = placeOf(view);
-    change.isDoubtful = made.outcome == RecordOutcome::Doubtful;
     change.isSecret =
         change.type == MetadataRecordType::Config && isSecretConfig(*made.record.value.layout, made.draft.name);
     change.draft = std::move(made.draft);

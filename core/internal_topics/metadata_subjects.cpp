@@ -140,7 +140,7 @@ RecordSubject MetadataSubjects::read(const RecordView& view, const BatchContext&
         return readControl(view);
     }
     const DraftedRecord<MetadataDraft> made = m_drafts.read(view);
-    if (made.outcome != RecordOutcome::Read && made.outcome != RecordOutcome::Doubtful) {
+    if (made.outcome != RecordOutcome::Read) {
         return {};
     }
     const auto type = static_cast<MetadataRecordType>(*made.record.type);

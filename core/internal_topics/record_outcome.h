@@ -7,7 +7,7 @@ namespace brokerscope {
 // What a record of an internal topic turned out to be for a replay.
 enum class RecordOutcome : std::uint8_t {
     Read,
-    Doubtful,      // read; its value up to a fault
+    Doubtful,      // its value does not decode; it may have another layout, so none of its fields count
     UnknownType,   // no definition, or none that state is made of: raw, counted
     UnknownValue,  // of a known type, with a value version that nobody knows and whose newer versions do not only
                    // append

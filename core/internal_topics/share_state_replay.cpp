@@ -87,6 +87,7 @@ void mergeUpdate(SharePartitionState& known, const SharePartitionState& update, 
     }
     known.deliveryCompleteCount = update.deliveryCompleteCount;
     known.doubtfulFacts += update.doubtfulFacts;
+    known.undecoded = update.undecoded ? update.undecoded : known.undecoded;
     std::vector<ShareBatch> merged = mergedShareBatches(known.batches, update.batches, known.startOffset);
     if (merged != known.batches) {
         known.batches = std::move(merged);
@@ -134,6 +135,18 @@ std::vector<StateFact> shareFacts(const SharePartitionKey& key, const ShareParti
     return list.take();
 }
 
+// Defaults are left out, and what the record may have changed is doubtful until a later one sets it.
+void markUndecoded(StateObject& object, const SharePartitionState& state) {
+    std::erase_if(object.facts, [](const StateFact& fact) { return fact.json == "-1" || fact.json == "[]"; });
+    for (const auto& [name, from] : {std::pair{"leaderEpoch", state.leaderEpochFrom},
+                                     {"startOffset", state.startOffsetFrom},
+                                     {"batches", state.snapshot}}) {
+        if (from.offset <= state.undecoded->offset) {
+            object.doubtful.push_back({.name = name, .record = *state.undecoded});
+        }
+    }
+}
+
 }  // namespace
 
 std::string SharePartitionKey::toString() const {
@@ -159,7 +172,11 @@ void ShareStateReplay::data(const RecordView& view) {
     if (!made.record.isTombstone) {
         noteThere(shareObject(key));
         m_keys.emplace(key.toString(), key);
-        made.draft.state.doubtfulFacts = made.outcome == RecordOutcome::Doubtful ? 1 : 0;
+        if (made.outcome == RecordOutcome::Doubtful) {
+            made.draft.state = {};
+            made.draft.state.doubtfulFacts = 1;
+            made.draft.state.undecoded = placeOf(view);
+        }
         isSnapshot ? takeSnapshot(m_partitions[key], std::move(made.draft.state), placeOf(view))
                    : takeUpdate(m_partitions[key], std::move(made.draft.state), placeOf(view));
     } else if (isSnapshot) {
@@ -192,7 +209,11 @@ std::optional<StateObject> ShareStateReplay::object(const StateObjectId& id) con
         return std::nullopt;
     }
     const SharePartitionState& state = m_partitions.at(key->second);
-    return StateObject{id, shareFacts(key->second, state), state.doubtfulFacts};
+    StateObject object{id, shareFacts(key->second, state), state.doubtfulFacts};
+    if (state.undecoded) {
+        markUndecoded(object, state);
+    }
+    return object;
 }
 
 void ShareStateReplay::clear() {

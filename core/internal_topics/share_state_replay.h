@@ -39,6 +39,7 @@ struct SharePartitionState {
     std::int64_t writeTimestampMs = -1;
     std::vector<ShareBatch> batches;
     std::uint64_t doubtfulFacts = 0;
+    std::optional<RecordPlace> undecoded = {};  // the last record from the snapshot on that did not decode
 
     static constexpr std::size_t kUpdatesKept = 64;
     RecordPlace lastRecord() const { return updates.empty() ? snapshot : updates.back(); }

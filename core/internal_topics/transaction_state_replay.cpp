@@ -123,9 +123,12 @@ void TransactionStateReplay::data(const RecordView& view) {
         return;
     }
     TransactionFact& fact = made.draft.fact;
+    if (made.outcome == RecordOutcome::Doubtful) {
+        fact = {};
+        fact.isDoubtful = true;
+    }
     fact.record = placeOf(view);
     fact.timestampMs = view.timestamp;
-    fact.isDoubtful = made.outcome == RecordOutcome::Doubtful;
     noteThere(transactionObject(id));
     m_ids[id] = std::make_shared<const TransactionFact>(std::move(fact));
 }
@@ -151,7 +154,10 @@ std::optional<StateObject> TransactionStateReplay::object(const StateObjectId& i
     if (fact == nullptr) {
         return std::nullopt;
     }
-    return StateObject{id, transactionFacts(*fact), fact->isDoubtful ? 1U : 0U};
+    if (fact->isDoubtful) {
+        return StateObject{id, {}, 1, {{.name = "state", .record = fact->record}}};
+    }
+    return StateObject{id, transactionFacts(*fact)};
 }
 
 void TransactionStateReplay::clear() {

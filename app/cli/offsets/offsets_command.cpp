@@ -47,7 +47,7 @@ key, value, header and text, and on key and value paths:
 assignments and committed offsets, transactional IDs, share partitions, or cluster metadata objects. JSON has one object
 for each, with its fields and, under "from", the PARTITION:OFFSET of the record that set each field. Uncertain fields
 are listed in "doubtfulFacts" with the records responsible: records that could not be fully decoded, later records that
-are missing, or records in a damaged batch. The unread part of a broken record sets no fields. Records count as missing
+are missing, or records in a damaged batch. A record that does not decode sets no fields. Records count as missing
 if a segment is absent or the log does not start at offset 0, but not if the log cleaner removed them. The number of
 records and bytes loaded (as in a broker's log) and any missing records are reported on stderr, with progress on a
 terminal.

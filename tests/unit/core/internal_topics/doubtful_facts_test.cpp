@@ -38,15 +38,13 @@ TEST(DoubtfulFacts, DefaultsBehindAFaultAreNone) {
     EXPECT_TRUE(objectOf(log)["doubtfulFacts"].empty());
 }
 
-TEST(DoubtfulFacts, WhatCameBeforeTheFaultIsKept) {
+TEST(DoubtfulFacts, FieldsBeforeTheFaultDoNotCount) {
     ReplayedLog log;
     // version, null instance id, null rack id, client id "c", and a length
     log.write({cutTo(member(5, "m"), 7)});
     log.write({cutTo(current(8, "m", {4, 3, 0, {1, 2}, {}, {}}), 11)});
     const Object group = objectOf(log);
-    EXPECT_EQ(group["members"]["m"]["metadata"], Object::parse(R"({"instanceId":null,"rackId":null,"clientId":"c"})"));
-    EXPECT_EQ(group["members"]["m"]["current"],
-              Object::parse(R"({"memberEpoch":4,"previousMemberEpoch":3,"state":"STABLE","stateCode":0})"));
+    EXPECT_EQ(group["members"]["m"], Object::parse(R"({"metadata":{},"current":{}})"));
     EXPECT_EQ(group["doubtfulFacts"],
               Object::parse(R"({"members[m].metadata":"7:0","members[m].current":"7:1","state":"7:0"})"));
 }
@@ -61,7 +59,7 @@ TEST(DoubtfulFacts, OffsetsThatBroke) {
     EXPECT_EQ(group["doubtfulFacts"], Object::parse(R"({"offsets[t-3]":"7:1"})"));
     log.write({cutTo(commit(3, 44), 10)});
     group = objectOf(log);
-    EXPECT_EQ(group["offsets"]["t-3"], Object::parse(R"({"offset":44})")) << group;
+    EXPECT_FALSE(group.contains("offsets")) << group;
     log.write({commitGone(3)});
     EXPECT_TRUE(objectOf(log)["doubtfulFacts"].empty());
 }
@@ -85,11 +83,10 @@ TEST(DoubtfulFacts, AMemberOfAClassicGroup) {
     cut.value->resize(cut.value->size() - 6);
     log.write({cut});
     const Object group = objectOf(log);
-    EXPECT_EQ(group["generationId"], 3);
-    EXPECT_TRUE(group["members"]["m1"].contains("assignment")) << group;
-    EXPECT_TRUE(group["members"]["m2"].contains("clientId")) << group;
-    EXPECT_FALSE(group["members"]["m2"].contains("assignment")) << group;
-    EXPECT_EQ(group["doubtfulFacts"]["members[m2]"], "7:0");
+    EXPECT_FALSE(group.contains("generationId")) << group;
+    EXPECT_FALSE(group.contains("members")) << group;
+    EXPECT_EQ(group["state"], "Unknown");
+    EXPECT_EQ(group["doubtfulFacts"]["state"], "7:0");
 }
 
 // C101: state is of the layout that the records are shown in.

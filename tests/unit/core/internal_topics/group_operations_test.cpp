@@ -314,27 +314,27 @@ TEST(GroupOperations, WhatCannotBeReadIsCounted) {
     EXPECT_EQ(log.operations(), "");
 }
 
-TEST(GroupOperations, DoubtfulValuesKeepWhatCameBeforeTheFault) {
+TEST(GroupOperations, ValuesThatDoNotDecodeSetNoFields) {
     ReplayedLog log;
     WrittenRecord cut = current(8, "a", {7, 6, 1, {0, 1}, {2}, {}});
     cut.value->resize(8);
     log.write({cut});
     const MemberCurrentFact& current = *log.group().members.at("a").current;
-    EXPECT_EQ(current.memberEpoch, 7);
+    EXPECT_EQ(current.memberEpoch, MemberCurrentFact().memberEpoch);
     EXPECT_EQ(current.assigned->size(), 0u);
     WrittenRecord half = commit(0, 77);
     half.value->resize(10);
     log.write({half});
-    EXPECT_EQ(log.group().offsets.begin()->second.offset, 77);
+    EXPECT_TRUE(log.group().offsets.empty());
     WrittenRecord longer = epoch(3, 5);
     longer.value->push_back(1);
     log.write({longer});
     EXPECT_EQ(log.operations(), "g: member reconciled a {8! a}\n"
-                                "g: offsets committed {1! t-0}\n"
                                 "g: epoch bumped {3!}\n");
     EXPECT_EQ(log.group().doubtfulFacts, 3u);
     EXPECT_EQ(log.replay().counts().doubtful, 3u);
     // Of a version that nobody knows the earlier fact stays.
+    log.write({epoch(3, 5)});
     log.write({{groupKey(3, "g"), FieldBytes().int16(7).int32(9).take()}});
     EXPECT_EQ(log.group().epoch->epoch, 5);
     EXPECT_EQ(log.group().doubtfulFacts, 4u);

@@ -85,8 +85,8 @@ TEST(TransactionStateReplay, WhatCannotBeReadIsCountedAndKept) {
     EXPECT_EQ(log.state().others().byType().at(77).count, 1u);
     EXPECT_EQ(log.state().others().byType().at(77).value, kEmptyValue);
     EXPECT_EQ(log.state().others().byType().at(0).last.offset, 1);
-    // As far as it could be read.
-    EXPECT_EQ(factOf(log, "tx-2").producerId, 4000);
+    EXPECT_EQ(factOf(log, "tx-2").producerId, -1);
+    EXPECT_EQ(log.json(StateObjectKind::TransactionalId, "tx-2").find("producerId"), std::string::npos);
     EXPECT_TRUE(factOf(log, "tx-2").isDoubtful);
     EXPECT_EQ(factOf(log, "tx-2").timeoutMs, -1);
 }
