@@ -1,6 +1,7 @@
 #include "app/cli/cli.h"
 #include "app/cli/support/console.h"
 #include "app/cli/support/exit_status.h"
+#include "app/cli/support/input_buffer.h"
 #include "app/cli/support/standard_output.h"
 
 #include <cstdio>
@@ -33,14 +34,17 @@ int main(int argc, char** argv) {
     std::set_new_handler(endOutOfMemory);
     const bool hasColours = brokerscope::prepareStandardStreams();
 #ifdef _WIN32
+    std::istream& in = std::cin;
     std::ostream& out = std::cout;
 #else
+    brokerscope::InputBuffer input(static_cast<int>(StandardStream::Input));
+    std::istream in(&input);
     brokerscope::PipeBuffer buffer(static_cast<int>(StandardStream::Output), brokerscope::endByClosedPipe);
     std::ostream out(&buffer);
 #endif
     std::ios::sync_with_stdio(false);
     std::cin.tie(nullptr);
-    const brokerscope::CliStreams streams{std::cin,
+    const brokerscope::CliStreams streams{in,
                                           out,
                                           std::cerr,
                                           isTerminal(StandardStream::Input),

@@ -1,11 +1,28 @@
 #include "app/cli/messages/line_reader.h"
 
+#include <algorithm>
 #include <istream>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::size_t kRead = 65536;
+
+// Waits no longer than for the end of a line. Empty at the end of the input.
+std::string nextInputChunk(std::istream& in) {
+    std::string chunk;
+    for (char byte = 0; byte != '\n' && chunk.size() < kRead && in.get(byte);) {
+        chunk += byte;
+        // Only a shortcut: a stream need not report what it has buffered, and libc++'s std::cin never does.
+        if (const auto buffered = std::min<std::streamsize>(in.rdbuf()->in_avail(), kRead); buffered > 0) {
+            const std::size_t size = chunk.size();
+            chunk.resize(size + static_cast<std::size_t>(buffered));
+            chunk.resize(size + static_cast<std::size_t>(in.read(chunk.data() + size, buffered).gcount()));
+            break;
+        }
+    }
+    return chunk;
+}
 
 }  // namespace
 
@@ -17,15 +34,9 @@ bool LineReader::fill() {
     m_searched -= m_at;
     m_at = 0;
     m_beforeWaiting();
-    // Waits for the first byte only; readsome then takes what is there.
-    if (m_in.peek() == std::istream::traits_type::eof()) {
-        return false;
-    }
-    const std::size_t size = m_buffer.size();
-    m_buffer.resize(size + kRead);
-    const std::streamsize got = m_in.readsome(m_buffer.data() + size, static_cast<std::streamsize>(kRead));
-    m_buffer.resize(size + static_cast<std::size_t>(got));
-    return got > 0;
+    const std::string chunk = nextInputChunk(m_in);
+    m_buffer += m_decode ? m_decode(chunk) : chunk;
+    return !chunk.empty();
 }
 
 bool LineReader::next(std::string_view& line) {

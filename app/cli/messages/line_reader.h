@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <iosfwd>
 #include <string>
@@ -15,6 +16,9 @@ public:
     // skipped.
     LineReader(std::istream& in, std::uint64_t limit, std::function<void()> beforeWaiting);
 
+    // Input passes through `decode` before it is split into lines; an empty chunk is its end.
+    void setDecoder(std::function<std::string(std::string_view)> decode) { m_decode = std::move(decode); }
+
     // The next line without its line feed (and carriage return); the view holds until the next call. False at the end.
     bool next(std::string_view& line);
     bool isTooLong() const { return m_tooLong; }
@@ -25,6 +29,7 @@ private:
     std::istream& m_in;
     std::uint64_t m_limit;
     std::function<void()> m_beforeWaiting;
+    std::function<std::string(std::string_view)> m_decode;
     std::string m_buffer;
     std::size_t m_at = 0;        // first byte that was not handed out
     std::size_t m_searched = 0;  // up to here there is no line feed

@@ -205,6 +205,25 @@ TEST(LineReader, FlushesBeforeItWaits) {
     EXPECT_FALSE(reader.next(line));
 }
 
+TEST(LineReader, ReadsAStreamThatReportsNothingAsAvailable) {
+    // As std::cin is with libc++.
+    struct Unbuffered : std::streambuf {
+        std::stringbuf source{"one\ntwo"};
+
+        int_type underflow() override { return source.sgetc(); }
+        int_type uflow() override { return source.sbumpc(); }
+    } buffer;
+    std::istream in(&buffer);
+    LineReader reader(in, 100, [] {});
+    std::string_view line;
+    ASSERT_TRUE(reader.next(line));
+    EXPECT_EQ(line, "one");
+    EXPECT_EQ(buffer.source.sgetc(), 't') << "reading on would block";
+    ASSERT_TRUE(reader.next(line));
+    EXPECT_EQ(line, "two");
+    EXPECT_FALSE(reader.next(line));
+}
+
 TEST(LineReader, RefusesLinesBeyondTheLimitAndGoesOn) {
     std::istringstream in("short\n" + std::string(200000, 'x') + "\nnext\n");
     LineReader reader(in, 10, [] {});
