@@ -148,6 +148,13 @@ TEST_P(FetchedTopics, TransactionsInBothIsolationLevels) {
     EXPECT_NE(text.err.find("not shown:"), std::string::npos) << text.err;
     EXPECT_NE(text.err.find("25 aborted records"), std::string::npos) << text.err;
     EXPECT_NE(text.err.find("control records"), std::string::npos) << text.err;
+    EXPECT_EQ(text.err.find("warning"), std::string::npos) << text.err;
+    EXPECT_NE(fetch({topic}).err.find("Pass --isolation read_committed"), std::string::npos);
+    const std::string setting = "isolation.level=READ_COMMITTED";
+    EXPECT_EQ(recordsOf(fetch({topic, "--format", "json", "-X", setting}).out).size(), 25U);
+    EXPECT_EQ(recordsOf(fetch({topic, "--format", "json", "-X", setting, "--isolation", kUncommitted}).out).size(),
+              50U);
+    EXPECT_EQ(fetch({topic, "-X", "isolation.level=committed"}).status, 2);
 
     // The last stable offset is the end while a transaction is open, whatever was committed after it began.
     produce("d", 4, "open");

@@ -4,6 +4,7 @@
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
+#include "core/workbench/isolation_setting.h"
 
 #include <CLI/CLI.hpp>
 
@@ -25,9 +26,9 @@ Records are in order within a partition; partitions are interleaved. Records of 
 --print takes kcat's tokens: %t topic, %p partition, %o offset, %T timestamp, %k key, %s value, %K and %S their sizes,
 %h headers, \n and \t. It prints the bytes as they are; only on a terminal are control characters escaped.
 
-By default, records of open and aborted transactions are printed too. --isolation read_committed omits them and stops at
-the last stable offset. If that is before the end of the log, the offset is reported; a consumer cannot see which
-transaction is blocking it.
+By default, records of open and aborted transactions are printed too, with a warning. --isolation read_committed, or
+isolation.level=read_committed in the configuration, omits them and stops at the last stable offset. If that is before
+the end of the log, the offset is reported; a consumer cannot see which transaction is blocking it.
 
 The exit status is 1 if a response contains an error (unknown topic, offset out of range) or bytes are malformed, and 3
 if a broker cannot be reached within --timeout. Ctrl+C ends --follow with status 0. --follow waits for partitions whose
@@ -48,14 +49,14 @@ constexpr ExchangeStoreLimits kKept{1000, 16 * 1024 * 1024};
 struct FetchCommandOptions {
     std::string topic;
     std::string from = "beginning";
-    std::string isolation = "read_uncommitted";
+    std::optional<std::string> isolation;
     std::optional<std::uint64_t> most;
     std::optional<std::string> print;
     bool follow = false;
     DecodeOption decode;
 };
 
-Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
+Result<FetchOptions> readFetchOptions(const CommandContext& context, const FetchCommandOptions& options) {
     FetchOptions fetch;
     if (const auto read = readFetchTopic(options.topic, fetch); !read) {
         return tl::unexpected<Error>(read.error());
@@ -66,6 +67,13 @@ Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
     fetch.follow = options.follow;
     fetch.isolation =
         options.isolation == "read_committed" ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;
+    // An invalid configuration is reported when connecting.
+    if (!options.isolation && context.clientConfig) {
+        return isolationSetting(*context.clientConfig).map([&](IsolationLevel level) {
+            fetch.isolation = level;
+            return fetch;
+        });
+    }
     return fetch;
 }
 
@@ -74,11 +82,12 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     if (!format) {
         return context.fail(format.error());
     }
-    const auto fetch = readFetchOptions(options);
+    const auto fetch = readFetchOptions(context, options);
     if (!fetch) {
         return context.fail(fetch.error());
     }
     FetchPrinterOptions printing{*format == "json", fetch->isolation, options.most, options.decode};
+    printing.warnsOfTransactions = fetch->isolation == IsolationLevel::ReadUncommitted;
     if (options.print) {
         auto parsed = RecordFormat::parse(*options.print);
         if (!parsed || printing.isJson) {
@@ -116,10 +125,11 @@ void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& acti
     command->add_option("--print", options->print, "Print each record in this format, such as '%k %s\\n'")
         ->type_name("FORMAT");
     command->add_flag("--follow", options->follow, "Keep printing new records until Ctrl+C");
-    command->add_option("--isolation", options->isolation, "Isolation level: read_uncommitted or read_committed")
+    command
+        ->add_option("--isolation", options->isolation,
+                     "Isolation level (default: isolation.level, or read_uncommitted)")
         ->check(CLI::IsMember({"read_uncommitted", "read_committed"}))
-        ->type_name("LEVEL")
-        ->capture_default_str();
+        ->type_name("LEVEL");
     addDecodeOption(*command, options->decode);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runFetch(context, *options); }; });

@@ -115,6 +115,9 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
         if (!isWanted && !record.isOffsetMissing) {
             continue;
         }
+        if (m_options.warnsOfTransactions && entry.kind == EntryKind::Batch && m_reader.header().isTransactional()) {
+            warnOfTransaction(record);
+        }
         printRecord(record);
         goesOn = !m_options.most || ++m_printed < *m_options.most;
     }
@@ -181,6 +184,15 @@ void FetchPrinter::appendText(const RecordView& record) {
 // Of a record that was not read whole nobody knows what it says.
 bool FetchPrinter::isDecoded(const RecordView& record) const {
     return m_decodedTopic != nullptr && !record.key.isMissing && !record.value.isMissing;
+}
+
+void FetchPrinter::warnOfTransaction(const RecordView& record) {
+    m_options.warnsOfTransactions = false;
+    flush();
+    m_context.remark(fmt::format(
+        "bscope: warning: {}-{} has transactional records (offset {}), and read_uncommitted includes those of "
+        "aborted and open transactions. Pass --isolation read_committed to omit them",
+        m_topic, m_partition, record.offset));
 }
 
 void FetchPrinter::noteHeld(const FetchPiece& piece) {

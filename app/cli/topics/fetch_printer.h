@@ -22,6 +22,7 @@ struct FetchPrinterOptions {
     std::optional<std::uint64_t> most;  // records
     DecodeOption decode;
     std::optional<RecordFormat> format = {};
+    bool warnsOfTransactions = false;  // once, at the first transactional record
 };
 
 // Prints the records of fetched pieces, one a line, and says on stderr what is wrong with them. Control records are no
@@ -54,6 +55,7 @@ private:
     void tellRemark(const FetchPiece& piece, const BatchEntry& entry, const Diagnostic& remark);
     void tellLarge(const FetchPiece& piece);
     bool isDecoded(const RecordView& record) const;
+    void warnOfTransaction(const RecordView& record);
     void noteHeld(const FetchPiece& piece);
     void tellCounts() const;
     void tellHeld() const;

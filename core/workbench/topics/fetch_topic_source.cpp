@@ -1,9 +1,20 @@
 #include "core/workbench/topics/fetch_topic_source.h"
 
+#include "core/records/control_record.h"
+
 namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kFetchPatience{200};
+
+bool isAbortedEntry(const BatchEntry& entry, CommittedView& committed, RecordReader& markers) {
+    if (entry.kind != EntryKind::Batch) {
+        return false;
+    }
+    const BatchHeader header = BatchHeader::read(entry.bytes);
+    return committed.visit(header, header.isControl() ? firstControlRecord(markers, entry) : std::nullopt) ==
+           CommittedState::Aborted;
+}
 
 }  // namespace
 
@@ -22,9 +33,15 @@ TopicSource::Step FetchTopicSource::read(TopicRowBuilder& builder) {
     }
     const auto at = static_cast<std::uint64_t>(piece->records.data() - piece->answer->data());
     BatchIterator entries(piece->records);
+    CommittedView committed(piece->aborted);
+    RecordReader markers{Limits()};
     for (BatchEntry entry; entries.next(entry);) {
-        builder.add(piece->partition, entry, {piece->answer, nullptr, at + entry.position},
-                    {.first = piece->firstOffset, .end = piece->endOffset});
+        WantedRows wanted{.first = piece->firstOffset, .end = piece->endOffset};
+        // The builder still gets the batch, so that its offsets do not count as compacted.
+        if (!piece->aborted.empty() && isAbortedEntry(entry, committed, markers)) {
+            wanted.fromTimestamp = INT64_MAX;
+        }
+        builder.add(piece->partition, entry, {piece->answer, nullptr, at + entry.position}, wanted);
     }
     return Step::Some;
 }

@@ -8,7 +8,8 @@
 
 namespace brokerscope {
 
-// The records that a fetch brings; batches stay in the answers that they came in.
+// The records that a fetch brings; batches stay in the answers that they came in. With ReadCommitted, aborted
+// records get no rows; markers do.
 class FetchTopicSource : public TopicSource {
 public:
     explicit FetchTopicSource(std::shared_ptr<FetchStream> stream) : m_stream(std::move(stream)) {}

@@ -103,6 +103,20 @@ TEST(TopicReading, SaysWhichTransactionHoldsReadersBack) {
     EXPECT_FALSE(status.partitions[1].isHeldBack());
 }
 
+TEST(TopicReading, ACommittedReaderGetsNoAbortedRowsAndNoGap) {
+    LiveReading live;
+    live.reading.start();
+    FetchPiece aborted = fetched(0, 1, transactionalBatch(77, {plainRecord("k", "v")}), 3, 3);
+    aborted.aborted = {{77, 1}};
+    live.stream->push(fetched(0, 0, oneRecord("k", "v"), 3, 3));
+    live.stream->push(aborted);
+    live.stream->push(fetched(0, 2, oneRecord("k", "v"), 3, 3));
+    ASSERT_TRUE(live.readAll(2));
+    EXPECT_EQ(rowsOf(live.pieces), 2U);
+    EXPECT_EQ(live.pieces.back()->rows.back().offset, 2);
+    EXPECT_EQ(live.pieces.back()->batches.back().missingBefore, 0);
+}
+
 TEST(TopicReading, PausedItReadsNothing) {
     LiveReading live;
     live.reading.setPaused(true);
