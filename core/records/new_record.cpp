@@ -48,12 +48,20 @@ std::size_t NewRecord::maxSize() const {
 }
 
 ByteBuffer batchOfRecords(std::span<const NewRecord> records, CompressionType compression) {
+    return sequencedBatch(records, compression, {});
+}
+
+ByteBuffer sequencedBatch(std::span<const NewRecord> records, CompressionType compression,
+                          const BatchSequence& sequence) {
     using namespace std::chrono;
     const std::int64_t nowMs = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
     const std::int64_t baseMs = records.front().timestampMs.value_or(nowMs);
     ValueDraft batch = ValueDraft::fromDefaults(RecordFormats::embedded().batch()->spec);
     draftField(batch.root, "attributes") = static_cast<std::int64_t>(compression);
     draftField(batch.root, "baseTimestamp") = baseMs;
+    draftField(batch.root, "producerId") = std::int64_t{sequence.producerId};
+    draftField(batch.root, "producerEpoch") = std::int64_t{sequence.producerEpoch};
+    draftField(batch.root, "baseSequence") = std::int64_t{sequence.baseSequence};
     for (const NewRecord& record : records) {
         DraftStruct& element = appendDraftElement(batch.root, "records");
         draftField(element, "timestampDelta") = record.timestampMs.value_or(nowMs) - baseMs;

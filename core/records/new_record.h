@@ -29,6 +29,16 @@ struct NewRecord {
 // One batch (magic 2) without a producer id. `records` is not empty; timestamps are -1 or more.
 ByteBuffer batchOfRecords(std::span<const NewRecord> records, CompressionType compression = CompressionType::None);
 
+// Where a batch of an idempotent producer starts in its partition (KIP-98). The defaults: it is not idempotent.
+struct BatchSequence {
+    std::int64_t producerId = -1;
+    std::int16_t producerEpoch = -1;
+    std::int32_t baseSequence = -1;
+};
+// batchOfRecords() with these header fields.
+ByteBuffer sequencedBatch(std::span<const NewRecord> records, CompressionType compression,
+                          const BatchSequence& sequence);
+
 // The partition that Kafka's default partitioner gives a key: its MurmurHash2, modulo `partitions` (above 0). The
 // seed and the sign mask are those of the Java client and of librdkafka's partitioner=murmur2.
 std::int32_t partitionOfKey(ByteView key, std::int32_t partitions);

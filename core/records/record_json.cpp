@@ -13,8 +13,6 @@ namespace {
 constexpr std::array<std::string_view, 5> kFetchOnlyMembers{"topic", "partition", "offset", "sequence", "decoded"};
 constexpr std::int64_t kMaxJsonTimestamp = INT64_MAX - 1;  // so that the difference from -1 fits
 
-enum class RecordJsonForm : std::uint8_t { Written, Fetched };
-
 tl::unexpected<Error> invalidMember(const std::string& path, const JsonMember& member, std::string expected) {
     return tl::unexpected(Error{MessageId::InvalidValue, {path, member.name, std::move(expected)}, std::nullopt, path});
 }
@@ -77,7 +75,8 @@ Result<void> readJsonHeaders(const JsonValue& json, RecordJsonForm form, const s
     return read;
 }
 
-Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const std::string& path) {
+Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const std::string& path,
+                                 bool mayHavePartition = false) {
     const auto* members = json.as<JsonValue::Object>();
     if (members == nullptr) {
         return wrongType(path, "an object with a key, a value and headers", json);
@@ -96,7 +95,7 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
                 integerFromJson(member.value, -1, kMaxJsonTimestamp, at).map([&](auto ms) { record.timestampMs = ms; });
         } else if (isFetched && (member.name == "masked" || member.name == "notRead")) {
             read = invalidMember(path, member, "allowed: the record's own bytes are missing");
-        } else if (member.name != "timestamp" &&
+        } else if (member.name != "timestamp" && !(mayHavePartition && member.name == "partition") &&
                    !(isFetched && std::ranges::count(kFetchOnlyMembers, member.name) > 0)) {
             read = invalidMember(path, member, "key, value, headers or timestamp");
         }
@@ -119,6 +118,32 @@ Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& 
     return records.empty() ? ByteBuffer() : batchOfRecords(records);
 }
 
+bool haveSameBytes(const NewRecord& a, const NewRecord& b) {
+    return a.key == b.key && a.value == b.value &&
+           std::ranges::equal(a.headers, b.headers, {}, &NewRecord::Header::value, &NewRecord::Header::value);
+}
+
+Result<RecordLine> readRecordLine(const JsonValue& json, RecordJsonForm form) {
+    auto record = readJsonRecord(json, form, "record", true);
+    if (!record) {
+        return tl::unexpected(std::move(record.error()));
+    }
+    RecordLine line{std::move(*record)};
+    const auto& members = *json.as<JsonValue::Object>();
+    if (const auto found = std::ranges::find(members, "partition", &JsonMember::name); found != members.end()) {
+        if (const auto partition = integerFromJson(found->value, 0, INT32_MAX, "record.partition")) {
+            line.partition = static_cast<std::int32_t>(*partition);
+        } else if (form == RecordJsonForm::Written) {
+            return tl::unexpected(partition.error());
+        }
+    }
+    if (form == RecordJsonForm::Fetched && std::ranges::count(members, "offset", &JsonMember::name) == 0) {
+        const auto written = readJsonRecord(json, RecordJsonForm::Written, "record", true);
+        line.isBase64Assumed = !written || !haveSameBytes(*written, line.record);
+    }
+    return line;
+}
+
 }  // namespace
 
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
@@ -130,6 +155,10 @@ Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& lim
     return parseJson(json, limits).and_then([](const JsonValue& value) {
         return readJsonRecord(value, RecordJsonForm::Fetched, "record");
     });
+}
+
+Result<RecordLine> recordLineFromJson(std::string_view json, RecordJsonForm form, const Limits& limits) {
+    return parseJson(json, limits).and_then([form](const JsonValue& value) { return readRecordLine(value, form); });
 }
 
 }  // namespace brokerscope

@@ -15,4 +15,16 @@ Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, s
 // as draftFromJson(); InvalidValue for a record that was masked or not read whole.
 Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits = {});
 
+// Whether strings are text, as in bodyFromJson(), or base64, as in fetchedRecordFromJson().
+enum class RecordJsonForm : std::uint8_t { Written, Fetched };
+
+struct RecordLine {
+    NewRecord record;
+    std::optional<std::int32_t> partition = {};  // absent also where a fetched record's is invalid
+    bool isBase64Assumed = false;  // a string was read as base64, though the line lacks the offset that fetch prints
+};
+
+// One record of either form, which may name its "partition". Errors: as fetchedRecordFromJson().
+Result<RecordLine> recordLineFromJson(std::string_view json, RecordJsonForm form, const Limits& limits = {});
+
 }  // namespace brokerscope

@@ -2,16 +2,37 @@
 #include "core/records/record_json.h"
 #include "core/records/record_reader.h"
 #include "core/schema/schema_registry.h"
+#include "core/text/bom_decoder.h"
 #include "core/text/record_format.h"
 
 #include <cstdlib>
 
 using namespace brokerscope;
 
+namespace {
+
+std::string decodedInChunks(std::string_view text, std::size_t size) {
+    BomDecoder decoder;
+    std::string decoded;
+    for (std::size_t at = 0; at < text.size(); at += size) {
+        decoded += decoder.decode(text.substr(at, size));
+    }
+    return decoded + decoder.decode({});
+}
+
+}  // namespace
+
 // The input as a Produce body, a fetched record and a print format. An accepted record reads back with its value.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view text = asText({data, size});
     (void)bodyFromJson(*SchemaRegistry::embedded().spec("ProduceRequest"), text);
+    (void)recordLineFromJson(text, size % 2 == 0 ? RecordJsonForm::Written : RecordJsonForm::Fetched);
+    for (const char* mark : {"", "\xff\xfe", "\xfe\xff"}) {
+        const std::string marked = mark + std::string(text);
+        if (decodedInChunks(marked, 1) != decodedInChunks(marked, marked.size())) {
+            std::abort();
+        }
+    }
     const auto accepted = fetchedRecordFromJson(text);
     const NewRecord record = accepted.value_or(NewRecord{ByteBuffer(data, data + size), {}, {{"h", {}}}, 0});
     const ByteBuffer batch = batchOfRecords({&record, 1});

@@ -84,7 +84,22 @@ class Commands(unittest.TestCase):
         self.assertEqual([one["value"] for one in objects(fetched)], ["AP8K", b64encode("é".encode()).decode()])
         written = self.produce(copy, fetched.stdout, "--input", "json", "--format", "json")
         self.assertEqual(objects(written), [{"topic": copy, "partition": 0, "baseOffset": 0, "count": 2}])
-        self.assertEqual(objects(run("fetch", copy, "--format", "json")), [one | {"topic": copy} for one in objects(fetched)])
+        expected = [one | {"topic": copy, "sequence": one["offset"]} for one in objects(fetched)]
+        self.assertEqual(objects(run("fetch", copy, "--format", "json")), expected)
+
+    def test_batches_fit_the_topics_max_message_bytes(self):
+        topic, lines = self.topic(max_message_bytes="2000"), "".join(f"{n:0100}\n" for n in range(200))
+        for acks in ("all", "1", "0"):
+            self.produce(topic, lines, "--acks", acks)
+        wait_until(lambda: read(topic, "%s\n") == lines * 3, "all records")
+
+    def test_a_copy_keeps_its_partitions_or_warns(self):
+        source, copy = self.topic(3), self.topic(3, "-copy")
+        kcat("-P", "-t", source, "-K", ":", given="".join(f"k{n}:v\n" for n in range(30)) + "no key\n")
+        fetched = run("fetch", source, "--format", "json").stdout
+        self.assertNotIn("warning", self.produce(copy, fetched, "--input", "json", "--keep-partitions").stderr)
+        self.assertCountEqual(read(copy, "%p %o %k\n").splitlines(), read(source, "%p %o %k\n").splitlines())
+        self.assertIn("--keep-partitions", self.produce(copy, fetched, "--input", "json").stderr)
 
     def test_a_failure_names_its_cause_and_keeps_what_came_before(self):
         topic = self.topic(max_message_bytes="1000")

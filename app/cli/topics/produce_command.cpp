@@ -1,11 +1,10 @@
 #include "app/cli/topics/produce_command.h"
 
 #include "app/cli/live/cluster_options.h"
-#include "app/cli/messages/line_reader.h"
 #include "app/cli/support/counted.h"
 #include "app/cli/topics/fetch_from.h"
+#include "app/cli/topics/produce_input.h"
 #include "app/cli/topics/topic_lookup.h"
-#include "core/records/record_json.h"
 #include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
@@ -21,13 +20,19 @@ constexpr const char* kProduceFooter =
     R"(Writes one record per line of standard input. It needs confirmation on a terminal, and --yes elsewhere. The topic must
 exist. Keys go to the partition that Kafka's default partitioner (murmur2) gives them; records without a key change
 partition with each batch. A line without the --key-separator has no key. A carriage return at the end of a line is
-dropped, and an empty line is a record with an empty value. For binary data use --input json.
+dropped, and an empty line is a record with an empty value. A byte order mark is removed, and UTF-16 that has one is
+converted to UTF-8.
 
 --input json reads the objects that fetch --format json prints: key, value and header values are base64, and the
-timestamp is kept. Their topic, partition and offset are ignored.
+timestamp is kept. Their topic and offset are ignored, and so is the partition without --keep-partitions.
+--input json-text reads {"key":"k","value":"paid","headers":{"h":"v"}}: each is text, null or {"base64":"AAE="}.
 
-JSON output has one object per batch written: {"topic":"orders","partition":0,"baseOffset":7,"count":2}.
-A batch is sent again only if it found no leader, so nothing is written twice.
+Writes are idempotent, and transient failures are retried for --timeout. Where --acks, ACLs or the broker rule out
+idempotence, a batch without a response is not sent again, and each possible duplicate is a warning. A batch that is too
+large for the topic is split.
+
+JSON output has one object per batch written: {"topic":"orders","partition":0,"baseOffset":7,"count":2}, with
+"possibleDuplicate":true after such a warning.
 
 The exit status is 1 if a broker rejects a batch, 2 if a line is invalid, and 3 if there is no response. The lines before
 an invalid one are written.
@@ -35,43 +40,16 @@ an invalid one are written.
 Examples:
   echo hello | bscope --bootstrap 127.0.0.1:9092 produce orders --yes
   bscope --bootstrap 127.0.0.1:9092 produce orders --key-separator : --header source=cli --yes < orders.txt
-  bscope -b 127.0.0.1:9092 fetch orders:0 --format json | bscope -b 127.0.0.1:9092 produce copy:0 --input json --yes)";
+  bscope -b 127.0.0.1:9092 fetch orders --isolation read_committed --format json |
+    bscope -b 127.0.0.1:9092 produce copy --input json --keep-partitions --yes)";
 
 struct ProduceArguments {
     std::string topic;
-    std::optional<std::string> keySeparator;
-    std::vector<std::string> headers;
+    ProduceInputOptions input;
     std::string compression = "none";
     std::string acks = "all";
-    std::string input = "text";
+    bool keepsPartitions = false;
 };
-
-ByteBuffer bufferOfText(std::string_view text) {
-    return {text.begin(), text.end()};
-}
-
-Result<NewRecord> recordOfLine(std::string_view line, const ProduceArguments& arguments, const Limits& limits) {
-    Result<NewRecord> record;
-    if (arguments.input == "json") {
-        record = fetchedRecordFromJson(line, limits);
-    } else {
-        const std::string separator = arguments.keySeparator == "\\t" ? "\t" : arguments.keySeparator.value_or("");
-        if (const std::size_t at = line.find(separator); !separator.empty() && at != std::string_view::npos) {
-            record->key = bufferOfText(line.substr(0, at));
-            line.remove_prefix(at + separator.size());
-        }
-        record->value = bufferOfText(line);
-    }
-    for (std::size_t i = 0; record && i < arguments.headers.size(); ++i) {
-        const std::string& header = arguments.headers[i];
-        const std::size_t equals = header.find('=');
-        record->headers.push_back({header.substr(0, equals), std::nullopt});
-        if (equals != std::string::npos) {
-            record->headers.back().value = bufferOfText(std::string_view(header).substr(equals + 1));
-        }
-    }
-    return record;
-}
 
 ProduceOptions produceOptions(const ProduceArguments& arguments, std::optional<std::int32_t> partition) {
     ProduceOptions options{partition};
@@ -82,17 +60,36 @@ ProduceOptions produceOptions(const ProduceArguments& arguments, std::optional<s
     return options;
 }
 
+std::string placeOfBatch(const ProducedBatch& batch) {
+    const std::string lines = batch.count == 1 ? fmt::format("line {}", batch.firstLine)
+                                               : fmt::format("from lines {} to {}", batch.firstLine, batch.lastLine);
+    return batch.isWritten() && batch.baseOffset >= 0 ? fmt::format("{}, at offset {}", lines, batch.baseOffset)
+                                                      : lines;
+}
+
+std::string failureOfBatch(const CommandContext& context, const ProducedBatch& batch) {
+    std::string text = batch.failure ? "not acknowledged: " + errorLine(*batch.failure)
+                                     : "rejected: " + context.registry().errorName(batch.errorCode);
+    text += batch.errorMessage.empty() ? "" : ": " + escapedName(batch.errorMessage);
+    text += "; " + placeOfBatch(batch);
+    text += batch.uncertainty.empty() ? "" : fmt::format("; may have been written ({})", batch.uncertainty);
+    if (batch.abandoned > 0) {
+        text +=
+            fmt::format("; {} of this partition not sent", counted(batch.abandoned, "later record", "later records"));
+    }
+    return text;
+}
+
 // Prints the batch, or why it failed. Returns the exit status that it means.
 int reportBatch(const CommandContext& context, const std::string& topic, const ProducedBatch& batch) {
     const std::string subject =
         fmt::format("{}-{}: {}", escapedName(topic), batch.partition, counted(batch.count, "record", "records"));
-    if (batch.failure) {
-        return context.fail(kNoAnswer, fmt::format("{} not acknowledged: {}", subject, errorLine(*batch.failure)));
+    if (!batch.isWritten()) {
+        return context.fail(batch.failure ? kNoAnswer : kDataError, subject + ' ' + failureOfBatch(context, batch));
     }
-    if (batch.errorCode != 0) {
-        return context.fail(kDataError,
-                            fmt::format("{} rejected: {}{}", subject, context.registry().errorName(batch.errorCode),
-                                        batch.errorMessage.empty() ? "" : ": " + escapedName(batch.errorMessage)));
+    if (!batch.uncertainty.empty()) {
+        context.fail(kDone, fmt::format("warning: possible duplicate in {} ({}): {}", subject, placeOfBatch(batch),
+                                        batch.uncertainty));
     }
     if (context.global.format == "json") {
         std::string line;
@@ -102,34 +99,56 @@ int reportBatch(const CommandContext& context, const std::string& topic, const P
             object.add("partition", int{batch.partition});
             object.add("baseOffset", batch.baseOffset >= 0 ? std::optional(batch.baseOffset) : std::nullopt);
             object.add("count", std::uint64_t{batch.count});
+            if (!batch.uncertainty.empty()) {
+                object.add("possibleDuplicate", true);
+            }
         }
         context.streams.out << line << std::endl;
     }
     return kDone;
 }
 
+std::string missingPartition(const TopicInfo& topic, std::int32_t partition) {
+    return fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic.name), partition,
+                       topic.partitions.size());
+}
+
+// Why the line cannot be written; empty: it can.
+std::string problemOfLine(const Result<RecordLine>& line, const ProduceArguments& arguments, const TopicInfo& topic) {
+    if (!line) {
+        return errorLine(line.error());
+    }
+    if (!arguments.keepsPartitions) {
+        return line->partition && arguments.input.format == "json-text" ? "\"partition\" needs --keep-partitions" : "";
+    }
+    if (!line->partition) {
+        return "--keep-partitions needs a \"partition\" of 0 or more";
+    }
+    return *line->partition < std::ssize(topic.partitions) ? "" : missingPartition(topic, *line->partition);
+}
+
+bool isKeyMoved(const RecordLine& line, const TopicInfo& topic) {
+    return line.partition && line.record.key &&
+           partitionOfKey(*line.record.key, static_cast<std::int32_t>(topic.partitions.size())) != *line.partition;
+}
+
 // Status 2 for an invalid line; the producer reports its own failures.
-int produceLines(const CommandContext& context, const ProduceArguments& arguments, TopicProducer& producer) {
-    LineReader lines(context.streams.in, context.limits.frame, [&] {
-        if (context.streams.in.rdbuf()->in_avail() <= 0) {
-            producer.flush();
+int produceLines(const CommandContext& context, const ProduceArguments& arguments, const TopicInfo& topic,
+                 const ProduceOptions& options, TopicProducer& producer) {
+    ProduceInput input(context, arguments.input, [&producer] { producer.flush(); });
+    bool warnsOfMovedKey = !arguments.keepsPartitions && !options.partition;
+    while (auto next = input.next()) {
+        if (const std::string problem = problemOfLine(*next, arguments, topic); !problem.empty()) {
+            return context.fail(kUsageError, fmt::format("line {}: {}", input.lineNumber(), problem));
         }
-    });
-    std::uint64_t number = 1;
-    for (std::string_view line; lines.next(line); ++number) {
-        if (lines.isTooLong()) {
-            return context.fail(kUsageError,
-                                fmt::format("line {}: longer than the limit frame={}", number, context.limits.frame));
+        RecordLine& line = **next;
+        if (warnsOfMovedKey && isKeyMoved(line, topic)) {
+            warnsOfMovedKey = false;
+            input.warn("this key moves to another partition. Pass --keep-partitions to prevent that");
         }
-        if (arguments.input == "json" && line.find_first_not_of(" \t") == std::string_view::npos) {
-            continue;
-        }
-        auto record = recordOfLine(line, arguments, context.limits);
-        if (!record) {
-            return context.fail(kUsageError, fmt::format("line {}: {}", number, errorLine(record.error())));
-        }
-        if (!producer.add(std::move(*record))) {
-            context.remark(fmt::format("bscope: stopped before line {}", number));
+        if (!producer.addLine(std::move(line.record), arguments.keepsPartitions ? line.partition : std::nullopt,
+                              input.lineNumber())) {
+            context.remark(fmt::format("bscope: stopped before line {}", input.lineNumber()));
             break;
         }
     }
@@ -144,7 +163,11 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
         !read) {
         return context.fail(read.error());
     }
-    if (arguments.keySeparator && (arguments.keySeparator->empty() || arguments.input == "json")) {
+    const ProduceInputOptions& input = arguments.input;
+    if (arguments.keepsPartitions && (input.format == "text" || target.partition)) {
+        return context.fail(kUsageError, "--keep-partitions needs JSON input, and a topic without :PARTITION");
+    }
+    if (input.keySeparator && (input.keySeparator->empty() || input.format != "text")) {
         return context.fail(kUsageError,
                             "--key-separator needs at least one character, and applies only to --input text");
     }
@@ -162,17 +185,16 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
         return std::max<int>(status, kDataError);
     }
     if (static_cast<std::size_t>(target.partition.value_or(0)) >= topic->partitions.size()) {
-        return context.fail(kDataError,
-                            fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic->name),
-                                        target.partition.value_or(0), topic->partitions.size()));
+        return context.fail(kDataError, missingPartition(*topic, target.partition.value_or(0)));
     }
     std::uint64_t written = 0;
-    const ProduceOptions options = produceOptions(arguments, target.partition);
+    ProduceOptions options = produceOptions(arguments, target.partition);
+    options.versions = cluster.view().versions;
     TopicProducer producer(cluster.workbench(), *topic, options, [&](const ProducedBatch& batch) {
         written += batch.isWritten() ? batch.count : 0;
         status = std::max(status, reportBatch(context, topic->name, batch));
     });
-    const int inputStatus = produceLines(context, arguments, producer);
+    const int inputStatus = produceLines(context, arguments, *topic, options, producer);
     producer.flush();
     context.remark(fmt::format("{} {} to {}", options.acks == 0 ? "sent" : "wrote",
                                counted(written, "record", "records"), escapedName(topic->name)));
@@ -186,10 +208,10 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     CLI::App* command = app.add_subcommand("produce", "Write the lines of standard input to a topic");
     command->footer(kProduceFooter);
     command->add_option("TOPIC", arguments->topic, "Topic, or TOPIC:PARTITION for one partition")->required();
-    command->add_option("--key-separator", arguments->keySeparator, "Text between key and value; \\t is a tab")
+    command->add_option("--key-separator", arguments->input.keySeparator, "Text between key and value; \\t is a tab")
         ->type_name("TEXT");
     command
-        ->add_option("--header", arguments->headers,
+        ->add_option("--header", arguments->input.headers,
                      "Add this header to every record; KEY alone has a null value (repeatable)")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
@@ -201,10 +223,11 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->check(CLI::IsMember({"all", "-1", "0", "1"}))
         ->type_name("ACKS")
         ->capture_default_str();
-    command->add_option("--input", arguments->input, "Input format")
-        ->check(CLI::IsMember({"text", "json"}))
+    command->add_option("--input", arguments->input.format, "Input format")
+        ->check(CLI::IsMember({"text", "json", "json-text"}))
         ->type_name("FORMAT")
         ->capture_default_str();
+    command->add_flag("--keep-partitions", arguments->keepsPartitions, "Write each JSON record to its \"partition\"");
     command->callback(
         [&context, &action, arguments] { action = [&context, arguments] { return runProduce(context, *arguments); }; });
 }

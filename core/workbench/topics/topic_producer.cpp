@@ -1,49 +1,14 @@
 #include "core/workbench/topics/topic_producer.h"
 
-#include "core/base/base64.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
-#include "core/value/json_text.h"
+#include "core/workbench/topics/detail/partition_queue.h"
 
-#include <QDeadlineTimer>
 #include <QRandomGenerator>
-
-#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
 
 // Half of the brokers' default max.message.bytes. A larger record gets a batch of its own.
 constexpr std::size_t kMaxUnsentBytes = 524'288;
-constexpr unsigned long kLeaderRetryMs = 200;
-
-bool isLeaderError(std::int16_t code) {
-    return code == error_code::kNotLeaderOrFollower || code == error_code::kLeaderNotAvailable ||
-           code == error_code::kUnknownTopicOrPartition;
-}
-
-void readProduceResult(const Result<SendResult>& sent, ProducedBatch& batch) {
-    if (!sent) {
-        batch.failure = sent.error();
-        return;
-    }
-    if (const auto failed = failureOf(*sent->exchange)) {
-        batch.failure = failed->error;
-        return;
-    }
-    if (sent->exchange->noResponseByDesign) {
-        return;
-    }
-    const auto partition = bodyOf(sent->response).find("responses[0].partitionResponses[0]");
-    if (!partition) {
-        batch.failure = {MessageId::Other, {"the Produce response does not list the partition"}, std::nullopt, {}};
-        return;
-    }
-    batch.errorCode = static_cast<std::int16_t>(integerField(*partition, "errorCode", 0));
-    batch.errorMessage = textField(*partition, "errorMessage").value_or("");
-    batch.baseOffset = integerField(*partition, "baseOffset", -1);
-}
 
 }  // namespace
 
@@ -52,62 +17,74 @@ TopicProducer::TopicProducer(Workbench& workbench, const TopicInfo& topic, Produ
     : m_workbench(workbench)
     , m_topic(topic.name)
     , m_partitionCount(static_cast<std::int32_t>(topic.partitions.size()))
-    , m_options(options)
+    , m_options(std::move(options))
     , m_onBatch(std::move(onBatch))
     , m_stickyPartition(QRandomGenerator::global()->bounded(m_partitionCount)) {}
 
+void TopicProducer::start() {
+    m_identity = std::make_shared<const ProducerIdentity>(requestProducerId(m_workbench, m_options));
+    // Without responses, a batch that is too large would be lost unnoticed.
+    if (m_options.acks == 0) {
+        m_maxBatchBytes = requestMaxMessageBytes(m_workbench, m_options, m_topic).value_or(m_maxBatchBytes);
+    }
+}
+
 bool TopicProducer::add(NewRecord record) {
+    return addLine(std::move(record), std::nullopt, 0);
+}
+
+bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line) {
     if (m_hasFailed || (m_pendingBytes + record.maxSize() > kMaxUnsentBytes && !flush())) {
         return false;
     }
+    if (m_identity == nullptr) {
+        start();
+    }
     m_pendingBytes += record.maxSize();
     const std::int32_t byKey = record.key ? partitionOfKey(*record.key, m_partitionCount) : m_stickyPartition;
-    m_pending[m_options.partition.value_or(byKey)].push_back(std::move(record));
+    const std::int32_t index = partition.value_or(m_options.partition.value_or(byKey));
+    auto& queue = m_queues[index];
+    if (queue == nullptr) {
+        queue = std::make_shared<PartitionQueue>(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout);
+    }
+    queue->add(std::move(record), line);
     return true;
 }
 
 bool TopicProducer::flush() {
-    m_stickyPartition = (m_stickyPartition + (m_pending.empty() ? 0 : 1)) % m_partitionCount;
-    const QDeadlineTimer deadline(m_workbench.settings().timeout);
-    while (!m_pending.empty()) {
-        sendPending(!deadline.hasExpired() && !m_hasFailed);
-        if (!m_pending.empty()) {
-            QThread::msleep(kLeaderRetryMs);
-            m_workbench.refresh().waitForFinished();
-        }
+    m_stickyPartition = (m_stickyPartition + (m_pendingBytes == 0 ? 0 : 1)) % m_partitionCount;
+    while (sendPending()) {
     }
     m_pendingBytes = 0;
     return !m_hasFailed;
 }
 
-SendRequest TopicProducer::requestFor(std::int32_t partition) const {
-    std::string name;
-    appendJsonString(name, m_topic);
-    SendRequest request;
-    request.apiKey = api_key::kProduce;
-    request.body = JsonBody{fmt::format(
-        R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{},"partitionData":[{{"index":{},"records":"{}"}}]}}]}})",
-        m_options.acks, std::min<std::int64_t>(m_workbench.settings().timeout.count(), INT32_MAX), name, partition,
-        toBase64(batchOfRecords(m_pending.at(partition), m_options.compression)))};
-    return request;
-}
-
-void TopicProducer::sendPending(bool mayRetry) {
+bool TopicProducer::sendPending() {
     std::map<std::int32_t, QFuture<Result<SendResult>>> sending;
-    for (const auto& [partition, records] : m_pending) {
-        sending.emplace(partition, m_workbench.send(requestFor(partition)));
-    }
-    for (const auto& [partition, future] : sending) {
-        const Result<SendResult> sent = future.result();
-        ProducedBatch batch{partition, m_pending.at(partition).size()};
-        readProduceResult(sent, batch);
-        // An error of send() means that nothing went out: no leader is known, or it cannot be reached.
-        if (!mayRetry || (sent && !isLeaderError(batch.errorCode))) {
-            m_pending.erase(partition);
-            m_hasFailed = m_hasFailed || !batch.isWritten();
-            m_onBatch(batch);
+    for (const auto& [partition, queue] : m_queues) {
+        if (!queue->isEmpty()) {
+            sending.emplace(partition, sendProduce(m_workbench, m_options, m_topic, partition,
+                                                   queue->batch(m_options.compression)));
         }
     }
+    bool needsBackoff = false;
+    for (const auto& [partition, future] : sending) {
+        PartitionQueue& queue = *m_queues.at(partition);
+        const Result<SendResult> sent = future.result();
+        ProducedBatch batch = produceResult(sent, partition);
+        const ProduceStep step = queue.complete(batch, sent.has_value());
+        if (step == ProduceStep::Report) {
+            m_hasFailed = m_hasFailed || !batch.isWritten();
+            m_onBatch(batch);
+        } else if (step == ProduceStep::RenewProducerId) {
+            queue.setIdentity(requestProducerId(m_workbench, m_options));
+        }
+        needsBackoff = needsBackoff || step == ProduceStep::Retry || step == ProduceStep::RenewProducerId;
+    }
+    if (needsBackoff) {
+        backOffAndRefresh(m_workbench);
+    }
+    return !sending.empty();
 }
 
 }  // namespace brokerscope

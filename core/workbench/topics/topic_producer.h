@@ -13,43 +13,57 @@ struct ProduceOptions {
     std::optional<std::int32_t> partition;
     CompressionType compression = CompressionType::None;
     std::int16_t acks = -1;  // as in Produce: -1 all in-sync replicas, 1 the leader, 0 no response
+    std::shared_ptr<const BrokerVersions> versions = {};  // APIs that it lacks are not tried; null: all are
 };
 
-// What became of the records of one partition.
+// What became of one batch.
 struct ProducedBatch {
     std::int32_t partition = 0;
     std::size_t count = 0;
-    std::int64_t baseOffset = -1;  // -1: not written, or acks=0
+    std::int64_t baseOffset = -1;  // -1: not written, or not reported
     std::int16_t errorCode = 0;    // the broker rejected the batch
     std::string errorMessage = {};
-    std::optional<Error> failure = {};  // there is no response: the batch may have been written
+    std::optional<Error> failure = {};  // there is no response
+    // Not empty: an unacknowledged attempt may be in the log, as a duplicate if the batch is written. Gives the reason.
+    std::string uncertainty = {};
+    std::size_t abandoned = 0;    // later records of the partition, which are not sent because this batch failed
+    std::uint64_t firstLine = 0;  // of its first and last record, as given to addLine()
+    std::uint64_t lastLine = 0;
 
     bool isWritten() const { return errorCode == 0 && !failure; }
 };
 
-// Writes records to one topic, in order within each partition. A batch that finds no leader is sent again until the
-// workbench's timeout; one without a response is not, so nothing is written twice. Blocks the workbench's own thread,
-// the only one that may call it.
+class PartitionQueue;
+struct ProducerIdentity;
+
+// Writes records to one topic, in order within each partition, and idempotently if acks is -1 and the cluster grants a
+// producer id. Transient failures are retried for the workbench's timeout, and a batch that is too large is split.
+// Blocks the workbench's own thread, the only one that may call it.
 class TopicProducer {
 public:
     // Borrows the workbench. `topic` has partitions, and that of the options among them.
     TopicProducer(Workbench& workbench, const TopicInfo& topic, ProduceOptions options,
                   std::function<void(const ProducedBatch&)> onBatch);
 
-    // Both return false once a batch has failed; nothing is sent after that.
+    // All return false once a batch has failed; no record is accepted after that.
     bool add(NewRecord record);
+    // `partition` exists and overrides the options. `line` identifies the record in ProducedBatch.
+    bool addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line);
     bool flush();
 
 private:
-    SendRequest requestFor(std::int32_t partition) const;
-    void sendPending(bool mayRetry);
+    void start();
+    // One batch of each partition. False: there was none.
+    bool sendPending();
 
     Workbench& m_workbench;
     std::string m_topic;
     std::int32_t m_partitionCount;
     ProduceOptions m_options;
     std::function<void(const ProducedBatch&)> m_onBatch;
-    std::map<std::int32_t, std::vector<NewRecord>> m_pending;
+    std::shared_ptr<const ProducerIdentity> m_identity;  // null before the first record
+    std::size_t m_maxBatchBytes = SIZE_MAX;
+    std::map<std::int32_t, std::shared_ptr<PartitionQueue>> m_queues;
     std::size_t m_pendingBytes = 0;
     std::int32_t m_stickyPartition;
     bool m_hasFailed = false;

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "app/cli/messages/line_reader.h"
+#include "app/cli/support/command_context.h"
+#include "core/records/record_json.h"
+#include "core/text/bom_decoder.h"
+
+namespace brokerscope {
+
+struct ProduceInputOptions {
+    std::string format = "text";  // or "json", "json-text"
+    std::optional<std::string> keySeparator;
+    std::vector<std::string> headers;  // KEY=VALUE or KEY, added to every record
+};
+
+// Reads the records of `produce` from standard input, and warns of lines that may be meant otherwise. Borrows the
+// context.
+class ProduceInput {
+public:
+    // `onIdle` is called before a read that may block.
+    ProduceInput(const CommandContext& context, ProduceInputOptions options, std::function<void()> onIdle);
+    ProduceInput(const ProduceInput&) = delete;
+    ProduceInput& operator=(const ProduceInput&) = delete;
+
+    // The next record, or why its line is invalid. Nothing: the end of the input.
+    std::optional<Result<RecordLine>> next();
+    std::uint64_t lineNumber() const { return m_lineNumber; }  // of that record, from 1
+    void warn(std::string_view text) const;                    // about that line, also with --quiet
+
+private:
+    Result<RecordLine> parse(std::string_view line);
+    RecordLine parseText(std::string_view line) const;
+    Result<RecordLine> parseJsonLine(std::string_view line);
+
+    const CommandContext& m_context;
+    ProduceInputOptions m_options;
+    BomDecoder m_decoder;
+    LineReader m_lines;
+    std::uint64_t m_lineNumber = 0;
+    bool m_hasWarnedOfBase64 = false;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "core/workbench/topics/detail/producer_requests.h"
+
+#include <QDeadlineTimer>
+
+namespace brokerscope {
+
+enum class ProduceStep : std::uint8_t {
+    Report,          // the batch is written or has failed, and has left the queue
+    Resend,          // at once: the batch has changed
+    Retry,           // after a backoff, with fresh metadata
+    RenewProducerId  // setIdentity(), then retry
+};
+
+// The unacknowledged records of one partition, and what follows each attempt to write them. One batch is in flight at a
+// time, so a retry has the sequence numbers of the attempt before it, and the broker drops it if it has both. No I/O.
+class PartitionQueue {
+public:
+    // A batch is retried for `retryTimeout` from its first failure.
+    PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBytes, std::chrono::milliseconds retryTimeout);
+
+    // Not between two attempts of a batch.
+    void add(NewRecord record, std::uint64_t line);
+    bool isEmpty() const { return m_records.empty(); }
+    void setIdentity(ProducerIdentity identity);
+
+    // The next attempt: as many records as fit, and at least one. The queue is not empty.
+    ByteBuffer batch(CompressionType compression);
+    // Takes that attempt's result, and fills it in for Report. A failure empties the queue.
+    ProduceStep complete(ProducedBatch& result, bool wasSent);
+
+private:
+    bool mayRetry();
+    void finish(ProducedBatch& result);
+
+    ProducerIdentity m_identity;  // with the sequence number of the first record
+    std::size_t m_maxBatchBytes;
+    std::chrono::milliseconds m_retryTimeout;
+    std::optional<QDeadlineTimer> m_retryDeadline;
+    std::vector<NewRecord> m_records;
+    std::vector<std::uint64_t> m_lines;
+    std::size_t m_batchCount = 0;
+    std::size_t m_batchBytes = 0;  // an upper bound, before compression
+    // The first records may be in the log already: how many, why, and under which producer id.
+    std::size_t m_uncertainCount = 0;
+    std::string m_uncertainCause;
+    std::int64_t m_uncertainProducerId = -1;
+};
+
+}  // namespace brokerscope
