@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
+#include "core/cluster/fetch_options.h"
 #include "core/schema/schema_registry.h"
 #include "core/security/connection_step.h"
 #include "core/topology/address_mapping.h"
@@ -38,6 +39,8 @@ struct ClusterSettings {
     std::shared_ptr<ClusterIdentity> identity = {};
     // Called in the network thread, repeatedly, while an advertised address that has never worked is still being tried.
     std::function<void(const Endpoint&, const Error&)> onUnusableBroker = {};
+    // For views of ordinary topics; Workbench::fetch() follows its own options.
+    IsolationLevel isolation = IsolationLevel::ReadUncommitted;
 };
 
 }  // namespace brokerscope

@@ -7,6 +7,7 @@
 #include "core/collections/text_place.h"
 #include "core/security/client_config.h"
 #include "core/workbench/client_settings.h"
+#include "core/workbench/isolation_setting.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -162,7 +163,12 @@ Result<ClusterSettings> Profile::clusterSettings() const {
     if (!security) {
         return tl::unexpected(security.error());
     }
+    const auto isolation = isolationSetting(*client);
+    if (!isolation) {
+        return tl::unexpected(isolation.error());
+    }
     ClusterSettings settings;
+    settings.isolation = *isolation;
     settings.bootstrap = std::move(*addresses);
     settings.security = *security;
     settings.readOnly = readOnly;

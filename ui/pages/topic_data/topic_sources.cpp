@@ -53,6 +53,10 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
     options.value = start.value;
     options.follow = start.follow;
     options.isInternal = true;
+    // The state of an internal topic includes its open transactions.
+    if (internalTopicOf(context.registry(), options.topic).empty()) {
+        options.isolation = workbench.settings().isolation;
+    }
     return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)));
 }
 
