@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/codec/frame_walk.h"
-#include "core/codec/response_variant.h"
+#include "core/codec/detail/response_variant.h"
 
 namespace brokerscope {
 

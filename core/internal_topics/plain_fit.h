@@ -1,4 +1,4 @@
 #pragma once
 
 // The released include path of fitsPlainly().
-#include "core/codec/plain_fit.h"
+#include "core/codec/detail/plain_fit.h"

@@ -2,7 +2,7 @@
 
 #include "core/base/uuid.h"
 #include "core/codec/byte_reader.h"
-#include "core/codec/plain_fit.h"
+#include "core/codec/detail/plain_fit.h"
 #include "core/schema/overlays.h"
 #include "core/value/value_tree.h"
 

@@ -7,7 +7,7 @@
 #include "core/collections/text_place.h"
 #include "core/security/client_config.h"
 #include "core/workbench/client_settings.h"
-#include "core/workbench/isolation_setting.h"
+#include "core/workbench/detail/isolation_setting.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -2,7 +2,7 @@
 #include "core/records/record_json.h"
 #include "core/records/record_reader.h"
 #include "core/schema/schema_registry.h"
-#include "core/text/bom_decoder.h"
+#include "core/text/detail/bom_decoder.h"
 #include "core/text/record_format.h"
 
 #include <cstdlib>

@@ -4,7 +4,7 @@
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
-#include "core/workbench/isolation_setting.h"
+#include "core/workbench/detail/isolation_setting.h"
 
 #include <CLI/CLI.hpp>
 

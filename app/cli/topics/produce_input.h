@@ -3,7 +3,7 @@
 #include "app/cli/messages/line_reader.h"
 #include "app/cli/support/command_context.h"
 #include "core/records/record_json.h"
-#include "core/text/bom_decoder.h"
+#include "core/text/detail/bom_decoder.h"
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
-#include "core/codec/response_variant.h"
+#include "core/codec/detail/response_variant.h"
 
-#include "core/codec/plain_fit.h"
+#include "core/codec/detail/plain_fit.h"
 
 namespace brokerscope {
 

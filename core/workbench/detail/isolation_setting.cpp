@@ -1,4 +1,4 @@
-#include "core/workbench/isolation_setting.h"
+#include "core/workbench/detail/isolation_setting.h"
 
 #include <QByteArray>
 

@@ -1,4 +1,4 @@
-#include "core/codec/plain_fit.h"
+#include "core/codec/detail/plain_fit.h"
 
 #include "core/codec/null_sink.h"
 #include "core/codec/walk.h"
