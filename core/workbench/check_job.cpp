@@ -1,6 +1,7 @@
 #include "core/workbench/check_job.h"
 
 #include "core/schema/api_keys.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/topology/own_versions.h"
 #include "core/topology/release_guess.h"
 #include "core/workbench/check_verdict.h"
@@ -53,7 +54,8 @@ void CheckJob::run() {
         if (self->m_session.view().snapshot == nullptr) {
             self->m_options.address = *endpoint;
         }
-        self->m_session.pool()->prepare(*endpoint, [self](const PreparedResult& result) { self->prepared(result); });
+        self->m_session.poolForAddress(*endpoint)->prepare(
+            *endpoint, [self](const PreparedResult& result) { self->prepared(result); });
     };
     if (m_options.address) {
         prepare(*m_options.address);
@@ -243,6 +245,12 @@ std::chrono::milliseconds CheckJob::patienceLeft() const {
 }
 
 void CheckJob::sent(const Item& item, Result<SendResult> result) {
+    // The broker is not to blame for a request that cannot reach it.
+    const auto& cluster = m_session.settings().identity;
+    if (!result && cluster != nullptr && (isMismatch(result.error()) || cluster->isEveryBrokerUnusable())) {
+        fail(result.error());
+        return;
+    }
     const MinimalRequest* row = rowOf(item);
     const std::vector<ExpectedOutcome> possible = possibleFor(row);
     const bool isLeftOut = !result && (result.error().id == MessageId::ReadOnlyRefused ||

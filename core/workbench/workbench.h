@@ -86,7 +86,7 @@ public:
     QFuture<Result<FoundTarget>> findTarget(SendRequest request);
 
     // One result a version, in order of API key and version, each as soon as it is there (resultAt waits for it). An
-    // error is the only result and says why nothing could be checked: no broker, no connection, nothing listed. Skips
+    // error is the last result and says why no more can be checked: no usable broker, nothing listed. Skips
     // what the options and read-only mode leave out.
     QFuture<Result<CheckOutcome>> check(CheckOptions options);
 

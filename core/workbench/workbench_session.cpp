@@ -185,8 +185,18 @@ std::shared_ptr<LookUpJob> WorkbenchSession::startLooking(const Found& found) {
 
 std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
     const auto job = startLooking(found);
+    // A cluster outlives its bootstrap servers. The other brokers stand in where they can be verified.
+    std::vector<Endpoint> addresses = m_settings.bootstrap;
+    if (const auto& known = m_view.snapshot;
+        known != nullptr && known->brokers.size() > 1 && !known->clusterId.empty()) {
+        for (const BrokerInfo& broker : known->brokers) {
+            if (!broker.fenced && std::ranges::count(addresses, broker.endpoint) == 0) {
+                addresses.push_back(broker.endpoint);
+            }
+        }
+    }
     const auto flow =
-        std::make_shared<BootstrapFlow>(registry(), m_settings.schemas, m_settings.limits, m_settings.bootstrap,
+        std::make_shared<BootstrapFlow>(registry(), m_settings.schemas, m_settings.limits, std::move(addresses),
                                         m_settings.security ? &m_settings.security->settings() : nullptr);
     runFlow(*m_pool, registry(), m_settings, flow, [this, job, flow] {
         if (job->isOver()) {

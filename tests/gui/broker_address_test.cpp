@@ -4,8 +4,11 @@
 #include "ui/pages/groups/groups_page.h"
 #include "ui/shell/broker_address_bar.h"
 #include "ui/shell/connection_monitor.h"
+#include "ui/shell/profiles_dialog.h"
 
+#include <QLineEdit>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 
 #include <gmock/gmock.h>
 
@@ -66,6 +69,24 @@ TEST_F(BrokerAddress, ThatIsUnreachableIsReplacedInOneClick) {
     QTcpSocket reserved;
     ASSERT_TRUE(reserved.bind(QHostAddress(QHostAddress::LocalHost)));
     expectOneClickFixes(reserved.localPort(), "is reachable, but broker 1 advertises");
+}
+
+TEST_F(BrokerAddress, AProfileStoresItsSocks5ProxyWithoutThePassword) {
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("profiles.json"));
+    ProfilesDialog dialog(file, QStringLiteral("broker.invalid:9092"));
+    for (QLineEdit* edit : dialog.findChildren<QLineEdit*>()) {
+        if (edit->accessibleName() == u"Name" || edit->accessibleName() == u"SOCKS5 proxy") {
+            edit->setText(QStringLiteral("me@bastion.invalid:1080"));
+        }
+    }
+    ASSERT_TRUE(clickLast(dialog, QStringLiteral("Save")));
+    Profile saved = loadProfiles(file).value().at(0);
+    EXPECT_EQ(saved.secrets, QStringList{kSocks5PasswordKey});
+    saved.secretValues.insert(kSocks5PasswordKey, QStringLiteral("made-up"));
+    const Socks5Proxy proxy = saved.clusterSettings().value().socks5.value();
+    EXPECT_EQ(proxy.toString(), "me@bastion.invalid:1080");
+    EXPECT_EQ(proxy.password, "made-up");
 }
 
 }  // namespace

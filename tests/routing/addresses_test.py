@@ -3,11 +3,12 @@
 
 import json
 import socket
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-from bscope import Follower, Proxy, bscope, diagnose, objects
+from bscope import Follower, Proxy, bscope, command, diagnose, objects
 from fake_cluster import OFFSETS, FakeCluster, Partition
 from forwarders import PortForward, Socks5
 
@@ -22,6 +23,7 @@ class Cluster(FakeCluster):
         self.id, self.offsets_factor = cluster_id, 1
         self.advertised = {}  # node: (host, port)
         self.apis |= {"ApiVersions": (18, 0, 5), "Metadata": (3, 0, 13), "DescribeConfigs": (32, 1, 4)}
+        self.apis |= {"Produce": (0, 3, 9), "InitProducerId": (22, 0, 4)}
         self.topics = {"t": [Partition(leader=brokers)], OFFSETS: [Partition(leader=brokers)]}
         self.groups = {"g": (brokers, {})}
 
@@ -45,6 +47,12 @@ class Cluster(FakeCluster):
     def FindCoordinator(self, request):
         return self.advertise(super().FindCoordinator(request))
 
+    def InitProducerId(self, request):
+        return {"producerId": 1}
+
+    def Produce(self, request):
+        return {"responses": [{"name": "t", "partitionResponses": [{"index": 0}]}]}
+
     def DescribeConfigs(self, request):
         return {"results": [{"configs": [{"name": "offsets.topic.replication.factor", "value": str(self.offsets_factor)}]}]}
 
@@ -67,8 +75,8 @@ class Addresses(unittest.TestCase):
         remote, local = self.cluster("remote-id", 2), self.cluster("local-id")
         remote.advertised[2] = local.at(1)
         commands = "topics,fetch t,fetch t --follow,groups list,groups describe g,groups watch,offsets,versions"
-        for command in (*commands.split(","), "send ListGroups --target 2", "send ListGroups --target 2 --no-negotiation"):
-            self.expect(3, bscope("-b", remote.address, *NO_TIMEOUT, *command.split()), "remote-id", "local-id")
+        for words in (*commands.split(","), "send ListGroups --target 2", "send ListGroups --target 2 --no-negotiation"):
+            self.expect(3, bscope("-b", remote.address, *NO_TIMEOUT, *words.split()), "remote-id", "local-id")
         self.assertEqual(local.used(), set())
 
     def test_another_broker_is_refused_with_both_ids(self):
@@ -145,9 +153,31 @@ class Addresses(unittest.TestCase):
         for brokers in (1, 3):
             cluster = self.cluster("id", brokers)
             cluster.advertised = {node: self.closed_address() for node in cluster.servers}
-            for command in ("topics", "fetch t", "groups list", "groups describe g", "groups watch", "offsets"):
-                result = bscope("-b", cluster.address, *NO_TIMEOUT, *command.split())
+            for words in ("topics", "fetch t", "groups list", "groups describe g", "groups watch", "offsets"):
+                result = bscope("-b", cluster.address, *NO_TIMEOUT, *words.split())
                 self.expect(3, result, f"{cluster.address} is reachable, but broker", "advertised.listeners", "--resolve")
+            producer = self.producer(cluster.address)
+            self.assertIn("advertised.listeners", producer.communicate("a\n", 120)[1])
+            self.assertEqual(producer.returncode, 3)
+
+    def producer(self, address):
+        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        arguments = command("-b", address, *NO_TIMEOUT, "produce", "t", "--yes", "--format", "json")
+        process = subprocess.Popen(arguments, text=True, **pipes)
+        self.addCleanup(process.kill)
+        return process
+
+    def test_a_producer_outlives_its_bootstrap_server(self):
+        cluster = self.cluster("id", 2)
+        forward = self.enterContext(PortForward(cluster.port(2)))
+        cluster.advertised[2] = forward.server_address
+        producer = self.producer(forward.address)
+        print("a", file=producer.stdin, flush=True)
+        self.assertIn("t", producer.stdout.readline())
+        cluster.topics["t"][0].leader = 1
+        forward.switch_to(self.closed_address()[1])
+        producer.communicate("b\n", 120)
+        self.assertEqual((producer.returncode, cluster.count("Produce", 1)), (0, 1))
 
     def test_one_unreachable_broker_is_explained_while_a_failover_is_awaited(self):
         cluster = self.cluster("id", 2)

@@ -1,5 +1,6 @@
 #include "core/workbench/topics/topic_producer.h"
 
+#include "core/topology/detail/cluster_identity.h"
 #include "core/workbench/topics/detail/partition_queue.h"
 
 #include <QRandomGenerator>
@@ -9,6 +10,15 @@ namespace {
 
 // Half of the brokers' default max.message.bytes. A larger record gets a batch of its own.
 constexpr std::size_t kMaxUnsentBytes = 524'288;
+
+bool mayFailOver(Workbench& workbench) {
+    const auto& cluster = workbench.settings().identity;
+    if (cluster == nullptr || cluster->problems().empty()) {
+        return true;
+    }
+    workbench.brokerVersions();  // tries the other addresses, for the next call
+    return !cluster->isEveryBrokerUnusable();
+}
 
 }  // namespace
 
@@ -72,6 +82,9 @@ bool TopicProducer::sendPending() {
         PartitionQueue& queue = *m_queues.at(partition);
         const Result<SendResult> sent = future.result();
         ProducedBatch batch = produceResult(sent, partition);
+        if (!sent && !mayFailOver(m_workbench)) {
+            queue.stopRetrying();
+        }
         const ProduceStep step = queue.complete(batch, sent.has_value());
         if (step == ProduceStep::Report) {
             m_hasFailed = m_hasFailed || !batch.isWritten();

@@ -10,6 +10,7 @@
 #include "core/schema/error_codes.h"
 #include "core/schema/overlays.h"
 #include "core/text/request_commands.h"
+#include "core/topology/detail/cluster_identity.h"
 #include "core/topology/node_values.h"
 #include "core/value/draft_json.h"
 #include "core/value/overlay_values.h"
@@ -52,7 +53,11 @@ CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedReque
         place.keepsCorrelationId = !std::holds_alternative<std::monostate>(request.header->root.fields[id->index]);
     }
     for (const auto& [from, to] : settings.resolve) {
-        place.options.insert(place.options.end(), {"--resolve", from.toString() + '=' + to.toString()});
+        place.options.insert(place.options.end(), {"--resolve", addressMappingText(from, to)});
+    }
+    if (const auto& proxy = settings.socks5) {
+        const std::string login = proxy->user.empty() ? "" : proxy->user + ":PASSWORD@";
+        place.options.insert(place.options.end(), {"--socks5", login + proxy->address.toString()});
     }
     // The settings themselves may hold secrets.
     if (settings.security != nullptr) {
@@ -62,6 +67,12 @@ CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedReque
         place.options.emplace_back("--read-only");
     }
     return place;
+}
+
+// Other tools know no mapping or proxy, and would follow an advertised address into another cluster.
+bool isReachedDirectly(const ClusterSettings& settings) {
+    return settings.resolve.empty() && !settings.socks5 &&
+           (!settings.identity || settings.identity->problems().empty());
 }
 
 bool hasVariables(const std::string& json) {
@@ -192,7 +203,8 @@ void RequestTools::fillCopies(QMenu& menu) {
     }
     if (frame->bytes->size() <= kLargestCommandFrame) {
         const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_page.composed());
-        std::vector<std::string> commands = toolCommands(frame, place);
+        auto commands =
+            isReachedDirectly(m_workbench.settings()) ? toolCommands(frame, place) : std::vector<std::string>();
         commands.insert(commands.begin(), bscopeCommand(frame, place));
         for (const std::string& command : commands) {
             const QString line = QString::fromStdString(command);

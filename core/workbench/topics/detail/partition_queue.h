@@ -24,6 +24,7 @@ public:
     void add(NewRecord record, std::uint64_t line);
     bool isEmpty() const { return m_records.empty(); }
     void setIdentity(ProducerIdentity identity);
+    void stopRetrying() { m_retryDeadline.emplace(0); }  // the present batch
 
     // The next attempt: as many records as fit, and at least one. The queue is not empty.
     ByteBuffer batch(CompressionType compression);
