@@ -14,6 +14,6 @@ add_executable(
   stored_settings.h)
 set_target_properties(brokerscope PROPERTIES AUTOMOC ON WIN32_EXECUTABLE ON)
 target_compile_definitions(brokerscope PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(brokerscope PRIVATE ui_shell core_workbench brokerscope_qt_config)
+target_link_libraries(brokerscope PRIVATE ui_pictures ui_shell core_workbench brokerscope_qt_config)
 brokerscope_program(brokerscope DESCRIPTION Brokerscope)
 brokerscope_system_sources(desktop.cpp)

@@ -5,9 +5,9 @@
 #include "app/gui/platform_remarks.h"
 #include "app/gui/stored_settings.h"
 #include "core/workbench/connecting/profile_import.h"
+#include "ui/pictures/picture_tour.h"
 #include "ui/shell/first_steps.h"
 #include "ui/shell/main_window.h"
-#include "ui/shell/picture_tour.h"
 #include "ui/shell/window_messages.h"
 #include "ui/shell/window_set.h"
 

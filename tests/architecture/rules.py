@@ -48,8 +48,9 @@ MAY_INCLUDE = {
     "ui/inspector": (OFFLINE + ["ui/models", "ui/selection", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
     "ui/pages": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES, WIDGETS),
     "ui/shell": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES + ["ui/pages"], WIDGETS),
+    "ui/pictures": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES + ["ui/pages", "ui/shell"], WIDGETS),
     "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore", "archive"]),
-    "app/gui": (["core/workbench", "ui/shell"], WIDGETS),
+    "app/gui": (["core/workbench", "ui/shell", "ui/pictures"], WIDGETS),
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {

@@ -15,4 +15,4 @@ endforeach()
 set_tests_properties(${preset}/gui:start-kafka PROPERTIES FIXTURES_SETUP gui-kafka)
 set_tests_properties(${preset}/gui:stop-kafka PROPERTIES FIXTURES_CLEANUP gui-kafka)
 
-brokerscope_test(FOLDER gui QT PCH brokerscope_widget_test_pch LINKS ui_shell Qt6::Test LABELS kafka FIXTURES gui-kafka ENVIRONMENT ${environment})
+brokerscope_test(FOLDER gui QT PCH brokerscope_widget_test_pch LINKS ui_pictures Qt6::Test LABELS kafka FIXTURES gui-kafka ENVIRONMENT ${environment})

@@ -1,4 +1,4 @@
-#include "ui/shell/cut_texts.h"
+#include "ui/pictures/cut_texts.h"
 
 #include <QHeaderView>
 #include <QLabel>

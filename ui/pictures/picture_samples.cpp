@@ -1,4 +1,4 @@
-#include "ui/shell/picture_samples.h"
+#include "ui/pictures/picture_samples.h"
 
 #include "core/exchange/recording_writer.h"
 #include "core/records/batch_iterator.h"

@@ -1,4 +1,4 @@
-#include "ui/shell/picture_tour.h"
+#include "ui/pictures/picture_tour.h"
 
 #include "core/schema/api_keys.h"
 #include "ui/forms/draft_form.h"
@@ -31,7 +31,7 @@
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
-#include "ui/shell/cut_texts.h"
+#include "ui/pictures/cut_texts.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"

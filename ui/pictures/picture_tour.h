@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/inspector/comparison_view.h"
-#include "ui/shell/picture_samples.h"
+#include "ui/pictures/picture_samples.h"
 #include "ui/style/theme.h"
 
 #include <QObject>

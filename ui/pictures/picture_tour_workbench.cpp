@@ -1,4 +1,4 @@
-#include "ui/shell/picture_tour.h"
+#include "ui/pictures/picture_tour.h"
 
 #include "core/collections/collection_template.h"
 #include "core/schema/api_keys.h"

@@ -1,0 +1,1 @@
+brokerscope_ui_library(FOLDER ui/pictures LINKS ui_shell)
