@@ -10,7 +10,7 @@ case ${1:-} in
   --seconds) seconds=${2:?--seconds needs a value}; shift 2 ;;
 esac
 targets=("$@")
-[ $# -gt 0 ] || mapfile -t targets < <(ls tests/fuzz/corpus)
+[ $# -gt 0 ] || mapfile -t targets < <(basename -s .tar.xz tests/fuzz/corpus/*)
 
 scripts/install.sh build test >&2
 cmake --preset asan -B build/fuzz >/dev/null
@@ -18,16 +18,18 @@ cmake --build build/fuzz --target "${targets[@]/#/fuzz_}" >&2
 mkdir -p build/fuzz/failures
 
 fuzz() {
-  local target=$1 found=build/fuzz/found/$1 log=build/fuzz/$1.log
+  local target=$1 corpus=build/fuzz/corpus/$1 found=build/fuzz/found/$1 log=build/fuzz/$1.log
   local run=("build/fuzz/tests/fuzz/fuzz_$target" -timeout=30 -rss_limit_mb=2048 "-artifact_prefix=build/fuzz/failures/$target-")
   mkdir -p "$found"
-  if ! "${run[@]}" -max_len=65536 "-max_total_time=$seconds" "$found" "tests/fuzz/corpus/$target" >"$log" 2>&1; then
+  tests/fuzz/corpus.sh unpack "$target" "$corpus" || return 1
+  if ! "${run[@]}" -max_len=65536 "-max_total_time=$seconds" "$found" "$corpus" >"$log" 2>&1; then
     echo "$target: FAILED, see $log"
     return 1
   fi
   # Small inputs, and new edges only: every test run replays the corpus.
   find "$found" -size +4k -type f -delete
-  "${run[@]}" -merge=1 -use_counters=0 "tests/fuzz/corpus/$target" "$found" >>"$log" 2>&1
+  "${run[@]}" -merge=1 -use_counters=0 "$corpus" "$found" >>"$log" 2>&1
+  tests/fuzz/corpus.sh pack "$target" "$corpus" || return 1
   echo "$target: $(grep -a '^Done' "$log" | head -n 1); $(grep -ao '[0-9]* new files' "$log" | tail -n 1)"
 }
 export -f fuzz

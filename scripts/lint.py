@@ -44,7 +44,7 @@ class Tree:
 def walk(root: Path) -> Iterator[Path]:
     for folder, subfolders, names in os.walk(root):
         relative = Path(folder).relative_to(root)
-        if "CMakeCache.txt" in names or relative == Path("build") or relative == Path("tests/fuzz/corpus"):
+        if "CMakeCache.txt" in names or relative == Path("build"):
             subfolders.clear()
             continue
         subfolders[:] = [name for name in subfolders if name == ".ci" or not name.startswith(".")]

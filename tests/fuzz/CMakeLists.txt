@@ -3,8 +3,8 @@ if(NOT BROKERSCOPE_FUZZ)
 endif()
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
-# brokerscope_fuzz(NAME message LINKS <targets>): tests/fuzz/<name>_fuzz.cpp replays tests/fuzz/corpus/<name>. With BROKERSCOPE_FUZZ_COVERAGE it
-# goes on to fuzz for a few seconds.
+# brokerscope_fuzz(NAME message LINKS <targets>): tests/fuzz/<name>_fuzz.cpp replays tests/fuzz/corpus/<name>.tar.xz. With
+# BROKERSCOPE_FUZZ_COVERAGE it goes on to fuzz for a few seconds.
 function(brokerscope_fuzz)
   cmake_parse_arguments(arg "" "NAME" "LINKS" ${ARGN})
   set(target fuzz_${arg_NAME})
@@ -14,10 +14,12 @@ function(brokerscope_fuzz)
   target_precompile_headers(${target} REUSE_FROM brokerscope_pch)
   target_link_options(${target} PRIVATE -fsanitize=fuzzer)
   set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${arg_NAME})
-  file(MAKE_DIRECTORY ${found})
+  set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${arg_NAME}.tar.xz)
+  file(ARCHIVE_EXTRACT INPUT ${corpus} DESTINATION ${found})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${corpus})
   add_test(NAME ${preset}/fuzz:${arg_NAME}
            COMMAND ${target} $<IF:$<BOOL:${BROKERSCOPE_FUZZ_COVERAGE}>,-max_total_time=4,-runs=0> -timeout=10 -rss_limit_mb=2048
-                   -max_len=65536 -print_final_stats=1 ${found} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${arg_NAME})
+                   -max_len=65536 -print_final_stats=1 ${found})
   set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 120)
 endfunction()
 

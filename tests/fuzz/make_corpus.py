@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 ROOT = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else ".")
-CORPUS = ROOT / "tests/fuzz/corpus"
+CORPUS = ROOT / "build/fuzz/seeds"
 # Worked examples: ApiVersions v2, v3, too new, with an unknown tag; JoinGroup; ConsumerGroupHeartbeat; answers.
 FRAMES = """0000000d00120002000000010003753033
 0000001b0012000300000002000375303300087530332d61707004312e3000
@@ -532,3 +532,5 @@ def collections():
 
 
 collections()
+for seeds in CORPUS.iterdir():
+    subprocess.run([ROOT / "tests/fuzz/corpus.sh", "pack", seeds.name, seeds], check=True)

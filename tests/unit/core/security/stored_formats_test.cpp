@@ -9,18 +9,18 @@
 namespace brokerscope {
 namespace {
 
-std::string corpusPath(const std::string& name) {
-    return BROKERSCOPE_SOURCE_DIR "/tests/fuzz/corpus/" + name;
+std::string storedFilePath(const std::string& name) {
+    return BROKERSCOPE_SOURCE_DIR "/tests/unit/core/security/data/" + name;
 }
 
 TEST(JavaKeyStore, ATruststoreNeedsNoPasswordButNotAWrongOne) {
-    const std::string path = corpusPath("java_key_store/truststore");
+    const std::string path = storedFilePath("truststore");
     EXPECT_EQ(loadKeyStore({path, "", ""}).value().certificates.at(0).subject(), "CN=Test Root CA");
     EXPECT_EQ(loadKeyStore({path, "", "wrong"}).error().code(), "STORE_PASSWORD");
 }
 
 TEST(JavaKeyStore, TheKeyHasItsOwnPassword) {
-    const StoreSource source{corpusPath("java_key_store/keystore"), "", "store-secret"};
+    const StoreSource source{storedFilePath("keystore"), "", "store-secret"};
     const KeyStore store = loadKeyStore(source, "key-secret").value();
     EXPECT_NE(store.key, nullptr);
     ASSERT_EQ(store.certificates.size(), 2U);
@@ -30,7 +30,7 @@ TEST(JavaKeyStore, TheKeyHasItsOwnPassword) {
 
 // The application data of both directions, each byte fed alone, or the problem.
 std::string decryptedConversation(const std::string& name, bool damagesTheEnd) {
-    std::string file = readSecurityFile(corpusPath("tls_records/" + name)).value();
+    std::string file = readSecurityFile(storedFilePath(name)).value();
     file.back() = static_cast<char>(file.back() ^ (damagesTheEnd ? 1 : 0));
     ByteCursor cursor(asBytes(file));
     KeyLog keys;

@@ -235,7 +235,7 @@ QString captureData(const char* name) {
 
 TEST_F(FilesPageTest, AnArchiveIsListedAndItsSegmentShown) {
     QSignalSpy segments(&page, &FilesPage::segmentsListed);
-    page.open({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/fuzz/corpus/archive/logdir.tar.gz")});
+    page.open({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/unit/ui/pages/files/logdir.tar.gz")});
     ASSERT_TRUE(QTest::qWaitFor([&] { return page.view().batches().rowCount() > 0; }));
     EXPECT_EQ(page.shownName(), QStringLiteral("__consumer_offsets-7/00000000000000000000.log"));
     EXPECT_EQ(segments.count(), 1);
