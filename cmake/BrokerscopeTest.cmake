@@ -1,4 +1,9 @@
-find_package(GTest REQUIRED)
+set(BROKERSCOPE_GTEST_SOURCE "" CACHE PATH "Build GoogleTest from this folder, for another standard library than the system's")
+if(BROKERSCOPE_GTEST_SOURCE)
+  add_subdirectory(${BROKERSCOPE_GTEST_SOURCE} ${CMAKE_BINARY_DIR}/googletest EXCLUDE_FROM_ALL SYSTEM)
+else()
+  find_package(GTest REQUIRED)
+endif()
 include(GoogleTest)
 
 # Precompiled headers of the tests. Qt has its users compiled as position independent code (-fPIC), as a library is; a compiler takes a

@@ -45,7 +45,9 @@ def compiler(target: str) -> list[str]:
     if not python.exists():
         subprocess.run([sys.executable, "-m", "venv", OUTPUT / "venv"], check=True)
     subprocess.run([python, "-m", "pip", "install", "--quiet", ZIG], check=True)
-    return [str(python), "-m", "ziglang", "c++", "-target", "aarch64-macos", "-O0", "-g0", "-c", "-o", os.devnull]
+    # As in Microsoft's library, these iterators are no pointers.
+    wrapped = [f"-D_LIBCPP_ABI_USE_WRAP_ITER_IN_STD_{name}" for name in ("ARRAY", "STRING_VIEW")]
+    return [str(python), "-m", "ziglang", "c++", "-target", "aarch64-macos.14.4", *wrapped, "-O0", "-g0", "-c", "-o", os.devnull]
 
 
 def units() -> list[Path]:

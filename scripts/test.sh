@@ -9,7 +9,7 @@ Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
 
   --quick         the dev build alone, without sanitizers and fuzz corpora
   --full          also fuzzing, the core's tests without sanitizers, the group scenarios on Kafka 3.9.2,
-                  the build without Qt, and the compile checks for macOS and mingw
+                  the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)
   --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
 With CI=true in the environment a test that cannot run, for want of Kafka, a compiler or a font, is a failure.
@@ -116,6 +116,10 @@ extra='' left_out=full dev_options=()
 export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka secure test
 [ $full = 0 ] || bash scripts/install.sh windows
+if [ $full = 1 ] && ! command -v micromamba >/dev/null; then
+  lacking "micromamba is missing: the builds with the newest compiler and libraries need it."
+  left_out+='|conda'
+fi
 fetch_kafka
 fetch_linters
 build_extra

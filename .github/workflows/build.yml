@@ -43,6 +43,7 @@ jobs:
         with:
           repository: microsoft/vcpkg
           path: build/vcpkg
+          fetch-depth: 0  # the baseline of vcpkg.json is an older commit
       - uses: actions/cache@v4
         with:
           path: build/vcpkg-cache

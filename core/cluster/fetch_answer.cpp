@@ -77,9 +77,8 @@ public:
     }
     void nullStruct(const FieldLayout*, std::uint32_t, std::uint8_t) {}
     void beginArray(const FieldLayout* field, std::uint32_t, std::uint8_t, std::int64_t) {
-        const auto* const row = std::find_if(kArrays.begin(), kArrays.end(), [field](const ArrayRow& known) {
-            return known.name == field->spec->jsonName;
-        });
+        const auto row = std::find_if(kArrays.begin(), kArrays.end(),
+                                      [field](const ArrayRow& known) { return known.name == field->spec->jsonName; });
         m_levels.push_back(row != kArrays.end() ? row->level : Level::Other);
     }
     void beginElement(std::uint32_t) {

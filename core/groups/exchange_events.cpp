@@ -28,7 +28,7 @@ constexpr std::array<std::pair<std::int16_t, ClassicStep>, 4> kClassicApis{{
 }};
 
 ClassicStep classicStepOf(std::int16_t apiKey) {
-    const auto* const found = std::ranges::find(kClassicApis, apiKey, &std::pair<std::int16_t, ClassicStep>::first);
+    const auto found = std::ranges::find(kClassicApis, apiKey, &std::pair<std::int16_t, ClassicStep>::first);
     return found == kClassicApis.end() ? nullptr : found->second;
 }
 

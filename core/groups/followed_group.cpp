@@ -39,8 +39,7 @@ void sayRefused(EventList& events, const GroupExchange& exchange, const std::str
     std::string words = errorWords(exchange, errorCode);
     words += exchange.errorMessage.empty() ? "" : ": " + exchange.errorMessage;
     events.say(MemberRefused{memberId, exchange.api, errorCode, words});
-    const auto* const ending =
-        std::ranges::find(kEndingErrors, errorCode, &std::pair<std::int16_t, GroupReason>::first);
+    const auto ending = std::ranges::find(kEndingErrors, errorCode, &std::pair<std::int16_t, GroupReason>::first);
     if (ending != kEndingErrors.end() && !memberId.empty()) {
         events.say(MemberGone{memberId, ending->second, words, {}});
     }

@@ -122,7 +122,7 @@ std::string refusalText(const SchemaRegistry& registry, std::int16_t errorCode, 
 }
 
 GroupType GroupAnswerReader::describedType(std::int16_t apiKey) {
-    const auto* const found = std::ranges::find(kDescribeApis, apiKey, &DescribeApi::apiKey);
+    const auto found = std::ranges::find(kDescribeApis, apiKey, &DescribeApi::apiKey);
     return found == kDescribeApis.end() ? GroupType::Unknown : found->type;
 }
 

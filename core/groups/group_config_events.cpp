@@ -34,8 +34,7 @@ std::optional<std::int32_t> settingOf(const std::string& text) {
 std::optional<GroupSessions> sessionsIn(const NodeRef& result) {
     GroupSessions sessions;
     for (const NodeRef& config : elementsField(result, "configs")) {
-        const auto* const known =
-            std::ranges::find(kSessionSettings, textField(config, "name").value_or(std::string()));
+        const auto known = std::ranges::find(kSessionSettings, textField(config, "name").value_or(std::string()));
         const auto value = settingOf(textField(config, "value").value_or(std::string()));
         if (known != kSessionSettings.end() && value) {
             const auto& [type, place] = kSettingPlaces.at(static_cast<std::size_t>(known - kSessionSettings.begin()));

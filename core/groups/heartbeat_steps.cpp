@@ -47,7 +47,7 @@ MemberStep stepFor(const GroupExchange& exchange, const std::string& memberId, M
 }  // namespace
 
 GroupType HeartbeatSteps::heartbeatType(std::int16_t apiKey) {
-    const auto* const found = std::ranges::find(kHeartbeatApis, apiKey, &std::pair<std::int16_t, GroupType>::first);
+    const auto found = std::ranges::find(kHeartbeatApis, apiKey, &std::pair<std::int16_t, GroupType>::first);
     return found == kHeartbeatApis.end() ? GroupType::Unknown : found->second;
 }
 

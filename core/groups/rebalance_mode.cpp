@@ -21,8 +21,7 @@ constexpr std::array<std::pair<std::string_view, RebalanceMode>, 8> kAssignorMod
 }};
 
 RebalanceMode highestOf(std::string_view assignor) {
-    const auto* const found =
-        std::ranges::find(kAssignorModes, assignor, &std::pair<std::string_view, RebalanceMode>::first);
+    const auto found = std::ranges::find(kAssignorModes, assignor, &std::pair<std::string_view, RebalanceMode>::first);
     return found == kAssignorModes.end() ? RebalanceMode::Unknown : found->second;
 }
 

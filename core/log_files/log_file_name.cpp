@@ -99,7 +99,7 @@ LogFileName readLogFileName(std::string_view name) {
     name = withoutCompressionSuffix(name);
     const std::size_t dot = name.rfind('.');
     if (dot != std::string_view::npos && dot > 0) {
-        const auto* const suffix = std::find(kSuffixes.begin(), kSuffixes.end(), name.substr(dot + 1));
+        const auto suffix = std::find(kSuffixes.begin(), kSuffixes.end(), name.substr(dot + 1));
         if (suffix != kSuffixes.end()) {
             found.suffix = *suffix;
             name = name.substr(0, dot);

@@ -12,6 +12,10 @@ namespace brokerscope::gss {
 using Status = std::uint32_t;
 using Handle = void*;  // a name, credentials or a context
 
+// Apple's headers pack them on Intel.
+#if defined(__APPLE__) && defined(__x86_64__)
+#pragma pack(push, 2)
+#endif
 struct Buffer {
     std::size_t length = 0;
     void* value = nullptr;
@@ -28,6 +32,9 @@ struct KeyValueSet {
     std::uint32_t count = 0;
     const KeyValue* elements = nullptr;
 };
+#if defined(__APPLE__) && defined(__x86_64__)
+#pragma pack(pop)
+#endif
 
 struct Library {
     Status (*importName)(Status*, Buffer*, const Oid*, Handle*) = nullptr;

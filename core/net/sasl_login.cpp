@@ -11,6 +11,7 @@
 #include "core/topology/node_values.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {

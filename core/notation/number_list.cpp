@@ -32,7 +32,7 @@ std::size_t decorationLength(std::string_view text, std::size_t at) {
     if (startsWord && (rest.starts_with("//") || rest.starts_with("# "))) {
         return std::min(rest.find('\n'), rest.size());
     }
-    const auto* const cast = std::ranges::find_if(kCasts, [rest](auto one) { return rest.starts_with(one); });
+    const auto cast = std::ranges::find_if(kCasts, [rest](auto one) { return rest.starts_with(one); });
     return cast == kCasts.end() ? 0 : cast->size();
 }
 

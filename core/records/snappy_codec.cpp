@@ -124,8 +124,11 @@ CodecStep SnappyCodec::stepLong(CodecRun& run) {
 
 ByteBuffer compressSnappy(ByteView bytes, bool xerial) {
     const auto compressBlock = [](ByteView block, std::string& out) {
-        snappy::Compress(reinterpret_cast<const char*>(block.data()), block.size(), &out);
-        return asBytes(out);
+        // No std::string crosses into snappy, which may be built with another standard library.
+        std::size_t size = snappy::MaxCompressedLength(block.size());
+        out.resize(size);
+        snappy::RawCompress(reinterpret_cast<const char*>(block.data()), block.size(), out.data(), &size);
+        return asBytes(out).first(size);
     };
     std::string scratch;
     if (!xerial) {

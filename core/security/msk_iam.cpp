@@ -7,6 +7,7 @@
 #include "core/security/security_error.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 #include <nlohmann/json.hpp>
 

@@ -17,6 +17,7 @@
 #include <QStandardPaths>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {

@@ -14,7 +14,7 @@ constexpr int MinimumOffsetDigits = 4;
 constexpr std::int64_t RowLimit = 1'000'000;
 
 int allowedColumns(int wanted) {
-    const auto* found = std::find_if(AllowedColumns.begin(), AllowedColumns.end(), [&](int n) { return n <= wanted; });
+    const auto found = std::find_if(AllowedColumns.begin(), AllowedColumns.end(), [&](int n) { return n <= wanted; });
     return found == AllowedColumns.end() ? AllowedColumns.back() : *found;
 }
 

@@ -119,7 +119,7 @@ bool HexView::moveByKey(const QKeyEvent& event) {
     if (modifiers.testFlag(Qt::AltModifier) || modifiers.testFlag(Qt::MetaModifier)) {
         return false;
     }
-    const auto* found = std::find_if(MoveKeys.begin(), MoveKeys.end(), [&](const MoveKey& candidate) {
+    const auto found = std::find_if(MoveKeys.begin(), MoveKeys.end(), [&](const MoveKey& candidate) {
         return candidate.key == event.key() && candidate.withControl == control;
     });
     if (found == MoveKeys.end()) {

@@ -49,7 +49,7 @@ constexpr std::array<std::int64_t, 34> kSteps = {1,
 constexpr std::size_t kMostTicks = 2000;
 
 std::int64_t stepFor(double leastMs) {
-    const auto* found =
+    const auto found =
         std::ranges::find_if(kSteps, [leastMs](std::int64_t step) { return static_cast<double>(step) >= leastMs; });
     return found == kSteps.end() ? kSteps.back() : *found;
 }

@@ -24,7 +24,7 @@ constexpr std::array<std::pair<std::string_view, Mood>, 10> kMoods = {{{"Stable"
 constexpr int kMovingTint = 0;
 
 Mood moodOf(std::string_view state) {
-    const auto* found = std::ranges::find(kMoods, state, &std::pair<std::string_view, Mood>::first);
+    const auto found = std::ranges::find(kMoods, state, &std::pair<std::string_view, Mood>::first);
     return found == kMoods.end() ? Mood::Idle : found->second;
 }
 

@@ -212,7 +212,7 @@ bool TimelineView::runKey(const QKeyEvent& event) {
           }},
          {Qt::Key_Escape, [&] { selectRebalance(0); }},
          {Qt::Key_0, [&] { showAll(); }}}};
-    const auto* found = std::ranges::find(handlers, event.key(), &KeyHandler::key);
+    const auto found = std::ranges::find(handlers, event.key(), &KeyHandler::key);
     if (found == handlers.end() || m_lanes.timeline() == nullptr) {
         return false;
     }

@@ -98,7 +98,7 @@ Result<std::set<EventSource>> readSources(const GroupsOptions& options) {
     while (!left.empty()) {
         const std::string_view word = left.substr(0, left.find(','));
         left.remove_prefix(std::min(left.size(), word.size() + 1));
-        const auto* const known = std::ranges::find(kSourceNames, word, &SourceName::name);
+        const auto known = std::ranges::find(kSourceNames, word, &SourceName::name);
         const bool isUsable =
             known != kSourceNames.end() && (known->source != EventSource::Exchange || !options.files.empty());
         if (!isUsable) {

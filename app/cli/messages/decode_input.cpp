@@ -7,6 +7,7 @@
 #include "core/notation/read_notation.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <optional>
 
 namespace brokerscope {
@@ -106,7 +107,7 @@ std::int64_t takeConfigs(const NodeRef& body, ToldState& told) {
     for (const NodeRef& result : elementsField(body, "results")) {
         const auto type = static_cast<std::int8_t>(integerField(result, "resourceType", 0));
         const std::string name = textField(result, "resourceName").value_or(std::string());
-        const auto* own = std::ranges::find(kOwnSources, type, &OwnSource::resourceType);
+        const auto own = std::ranges::find(kOwnSources, type, &OwnSource::resourceType);
         const std::int64_t code = integerField(result, "errorCode", 0);
         if (type == config_resource::kTopic && code == error_code::kUnknownTopicOrPartition) {
             told.tellMissing({StateObjectKind::Topic, name}, source);

@@ -144,7 +144,7 @@ QString changeQuestion(const std::shared_ptr<const ValueTree>& request, const QS
     if (objects.isEmpty()) {
         return OutcomeTexts::tr("Send %1? It modifies the cluster.").arg(api);
     }
-    const auto* const wording =
+    const auto wording =
         std::ranges::find_if(kApiWordings, [&api](const ApiWording& one) { return api == QLatin1String(one.api); });
     return wording != kApiWordings.end()
                ? OutcomeTexts::tr(wording->question).arg(objects) + u'?'

@@ -1,5 +1,6 @@
 #include "tests/unit/core/cluster/scripted_poll.h"
 
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
 namespace brokerscope {

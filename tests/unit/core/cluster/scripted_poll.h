@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <fmt/ranges.h>
 #include <set>
 #include <string>
 #include <vector>

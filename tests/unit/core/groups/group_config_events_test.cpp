@@ -3,6 +3,7 @@
 #include "tests/support/group_event_words.h"
 #include "tests/support/group_exchanges.h"
 
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -1,6 +1,7 @@
 #include "group_story.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope::stories {
 namespace {

@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <functional>
 #include <gmock/gmock.h>
 #include <random>

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <fmt/ranges.h>
 #include <string>
 #include <type_traits>
 #include <vector>
