@@ -1,6 +1,7 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/schema/api_keys.h"
+#include "core/workbench/recordings/exchange_export.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/parts/filter_field.h"

@@ -97,7 +97,8 @@ class TwoClusters(unittest.TestCase):
         with Proxy("-b", self.local, "--read-only") as proxy:
             for version in range(5):
                 result = send(proxy.address, "Metadata", {"topics": [{"name": "orders"}, {"name": "new"}]}, "--version", version)
-                listed = {one["name"]: (one["errorCode"], len(one["partitions"])) for one in objects(result)[0]["response"]["topics"]}
+                entries = objects(result)[0]["response"]["topics"]
+                listed = {one["name"]: (one["errorCode"], len(one["partitions"])) for one in entries}
                 self.assertEqual(listed, {"orders": (0, 1), "new": (3, 0)})
         self.assertEqual(topics(self.local), {"orders"})
 
