@@ -55,7 +55,7 @@ has_display() {
 
 install_packages() {
   local groups=(build)
-  [ $start_kafka = 0 ] || groups+=(kafka ${secure:+secure})
+  [ $start_kafka = 0 ] || groups+=(kafka ${secure:+secure} ${pictures:+pictures})
   bash scripts/install.sh "${groups[@]}"
 }
 
@@ -154,7 +154,7 @@ open_window() {
     mkdir -p "$pictures"
     local files=(tests/unit/core/capture/kcat.pcap)
     [ -z "$kafka_data" ] || files+=("$kafka_data/orders-0")
-    QT_QPA_PLATFORM=offscreen:configfile=scripts/picture_screen.json \
+    BROKERSCOPE_DEMO_LOG_DIR=$kafka_data QT_QPA_PLATFORM=offscreen:configfile=scripts/picture_screen.json \
       "$programs/gui/brokerscope" "${arguments[@]}" --pictures "$pictures" "${files[@]}"
     say "pictures are in $pictures"
   else

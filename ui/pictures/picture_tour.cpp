@@ -32,6 +32,7 @@
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pictures/cut_texts.h"
+#include "ui/pictures/manual_scenes.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
@@ -101,6 +102,12 @@ void PictureTour::makeSteps() {
     addScene(QStringLiteral("compose-remark"), [this] { choosePlace(QStringLiteral("errorCode")); });
     addScene(QStringLiteral("compose-problems"), [this] { makeProblems(); });
     addScene(QStringLiteral("compose-change"), [this] { send(kCreateTopics); });
+    if (!m_demoLogDirectory.isEmpty()) {
+        addScene(QStringLiteral("compose-produce-result"), [this] {
+            m_window.compose().chooseApi(api_key::kProduce);
+            m_window.compose().sendNow(true);
+        });
+    }
     makeComposerSteps();
     addScene(QStringLiteral("traffic"), [this] {
         m_window.showPage(Page::Traffic);
@@ -113,8 +120,12 @@ void PictureTour::makeSteps() {
     makeTrafficSteps();
     makeFrameSteps();
     makeGroupSteps();
+    addSampleTimelineScenes(*this, m_window);
     makeTopicSteps();
     makeFileSteps();
+    if (!m_demoLogDirectory.isEmpty()) {
+        addDemoBrokerScenes(*this, m_window, m_demoLogDirectory);
+    }
     makeReferenceSteps();
     addScene(QStringLiteral("cluster"), [this] { m_window.showPage(Page::Cluster); });
     addScene(QStringLiteral("start"), [this] { m_window.workbench().disconnectFromCluster(); });
@@ -373,6 +384,17 @@ void PictureTour::addStep(std::function<void()> prepare) {
     m_steps.push_back({std::move(prepare), {}, nullptr});
 }
 
+void PictureTour::addWait(const QString& what, const std::function<bool()>& condition) {
+    constexpr qint64 kMaxWaitMs = 120'000;
+    addStep([this] { m_waiting.start(); });
+    addStep([this, what] {
+        if (m_waiting.hasExpired(kMaxWaitMs)) {
+            fail(tr("Timed out waiting for %1.").arg(what));
+        }
+    });
+    m_steps.back().isDone = condition;
+}
+
 void PictureTour::addScene(const QString& name, std::function<void()> prepare, QWidget* shown) {
     addStep(std::move(prepare));
     const auto file = [&](const char* theme) {
@@ -466,7 +488,7 @@ void PictureTour::next() {
         for (const QString& text : file.isEmpty() ? QStringList() : cutTexts(*shown->window())) {
             m_cut.append(tr("%1: “%2”").arg(file, text));
         }
-        ++m_step;
+        m_step += !m_steps[m_step].isDone || m_steps[m_step].isDone() ? 1 : 0;
         next();
     });
 }

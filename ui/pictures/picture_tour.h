@@ -4,6 +4,7 @@
 #include "ui/pictures/picture_samples.h"
 #include "ui/style/theme.h"
 
+#include <QElapsedTimer>
 #include <QObject>
 #include <QSize>
 #include <QString>
@@ -32,14 +33,20 @@ public:
     // To be called before the window connects.
     void begin();
 
+    void addStep(std::function<void()> prepare);
+    void addScene(const QString& name, std::function<void()> prepare, QWidget* shown = nullptr);
+    // The tour fails unless the condition holds within two minutes.
+    void addWait(const QString& what, const std::function<bool()>& condition);
+
 Q_SIGNALS:
     void finished(int exitStatus);
 
 private:
     struct Step {
         std::function<void()> prepare;
-        QString file;              // empty: only prepares
-        QWidget* shown = nullptr;  // null: the main window
+        QString file;                       // empty: only prepares
+        QWidget* shown = nullptr;           // null: the main window
+        std::function<bool()> isDone = {};  // the step is repeated until then
     };
 
     void makeSteps();
@@ -59,8 +66,6 @@ private:
     void addCaptureScenes();
     void openSample(const Result<QString>& path);
     void makeReferenceSteps();
-    void addStep(std::function<void()> prepare);
-    void addScene(const QString& name, std::function<void()> prepare, QWidget* shown = nullptr);
     void makeComposerSteps();
     void composeRecords();
     void send(int apiKey);
@@ -81,8 +86,11 @@ private:
     QString m_directory;
     QSize m_size;
     QStringList m_files;
+    // Set by scripts/run.sh for a broker that it has started. Without it the tour changes nothing in the cluster.
+    QString m_demoLogDirectory = qEnvironmentVariable("BROKERSCOPE_DEMO_LOG_DIR");
     std::vector<Step> m_steps;
     std::size_t m_step = 0;
+    QElapsedTimer m_waiting;
     QStringList m_cut;  // texts, each with its picture
     ComparedMessage m_compared;
     PictureSamples m_samples;

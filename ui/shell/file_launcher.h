@@ -25,6 +25,8 @@ public:
     const QStringList& recentFiles() const { return m_recentFiles; }  // absolute paths, the latest first
     void setRecentFiles(const QStringList& paths);
     bool hasOpenedFile() const { return m_hasOpenedFile; }  // or a sample, on any page of the window
+    // Readers need real files. Returns the path of a sample's copy; empty: it could not be written.
+    QString extract(const QString& name);
 
 private:
     struct Sample;
@@ -33,8 +35,6 @@ private:
     void openSample(const Sample& sample);
     void addRecentFile(const QString& path);  // samples are ignored
     bool isSample(const QString& path) const;
-    // Readers need real files. Returns the path of the copy; empty: it could not be written.
-    QString extract(const QString& name);
 
     MainWindow& m_window;
     const Actions& m_actions;

@@ -1,0 +1,117 @@
+#include "ui/pictures/manual_scenes.h"
+
+#include "core/schema/api_keys.h"
+#include "ui/pages/files/file_list_model.h"
+#include "ui/pages/files/file_view.h"
+#include "ui/pages/files/files_page.h"
+#include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/proxy/fault_rules_panel.h"
+#include "ui/pages/proxy/proxy_form.h"
+#include "ui/pages/proxy/proxy_page.h"
+#include "ui/pages/traffic/findings_panel.h"
+#include "ui/pages/traffic/traffic_page.h"
+#include "ui/pictures/picture_tour.h"
+#include "ui/shell/file_launcher.h"
+#include "ui/shell/groups_link.h"
+#include "ui/shell/main_window.h"
+
+#include <QAbstractProxyModel>
+#include <QLineEdit>
+#include <QProcess>
+#include <QTableView>
+#include <QTreeView>
+
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+void startConsumer(QProcess& process, const Endpoint& proxy, int number) {
+    process.setStandardOutputFile(QProcess::nullDevice());
+    process.startCommand(QStringLiteral("kcat -b %1 -G checkout -X client.id=checkout-%2 -X session.timeout.ms=6000 -X "
+                                        "heartbeat.interval.ms=1000 orders")
+                             .arg(QString::fromStdString(proxy.toString()))
+                             .arg(number));
+}
+
+std::size_t heartbeatingClients(const ExchangeStore& store) {
+    std::set<ConnectionId> connections;
+    for (const auto& exchange : store.since({})) {
+        if (exchange->client != nullptr && exchange->apiKey == api_key::kHeartbeat && exchange->errors.isEmpty()) {
+            connections.insert(exchange->connection);
+        }
+    }
+    return connections.size();
+}
+
+void addProxyScenes(PictureTour& tour, MainWindow& window) {
+    ProxyPage& proxy = window.proxy();
+    FindingsPanel& findings = window.traffic().findings();
+    const std::array consumers{new QProcess(&tour), new QProcess(&tour)};
+    tour.addStep([&window, &proxy, consumers] {
+        window.showPage(Page::Proxy);
+        proxy.form().listenField().setText(QStringLiteral("127.0.0.1:0"));
+        proxy.start();
+        startConsumer(*consumers[0], proxy.status().bootstrap, 1);
+        startConsumer(*consumers[1], proxy.status().bootstrap, 2);
+    });
+    tour.addWait(QStringLiteral("two kcat consumers"),
+                 [&window] { return heartbeatingClients(*window.workbench().exchanges()) >= 2; });
+    tour.addStep([&proxy] {
+        proxy.rules().addRule(QStringLiteral("clientId:checkout-2 => preset heartbeats-dropped"));
+        proxy.rules().model().item(proxy.rules().model().rowCount() - 1)->setCheckState(Qt::Checked);
+    });
+    tour.addWait(QStringLiteral("a dropped heartbeat"),
+                 [&proxy] { return !proxy.status().ruleHits.empty() && proxy.status().ruleHits.back() > 0; });
+    tour.addScene(QStringLiteral("proxy"), [&proxy] { proxy.clientTable().selectRow(1); });
+    const auto timeout = [&findings] {
+        return std::ranges::find(findings.findings(), "SESSION_TIMEOUT", &Finding::code);
+    };
+    tour.addWait(QStringLiteral("the session timeout"),
+                 [&findings, timeout] { return timeout() != findings.findings().end(); });
+    tour.addScene(QStringLiteral("findings"), [&window, &findings, timeout] {
+        const auto evidence = timeout()->evidence;
+        window.showPage(Page::Traffic);
+        window.traffic().showFindings();
+        findings.findChild<QTableView*>()->selectRow(static_cast<int>(timeout() - findings.findings().begin()));
+        Q_EMIT findings.evidenceChosen(evidence.at(evidence.size() / 2));
+    });
+    tour.addStep([&proxy, consumers] {
+        std::ranges::for_each(consumers, &QProcess::kill);
+        proxy.stop();
+    });
+}
+
+}  // namespace
+
+void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
+    tour.addStep([&window] {
+        window.groupsLink().open(window.findChild<FileLauncher*>()->extract(QStringLiteral("rolling-restart.bsrec")));
+        window.showPage(Page::Groups);
+    });
+    tour.addWait(QStringLiteral("the sample"), [&window] { return !window.groupsLink().file()->isReading(); });
+    for (const auto& [scene, group] :
+         {std::pair{"groups-rolling-restart", "fulfilment"}, {"groups-killed-consumer", "payments"}}) {
+        tour.addScene(QLatin1String(scene),
+                      [&window, name = QLatin1String(group)] { window.groups().chooseGroup(name); });
+    }
+}
+
+void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {
+    FilesPage& files = window.files();
+    tour.addStep([&window, logDirectory] { window.openFiles({logDirectory}); });
+    tour.addWait(logDirectory, [&files] { return !files.isListing(); });
+    tour.addStep([&files, logDirectory] {
+        files.tree().collapseAll();
+        const QModelIndex segment =
+            files.model().indexOf(logDirectory.toStdString() + "/orders-0/00000000000000000000.log");
+        const auto* shown = qobject_cast<QAbstractProxyModel*>(files.tree().model());
+        files.tree().setCurrentIndex(shown != nullptr ? shown->mapFromSource(segment) : segment);
+        files.tree().scrollTo(files.tree().currentIndex());
+    });
+    tour.addScene(QStringLiteral("files-log-directory"), [&files] { files.view().table().selectRow(1); });
+    addProxyScenes(tour, window);
+}
+
+}  // namespace brokerscope
