@@ -59,11 +59,22 @@ install_packages() {
   bash scripts/install.sh "${groups[@]}"
 }
 
-# A command of the build: its words are shown when it fails, and as it goes on a terminal.
+# Of Ninja's "[DONE/ALL] ..." lines, one for each twentieth of the steps.
+print_progress() {
+  local line shown=0
+  while IFS= read -r line; do
+    if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]] && ((BASH_REMATCH[2] >= 20 && 20 * BASH_REMATCH[1] / BASH_REMATCH[2] > shown)); then
+      shown=$((20 * BASH_REMATCH[1] / BASH_REMATCH[2]))
+      say "step ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
+    fi
+  done
+}
+
+# A command of the build. A terminal gets all its output; elsewhere its progress, and its last lines if it fails.
 quietly() {
   if [ -t 2 ]; then
     "$@" >&2
-  elif ! "$@" >build/run.log 2>&1; then
+  elif ! "$@" 2>&1 | tee build/run.log | print_progress; then
     tail -n 40 build/run.log >&2
     return 1
   fi
@@ -76,7 +87,7 @@ build() {
   if [ -e "$programs/gui/brokerscope" ]; then
     say "building what changed"
   else
-    say "building, some minutes the first time"
+    say "building; the first time takes 7 to 15 minutes on two cores"
   fi
   [ -e build/release/build.ninja ] || quietly cmake --preset release ||
     fail "The build could not be configured: something it needs is missing, the lines above name it."
