@@ -92,6 +92,9 @@ class Commands(unittest.TestCase):
         for acks in ("all", "1", "0"):
             self.produce(topic, lines, "--acks", acks)
         wait_until(lambda: read(topic, "%s\n") == lines * 3, "all records")
+        refused = run("produce", topic, "--yes", "--acks", "0", given=f"a\n{'x' * 3000}\nb\n")
+        self.assertEqual(refused.returncode, 1)
+        self.assertRegex(refused.stderr, "MESSAGE_TOO_LARGE.*line 2; 1 later record")
 
     def test_a_copy_keeps_its_partitions_or_warns(self):
         source, copy = self.topic(3), self.topic(3, "-copy")

@@ -71,6 +71,7 @@ std::string failureOfBatch(const CommandContext& context, const ProducedBatch& b
     std::string text = batch.failure ? "not acknowledged: " + errorLine(*batch.failure)
                                      : "rejected: " + context.registry().errorName(batch.errorCode);
     text += batch.errorMessage.empty() ? "" : ": " + escapedName(batch.errorMessage);
+    text.erase(text.find_last_not_of('.') + 1);
     text += "; " + placeOfBatch(batch);
     text += batch.uncertainty.empty() ? "" : fmt::format("; may have been written ({})", batch.uncertainty);
     if (batch.abandoned > 0) {

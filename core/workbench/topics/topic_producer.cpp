@@ -10,6 +10,7 @@ namespace {
 
 // Half of the brokers' default max.message.bytes. A larger record gets a batch of its own.
 constexpr std::size_t kMaxUnsentBytes = 524'288;
+constexpr std::int16_t kMessageTooLarge = 10;
 
 bool mayFailOver(Workbench& workbench) {
     const auto& cluster = workbench.settings().identity;
@@ -72,9 +73,20 @@ bool TopicProducer::flush() {
 bool TopicProducer::sendPending() {
     std::map<std::int32_t, QFuture<Result<SendResult>>> sending;
     for (const auto& [partition, queue] : m_queues) {
-        if (!queue->isEmpty()) {
-            sending.emplace(partition, sendProduce(m_workbench, m_options, m_topic, partition,
-                                                   queue->batch(m_options.compression)));
+        if (queue->isEmpty()) {
+            continue;
+        }
+        const ByteBuffer bytes = queue->batch(m_options.compression);
+        if (bytes.size() <= m_maxBatchBytes) {
+            sending.emplace(partition, sendProduce(m_workbench, m_options, m_topic, partition, bytes));
+            continue;
+        }
+        // The broker would close the connection without a response, and drop the batches behind this one too.
+        ProducedBatch refused{.partition = partition, .errorCode = kMessageTooLarge};
+        refused.errorMessage = "not sent, since max.message.bytes is " + std::to_string(m_maxBatchBytes);
+        if (queue->complete(refused, false) == ProduceStep::Report) {
+            m_hasFailed = true;
+            m_onBatch(refused);
         }
     }
     bool needsBackoff = false;
@@ -97,7 +109,7 @@ bool TopicProducer::sendPending() {
     if (needsBackoff) {
         backOffAndRefresh(m_workbench);
     }
-    return !sending.empty();
+    return std::ranges::any_of(m_queues, [](const auto& entry) { return !entry.second->isEmpty(); });
 }
 
 }  // namespace brokerscope

@@ -53,7 +53,7 @@ public:
 
 private:
     void start();
-    // One batch of each partition. False: there was none.
+    // One batch of each partition. False: no more are pending.
     bool sendPending();
 
     Workbench& m_workbench;
