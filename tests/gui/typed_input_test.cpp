@@ -79,6 +79,8 @@ TEST_F(TypedInput, ANewTopicIsNotTakenForItsPrefix) {
 
     typeIntoField("topicData[0].topicId", QStringLiteral("a-name-of-22-character"));
     expectBlockedBy("Unknown topic");
+    typeIntoField("topicData[0].topicId", QStringLiteral("payment-events-staging"));
+    expectBlockedBy("Unknown topic");
     typeIntoField("topicData[0].name", QStringLiteral("no-such-topic"));
     expectBlockedBy("Unknown topic");
 }

@@ -26,7 +26,11 @@ void replaceCellText(QAbstractItemView& view, const QModelIndex& cell, const QSt
 }
 
 void pasteIntoCell(QAbstractItemView& view, const QModelIndex& cell) {
-    const QString text = QGuiApplication::clipboard()->text();
+    QString text = QGuiApplication::clipboard()->text();
+    // Terminals and spreadsheets end a copied line with a line break, which the editor would not show.
+    if (text.endsWith(u'\n') && text.count(u'\n') == 1) {
+        text.chop(text.endsWith(u"\r\n") ? 2 : 1);
+    }
     if (text.isEmpty()) {
         return;
     }

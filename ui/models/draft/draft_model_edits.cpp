@@ -98,11 +98,14 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     if ((row.kind != RowKind::Field && row.kind != RowKind::Element) || brokerscope::isArray(row) || isStructure(row)) {
         return false;
     }
-    const QString id =
-        entityOf(*row.field) == "topicId" ? m_state->names.topicById.key(value.toString().trimmed()) : QString();
-    const QVariant meant = id.isEmpty() ? value : id;
-    Result<DraftValue> made = draftValueFrom(*row.field, meant);
-    if (!made) {
+    const bool isTopicId = entityOf(*row.field) == "topicId";
+    const QString text = isTopicId ? value.toString().trimmed() : QString();
+    const QString id = isTopicId ? m_state->names.topicById.key(text) : QString();
+    // "payment-events-staging" is valid base64, but only one random id in 100,000 has no capital letter.
+    const bool isUnknownName =
+        id.isEmpty() && text.size() == 22 && text.isLower() && !m_state->names.topicById.contains(text);
+    Result<DraftValue> made = draftValueFrom(*row.field, id.isEmpty() ? value : id);
+    if (!made || isUnknownName) {
         setInvalidInput(row, InvalidInput{value.toString(), expectedInput(*row.field)});
         return false;
     }
