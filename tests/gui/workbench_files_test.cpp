@@ -248,6 +248,10 @@ TEST_F(KeptRequests, ASecretThatDamageHasLaidBareStaysOutOfTheHistory) {
 }
 
 TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {
+    // On a new broker the first look-up fails while __consumer_offsets is created. Routing waits for that.
+    SendRequest routed;
+    routed.apiKey = api_key::kDescribeGroups;
+    ASSERT_TRUE(m_window.workbench().send(std::move(routed)).result());
     write("1-brokers.request", "name: Who is there?\napi: Metadata\nexpect: response.brokers count >= 1\n"
                                "set: host = response.brokers[0].host\n\n{\"topics\": []}  // none\n");
     write("2-versions.request", "api: ApiVersions\nversion: 3\nexpect: response.apiKeys count < 3\n"
@@ -332,6 +336,7 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     traffic.openCapture(path("run.bsrec"));
     ASSERT_TRUE(waitUntil([&] { return !traffic.sources().isReading() && traffic.model().rowCount() == shown; }));
     traffic.askForReplay();
+    ASSERT_TRUE(waitUntil([&] { return m_window.replay().isVisible(); }));
     ReplayWindow& replay = m_window.replay();
     EXPECT_TRUE(replay.isVisible());
     replay.startOrStop();
@@ -350,6 +355,7 @@ TEST_F(KeptRequests, AReplayKnowsTheTopicOfAnIdThoughTheFilterHidesWhoNamedIt) {
     traffic.setFilterText(QStringLiteral("api:Fetch"));
     ASSERT_TRUE(waitUntil([&] { return traffic.model().waitingCount() == 0 && traffic.model().rowCount() == 1; }));
     traffic.askForReplay();
+    ASSERT_TRUE(waitUntil([&] { return m_window.replay().isVisible(); }));
     ReplayWindow& replay = m_window.replay();
     replay.startOrStop();
     ASSERT_TRUE(waitUntil([&] { return !replay.isRunning() && replay.model().rowCount() == 1; }));

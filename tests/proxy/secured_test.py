@@ -81,8 +81,9 @@ class Secured(unittest.TestCase):
 
     def test_read_only_mode_finds_existing_coordinators_whoever_logs_in(self):
         login = ("--config", FILES / "plain.properties")
+        own_login = (*login, "-X", "security.protocol=SASL_PLAINTEXT")
         find = ("send", "FindCoordinator", "--yes", "--body", '{"coordinatorKeys":["billing"]}')
-        for proxy_options, client_options in (((), ()), (("--sasl-passthrough",), login)):
+        for proxy_options, client_options in (((), ()), (("--sasl-passthrough",), own_login)):
             with Proxy(*login, "--read-only", *proxy_options) as proxy:
                 result = bscope(*client_options, "-b", proxy.address, *find)
                 self.assertEqual(result.returncode, 0, (result.stdout, proxy.messages))

@@ -106,10 +106,8 @@ void PictureTour::makeTrafficSteps() {
         m_window.showPage(Page::Traffic);
         page.setFilterText(QStringLiteral("error:NONE -(api:Metadata or api:Produce or api:Fetch)"));
     });
-    addStep([this, &page] {
-        page.askForReplay();
-        m_window.replay().startOrStop();
-    });
+    addStep([&page] { page.askForReplay(); });
+    addStep([this] { m_window.replay().startOrStop(); });
     addWindowScene(QStringLiteral("traffic-replay"), m_window.replay(), [&page] { page.setFilterText({}); });
     addScene(QStringLiteral("traffic-marks"), [this, &page] {
         page.tools().delegate().setRules(
