@@ -248,5 +248,24 @@ TEST(FilesWithoutCluster, RecordsOfAGroupAndBackAndTwoSourcesAsOneStory) {
     EXPECT_GT(both->rebalances[1].phases.size(), logged->rebalances[1].phases.size()) << "the wire has the phases";
 }
 
+TEST_F(TopicsOfTheWindow, RecordsOutlastAReconnectButNotAChangeOfCluster) {
+    TopicsPage& page = m_window.topics();
+    ASSERT_TRUE(waitUntil([&] {
+        m_window.workbench().refresh().waitForFinished();
+        return page.chooseTopic(QString::fromStdString(m_topic));
+    }));
+    page.read();
+    ClusterView view = m_window.workbench().refresh().result().value();
+    page.setCluster({});
+    page.setCluster(view);
+    EXPECT_TRUE(page.hasReading());
+    const auto other = std::make_shared<ClusterSnapshot>(*view.snapshot);
+    other->clusterId = "other";
+    view.snapshot = other;
+    page.setCluster({});
+    page.setCluster(view);
+    EXPECT_FALSE(page.hasReading());
+}
+
 }  // namespace
 }  // namespace brokerscope

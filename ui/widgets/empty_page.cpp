@@ -58,9 +58,9 @@ EmptyPage::EmptyPage(const QString& iconName, const QString& title, const QStrin
         layout->addWidget(m_picture, 0, Qt::AlignHCenter);
     }
     if (!title.isEmpty()) {
-        auto* heading = new QLabel(title, this);
-        followFont(*heading, [heading] { heading->setFont(headingFont()); });
-        layout->addWidget(heading, 0, Qt::AlignHCenter);
+        m_heading = new QLabel(title, this);
+        followFont(*m_heading, [heading = m_heading] { heading->setFont(headingFont()); });
+        layout->addWidget(m_heading, 0, Qt::AlignHCenter);
     }
     layout->addWidget(m_sign, 0, Qt::AlignHCenter);
     for (QWidget* part : {static_cast<QWidget*>(m_nextStep), static_cast<QWidget*>(m_caption), makeQuote()}) {
@@ -129,6 +129,9 @@ void EmptyPage::updateSentence() {
     m_nextStep->setText(hasProblem() ? m_cause : m_sentence);
     m_nextStep->setForegroundRole(hasProblem() ? QPalette::WindowText : QPalette::PlaceholderText);
     m_sign->setVisible(hasProblem());
+    if (m_heading != nullptr) {
+        m_heading->setVisible(!hasProblem());
+    }
     m_caption->setVisible(!m_caption->text().isEmpty());
     m_quoteBox->setVisible(!m_quote->text().isEmpty());
     updatePicture();

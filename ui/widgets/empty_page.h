@@ -52,6 +52,7 @@ private:
     QString m_cause;
     StatusKind m_kind = StatusKind::Neutral;  // of the problem; Neutral: there is none
     QLabel* m_picture = nullptr;              // null: none
+    QLabel* m_heading = nullptr;              // the same
     QLabel* m_sign = nullptr;
     QLabel* m_nextStep = nullptr;
     QLabel* m_caption = nullptr;

@@ -169,8 +169,12 @@ void MessageBar::updateLook() {
 
 // It is never higher than this says, and in a narrow place its sentences take more lines than they would like to.
 QSize MessageBar::sizeHint() const {
-    const QSize wanted = QFrame::sizeHint();
-    return isVisible() ? wanted.expandedTo({0, heightForWidth(width())}) : wanted;
+    QSize wanted = QFrame::sizeHint();
+    // A label guesses a narrow width, and a long message would then enlarge the window.
+    if (const int roomy = parentWidget() != nullptr ? heightForWidth(parentWidget()->width()) : -1; roomy > 0) {
+        wanted.setHeight(std::min(wanted.height(), roomy));
+    }
+    return isVisible() && testAttribute(Qt::WA_Resized) ? wanted.expandedTo({0, heightForWidth(width())}) : wanted;
 }
 
 void MessageBar::resizeEvent(QResizeEvent* event) {

@@ -148,7 +148,7 @@ Error ClusterIdentity::clusterMismatch(const Endpoint& address, const std::strin
     if (mappedAddress(m_mappings, address) == mappedAddress(m_mappings, m_cluster->answeredBy)) {
         return mismatch(
             fmt::format("{} led to cluster {}, but now leads to cluster {}", withMapping(address), ownId, foundId),
-            "Check the port forward, or connect again to use the new cluster.");
+            "Check the port forward. To use the new cluster, connect again or restart the command.");
     }
     if (isBootstrap(address) && m_cluster->brokerAt(address) == nullptr) {
         return mismatch(fmt::format("{}, but {} is cluster {}", source, withMapping(address), foundId),

@@ -24,8 +24,9 @@ Result<ImportedProfile> withoutOwnSecurity(Profile profile, const ClientConfig& 
     ImportedProfile imported{std::move(profile), {}};
     imported.profile.config.clear();
     imported.profile.properties.clear();
-    imported.profile.secrets.clear();
-    imported.profile.secretValues.clear();
+    imported.profile.secrets.removeIf([](const QString& key) { return key != kSocks5PasswordKey; });
+    imported.profile.secretValues.removeIf(
+        [](QMap<QString, QString>::iterator secret) { return secret.key() != kSocks5PasswordKey; });
     imported.profile.bootstrap =
         QString::fromStdString(config.text("bootstrap.servers", imported.profile.bootstrap.toStdString()));
     if (config.isUnresolved("bootstrap.servers")) {

@@ -187,6 +187,9 @@ void ComposePage::setState(ClusterState state) {
     if (state == ClusterState::Connecting || state == ClusterState::Disconnected) {
         m_confirmation->leaveCluster();
     }
+    if (state == ClusterState::Connecting && m_messages->kind() == StatusKind::Error) {
+        m_messages->clear();  // a failure of the previous connection
+    }
     m_collection->setState(state);
 }
 

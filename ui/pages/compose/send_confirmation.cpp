@@ -18,8 +18,11 @@
 namespace brokerscope {
 namespace {
 
-QString foundText(const FoundTarget& found) {
-    const QString address = QString::fromStdString(found.broker.endpoint.toString());
+QString foundText(const FoundTarget& found, const AddressMappings& mappings) {
+    QString address = QString::fromStdString(found.broker.endpoint.toString());
+    if (const Endpoint mapped = mappedAddress(mappings, found.broker.endpoint); mapped != found.broker.endpoint) {
+        address = SendConfirmation::tr("%1, mapped from %2").arg(QString::fromStdString(mapped.toString()), address);
+    }
     if (!found.routing.empty()) {
         return SendConfirmation::tr("Target: %1 (%2).").arg(address, QString::fromStdString(found.routing));
     }
@@ -137,7 +140,7 @@ void SendConfirmation::follow() {
              [this, lookup](const Result<FoundTarget>& found) {
                  if (found && lookup == m_lookups && m_button != nullptr) {
                      m_page.messages().setCause(question(found->broker.id));
-                     m_page.messages().setNextStep(destination(foundText(*found)));
+                     m_page.messages().setNextStep(destination(foundText(*found, m_workbench.settings().resolve)));
                  }
              });
 }

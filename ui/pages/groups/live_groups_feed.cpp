@@ -128,6 +128,9 @@ void LiveGroupsFeed::listen() {
         fold(m_watch->next(kListenMs));
         std::this_thread::sleep_for(kBatchMs);
     }
+    if (!m_isEnding) {
+        fold({});  // the watch may have failed during the pause
+    }
 }
 
 void LiveGroupsFeed::fold(const std::vector<GroupEvent>& events) {

@@ -136,6 +136,7 @@ void ProxyPage::stop() {
     }
     m_timer.stop();
     m_proxy.reset();
+    m_messages->clear();
     m_status = {};
     m_clients.expire(INT64_MAX);
     showState();

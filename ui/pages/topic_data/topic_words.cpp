@@ -149,7 +149,7 @@ QString progressText(const TopicReadingStatus& status, bool inBytes) {
     } else if (status.isPaused) {
         parts.append(TopicWords::tr("paused"));
     } else if (status.isOver) {
-        parts.append(TopicWords::tr("end reached"));
+        parts.append(status.problem ? TopicWords::tr("failed") : TopicWords::tr("end reached"));
     }
     return parts.join(kBetween);
 }

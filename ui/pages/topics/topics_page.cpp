@@ -184,7 +184,6 @@ void TopicsPage::showEvent(QShowEvent* event) {
 
 void TopicsPage::setCluster(const ClusterView& view) {
     m_snapshot = view.snapshot;
-    const QString cluster = m_snapshot ? QString::fromStdString(m_snapshot->answeredBy.toString()) : QString();
     m_detail->setNames(entityNames(m_snapshot.get()));
     m_picker->setCluster(m_snapshot.get());
     m_directory->setCluster(m_snapshot);
@@ -192,13 +191,32 @@ void TopicsPage::setCluster(const ClusterView& view) {
     if (isVisible()) {
         m_directory->askSizes();
     }
-    if (cluster != m_cluster && m_reading != nullptr && m_isOfCluster) {
-        m_reading->cancel();
-    }
-    if (std::exchange(m_cluster, cluster) != cluster) {
-        delete findChild<BrokerComparisonWindow*>();
+    const auto connection = m_snapshot ? m_workbench.settings().identity : nullptr;
+    if (std::exchange(m_connection, connection) != connection) {
+        followConnection();
     }
     updateShown();
+}
+
+// Records outlast a disconnect, but never appear under another cluster's name.
+void TopicsPage::followConnection() {
+    delete findChild<BrokerComparisonWindow*>();
+    const QString previous = m_cluster;
+    if (m_snapshot != nullptr) {
+        m_cluster = QString::fromStdString(m_snapshot->clusterId.empty() ? m_snapshot->answeredBy.toString()
+                                                                         : m_snapshot->clusterId);
+    }
+    if (m_reading == nullptr || !m_isOfCluster) {
+        return;
+    }
+    if (m_snapshot == nullptr) {
+        m_reading->cancel();
+    } else if (m_cluster != previous) {
+        m_messages->clear();
+        showTopic();
+    } else if (const TopicReadingStatus status = m_reading->status(); status.problem && status.records == 0) {
+        read();
+    }
 }
 
 void TopicsPage::open(const QString& path) {

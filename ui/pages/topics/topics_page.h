@@ -78,6 +78,7 @@ private:
     QWidget* makeRecordSide();
     void setUpEmpty();
     void connectParts();
+    void followConnection();
     void showTopic();
     void readGroup(const QString& group, TopicOrigin origin, const QString& path);
     void followGroupFilter(const QString& group);
@@ -105,10 +106,11 @@ private:
     EmptyPage* m_empty = nullptr;        // in place of the page
     QSplitter* m_columns = nullptr;
     QSplitter* m_parts = nullptr;
-    QString m_wantedGroup;       // of what is being opened
-    QString m_cluster;           // the address that answered
-    bool m_isOfCluster = false;  // what is read
-    QString m_toldProblems;      // of the reading
+    QString m_wantedGroup;                                // of what is being opened
+    QString m_cluster;                                    // the id, or else the address, of the last one
+    std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
+    bool m_isOfCluster = false;                           // what is read
+    QString m_toldProblems;                               // of the reading
 };
 
 }  // namespace brokerscope
