@@ -62,7 +62,10 @@ TEST_F(ReferenceListTest, ListsEveryApiAndDefinitionOnce) {
     }
     for (const std::string& name : allDefinitions().messageNames()) {
         const auto spec = allDefinitions().spec(name, {{}, true});
-        const bool isOfApi = spec && ((*spec)->type == MessageType::Request || (*spec)->type == MessageType::Response);
+        // A release's own layout of a response has an entry of its own.
+        const bool isVariant = !name.ends_with("Request") && !name.ends_with("Response");
+        const bool isOfApi =
+            spec && !isVariant && ((*spec)->type == MessageType::Request || (*spec)->type == MessageType::Response);
         EXPECT_EQ(names.count(QString::fromStdString(name)), isOfApi ? 0 : 1) << name;
     }
 }
