@@ -24,6 +24,8 @@ if [ "$preset" = libcxx ]; then
 fi
 
 # conda-forge has no QCustomPlot, no QtKeychain for Qt 6 and no OpenGL headers. Debian's come last, and need its C library.
-cmake --preset latest -DCMAKE_SYSROOT=/ "-DCMAKE_LIBRARY_ARCHITECTURE=$(gcc -print-multiarch)"
+gcc_folders=("$BROKERSCOPE_CONDA_PREFIX"/lib/gcc/*/*)
+cmake --preset latest -DCMAKE_SYSROOT=/ "-DCMAKE_LIBRARY_ARCHITECTURE=$(gcc -print-multiarch)" \
+  "-DCMAKE_CXX_FLAGS=--gcc-install-dir=${gcc_folders[0]}"
 cmake --build build/latest
 python3 tests/compatibility/cli_output_test.py build/latest/app/cli/bscope

@@ -266,6 +266,12 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
 
 void setUpCommandLine(CLI::App& app, CommandContext& context, CommandAction& action) {
     app.name("bscope");
+    // Newer versions of CLI11 wrap footers again, which breaks their examples.
+    [](auto& formatter) {
+        if constexpr (requires { formatter.enable_footer_formatting(false); }) {
+            formatter.enable_footer_formatting(false);
+        }
+    }(*app.get_formatter());
     app.description("Explore the Apache Kafka wire protocol: message definitions, bytes and live brokers.");
     app.footer(
         "Run bscope help COMMAND for details and examples. Global and connection options can come before or after\n"

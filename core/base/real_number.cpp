@@ -7,6 +7,10 @@
 namespace brokerscope {
 
 std::optional<double> parseReal(std::string_view text) {
+    // libc++ would also read hexadecimal numbers, "inf" and "nan".
+    if (text.find_first_not_of("0123456789+-.eE") != std::string_view::npos) {
+        return std::nullopt;
+    }
     std::istringstream stream{std::string(text)};
     stream.imbue(std::locale::classic());
     double number = 0;

@@ -109,7 +109,7 @@ def flags_of(bscope):
     overview = run([bscope, "--help"]).stdout
     commands = re.findall(r"^  ([a-z]+)  ", overview, re.M)
     helps = {"bscope": overview} | {command: run([bscope, command, "--help"]).stdout for command in commands}
-    options = {name: " ".join(re.findall(r"^  (-\S+)", text, re.M)) for name, text in helps.items()}
+    options = {name: " ".join(re.findall(r"^ {2,10}((?:-\S+, +)*-\S+)", text, re.M)) for name, text in helps.items()}
     return [{name: dict.fromkeys(re.findall(r"--?[A-Za-z][a-z0-9-]*", text), True) for name, text in options.items()}]
 
 
