@@ -33,6 +33,7 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pictures/cut_texts.h"
 #include "ui/pictures/manual_scenes.h"
+#include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
@@ -128,7 +129,10 @@ void PictureTour::makeSteps() {
     }
     makeReferenceSteps();
     addScene(QStringLiteral("cluster"), [this] { m_window.showPage(Page::Cluster); });
-    addScene(QStringLiteral("start"), [this] { m_window.workbench().disconnectFromCluster(); });
+    addScene(QStringLiteral("start"), [this] {
+        m_window.findChild<FileLauncher*>()->setRecentFiles({});  // their paths do not belong in the manual
+        m_window.workbench().disconnectFromCluster();
+    });
     addScene(QStringLiteral("unreachable"), [this] {
         disconnect(&m_window, &MainWindow::connectFailed, this, nullptr);
         m_window.connectTo(QStringLiteral("127.0.0.1:1"));
