@@ -151,7 +151,11 @@ class ProxyLimits(unittest.TestCase):
         client, broker = self.connect(proxy.address)
         request = sized(struct.pack(">hhi", 3, 0, 1) + string("c") + bytes(4))
         client.sendall(request)
-        receive(broker, len(request))
+        # The proxy looks for a cluster id first. A broker that has only Metadata v0 has none.
+        api_key, _, correlation_id = struct.unpack_from(">hhi", receive(broker, int.from_bytes(receive(broker, 4))))
+        self.assertEqual(api_key, 18)
+        broker.sendall(response(correlation_id, struct.pack(">hihhh", 0, 1, 3, 0, 0)))
+        self.assertEqual(receive(broker, len(request)), request)
         # Nobody connects to their ports of the proxy, so these addresses are never dialled.
         brokers = [struct.pack(">i", node) + string("127.0.0.1") + struct.pack(">i", node) for node in range(1, 1002)]
         metadata = response(1, struct.pack(">i", len(brokers)) + b"".join(brokers) + bytes(4))
