@@ -19,6 +19,7 @@
 #include "ui/pages/history/history_model.h"
 #include "ui/pages/history/history_panel.h"
 #include "ui/pages/history/request_history.h"
+#include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/replay_model.h"
 #include "ui/pages/traffic/replay_window.h"
 #include "ui/pages/traffic/traffic_model.h"
@@ -35,6 +36,7 @@
 #include <QTableView>
 #include <QTest>
 #include <QTreeView>
+#include <QUuid>
 
 #include <QSpinBox>
 #include <filesystem>
@@ -348,7 +350,18 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
 }
 
 TEST_F(KeptRequests, AReplayKnowsTheTopicOfAnIdThoughTheFilterHidesWhoNamedIt) {
+    const QString topic = QUuid::createUuid().toString(QUuid::Id128) + QStringLiteral("-replayed");
+    const auto setTopic = [&](const char* field) {
+        auto& draft = m_window.compose().draft();
+        return draft.setData(draft.indexOfPath(QLatin1String(field)), topic);
+    };
+    compose(api_key::kCreateTopics, 7);
+    ASSERT_TRUE(setTopic("topics[0].name"));
+    ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);
+    m_window.showPage(Page::Topics);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return m_window.topics().chooseTopic(topic); }, 60'000));
     compose(api_key::kFetch, 13);
+    ASSERT_TRUE(setTopic("topics[0].topicId"));
     const auto sent = sendAndWait();
     ASSERT_NE(sent, nullptr);
     TrafficPage& traffic = m_window.traffic();
