@@ -15,7 +15,14 @@ std::string topicMadeByLookUp(const ClusterSnapshot* snapshot, const Coordinator
     return isMissing ? coordinator->internalTopic : std::string();
 }
 
+bool mayLookUpCoordinator(int apiKey) {
+    return apiKey == api_key::kFindCoordinator || apiKey == api_key::kDescribeShareGroupOffsets;
+}
+
 std::optional<CoordinatorLookUp> lookUpBy(const SchemaRegistry& registry, int apiKey, const NodeRef& body) {
+    if (!mayLookUpCoordinator(apiKey)) {
+        return std::nullopt;
+    }
     const auto namesTopics = [](const NodeRef& group) { return !elementsField(group, "topics").empty(); };
     const CoordinatorFacts* share = registry.overlays().coordinator(RouteTarget::ShareCoordinator);
     if (apiKey == api_key::kDescribeShareGroupOffsets && share != nullptr &&

@@ -24,6 +24,7 @@ struct CoordinatorLookUp {
 
 // Of FindCoordinator, and of DescribeShareGroupOffsets with named partitions; nothing of other requests.
 std::optional<CoordinatorLookUp> lookUpBy(const SchemaRegistry& registry, int apiKey, const NodeRef& body);
+bool mayLookUpCoordinator(int apiKey);  // false: lookUpBy() returns nothing for any body
 
 // The topic that a look-up of this coordinator would make; empty: none, or nothing is known of the cluster's topics.
 // A snapshot lacks hidden topics too: CoordinatorTopicFlow finds out more.

@@ -115,8 +115,12 @@ void UpstreamGuard::continueIdentity(const IdentityCheck::Step& step) {
 }
 
 std::optional<CoordinatorLookUp> UpstreamGuard::lookUpOf(const FrameBytes& request) const {
+    const int apiKey = frameFacts(*request).apiKey.value_or(-1);
+    if (!mayLookUpCoordinator(apiKey)) {
+        return std::nullopt;
+    }
     const auto tree = decodeRequestFrame(m_policy.registry(), request, m_settings.schemas, m_settings.limits);
-    return lookUpBy(m_policy.registry(), frameFacts(*request).apiKey.value_or(-1), bodyOf(tree));
+    return lookUpBy(m_policy.registry(), apiKey, bodyOf(tree));
 }
 
 void UpstreamGuard::beginLookUp(CoordinatorLookUp lookUp) {
