@@ -176,6 +176,12 @@ class ClientConfigs(unittest.TestCase):
             self.assertEqual(self.principal("provided", {"sasl.username": "alice", "sasl.password": "alice-secret"}), "alice")
         self.assertEqual(self.principal("kcat-escaped.conf", PROVIDERS | {"sasl.jaas.config": "${env:J}"}, J=jaas), "bob")
 
+    def test_a_provided_isolation_level_is_not_shown(self):
+        result = bscope("fetch", "t", settings=PROVIDERS | {"isolation.level": "${env:A}"}, environment={"A": "a-secret"})
+        self.assertEqual(result.returncode, 2)
+        self.assertIn('"${env:A}" is not read_committed', result.stderr)
+        self.assertNotIn("a-secret", result.stderr)
+
     def test_provider_errors(self):
         (self.folder / "empty").touch()
         for reference, settings, evidence in (

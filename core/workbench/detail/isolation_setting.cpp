@@ -11,7 +11,8 @@ Result<IsolationLevel> isolationSetting(const ClientConfig& config) {
     }
     const QByteArray level = QByteArray::fromStdString(entry->value).trimmed().toLower();
     if (level != "read_committed" && level != "read_uncommitted") {
-        return failure(MessageId::InvalidValue, {entry->origin, entry->value, "read_committed or read_uncommitted"});
+        const std::string& shown = entry->reference.empty() ? entry->value : entry->reference;
+        return failure(MessageId::InvalidValue, {entry->origin, shown, "read_committed or read_uncommitted"});
     }
     return level == "read_committed" ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;
 }
