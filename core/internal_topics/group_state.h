@@ -88,7 +88,7 @@ struct GroupState {
 // The state that the coordinator has after loading such records, in the type's own words: Empty, Stable (classic; a
 // rebalance is in no record), Assigning (epoch above assignment epoch), Reconciling (some member is not at the
 // assignment epoch, one that is away included), NotReady (streams, topology not validated). Share groups are Stable
-// even so. "" for a group that is gone, or of which no record tells the type. Unknown where a record that decides it
+// even so. "" for a group that is gone, or whose type is in no record. Unknown where a record that decides it
 // does not decode.
 std::string_view stateWord(const GroupState& group);
 

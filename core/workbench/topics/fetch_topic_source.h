@@ -8,7 +8,7 @@
 
 namespace brokerscope {
 
-// The records that a fetch brings; batches stay in the answers that they came in. With ReadCommitted, aborted
+// The records that a fetch brings; batches stay in the responses that they came in. With ReadCommitted, aborted
 // records get no rows; markers do.
 class FetchTopicSource : public TopicSource {
 public:
