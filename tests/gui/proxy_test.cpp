@@ -62,9 +62,10 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
     EXPECT_TRUE(panel.evidenceLinks().text().contains(evidence));
     Q_EMIT panel.evidenceLinks().linkActivated(evidence);
     EXPECT_EQ(m_window.traffic().chosenAsShown()->apiKey, api_key::kListGroups);
-    const TrafficModel& rows = m_window.traffic().model();
-    const QModelIndex summary =
-        rows.indexOf(m_window.traffic().chosenAsShown()->id).siblingAtColumn(TrafficModel::SummaryColumn);
+    // The analysis reads the store itself, so it can be ahead of the list.
+    const QTableView& table = m_window.traffic().table();
+    ASSERT_TRUE(waitUntil([&] { return table.currentIndex().isValid(); }));
+    const QModelIndex summary = table.currentIndex().siblingAtColumn(TrafficModel::SummaryColumn);
     EXPECT_THAT(summary.data().toString().toStdString(), ::testing::StartsWith("altered by the proxy: clientId:guest"));
     EXPECT_TRUE(waitUntil([&] { return page().clientTable().model()->index(0, 0).data().toString() == u"guest"; }));
     const auto state = [&] { return page().clientTable().model()->index(0, 5).data().toString(); };

@@ -196,13 +196,11 @@ void TrafficPage::setUpFindings() {
     });
     connect(m_findings, &FindingsPanel::evidenceChosen, this, [this](quint64 number) {
         const ExchangeId id{number};
-        const auto exchange = m_sources->store()->find(id);
-        if (exchange == nullptr) {
+        if (m_sources->store()->find(id) == nullptr) {
             m_messages->showMessage(StatusKind::Info, tr("That exchange is no longer stored."));
             return;
         }
         m_tools->setFollowing(false);
-        showExchange(exchange);
         choose(id);
     });
 }
@@ -372,7 +370,7 @@ void TrafficPage::resizeEvent(QResizeEvent* event) {
 // The chosen exchange stays chosen where the list still shows it, or shows it again.
 void TrafficPage::afterLooking() {
     updateCount();
-    if (m_chosen && !m_table->currentIndex().isValid()) {
+    if (m_chosen && !m_table->currentIndex().isValid() && m_model->indexOf(m_chosen->id).isValid()) {
         choose(m_chosen->id);
     }
 }
@@ -432,6 +430,10 @@ void TrafficPage::choose(ExchangeId id) {
     if (index.isValid()) {
         m_table->setCurrentIndex(index);
         m_table->scrollTo(index);
+    } else if (const auto exchange = m_sources->store()->find(id)) {
+        // The list is behind the store, or filtered: afterLooking() selects the row when it appears.
+        m_table->selectionModel()->clear();
+        showExchange(exchange);
     }
 }
 

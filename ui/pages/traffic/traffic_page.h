@@ -57,7 +57,7 @@ public:
     void showWarnings();                      // filters for them, background requests included
     QCheckBox& background() const { return *m_internal; }
     FilterField& filter() const { return *m_filter; }
-    void choose(ExchangeId id);  // nothing where the list does not show it
+    void choose(ExchangeId id);  // shows it at once, and selects its row as soon as the list has it
     // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
     std::shared_ptr<const Exchange> chosenAsShown() const;
     void openInCompose();  // the chosen exchange

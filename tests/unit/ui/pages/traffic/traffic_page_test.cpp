@@ -69,6 +69,18 @@ TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No exchanges match the filter."; }));
 }
 
+TEST_F(TrafficPageTest, anExchangeThatIsNotListedYetIsSelectedWhenItsRowAppears) {
+    add(1, 10, 20);
+    page.table().selectRow(0);
+    store->append(testing::answeredMetadata());
+    page.choose(ExchangeId{2});
+    EXPECT_EQ(page.chosenAsShown()->id, ExchangeId{2});
+    EXPECT_FALSE(page.table().currentIndex().isValid());
+    page.takeNew();
+    ASSERT_TRUE(page.table().currentIndex().isValid());
+    EXPECT_EQ(page.model().exchange(page.table().currentIndex())->id, ExchangeId{2});
+}
+
 TEST_F(TrafficPageTest, whatWasDroppedIsCounted) {
     for (std::size_t i = 0; i < kKept + 2; ++i) {
         add(1, 10, 20);
