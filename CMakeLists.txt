@@ -12,6 +12,7 @@ option(BROKERSCOPE_FUZZ_COVERAGE "Instrument for fuzzing; without it the fuzz pr
 option(BROKERSCOPE_BENCH "Build the benchmarks" OFF)
 option(BROKERSCOPE_WERROR "Treat compiler warnings as errors" OFF)
 option(BROKERSCOPE_TEST_CASES "Give ctest an entry for each unit test case, not for each test program" OFF)
+option(BROKERSCOPE_OPTIMIZE_DECODER_ONLY "Build faster: optimize only the libraries that every byte passes through" OFF)
 set(BROKERSCOPE_SANITIZE "" CACHE STRING "Sanitizers, comma separated: address,undefined or thread")
 set(BROKERSCOPE_EXTRA_TEST_DIRS "" CACHE STRING "Other build folders whose tests the ctest run of this one includes")
 

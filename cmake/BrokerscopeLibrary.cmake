@@ -13,6 +13,8 @@ function(brokerscope_glob variable folder)
   set(${variable} ${files} PARENT_SCOPE)
 endfunction()
 
+set(BROKERSCOPE_DECODER_FOLDERS core/base core/schema core/value core/codec core/records core/notation core/identify)
+
 # brokerscope_library(FOLDER core/base [LINKS <targets>] [PRIVATE_LINKS <targets>] [QT] [PCH <target>])
 # One static library from all sources of a folder and its sub-folders; its target is the folder's path with _ for /.
 # PCH: the target whose precompiled header it uses, brokerscope_pch where none is named; with QT
@@ -31,6 +33,9 @@ function(brokerscope_library)
   endif()
   if(NOT arg_PCH AND arg_QT)
     set(arg_PCH brokerscope_qt_pch)
+    target_link_libraries(${target} PRIVATE brokerscope_unoptimized)
+  elseif(NOT arg_PCH AND BROKERSCOPE_OPTIMIZE_DECODER_ONLY AND NOT arg_FOLDER IN_LIST BROKERSCOPE_DECODER_FOLDERS)
+    set(arg_PCH brokerscope_unoptimized_pch)
     target_link_libraries(${target} PRIVATE brokerscope_unoptimized)
   elseif(NOT arg_PCH)
     set(arg_PCH brokerscope_pch)

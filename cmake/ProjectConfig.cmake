@@ -112,12 +112,19 @@ if(BROKERSCOPE_QT)
 endif()
 
 # The precompiled header of everything that shows no window.
-set(BROKERSCOPE_PCH_HEADERS <algorithm> <array> <cstdint> <functional> <map> <memory> <optional> <span> <string>
-    <string_view> <unordered_map> <utility> <variant> <vector> <fmt/format.h> <tl/expected.hpp> <nlohmann/json.hpp>)
+set(BROKERSCOPE_PCH_HEADERS <algorithm> <array> <charconv> <chrono> <cstdint> <deque> <fstream> <functional> <map> <memory> <mutex>
+    <optional> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector> <fmt/format.h> <tl/expected.hpp>
+    <nlohmann/json.hpp>)
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/pch/anchor.cpp CONTENT "\n")
 add_library(brokerscope_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_pch PRIVATE brokerscope_config fmt::fmt tl::expected nlohmann_json::nlohmann_json)
 target_precompile_headers(brokerscope_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})
+if(BROKERSCOPE_OPTIMIZE_DECODER_ONLY)
+  add_library(brokerscope_unoptimized_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
+  target_link_libraries(brokerscope_unoptimized_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected
+                                                            nlohmann_json::nlohmann_json)
+  target_precompile_headers(brokerscope_unoptimized_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})
+endif()
 if(BROKERSCOPE_QT)
   add_library(brokerscope_qt_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
   target_link_libraries(brokerscope_qt_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized fmt::fmt tl::expected

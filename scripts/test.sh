@@ -8,7 +8,7 @@ usage() {
 Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
 
   --quick         the dev build alone, without sanitizers and fuzz corpora
-  --full          also fuzzing, the core's tests without sanitizers, the group scenarios on Kafka 3.9.2,
+  --full          also fuzzing, the core's tests without sanitizers, all broker tests on Kafka 3.9.2, every variant of the group tests,
                   the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)
   --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
@@ -49,7 +49,8 @@ build() {
   local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
   say "building $preset"
   mkdir -p build
-  if ! { cmake --preset "$preset" "$@" && cmake --build --preset "$preset"; } >"build/test-$preset.log" 2>&1; then
+  if ! { cmake --preset "$preset" -DBROKERSCOPE_OPTIMIZE_DECODER_ONLY=$((1 - full)) "$@" &&
+    cmake --build --preset "$preset"; } >"build/test-$preset.log" 2>&1; then
     tail -n 60 "build/test-$preset.log" >&2
     fail "The $preset build failed: the lines above say where (all of it: build/test-$preset.log)."
   fi
@@ -101,8 +102,8 @@ repeat_failure() {
 
 # Where the tests have their brokers, apart from those that someone works with: what a run left behind is stopped.
 export BROKERSCOPE_KAFKA_STATE=$PWD/build/dev/kafka
-# They do not live long enough for the optimizing compiler to pay.
-export BROKERSCOPE_KAFKA_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+# They do not live long enough for the optimizing compiler or the bytecode verifier to pay.
+export BROKERSCOPE_KAFKA_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 
 # left_out: a regular expression over ctest labels.
