@@ -39,7 +39,7 @@ Options
 
 start and status print bootstrap=, controller=, version=, name=, pid=, log= and data= lines; starting a cluster
 prints bootstrap=, name= and nodes=.
-BROKERSCOPE_KAFKA_JAVA_OPTIONS has more options for a broker's JVM.
+BROKERSCOPE_KAFKA_JAVA_OPTIONS has more options for the JVMs of brokers and clients.
 Jars and librdkafka are kept in $XDG_CACHE_HOME/brokerscope (~/.cache/brokerscope), brokers in
 $BROKERSCOPE_KAFKA_STATE or else $XDG_STATE_HOME/brokerscope/kafka (~/.local/state/brokerscope/kafka).
 TEXT
@@ -56,7 +56,8 @@ readonly members_folder=$root/tests/kafka/members
 # The peer needs the share consumer, which the older client lacks; the newer client speaks to both brokers.
 readonly peer_version=4.4.0
 readonly librdkafka_version=2.16.1
-readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto)
+# shellcheck disable=SC2206  # several words, or none
+readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-})
 
 version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 compact=() client=java
 settings=() features=() voters='' cluster_id='' client_java=(-Xmx256m)

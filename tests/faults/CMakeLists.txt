@@ -13,6 +13,10 @@ foreach(suite archives copied_files failover hostile_text limits mock_cluster ot
   set_tests_properties(${preset}/faults:${suite} PROPERTIES TIMEOUT 600 ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/faults:mock_cluster PROPERTIES LABELS kafka)
-set_tests_properties(${preset}/faults:failover PROPERTIES LABELS kafka PROCESSORS 2 TIMEOUT 900)
+# Each broker fails in turn, so that the controller and every coordinator are hit; the default run fails the bootstrap broker only.
+set_tests_properties(${preset}/faults:failover PROPERTIES LABELS kafka-full PROCESSORS 2 TIMEOUT 900)
+add_test(NAME ${preset}/faults:failover-of-one COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/failover_test.py)
+set_tests_properties(${preset}/faults:failover-of-one PROPERTIES LABELS kafka PROCESSORS 2 TIMEOUT 900
+                                                                 ENVIRONMENT "${environment};FAILING_NODES=1")
 # They move gigabytes, and need a system that enforces RLIMIT_DATA.
 set_tests_properties(${preset}/faults:limits ${preset}/faults:proxy_limits PROPERTIES LABELS full)

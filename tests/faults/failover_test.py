@@ -13,8 +13,9 @@ from pathlib import Path
 from bscope import Follower, bscope, command, objects, wait_until
 from real_kafka import KAFKA, Peer, kafka
 
-NAME = "failover"
 NODES = (1, 2, 3)
+FAILING_NODES = NODES[: int(os.environ.get("FAILING_NODES", len(NODES)))]
+NAME = f"failover{len(FAILING_NODES)}"
 SETTINGS = (
     "broker.session.timeout.ms=4000",
     "broker.heartbeat.interval.ms=500",
@@ -168,7 +169,7 @@ class Cluster(unittest.TestCase):
 
         self.create("retried", [[1, 2, 3], [2, 3, 1], [3, 1, 2]])
         rounds = itertools.count(1)
-        for node in NODES:
+        for node in FAILING_NODES:
             self.balance()
             produce()
             self.signal(node, signal.SIGSTOP)
@@ -190,7 +191,7 @@ class Cluster(unittest.TestCase):
         self.wait_for_health()
         produce()
 
-        self.assertEqual(self.kcat("retried"), [(0, 0), (1, 0), (2, 0)])
+        self.assertEqual(self.kcat("retried"), [(node - 1, 0) for node in FAILING_NODES])
         members.close()
         for follower, topic in ((records, "orders"), (offsets, "__consumer_offsets")):
             read = lambda follower=follower: sorted((one["partition"], one["offset"]) for one in follower.objects)  # noqa: E731
@@ -205,10 +206,10 @@ class Cluster(unittest.TestCase):
         self.assertEqual(events("memberLeft", "violation", "groupDeleted"), [])
         joins = events("memberJoined")
         story = "\n".join(map(json.dumps, joins))
-        self.assertEqual(len({event["member"] for event in joins}), 6, story)
+        self.assertEqual(len({event["member"] for event in joins}), 2 * len(FAILING_NODES), story)
         uncorrected = [event["member"] for event in joins if not event.get("correction")]
         self.assertEqual(len(uncorrected), len(set(uncorrected)), story)
-        self.assertEqual(rebalances(), {(group, number): "joined" for group in joined for number in (1, 2, 3)})
+        self.assertEqual(rebalances(), {(group, number): "joined" for group in joined for number in FAILING_NODES})
 
     def test_3_an_unclean_election_is_reported(self):
         self.create("unclean", [[1, 2]], unclean_leader_election_enable="true", min_insync_replicas="1")

@@ -54,26 +54,35 @@ foreach(version 4.4.0 3.9.2)
   kafka_fixture(state-${version} ${version} GROUPS_FAST STATE_FAST)
   kafka_fixture(expiry-${version} ${version} EXPIRY_FAST)
   string(REPLACE . _ release ${version})
-  # Scenarios with real members take minutes, so the older release has them in scripts/test.sh --full alone.
-  set(groups_label kafka)
+  # The default run checks every API on the older release; its other tests are in scripts/test.sh --full.
+  set(release_label kafka)
   if(version STREQUAL 3.9.2)
-    set(groups_label kafka-full)
+    set(release_label kafka-full)
   endif()
   foreach(state check fresh fetch groups state expiry)
     set(label kafka)
-    if(state MATCHES "groups|expiry")
-      set(label ${groups_label})
+    if(NOT state STREQUAL check)
+      set(label ${release_label})
       set_tests_properties(${preset}/kafka:start-${state}-${version} ${preset}/kafka:stop-${state}-${version} PROPERTIES LABELS ${label})
     endif()
     gtest_discover_tests(
       kafka_tests
       TEST_PREFIX "${preset}/kafka:"
       NO_PRETTY_VALUES
-      TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*:*/GroupScenarios.*"
+      TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*:*/GroupScenarios.*:*/GroupMembers.*"
       TEST_LIST kafka_tests_${state}_${release}
       PROPERTIES TIMEOUT 300 LABELS ${label} FIXTURES_REQUIRED ${state}-${version} RESOURCE_LOCK kafka-${state}-${version}
                  ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   endforeach()
+  # These check the scripted members themselves, with every assignor.
+  gtest_discover_tests(
+    kafka_tests
+    TEST_PREFIX "${preset}/kafka:"
+    NO_PRETTY_VALUES
+    TEST_FILTER "*/GroupMembers.*/groups_${release}_*"
+    TEST_LIST kafka_tests_members_${release}
+    PROPERTIES TIMEOUT 300 LABELS kafka-full FIXTURES_REQUIRED groups-${version} RESOURCE_LOCK kafka-groups-${version}
+               ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   # Two dozen clients keep their sessions, and the pace of commits that tells who was killed, only where no other test takes the
   # processors.
   gtest_discover_tests(
@@ -82,7 +91,7 @@ foreach(version 4.4.0 3.9.2)
     NO_PRETTY_VALUES
     TEST_FILTER "*/GroupDepartures.*/groups_${release}_*:*/GroupScenarios.*/groups_${release}_*"
     TEST_LIST kafka_tests_lives_${release}
-    PROPERTIES TIMEOUT 300 LABELS ${groups_label} FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
+    PROPERTIES TIMEOUT 300 LABELS ${release_label} FIXTURES_REQUIRED groups-${version} RUN_SERIAL ON
                ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 endforeach()
 
@@ -128,3 +137,4 @@ foreach(version 4.4.0 3.9.2)
            COMMAND ${CMAKE_SOURCE_DIR}/scripts/conformance.sh compare --release ${version} --count 500 --bscope $<TARGET_FILE:bscope>)
   set_tests_properties(${preset}/kafka:conformance-${version} PROPERTIES TIMEOUT 300 LABELS kafka)
 endforeach()
+set_tests_properties(${preset}/kafka:conformance-3.9.2 PROPERTIES LABELS kafka-full)
