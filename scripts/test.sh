@@ -8,8 +8,9 @@ usage() {
 Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
 
   --quick         the dev build alone, without sanitizers and fuzz corpora
-  --full          also fuzzing, the core's tests without sanitizers, all broker tests on Kafka 3.9.2, every variant of the group tests,
-                  the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)
+  --full          also fuzzing, the core's tests without sanitizers, Kafka 3.9.2 and every variant of the broker tests,
+                  the default compiler, the build without Qt, the compile checks for macOS and mingw,
+                  and the newest toolchain (needs micromamba)
   --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
 With CI=true in the environment a test that cannot run, for want of Kafka, a compiler or a font, is a failure.
@@ -109,6 +110,9 @@ stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 # left_out: a regular expression over ctest labels.
 extra='' left_out=full dev_options=()
 [ $full${#filter[@]} = 00 ] || left_out='^$'
+if [ $full = 1 ] && grep -qs '^CMAKE_CXX_COMPILER:.*clang++-16$' build/dev/CMakeCache.txt; then
+  rm -rf build/dev/CMakeCache.txt build/dev/CMakeFiles
+fi
 # Files compiled as one save half of a first build (docs/decisions/0007-unity-builds.md). Who has configured dev keeps that choice.
 [ "${CI:-}" != true ] && [ -f build/dev/CMakeCache.txt ] || dev_options=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64)
 # In CI nobody starts a debugger; the sanitizers' build keeps its lines.
@@ -127,6 +131,8 @@ build_extra
 # The default run has the core's tests once, under the sanitizers.
 core_tests=1
 [ -z "$extra" ] || [ $full${#filter[@]} != 00 ] || core_tests=0
+# clang compiles this tree much faster. A configured folder keeps its compiler, except that --full tests the one that releases use.
+[ $core_tests = 1 ] || [ -f build/dev/CMakeCache.txt ] || dev_options+=(-DCMAKE_C_COMPILER=clang-16 -DCMAKE_CXX_COMPILER=clang++-16)
 build dev -DBROKERSCOPE_CORE_TESTS=$core_tests -DBROKERSCOPE_TEST_CASES=$by_case "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra" \
   ${dev_options[@]+"${dev_options[@]}"}
 

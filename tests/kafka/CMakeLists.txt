@@ -59,6 +59,9 @@ foreach(version 4.4.0 3.9.2)
   if(version STREQUAL 3.9.2)
     set(release_label kafka-full)
   endif()
+  # So are the scripted members themselves with every assignor, and the variants that the assignor or group type does not affect.
+  string(JOIN : variants */GroupMembers.*/groups_${release}_* */WatchedGroup.AGroupThatIsNotThereIsSaid/groups_${release}_co*
+              */WatchedGroup.AGroupThatIsNotThereIsSaid/groups_${release}_s* */WatchedGroup.OffsetsAndLag*/groups_${release}_cooperative)
   foreach(state check fresh fetch groups state expiry)
     set(label kafka)
     if(NOT state STREQUAL check)
@@ -69,18 +72,17 @@ foreach(version 4.4.0 3.9.2)
       kafka_tests
       TEST_PREFIX "${preset}/kafka:"
       NO_PRETTY_VALUES
-      TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*:*/GroupScenarios.*:*/GroupMembers.*"
+      TEST_FILTER "*/${state}_${release}_*-*/GroupDepartures.*:*/GroupScenarios.*:${variants}"
       TEST_LIST kafka_tests_${state}_${release}
       PROPERTIES TIMEOUT 300 LABELS ${label} FIXTURES_REQUIRED ${state}-${version} RESOURCE_LOCK kafka-${state}-${version}
                  ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   endforeach()
-  # These check the scripted members themselves, with every assignor.
   gtest_discover_tests(
     kafka_tests
     TEST_PREFIX "${preset}/kafka:"
     NO_PRETTY_VALUES
-    TEST_FILTER "*/GroupMembers.*/groups_${release}_*"
-    TEST_LIST kafka_tests_members_${release}
+    TEST_FILTER "${variants}"
+    TEST_LIST kafka_tests_variants_${release}
     PROPERTIES TIMEOUT 300 LABELS kafka-full FIXTURES_REQUIRED groups-${version} RESOURCE_LOCK kafka-groups-${version}
                ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
   # Two dozen clients keep their sessions, and the pace of commits that tells who was killed, only where no other test takes the
