@@ -1,6 +1,5 @@
 #include "core/groups/classic_steps.h"
 
-#include "core/base/ascii.h"
 #include "core/groups/assignment_reading.h"
 #include "core/groups/heartbeat_state.h"
 #include "core/groups/rebalance_mode.h"
@@ -32,7 +31,15 @@ ByteView contentOf(const NodeRef& structure, std::string_view field) {
 
 MemberStep stepOf(const std::string& memberId, MemberStepKind kind, std::int32_t epoch, const GroupExchange& exchange,
                   std::string words = {}) {
-    return {memberId, kind, epoch, std::move(words), exchange.answeredMs.value_or(-1)};
+    return {memberId,
+            kind,
+            epoch,
+            std::move(words),
+            exchange.answeredMs.value_or(-1),
+            false,
+            false,
+            exchange.errorCode == error_code::kUnknownMemberId,
+            exchange.connection};
 }
 
 std::vector<std::string> assignorsIn(const NodeRef& request) {
@@ -41,13 +48,6 @@ std::vector<std::string> assignorsIn(const NodeRef& request) {
         names.push_back(textField(protocol, "name").value_or(""));
     }
     return names;
-}
-
-// The words of the Java client for a member that did not poll in time.
-GroupReason reasonOf(std::string_view words) {
-    constexpr std::string_view kPollTimeout = "poll timeout";
-    const auto same = [](char left, char right) { return equalIgnoringCase(left, right); };
-    return std::ranges::search(words, kPollTimeout, same).empty() ? GroupReason::Left : GroupReason::PollTimeout;
 }
 
 GroupStatus statusIn(const FollowedGroup& group, std::string_view state) {
@@ -68,6 +68,9 @@ void sayToldToRejoin(const GroupExchange& exchange, const FollowedGroup& group, 
 
 // A member that is seen the first time, or at another generation.
 void saySeen(const GroupExchange& exchange, FollowedGroup& group, const std::string& id, EventList& events) {
+    if (exchange.errorCode == error_code::kUnknownMemberId || exchange.errorCode == error_code::kFencedInstanceId) {
+        return;
+    }
     const std::int32_t generation = generationIn(exchange.request);
     FollowedGroup::Member& member = group.members[id];
     if (std::exchange(member.generation, generation) == generation) {
@@ -141,7 +144,8 @@ void ClassicSteps::join(const GroupExchange& exchange, FollowedGroup& group, Eve
         return;
     }
     // Who is refused was no member, and is none.
-    const bool isOutside = exchange.errorCode != 0 && !group.members.contains(id);
+    const bool isOutside =
+        exchange.errorCode == error_code::kUnknownMemberId || (exchange.errorCode != 0 && !group.members.contains(id));
     if (!isOutside) {
         sayJoining(exchange, group, id, events);
     }
@@ -179,11 +183,16 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
     }
     FollowedGroup::Member& member = group.members[id];
     member.assignors = assignorsIn(exchange.request);
+    // A Connect worker lists the eager protocol only as a fallback.
+    if (group.protocolType == "connect" && !member.assignors.empty()) {
+        member.assignors.resize(1);
+    }
     member.instanceId = textField(exchange.request, "groupInstanceId").value_or("");
     MemberStatus status;
     status.memberId = id;
     status.clientId = exchange.clientId;
     status.sessionTimeoutMs = static_cast<std::int32_t>(integerField(exchange.request, "sessionTimeoutMs", -1));
+    status.rebalanceTimeoutMs = static_cast<std::int32_t>(integerField(exchange.request, "rebalanceTimeoutMs", -1));
     status.instanceId = textField(exchange.request, "groupInstanceId");
     const auto protocols = elementsField(exchange.request, "protocols");
     if (!protocols.empty()) {
@@ -191,7 +200,7 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
             m_data.subscription(group.protocolType, member.assignors.front(), contentOf(protocols.front(), "metadata"));
         MemberAssignment kept;
         kept.isRead = true;
-        kept.assigned = said.owned;
+        kept.assigned = member.owned = said.owned;
         if (rebalanceMode({member.assignors}).mode == RebalanceMode::Eager) {
             kept.assigned = shared({});
         }
@@ -256,6 +265,7 @@ void ClassicSteps::sayListed(const GroupExchange& exchange, FollowedGroup& group
         unsaid.isRead = true;
         putData(status, said, unsaid);
         ids.push_back(status.memberId);
+        group.members[status.memberId].owned = said.owned;
         group.members[status.memberId].instanceId = status.instanceId.value_or("");
         events.say(std::move(status));
     }
@@ -272,6 +282,9 @@ MemberStatus ClassicSteps::assigned(const FollowedGroup& group, const std::strin
     status.memberId = id;
     status.epoch = group.generation;
     MemberSubscription unsaid;
+    if (const auto member = group.members.find(id); member != group.members.end()) {
+        unsaid.owned = member->second.owned;
+    }
     unsaid.isRead = true;
     putData(status, unsaid, m_data.assignment(group.protocolType, group.assignor, contentOf(holder, "assignment")));
     status.topics = nullptr;
@@ -334,7 +347,7 @@ void ClassicSteps::leave(const GroupExchange& exchange, FollowedGroup& group, Ev
             continue;
         }
         events.at(exchange.endMs());
-        events.say(MemberGone{leaver.memberId, reasonOf(leaver.words), leaver.words, {}});
+        events.say(MemberGone{leaver.memberId, leaveReason(leaver.words), leaver.words, {}});
         group.members.erase(leaver.memberId);
     }
 }

@@ -35,6 +35,21 @@ std::int64_t seconds(std::int64_t ms) {
     return ms < 0 ? ms : ms / kSecondMs;
 }
 
+// A departure that is corrected before anybody has seen it is reported once.
+bool amendDeparture(std::vector<TimelineEvent>& events, const TimelineEvent& correction) {
+    const auto* better = correction.isCorrection ? std::get_if<MemberDeparted>(&correction.fact) : nullptr;
+    for (auto event = events.rbegin(); better != nullptr && event != events.rend(); ++event) {
+        auto* departed = std::get_if<MemberDeparted>(&event->fact);
+        if (departed != nullptr && event->timeMs == correction.timeMs &&
+            departed->member.memberId == better->member.memberId) {
+            *departed = *better;
+            event->certainty = correction.certainty;
+            return true;
+        }
+    }
+    return false;
+}
+
 struct FactKey {
     std::string& out;
 
@@ -115,8 +130,8 @@ void Conclusions::tell(TimelineEvent event, std::int64_t momentMs) {
         entry.isTaken = true;
     } else {
         const auto sameMoment = m_takenBack.lower_bound({entry.event.timeMs, std::string()});
-        entry.event.isCorrection =
-            momentMs < m_takenMs || (sameMoment != m_takenBack.end() && sameMoment->first == entry.event.timeMs);
+        entry.event.isCorrection = entry.event.isCorrection || momentMs < m_takenMs ||
+                                   (sameMoment != m_takenBack.end() && sameMoment->first == entry.event.timeMs);
     }
     m_entries.push_back(std::move(entry));
     m_journal.add([this] {
@@ -134,7 +149,9 @@ std::vector<TimelineEvent> Conclusions::take() {
         if (!entry.isTaken) {
             entry.isTaken = true;
             m_takenMs = std::max(m_takenMs, entry.event.timeMs);
-            taken.push_back(entry.event);
+            if (!amendDeparture(taken, entry.event)) {
+                taken.push_back(entry.event);
+            }
         }
     }
     return taken;

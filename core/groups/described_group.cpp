@@ -1,6 +1,7 @@
 #include "core/groups/described_group.h"
 
 #include "core/groups/assignment_reading.h"
+#include "core/groups/rebalance.h"
 
 #include <algorithm>
 #include <tuple>
@@ -184,7 +185,11 @@ void DescribedGroup::listed(EventList& events, std::int64_t nowMs, GroupType typ
         becomes(type);
     }
     m_isGone = false;
-    if (isRefused) {
+    // A list has no members: between two polls it would end a rebalance, and the next poll would find another.
+    constexpr std::int64_t kPolledWithinMs = 1'000;
+    const bool isPolled =
+        m_isDescribed && isClassicRebalancing(m_status.state) && nowMs - m_lookedMs.value_or(0) <= kPolledWithinMs;
+    if (isRefused || isPolled) {
         return;
     }
     const bool isNew =

@@ -86,13 +86,29 @@ std::vector<OffsetsCommitted::Position> offsetsIn(const NodeRef& request, const 
     return offsets;
 }
 
-// A heartbeat or commit that the proxy lost commits nothing, and must not shorten the silence before a timeout.
-bool isLostInProxy(const Exchange& exchange, const GroupExchange& opened) {
-    const bool isPlainHeartbeat =
-        opened.apiKey == api_key::kHeartbeat || (HeartbeatSteps::heartbeatType(opened.apiKey) != GroupType::Unknown &&
-                                                 integerField(opened.request, "memberEpoch", 0) > 0);
+// A heartbeat, leave or commit that the proxy lost has no effect, and must not shorten the silence before a timeout.
+bool isLostInProxy(const Exchange& exchange, const GroupExchange& opened, bool isDropping) {
+    const bool isModern = HeartbeatSteps::heartbeatType(opened.apiKey) != GroupType::Unknown;
+    const std::int64_t epoch = isModern ? integerField(opened.request, "memberEpoch", 0) : 0;
+    const bool isPlainHeartbeat = opened.apiKey == api_key::kHeartbeat || epoch > 0;
+    // A client that closes need not wait for the response to its leave.
+    const bool isDroppedLeave = (opened.apiKey == api_key::kLeaveGroup || epoch < 0) && isDropping;
     const bool isCommit = opened.apiKey == api_key::kOffsetCommit || opened.apiKey == api_key::kTxnOffsetCommit;
-    return (isPlainHeartbeat || isCommit) && exchange.failure && exchange.failure->error.code() == "PROXY_NO_RESPONSE";
+    return (isPlainHeartbeat || isDroppedLeave || isCommit) && exchange.failure &&
+           exchange.failure->error.code() == "PROXY_NO_RESPONSE";
+}
+
+void findBackward(FollowedGroup& group, OffsetsCommitted& commit) {
+    if (group.committed.size() >= HeartbeatState::kMost) {
+        group.committed.clear();
+    }
+    for (const OffsetsCommitted::Position& position : *commit.offsets) {
+        const std::int64_t before =
+            std::exchange(group.committed[{position.topic, position.partition}], position.offset);
+        if (position.offset >= 0 && position.offset < before) {
+            commit.backward.emplace_back(position, before);
+        }
+    }
 }
 
 // The group is spoken of again after the connection was lost.
@@ -152,12 +168,13 @@ struct ExchangeEvents::Followed {
     HeartbeatSteps heartbeats;
     std::map<std::string, FollowedGroup, std::less<>> groups;
     std::map<ConnectionId, Connection> connections;
+    std::set<ConnectionId> dropping;  // after a request that a fault rule drops, the proxy forwards no other
 
     GroupExchange opened(const Exchange& exchange);
     FollowedGroup* group(const std::string& id);
     GroupType typeOf(std::int16_t apiKey, const std::string& id, const FollowedGroup& group) const;
     void seenOn(const Exchange& exchange, const std::string& group, std::int64_t nowMs);
-    void commit(const GroupExchange& exchange, EventList& events) const;
+    void commit(const GroupExchange& exchange, FollowedGroup& group, EventList& events) const;
 };
 
 GroupExchange ExchangeEvents::Followed::opened(const Exchange& exchange) {
@@ -171,6 +188,7 @@ GroupExchange ExchangeEvents::Followed::opened(const Exchange& exchange) {
     made.request = bodyOf(request);
     made.answer = bodyOf(responseTree(registry, exchange, choice, limits));
     made.brokerId = exchange.brokerId;
+    made.connection = static_cast<std::uint32_t>(exchange.connection);
     made.sentMs = clock.sentMs(exchange);
     made.answeredMs = clock.answeredMs(exchange);
     made.errorCode = static_cast<std::int16_t>(integerField(made.answer, "errorCode", 0));
@@ -211,7 +229,7 @@ void ExchangeEvents::Followed::seenOn(const Exchange& exchange, const std::strin
     }
 }
 
-void ExchangeEvents::Followed::commit(const GroupExchange& exchange, EventList& events) const {
+void ExchangeEvents::Followed::commit(const GroupExchange& exchange, FollowedGroup& group, EventList& events) const {
     OffsetsCommitted committed;
     committed.memberId = textField(exchange.request, "memberId").value_or("");
     committed.partitions = names.named(shared(committedIn(exchange.request)));
@@ -219,6 +237,10 @@ void ExchangeEvents::Followed::commit(const GroupExchange& exchange, EventList& 
         offsetsIn(exchange.request, committed.partitions));
     committed.isTransactional = exchange.apiKey == api_key::kTxnOffsetCommit;
     committed.errorCode = exchange.errorCode;
+    // A transaction may yet be aborted.
+    if (exchange.isDone() && !committed.isTransactional) {
+        findBackward(group, committed);
+    }
     events.at(exchange.endMs());
     events.say(std::move(committed));
 }
@@ -232,13 +254,18 @@ ExchangeEvents::ExchangeEvents(const SchemaRegistry& registry, const NestedOpene
 ExchangeEvents::~ExchangeEvents() = default;
 
 bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& events) {
+    const auto isAltered = [](const Diagnostic& note) { return messageCode(note.id) == "PROXY_ALTERED"; };
+    if (exchange.failure && m_followed->dropping.size() < HeartbeatState::kMost &&
+        std::ranges::any_of(exchange.notes, isAltered)) {
+        m_followed->dropping.insert(exchange.connection);
+    }
     if (!exchange.apiKey || !exchange.request || exchange.saslMechanism || !isGroupApi(*exchange.apiKey)) {
         return false;
     }
     const GroupExchange opened = m_followed->opened(exchange);
     const auto id = textField(opened.request, "groupId");
     FollowedGroup* group = id ? m_followed->group(*id) : nullptr;
-    if (group == nullptr || isLostInProxy(exchange, opened)) {
+    if (group == nullptr || isLostInProxy(exchange, opened, m_followed->dropping.contains(exchange.connection))) {
         return true;
     }
     group->type = m_followed->typeOf(opened.apiKey, *id, *group);
@@ -259,7 +286,7 @@ bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
     } else if (HeartbeatSteps::heartbeatType(opened.apiKey) != GroupType::Unknown) {
         m_followed->heartbeats.take(opened, *group, list);
     } else {
-        m_followed->commit(opened, list);
+        m_followed->commit(opened, *group, list);
     }
     sayCoordinator(opened, *group, list);
     m_followed->seenOn(exchange, *id, opened.endMs());

@@ -2,7 +2,9 @@
 
 #include "core/groups/group_answer.h"
 #include "core/groups/heartbeat_steps.h"
+#include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
+#include "core/topology/node_values.h"
 
 #include <algorithm>
 #include <array>
@@ -38,7 +40,9 @@ void sayRefused(EventList& events, const GroupExchange& exchange, const std::str
     events.at(exchange.endMs());
     std::string words = errorWords(exchange, errorCode);
     words += exchange.errorMessage.empty() ? "" : ": " + exchange.errorMessage;
-    events.say(MemberRefused{memberId, exchange.api, errorCode, words});
+    const bool isJoin = exchange.apiKey == api_key::kJoinGroup || exchange.apiKey == api_key::kSyncGroup ||
+                        integerField(exchange.request, "memberEpoch", -1) == 0;
+    events.say(MemberRefused{memberId, exchange.api, errorCode, words, exchange.clientId, isJoin});
     const auto ending = std::ranges::find(kEndingErrors, errorCode, &std::pair<std::int16_t, GroupReason>::first);
     if (ending != kEndingErrors.end() && !memberId.empty()) {
         events.say(MemberGone{memberId, ending->second, words, {}});

@@ -19,6 +19,7 @@ struct FollowedGroup {
         std::vector<std::string> assignors;  // as its own JoinGroup lists them; empty: that was not seen
         std::string instanceId;
         std::int32_t generation = -1;
+        SharedAssignment owned;  // by its latest subscription
     };
 
     GroupType type = GroupType::Unknown;
@@ -33,6 +34,7 @@ struct FollowedGroup {
     std::string blindWhy;
     std::map<std::string, Member, std::less<>> members;  // classic ones
     std::set<std::string, std::less<>> givenIds;         // by error 79, to those that have not joined with them yet
+    std::map<std::pair<std::string, std::int32_t>, std::int64_t> committed;  // by topic and partition
 };
 
 // A request about a group with its answer, opened. Times in ms since 1970.
@@ -48,6 +50,7 @@ struct GroupExchange {
     std::int16_t errorCode = 0;  // of the answer as a whole
     std::string errorMessage;    // what the coordinator added to it
     const SchemaRegistry* registry = nullptr;
+    std::uint32_t connection = 0;
 
     bool isDone() const { return answer.isValid() && errorCode == 0; }
     std::int64_t endMs() const { return answeredMs.value_or(sentMs); }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/detail/cause_evidence.h"
 #include "core/groups/group_event.h"
 #include "core/groups/rebalance.h"
 
@@ -59,6 +60,7 @@ struct MemberCell {
     std::int64_t phaseFromMs = -1;
     // What its lane shows.
     bool hasOpen = false;
+    MemberActivity activity;
 };
 
 struct PartitionOwner {
@@ -142,6 +144,7 @@ struct GroupCell {
     std::uint64_t contradictions = 0;
     std::uint32_t rebalanceNumber = 0;
     bool isLimited = false;
+    PendingCauses pending;
 };
 
 }  // namespace brokerscope

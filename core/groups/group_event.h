@@ -76,6 +76,7 @@ struct GroupSessions {
 // There is no such group (any more). A classic Dead for a group of another type is no such event.
 struct GroupGone {
     std::string words;
+    std::uint32_t lostOffsets = 0;  // committed offsets that were deleted with it
 };
 
 // The source looked again and found what it had found before: what it said holds up to this moment.

@@ -101,7 +101,15 @@ struct BlindInterval {
 
 // A moment that is drawn as a mark.
 struct LaneMark {
-    enum class Kind : std::uint8_t { Committed, Refused, StaleCommit, Deleted, CoordinatorMoved, ClockJump };
+    enum class Kind : std::uint8_t {
+        Committed,
+        Refused,
+        StaleCommit,
+        Deleted,
+        CoordinatorMoved,
+        ClockJump,
+        BackwardCommit
+    };
     std::int64_t timeMs = 0;
     Kind kind = Kind::Committed;
     MemberIndex member = MemberIndex::None;

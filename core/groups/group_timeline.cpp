@@ -176,6 +176,10 @@ void GroupTimeline::Fold::bound() {
             std::min(marks.size(), marks.size() - state.limits.marks + state.limits.marks / 4));
         drop(marks, std::min(settled, marks.begin() + excess));
     }
+    if (auto& incidents = state.incidents; incidents.size() > state.limits.rebalances) {
+        drop(incidents, std::min(std::ranges::lower_bound(incidents, settledMs, {}, &GroupIncident::timeMs),
+                                 incidents.begin() + std::ssize(incidents) / 4));
+    }
     auto& states = state.lanes.states;
     if (states.size() > state.limits.intervals) {
         drop(states, std::find_if_not(states.begin(), states.begin() + static_cast<std::ptrdiff_t>(states.size() / 4),
@@ -397,9 +401,9 @@ SharedTimeline GroupTimeline::snapshot() const {
     Fold& fold = awake();
     if (fold.published == nullptr || fold.published->revision != fold.revision) {
         const TimelineState& state = fold.state;
-        fold.published = std::make_shared<const TimelineSnapshot>(
-            TimelineSnapshot{state.id, state.group.type, state.lanes, state.rebalances, state.violations, fold.status,
-                             fold.firstMs, fold.lastMs, fold.revision, state.group.now.topology});
+        fold.published = std::make_shared<const TimelineSnapshot>(TimelineSnapshot{
+            state.id, state.group.type, state.lanes, state.rebalances, state.violations, fold.status, fold.firstMs,
+            fold.lastMs, fold.revision, state.group.now.topology, state.incidents, state.group.now.protocolType});
     }
     return fold.published;
 }

@@ -2,6 +2,7 @@
 
 #include "core/groups/assignment_reading.h"
 #include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -88,6 +89,7 @@ void HeartbeatSteps::saySent(const GroupExchange& exchange, const Derived* befor
     MemberStep step =
         stepFor(exchange, now.status.memberId, sentKind(before, now), now.sentEpoch > kJoinEpoch ? now.sentEpoch : -1);
     step.isNew = isJoin;
+    step.isUnknownMember = now.errorCode == error_code::kUnknownMemberId;
     events.at(exchange.sentMs);
     events.say(std::move(step));
     if (now.errorCode != 0 || !(isJoin || now.changedSubscription || now.saysOwned)) {
@@ -96,6 +98,7 @@ void HeartbeatSteps::saySent(const GroupExchange& exchange, const Derived* befor
     // What the member says of itself, at the moment at which it says it.
     MemberStatus said = named(now.status, exchange);
     said.epoch = -1;
+    said.rebalanceTimeoutMs = now.rebalanceTimeoutMs;
     said.isAway.reset();
     said.assigned = nullptr;
     said.pendingRevocation = nullptr;

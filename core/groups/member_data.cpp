@@ -148,6 +148,7 @@ void readConnectSubscription(MemberSubscription& said, const NestedStructure& st
     const NodeRef root = NodeRef::root(structure.tree);
     said.says = fmt::format("connect {}, offset {}", textField(root, "url").value_or(""),
                             integerField(root, "configOffset", -1));
+    said.configOffset = integerField(root, "configOffset", -1);
     const auto allocation = root.findField("allocation");
     const auto inner = allocation ? opener.open(*allocation) : std::optional<NestedStructure>();
     if (inner && isWhole(*inner)) {
@@ -162,6 +163,9 @@ void readConsumerAssignment(MemberAssignment& said, const NodeRef& root) {
 void readConnectAssignment(MemberAssignment& said, const NodeRef& root) {
     said.assigned = shared(namedIn(root, "assignment", "connector", "tasks"));
     said.says = connectWords(root);
+    if (root.findField("revoked")) {
+        said.revoked = shared(namedIn(root, "revoked", "connector", "tasks"));
+    }
 }
 
 const std::map<std::string, ReadSubscription, std::less<>>& subscriptionReaders() {
@@ -277,6 +281,12 @@ void putData(MemberStatus& status, const MemberSubscription& subscription, const
     if (assignment.isRead) {
         status.assigned = assignment.assigned;
     }
+    if (assignment.isRead && assignment.revoked && subscription.owned) {
+        Assignment all = assignmentMinus(*subscription.owned, *assignment.assigned);
+        all.insert(all.end(), assignment.assigned->begin(), assignment.assigned->end());
+        status.assigned = shared(assignmentMinus(normalized(std::move(all)), *assignment.revoked));
+    }
+    status.configOffset = subscription.configOffset;
     status.isAssignmentRaw = !assignment.isRead;
     status.undecoded = unreadText(subscription);
     if (const std::string other = unreadText(assignment); !other.empty()) {

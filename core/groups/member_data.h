@@ -23,6 +23,7 @@ struct MemberSubscription {
     std::uint64_t size = 0;
     ByteBuffer first;     // bytes, a few
     bool isRead = false;  // false: opaque bytes, shown raw with their size; what stands before a fault is here
+    std::optional<std::int64_t> configOffset = {};  // Connect
 
     bool keepsAny() const { return isRead && owned != nullptr && !owned->empty(); }
 };
@@ -33,6 +34,8 @@ struct MemberAssignment {
     std::uint64_t size = 0;
     ByteBuffer first;  // bytes, a few
     bool isRead = false;
+    // Set from Connect's version 1 on (KIP-415): a worker owns what its subscription has, plus `assigned`, minus this.
+    SharedAssignment revoked = {};
 };
 
 // Opens subscription and assignment bytes of classic members. What they are is decided by protocol type and protocol

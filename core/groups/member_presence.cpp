@@ -1,5 +1,8 @@
 #include "core/groups/source_views.h"
 
+#include "core/groups/detail/departure_cause.h"
+#include "core/groups/detail/incident_recording.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -46,14 +49,12 @@ MemberIndex SourceViews::arrive(const GroupEvent& event, const MemberStatus& sta
         ++m_state.group.stale;
         return MemberIndex::None;
     }
-    const bool isBack = cell.presence.timeMs >= 0;
-    if (isBack && cell.goneWhy == GroupReason::Unknown && cell.hadPending) {
-        m_tracker.explain(index, GroupReason::PollTimeout, Certainty::Inferred);
+    if (cell.presence.timeMs >= 0) {
+        explainByReturn(index);
     }
+    recordReturn(m_state, event);
     m_state.group.isDeleted = false;
-    const std::int64_t lastSignMs = cell.lastSignMs;
     cell = MemberCell();
-    cell.lastSignMs = lastSignMs;
     cell.isPresent = true;
     cell.presence = saidBy(event);
     cell.arrivedMs = event.timeMs;
@@ -70,6 +71,20 @@ MemberIndex SourceViews::arrive(const GroupEvent& event, const MemberStatus& sta
     }
     m_state.group.isRecounted = true;
     return index;
+}
+
+// The same consumer joins again, so it was not closed. One whose session expired learns that only at a later heartbeat.
+void SourceViews::explainByReturn(MemberIndex index) {
+    constexpr std::int64_t kAtOnceMs = 1'000;
+    const MemberCell& cell = m_state.member(index);
+    const bool hasLeft = cell.heardMs >= 0 ? cell.goneWhy == GroupReason::Left && cell.goneWords.empty()
+                                           : cell.activity.commitMs >= 0 && cell.goneWhy != GroupReason::PollTimeout &&
+                                                 m_state.momentMs - cell.presence.timeMs <= kAtOnceMs;
+    if ((hasLeft && cell.activity.wasStalled) || (cell.goneWhy == GroupReason::Unknown && cell.hadPending)) {
+        m_tracker.explain(index, GroupReason::PollTimeout, Certainty::Inferred);
+        m_state.member(index).goneWords = "it left and joined again";
+        correctDeparture(m_state, index);
+    }
 }
 
 // It came just now. A member that it replaces gives the better reason.
@@ -117,6 +132,7 @@ void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const
         MemberCell& old = m_state.touch(before);
         old.replacedBy = m_state.lane(index).memberId;
         old.goneWhy = GroupReason::StaticReplaced;
+        correctDeparture(m_state, before);
         std::erase_if(m_state.group.hints,
                       [&](const TriggerHint& told) { return told.member == before || told.member == index; });
         hint(event, GroupReason::StaticReplaced, index, {}, true);  // most come back to what they had
@@ -175,13 +191,29 @@ void SourceViews::departMissed(const GroupEvent& event, MemberIndex witness) {
     }
 }
 
+// A generation formed without a member that had fallen silent. Only the leader gets the list that proves it.
+void SourceViews::departExpired(const GroupEvent& event, std::int32_t generation) {
+    if (generation <= m_state.group.now.epoch) {
+        return;
+    }
+    const std::set<MemberIndex> members = m_state.present;
+    for (const MemberIndex index : members) {
+        const MemberCell& cell = m_state.member(index);
+        if (cell.heardMs >= 0 && !cell.isJoining && cell.phase != RebalancePhaseKind::Rejoin &&
+            cell.now.epoch + 1 == generation && cell.now.sessionTimeoutMs > 0 &&
+            event.timeMs - cell.aliveMs >= cell.now.sessionTimeoutMs) {
+            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}}, Certainty::Inferred);
+        }
+    }
+}
+
 // When a member that the event misses was still there for certain. The record of a generation comes when those who stay
 // have joined, which may be long after a member went.
 std::int64_t SourceViews::lastThereMs(const GroupEvent& event) const {
     if (event.evidence.source == EventSource::Describe) {
         return event.earliestMs;
     }
-    const bool isGeneration = event.evidence.source == EventSource::Offsets && m_state.isClassic();
+    const bool isGeneration = m_state.isClassic() && m_state.group.now.state != "Empty";
     return isGeneration ? m_state.group.lookedMs : event.timeMs;
 }
 
@@ -192,10 +224,11 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     if (why.reason == GroupReason::Unknown) {
         if (cell.goneWhy == GroupReason::Fenced) {
             why.reason = GroupReason::Fenced;
-        } else if (why.words.empty()) {
+        } else if (why.words.empty() || event.evidence.source == EventSource::Exchange) {
             why = m_triggers.whyGone(cell, lastThereMs(event), event.timeMs);
+            why.words = why.words.empty() ? gone.words : why.words;
         }
-        certainty = why.reason == GroupReason::Unknown ? Certainty::Observed : Certainty::Inferred;
+        certainty = why.reason == GroupReason::Unknown && !why.isTimeout ? Certainty::Observed : Certainty::Inferred;
     }
     cell.isPresent = false;
     cell.presence = saidBy(event, ofMoment);
@@ -204,6 +237,8 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     cell.goneWords = why.words;
     cell.replacedBy = gone.replacedBy;
     cell.hadPending = cell.pendingSinceMs >= 0;
+    cell.activity.wasStalled = mayHaveStalled(m_state, cell, event.timeMs);
+    recordDeparture(m_state, index, why.isTimeout);
     m_state.erase(m_state.present, index);
     m_state.group.lastGoneMs = event.timeMs;
     m_state.group.isRecounted = true;
@@ -254,6 +289,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
         event.timeMs - cell.presence.timeMs <= TriggerFinder::kLookAheadMs) {
         m_tracker.explain(known->second, gone.reason, Certainty::Observed);
         m_state.touch(known->second).goneWords = gone.words;
+        correctDeparture(m_state, known->second);
     }
 }
 

@@ -1,11 +1,20 @@
 #include "core/groups/member_saying.h"
 
+#include "core/base/ascii.h"
+
+#include <algorithm>
 #include <array>
 
 namespace brokerscope {
 
+GroupReason leaveReason(std::string_view reason) {
+    constexpr std::string_view kPollTimeout = "poll timeout";
+    const auto same = [](char left, char right) { return equalIgnoringCase(left, right); };
+    return std::ranges::search(reason, kPollTimeout, same).empty() ? GroupReason::Left : GroupReason::PollTimeout;
+}
+
 std::string_view groupReasonName(GroupReason reason) {
-    static constexpr std::array<std::string_view, 14> kNames = {"unknown",
+    static constexpr std::array<std::string_view, 15> kNames = {"unknown",
                                                                 "joined",
                                                                 "left",
                                                                 "sessionTimeout",
@@ -18,7 +27,8 @@ std::string_view groupReasonName(GroupReason reason) {
                                                                 "assignorChanged",
                                                                 "coordinatorMoved",
                                                                 "migration",
-                                                                "leaderRejoined"};
+                                                                "leaderRejoined",
+                                                                "rejoined"};
     return kNames.at(static_cast<std::size_t>(reason));
 }
 

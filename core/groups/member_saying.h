@@ -34,9 +34,11 @@ struct MemberStatus {
     SharedAssignment assigned;             // what it may use now: without what it must give up
     SharedAssignment pendingRevocation;
     SharedAssignment target;
-    std::optional<bool> isAway;    // static, epoch -2: it left and keeps its place
-    std::string undecoded;         // why subscription or assignment stayed raw
-    bool isAssignmentRaw = false;  // it has one, and nobody knows what is in it
+    std::optional<bool> isAway;                     // static, epoch -2: it left and keeps its place
+    std::string undecoded;                          // why subscription or assignment stayed raw
+    bool isAssignmentRaw = false;                   // it has one, and nobody knows what is in it
+    std::int32_t rebalanceTimeoutMs = -1;           // a consumer's max.poll.interval.ms
+    std::optional<std::int64_t> configOffset = {};  // Connect: how far the config topic was read
 };
 
 // Why a member is not in the group any more, and why a group rebalances.
@@ -54,9 +56,12 @@ enum class GroupReason : std::uint8_t {
     AssignorChanged,
     CoordinatorMoved,
     Migration,
-    LeaderRejoined  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
+    LeaderRejoined,  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
+    Rejoined         // classic: another member sent JoinGroup without being asked to
 };
 std::string_view groupReasonName(GroupReason reason);  // "sessionTimeout"
+// PollTimeout if the reason in a LeaveGroup is the Java client's for that; else Left.
+GroupReason leaveReason(std::string_view reason);
 
 struct MemberGone {
     std::string memberId;
@@ -94,6 +99,8 @@ struct MemberStep {
     std::int64_t answeredMs = -1;
     bool isNew = false;            // of JoinSent: it was no member before. False: it was one, or that is not known
     bool keepsGeneration = false;  // of JoinSent: a static member took its place again without a rebalance (KIP-345)
+    bool isUnknownMember = false;  // the coordinator had removed it before
+    std::uint32_t connection = 0;  // of a classic member's request; 0: unknown
 };
 
 // Offsets were committed. One event for each request or operation.
@@ -107,8 +114,9 @@ struct OffsetsCommitted {
     std::string memberId;  // empty: unknown, as in records
     SharedAssignment partitions;
     bool isTransactional = false;
-    std::int16_t errorCode = 0;                                 // the first one above 0: a stale commit
-    std::shared_ptr<const std::vector<Position>> offsets = {};  // null: not known
+    std::int16_t errorCode = 0;                                    // the first one above 0: a stale commit
+    std::shared_ptr<const std::vector<Position>> offsets = {};     // null: not known
+    std::vector<std::pair<Position, std::int64_t>> backward = {};  // those below the previous commit, with its offset
 };
 
 // A request of a member was refused: stale epochs and generations, fenced ids, wrong coordinators.
@@ -117,6 +125,8 @@ struct MemberRefused {
     std::string api;  // "Heartbeat"
     std::int16_t errorCode = 0;
     std::string words;
+    std::string clientId = {};
+    bool isJoin = false;
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,8 @@
 #include "core/groups/source_views.h"
 
+#include "core/groups/detail/assignment_triggers.h"
+#include "core/groups/detail/incident_recording.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -110,6 +113,9 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) 
         return;
     }
     checkMember(event, held, index);
+    if (auto trigger = triggerInStatus(m_state, event, held, index)) {
+        m_triggers.hint(std::move(*trigger));
+    }
     takeAssignment(event, held, index);
     if (status.isAway.has_value() && status.isAway != cell.now.isAway) {
         if (cell.now.isAway.has_value() || *status.isAway) {
@@ -139,7 +145,7 @@ void SourceViews::takeSign(const GroupEvent& event, const MemberStatus& status, 
     const bool isRisen = event.evidence.source == EventSource::Describe && event.earliestMs > 0 &&
                          cell.now.epoch >= 0 && status.epoch > cell.now.epoch && !m_state.isClassic() &&
                          !m_state.group.isMigrating;
-    if (event.evidence.source == EventSource::Exchange) {
+    if (event.evidence.source == EventSource::Exchange && cell.heardMs >= 0) {
         m_triggers.sign(index, event.timeMs);
     } else if (isOwnRecord || isRejoin || isRisen) {
         m_triggers.lived(index, event.earliestMs);
@@ -182,9 +188,8 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
     } else if (status.isClassic.has_value()) {
         cell.now.isClassic = status.isClassic;
     }
-    if (status.sessionTimeoutMs >= 0) {
-        cell.now.sessionTimeoutMs = status.sessionTimeoutMs;
-    }
+    cell.now.sessionTimeoutMs = status.sessionTimeoutMs >= 0 ? status.sessionTimeoutMs : cell.now.sessionTimeoutMs;
+    cell.now.rebalanceTimeoutMs = std::max(cell.now.rebalanceTimeoutMs, status.rebalanceTimeoutMs);
     cell.now.isAssignmentRaw = status.isAssignmentRaw || (cell.now.isAssignmentRaw && status.assigned == nullptr);
     if (!status.undecoded.empty()) {
         cell.now.undecoded = status.undecoded;
@@ -316,12 +321,15 @@ void SourceViews::takeAssignment(const GroupEvent& event, const MemberStatus& st
 }
 
 void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
-    if (step.memberId.empty() || step.kind == MemberStepKind::IdRequired) {
+    if (step.memberId.empty() || step.kind == MemberStepKind::IdRequired || step.isUnknownMember) {
         return;
     }
     MemberIndex index = find(step.memberId);
     const bool isJoin = step.kind == MemberStepKind::JoinSent;
     if (index == MemberIndex::None && (isJoin || step.kind == MemberStepKind::SyncAnswered)) {
+        if (const MemberIndex before = departedOn(m_state, step.connection); isJoin && before != MemberIndex::None) {
+            explainByReturn(before);
+        }
         MemberStatus status;
         status.memberId = step.memberId;
         index = arrive(event, status);
@@ -335,8 +343,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
     m_triggers.sign(index, event.timeMs);
     MemberCell& cell = m_state.touch(index);
     cell.heardMs = event.timeMs;
+    cell.activity.last = event.evidence;
+    cell.activity.connection = step.connection;
     if (step.kind == MemberStepKind::LeaveSent) {
-        depart(event, index, {step.memberId, GroupReason::Left, step.words, {}});
+        depart(event, index, {step.memberId, leaveReason(step.words), step.words, {}});
     } else if (step.kind == MemberStepKind::StaticLeaveSent) {
         if (!cell.now.isAway.value_or(false)) {
             cell.changed.emplace_back("away");
@@ -363,11 +373,15 @@ void SourceViews::takeClassicStep(const GroupEvent& event, const MemberStep& ste
                 cell.now.assigned = noPartitions();
                 cell.assignment = saidBy(event, Certainty::Inferred);
             }
+            if (std::exchange(cell.activity.isSyncRefused, false) && m_state.group.open.isRoundOver) {
+                m_tracker.interrupt();
+            }
             if (!step.keepsGeneration) {
                 m_tracker.joinSent(index);
             }
             break;
         case MemberStepKind::JoinAnswered:
+            departExpired(event, step.epoch);
             m_tracker.joinAnswered(index);
             break;
         case MemberStepKind::SyncAnswered:

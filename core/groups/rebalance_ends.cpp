@@ -116,7 +116,8 @@ void RebalanceTracker::beginByState() {
     GroupCell& group = m_state.group;
     learnEpoch();
     const std::int32_t epoch = group.now.epoch;
-    const bool isRisen = epoch > group.roundEpoch;
+    // The record of generation 0 only creates the group.
+    const bool isRisen = epoch > group.roundEpoch && (epoch > 0 || !m_state.isClassic());
     const bool isOfState =
         m_state.isClassic() && group.stateTold.timeMs == m_state.momentMs && isClassicRebalancing(group.now.state);
     // News of the cluster may come after its rebalance, or bring none.
@@ -198,7 +199,8 @@ void RebalanceTracker::caughtUp(MemberIndex member) {
 
 // Eager ones need no second one, and what somebody left behind is given away in the first.
 bool RebalanceTracker::awaitsSecondGeneration() const {
-    if (!m_state.isCooperative()) {
+    // What Connect revokes may have been deleted.
+    if (!m_state.isCooperative() || m_state.isConnect()) {
         return false;
     }
     return std::ranges::any_of(m_state.loose,

@@ -9,7 +9,7 @@ namespace {
 // Any other trigger replaces these.
 bool isUnknown(const RebalanceTrigger& trigger) {
     return (trigger.reason == GroupReason::Unknown && trigger.member == MemberIndex::None) ||
-           trigger.reason == GroupReason::LeaderRejoined;
+           trigger.reason == GroupReason::LeaderRejoined || trigger.reason == GroupReason::Rejoined;
 }
 
 // Of a rebalance that no hint explains.
@@ -19,12 +19,12 @@ RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& trig
                 Certainty::Inferred,          EventEvidence(),   "members request different assignors"};
     }
     TriggerHint hint{GroupReason::Unknown, MemberIndex::None, state.momentMs, Certainty::Observed, {}, {}, false};
-    const auto leader = state.memberIds.find(state.group.now.leader);
-    if (state.isClassic() && leader != state.memberIds.end() && state.joiners == std::set{leader->second} &&
-        state.group.open.lastJoinMs == state.momentMs) {
-        hint.reason = GroupReason::LeaderRejoined;
-        hint.member = leader->second;
-        hint.evidence = state.member(leader->second).assignment.evidence;
+    if (state.isClassic() && state.joiners.size() == 1 && state.group.open.lastJoinMs == state.momentMs &&
+        !state.group.now.leader.empty()) {
+        hint.member = *state.joiners.begin();
+        const bool isLeader = state.lane(hint.member).memberId == state.group.now.leader;
+        hint.reason = isLeader ? GroupReason::LeaderRejoined : GroupReason::Rejoined;
+        hint.evidence = state.member(hint.member).activity.last;
     }
     return {hint.reason, hint.member, hint.timeMs, hint.certainty, hint.evidence, triggers.words(hint)};
 }
@@ -33,6 +33,19 @@ RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& trig
 bool hasRawAssignments(TimelineState& state) {
     const auto isRaw = [&state](MemberIndex index) { return state.member(index).now.isAssignmentRaw; };
     return std::ranges::any_of(state.present, isRaw) || std::ranges::any_of(state.touched, isRaw);
+}
+
+// The longest wait of a member that was the last to join its round. The phases are sorted by start.
+std::int64_t unseenWaitOf(const std::vector<RebalancePhase>& phases) {
+    std::int64_t longestMs = 0;
+    std::int64_t nextJoinMs = kStillGoing;
+    for (auto phase = phases.rbegin(); phase != phases.rend(); ++phase) {
+        if (phase->kind == RebalancePhaseKind::JoinWait && phase->member != MemberIndex::None &&
+            std::exchange(nextJoinMs, phase->span.fromMs) > phase->span.toMs) {
+            longestMs = std::max(longestMs, phase->span.toMs - phase->span.fromMs);
+        }
+    }
+    return longestMs;
 }
 
 bool isIdle(const Rebalance& rebalance) {
@@ -215,6 +228,9 @@ void RebalanceTracker::taken(MovedPartition moved) {
     }
     m_state.erase(m_state.loose, moved.partition);
     const bool hadOwner = moved.from != MemberIndex::None;
+    if (const std::int64_t sinceMs = hadOwner ? m_state.member(moved.from).activity.silentSinceMs : -1; sinceMs >= 0) {
+        moved.unreadMs = m_state.momentMs - sinceMs;
+    }
     // Who was missed had been gone for a while.
     if (hadOwner && !m_state.present.contains(moved.from) &&
         m_state.member(moved.from).presence.certainty == Certainty::Inferred) {
@@ -307,6 +323,10 @@ void RebalanceTracker::attachTriggers() {
     const std::size_t room = kMostTriggers - std::min(kMostTriggers, rebalance.triggers.size());
     found.resize(std::min(found.size(), room));
     rebalance.triggers.insert(rebalance.triggers.end(), found.begin(), found.end());
+    std::ranges::stable_partition(rebalance.triggers, [](const RebalanceTrigger& trigger) {
+        return trigger.reason == GroupReason::Migration || trigger.reason == GroupReason::SessionTimeout ||
+               trigger.reason == GroupReason::PollTimeout;
+    });
     if (isFirst) {
         const RebalanceTrigger& first = rebalance.triggers.front();
         m_state.concludeSince(
@@ -365,6 +385,11 @@ void RebalanceTracker::finish(bool isInterrupted) {
             rebalance.slowestPhase = phase;
         }
     }
+    rebalance.unseenWaitMs = unseenWaitOf(rebalance.phases);
+    if (rebalance.unseenWaitMs >
+        std::max(kClocksDifferMs, rebalance.slowestPhase.span.toMs - rebalance.slowestPhase.span.fromMs)) {
+        rebalance.slowest = MemberIndex::None;
+    }
     group.awaitsEpoch = !isInterrupted && group.now.epoch <= group.open.above;
     group.open = OpenRebalance();
     while (!m_state.joiners.empty()) {
@@ -397,7 +422,8 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     }
     for (const MovedPartition& moved : rebalance.moved) {
         fact.moved.push_back({m_state.named(moved.partition), m_state.memberName(moved.from),
-                              m_state.memberName(moved.to), moved.unownedMs, moved.certainty, moved.atLeastMs});
+                              m_state.memberName(moved.to), moved.unownedMs, moved.certainty, moved.atLeastMs,
+                              moved.unreadMs});
     }
     return fact;
 }

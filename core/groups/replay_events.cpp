@@ -190,12 +190,6 @@ void sayState(const GroupOperation& operation, EventList& events) {
     events.say(std::move(status));
 }
 
-// Whether a commit came in force by this change: not one that a later commit has overtaken, or that is pending.
-bool isInForce(const GroupStateChange& change) {
-    return change.pending == nullptr && change.commitAfter != nullptr &&
-           (change.commitBefore == nullptr || change.commitBefore->record != change.commitAfter->record);
-}
-
 }  // namespace
 
 void ReplayEvents::take(const GroupOperation& operation, std::vector<GroupEvent>& events) const {
@@ -222,7 +216,10 @@ void ReplayEvents::take(const GroupOperation& operation, std::vector<GroupEvent>
     }
     list.from(last->record, kConsequence);
     if (group.isGone) {
-        list.say(GroupGone{std::string(operationName(operation.kind))});
+        const auto lost = std::ranges::count_if(operation.changes, [](const GroupStateChange& change) {
+            return change.isTombstone && isOffsetCommit(change.key.type);
+        });
+        list.say(GroupGone{std::string(operationName(operation.kind)), static_cast<std::uint32_t>(lost)});
     } else if (group.classic == nullptr && group.type != GroupType::Unknown && isStateKnown(group)) {
         sayState(operation, list);
     }
@@ -317,6 +314,7 @@ MemberStatus ReplayEvents::classicMember(const ClassicGroupFact& group, const Cl
     status.clientId = member.clientId;
     status.host = member.clientHost;
     status.sessionTimeoutMs = member.sessionTimeoutMs;
+    status.rebalanceTimeoutMs = member.rebalanceTimeoutMs;
     status.epoch = group.generation;
     const std::string protocol = group.protocol.value_or("");
     putData(status, m_data.subscription(group.protocolType, protocol, member.subscription),
@@ -334,6 +332,7 @@ void ReplayEvents::sayMetadata(const std::string& id, const MemberMetadataFact& 
     status.rackId = fact.rackId;
     status.isClassic = fact.classicSessionTimeoutMs.has_value();
     status.sessionTimeoutMs = fact.classicSessionTimeoutMs.value_or(-1);
+    status.rebalanceTimeoutMs = fact.rebalanceTimeoutMs;
     status.topics = sharedNames(fact.topics);
     status.regularExpression = fact.regularExpression;
     status.assignor = fact.assignor.value_or("");
@@ -371,7 +370,7 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
     std::vector<OffsetsCommitted::Position> offsets;
     const GroupStateChange* first = nullptr;
     for (const GroupStateChange& change : operation.changes) {
-        if (isOffsetCommit(change.key.type) && isInForce(change)) {
+        if (isOffsetCommit(change.key.type) && change.isCommitInForce()) {
             first = first != nullptr ? first : &change;
             partitions.push_back({std::string(change.key.topic),
                                   change.commitAfter->topicId,
@@ -379,6 +378,9 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
                                   {change.key.partition},
                                   {}});
             offsets.push_back({std::string(change.key.topic), change.key.partition, change.commitAfter->offset});
+            if (change.isBackwardCommit()) {
+                committed.backward.emplace_back(offsets.back(), change.commitBefore->offset);
+            }
         }
     }
     if (first == nullptr) {

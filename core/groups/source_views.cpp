@@ -1,5 +1,7 @@
 #include "core/groups/source_views.h"
 
+#include "core/groups/detail/departure_cause.h"
+#include "core/groups/detail/incident_recording.h"
 #include "core/schema/error_codes.h"
 
 #include <fmt/format.h>
@@ -424,12 +426,14 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     }
     if (member != MemberIndex::None && commit.errorCode == 0) {
         m_triggers.sign(member, event.timeMs);
+        m_state.member(member).activity.last = event.evidence;
         // Who is heard tells its commits itself, and with its name. Those of transactions are a producer's.
         const std::int64_t heardMs = m_state.member(member).heardMs;
         if (event.evidence.source == EventSource::Offsets && !commit.isTransactional && heardMs >= 0 &&
             event.timeMs - heardMs <= kStillHeardMs) {
             return;
         }
+        noteCommit(m_state, m_state.member(member), event.timeMs);
     }
     LaneMark mark;
     mark.kind = commit.errorCode > 0 ? LaneMark::Kind::StaleCommit : LaneMark::Kind::Committed;
@@ -438,6 +442,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     mark.evidence = event.evidence;
     m_state.mark(std::move(mark));
     m_state.conclude(CommitsMade{commit}, event.evidence);
+    recordBackwardCommits(m_state, event, commit, member);
+    if (member != MemberIndex::None && commit.errorCode == error_code::kUnknownMemberId) {
+        depart(event, member, {commit.memberId, GroupReason::Unknown, {}, {}});
+    }
 }
 
 void SourceViews::takeSaid(const GroupEvent& event, const MemberRefused& refused) {
@@ -449,6 +457,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberRefused& refused
     mark.words = refused.words.empty() ? refused.api : fmt::format("{}: {}", refused.api, refused.words);
     mark.evidence = event.evidence;
     m_state.mark(std::move(mark));
+    recordRefusal(m_state, event, refused);
+    if (member != MemberIndex::None && m_state.member(member).phase == RebalancePhaseKind::Sync) {
+        m_state.touch(member).activity.isSyncRefused = true;
+    }
     // FENCED_INSTANCE_ID, FENCED_MEMBER_EPOCH: it was pushed out. The others tell of an old epoch alone.
     if (member != MemberIndex::None &&
         (refused.errorCode == error_code::kFencedInstanceId || refused.errorCode == error_code::kFencedMemberEpoch)) {
@@ -489,6 +501,8 @@ void SourceViews::takeSaid(const GroupEvent& event, const TopicsChanged& topics)
         words = fmt::format("{} was deleted", topics.topic);
     } else if (topics.partitionsBefore > 0) {
         words += fmt::format(", previously {}", topics.partitionsBefore);
+        m_state.group.pending.grownTopic = topics.topic;
+        m_state.group.pending.partitionsBefore = topics.partitionsBefore;
     } else if (topics.partitionsBefore == 0) {
         words = fmt::format("{} was created", topics.topic);
     }
@@ -561,7 +575,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupGone& gone) {
     mark.words = gone.words;
     mark.evidence = event.evidence;
     m_state.mark(std::move(mark));
-    m_state.conclude(GroupDeleted{}, event.evidence);
+    m_state.conclude(GroupDeleted{recordDeletion(m_state, event, gone)}, event.evidence);
 }
 
 void SourceViews::takeSaid(const GroupEvent& /*event*/, const Unchanged& /*unchanged*/) {}

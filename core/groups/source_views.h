@@ -54,6 +54,7 @@ private:
 
     MemberIndex find(const std::string& memberId) const;
     MemberIndex arrive(const GroupEvent& event, const MemberStatus& status);
+    void explainByReturn(MemberIndex index);
     void welcome(const GroupEvent& event, MemberIndex index, const std::string& instance);
     MemberIndex lane(const std::string& memberId);
     void takeInstance(const GroupEvent& event, MemberIndex index, const std::string& instance, bool isNew);
@@ -68,6 +69,7 @@ private:
     void departUnseen(const GroupEvent& event, const MemberGone& gone);
     void departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained);
     void departMissed(const GroupEvent& event, MemberIndex witness);
+    void departExpired(const GroupEvent& event, std::int32_t generation);
     void depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone,
                 Certainty ofMoment = Certainty::Observed);
     MemberIndex committerOf(const Assignment& partitions);

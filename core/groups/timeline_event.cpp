@@ -19,7 +19,8 @@ std::string_view timelineEventName(const TimelineFact& fact) {
                                                                                                "groupDeleted",
                                                                                                "blind",
                                                                                                "violation"};
-    return kNames.at(fact.index());
+    const auto* changed = std::get_if<MemberChanged>(&fact);
+    return changed != nullptr && changed->refusal ? "memberRefused" : kNames.at(fact.index());
 }
 
 }  // namespace brokerscope

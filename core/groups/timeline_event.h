@@ -29,6 +29,8 @@ struct MemberDeparted {
 struct MemberChanged {
     MemberStatus member;
     std::vector<std::string> what;  // names of the fields that changed: "epoch", "topics"
+    // Set: the event is "memberRefused". Another alternative of TimelineFact would break released visitors.
+    std::optional<MemberRefused> refusal = {};
 };
 struct RebalanceBegan {
     std::uint32_t number = 0;
@@ -48,6 +50,7 @@ struct PartitionMove {
     std::int64_t unownedMs = -1;  // -1: not known
     Certainty certainty = Certainty::Observed;
     std::int64_t atLeastMs = -1;  // see MovedPartition
+    std::int64_t unreadMs = -1;
 };
 struct RebalanceFinished {
     std::uint32_t number = 0;
@@ -78,7 +81,9 @@ struct CoordinatorMoved {
 struct CommitsMade {
     OffsetsCommitted commit;
 };
-struct GroupDeleted {};
+struct GroupDeleted {
+    std::string details = {};
+};
 struct BlindPeriod {
     std::int64_t fromMs = 0;
     std::int64_t toMs = 0;  // the event's time while it lasts

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/group_event.h"
+#include "core/groups/group_incident.h"
 #include "core/groups/group_invariants.h"
 #include "core/groups/group_lanes.h"
 #include "core/groups/rebalance.h"
@@ -40,6 +41,8 @@ struct TimelineSnapshot {
     std::int64_t lastMs = 0;
     std::uint64_t revision = 0;  // rises with every change
     SharedTopology topology;     // as it was told last
+    IncidentList incidents = {};
+    std::string protocolType = {};
 };
 using SharedTimeline = std::shared_ptr<const TimelineSnapshot>;
 

@@ -3,6 +3,7 @@
 #include "core/groups/conclusions.h"
 #include "core/groups/fold_journal.h"
 #include "core/groups/group_cells.h"
+#include "core/groups/group_incident.h"
 #include "core/groups/group_timeline.h"
 #include "core/groups/partition_directory.h"
 
@@ -25,6 +26,7 @@ struct TimelineState {
     GroupLanes lanes;
     RebalanceList rebalances;
     ViolationList violations;
+    IncidentList incidents;
     PartitionDirectory directory;
     Conclusions conclusions;
     std::deque<MemberCell> members;        // by MemberIndex
@@ -58,6 +60,7 @@ struct TimelineState {
     bool isSameOwner(MemberIndex left, MemberIndex right);
     bool isClassic() const { return group.type == GroupType::Classic; }
     bool isCooperative() const;
+    bool isConnect() const { return group.now.protocolType == "connect"; }
     // Nobody saw the group for a part of that time.
     bool isBlindWithin(std::int64_t fromMs, std::int64_t toMs) const;
     template <class Set, class Value>

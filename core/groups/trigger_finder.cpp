@@ -1,6 +1,6 @@
 #include "core/groups/trigger_finder.h"
 
-#include "core/groups/undated_time.h"
+#include "core/groups/detail/departure_cause.h"
 
 #include <fmt/format.h>
 
@@ -13,7 +13,7 @@ namespace brokerscope {
 namespace {
 
 // By GroupReason. {} is the member's name.
-constexpr std::array<std::string_view, 14> kTriggerWords = {
+constexpr std::array<std::string_view, 15> kTriggerWords = {
     "{} left or timed out",
     "{} joined",
     "{} left the group",
@@ -28,16 +28,12 @@ constexpr std::array<std::string_view, 14> kTriggerWords = {
     "the coordinator moved or was unavailable",
     "the group protocol changed",
     "the leader {} rejoined",
+    "{} rejoined",
 };
 
 // A member comes or goes.
 constexpr std::array kRaisingReasons{GroupReason::Joined, GroupReason::Left, GroupReason::SessionTimeout,
                                      GroupReason::PollTimeout, GroupReason::Fenced};
-constexpr std::uint32_t kFewSigns = 3;
-constexpr std::int64_t kMuchLonger = 3;
-// Two thirds of the shortest session that brokers accept by default (group.min.session.timeout.ms). A client that
-// closes stops committing a moment before it leaves.
-constexpr std::int64_t kMinSessionSilenceMs = 4'000;
 
 }  // namespace
 
@@ -87,79 +83,8 @@ void TriggerFinder::lived(MemberIndex member, std::int64_t timeMs) {
     cell.aliveMs = std::max(cell.aliveMs, timeMs);
 }
 
-// Members speak for themselves.
-bool TriggerFinder::isHeard() const {
-    return m_state.group.firstSaid[static_cast<std::size_t>(EventSource::Exchange)] >= 0;
-}
-
 TriggerFinder::Guess TriggerFinder::whyGone(const MemberCell& cell, std::int64_t fromMs, std::int64_t toMs) const {
-    const std::int64_t timeoutMs = m_state.group.now.rebalanceTimeoutMs;
-    const std::int64_t pendingMs = cell.pendingSinceMs >= 0 ? toMs - cell.pendingSinceMs : -1;
-    if (timeoutMs > 0 && pendingMs >= timeoutMs * 9 / 10) {
-        return {GroupReason::PollTimeout,
-                fmt::format("revocation pending for {} ms, rebalance timeout {} ms", pendingMs, timeoutMs)};
-    }
-    if (cell.aliveMs < 0 || isUndated(cell.aliveMs)) {
-        return {};
-    }
-    // Who is heard is heard leaving: it was there as long as it was not found to be gone.
-    const Silence silence{(isHeard() ? toMs : fromMs) - cell.aliveMs, toMs - cell.aliveMs};
-    if (const SessionLength session = sessionOf(cell); session.timeoutMs > 0) {
-        return whyGoneWithin(cell, session, silence);
-    }
-    return cell.signs >= kFewSigns && isLongSilence(cell, silence.leastMs)
-               ? Guess{GroupReason::SessionTimeout, fmt::format("no activity for {} ms, longest earlier gap {} ms",
-                                                                silence.leastMs, cell.longestSilenceMs)}
-               : Guess();
-}
-
-SessionLength TriggerFinder::sessionOf(const MemberCell& cell) const {
-    return cell.now.sessionTimeoutMs > 0 ? SessionLength{cell.now.sessionTimeoutMs, -1}
-                                         : m_state.group.sessions.of(m_state.group.type);
-}
-
-// Heartbeats have a pace, and who leaves says so there: one pause of before is no measure. Commits come as they like.
-bool TriggerFinder::isLongSilence(const MemberCell& cell, std::int64_t silenceMs) const {
-    if (!isHeard()) {
-        return silenceMs >= std::max(kMuchLonger * cell.longestSilenceMs, kMinSessionSilenceMs);
-    }
-    const std::int64_t paceMs = (cell.lastSignMs - cell.firstSignMs) / std::max<std::int64_t>(cell.signs - 1, 1);
-    return silenceMs > cell.longestSilenceMs && silenceMs >= kMuchLonger * std::max<std::int64_t>(paceMs, 1);
-}
-
-// A session runs from the last heartbeat, which is up to an interval before the last sign, and is sent a little before
-// the coordinator counts it.
-TriggerFinder::Guess TriggerFinder::whyGoneWithin(const MemberCell& cell, const SessionLength& session,
-                                                  const Silence& silence) const {
-    const std::int64_t sessionMs = session.timeoutMs;
-    const std::int64_t endsMs =
-        std::min(sessionMs * 8 / 10, sessionMs - 2 * std::max<std::int64_t>(session.heartbeatMs, 0));
-    if (silence.leastMs >= endsMs && isMissed(cell, session, silence.leastMs)) {
-        return {GroupReason::SessionTimeout, fmt::format("no activity for {} ms, session timeout {} ms",
-                                                         silence.leastMs == silence.mostMs
-                                                             ? std::to_string(silence.leastMs)
-                                                             : fmt::format("{} to {}", silence.leastMs, silence.mostMs),
-                                                         sessionMs)};
-    }
-    if (silence.mostMs >= endsMs || isHeard() || isPollingOver(silence.mostMs)) {
-        return {};
-    }
-    return {GroupReason::Left,
-            fmt::format("last seen {} ms earlier, session timeout {} ms", silence.mostMs, sessionMs)};
-}
-
-// It gave signs until about a session before. Of members of which records alone tell: who died would have been missed
-// long before, and who does not poll for too long leaves by itself.
-bool TriggerFinder::isMissed(const MemberCell& cell, const SessionLength& session, std::int64_t silenceMs) const {
-    const bool wasRegular = cell.signs >= kFewSigns && cell.longestSilenceMs < session.timeoutMs;
-    const std::int64_t mostMs = std::int64_t{session.timeoutMs} * 3 / 2 + 2 * cell.longestSilenceMs;
-    return wasRegular && (isHeard() || (silenceMs <= mostMs && !isPollingOver(silenceMs)));
-}
-
-// A member that does not poll, or rejoin, in time is removed though it lives.
-bool TriggerFinder::isPollingOver(std::int64_t silenceMs) const {
-    const std::int64_t timeoutMs = m_state.group.now.rebalanceTimeoutMs;
-    return timeoutMs > 0 && silenceMs >= timeoutMs * 9 / 10;
+    return inferDeparture(m_state, cell, fromMs, toMs);
 }
 
 bool TriggerFinder::explainsNow(const TriggerHint& hint) const {

@@ -7,12 +7,6 @@ namespace {
 
 constexpr std::int64_t kSecondMs = 1000;
 
-// Whether the change put an offset in force; a commit that waits, was overtaken or aborted did not.
-bool isInForce(const GroupStateChange& change) {
-    return change.commitAfter != nullptr && change.pending == nullptr &&
-           (change.commitBefore == nullptr || change.commitBefore->record != change.commitAfter->record);
-}
-
 }  // namespace
 
 double CommitRate::perSecond() const {
@@ -22,7 +16,7 @@ double CommitRate::perSecond() const {
 
 void CommitActivity::take(const GroupOperation& operation) {
     for (const GroupStateChange& change : operation.changes) {
-        if (!isInForce(change)) {
+        if (!change.isCommitInForce()) {
             continue;
         }
         auto found = m_groups.find(operation.group->id);
@@ -52,7 +46,7 @@ void CommitActivity::count(Watched& watched, std::int64_t timestampMs) {
 void CommitActivity::compare(Watched& watched, const GroupOperation& operation, const GroupStateChange& change) {
     const CommittedOffset* before = change.commitBefore;
     const CommittedOffset* after = change.commitAfter;
-    if (before == nullptr || after->offset >= before->offset) {
+    if (!change.isBackwardCommit()) {
         return;
     }
     ++m_backwardCount;

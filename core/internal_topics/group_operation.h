@@ -50,6 +50,15 @@ struct GroupStateChange {
     // A commit within a transaction that is not decided: what is in force is as before, and `pending` has what was
     // said.
     const CommittedOffset* pending = nullptr;
+
+    // It put an offset in force; a commit that is pending, was overtaken or was aborted did not.
+    bool isCommitInForce() const {
+        return commitAfter != nullptr && pending == nullptr &&
+               (commitBefore == nullptr || commitBefore->record != commitAfter->record);
+    }
+    bool isBackwardCommit() const {
+        return isCommitInForce() && commitBefore != nullptr && commitAfter->offset < commitBefore->offset;
+    }
 };
 
 // What one operation of the coordinator did to one group: the records of a batch that are of the group and stand in one

@@ -31,6 +31,14 @@ std::string roleWord(TaskRole role) {
     return {};
 }
 
+std::string assignedRanges(const std::vector<std::int32_t>& partitions) {
+    if (partitions.front() != -1) {
+        return partitionRanges(partitions);
+    }
+    const std::string tasks = partitionRanges({partitions.begin() + 1, partitions.end()});
+    return tasks.empty() ? "(connector)" : "(connector) and tasks " + tasks;
+}
+
 bool hasRole(const Assignment& assignment, TaskRole role) {
     return std::ranges::any_of(assignment, [role](const AssignedTopic& topic) { return topic.role == role; });
 }
@@ -57,6 +65,11 @@ std::string escapedName(std::string_view name) {
 
 std::string topicLabel(const AssignedTopic& topic) {
     return topic.name.empty() && !topic.id.isZero() ? topic.id.toString() : topic.name;
+}
+
+std::string partitionLabel(std::string_view topic, std::int32_t partition) {
+    return partition == -1 ? fmt::format("{} (connector)", escapedName(topic))
+                           : fmt::format("{}-{}", escapedName(topic), partition);
 }
 
 std::string partitionRanges(const std::vector<std::int32_t>& partitions) {
@@ -86,7 +99,7 @@ std::string assignmentText(const SharedAssignment& assignment, std::size_t mostP
         if (count > 0) {
             const auto end = topic.partitions.begin() + static_cast<std::ptrdiff_t>(count);
             text += fmt::format("{}{}{} {}", text.empty() ? "" : " ", roleWord(topic.role),
-                                escapedName(topicLabel(topic)), partitionRanges({topic.partitions.begin(), end}));
+                                escapedName(topicLabel(topic)), assignedRanges({topic.partitions.begin(), end}));
         }
         left -= count;
     }

@@ -25,4 +25,7 @@ void addAssignment(JsonObject& object, std::string& out, std::string_view key, c
 std::string shownName(std::string_view name);
 std::string escapedName(std::string_view name);
 
+// "orders-3", escaped. Kafka Connect numbers a connector itself as its task -1.
+std::string partitionLabel(std::string_view topic, std::int32_t partition);
+
 }  // namespace brokerscope

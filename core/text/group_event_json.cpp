@@ -42,6 +42,12 @@ public:
     }
     void operator()(const MemberChanged& fact) const {
         addMember(fact.member);
+        if (fact.refusal) {
+            m_object.add("api", fact.refusal->api);
+            m_object.add("error", std::int64_t{fact.refusal->errorCode});
+            addTextOrNull(m_object, "words", fact.refusal->words);
+            return;
+        }
         addNameArray(m_object, m_out, "changed", fact.what);
     }
     void operator()(const RebalanceBegan& fact) const {
@@ -83,10 +89,17 @@ public:
             }
             m_out += ']';
         }
+        if (!fact.commit.backward.empty()) {
+            m_object.add("backwards", true);
+        }
         m_object.add("transactional", fact.commit.isTransactional);
         m_object.add("error", std::int64_t{fact.commit.errorCode});
     }
-    void operator()(const GroupDeleted&) const {}
+    void operator()(const GroupDeleted& fact) const {
+        if (!fact.details.empty()) {
+            m_object.add("words", fact.details);
+        }
+    }
     void operator()(const BlindPeriod& fact) const {
         addTextOrNull(m_object, "from", eventTime(fact.fromMs));
         addTextOrNull(m_object, "to", fact.isOver ? eventTime(fact.toMs) : std::string());
@@ -182,6 +195,9 @@ void addRebalanceFields(JsonObject& object, std::string& out, const RebalanceFin
         addTextOrNull(one, "to", move.to);
         one.add("unownedMs", knownNumber(move.unownedMs));
         one.add("unownedAtLeastMs", knownNumber(move.atLeastMs));
+        if (move.unreadMs >= 0) {
+            one.add("unreadMs", move.unreadMs);
+        }
         one.add("certainty", certaintyName(move.certainty));
     }
 }

@@ -35,10 +35,6 @@ std::string_view goneWords(GroupReason reason) {
     }
 }
 
-std::string partitionLabel(const NamedPartition& partition) {
-    return fmt::format("{}-{}", escapedName(partition.topic), partition.partition);
-}
-
 std::string slowestText(const RebalanceFinished& fact, const std::string& name) {
     if (fact.slowestMember.empty()) {
         return {};
@@ -62,9 +58,11 @@ std::string movedText(const RebalanceFinished& fact) {
     }
     const auto length = [](const PartitionMove& move) { return std::pair(move.unownedMs, move.atLeastMs); };
     const auto longest = std::ranges::max_element(fact.moved, {}, length);
-    return fmt::format("; {}{} moved, longest unassigned {} {}", fact.hasRawAssignments ? "at least " : "",
-                       fact.moved.size(), partitionLabel(longest->partition),
-                       unownedText(longest->unownedMs, longest->atLeastMs));
+    const std::int64_t unreadMs = std::ranges::max_element(fact.moved, {}, &PartitionMove::unreadMs)->unreadMs;
+    return fmt::format("; {}{} moved, longest unassigned {} {}{}", fact.hasRawAssignments ? "at least " : "",
+                       fact.moved.size(), partitionLabel(longest->partition.topic, longest->partition.partition),
+                       unownedText(longest->unownedMs, longest->atLeastMs),
+                       unreadMs < 0 ? "" : ", unread for up to " + millisecondsText(unreadMs));
 }
 
 // The words of each kind of fact.
@@ -104,6 +102,11 @@ public:
     }
     std::string operator()(const MemberChanged& fact) const {
         const MemberStatus& member = fact.member;
+        if (fact.refusal) {
+            return fmt::format("{} was refused in {}: {}",
+                               escapedName(member.clientId.empty() ? "a client" : member.clientId), fact.refusal->api,
+                               escapedName(fact.refusal->words));
+        }
         if (member.isAway == true) {
             return fmt::format("{} left temporarily (static member, instance {})", name(member.memberId),
                                escapedName(member.instanceId.value_or("?")));
@@ -151,13 +154,21 @@ public:
     }
     std::string operator()(const CommitsMade& fact) const {
         const OffsetsCommitted& commit = fact.commit;
-        return fmt::format("{}offsets {}: {}{}", commit.isTransactional ? "transactional " : "",
-                           commit.errorCode == 0 ? "committed" : "not committed",
-                           commit.offsets ? positions(*commit.offsets) : partitions(commit.partitions),
-                           (commit.memberId.empty() ? "" : " by " + name(commit.memberId)) +
-                               (commit.errorCode == 0 ? "" : fmt::format(" (error {})", commit.errorCode)));
+        return fmt::format(
+            "{}offsets {}: {}{}", commit.isTransactional ? "transactional " : "",
+            commit.errorCode == 0 ? "committed" : "not committed",
+            commit.offsets ? positions(*commit.offsets) : partitions(commit.partitions),
+            (commit.memberId.empty() ? "" : " by " + name(commit.memberId)) +
+                (commit.errorCode == 0 ? "" : fmt::format(" (error {})", commit.errorCode)) +
+                (commit.backward.empty()
+                     ? ""
+                     : fmt::format(" (backwards: {} was at {})",
+                                   partitionLabel(commit.backward[0].first.topic, commit.backward[0].first.partition),
+                                   commit.backward[0].second)));
     }
-    std::string operator()(const GroupDeleted&) const { return "group deleted"; }
+    std::string operator()(const GroupDeleted& fact) const {
+        return fact.details.empty() ? "group deleted" : "group deleted: " + fact.details;
+    }
     std::string operator()(const BlindPeriod& fact) const {
         if (fact.isOver && fact.fromMs == fact.toMs) {
             return escapedName(fact.why);

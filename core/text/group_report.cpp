@@ -24,7 +24,7 @@ std::string nameOrNobody(const GroupLanes& lanes, MemberIndex member) {
 
 std::string shownPartition(const GroupLanes& lanes, PartitionIndex partition) {
     const NamedPartition named = partitionName(lanes, partition);
-    return fmt::format("{}-{}", escapedName(named.topic), named.partition);
+    return partitionLabel(named.topic, named.partition);
 }
 
 std::string spanText(const LaneSpan& span, const EventTextOptions& options) {
@@ -68,9 +68,11 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
     }
     for (std::size_t i = 0; i < std::min(most, rebalance.moved.size()); ++i) {
         const MovedPartition& move = rebalance.moved[i];
-        out += fmt::format("  {}: {} -> {}, unassigned for {}{}\n", shownPartition(facts.lanes, move.partition),
+        out += fmt::format("  {}: {} -> {}, unassigned for {}{}{}\n", shownPartition(facts.lanes, move.partition),
                            nameOrNobody(facts.lanes, move.from), nameOrNobody(facts.lanes, move.to),
-                           unownedText(move.unownedMs, move.atLeastMs), certaintyNote(move.certainty));
+                           unownedText(move.unownedMs, move.atLeastMs),
+                           move.unreadMs < 0 ? "" : ", unread for up to " + millisecondsText(move.unreadMs),
+                           certaintyNote(move.certainty));
     }
     if (rebalance.moved.size() > most) {
         out += fmt::format("  and {} more\n", rebalance.moved.size() - most);
@@ -244,7 +246,8 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
     finished.slowestMember = memberName(facts.lanes, rebalance.slowest);
     for (const MovedPartition& move : rebalance.moved) {
         finished.moved.push_back({partitionName(facts.lanes, move.partition), memberName(facts.lanes, move.from),
-                                  memberName(facts.lanes, move.to), move.unownedMs, move.certainty, move.atLeastMs});
+                                  memberName(facts.lanes, move.to), move.unownedMs, move.certainty, move.atLeastMs,
+                                  move.unreadMs});
     }
     finished.mode = rebalance.mode;
     finished.doubtMs = rebalance.span.doubtMs;

@@ -15,7 +15,8 @@ namespace {
 constexpr std::int64_t kNearDeparture = 2000;
 
 bool isErrorMark(const LaneMark& mark) {
-    return mark.kind == LaneMark::Kind::Refused || mark.kind == LaneMark::Kind::StaleCommit;
+    return mark.kind == LaneMark::Kind::Refused || mark.kind == LaneMark::Kind::StaleCommit ||
+           mark.kind == LaneMark::Kind::BackwardCommit;
 }
 
 // Entries are added, and taken back, at the end alone: where the last one is shared, all are.

@@ -198,6 +198,25 @@ void TimelineView::selectRow(LaneRow row) {
     select(selection);
 }
 
+void TimelineView::selectMoment(std::int64_t timeMs, MemberIndex member) {
+    if (m_lanes.timeline() == nullptr) {
+        return;
+    }
+    const RebalanceList& rebalances = m_lanes.timeline()->rebalances;
+    const std::size_t at = firstEndingAfter(rebalances, timeMs - 1);
+    const std::uint32_t number =
+        at < rebalances.size() && rebalances[at].span.fromMs <= timeMs ? rebalances[at].number : 0;
+    if (!m_scale.shows(timeMs)) {
+        const std::int64_t half = (m_scale.toMs() - m_scale.fromMs()) / 2;
+        m_scale.show(timeMs - half, timeMs + half);
+    }
+    scaleChanged();
+    select({std::nullopt, timeMs, -1, number});
+    if (member != MemberIndex::None) {
+        selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
+    }
+}
+
 void TimelineView::selectRebalance(std::uint32_t number) {
     TimelineSelection selection = m_selection;
     selection.rebalance = number;

@@ -50,8 +50,8 @@ int tellProblems(const CommandContext& context, const GroupSurveyResult& survey,
 
 void addAssignedPartitions(const SurveyedGroup& group, GroupOffsetsOptions& wanted) {
     for (const MemberStatus& member : group.members) {
-        // Tasks of streams groups are counted by subtopology.
-        if (group.type == GroupType::Streams || member.assigned == nullptr) {
+        // Tasks of streams groups are counted by subtopology, and connectors are no topics.
+        if (group.type == GroupType::Streams || group.status.protocolType == "connect" || member.assigned == nullptr) {
             continue;
         }
         for (const AssignedTopic& topic : *member.assigned) {

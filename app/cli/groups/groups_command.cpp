@@ -42,14 +42,15 @@ for that period; compaction removes old rebalances. Polling sends at most 50 req
 --pace it describes at most 250 stable groups per second.
 
 Only a member's own requests show why it left. The other sources cannot distinguish leaving from a session timeout, so
-a reason derived from them (from the member's last commit and the session timeout, which is read from the broker) is
+a reason derived from them (from the member's last commit compared with its session timeout and poll interval) is
 marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked: the
 unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
 
 JSON: list prints an array, describe and watch one object per line:
   {"time":"...","group":"orders","type":"consumer","event":"memberLeft","source":"offsets","epoch":17,...}
-Events: state, memberJoined, memberLeft, memberChanged, rebalanceStarted, rebalanceEnded, targetAssignment, assignment,
-coordinatorChanged, committed, groupDeleted, blind, violation. Classic groups have generationId instead of epoch.
+Events: state, memberJoined, memberLeft, memberChanged, memberRefused, rebalanceStarted, rebalanceEnded,
+targetAssignment, assignment, coordinatorChanged, committed, groupDeleted, blind, violation. Classic groups have
+generationId instead of epoch.
 
 The exit status is 1 if a group does not exist or access to it is denied, and 3 if a broker does not respond within
 --timeout.

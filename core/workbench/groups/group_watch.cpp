@@ -1,5 +1,6 @@
 #include "core/workbench/groups/group_watch.h"
 
+#include "core/groups/group_config_events.h"
 #include "core/internal_topics/group_type.h"
 #include "core/net/connection.h"
 #include "core/schema/api_keys.h"
@@ -160,8 +161,12 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
         } else if (news) {
             takePoll(*news, events);
         }
-        isMore = takeRecords(events) || news.has_value();
+        // The first poll brings the session timeouts, without which a past leave looks like a timeout.
+        constexpr std::int64_t kFirstPollMs = 500;
+        const bool awaitsSessions = m_status.isCatchingUp && std::abs(currentTime().wallMs - m_beganMs) < kFirstPollMs;
+        isMore = (!awaitsSessions && takeRecords(events)) || news.has_value();
     }
+    addPastSessions(events);
     if (isMore) {
         const std::lock_guard lock(m_mutex);
         m_hasNews = true;
@@ -202,6 +207,13 @@ void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& ev
 // Metadata says where the records are. Whatever else the poll tells meanwhile is asked again afterwards.
 void GroupWatch::beginPast(const GroupPollNews& news) {
     const auto* exchange = std::get_if<std::shared_ptr<const Exchange>>(&news);
+    std::vector<GroupEvent> sessions;
+    if (exchange != nullptr) {
+        GroupConfigEvents(m_registry, m_options.choice, {}).take(**exchange, sessions);
+    }
+    for (const GroupEvent& event : sessions) {
+        m_pastSessions.insert_or_assign(event.group, event);
+    }
     if (m_tail != nullptr || (exchange != nullptr && (*exchange)->apiKey != api_key::kMetadata)) {
         return;
     }
@@ -214,6 +226,16 @@ void GroupWatch::beginPast(const GroupPollNews& news) {
         const std::string& why = exchange != nullptr ? m_status.recordsProblem : std::get<GroupsNotAsked>(news).why;
         m_status.pastProblem = m_isTopicNew ? std::string() : why;
         endPast();
+    }
+}
+
+// Today's settings are assumed for the past.
+void GroupWatch::addPastSessions(std::vector<GroupEvent>& events) {
+    for (std::size_t i = 0; i < events.size() && !m_pastSessions.empty(); ++i) {
+        if (auto sessions = m_pastSessions.extract(events[i].group)) {
+            sessions.mapped().timeMs = sessions.mapped().earliestMs = events[i].timeMs;
+            events.push_back(std::move(sessions.mapped()));
+        }
     }
 }
 

@@ -78,6 +78,7 @@ private:
     void takeProxied(std::vector<GroupEvent>& events);
     void beginPast(const GroupPollNews& news);
     void endPast();
+    void addPastSessions(std::vector<GroupEvent>& events);
     void endPass();
     void followRecords();
     std::optional<std::int32_t> onlyPartition() const;
@@ -111,6 +112,7 @@ private:
     std::map<std::string, std::int32_t> m_groupPartitions;  // where records of the named groups were found
     std::optional<std::int32_t> m_tailPartition;            // nothing: the tail reads all
     bool m_mayUseHash = true;                               // to choose the partition of a pass
+    std::map<std::string, GroupEvent> m_pastSessions;       // by group, until its first record
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 

@@ -14,7 +14,7 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kContext = "Groups";
-constexpr std::array<const char*, 14> kReasons = {QT_TRANSLATE_NOOP("Groups", "unknown"),
+constexpr std::array<const char*, 15> kReasons = {QT_TRANSLATE_NOOP("Groups", "unknown"),
                                                   QT_TRANSLATE_NOOP("Groups", "joined"),
                                                   QT_TRANSLATE_NOOP("Groups", "left"),
                                                   QT_TRANSLATE_NOOP("Groups", "timed out"),
@@ -27,7 +27,8 @@ constexpr std::array<const char*, 14> kReasons = {QT_TRANSLATE_NOOP("Groups", "u
                                                   QT_TRANSLATE_NOOP("Groups", "assignor changed"),
                                                   QT_TRANSLATE_NOOP("Groups", "coordinator moved"),
                                                   QT_TRANSLATE_NOOP("Groups", "protocol migration"),
-                                                  QT_TRANSLATE_NOOP("Groups", "leader rejoined")};
+                                                  QT_TRANSLATE_NOOP("Groups", "leader rejoined"),
+                                                  QT_TRANSLATE_NOOP("Groups", "rejoined")};
 constexpr std::array<const char*, 9> kPhases = {QT_TRANSLATE_NOOP("Groups", "awaiting notice (next heartbeat)"),
                                                 QT_TRANSLATE_NOOP("Groups", "rejoin"),
                                                 QT_TRANSLATE_NOOP("Groups", "join phase"),
@@ -38,7 +39,7 @@ constexpr std::array<const char*, 9> kPhases = {QT_TRANSLATE_NOOP("Groups", "awa
                                                 QT_TRANSLATE_NOOP("Groups", "awaiting assignment"),
                                                 QT_TRANSLATE_NOOP("Groups", "not logged")};
 
-static_assert(kReasons.size() == static_cast<std::size_t>(GroupReason::LeaderRejoined) + 1);
+static_assert(kReasons.size() == static_cast<std::size_t>(GroupReason::Rejoined) + 1);
 static_assert(kPhases.size() == static_cast<std::size_t>(RebalancePhaseKind::NotLogged) + 1);
 
 template <std::size_t Count>
@@ -144,6 +145,9 @@ QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& mem
 
 QString partitionText(const PartitionLane& lane) {
     const std::string topic = lane.topic.empty() ? lane.topicId.toString() : lane.topic;
+    if (lane.partition == -1) {
+        return QString::fromStdString(partitionLabel(topic, lane.partition));
+    }
     const QString shape = lane.isTask ? QStringLiteral("%1_%2") : QStringLiteral("%1-%2");  // as Streams logs them
     return withRole(shape.arg(QString::fromStdString(topic)).arg(lane.partition), lane.role);
 }

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace brokerscope {
@@ -39,20 +40,23 @@ public:
     static QStringList flagOf(const GroupLanes& lanes, const Rebalance& one) {
         QString cause = one.triggers.empty() ? reasonText(GroupReason::Unknown) : triggerText(lanes, one.triggers[0]);
         cause += one.triggers.size() > 1 ? QStringLiteral(" +%1").arg(one.triggers.size() - 1) : QString();
-        const QString moved = cause + QStringLiteral(" · ") + movedText(one.moved.size(), one.hasRawAssignments);
+        const QString moved = cause + QStringLiteral(" · ") + movedText(movedIn(one).size(), one.hasRawAssignments);
         const QString took = one.span.toMs == kStillGoing ? tr("in progress") : tookText(one);
-        return {moved + QStringLiteral(" · ") + took, moved, cause, causeWord(one)};
+        return {moved + QStringLiteral(" · ") + took, moved, cause,
+                causeWord(one.triggers.empty() ? RebalanceTrigger() : one.triggers.front())};
     }
 
     static QStringList flagOf(const RebalanceList& all, std::size_t first, std::size_t last) {
         std::vector<std::pair<QString, int>> causes;  // as they came
-        std::size_t moved = 0;
+        std::set<PartitionIndex> moved;
         bool hasRawAssignments = false;
         for (std::size_t at = first; at <= last; ++at) {
-            const QString cause = causeWord(all[at]);
-            const auto known = std::ranges::find(causes, cause, &std::pair<QString, int>::first);
-            ++(known != causes.end() ? *known : causes.emplace_back(cause, 0)).second;
-            moved += all[at].moved.size();
+            for (const RebalanceTrigger& trigger : all[at].triggers) {
+                const QString cause = causeWord(trigger);
+                const auto known = std::ranges::find(causes, cause, &std::pair<QString, int>::first);
+                ++(known != causes.end() ? *known : causes.emplace_back(cause, 0)).second;
+            }
+            moved.merge(movedIn(all[at]));
             hasRawAssignments = hasRawAssignments || all[at].hasRawAssignments;
         }
         QStringList parts;
@@ -60,7 +64,7 @@ public:
             parts.append(QStringLiteral("%1 %2").arg(count).arg(cause));
         }
         const QString summary = parts.join(QStringLiteral(", "));
-        return {summary + QStringLiteral(" · ") + movedText(moved, hasRawAssignments), summary,
+        return {summary + QStringLiteral(" · ") + movedText(moved.size(), hasRawAssignments), summary,
                 tr("%1 rebalances").arg(last - first + 1)};
     }
 
@@ -68,8 +72,12 @@ private:
     static QString movedText(std::size_t count, bool isAtLeast) {
         return (isAtLeast ? tr("at least %1 moved") : tr("%1 moved")).arg(grouped(static_cast<std::int64_t>(count)));
     }
-    static QString causeWord(const Rebalance& one) {
-        const RebalanceTrigger trigger = one.triggers.empty() ? RebalanceTrigger() : one.triggers.front();
+    static std::set<PartitionIndex> movedIn(const Rebalance& one) {
+        std::set<PartitionIndex> partitions;
+        std::ranges::transform(one.moved, std::inserter(partitions, partitions.end()), &MovedPartition::partition);
+        return partitions;
+    }
+    static QString causeWord(const RebalanceTrigger& trigger) {
         return trigger.reason == GroupReason::Unknown && trigger.member != MemberIndex::None
                    ? tr("gone")
                    : reasonText(trigger.reason);
@@ -126,6 +134,11 @@ private:
         }
         const QString length = isRunning() ? tr("%1 so far").arg(spanText(lengthOf(span))) : tookText(m_rebalance);
         add(tr("Duration"), m_rebalance.isInterrupted ? tr("%1, interrupted by the next one").arg(length) : length);
+        const auto unread = std::ranges::max_element(m_rebalance.moved, {}, &MovedPartition::unreadMs);
+        if (unread != m_rebalance.moved.end() && unread->unreadMs >= 0) {
+            add(tr("Unread for"), tr("up to %1").arg(spanText(unread->unreadMs))).toolTip =
+                tr("From the previous owner's last activity to the new assignment");
+        }
     }
 
     void protocol() {

@@ -242,6 +242,9 @@ QString markText(const LaneMark& mark) {
         case LaneMark::Kind::StaleCommit:
             text = QCoreApplication::translate("TimelineTips", "stale commit rejected, error %1").arg(mark.errorCode);
             break;
+        case LaneMark::Kind::BackwardCommit:
+            text = QCoreApplication::translate("TimelineTips", "commit went backwards");
+            break;
         case LaneMark::Kind::Deleted:
             text = QCoreApplication::translate("TimelineTips", "group deleted");
             break;

@@ -154,13 +154,45 @@ TEST(MemberDepartures, WhoCommitsUntilASessionBeforeWasMissed) {
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 1'000)), GroupReason::SessionTimeout);
     EXPECT_EQ(certainty, Certainty::Inferred);
     // Who is gone long after a session had lived on without committing.
-    EXPECT_EQ(reasonOf(withinSessions(type, 26'000, 1'000)), GroupReason::SessionTimeout);
-    EXPECT_EQ(reasonOf(withinSessions(type, 26'001, 1'000)), GroupReason::Unknown);
+    EXPECT_EQ(reasonOf(withinSessions(type, 22'000, 1'000)), GroupReason::SessionTimeout);
+    EXPECT_EQ(reasonOf(withinSessions(type, 22'001, 1'000)), GroupReason::Unknown);
     // Who does not poll for so long is made to leave by its own client.
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 1'000, 11'000)), GroupReason::Unknown);
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 1'000, 12'000)), GroupReason::SessionTimeout);
     // Two commits are no pace.
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 4'000)), GroupReason::Unknown);
+}
+
+TEST(MemberDepartures, TheSilenceIsComparedWithBothTimeouts) {
+    Certainty certainty = Certainty::Observed;
+    const auto departure = [&](std::int64_t silenceMs, std::int32_t pollMs) {
+        return departureOf(withinSessions(GroupType::Consumer, 9'000 + silenceMs, 1'000, pollMs), certainty).member;
+    };
+    EXPECT_EQ(departure(30'500, 30'000).reason, GroupReason::PollTimeout);
+    EXPECT_EQ(departure(5'000, 5'000).reason, GroupReason::PollTimeout);
+    EXPECT_EQ(departure(20'000, 30'000).reason, GroupReason::Unknown);
+    EXPECT_EQ(departure(60'000, 30'000).reason, GroupReason::Unknown);
+    EXPECT_EQ(departure(10'000, 10'000).words,
+              "no activity for 10000 ms, which fits both its session timeout and max.poll.interval.ms 10000");
+}
+
+TEST(MemberDepartures, ALeaveBeforeASlowRejoinIsNoTimeout) {
+    const auto reason = [](std::int64_t lastCommitOfA) {
+        GroupStory log(GroupType::Classic);
+        log.at(1'000).since(990).group("Stable", 2).member(inSession(holds("A", 2, {0}), 10'000));
+        log.member(inSession(holds("B", 2, {1}), 10'000)).roster({"A", "B"});
+        for (std::int64_t ms = 2'000; ms <= lastCommitOfA; ms += 1'000) {
+            log.at(ms).say(OffsetsCommitted{{}, orders({0}), false, 0});
+            if (ms <= 9'000) {
+                log.say(OffsetsCommitted{{}, orders({1}), false, 0});
+            }
+        }
+        log.at(20'000).since(19'990).group("Stable", 3).member(holds("A", 3, {0, 1})).roster({"A"});
+        Certainty certainty = Certainty::Observed;
+        return departureOf(log.events(), certainty).member.reason;
+    };
+    EXPECT_EQ(reason(19'000), GroupReason::SessionTimeout);
+    EXPECT_EQ(reason(9'000), GroupReason::Unknown);
 }
 
 // Streams members own tasks, and commit offsets of the topics that these read.

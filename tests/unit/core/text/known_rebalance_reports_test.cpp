@@ -33,7 +33,6 @@ Rebalance 1: 03:01:40.000 to 03:01:43.020, generation ? -> 1, eager, 3 020 ms
   orders-5: none -> h-consumer-A, unassigned for ?
   phase joinWait of h-consumer-A: 3 000 ms
   phase sync of h-consumer-A: 20 ms
-  slowest member: h-consumer-A
 Rebalance 2: 03:01:49.500 to 03:01:52.062, generation 1 -> 2, eager, 2 562 ms
   trigger: 03:01:49.500 joined: h-consumer-B joined [exchange 7]
   orders-3: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)

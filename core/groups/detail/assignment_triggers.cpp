@@ -1,0 +1,101 @@
+#include "core/groups/detail/assignment_triggers.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+// Between the two generations of a cooperative rebalance, some partitions are in no assignment.
+constexpr std::int64_t kMinKnownMs = 5'000;
+
+bool hasTrigger(const TimelineState& state, GroupReason reason) {
+    return std::ranges::any_of(
+               state.group.hints,
+               [&](const TriggerHint& hint) { return hint.reason == reason && hint.timeMs == state.momentMs; }) ||
+           (state.group.open.isOpen &&
+            std::ranges::count(state.rebalances.back().triggers, reason, &RebalanceTrigger::reason) > 0);
+}
+
+// How many partitions the topic had before this rebalance; 0: unknown.
+std::int32_t partitionsBefore(TimelineState& state, const GroupEvent& event, const std::string& topic) {
+    if (state.group.pending.grownTopic == topic) {
+        return state.group.pending.partitionsBefore;
+    }
+    // Members' own requests may show only a part of the group.
+    if (event.evidence.source == EventSource::Exchange) {
+        return 0;
+    }
+    const std::vector<PartitionIndex> lanes = state.directory.partitionsOf(topic);
+    const bool isWhole = std::ranges::all_of(lanes, [&](PartitionIndex index) {
+        const PartitionLane& lane = state.lane(index);
+        return lane.partition < std::ssize(lanes) && !lane.intervals.empty() &&
+               lane.intervals.front().span.fromMs <= state.momentMs - kMinKnownMs;
+    });
+    return isWhole ? static_cast<std::int32_t>(lanes.size()) : 0;
+}
+
+std::optional<TriggerHint> connectTrigger(TimelineState& state, const GroupEvent& event, const MemberStatus& status,
+                                          MemberIndex member) {
+    MemberCell& cell = state.member(member);
+    const bool isWire = event.evidence.source == EventSource::Exchange;
+    const bool hadRevoked =
+        !isWire && status.assigned && cell.now.assigned && status.epoch > cell.now.epoch &&
+        std::exchange(cell.activity.hasRevoked, !assignmentMinus(*cell.now.assigned, *status.assigned).empty());
+    const auto before = state.group.pending.configOffset;
+    state.group.pending.configOffset = std::max(before, status.configOffset);
+    // Weak: a new session key raises the offset too, without a rebalance.
+    if (before && status.configOffset > before && !hasTrigger(state, GroupReason::ConfigChanged)) {
+        return TriggerHint{GroupReason::ConfigChanged,
+                           isWire ? member : MemberIndex::None,
+                           event.timeMs,
+                           Certainty::Inferred,
+                           event.evidence,
+                           fmt::format("config offset {} to {}", *before, *status.configOffset),
+                           true};
+    }
+    if (hadRevoked) {
+        return TriggerHint{GroupReason::Rejoined,
+                           member,
+                           event.timeMs,
+                           Certainty::Inferred,
+                           event.evidence,
+                           "it had revoked connectors or tasks",
+                           true};
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<TriggerHint> triggerInStatus(TimelineState& state, const GroupEvent& event, const MemberStatus& status,
+                                           MemberIndex member) {
+    if (state.isConnect()) {
+        return connectTrigger(state, event, status, member);
+    }
+    if (!state.isClassic() || !status.assigned) {
+        return std::nullopt;
+    }
+    for (const AssignedTopic& topic : *status.assigned) {
+        if (topic.name.empty() || topic.partitions.empty() ||
+            state.directory.known(state.directory.topic(topic), topic.partitions.back()) != PartitionIndex::None) {
+            continue;
+        }
+        const std::int32_t before = partitionsBefore(state, event, topic.name);
+        if (before > 0 && topic.partitions.back() >= before) {
+            state.group.pending.grownTopic.clear();
+            if (!hasTrigger(state, GroupReason::MetadataChanged)) {
+                return TriggerHint{GroupReason::MetadataChanged,
+                                   MemberIndex::None,
+                                   event.timeMs,
+                                   Certainty::Inferred,
+                                   event.evidence,
+                                   fmt::format("partitions were added to {}, which had {}", topic.name, before),
+                                   true};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "core/groups/event_evidence.h"
+
+#include <optional>
+#include <string>
+
+namespace brokerscope {
+
+// What a timeline remembers of a member to explain its departure. Times in ms since 1970; -1: never.
+struct MemberActivity {
+    EventEvidence last;            // its latest request or commit
+    std::uint32_t connection = 0;  // of its latest classic request
+    std::int64_t commitMs = -1;
+    std::int64_t commitGapMs = 0;     // between its last two commits
+    std::int64_t stallEndMs = -1;     // its latest commit after about max.poll.interval.ms without one
+    std::int64_t silentSinceMs = -1;  // once it has timed out
+    bool wasStalled = false;          // when it departed
+    bool isSyncRefused = false;
+    bool hasRevoked = false;  // Connect: in the latest generation
+};
+
+// Changes whose effect on a group may come much later.
+struct PendingCauses {
+    std::string grownTopic;  // its new partitions are not assigned yet
+    std::int32_t partitionsBefore = 0;
+    std::optional<std::int64_t> configOffset;  // Connect: the highest so far
+    std::string lostOffsets;                   // describes the deletion, until the group returns
+    EventEvidence deletion;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,177 @@
+#include "core/groups/detail/departure_cause.h"
+
+#include "core/groups/undated_time.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::uint32_t kMinSigns = 3;
+constexpr std::int64_t kMuchLonger = 3;
+// Two thirds of the default group.min.session.timeout.ms. A client stops committing a moment before it leaves.
+constexpr std::int64_t kMinSessionSilenceMs = 4'000;
+constexpr std::int64_t kDefaultMaxSessionMs = 60'000;  // group.consumer.max.session.timeout.ms
+constexpr std::int64_t kDefaultAutoCommitMs = 5'000;
+constexpr std::int64_t kRejoinMs = 3'500;  // classic members learn of a rebalance at their next heartbeat
+constexpr std::int64_t kJitterMs = 1'000;
+
+// Share consumers and Connect workers have none.
+std::int64_t pollIntervalOf(const TimelineState& state, const MemberCell& member) {
+    const std::int32_t own = member.now.rebalanceTimeoutMs;
+    return state.isConnect() ? -1 : own > 0 ? own : state.group.now.rebalanceTimeoutMs;
+}
+
+bool hasCommitPause(const TimelineState& state, const MemberCell& member, std::int64_t timeMs) {
+    // A background thread may commit up to one interval after the last poll.
+    const std::int64_t minMs =
+        pollIntervalOf(state, member) * 8 / 10 - std::min(member.activity.commitGapMs, kDefaultAutoCommitMs);
+    return timeMs - std::max(member.activity.commitMs, member.arrivedMs) >= minMs;
+}
+
+// The time between a member's last sign of life and its departure.
+class MemberSilence {
+public:
+    MemberSilence(const TimelineState& state, const MemberCell& member, std::int64_t fromMs, std::int64_t toMs)
+        : m_state(state)
+        , m_member(member)
+        , m_session(member.now.sessionTimeoutMs > 0 ? SessionLength{member.now.sessionTimeoutMs, -1}
+                                                    : state.group.sessions.of(state.group.type))
+        , m_pollMs(pollIntervalOf(state, member))
+        , m_gapMs(member.longestSilenceMs)
+        , m_minMs(fromMs - member.aliveMs)
+        , m_maxMs(toMs - member.aliveMs) {}
+
+    TriggerFinder::Guess ofHeartbeats() {
+        m_minMs = m_maxMs;
+        const std::int64_t intervalMs =
+            (m_member.lastSignMs - m_member.firstSignMs) / std::max<std::int64_t>(std::int64_t{m_member.signs} - 1, 1);
+        const bool isExpired =
+            m_session.timeoutMs > 0
+                ? m_maxMs >= minSessionMs()
+                : m_maxMs > m_gapMs && m_maxMs >= kMuchLonger * std::max<std::int64_t>(intervalMs, 1);
+        return isExpired && m_member.signs >= kMinSigns ? timeout(GroupReason::SessionTimeout, sessionText())
+                                                        : TriggerFinder::Guess();
+    }
+
+    TriggerFinder::Guess ofCommits() {
+        const bool isSteady = m_member.signs >= kMinSigns;
+        const bool mayBePoll =
+            m_pollMs > 0 &&
+            m_maxMs >= (isSteady ? m_pollMs * 19 / 20 - std::min(m_gapMs, kDefaultAutoCommitMs) : m_pollMs * 9 / 10);
+        if (m_session.timeoutMs > 0 && m_maxMs < minSessionMs() && !mayBePoll) {
+            return {GroupReason::Left, fmt::format("last seen {} ms earlier, {}", m_maxMs, sessionText())};
+        }
+        const bool isGenerationOnly = m_minMs < 0;
+        if (!isSteady || haveOthersPaused(isGenerationOnly) ||
+            m_state.isBlindWithin(m_member.aliveMs, m_member.aliveMs + m_maxMs)) {
+            return {};
+        }
+        m_minMs = isGenerationOnly ? m_maxMs - std::min(kRejoinMs, m_maxMs / 3) : m_minMs;
+        // It may have left just before its next commit.
+        if (m_minMs <= m_gapMs * 3 / 2) {
+            return {};
+        }
+        const std::string poll = fmt::format("max.poll.interval.ms {}", m_pollMs);
+        const bool isPoll = mayBePoll && fitsPollTimeout();
+        if (fitsSessionTimeout()) {
+            return isPoll ? timeout(GroupReason::Unknown, "which fits both its session timeout and " + poll)
+                          : timeout(GroupReason::SessionTimeout, sessionText());
+        }
+        return isPoll ? timeout(GroupReason::PollTimeout, poll) : TriggerFinder::Guess();
+    }
+
+private:
+    // A session runs from the last heartbeat, which is up to one interval before the last sign.
+    std::int64_t minSessionMs() const {
+        const std::int64_t sessionMs = m_session.timeoutMs;
+        return std::min(sessionMs * 8 / 10, sessionMs - 2 * std::max<std::int64_t>(m_session.heartbeatMs, 0));
+    }
+
+    bool fitsSessionTimeout() const {
+        if (m_session.timeoutMs <= 0) {
+            return m_minMs >= std::max(kMuchLonger * m_gapMs, kMinSessionSilenceMs) &&
+                   m_minMs <= kDefaultMaxSessionMs + 2 * m_gapMs;
+        }
+        return m_gapMs < m_session.timeoutMs && m_maxMs >= minSessionMs() &&
+               m_minMs + m_session.timeoutMs / 4 >= minSessionMs() &&
+               m_minMs <= m_session.timeoutMs + 2 * m_gapMs + kJitterMs;
+    }
+
+    bool fitsPollTimeout() const {
+        const std::int64_t sessionMs = m_session.timeoutMs > 0 ? m_session.timeoutMs : kDefaultMaxSessionMs;
+        return m_minMs <= m_pollMs + (m_member.now.instanceId ? sessionMs : 0) + 2 * m_gapMs + kJitterMs;
+    }
+
+    // Of the members that were active when this one fell silent. Those that a new generation lacks are no witnesses.
+    bool haveOthersPaused(bool isOneEnough) const {
+        const std::int64_t sinceMs = m_member.aliveMs;
+        std::size_t paused = 0;
+        std::size_t active = 0;
+        for (const MemberIndex index : m_state.present) {
+            const MemberCell& other = m_state.members[static_cast<std::size_t>(index)];
+            const bool isDropped = isOneEnough && other.now.epoch < m_state.group.now.epoch;
+            if (&other != &m_member && !isDropped && other.signs >= kMinSigns &&
+                other.lastSignMs >= sinceMs - m_maxMs) {
+                const std::int64_t pauseMs = std::max(other.longestSilenceEndMs > sinceMs ? other.longestSilenceMs : 0,
+                                                      sinceMs + m_maxMs - other.lastSignMs);
+                ++(pauseMs > m_maxMs * 3 / 4 ? paused : active);
+            }
+        }
+        // Members of one process die together, and an eager group stops committing while it waits for a dead member.
+        const bool isExact = !isOneEnough && m_session.timeoutMs > 0 && fitsSessionTimeout();
+        return paused > 0 && !isExact && (isOneEnough || active == 0);
+    }
+
+    std::string sessionText() const {
+        return m_session.timeoutMs > 0 ? fmt::format("session timeout {} ms", m_session.timeoutMs)
+                                       : fmt::format("longest earlier gap {} ms", m_gapMs);
+    }
+
+    TriggerFinder::Guess timeout(GroupReason reason, const std::string& limit) const {
+        const std::string length =
+            m_minMs == m_maxMs ? std::to_string(m_maxMs) : fmt::format("{} to {}", m_minMs, m_maxMs);
+        return {reason, fmt::format("no activity for {} ms, {}", length, limit), true};
+    }
+
+    const TimelineState& m_state;
+    const MemberCell& m_member;
+    SessionLength m_session;
+    std::int64_t m_pollMs;
+    std::int64_t m_gapMs;
+    std::int64_t m_minMs;
+    std::int64_t m_maxMs;
+};
+
+}  // namespace
+
+TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell& member, std::int64_t fromMs,
+                                    std::int64_t toMs) {
+    const std::int64_t pollMs = pollIntervalOf(state, member);
+    if (const std::int64_t pendingMs = toMs - member.pendingSinceMs;
+        pollMs > 0 && member.pendingSinceMs >= 0 && pendingMs >= pollMs * 9 / 10) {
+        return {GroupReason::PollTimeout,
+                fmt::format("revocation pending for {} ms, rebalance timeout {} ms", pendingMs, pollMs), true};
+    }
+    if (member.aliveMs < 0 || isUndated(member.aliveMs)) {
+        return {};
+    }
+    MemberSilence silence(state, member, fromMs, toMs);
+    return member.heardMs >= 0 ? silence.ofHeartbeats() : silence.ofCommits();
+}
+
+bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::int64_t timeMs) {
+    const std::int64_t pollMs = pollIntervalOf(state, member);
+    return pollMs > 0 && timeMs - member.arrivedMs >= pollMs * 9 / 10 &&
+           (hasCommitPause(state, member, timeMs) || timeMs - member.activity.stallEndMs <= kJitterMs);
+}
+
+void noteCommit(const TimelineState& state, MemberCell& member, std::int64_t timeMs) {
+    MemberActivity& activity = member.activity;
+    activity.stallEndMs = hasCommitPause(state, member, timeMs) ? timeMs : activity.stallEndMs;
+    activity.commitGapMs = timeMs - std::max(activity.commitMs, member.arrivedMs);
+    activity.commitMs = timeMs;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "core/groups/trigger_finder.h"
+
+namespace brokerscope {
+
+// A coordinator writes the same records whether a member leaves or times out. What differs is the silence before:
+//
+//   left             too short for either timeout
+//   session timeout  about session.timeout.ms
+//   poll timeout     about max.poll.interval.ms; a static member's session has to expire after that
+//
+// Silence counts only for a member that was active at a steady rate, and not if the others paused too: then the topic
+// was idle, or a classic rebalance waited for one of them. A member whose requests are seen is also seen leaving.
+// The member departed between `fromMs` and `toMs`. The reason is Unknown if none or several fit.
+TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell& member, std::int64_t fromMs,
+                                    std::int64_t toMs);
+
+// Whether the member's application may have stopped polling for max.poll.interval.ms before `timeMs`.
+bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::int64_t timeMs);
+void noteCommit(const TimelineState& state, MemberCell& member, std::int64_t timeMs);
+
+}  // namespace brokerscope

@@ -1,0 +1,153 @@
+#include "core/groups/detail/incident_recording.h"
+
+#include "core/schema/error_codes.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxIncidentsSearched = 1000;
+constexpr std::int16_t kUnreleasedInstanceId = 111;
+
+// Counted from the end, starting at 1, because the oldest are dropped. 0: none.
+template <typename Predicate>
+std::size_t latestDeparture(const IncidentList& incidents, Predicate matches) {
+    for (std::size_t back = 1; back <= std::min(incidents.size(), kMaxIncidentsSearched); ++back) {
+        const GroupIncident& incident = incidents[incidents.size() - back];
+        if (incident.kind == GroupIncident::Kind::Departure && matches(incident.member)) {
+            return back;
+        }
+    }
+    return 0;
+}
+
+void copyCause(MemberCell& cell, bool isTimeout, GroupIncident& incident) {
+    // Heartbeats continue while the application does not poll.
+    const bool isPoll = cell.goneWhy == GroupReason::PollTimeout;
+    const MemberActivity& activity = cell.activity;
+    const bool endsStall =
+        activity.stallEndMs == activity.commitMs && incident.timeMs - activity.commitMs < activity.commitGapMs;
+    const std::int64_t polledMs = activity.commitMs - (endsStall ? activity.commitGapMs : 0);
+    cell.activity.silentSinceMs = isPoll ? polledMs : isTimeout ? cell.aliveMs : -1;
+    incident.silentSinceMs = activity.silentSinceMs;
+    incident.reason = cell.goneWhy;
+    incident.certainty = cell.goneCertainty;
+    incident.details = cell.goneWords;
+}
+
+}  // namespace
+
+void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout) {
+    MemberCell& cell = state.touch(member);
+    GroupIncident incident{
+        GroupIncident::Kind::Departure, state.momentMs, member, {cell.activity.last, cell.presence.evidence}};
+    incident.joinedMs = cell.isLoaded ? -1 : cell.arrivedMs;
+    incident.partitions = cell.now.assigned ? partitionCount(*cell.now.assigned) : 0;
+    copyCause(cell, isTimeout, incident);
+    state.journal.push(state.incidents, std::move(incident));
+}
+
+void correctDeparture(TimelineState& state, MemberIndex member) {
+    IncidentList& incidents = state.incidents;
+    const std::size_t back = latestDeparture(incidents, [member](MemberIndex one) { return one == member; });
+    if (back == 0) {
+        return;
+    }
+    GroupIncident& incident = incidents.change(incidents.size() - back);
+    state.journal.add([&incidents, back, before = incident] {
+        if (back <= incidents.size()) {
+            incidents.change(incidents.size() - back) = before;
+        }
+    });
+    MemberCell& cell = state.touch(member);
+    const bool isOtherReason = incident.reason != cell.goneWhy;
+    copyCause(cell, cell.goneWhy == GroupReason::SessionTimeout, incident);
+    if (isOtherReason && incident.timeMs < state.momentMs) {
+        const MemberLane& lane = state.lane(member);
+        state.conclusions.tell(
+            {incident.timeMs, state.id, state.group.type, state.group.now.epoch, cell.presence.evidence,
+             cell.goneCertainty, true,
+             MemberDeparted{{lane.memberId, cell.goneWhy, cell.goneWords, cell.replacedBy}, lane.clientId, lane.host}},
+            state.momentMs);
+    }
+}
+
+void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRefused& refused) {
+    const auto known = state.memberIds.find(refused.memberId);
+    const MemberIndex member = known != state.memberIds.end() ? known->second : MemberIndex::None;
+    const bool isRemoved = member != MemberIndex::None && refused.errorCode == error_code::kUnknownMemberId;
+    // Requests of old versions have no instance id, so a replaced member is just unknown.
+    const bool isDuplicate = refused.errorCode == error_code::kFencedInstanceId ||
+                             refused.errorCode == kUnreleasedInstanceId ||
+                             (isRemoved && state.member(member).goneWhy == GroupReason::StaticReplaced);
+    if (isDuplicate || isRemoved) {
+        state.journal.push(state.incidents, {isDuplicate ? GroupIncident::Kind::DuplicateInstance
+                                                         : GroupIncident::Kind::RemovedMemberAlive,
+                                             state.momentMs,
+                                             member,
+                                             {event.evidence},
+                                             refused.words});
+    }
+    if (refused.isJoin && !isCoordinatorTrouble(refused.errorCode) &&
+        refused.errorCode != error_code::kUnknownMemberId && refused.errorCode != error_code::kRebalanceInProgress) {
+        MemberStatus status;
+        status.memberId = refused.memberId;
+        status.clientId = refused.clientId;
+        state.conclude(MemberChanged{std::move(status), {}, refused}, event.evidence);
+    }
+}
+
+void recordBackwardCommits(TimelineState& state, const GroupEvent& event, const OffsetsCommitted& commit,
+                           MemberIndex member) {
+    if (commit.backward.empty()) {
+        return;
+    }
+    const auto& [position, before] = commit.backward.front();
+    std::string details =
+        fmt::format("{}-{} from {} to {}", position.topic, position.partition, before, position.offset);
+    details += commit.backward.size() > 1 ? fmt::format(" and {} more", commit.backward.size() - 1) : "";
+    const bool isReset = commit.memberId.empty() && state.present.empty() &&
+                         (event.evidence.source == EventSource::Exchange || state.group.now.state == "Empty");
+    state.mark({0, LaneMark::Kind::BackwardCommit, member, 0, -1, details, event.evidence});
+    state.journal.push(state.incidents,
+                       {isReset ? GroupIncident::Kind::OffsetsReset : GroupIncident::Kind::BackwardCommit,
+                        state.momentMs,
+                        member,
+                        {event.evidence},
+                        details});
+}
+
+std::string recordDeletion(TimelineState& state, const GroupEvent& event, const GroupGone& gone) {
+    if (gone.lostOffsets == 0) {
+        return {};
+    }
+    std::string details = fmt::format("{} committed {} expired or deleted", gone.lostOffsets,
+                                      gone.lostOffsets == 1 ? "offset" : "offsets");
+    if (const auto& states = state.lanes.states; !states.empty() && states.back().state == "Empty") {
+        details += fmt::format(" {} s after the group became empty",
+                               (state.momentMs - states.back().span.fromMs + 500) / 1000);
+    }
+    state.group.pending.lostOffsets = details;
+    state.group.pending.deletion = event.evidence;
+    return details;
+}
+
+void recordReturn(TimelineState& state, const GroupEvent& event) {
+    if (PendingCauses& pending = state.group.pending; !pending.lostOffsets.empty()) {
+        state.journal.push(state.incidents, {GroupIncident::Kind::OffsetsLost,
+                                             state.momentMs,
+                                             MemberIndex::None,
+                                             {pending.deletion, event.evidence},
+                                             std::exchange(pending.lostOffsets, {})});
+    }
+}
+
+MemberIndex departedOn(TimelineState& state, std::uint32_t connection) {
+    const std::size_t back = latestDeparture(state.incidents, [&](MemberIndex one) {
+        return connection != 0 && !state.member(one).isPresent && state.member(one).activity.connection == connection;
+    });
+    return back == 0 ? MemberIndex::None : state.incidents[state.incidents.size() - back].member;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "core/groups/timeline_state.h"
+
+namespace brokerscope {
+
+// These add a timeline's incidents, with their marks and events, at the present moment.
+
+// The member's cell already has the reason.
+void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout);
+// The cell has a better reason for the member's latest departure.
+void correctDeparture(TimelineState& state, MemberIndex member);
+void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRefused& refused);
+void recordBackwardCommits(TimelineState& state, const GroupEvent& event, const OffsetsCommitted& commit,
+                           MemberIndex member);
+// Returns the details of the deletion. Lost offsets become an incident only if the group returns.
+std::string recordDeletion(TimelineState& state, const GroupEvent& event, const GroupGone& gone);
+void recordReturn(TimelineState& state, const GroupEvent& event);
+
+// The recently departed member whose requests used that connection; None if there is none.
+MemberIndex departedOn(TimelineState& state, std::uint32_t connection);
+
+}  // namespace brokerscope
