@@ -384,7 +384,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     const auto press = [](QWidget& window, const char* keys) {
         QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
     };
-    const auto start = [this](MainWindow& window) {
+    const auto start = [](MainWindow& window) {
         window.show();
         window.activateWindow();
         ASSERT_TRUE(waitUntil([&] { return window.isActiveWindow() && window.compose().history().file(); }));
