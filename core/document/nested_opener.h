@@ -49,6 +49,10 @@ public:
     explicit NestedOpener(const SchemaRegistry& registry, SchemaChoice choice = {}, const Limits& limits = {})
         : m_registry(registry), m_choice(std::move(choice)), m_limits(limits) {}
 
+    const SchemaRegistry& registry() const { return m_registry; }
+    const SchemaChoice& choice() const { return m_choice; }
+    const Limits& limits() const { return m_limits; }
+
     // Whether a message has bytes fields that may hold structures.
     bool concerns(const MessageSpec& message) const;
     // Whether a structure may lie in the node's bytes: the overlays have selectors for them. Costs no decoding.

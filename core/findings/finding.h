@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
+#include "core/groups/event_evidence.h"
 
 #include <cstdint>
 #include <optional>
@@ -20,7 +21,7 @@ struct FindingSubject {
     std::string toString() const;
 };
 
-// A problem in clients' traffic. docs/findings.md lists the codes.
+// A problem in clients' traffic or in a group. docs/findings.md lists the codes.
 struct Finding {
     std::string code;  // "CLIENT_PER_RECORD"
     Severity severity = Severity::Warning;
@@ -28,7 +29,13 @@ struct Finding {
     std::uint64_t count = 0;
     std::string message;  // with the measured numbers
     std::string advice;
-    std::vector<std::uint64_t> evidence;  // numbers of exchanges, ascending: the first and the latest few
+    std::vector<std::uint64_t> evidence;    // numbers of exchanges, ascending: the first and the latest few
+    std::vector<RecordPlace> records = {};  // evidence in __consumer_offsets, likewise
+    Certainty certainty = Certainty::Observed;
+    std::string cause = {};  // the catalog's name for one of several causes of this code; empty: the usual one
+    // Of the latest occurrence.
+    std::int64_t timeMs = 0;
+    std::string memberId = {};  // empty: it is about no member
 
     bool operator==(const Finding&) const = default;
 };

@@ -1,5 +1,8 @@
 #include "core/findings/finding_analysis.h"
 
+#include "core/findings/detail/analysed_groups.h"
+#include "core/findings/detail/client_libraries.h"
+#include "core/findings/detail/offset_follower.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -12,6 +15,24 @@ constexpr std::int64_t kMaxTimeMs = std::int64_t{1} << 52;  // differences of fo
 // A fault rule or a refusal; notes of that code are changes that cause no error.
 bool isAlteration(const Diagnostic& note) {
     return note.severity > Severity::Note && messageCode(note.id) == "PROXY_ALTERED";
+}
+
+// An effect whose cause was found in the same group gets no advice of its own.
+void adviseByCause(std::vector<Finding>& findings) {
+    std::map<std::pair<std::string, std::string_view>, std::string> causes;  // by group and effect
+    for (const Finding& finding : findings) {
+        const auto kind = findingKinds().find(finding.code);
+        for (const std::string& effect : kind->second.explains) {
+            if (finding.subject.group && finding.severity > Severity::Note) {
+                causes.try_emplace({*finding.subject.group, effect}, finding.code);
+            }
+        }
+    }
+    for (Finding& finding : findings) {
+        if (const auto cause = causes.find({finding.subject.group.value_or(""), finding.code}); cause != causes.end()) {
+            finding.advice = "Probably an effect of this group's " + cause->second + ": fix that first.";
+        }
+    }
 }
 
 // Bytes that a capture lacks are not the client's fault.
@@ -29,10 +50,26 @@ std::optional<std::string> whyMalformed(const Exchange& exchange) {
 
 }  // namespace
 
+struct FindingAnalysis::Consumers {
+    AnalysedGroups groups;
+    OffsetFollower offsets;
+    ClientLibraries libraries = {};
+};
+
 FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaChoice& choice, const Limits& limits)
-    : m_registry(registry), m_choice(choice), m_limits(limits), m_opener(registry, choice, limits) {}
+    : m_registry(registry)
+    , m_choice(choice)
+    , m_limits(limits)
+    , m_consumers(new Consumers{{registry, choice, limits}, OffsetFollower(m_tallies)}) {}
+
+FindingAnalysis::~FindingAnalysis() = default;
+
+void FindingAnalysis::add(std::span<const GroupEvent> events) {
+    m_consumers->groups.add(events);
+}
 
 void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
+    m_consumers->groups.add(exchange, number);
     if (exchange.internal || exchange.request == nullptr || exchange.saslMechanism) {
         return;
     }
@@ -58,7 +95,25 @@ void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     }
     m_requests.observe(seen);
     m_producers.observe(seen);
-    m_members.observe(seen);
+    m_consumers->offsets.observe(seen);
+    m_consumers->libraries.observe(seen);
+}
+
+std::vector<Finding> FindingAnalysis::findings() const {
+    FindingTallies tallies = m_tallies;
+    m_consumers->groups.report(tallies);
+    m_consumers->offsets.report(m_consumers->groups.timelines(), tallies);
+    std::vector<Finding> findings = tallies.findings();
+    adviseByCause(findings);
+    for (Finding& finding : findings) {
+        if (finding.cause == "streams" && m_consumers->offsets.hasAbandonedSession(finding.subject.clientId)) {
+            finding.severity = findingCatalog().at(finding.code).severity;
+            finding.advice = findingCatalog().at(finding.code).advice;
+        }
+        m_consumers->libraries.translate(finding);
+    }
+    std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
+    return findings;
 }
 
 }  // namespace brokerscope

@@ -21,12 +21,14 @@ FindingKind readFindingKind(const nlohmann::json& entry) {
     kind.apis = entry.value("apis", kind.apis);
     kind.message = entry.at("message");
     kind.advice = entry.at("advice");
+    kind.isInferred = entry.value("inferred", false);
+    kind.explains = entry.value("explains", kind.explains);
     return kind;
 }
 
 }  // namespace
 
-const std::map<std::string, FindingKind, std::less<>>& findingCatalog() {
+const std::map<std::string, FindingKind, std::less<>>& findingKinds() {
     static const auto kCatalog = [] {
         std::map<std::string, FindingKind, std::less<>> catalog;
         const auto file = nlohmann::json::parse(*embeddedText("resources/findings.json"));
@@ -36,6 +38,15 @@ const std::map<std::string, FindingKind, std::less<>>& findingCatalog() {
         return catalog;
     }();
     return kCatalog;
+}
+
+const std::map<std::string, FindingKind, std::less<>>& findingCatalog() {
+    static const auto kCodes = [] {
+        auto codes = findingKinds();
+        std::erase_if(codes, [](const auto& entry) { return entry.first.find('/') != std::string::npos; });
+        return codes;
+    }();
+    return kCodes;
 }
 
 }  // namespace brokerscope

@@ -19,13 +19,17 @@ struct FindingKind {
     double maxValue = 0;
     std::vector<std::string> errors;  // names of error codes: each response with one is an occurrence
     std::vector<std::string> apis;    // in which those count; empty: all
-    // With {count}, {total}, {seconds}, {value} (the mean), {detail} (the latest) and {repeats} (the count, if above
-    // 1).
+    // With {count}, {total}, {seconds}, {value} (the mean), {sum}, {detail} (the latest), {details} (the first few)
+    // and {repeats} (the count, if above 1).
     std::string message;
     std::string advice;
+    bool isInferred = false;
+    std::vector<std::string> explains = {};  // codes of its usual effects
 };
 
 // By code. Thread safe.
 const std::map<std::string, FindingKind, std::less<>>& findingCatalog();
+// The same, and under "CODE/cause" the entries of causes that have their own texts or severity.
+const std::map<std::string, FindingKind, std::less<>>& findingKinds();
 
 }  // namespace brokerscope

@@ -7,12 +7,25 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxEvidence = 10;
-constexpr std::size_t kMaxDetailBytes = 300;
+constexpr std::size_t kMaxDetailBytes = 400;
+
+template <typename Evidence>
+void addEvidence(std::vector<Evidence>& all, const std::vector<Evidence>& more) {
+    for (const Evidence& one : more) {
+        if (one != Evidence() && std::ranges::count(all, one) == 0) {
+            if (all.size() == kMaxEvidence) {
+                all.erase(all.begin() + kMaxEvidence / 2);
+            }
+            all.push_back(one);
+        }
+    }
+}
 
 }  // namespace
 
-FindingTallies::Tally* FindingTallies::tallyOf(std::string_view code, const FindingSubject& subject) {
-    Key key{findingCatalog().find(code)->first, subject};
+FindingTallies::Tally* FindingTallies::tallyOf(std::string_view code, const FindingSubject& subject,
+                                               const std::string& cause) {
+    Key key{findingKinds().find(code)->first, subject, cause};
     if (const auto found = m_tallies.find(key); found != m_tallies.end()) {
         return &found->second;
     }
@@ -32,6 +45,30 @@ void FindingTallies::miss(std::string_view code, const FindingSubject& subject) 
     }
 }
 
+void FindingTallies::retract(std::string_view code, const FindingSubject& subject) {
+    const auto found = m_tallies.find({code, subject, {}});
+    if (found == m_tallies.end() || found->second.count == 0) {
+        return;
+    }
+    const FindingKind& kind = findingKinds().find(code)->second;
+    Tally& tally = found->second;
+    if (--tally.count < kind.minCount ||
+        static_cast<double>(tally.count) < kind.minShare * static_cast<double>(tally.total)) {
+        tally.isReached = false;
+        tally.recentMs.resize(std::min<std::size_t>(tally.recentMs.size(), tally.count));
+        m_unreached.insert(found->first);
+    }
+}
+
+void FindingTallies::replaceRecounted(const FindingTallies& other) {
+    std::erase_if(m_tallies, [](const auto& entry) { return entry.second.isRecounted; });
+    for (const auto& [key, tally] : other.m_tallies) {
+        if (tally.isReached) {
+            (m_tallies[key] = tally).isRecounted = true;
+        }
+    }
+}
+
 void FindingTallies::markAltered(std::uint64_t number) {
     m_altered.insert(number);
     if (m_altered.size() > kMaxTallies) {
@@ -40,8 +77,8 @@ void FindingTallies::markAltered(std::uint64_t number) {
 }
 
 void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
-    const FindingKind& kind = findingCatalog().find(code)->second;
-    Tally* tally = tallyOf(code, subject);
+    const FindingKind& kind = findingKinds().find(code)->second;
+    Tally* tally = tallyOf(code, subject, occurrence.cause);
     if (tally == nullptr) {
         return;
     }
@@ -55,15 +92,15 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     tally->sum += occurrence.value;
     tally->firstMs = std::min(tally->firstMs, occurrence.timeMs);
     tally->lastMs = std::max(tally->lastMs, occurrence.timeMs);
-    tally->detail = occurrence.detail.substr(0, kMaxDetailBytes);
-    for (const std::uint64_t number : occurrence.evidence) {
-        if (number != 0 && std::ranges::count(tally->evidence, number) == 0) {
-            if (tally->evidence.size() == kMaxEvidence) {
-                tally->evidence.erase(tally->evidence.begin() + kMaxEvidence / 2);
-            }
-            tally->evidence.push_back(number);
-        }
+    tally->latest = occurrence;
+    tally->latest.detail = occurrence.detail.substr(0, kMaxDetailBytes);
+    if (tally->details.size() < kMaxDetailBytes / 2) {
+        tally->details += (tally->details.empty() ? "" : ", ") + tally->latest.detail;
+    } else if (!tally->details.ends_with(" and more")) {
+        tally->details += " and more";
     }
+    addEvidence(tally->evidence, occurrence.evidence);
+    addEvidence(tally->records, occurrence.records);
     if (tally->isReached) {
         return;
     }
@@ -75,7 +112,7 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         (kind.withinMs == 0 || occurrence.timeMs - tally->recentMs.front() <= kind.withinMs) &&
         static_cast<double>(tally->count) >= kind.minShare * static_cast<double>(tally->total)) {
         tally->isReached = true;
-        m_unreached.erase({code, subject});
+        m_unreached.erase({code, subject, occurrence.cause});
     }
 }
 
@@ -85,23 +122,31 @@ std::vector<Finding> FindingTallies::findings() const {
         if (!tally.isReached) {
             continue;
         }
-        const FindingKind& kind = findingCatalog().find(key.first)->second;
+        const auto& [name, subject, cause] = key;
+        const FindingKind& kind = findingKinds().find(name)->second;
+        const Occurrence& latest = tally.latest;
         std::string message = fmt::format(
             fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
             fmt::arg("seconds", fmt::format("{:.1f}", static_cast<double>(tally.lastMs - tally.firstMs) / 1000)),
             fmt::arg("value", fmt::format("{:.0f}", tally.sum / static_cast<double>(tally.count))),
-            fmt::arg("detail", tally.detail),
+            fmt::arg("detail", latest.detail), fmt::arg("details", tally.details),
+            fmt::arg("sum", fmt::format("{:.0f}", tally.sum)),
             fmt::arg("repeats", tally.count > 1 ? fmt::format(" ({} in all)", tally.count) : ""));
         if (tally.altered > 0) {
             message += tally.altered == tally.count ? ". Injected by the proxy"
                                                     : fmt::format(". {} of them injected by the proxy", tally.altered);
         }
-        findings.push_back(
-            {std::string(key.first), kind.severity, key.second, tally.count, message, kind.advice, tally.evidence});
+        const std::size_t slash = name.find('/');
+        findings.push_back({std::string(name.substr(0, slash)), kind.severity, subject, tally.count, message,
+                            latest.advice.empty() ? kind.advice : latest.advice, tally.evidence, tally.records,
+                            kind.isInferred || latest.isInferred ? Certainty::Inferred : Certainty::Observed,
+                            slash == std::string::npos ? cause : std::string(name.substr(slash + 1)), latest.timeMs,
+                            latest.memberId});
         std::ranges::sort(findings.back().evidence);
     }
     std::ranges::stable_sort(findings, {}, [](const Finding& finding) {
-        return std::pair(-static_cast<int>(finding.severity), finding.evidence.empty() ? 0 : finding.evidence.front());
+        return std::tuple(-static_cast<int>(finding.severity), finding.evidence.empty() ? 0 : finding.evidence.front(),
+                          finding.timeMs);
     });
     return findings;
 }

@@ -6,6 +6,7 @@
 #include <deque>
 #include <set>
 #include <string_view>
+#include <tuple>
 
 namespace brokerscope {
 
@@ -15,26 +16,36 @@ struct Occurrence {
     std::vector<std::uint64_t> evidence;  // numbers of exchanges; 0 is skipped
     std::string detail = {};
     double value = 0;
+    std::vector<RecordPlace> records = {};
+    std::string memberId = {};
+    bool isInferred = false;
+    // Occurrences with different names are different findings. With the advice, it replaces that of the catalog.
+    std::string cause = {};
+    std::string advice = {};
 };
 
 // Counts occurrences by code and subject, and turns those that reach the catalog's thresholds into findings. A finding
-// stays once it is reached. Not thread safe.
+// stays once it is reached, unless its occurrences are retracted. Not thread safe.
 class FindingTallies {
 public:
     // Beyond that, a new subject replaces one that is no finding.
     static constexpr std::size_t kMaxTallies = 20'000;
 
-    // `code` must be in the catalog.
+    // `code` must be in findingKinds().
     void hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);
     // A case that was fine; it lowers the share.
     void miss(std::string_view code, const FindingSubject& subject);
+    // An earlier hit turned out to be fine.
+    void retract(std::string_view code, const FindingSubject& subject);
+    // For detectors that count from the start each time: `other` replaces all tallies that came by this function.
+    void replaceRecounted(const FindingTallies& other);
     // The proxy altered this exchange: findings that cite it say so.
     void markAltered(std::uint64_t number);
     // Errors first, then by their first evidence, so that a cause precedes its effects.
     std::vector<Finding> findings() const;
 
 private:
-    using Key = std::pair<std::string_view, FindingSubject>;  // the catalog's own string
+    using Key = std::tuple<std::string_view, FindingSubject, std::string>;  // the catalog's own string, and the cause
     struct Tally {
         std::uint64_t count = 0;
         std::uint64_t total = 0;
@@ -44,11 +55,14 @@ private:
         std::int64_t lastMs = INT64_MIN;
         std::deque<std::int64_t> recentMs;  // of the last `minCount` occurrences
         std::vector<std::uint64_t> evidence;
-        std::string detail;
+        std::vector<RecordPlace> records;
+        Occurrence latest;
+        std::string details;  // of the first occurrences
         bool isReached = false;
+        bool isRecounted = false;
     };
 
-    Tally* tallyOf(std::string_view code, const FindingSubject& subject);
+    Tally* tallyOf(std::string_view code, const FindingSubject& subject, const std::string& cause = {});
 
     std::map<Key, Tally> m_tallies;
     std::set<Key> m_unreached;

@@ -14,6 +14,7 @@ constexpr std::int16_t kEndTxnKey = 26;
 constexpr std::int16_t kRequestTimedOutCode = 7;
 constexpr std::int16_t kNotEnoughReplicasAfterAppendCode = 20;
 constexpr std::int64_t kTransactionCheckMs = 250;
+constexpr std::int64_t kMaxLingerMs = 50;  // batches that are further apart would not be merged
 
 // Java and kafka-python number their default client ids: producer-1, producer-2.
 std::optional<std::string> withoutInstanceNumber(const std::optional<std::string>& clientId) {
@@ -32,9 +33,11 @@ bool mayBeWrittenUnacknowledged(const ObservedExchange& seen) {
 }  // namespace
 
 void ProducerDetectors::observe(const ObservedExchange& seen) {
-    if (seen.exchange.apiKey == api_key::kApiVersions) {
-        boundedEntry(m_isUnused, seen.exchange.connection) = true;
-    } else if (seen.exchange.apiKey == api_key::kProduce) {
+    // Some clients send ApiVersions to the bootstrap broker only.
+    if (seen.exchange.apiKey == api_key::kApiVersions || seen.exchange.correlationId == 0) {
+        boundedEntry(m_connections, seen.exchange.connection).isUnused = true;
+    }
+    if (seen.exchange.apiKey == api_key::kProduce) {
         observeProduce(seen);
     }
     observeTransaction(seen);
@@ -48,18 +51,21 @@ void ProducerDetectors::observeProduce(const ObservedExchange& seen) {
             // From Produce v3 on there is one batch a partition.
             const ByteView bytes = partition.findField("records").value_or(partition).content();
             if (bytes.size() >= BatchHeader::kSize && bytes[BatchHeader::kMagicAt] == 2) {
-                const BatchHeader batch = BatchHeader::read(bytes);
-                records += batch.recordsCount;
-                observeBatch(seen, name, integerField(partition, "index", -1), batch);
+                records += BatchHeader::read(bytes).recordsCount;
+                observeBatch(seen, name, integerField(partition, "index", -1), bytes);
             }
         }
     }
     if (seen.exchange.noResponseByDesign) {
         m_tallies.hit("ACKS_ZERO", {seen.clientId}, seen.occurrence());
     }
-    const auto unused = m_isUnused.extract(seen.exchange.connection);
+    ConnectionUse& connection = boundedEntry(m_connections, seen.exchange.connection);
     const FindingSubject producers{withoutInstanceNumber(seen.clientId)};
-    if (unused && records == 1) {
+    if (connection.hasOneRecord) {
+        m_tallies.retract("CLIENT_PER_RECORD", producers);
+    }
+    connection = {false, connection.isUnused && records == 1, seen.sentMs};
+    if (connection.hasOneRecord) {
         m_tallies.hit("CLIENT_PER_RECORD", producers, seen.occurrence());
     } else {
         m_tallies.miss("CLIENT_PER_RECORD", producers);
@@ -67,25 +73,45 @@ void ProducerDetectors::observeProduce(const ObservedExchange& seen) {
 }
 
 void ProducerDetectors::observeBatch(const ObservedExchange& seen, const std::string& topic, std::int64_t partition,
-                                     const BatchHeader& batch) {
+                                     ByteView bytes) {
+    const BatchHeader batch = BatchHeader::read(bytes);
     const FindingSubject subject{seen.clientId, {}, topic};
     const Occurrence sized = seen.occurrence({}, static_cast<double>(batch.batchLength) + BatchHeader::kLengthEnd);
-    m_tallies.hit("TINY_BATCHES", subject, sized);
+    if (seen.sentMs - boundedEntry(m_connections, seen.exchange.connection).producedMs <= kMaxLingerMs) {
+        m_tallies.hit("TINY_BATCHES", subject, sized);
+    } else {
+        m_tallies.miss("TINY_BATCHES", subject);
+    }
     if (batch.compression() == CompressionType::None) {
         m_tallies.hit("UNCOMPRESSED_BULK", subject, sized);
     }
-    const bool isIdempotent = batch.producerId >= 0;
-    const BatchKey key{topic, partition, batch.producerId, isIdempotent ? batch.baseSequence : batch.baseTimestamp};
-    // A batch of the same millisecond that was in flight on the same connection is no retry.
-    if (const auto earlier = m_unacknowledged.extract(key);
-        earlier && (earlier.mapped().connection != seen.exchange.connection)) {
-        m_tallies.hit(isIdempotent ? "DUPLICATE_BATCH" : "RETRY_WITHOUT_IDEMPOTENCE", subject,
-                      {seen.sentMs, {earlier.mapped().number, seen.number}});
+    const bool isUnacknowledged = mayBeWrittenUnacknowledged(seen);
+    if (!isUnacknowledged && m_unacknowledged.empty()) {
+        return;
     }
-    if (mayBeWrittenUnacknowledged(seen)) {
-        // After an error response the retry comes on the same connection.
-        boundedEntry(m_unacknowledged, key) = {seen.response.isValid() ? ConnectionId::None : seen.exchange.connection,
-                                               seen.number};
+    const bool isIdempotent = batch.producerId >= 0;
+    // A retry has the same first timestamp or, where the client stamps it again, the same records.
+    const auto hash = [&] {
+        return static_cast<std::int64_t>(std::hash<std::string_view>()(asText(bytes.subspan(BatchHeader::kSize))));
+    };
+    std::uint64_t retried = 0;
+    for (const std::int64_t id :
+         isIdempotent ? std::vector<std::int64_t>{batch.baseSequence} : std::vector{batch.baseTimestamp, hash()}) {
+        const BatchKey key{topic, partition, batch.producerId, id};
+        // A batch of the same millisecond that was in flight on the same connection is no retry.
+        if (const auto earlier = m_unacknowledged.extract(key);
+            earlier && earlier.mapped().connection != seen.exchange.connection) {
+            retried = earlier.mapped().number;
+        }
+        if (isUnacknowledged) {
+            // After an error response the retry comes on the same connection.
+            boundedEntry(m_unacknowledged,
+                         key) = {seen.response.isValid() ? ConnectionId::None : seen.exchange.connection, seen.number};
+        }
+    }
+    if (retried != 0) {
+        m_tallies.hit(isIdempotent ? "DUPLICATE_BATCH" : "RETRY_WITHOUT_IDEMPOTENCE", subject,
+                      {seen.sentMs, {retried, seen.number}});
     }
 }
 

@@ -12,13 +12,17 @@ namespace {
 // Every client asks a few times while it starts.
 constexpr std::uint64_t kStartupMetadataRequests = 3;
 
-bool hasFetchedRecords(const NodeRef& response) {
-    return std::ranges::any_of(elementsField(response, "responses"), [](const NodeRef& topic) {
-        return std::ranges::any_of(elementsField(topic, "partitions"), [](const NodeRef& partition) {
+constexpr std::int64_t kMaxShortConnectionMs = 2'000;
+
+std::size_t partitionsWithRecords(const NodeRef& response) {
+    std::size_t count = 0;
+    for (const NodeRef& topic : elementsField(response, "responses")) {
+        for (const NodeRef& partition : elementsField(topic, "partitions")) {
             const auto records = partition.findField("records");
-            return records && !records->content().empty();
-        });
-    });
+            count += records && !records->content().empty() ? 1 : 0;
+        }
+    }
+    return count;
 }
 
 }  // namespace
@@ -34,10 +38,15 @@ RequestDetectors::RequestDetectors(const SchemaRegistry& registry, FindingTallie
 void RequestDetectors::observe(const ObservedExchange& seen) {
     const Exchange& exchange = seen.exchange;
     const ApiInfo& api = *m_registry.api(*exchange.apiKey);
-    if (api.key == api_key::kApiVersions && !m_connections.contains(exchange.connection)) {
-        m_tallies.hit("RECONNECT_STORM", {seen.clientId}, seen.occurrence());
-    }
+    const bool isNew = api.key == api_key::kApiVersions && !m_connections.contains(exchange.connection);
     ConnectionState& connection = boundedEntry(m_connections, exchange.connection);
+    if (isNew) {
+        connection.openedMs = seen.sentMs;
+        m_tallies.hit("RECONNECT_STORM", {seen.clientId}, seen.occurrence());
+    } else if (connection.openedMs && seen.doneMs - *connection.openedMs > kMaxShortConnectionMs) {
+        connection.openedMs.reset();
+        m_tallies.retract("RECONNECT_STORM", {seen.clientId});
+    }
     if (api.key == api_key::kMetadata && ++connection.metadataRequests > kStartupMetadataRequests) {
         m_tallies.hit("METADATA_STORM", {seen.clientId}, seen.occurrence());
     }
@@ -53,7 +62,7 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
     if (!seen.response.isValid()) {
         return;
     }
-    observeErrors(seen, api);
+    m_errors.observe(seen, api);
     if (api.key == api_key::kFetch) {
         observeFetch(seen, connection);
     } else if (api.key == api_key::kOffsetCommit && seen.succeeded()) {
@@ -61,31 +70,13 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
     }
 }
 
-void RequestDetectors::observeErrors(const ObservedExchange& seen, const ApiInfo& api) {
-    std::set<std::pair<std::string_view, FindingSubject>> counted;  // once a response, however many partitions
-    for (const ErrorFinding& error : seen.exchange.errors.findings) {
-        const ErrorCodeInfo* info = m_registry.errorCode(error.code);
-        for (const auto& [code, kind] : findingCatalog()) {
-            if (info == nullptr || std::ranges::count(kind.errors, info->name) == 0 ||
-                (!kind.apis.empty() && std::ranges::count(kind.apis, api.name) == 0)) {
-                continue;
-            }
-            const std::size_t dot = error.path.find('.');
-            const auto entry = dot == std::string::npos ? std::nullopt : seen.response.find(error.path.substr(0, dot));
-            const FindingSubject subject{seen.clientId, textField(seen.request, "groupId"),
-                                         entry ? seen.topicOf(*entry) : std::nullopt};
-            if (counted.emplace(code, subject).second) {
-                m_tallies.hit(code, subject, seen.occurrence(fmt::format("{} in {}", info->name, api.name)));
-            }
-        }
-    }
-}
-
 void RequestDetectors::observeFetch(const ObservedExchange& seen, ConnectionState& connection) {
     if (integerField(seen.request, "replicaId", -1) >= 0 || seen.request.findField("replicaState")) {
         return;
     }
-    if (seen.succeeded() && !hasFetchedRecords(seen.response)) {
+    if (const std::size_t fetched = partitionsWithRecords(seen.response); fetched > 0) {
+        boundedEntry(m_uncommittedFetches, seen.clientId) += fetched;
+    } else if (seen.succeeded()) {
         m_tallies.hit("BUSY_FETCHING", {seen.clientId},
                       seen.occurrence(std::to_string(integerField(seen.request, "maxWaitMs", 0)),
                                       static_cast<double>(seen.doneMs - seen.sentMs)));
@@ -109,6 +100,12 @@ void RequestDetectors::observeCommit(const ObservedExchange& seen) {
                 offset);
             records += static_cast<double>(offset) - static_cast<double>(before);
         }
+    }
+    // One commit per fetch is what auto-commit does on a quiet topic.
+    if (std::size_t& fetches = boundedEntry(m_uncommittedFetches, seen.clientId); fetches > 0) {
+        --fetches;
+        m_tallies.miss("COMMIT_PER_RECORD", {seen.clientId, group});
+        return;
     }
     m_tallies.hit("COMMIT_PER_RECORD", {seen.clientId, group}, seen.occurrence({}, records));
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/detail/error_detector.h"
 #include "core/findings/observed_exchange.h"
 #include "core/schema/schema_registry.h"
 
@@ -17,17 +18,19 @@ private:
     struct ConnectionState {
         std::uint64_t metadataRequests = 0;
         bool hasFetchSession = false;
+        std::optional<std::int64_t> openedMs;  // while it counts as short-lived
     };
 
-    void observeErrors(const ObservedExchange& seen, const ApiInfo& api);
     void observeFetch(const ObservedExchange& seen, ConnectionState& connection);
     void observeCommit(const ObservedExchange& seen);
 
     const SchemaRegistry& m_registry;
     FindingTallies& m_tallies;
+    ErrorDetector m_errors{m_registry, m_tallies};
     std::map<std::int16_t, std::int16_t> m_oldestVersions;  // of Kafka 4, by API key
     std::map<ConnectionId, ConnectionState> m_connections;
     std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> m_committed;  // group, topic, partition
+    std::map<std::optional<std::string>, std::size_t> m_uncommittedFetches;  // partitions with records, by client
 };
 
 }  // namespace brokerscope

@@ -58,7 +58,7 @@ SUBFOLDERS = {
     "ui/models": ["base", "message", "draft", "reference", "groups"],
     "ui/pages": ["parts", "cluster", "collections", "history", "compose", "traffic", "proxy", "files", "reference", "groups", "topic_data",
                  "topic_state", "topics"],
-    "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "proxy", "topics", "groups", "offsets", "."],
+    "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "proxy", "groups", "offsets", "."],
 }
 # Classes (a header and its source count once) in one folder of those above, or of app/.
 MAX_CLASSES = 30

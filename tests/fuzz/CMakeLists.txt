@@ -55,7 +55,7 @@ brokerscope_fuzz(NAME nested LINKS core_text)
 brokerscope_fuzz(NAME recording LINKS core_capture)
 brokerscope_fuzz(NAME group_replay LINKS core_internal_topics)
 brokerscope_fuzz(NAME topic_state LINKS core_internal_topics)
-brokerscope_fuzz(NAME group_events LINKS core_text)
+brokerscope_fuzz(NAME group_events LINKS core_text core_findings)
 brokerscope_fuzz(NAME record_json LINKS core_text)
 # These libraries have Qt.
 if(TARGET core_workbench)

@@ -1,5 +1,6 @@
 #include "core/document/nested_opener.h"
 #include "core/exchange/topic_names.h"
+#include "core/findings/group_findings.h"
 #include "core/groups/describe_events.h"
 #include "core/groups/exchange_events.h"
 #include "core/groups/group_config_events.h"
@@ -113,6 +114,9 @@ void fold(const std::string& group, const std::vector<GroupEvent>& events) {
     GroupTimeline other(group);
     other.append(turned);
     other.finish();
+    for (const Finding& finding : groupFindings(*timeline.snapshot())) {
+        out += finding.message;
+    }
     if (out.empty() || other.lanes().members.size() != timeline.lanes().members.size()) {
         __builtin_trap();
     }

@@ -44,6 +44,16 @@ class Commands(unittest.TestCase):
         self.assertEqual(result.returncode, 0, result.stderr)
         return result
 
+    def test_findings_reads_the_history_of_a_cluster(self):
+        name = self.topic()
+        for offset in (70, 2):
+            body = {"groupId": name, "topics": [{"name": name, "partitions": [{"committedOffset": offset}]}]}
+            wait_until(lambda body=body: send("OffsetCommit", body, "--version", "8").returncode == 0, "a commit")
+        result = run("findings", "--read-only", "--group", name, "--expect", "COMMIT_BACKWARDS", "--format", "json")
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("-0 from 70 to 2", objects(result)[0]["message"])
+        self.assertIn("no data found", run("findings", "--group", "misspelled").stderr)
+
     def test_keys_go_where_the_default_partitioner_puts_them(self):
         ours, theirs = self.topic(7), self.topic(7, "-kcat")
         lines = "".join(f"{'ké'[n % 2] * (n % 9)}{n}:value:{n}\n" for n in range(200))

@@ -7,12 +7,14 @@ get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
   PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
 
-add_test(NAME ${preset}/proxy:findings COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/findings_test.py)
+foreach(suite findings diagnosis)
+  add_test(NAME ${preset}/proxy:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+endforeach()
 # Debian's own Python has its confluent_kafka.
 foreach(suite secured cluster)
   add_test(NAME ${preset}/proxy:${suite} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
-foreach(suite findings secured cluster)
+foreach(suite findings diagnosis secured cluster)
   set_tests_properties(${preset}/proxy:${suite} PROPERTIES TIMEOUT 900 ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/proxy:secured PROPERTIES LABELS kafka FIXTURES_REQUIRED secure)

@@ -6,10 +6,11 @@ import unittest
 from pathlib import Path
 
 from bscope import bscope, objects
+from diagnosis_test import PROBLEMS
 
 PROJECT = Path(__file__).resolve().parents[2]
 RECORDINGS = Path(__file__).parent / "recordings"
-CATALOG = json.loads((PROJECT / "resources/findings.json").read_text())
+CATALOG = {name.split("/")[0] for name in json.loads((PROJECT / "resources/findings.json").read_text())}
 
 
 def findings(path):
@@ -23,7 +24,8 @@ def code_of(path):
 
 class Findings(unittest.TestCase):
     def test_every_finding_has_a_recording_and_is_documented(self):
-        self.assertEqual({code_of(path) for path in RECORDINGS.glob("*.bad.*")}, set(CATALOG))
+        covered = {code_of(path) for path in RECORDINGS.glob("*.bad.*")} | {codes.split()[0] for codes, _ in PROBLEMS.values()}
+        self.assertEqual(covered, CATALOG)
         manual = (PROJECT / "docs/findings.md").read_text()
         self.assertEqual([code for code in CATALOG if f"`{code}`" not in manual], [])
 
@@ -53,7 +55,7 @@ class Findings(unittest.TestCase):
         shown = [
             bscope("capture", capture, "--filter", f"frame:{n}", "--fields", "api,clientId").stdout for n in timeout["evidence"]
         ]
-        self.assertEqual(shown, ["Heartbeat\tb\n", "JoinGroup\ta\n"])
+        self.assertEqual(shown, ["Heartbeat\tb\n", "Heartbeat\ta\n"])
 
     def test_an_injected_error_is_marked(self):
         message = lambda code: findings(RECORDINGS / f"{code.lower()}.bad.bsrec.xz")[1][code]["message"]  # noqa: E731

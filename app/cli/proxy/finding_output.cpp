@@ -1,6 +1,7 @@
 #include "app/cli/proxy/finding_output.h"
 
 #include "core/base/control_characters.h"
+#include "core/text/group_event_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,17 +9,35 @@
 
 namespace brokerscope {
 
+namespace {
+
+std::string findingEvidenceText(const Finding& finding) {
+    std::string text = finding.evidence.empty() ? "" : fmt::format("frame {}; ", fmt::join(finding.evidence, ", "));
+    for (std::size_t i = 0; i < finding.records.size(); ++i) {
+        text += i == 0 ? fmt::format("__consumer_offsets-{} @ ", finding.records[i].partition) : "";
+        text += std::to_string(finding.records[i].offset) + (i + 1 < finding.records.size() ? ", " : "; ");
+    }
+    return text + eventTime(finding.timeMs);
+}
+
+}  // namespace
+
 void printFinding(const CommandContext& context, const Finding& finding, bool isJson) {
     if (!isJson) {
         const auto safe = [](const std::string& text) { return escapedControls(text, LineBreaks::Escaped); };
-        context.line(fmt::format("{} {}: {}\n  {}.\n  {}\n  Evidence: frame {}", severityName(finding.severity),
-                                 finding.code, safe(finding.subject.toString()), safe(finding.message), finding.advice,
-                                 fmt::join(finding.evidence, ", ")));
+        context.line(fmt::format("{} {}: {}\n  {}{}.\n  {}\n  Evidence: {}", severityName(finding.severity),
+                                 finding.code, safe(finding.subject.toString()), safe(finding.message),
+                                 finding.certainty == Certainty::Inferred ? " (inferred)" : "", finding.advice,
+                                 findingEvidenceText(finding)));
         return;
     }
     using OrderedJson = nlohmann::ordered_json;
     const auto part = [](const std::optional<std::string>& text) { return text ? OrderedJson(*text) : OrderedJson(); };
     const FindingSubject& subject = finding.subject;
+    OrderedJson records = OrderedJson::array();
+    for (const RecordPlace& record : finding.records) {
+        records.push_back({{"partition", record.partition}, {"offset", record.offset}});
+    }
     const OrderedJson object{
         {"code", finding.code},
         {"severity", severityName(finding.severity)},
@@ -27,7 +46,10 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
         {"count", finding.count},
         {"message", finding.message},
         {"advice", finding.advice},
-        {"evidence", finding.evidence}};
+        {"evidence", finding.evidence},
+        {"records", records},
+        {"certainty", certaintyName(finding.certainty)},
+        {"time", eventTime(finding.timeMs)}};
     context.line(object.dump(-1, ' ', true, OrderedJson::error_handler_t::replace));
 }
 

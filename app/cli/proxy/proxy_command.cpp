@@ -3,6 +3,7 @@
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/live/qt_application.h"
+#include "app/cli/proxy/finding_expectations.h"
 #include "app/cli/proxy/proxy_output.h"
 #include "app/cli/support/input_text.h"
 #include "app/cli/support/interruption.h"
@@ -27,7 +28,7 @@ close [response], error CODE, set request.PATH=VALUE, set response.PATH=VALUE, c
 leader-moved, coordinator-lost, heartbeats-dropped, response-lost, throttled, old-broker.
 
 Formats: text; json (one object per exchange or finding).
-Ctrl+C or --for ends it with status 0.
+Ctrl+C or --for ends it with status 0. With --ignore or --expect, the status is that of bscope findings.
 
 Examples:
   bscope proxy -b kafka-1:9092 --listen 127.0.0.1:19092
@@ -50,6 +51,7 @@ struct ProxyCommandOptions {
     std::string rulesFile;
     std::vector<std::string> rules;
     bool findings = false;
+    FindingExpectations expectations;
     std::string duration;
 };
 
@@ -161,7 +163,7 @@ int runProxy(const CommandContext& context, const ProxyCommandOptions& options) 
     if (*recording != nullptr) {
         finishRecording(context, **recording);
     }
-    return kDone;
+    return options.expectations.isEmpty() ? kDone : options.expectations.statusOf(context, output.findings());
 }
 
 }  // namespace
@@ -193,8 +195,9 @@ void addProxyCommand(CLI::App& app, CommandContext& context, CommandAction& acti
     command->add_option("--rule", options->rules, "Inject this fault (repeatable)")
         ->type_name("RULE")
         ->allow_extra_args(false);
-    command->add_flag("--findings", options->findings, "Print findings instead of exchanges")
-        ->excludes(filter->type_name("FILTER"));
+    CLI::Option* findings = command->add_flag("--findings", options->findings, "Print findings instead of exchanges")
+                                ->excludes(filter->type_name("FILTER"));
+    options->expectations.addOptions(*command, findings);
     command->add_option("--for", options->duration, "Stop after this time")->type_name("DURATION");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runProxy(context, *options); }; });

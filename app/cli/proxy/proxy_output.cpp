@@ -3,6 +3,7 @@
 #include "app/cli/proxy/finding_output.h"
 #include "app/cli/support/counted.h"
 #include "core/capture/recorded_exchanges.h"
+#include "core/text/assignment_text.h"
 
 #include <fmt/format.h>
 
@@ -59,11 +60,24 @@ void ProxyOutput::printStatus(const ProxyStatus& status) {
 }
 
 void ProxyOutput::printFindings(bool includesChanged) {
-    for (const Finding& finding : m_analysis ? m_analysis->findings() : std::vector<Finding>()) {
-        std::uint64_t& printed = m_printedCounts[{finding.code, finding.subject}];
-        if (printed == 0 || (includesChanged && printed != finding.count)) {
+    // Clients that start together look like a storm until they use their connections again.
+    constexpr std::chrono::seconds kConfirmation{4};
+    auto withdrawn = std::exchange(m_reported, {});
+    for (const Finding& finding : findings()) {
+        const std::tuple key{finding.code, finding.subject, finding.cause};
+        m_reported.insert(withdrawn.extract(key));
+        Reported& reported = m_reported[key];
+        const bool isConfirmed =
+            finding.severity == Severity::Error || std::chrono::steady_clock::now() - reported.since >= kConfirmation;
+        if (includesChanged ? reported.count != finding.count : reported.count == 0 && isConfirmed) {
             printFinding(m_context, finding, m_isJson);
-            printed = finding.count;
+            reported.count = finding.count;
+        }
+    }
+    for (const auto& [key, reported] : withdrawn) {
+        if (reported.count > 0) {
+            m_context.remark(fmt::format("withdrawn by later traffic: {} of {}", std::get<0>(key),
+                                         escapedName(std::get<1>(key).toString())));
         }
     }
     m_printer.flush();

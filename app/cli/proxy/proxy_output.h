@@ -6,6 +6,8 @@
 #include "core/proxy/fault_rule.h"
 #include "core/proxy/proxy_status.h"
 
+#include <chrono>
+
 namespace brokerscope {
 
 // What `bscope proxy` prints while it runs: exchanges or findings on stdout, ports and notices on stderr. Borrows the
@@ -22,7 +24,14 @@ public:
     // Prints the findings whose count has grown, and the totals.
     void finish(const ProxyStatus& status, const std::vector<FaultRule>& rules);
 
+    std::vector<Finding> findings() const { return m_analysis ? m_analysis->findings() : std::vector<Finding>(); }
+
 private:
+    struct Reported {
+        std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
+        std::uint64_t count = 0;  // that was printed
+    };
+
     void printFindings(bool includesChanged);
 
     const CommandContext& m_context;
@@ -30,7 +39,7 @@ private:
     bool m_isJson;
     CapturePrinter m_printer;
     std::optional<FindingAnalysis> m_analysis;
-    std::map<std::pair<std::string, FindingSubject>, std::uint64_t> m_printedCounts;
+    std::map<std::tuple<std::string, FindingSubject, std::string>, Reported> m_reported;  // by code, subject and cause
     ExchangeId m_last = ExchangeId::None;
     std::uint64_t m_evicted = 0;  // from the store before they were printed
     std::uint64_t m_reportedSkipped = 0;

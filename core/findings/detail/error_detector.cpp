@@ -1,0 +1,120 @@
+#include "core/findings/detail/error_detector.h"
+
+#include "core/schema/api_keys.h"
+#include "core/schema/embedded_text.h"
+#include "core/topology/node_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+namespace brokerscope {
+namespace {
+
+// A dead broker is fenced after broker.session.timeout.ms (9 s); its leaders and coordinators move then.
+constexpr std::int64_t kFailoverMs = 15'000;
+constexpr std::uint64_t kMinFailures = 5;
+constexpr std::int64_t kRetryMs = 3'000;
+constexpr std::int64_t kMaxRetryMs = 120'000;
+
+// The most specific entry of resources/error_advice.json that has the key.
+std::string errorProperty(const std::string& api, const std::string& error, const char* key) {
+    static const auto kTable = nlohmann::json::parse(*embeddedText("resources/error_advice.json"));
+    for (const std::string& name : {api + '/' + error, error}) {
+        if (const auto entry = kTable.find(name); entry != kTable.end() && entry->contains(key)) {
+            return entry->at(key);
+        }
+    }
+    return {};
+}
+
+std::string assignorList(const NodeRef& join) {
+    std::string names;
+    for (const NodeRef& protocol : elementsField(join, "protocols")) {
+        names += (names.empty() ? "" : ",") + textField(protocol, "name").value_or("");
+    }
+    return names;
+}
+
+}  // namespace
+
+void ErrorDetector::observe(const ObservedExchange& seen, const ApiInfo& api) {
+    if (seen.succeeded()) {
+        boundedEntry(m_succeededMs, {seen.clientId, api.key}) = seen.doneMs;
+        if (api.key == api_key::kJoinGroup) {
+            boundedEntry(m_assignors, textField(seen.request, "groupId").value_or("")) = assignorList(seen.request);
+        }
+    }
+    std::set<std::pair<std::int16_t, FindingSubject>> counted;  // once a response, however many partitions
+    for (const ErrorFinding& error : seen.exchange.errors.findings) {
+        const auto parent = [&](std::size_t dot) {
+            return dot == std::string::npos ? seen.response
+                                            : seen.response.find(error.path.substr(0, dot)).value_or(seen.response);
+        };
+        const FindingSubject subject{seen.clientId, textField(seen.request, "groupId"),
+                                     seen.topicOf(parent(error.path.find('.')))};
+        if (!counted.emplace(error.code, subject).second) {
+            continue;
+        }
+        const ErrorCodeInfo* known = m_registry.errorCode(error.code);
+        const ErrorCodeInfo info =
+            known != nullptr ? *known : ErrorCodeInfo{error.code, fmt::format("error {}", error.code), false};
+        const auto own = std::ranges::find_if(findingKinds(), [&](const auto& entry) {
+            const FindingKind& kind = entry.second;
+            return std::ranges::count(kind.errors, info.name) > 0 &&
+                   (kind.apis.empty() || std::ranges::count(kind.apis, api.name) > 0);
+        });
+        if (own != findingKinds().end()) {
+            m_tallies.hit(own->first, subject, seen.occurrence(fmt::format("{} in {}", info.name, api.name)));
+        } else {
+            checkFailing(seen, api, info, subject, parent(error.path.rfind('.')));
+        }
+    }
+}
+
+void ErrorDetector::checkFailing(const ObservedExchange& seen, const ApiInfo& api, const ErrorCodeInfo& error,
+                                 const FindingSubject& subject, const NodeRef& place) {
+    const std::string when = errorProperty(api.name, error.name, "report");
+    if (when == "never") {
+        return;
+    }
+    Streak& streak = boundedEntry(m_streaks, {subject, api.key, error.code});
+    const auto success = m_succeededMs.find({seen.clientId, api.key});
+    // Between two retries, requests for other partitions may succeed.
+    const bool hasSucceeded = success != m_succeededMs.end() && success->second >= streak.lastMs;
+    const bool hasRecovered = hasSucceeded && (subject.group || seen.sentMs - streak.lastMs > kRetryMs);
+    if (streak.count == 0 || hasRecovered || seen.sentMs - streak.lastMs > kMaxRetryMs) {
+        streak = {seen.sentMs, 0, seen.number};
+    }
+    streak.lastMs = seen.doneMs;
+    ++streak.count;
+    const bool isFatal = when.empty() ? !error.retriable : when == "always";
+    if (!isFatal && (streak.count < kMinFailures || streak.lastMs - streak.firstMs < kFailoverMs)) {
+        return;
+    }
+    Occurrence failure{
+        seen.sentMs,
+        {streak.first, seen.number},
+        fmt::format("{} failed with {}{}", api.name, error.name, detailsOf(seen, error, subject, place))};
+    failure.cause = api.name + '/' + error.name;
+    failure.advice = errorProperty(api.name, error.name, "advice");
+    for (; streak.reported < streak.count; ++streak.reported) {
+        m_tallies.hit("REQUEST_FAILING", subject, failure);
+    }
+}
+
+std::string ErrorDetector::detailsOf(const ObservedExchange& seen, const ErrorCodeInfo& error,
+                                     const FindingSubject& subject, const NodeRef& place) const {
+    if (seen.exchange.apiKey == api_key::kJoinGroup && error.name == "INCONSISTENT_GROUP_PROTOCOL") {
+        const auto group = m_assignors.find(subject.group.value_or(""));
+        return ": it offers " + assignorList(seen.request) +
+               (group != m_assignors.end() ? ", the group uses " + group->second : "");
+    }
+    if (seen.exchange.apiKey == api_key::kJoinGroup && error.name == "INVALID_SESSION_TIMEOUT") {
+        return fmt::format(": session.timeout.ms = {}", integerField(seen.request, "sessionTimeoutMs", -1));
+    }
+    const std::string message = textField(place, "errorMessage").value_or("");
+    return message.empty() ? "" : ": \"" + message + '"';
+}
+
+}  // namespace brokerscope

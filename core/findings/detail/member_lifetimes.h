@@ -1,0 +1,20 @@
+#pragma once
+
+#include "core/groups/timeline_snapshot.h"
+
+#include <functional>
+
+namespace brokerscope {
+
+using Departures = std::vector<const GroupIncident*>;  // ascending by time
+
+// The longest run of short memberships of which each began after the previous one ended, for each identity. A rolling
+// restart adds one to it however many instances there are, because their lifetimes overlap; a loop adds one per
+// restart.
+std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& timeline,
+                                                      const std::function<std::string(const MemberLane&)>& identityOf);
+
+// What stays the same when a client restarts: its instance id, or its host and client id.
+std::string clientIdentity(const MemberLane& member);
+
+}  // namespace brokerscope

@@ -1,0 +1,277 @@
+#include "core/findings/detail/offset_follower.h"
+
+#include "core/records/batch_header.h"
+#include "core/records/batch_iterator.h"
+#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
+#include "core/topology/node_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxFollowedPartitions = 100'000;
+constexpr std::int64_t kSweepMs = 1'000;
+constexpr std::int64_t kMaxOffset = std::int64_t{1} << 60;  // differences of foreign offsets must not overflow
+// A consumer that closes releases what it has prefetched, so a second delivery is normal.
+constexpr std::int64_t kMinRepeatedDelivery = 3;
+
+std::int64_t offsetField(const NodeRef& structure, std::string_view name) {
+    return std::clamp<std::int64_t>(integerField(structure, name, -1), -1, kMaxOffset);
+}
+
+std::int32_t partitionField(const NodeRef& structure, std::string_view name = "partitionIndex") {
+    return static_cast<std::int32_t>(integerField(structure, name, -1));
+}
+
+std::int64_t offsetAfterRecords(const NodeRef& partition, std::int64_t offset) {
+    const auto records = partition.findField("records");
+    BatchIterator batches(records ? records->content() : ByteView());
+    for (BatchEntry entry; batches.next(entry);) {
+        const bool isBatch = entry.kind == EntryKind::Batch && entry.bytes.size() >= BatchHeader::kSize;
+        if (isBatch || entry.kind == EntryKind::Message) {
+            offset = std::max(
+                offset, std::min(isBatch ? BatchHeader::read(entry.bytes).lastOffset() : entry.offset, kMaxOffset) + 1);
+        }
+    }
+    return offset;
+}
+
+template <typename Visit>
+void forEachPartition(const ObservedExchange& seen, const NodeRef& message, std::string_view topics,
+                      const Visit& visit) {
+    for (const NodeRef& topic : elementsField(message, topics)) {
+        const std::string name = seen.topicOf(topic).value_or("");
+        for (const NodeRef& partition : elementsField(topic, "partitions")) {
+            visit(name, partition);
+        }
+    }
+}
+
+}  // namespace
+
+void OffsetFollower::observe(const ObservedExchange& seen) {
+    const std::int16_t api = *seen.exchange.apiKey;
+    if (!seen.response.isValid()) {
+        return;
+    }
+    if (m_cursors > 2 * kMaxFollowedPartitions) {
+        m_readers.clear();
+        m_cursors = 0;
+    }
+    Reader& reader = boundedEntry(m_readers, seen.exchange.connection);
+    const std::int64_t correlationId = seen.exchange.correlationId.value_or(-1);
+    reader.hasGap = std::exchange(reader.correlationId, correlationId) + 1 != correlationId || reader.hasGap;
+    if (api == api_key::kFetch && integerField(seen.request, "replicaId", -1) < 0 &&
+        !seen.request.findField("replicaState")) {
+        observeFetchRequest(seen, reader);
+        observeFetchResponse(seen, reader);
+    } else if (api == api_key::kOffsetFetch && seen.succeeded()) {
+        observeOffsetFetch(seen, textField(seen.request, "groupId").value_or(""), seen.response);
+        for (const NodeRef& group : elementsField(seen.response, "groups")) {
+            observeOffsetFetch(seen, textField(group, "groupId").value_or(""), group);
+        }
+    } else if (api == api_key::kOffsetCommit || api == api_key::kTxnOffsetCommit) {
+        observeCommit(seen);
+    } else if (api == api_key::kJoinGroup) {
+        observeJoin(seen);
+    } else if (api == api_key::kShareFetch) {
+        observeShareFetch(seen);
+    }
+}
+
+OffsetFollower::Followed& OffsetFollower::followed(const ObservedExchange& seen,
+                                                   const std::optional<std::string>& group,
+                                                   const Partition& partition) {
+    ProgressKey key{group, group ? ConnectionId::None : seen.exchange.connection, partition};
+    if (const auto known = m_followed.find(key); known != m_followed.end()) {
+        return known->second;
+    }
+    if (m_followed.size() >= kMaxFollowedPartitions) {
+        m_followed.erase(m_followed.begin());
+    }
+    const FindingSubject subject{group ? std::nullopt : seen.clientId, group, partition.first};
+    return m_followed.emplace(std::move(key), Followed{{subject, partition.second}}).first->second;
+}
+
+OffsetFollower::Followed& OffsetFollower::usedBy(const ObservedExchange& seen, const std::string& group,
+                                                 const std::string& topic, const NodeRef& partition) {
+    noteGroup(seen, group, topic);
+    return followed(seen, group, {topic, partitionField(partition)});
+}
+
+void OffsetFollower::noteGroup(const ObservedExchange& seen, const std::string& group, const std::string& topic) {
+    const bool isNew = !m_groups.contains({seen.clientId, topic});
+    std::optional<std::string>& only = boundedEntry(m_groups, {seen.clientId, topic});
+    only = isNew || only == group ? std::optional(group) : std::nullopt;
+}
+
+void OffsetFollower::observeJoin(const ObservedExchange& seen) {
+    constexpr std::size_t kMaxEntries = 1000;
+    const std::string id = textField(seen.request, "groupId").value_or("");
+    Generations& group = boundedEntry(m_generations, id, kMaxEntries);
+    if (group.seenIds.size() >= kMaxEntries) {
+        group.seenIds.clear();
+    }
+    group.seenIds.insert(textField(seen.response, "memberId").value_or(""));
+    if (!seen.succeeded()) {
+        return;
+    }
+    noteGroup(seen, id, "");
+    const std::int64_t generation = integerField(seen.response, "generationId", 0);
+    const std::int64_t step = generation - std::exchange(group.latest, generation);
+    const bool hasUnseen = !group.seenIds.contains(textField(seen.response, "leader").value_or("")) ||
+                           std::ranges::any_of(elementsField(seen.response, "members"), [&](const NodeRef& member) {
+                               return !group.seenIds.contains(textField(member, "memberId").value_or(""));
+                           });
+    // Becoming empty takes one generation.
+    group.unseenUntilMs = hasUnseen || group.hasUnseen || step > 2 ? seen.doneMs : group.unseenUntilMs;
+    group.hasUnseen = hasUnseen || (step == 0 && group.hasUnseen);
+    group.joinedMs = seen.doneMs;
+}
+
+bool OffsetFollower::hasAbandonedSession(const std::optional<std::string>& clientId) const {
+    const auto known = m_hasClosedSession.find(clientId);
+    return known != m_hasClosedSession.end() && !known->second;
+}
+
+void OffsetFollower::observeOffsetFetch(const ObservedExchange& seen, const std::string& group,
+                                        const NodeRef& response) {
+    forEachPartition(seen, response, "topics", [&](const std::string& topic, const NodeRef& partition) {
+        usedBy(seen, group, topic, partition)
+            .progress.offsetFetched({seen.doneMs, seen.number}, offsetField(partition, "committedOffset"), m_tallies);
+    });
+}
+
+void OffsetFollower::observeCommit(const ObservedExchange& seen) {
+    using Commit = PartitionProgress::Commit;
+    const bool isMember = !textField(seen.request, "memberId").value_or("").empty();
+    Commit kind = !seen.succeeded() ? Commit::Rejected : isMember ? Commit::Accepted : Commit::Reset;
+    if (seen.exchange.apiKey == api_key::kTxnOffsetCommit) {
+        kind = Commit::Transactional;
+    } else if (kind == Commit::Rejected && !isMember) {
+        return;
+    }
+    const std::string group = textField(seen.request, "groupId").value_or("");
+    forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
+        usedBy(seen, group, topic, partition)
+            .progress.committed({seen.doneMs, seen.number}, offsetField(partition, "committedOffset"), kind);
+    });
+}
+
+void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& reader) {
+    // Java counts correlation ids across connections, but its fetch sessions count too.
+    const std::int64_t epoch = integerField(seen.request, "sessionEpoch", -1);
+    const bool hasGap = epoch > 0 ? reader.sessionEpoch + 1 != epoch : reader.hasGap;
+    if (integerField(seen.request, "sessionId", 0) != 0) {
+        boundedEntry(m_hasClosedSession, seen.clientId) |= epoch < 0;
+    }
+    reader.sessionEpoch = epoch;
+    reader.hasGap = false;
+    if (epoch > 0 && hasGap) {
+        reader.cursors.clear();
+    } else if (epoch <= 0) {
+        for (auto& [partition, cursor] : reader.cursors) {
+            cursor.isInSession = false;
+            cursor.expected = hasGap ? -1 : cursor.expected;
+        }
+    }
+    for (const NodeRef& topic : elementsField(seen.request, "forgottenTopicsData")) {
+        for (const std::int32_t partition : integersField(topic, "partitions")) {
+            if (const auto cursor = reader.cursors.find({seen.topicOf(topic).value_or(""), partition});
+                cursor != reader.cursors.end()) {
+                cursor->second.isInSession = false;
+            }
+        }
+    }
+    forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
+        const auto [entry, isNew] = reader.cursors.try_emplace({topic, partitionField(partition, "partition")});
+        m_cursors += isNew ? 1 : 0;
+        entry->second.fetch.offset = offsetField(partition, "fetchOffset");
+        entry->second.isInSession = true;
+    });
+}
+
+void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& reader) {
+    const bool readsCommitted = integerField(seen.request, "isolationLevel", 0) == 1;
+    forEachPartition(seen, seen.response, "responses", [&](const std::string& topic, const NodeRef& partition) {
+        const auto entry = reader.cursors.find({topic, partitionField(partition)});
+        const std::int64_t error = integerField(partition, "errorCode", 0);
+        if (entry == reader.cursors.end() || error == error_code::kOffsetOutOfRange) {
+            return;
+        }
+        // It goes on at another broker, which a capture may lack.
+        if (error != 0 || integerField(partition, "preferredReadReplica", -1) >= 0) {
+            reader.cursors.erase(entry);
+            return;
+        }
+        PartitionFetch& fetch = entry->second.fetch;
+        fetch = {fetch.offset, offsetAfterRecords(partition, fetch.offset), offsetField(partition, "highWatermark"),
+                 readsCommitted ? offsetField(partition, "lastStableOffset") : -1,
+                 offsetField(partition, "logStartOffset")};
+        advance(seen, entry->first, entry->second);
+    });
+    if (seen.sentMs - reader.sweptMs < kSweepMs) {
+        return;
+    }
+    reader.sweptMs = seen.sentMs;
+    for (const auto& [partition, cursor] : reader.cursors) {
+        if (Followed& one = followed(seen, cursor.group, partition); one.reader == seen.exchange.connection) {
+            one.progress.passedOver({seen.sentMs, seen.number}, cursor.isInSession);
+        }
+    }
+}
+
+void OffsetFollower::advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor) {
+    auto known = m_groups.find({seen.clientId, partition.first});
+    if (known == m_groups.end()) {
+        known = m_groups.find({seen.clientId, ""});
+        known = known != m_groups.end() && m_followed.contains({known->second, ConnectionId::None, partition})
+                    ? known
+                    : m_groups.end();
+    }
+    cursor.group = known != m_groups.end() ? known->second : std::nullopt;
+    Followed& one = followed(seen, cursor.group, partition);
+    const SeenAt at{seen.sentMs, seen.number};
+    const bool isSameReader = std::exchange(one.reader, seen.exchange.connection) == seen.exchange.connection;
+    if (cursor.fetch.offset != cursor.expected) {
+        // A new owner that seeks at once sends no OffsetFetch.
+        const auto group = m_generations.find(cursor.group.value_or(""));
+        const std::int64_t lastMs = one.progress.lastFetchMs();
+        const bool isReassigned =
+            group != m_generations.end() && group->second.joinedMs > lastMs && group->second.joinedMs <= seen.sentMs;
+        if (one.progress.awaitsResume(seen.sentMs) || (isReassigned && group->second.unseenUntilMs < lastMs)) {
+            one.progress.resumed(at, cursor.fetch, m_tallies);
+        } else if (cursor.group && isSameReader && !isReassigned && cursor.expected >= 0) {
+            one.progress.jumped(at, cursor.fetch, m_tallies);
+        }
+    }
+    one.progress.fetched(at, cursor.fetch);
+    cursor.expected = cursor.fetch.next;
+}
+
+void OffsetFollower::observeShareFetch(const ObservedExchange& seen) {
+    forEachPartition(seen, seen.response, "responses", [&](const std::string& topic, const NodeRef& partition) {
+        for (const NodeRef& range : elementsField(partition, "acquiredRecords")) {
+            if (const std::int64_t delivery = integerField(range, "deliveryCount", 0);
+                delivery >= kMinRepeatedDelivery) {
+                m_tallies.hit("RECORDS_REPEATED/redelivered", {{}, textField(seen.request, "groupId"), topic},
+                              seen.occurrence(fmt::format("{}-{} offset {} was delivered {} times", topic,
+                                                          partitionField(partition), offsetField(range, "firstOffset"),
+                                                          delivery)));
+            }
+        }
+    });
+}
+
+void OffsetFollower::report(const TimelineSet& timelines, FindingTallies& tallies) const {
+    for (const auto& [key, one] : m_followed) {
+        const auto timeline = timelines.timelines().find(std::get<0>(key).value_or(""));
+        one.progress.report(timeline != timelines.timelines().end() ? timeline->second.snapshot().get() : nullptr,
+                            tallies);
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,75 @@
+#pragma once
+
+#include "core/findings/detail/partition_progress.h"
+#include "core/findings/observed_exchange.h"
+#include "core/groups/timeline_set.h"
+
+namespace brokerscope {
+
+// Reads consumers' fetches and commits, and passes them to the PartitionProgress that they belong to.
+//
+// A Fetch names no group. It counts for the one group in which its client id uses that topic; with several, the
+// connection is followed alone. Borrows the tallies. Not thread safe.
+class OffsetFollower {
+public:
+    explicit OffsetFollower(FindingTallies& tallies) : m_tallies(tallies) {}
+
+    void observe(const ObservedExchange& seen);
+    void report(const TimelineSet& timelines, FindingTallies& tallies) const;
+
+    // Whether the client had a fetch session and never closed one, as a killed process does not.
+    bool hasAbandonedSession(const std::optional<std::string>& clientId) const;
+
+private:
+    using Partition = std::pair<std::string, std::int32_t>;
+    using ProgressKey = std::tuple<std::optional<std::string>, ConnectionId, Partition>;  // a group or a connection
+    struct Followed {
+        PartitionProgress progress;
+        ConnectionId reader = ConnectionId::None;
+    };
+    struct Cursor {
+        PartitionFetch fetch;
+        std::int64_t expected = -1;  // the next fetch offset; -1: unknown
+        std::optional<std::string> group;
+        bool isInSession = false;
+    };
+    // A classic group's generations: could a member outside this traffic have read its partitions?
+    struct Generations {
+        std::set<std::string> seenIds;
+        std::int64_t latest = 0;
+        std::int64_t joinedMs = -1;
+        std::int64_t unseenUntilMs = -1;
+        bool hasUnseen = false;
+    };
+    struct Reader {
+        std::map<Partition, Cursor> cursors;
+        std::int64_t correlationId = -1;
+        std::int64_t sessionEpoch = -1;
+        bool hasGap = false;  // in the correlation ids since its last Fetch
+        std::int64_t sweptMs = 0;
+    };
+
+    Followed& followed(const ObservedExchange& seen, const std::optional<std::string>& group,
+                       const Partition& partition);
+    Followed& usedBy(const ObservedExchange& seen, const std::string& group, const std::string& topic,
+                     const NodeRef& partition);
+    void observeOffsetFetch(const ObservedExchange& seen, const std::string& group, const NodeRef& response);
+    void observeJoin(const ObservedExchange& seen);
+    void noteGroup(const ObservedExchange& seen, const std::string& group, const std::string& topic);
+    void observeCommit(const ObservedExchange& seen);
+    void observeFetchRequest(const ObservedExchange& seen, Reader& reader);
+    void observeFetchResponse(const ObservedExchange& seen, Reader& reader);
+    void advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor);
+    void observeShareFetch(const ObservedExchange& seen);
+
+    FindingTallies& m_tallies;
+    std::map<ProgressKey, Followed> m_followed;
+    std::map<ConnectionId, Reader> m_readers;
+    std::size_t m_cursors = 0;  // created since m_readers was last emptied
+    std::map<std::string, Generations> m_generations;
+    std::map<std::optional<std::string>, bool> m_hasClosedSession;  // by client id
+    // By client id and topic, which is empty for the groups that it joined; without a value: several.
+    std::map<std::pair<std::optional<std::string>, std::string>, std::optional<std::string>> m_groups;
+};
+
+}  // namespace brokerscope

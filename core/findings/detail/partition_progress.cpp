@@ -1,0 +1,195 @@
+#include "core/findings/detail/partition_progress.h"
+
+#include "core/findings/detail/finding_text.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kMinUncommittedMs = 10'000;  // two default auto-commit intervals
+constexpr std::uint64_t kMinRefetches = 5;
+constexpr std::int64_t kMinStuckMs = 10'000;
+constexpr std::int64_t kMinStalledMs = 30'000;
+constexpr std::int64_t kLagSampleMs = 4'000;
+constexpr std::uint64_t kMinLagSamples = 5;
+constexpr std::int64_t kMinLagGrowth = 20;
+// With more than this fetched ahead of its commits, a client may simply have a full buffer.
+constexpr std::int64_t kMaxBuffered = 500;
+
+}  // namespace
+
+void PartitionProgress::Condition::extend(SeenAt at, std::int64_t offset, std::int64_t end) {
+    const bool continues = current.count > 0 && current.offset == offset;
+    current = {continues ? current.from : at, at, offset, end, continues ? current.count + 1 : 1};
+    if (current.lengthMs() >= longest.lengthMs()) {
+        longest = current;
+    }
+}
+
+std::string PartitionProgress::label() const {
+    return fmt::format("{}-{}", m_subject.topic.value_or(""), m_partition);
+}
+
+void PartitionProgress::offsetFetched(SeenAt at, std::int64_t offset, FindingTallies& tallies) {
+    // The request may have overtaken the first commit.
+    if (offset < 0 && m_committed >= 0 && at.timeMs - m_lastCommit.timeMs > 1000) {
+        tallies.hit("OFFSETS_LOST", {{}, m_subject.group},
+                    {at.timeMs,
+                     {m_lastCommit.number, at.number},
+                     fmt::format("{} was committed at {}, and was expired or deleted within {}", label(), m_committed,
+                                 secondsText(at.timeMs - m_lastCommit.timeMs))});
+    }
+    m_lastCommit = offset != m_committed ? at : m_lastCommit;
+    m_committed = offset;
+    m_offsetFetch = at;
+    m_unfetched.current = {};
+}
+
+void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
+    m_uncommitted = {};
+    if (offset > m_lag.offset) {
+        m_unfetched.current = {};
+    }
+    if (offset > m_refetched.current.offset) {
+        m_refetched.current = {};
+    }
+    if (kind != Commit::Transactional) {
+        m_processed = kind == Commit::Reset ? offset : std::max(m_processed, offset);
+        m_committed = kind == Commit::Rejected ? m_committed : offset;
+        m_lastCommit = at;
+    }
+    if (kind != Commit::Rejected) {
+        sampleLag(at, offset);
+    }
+}
+
+// Only at commits: in between, the lag of a healthy consumer grows too.
+void PartitionProgress::sampleLag(SeenAt at, std::int64_t offset) {
+    const std::int64_t end = m_last.stableOffset >= 0 ? m_last.stableOffset : m_last.highWatermark;
+    if (end < 0 || at.timeMs - m_lag.to.timeMs < kLagSampleMs) {
+        return;
+    }
+    // A consumer that has reached what the previous sample showed keeps up.
+    const bool isBehind =
+        offset < m_lag.end && offset >= m_lag.offset && end - offset >= m_lagStart.end - m_lagStart.offset;
+    m_lag = {isBehind ? m_lag.from : at, at, offset, end, isBehind ? m_lag.count + 1 : 1};
+    m_lagStart = isBehind ? m_lagStart : m_lag;
+}
+
+void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
+    const Period& uncommitted = m_uncommitted.longest;
+    const bool neverCommits = m_committed < 0 && uncommitted.lengthMs() >= kMinUncommittedMs;
+    const std::int64_t end = neverCommits ? m_fetchedEnd : std::max(m_processed, m_committed);
+    if (fetch.offset < end && end <= fetch.highWatermark) {
+        tallies.hit(neverCommits ? "RECORDS_REPEATED/noCommits" : "RECORDS_REPEATED", m_subject,
+                    {at.timeMs,
+                     {m_lastFetch.number, m_offsetFetch.number, at.number},
+                     fmt::format("{} offsets {} to {}", label(), fetch.offset, end - 1),
+                     static_cast<double>(end - fetch.offset)});
+    } else {
+        jumped(at, fetch, tallies);
+    }
+    m_processed = -1;
+    m_uncommitted = {};
+}
+
+void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const {
+    const bool wasDeleted = fetch.logStart > std::max(m_committed, m_fetchedEnd);
+    const std::int64_t from =
+        wasDeleted && m_committed >= 0 && awaitsResume(at.timeMs) ? m_committed : std::max(m_committed, m_fetchedEnd);
+    // Some clients step over an offset for which they get no record.
+    if (from < 0 || fetch.offset - from <= 1 || fetch.offset > fetch.highWatermark) {
+        return;
+    }
+
+    const std::string why = wasDeleted ? fmt::format(" (committed {}, log start {}, resumed at {})", m_committed,
+                                                     fetch.logStart, fetch.offset)
+                                       : "";
+    tallies.hit(wasDeleted ? "RECORDS_SKIPPED/deleted" : "RECORDS_SKIPPED", m_subject,
+                {at.timeMs,
+                 {m_lastFetch.number, m_offsetFetch.number, at.number},
+                 fmt::format("{} offsets {} to {}{}", label(), from, fetch.offset - 1, why),
+                 static_cast<double>(fetch.offset - from)});
+}
+
+void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
+    if (fetch.next > fetch.offset) {
+        m_uncommitted.extend(at, 0, 0);
+        if (fetch.offset < m_last.next) {
+            m_refetched.extend(at, fetch.offset, fetch.highWatermark);
+        }
+    }
+    m_offsetFetch = awaitsResume(at.timeMs) ? SeenAt() : m_offsetFetch;
+    m_fetchedEnd = std::max(m_fetchedEnd, fetch.next);
+    m_last = fetch;
+    passedOver(at, true);
+}
+
+void PartitionProgress::passedOver(SeenAt at, bool isInSession) {
+    if (!isInSession) {
+        if (m_committed < 0 || m_fetchedEnd - m_committed <= kMaxBuffered) {
+            m_unfetched.extend(at, m_last.next, 0);
+        }
+        return;
+    }
+    m_lastFetch = at;
+    m_unfetched.current = {};
+    if (m_last.stableOffset >= 0 && m_last.next >= m_last.stableOffset && m_last.stableOffset < m_last.highWatermark) {
+        m_blocked.extend(at, m_last.stableOffset, m_last.highWatermark);
+    }
+}
+
+bool PartitionProgress::wasOwnedDuring(const TimelineSnapshot& timeline, const Period& period) const {
+    return std::ranges::any_of(timeline.lanes.partitions, [&](const PartitionLane& lane) {
+        return lane.partition == m_partition && lane.topic == m_subject.topic &&
+               std::ranges::any_of(lane.intervals, [&](const OwnershipInterval& one) {
+                   // An owner that got it since may be one whose fetches are not seen.
+                   return one.ownership == Ownership::Owned && one.span.fromMs < period.from.timeMs - kLagSampleMs &&
+                          one.span.toMs >= period.from.timeMs + kMinStalledMs;
+               });
+    });
+}
+
+void PartitionProgress::report(const TimelineSnapshot* timeline, FindingTallies& tallies) const {
+    const auto hit = [&](std::string_view code, const Period& period, std::string detail) {
+        tallies.hit(code, m_subject, {period.from.timeMs, {period.from.number, period.to.number}, std::move(detail)});
+    };
+    if (const Period& one = m_refetched.longest; one.count >= kMinRefetches && one.lengthMs() >= kMinStuckMs) {
+        hit("CONSUMER_STUCK", one,
+            fmt::format("{} was fetched {} times at offset {} in {}", label(), one.count, one.offset,
+                        secondsText(one.lengthMs())));
+    } else {
+        reportLag(tallies);
+    }
+    if (const Period& one = m_blocked.longest; one.lengthMs() >= kMinStalledMs) {
+        hit("BLOCKED_BY_TRANSACTION", one,
+            fmt::format("{} at offset {} for {}, while the high watermark reached {}", label(), one.offset,
+                        secondsText(one.lengthMs()), one.end));
+    }
+    if (const Period& one = m_unfetched.longest;
+        one.lengthMs() >= kMinStalledMs && timeline != nullptr && wasOwnedDuring(*timeline, one)) {
+        hit("PARTITION_NOT_FETCHED", one,
+            fmt::format("{} was assigned but not fetched for {}", label(), secondsText(one.lengthMs())));
+    }
+}
+
+void PartitionProgress::reportLag(FindingTallies& tallies) const {
+    const std::int64_t consumed = m_lag.offset - m_lagStart.offset;
+    const std::int64_t written = m_lag.end - m_lagStart.end;
+    if (m_lag.count < kMinLagSamples || m_lag.lengthMs() < kMinStalledMs ||
+        written - consumed < std::max(kMinLagGrowth, written / 5)) {
+        return;
+    }
+    const std::string growth = fmt::format("grew from {} to {} in {}", m_lagStart.end - m_lagStart.offset,
+                                           m_lag.end - m_lag.offset, secondsText(m_lag.lengthMs()));
+    tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject,
+                {m_lag.from.timeMs,
+                 {m_lag.from.number, m_lag.to.number},
+                 consumed == 0
+                     ? fmt::format("{} stayed committed at offset {} while its lag {}", label(), m_lag.offset, growth)
+                     : fmt::format("The lag of {} {}: {} records were written and {} consumed", label(), growth,
+                                   written, consumed)});
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "core/findings/finding_tallies.h"
+#include "core/groups/timeline_snapshot.h"
+
+namespace brokerscope {
+
+// An exchange, as evidence.
+struct SeenAt {
+    std::int64_t timeMs = -1;  // -1: never
+    std::uint64_t number = 0;
+};
+
+// One partition in a Fetch. Offsets of -1 are unknown.
+struct PartitionFetch {
+    std::int64_t offset = -1;
+    std::int64_t next = -1;  // after the last whole batch of the response; `offset` if there is none
+    std::int64_t highWatermark = -1;
+    std::int64_t stableOffset = -1;  // only of read_committed consumers
+    std::int64_t logStart = -1;
+};
+
+// How one group, or one consumer of an unknown group, advances through one partition.
+//
+// Fetched does not mean delivered: clients prefetch, and discard what they have when a partition is revoked. So records
+// count as repeated only if the consumer had tried to commit them, or never commits. Positions come from batch headers,
+// which cover compacted records, aborted transactions and markers.
+class PartitionProgress {
+public:
+    PartitionProgress(FindingSubject subject, std::int32_t partition)
+        : m_subject(std::move(subject)), m_partition(partition) {}
+
+    void offsetFetched(SeenAt at, std::int64_t offset, FindingTallies& tallies);
+    enum class Commit : std::uint8_t { Accepted, Rejected, Transactional, Reset };
+    void committed(SeenAt at, std::int64_t offset, Commit kind);
+    // The first Fetch after an OffsetFetch, if it is no continuation; and one that is beyond its predecessor's end.
+    void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
+    void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const;
+    // Each Fetch, after the above.
+    void fetched(SeenAt at, const PartitionFetch& fetch);
+    // A Fetch on its connection that did not name it.
+    void passedOver(SeenAt at, bool isInSession);
+
+    // Counts the conditions that last for a while. `timeline` is the group's, or null.
+    void report(const TimelineSnapshot* timeline, FindingTallies& tallies) const;
+    std::int64_t lastFetchMs() const { return m_lastFetch.timeMs; }
+    bool awaitsResume(std::int64_t sentMs) const { return m_offsetFetch.timeMs >= 0 && sentMs >= m_offsetFetch.timeMs; }
+
+private:
+    struct Period {
+        SeenAt from;
+        SeenAt to;
+        std::int64_t offset = -1;
+        std::int64_t end = -1;
+        std::uint64_t count = 0;
+
+        std::int64_t lengthMs() const { return to.timeMs - from.timeMs; }
+    };
+    // A condition's present period, and its longest.
+    struct Condition {
+        Period current;
+        Period longest;
+
+        // Another offset begins another period.
+        void extend(SeenAt at, std::int64_t offset, std::int64_t end);
+    };
+
+    std::string label() const;
+    void sampleLag(SeenAt at, std::int64_t offset);
+    void reportLag(FindingTallies& tallies) const;
+    bool wasOwnedDuring(const TimelineSnapshot& timeline, const Period& period) const;
+
+    FindingSubject m_subject;
+    std::int32_t m_partition;
+    std::int64_t m_committed = -1;
+    std::int64_t m_processed = -1;  // the highest offset that a member tried to commit
+    std::int64_t m_fetchedEnd = -1;
+    PartitionFetch m_last;
+    SeenAt m_lastFetch;
+    SeenAt m_lastCommit;
+    SeenAt m_offsetFetch;     // until the next Fetch
+    Condition m_uncommitted;  // records arrive, and the group has no offset
+    Condition m_refetched;
+    Condition m_blocked;
+    Condition m_unfetched;
+    Period m_lagStart;  // the first and the latest commit since the lag last shrank
+    Period m_lag;
+};
+
+}  // namespace brokerscope

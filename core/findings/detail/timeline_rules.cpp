@@ -1,0 +1,306 @@
+#include "core/findings/detail/timeline_rules.h"
+
+#include "core/findings/detail/finding_text.h"
+#include "core/findings/detail/member_lifetimes.h"
+#include "core/groups/group_moment.h"
+#include "core/groups/undated_time.h"
+
+#include <algorithm>
+#include <fmt/ranges.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMinLoopLifetimes = 5;
+// The last member to join an empty group waits up to twice group.initial.rebalance.delay.ms.
+constexpr std::int64_t kMinUnseenWaitMs = 6'500;
+// A new member of a consumer group waits for a target, a revocation and its own next heartbeat.
+constexpr std::int64_t kMaxReconciliationMs = 20'000;
+constexpr std::size_t kMaxComparedRebalances = 50;
+
+class TimelineRules {
+public:
+    TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies)
+        : m_timeline(timeline), m_tallies(tallies) {}
+
+    void apply() {
+        indexTimeline();
+        for (const GroupIncident& incident : m_timeline.incidents) {
+            checkIncident(incident);
+        }
+        if (isUndated(m_timeline.firstMs)) {
+            return;
+        }
+        checkRestarts();
+        for (const Rebalance& rebalance : m_timeline.rebalances) {
+            checkStorm(rebalance);
+            checkWaits(rebalance);
+        }
+        checkSubscriptions();
+        for (std::uint32_t index = 0; index < m_timeline.lanes.members.size() && !m_isStreams; ++index) {
+            checkIdle(MemberIndex{index});
+        }
+    }
+
+private:
+    using Kind = GroupIncident::Kind;
+
+    const MemberLane& lane(MemberIndex member) const {
+        static const MemberLane kNobody;
+        return member == MemberIndex::None ? kNobody : m_timeline.lanes.members[static_cast<std::size_t>(member)];
+    }
+
+    const std::string& name(MemberIndex member) const {
+        const MemberLane& one = lane(member);
+        return !one.instanceId.empty() ? one.instanceId : !one.clientId.empty() ? one.clientId : one.memberId;
+    }
+
+    FindingSubject subject(MemberIndex member = MemberIndex::None) const {
+        const std::string& clientId = lane(member).clientId;
+        return {clientId.empty() ? std::nullopt : std::optional(clientId), m_timeline.group};
+    }
+
+    Occurrence occurrence(std::int64_t timeMs, MemberIndex member, const std::vector<EventEvidence>& evidence,
+                          std::string detail, std::int64_t value = 0) const {
+        Occurrence one{timeMs, {}, std::move(detail), static_cast<double>(value), {}, lane(member).memberId};
+        for (const EventEvidence& place : evidence) {
+            one.evidence.push_back(exchangeNumber(place.exchange));
+            if (place.source == EventSource::Offsets && place.record.offset >= 0) {
+                one.records.push_back(place.record);
+            }
+        }
+        return one;
+    }
+
+    Occurrence occurrence(const GroupIncident& incident, std::string detail, std::int64_t value = 0) const {
+        Occurrence one = occurrence(incident.timeMs, incident.member, incident.evidence, std::move(detail), value);
+        one.isInferred = incident.certainty != Certainty::Observed;
+        return one;
+    }
+
+    void indexTimeline() {
+        m_isStreams = std::ranges::count(m_timeline.lanes.states, "stream", &StateInterval::assignor) > 0;
+        for (const GroupIncident& incident : m_timeline.incidents) {
+            if (incident.kind == Kind::RemovedMemberAlive) {
+                m_survivors.insert(incident.member);
+            } else if (incident.kind == Kind::DuplicateInstance) {
+                m_duplicates.insert(name(incident.member));
+            }
+        }
+    }
+
+    void checkIncident(const GroupIncident& incident) {
+        static const std::map<Kind, std::string_view> kCodes{{Kind::BackwardCommit, "COMMIT_BACKWARDS"},
+                                                             {Kind::OffsetsReset, "COMMIT_BACKWARDS/reset"},
+                                                             {Kind::OffsetsLost, "OFFSETS_LOST"}};
+        if (incident.kind == Kind::Departure) {
+            checkTimeout(incident);
+        } else if (incident.kind == Kind::DuplicateInstance) {
+            const std::string& instance = lane(incident.member).instanceId;
+            m_tallies.hit("DUPLICATE_INSTANCE_ID", subject(),
+                          occurrence(incident, (instance.empty() ? "one" : instance) + " got " + incident.details));
+        } else if (const auto code = kCodes.find(incident.kind); code != kCodes.end()) {
+            m_tallies.hit(code->second, subject(), occurrence(incident, incident.details));
+        }
+    }
+
+    // Until its partitions had a new owner, or else until it was removed.
+    std::string costOf(const GroupIncident& departure) const {
+        if (departure.silentSinceMs < 0) {
+            return {};
+        }
+        std::int64_t unreadMs = departure.timeMs - departure.silentSinceMs;
+        if (departure.partitions == 0 || m_timeline.type == GroupType::Share || m_timeline.protocolType == "connect") {
+            return fmt::format(" after {} of silence", secondsText(unreadMs));
+        }
+        const RebalanceList& all = m_timeline.rebalances;
+        if (const std::size_t at = firstEndingAfter(all, departure.timeMs - 1); at < all.size()) {
+            for (const MovedPartition& moved : all[at].moved) {
+                unreadMs = moved.from == departure.member ? std::max(unreadMs, moved.unreadMs) : unreadMs;
+            }
+        }
+        return fmt::format(", leaving {} {} unread for about {}", departure.partitions,
+                           departure.partitions == 1 ? "partition" : "partitions", secondsText(unreadMs));
+    }
+
+    void checkTimeout(const GroupIncident& departure) {
+        std::string_view code = "SESSION_TIMEOUT";
+        std::string_view what = "timed out";
+        if (departure.reason == GroupReason::PollTimeout) {
+            code = "POLL_TIMEOUT";
+            what = "did not poll in time";
+        } else if (departure.silentSinceMs < 0) {
+            return;
+        } else if (departure.reason == GroupReason::Unknown) {
+            code = "SESSION_TIMEOUT/sessionOrPoll";
+        } else if (m_survivors.contains(departure.member)) {
+            code = "SESSION_TIMEOUT/stillRunning";
+        } else if (m_isStreams) {
+            code = "SESSION_TIMEOUT/streams";
+        } else if (!lane(departure.member).instanceId.empty()) {
+            code = "SESSION_TIMEOUT/static";
+        } else if (m_timeline.type != GroupType::Classic) {
+            code = "SESSION_TIMEOUT/brokerSession";
+        }
+        m_tallies.hit(code, subject(departure.member),
+                      occurrence(departure, fmt::format("{} {}{}", name(departure.member), what, costOf(departure))));
+    }
+
+    void checkRestarts() {
+        for (const auto& [identity, run] : successiveLifetimes(m_timeline, clientIdentity)) {
+            if (run.size() < kMinLoopLifetimes || m_duplicates.contains(identity)) {
+                continue;
+            }
+            const MemberIndex last = run.back()->member;
+            const bool isReplaced = run.front()->reason == GroupReason::StaticReplaced;
+            for (const GroupIncident* departure : run) {
+                m_tallies.hit(isReplaced ? "RESTART_LOOP/static" : "RESTART_LOOP", subject(last),
+                              occurrence(*departure, name(last), (departure->timeMs - departure->joinedMs) / 1000));
+            }
+        }
+        for (const auto& [everyone, run] :
+             successiveLifetimes(m_timeline, [](const MemberLane&) { return std::string(); })) {
+            for (const GroupIncident* departure : run.size() >= kMinLoopLifetimes ? run : Departures()) {
+                m_churning.insert(departure->member);
+            }
+        }
+    }
+
+    // Members that join or leave once are a deployment. Streams and Connect rejoin to move work in steps.
+    void checkStorm(const Rebalance& rebalance) {
+        for (const RebalanceTrigger& trigger : rebalance.triggers) {
+            const GroupReason reason = trigger.reason;
+            const bool isRejoin =
+                reason == GroupReason::LeaderRejoined || reason == GroupReason::Rejoined ||
+                reason == GroupReason::AssignorChanged ||
+                (reason == GroupReason::SubscriptionChanged && !m_resubscribed.insert(trigger.member).second);
+            const bool isUnknown = reason == GroupReason::Unknown && trigger.member == MemberIndex::None;
+            const bool movesWork =
+                m_isStreams || m_timeline.type == GroupType::Streams || m_timeline.protocolType == "connect";
+            std::string_view code;
+            if (m_churning.contains(trigger.member) || reason == GroupReason::PollTimeout) {
+                code = "REBALANCE_STORM";
+            } else if ((isRejoin || isUnknown) && !movesWork) {
+                const bool seesAllMembers = stateEvidenceAt(rebalance.span.fromMs).source != EventSource::Exchange;
+                code = isRejoin || seesAllMembers ? "REBALANCE_STORM/rejoins" : "REBALANCE_STORM/unseen";
+            } else {
+                continue;
+            }
+            for (std::uint32_t epoch = 0; epoch <= rebalance.foldedEpochs; ++epoch) {
+                m_tallies.hit(code, subject(),
+                              occurrence(rebalance.span.fromMs, trigger.member,
+                                         {trigger.evidence, stateEvidenceAt(rebalance.span.toMs)}, {}));
+            }
+            return;
+        }
+    }
+
+    EventEvidence stateEvidenceAt(std::int64_t timeMs) const {
+        const auto& states = m_timeline.lanes.states;
+        return states.empty() ? EventEvidence()
+                              : states[std::min(firstEndingAfter(states, timeMs), states.size() - 1)].evidence;
+    }
+
+    void checkWaits(const Rebalance& rebalance) {
+        const RebalancePhase* previous = nullptr;
+        for (const RebalancePhase& phase : rebalance.phases) {
+            if (phase.kind != RebalancePhaseKind::JoinWait || phase.member == MemberIndex::None) {
+                continue;
+            }
+            const auto& intervals = lane(phase.member).intervals;
+            const std::size_t at = firstEndingAfter(intervals, phase.span.fromMs);
+            // Nobody waits for a new member.
+            if (previous != nullptr && previous->span.toMs >= phase.span.fromMs && at > 0 && at < intervals.size()) {
+                m_tallies.hit("SLOW_REJOIN", subject(phase.member),
+                              occurrence(phase.span.fromMs, phase.member, {intervals[at].evidence}, name(phase.member),
+                                         phase.span.fromMs - previous->span.fromMs));
+            }
+            previous = &phase;
+        }
+        const bool hasTimeout =
+            std::ranges::count(rebalance.triggers, GroupReason::SessionTimeout, &RebalanceTrigger::reason) > 0;
+        if (rebalance.unseenWaitMs >= kMinUnseenWaitMs && rebalance.epochAfter > 1 && !hasTimeout) {
+            // An empty group is at generation 0, or at 2 and above.
+            const bool hadMembers =
+                rebalance.epochAfter == 2 || !membersAt(m_timeline, rebalance.span.fromMs - 1).empty();
+            m_tallies.hit(hadMembers ? "SLOW_REJOIN/unseen" : "SLOW_REJOIN/unseenOrDelay", subject(),
+                          occurrence(rebalance.span.fromMs, MemberIndex::None,
+                                     {stateEvidenceAt(rebalance.span.toMs - 1), stateEvidenceAt(rebalance.span.toMs)},
+                                     fmt::format("{} for generation {}", secondsText(rebalance.unseenWaitMs),
+                                                 rebalance.epochAfter)));
+        }
+    }
+
+    // A rollout that changes the topics ends with as many members, which agree.
+    void checkSubscriptions() {
+        const RebalanceList& all = m_timeline.rebalances;
+        std::vector<std::int64_t> moments;
+        for (std::size_t at = all.size() - std::min(all.size(), kMaxComparedRebalances); at < all.size(); ++at) {
+            moments.push_back(std::min(all[at].span.toMs, m_timeline.lastMs));
+        }
+        moments.push_back(m_timeline.lastMs);
+        std::optional<Occurrence> difference;
+        std::size_t size = 0;
+        for (const std::int64_t timeMs : moments) {
+            std::vector<MemberAt> members = membersAt(m_timeline, timeMs);
+            const auto state = [this](const MemberAt& one) -> const MemberInterval& {
+                return lane(one.member).intervals[one.interval];
+            };
+            std::erase_if(members,
+                          [&](const MemberAt& one) { return !state(one).topics || state(one).topics->empty(); });
+            const auto other = std::ranges::find_if(
+                members, [&](const MemberAt& one) { return *state(one).topics != *state(members[0]).topics; });
+            if (other != members.end() && !difference) {
+                difference = occurrence(timeMs, other->member, {state(*other).evidence},
+                                        fmt::format("{} subscribes to {}, but {} to {}", name(other->member),
+                                                    fmt::join(*state(*other).topics, ","), name(members[0].member),
+                                                    fmt::join(*state(members[0]).topics, ",")));
+                size = members.size();
+            } else if (other == members.end() && members.size() >= size) {
+                difference.reset();
+            }
+        }
+        if (difference) {
+            m_tallies.hit("SUBSCRIPTIONS_DIFFER", subject(), *difference);
+        }
+    }
+
+    void checkIdle(MemberIndex member) {
+        const RebalanceList& all = m_timeline.rebalances;
+        const auto minMs = m_timeline.type == GroupType::Classic
+                               ? static_cast<std::int64_t>(findingKinds().at("IDLE_MEMBERS").minValue)
+                               : kMaxReconciliationMs;
+        for (const MemberInterval& state : lane(member).intervals) {
+            if (!state.assigned || !state.assigned->empty() || !state.topics || state.topics->empty() ||
+                (state.target && !state.target->empty())) {
+                continue;
+            }
+            std::int64_t fromMs = state.span.fromMs;
+            if (const std::size_t at = firstEndingAfter(all, fromMs);
+                at < all.size() && all[at].span.fromMs <= fromMs) {
+                fromMs = std::min(all[at].span.toMs, m_timeline.lastMs);
+            }
+            if (const std::int64_t idleMs = std::min(state.span.toMs, m_timeline.lastMs) - fromMs; idleMs >= minMs) {
+                m_tallies.hit("IDLE_MEMBERS", subject(),
+                              occurrence(fromMs, member, {state.evidence}, name(member), idleMs));
+                return;
+            }
+        }
+    }
+
+    const TimelineSnapshot& m_timeline;
+    FindingTallies& m_tallies;
+    bool m_isStreams = false;  // with the classic protocol
+    std::set<MemberIndex> m_survivors;
+    std::set<MemberIndex> m_churning;
+    std::set<MemberIndex> m_resubscribed;
+    std::set<std::string> m_duplicates;
+};
+
+}  // namespace
+
+void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies) {
+    TimelineRules(timeline, tallies).apply();
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "core/findings/finding_tallies.h"
+#include "core/groups/timeline_snapshot.h"
+
+namespace brokerscope {
+
+// Counts the problems of a whole timeline. The rules keep no state: a later event may correct an earlier cause.
+void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies);
+
+}  // namespace brokerscope

@@ -1,0 +1,71 @@
+#include "core/findings/finding_analysis.h"
+
+#include "core/capture/capture_files.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+void replayScenario(const std::string& name, const std::function<void(const Exchange&, std::uint64_t)>& visit) {
+    const auto files = CaptureFiles::open(SchemaRegistry::embedded(),
+                                          {BROKERSCOPE_SOURCE_DIR "/tests/proxy/scenarios/" + name + ".bsrec.zst"}, {});
+    ASSERT_TRUE(files);
+    (*files)->readAll([&](const CaptureOutput& output) {
+        for (const CapturedExchange& captured : output.exchanges) {
+            visit(captured.exchange, captured.packet());
+        }
+        return true;
+    });
+}
+
+TEST(FindingAnalysis, MissingFetchesAreNoSkippedRecords) {
+    FindingAnalysis analysis(SchemaRegistry::embedded(), {}, {});
+    replayScenario("problem-commit-backwards", [&](const Exchange& exchange, std::uint64_t number) {
+        if (exchange.apiKey != api_key::kFetch || number / 30 % 2 == 0) {
+            analysis.add(exchange, number);
+        }
+    });
+    EXPECT_THAT(analysis.findings(), ::testing::ElementsAre(::testing::Field(&Finding::code, "COMMIT_BACKWARDS")));
+}
+
+TEST(FindingAnalysis, TheResultDoesNotDependOnHowOftenItIsRead) {
+    FindingAnalysis once(SchemaRegistry::embedded(), {}, {});
+    FindingAnalysis live(SchemaRegistry::embedded(), {}, {});
+    replayScenario("problem-poll-timeout-848", [&](const Exchange& exchange, std::uint64_t number) {
+        once.add(exchange, number);
+        live.add(exchange, number);
+        EXPECT_LE(live.findings().size(), 1U);
+    });
+    EXPECT_EQ(once.findings().size(), 1U);
+    EXPECT_EQ(live.findings(), once.findings());
+}
+
+TEST(MembershipDetectors, CountsATimeoutOnce) {
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    const NestedOpener opener(registry);
+    FindingTallies tallies;
+    MembershipDetectors detectors(opener, tallies);
+    replayScenario("problem-slow-handler", [&](const Exchange& exchange, std::uint64_t number) {
+        detectors.observe({exchange, number, 0, 0, {}, bodyOf(requestTree(registry, exchange, {}, {})), {}});
+    });
+    const std::vector<Finding> findings = tallies.findings();
+    ASSERT_EQ(findings.size(), 1U);
+    EXPECT_EQ(findings[0].code, "SESSION_TIMEOUT");
+    EXPECT_EQ(findings[0].count, 1U);
+}
+
+TEST(FindingTallies, EveryKindHasAMessageThatFormats) {
+    for (const auto& [name, kind] : findingKinds()) {
+        FindingTallies tallies;
+        for (std::uint64_t count = 0; count < kind.minCount; ++count) {
+            tallies.hit(name, {}, {0, {1}, "{}", kind.minValue});
+        }
+        EXPECT_TRUE(findingCatalog().contains(tallies.findings().at(0).code)) << name;
+    }
+}
+
+}  // namespace
+}  // namespace brokerscope
