@@ -12,6 +12,7 @@
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/evidence_field.h"
 #include "ui/pages/groups/group_facts.h"
+#include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_lags.h"
 #include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
@@ -116,6 +117,7 @@ QWidget* GroupsPage::makeList() {
 QWidget* GroupsPage::makeGroupSide() {
     auto* side = new QWidget(this);
     m_bar = new TimelineBar(side);
+    m_findings = new GroupFindingsList(side);
     m_view = new TimelineView(side);
     m_noNews = new EmptyPage({}, {}, {}, {}, side);
     m_lag = new LineChart(tr("Lag"), side);
@@ -139,6 +141,7 @@ QWidget* GroupsPage::makeGroupSide() {
     timeline->setSpacing(Metrics::Spacing / 2);
     m_problemBar = new MessageBar(above);
     timeline->addWidget(m_problemBar);
+    timeline->addWidget(m_findings);
     timeline->addWidget(m_view, 1);
     timeline->addWidget(m_noNews, 1);
     timeline->addWidget(m_lag);
@@ -195,6 +198,9 @@ void GroupsPage::setUpTimeline() {
 }
 
 void GroupsPage::setUpTables() {
+    connect(m_findings, &GroupFindingsList::findingSelected, this, [this](const Finding& finding) {
+        m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
+    });
     connect(m_why, &WhyPanel::evidenceWanted, this, &GroupsPage::askForEvidence);
     connect(m_why, &WhyPanel::stepWanted, m_view, &TimelineView::goToRebalance);
     // The inspector needs the whole width.
@@ -429,6 +435,7 @@ void GroupsPage::refreshStories() {
 }
 
 void GroupsPage::refreshAll() {
+    m_findings->setTimeline(current());
     refreshFacts();
     refreshStory();
     const Rebalance* told = toldRebalance();

@@ -20,6 +20,7 @@ namespace brokerscope {
 
 class ElidedLabel;
 class EmptyPage;
+class GroupFindingsList;
 class GroupLags;
 class GroupListModel;
 class GroupPicker;
@@ -63,6 +64,7 @@ public:
     MessageBar& messages() const { return *m_messages; }
     LineChart& lag() const { return *m_lag; }
     TimelineView& timeline() const { return *m_view; }
+    GroupFindingsList& findings() const { return *m_findings; }
     WhyPanel& why() const { return *m_why; }
     GroupTables& tables() const { return *m_tables; }
     TimelineBar& bar() const { return *m_bar; }
@@ -128,6 +130,7 @@ private:
     QLabel* m_sources = nullptr;
     MessageBar* m_problemBar = nullptr;
     std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
+    GroupFindingsList* m_findings = nullptr;
     WhyPanel* m_why = nullptr;
     GroupTables* m_tables = nullptr;
     QSplitter* m_columns = nullptr;

@@ -104,14 +104,16 @@ void FindingsPanel::showFindings(std::vector<Finding> findings) {
     const int before = m_table->currentIndex().row();
     const auto same = std::ranges::find_if(findings, [&](const Finding& finding) {
         const Finding* selected = before >= 0 ? &m_findings[static_cast<std::size_t>(before)] : nullptr;
-        return selected != nullptr && finding.code == selected->code && finding.subject == selected->subject;
+        return selected != nullptr && finding.code == selected->code && finding.subject == selected->subject &&
+               finding.cause == selected->cause;
     });
     const int selected = same != findings.end() ? static_cast<int>(same - findings.begin()) : 0;
     m_findings = std::move(findings);
     std::vector<QStringList> rows;
     for (const Finding& finding : m_findings) {
         rows.push_back({QString::fromStdString(finding.code), QString::fromStdString(finding.subject.toString()),
-                        QString::fromStdString(finding.message)});
+                        QString::fromStdString(finding.message) +
+                            (finding.certainty == Certainty::Inferred ? tr(" (inferred)") : QString())});
     }
     m_model->setTexts(rows);
     for (int row = 0; row < m_model->rowCount(); ++row) {

@@ -23,6 +23,7 @@
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/timeline_export.h"
@@ -380,6 +381,25 @@ TEST_F(GroupsOfFiles, theirLivesAreTold) {
     EXPECT_EQ(page.messages().cause(), QString());
     EXPECT_NE(feed.kept()->batchOf({18, 4, -1}), nullptr);
     page.setFeed(nullptr);
+}
+
+TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
+    FileGroupsFeed feed(testing::reading(),
+                        {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/classic-range.pcap")});
+    page.setFeed(&feed);
+    GroupFindingsList& list = page.findings();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading() && list.count() == 1; }, 60'000));
+    EXPECT_THAT(list.item(0)->text().toStdString(),
+                ::testing::ContainsRegex("^b timed out.* unread .*session.timeout.ms"));
+    list.setCurrentRow(0);
+    const TimelineSelection selection = page.timeline().selection();
+    ASSERT_TRUE(selection.row);
+    const MemberLane& member = page.timeline().shown()->lanes.members[selection.row->index];
+    EXPECT_EQ(member.clientId, "b");
+    EXPECT_EQ(selection.timeMs, member.intervals.back().span.toMs);
+    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("Unread for"));
+    page.setFeed(nullptr);
+    EXPECT_TRUE(list.isHidden());
 }
 
 TEST_F(GroupsOfFiles, evidenceOpensAtTheMembersId) {

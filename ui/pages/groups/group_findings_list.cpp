@@ -1,0 +1,89 @@
+#include "ui/pages/groups/group_findings_list.h"
+
+#include "core/findings/group_findings.h"
+#include "core/text/assignment_text.h"
+#include "ui/forms/severity_kind.h"
+#include "ui/style/icons.h"
+#include "ui/widgets/status_kind.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+
+GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent) {
+    setAccessibleName(tr("Findings of the group"));
+    setWordWrap(true);
+    setResizeMode(Adjust);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    hide();
+    const auto select = [this] {
+        if (const auto items = selectedItems(); !items.isEmpty()) {
+            Q_EMIT findingSelected(m_findings[static_cast<std::size_t>(row(items.front()))]);
+        }
+    };
+    connect(this, &QListWidget::itemSelectionChanged, this, select);
+    connect(this, &QListWidget::itemClicked, this, select);
+}
+
+void GroupFindingsList::setTimeline(const SharedTimeline& timeline) {
+    const SharedTimeline before = std::exchange(m_timeline, timeline);
+    if (timeline == nullptr || before == nullptr || timeline->group != before->group) {
+        m_work.cancel();
+        showFindings({});
+    }
+    if (timeline != nullptr && timeline != before && !m_work.isRunning()) {
+        analyse();
+    }
+}
+
+void GroupFindingsList::analyse() {
+    m_work.start(
+        this, [timeline = m_timeline](const CancelToken&) { return groupFindings(*timeline); },
+        [this, analysed = m_timeline](const std::vector<Finding>& findings) {
+            showFindings(findings);
+            if (analysed != m_timeline) {
+                analyse();
+            }
+        });
+}
+
+void GroupFindingsList::showFindings(const std::vector<Finding>& findings) {
+    if (findings == m_findings) {
+        return;
+    }
+    const QSignalBlocker blocker(this);
+    const Finding selected =
+        selectedItems().isEmpty() ? Finding() : m_findings[static_cast<std::size_t>(row(selectedItems().front()))];
+    clear();
+    m_findings = findings;
+    for (const Finding& finding : m_findings) {
+        const StatusKind kind = kindOf(finding.severity);
+        const QString sentence = finding.certainty == Certainty::Inferred ? tr("%1 (inferred). %2") : tr("%1. %2");
+        auto* item = new QListWidgetItem(
+            icon(statusIconName(kind), statusIconRole(kind)),
+            sentence.arg(QString::fromStdString(escapedName(finding.message)), QString::fromStdString(finding.advice)),
+            this);
+        item->setToolTip(QString::fromStdString(finding.code));
+        item->setData(Qt::AccessibleDescriptionRole, statusName(kind));
+        if (finding.code == selected.code && finding.subject == selected.subject && finding.cause == selected.cause) {
+            setCurrentItem(item);
+        }
+    }
+    setVisible(count() > 0);
+    updateGeometry();
+}
+
+QSize GroupFindingsList::sizeHint() const {
+    constexpr int kMaxRows = 3;
+    const int rows = std::min(count(), kMaxRows);
+    const int height = rows == 0 ? 0 : rectForIndex(model()->index(rows - 1, 0)).bottom() + 1;
+    return {QListWidget::sizeHint().width(), height + 2 * frameWidth()};
+}
+
+void GroupFindingsList::resizeEvent(QResizeEvent* event) {
+    QListWidget::resizeEvent(event);
+    updateGeometry();
+}
+
+}  // namespace brokerscope

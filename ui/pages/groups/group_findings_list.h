@@ -1,0 +1,38 @@
+#pragma once
+
+#include "core/findings/finding.h"
+#include "core/groups/timeline_snapshot.h"
+#include "ui/models/base/pool_work.h"
+
+#include <QListWidget>
+
+namespace brokerscope {
+
+// The findings of one group, each with its advice; hidden while there are none. The rules run on the thread pool.
+// GUI thread.
+class GroupFindingsList : public QListWidget {
+    Q_OBJECT
+
+public:
+    explicit GroupFindingsList(QWidget* parent);
+
+    void setTimeline(const SharedTimeline& timeline);  // null: none
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
+
+Q_SIGNALS:
+    void findingSelected(const brokerscope::Finding& finding);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void analyse();
+    void showFindings(const std::vector<Finding>& findings);
+
+    SharedTimeline m_timeline;
+    LatestWork m_work;
+    std::vector<Finding> m_findings;
+};
+
+}  // namespace brokerscope
