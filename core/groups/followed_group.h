@@ -35,6 +35,7 @@ struct FollowedGroup {
     std::map<std::string, Member, std::less<>> members;  // classic ones
     std::set<std::string, std::less<>> givenIds;         // by error 79, to those that have not joined with them yet
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> committed;  // by topic and partition
+    std::set<std::string> unnamed;  // members whose assignment has a topic id without a name
 };
 
 // A request about a group with its answer, opened. Times in ms since 1970.

@@ -75,6 +75,17 @@ void HeartbeatSteps::take(const GroupExchange& exchange, FollowedGroup& group, E
         return;
     }
     sayAnswered(exchange, was, now, events);
+    // librdkafka looks a topic id up only after it is assigned.
+    if (group.type != GroupType::Streams && now.status.assigned && (now.changedTold || group.unnamed.erase(id) > 0) &&
+        now.sentEpoch >= 0) {
+        MemberStatus status = named(now.status, exchange);
+        const bool isNamed = std::ranges::count(*status.assigned, "", &AssignedTopic::name) == 0;
+        if (!isNamed && group.unnamed.size() < HeartbeatState::kMost) {
+            group.unnamed.insert(status.memberId);
+        } else if (isNamed && !now.changedTold) {
+            events.say(std::move(status));
+        }
+    }
     if (now.rebalanceTimeoutMs > group.rebalanceTimeoutMs) {
         group.rebalanceTimeoutMs = now.rebalanceTimeoutMs;
         GroupStatus status;

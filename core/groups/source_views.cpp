@@ -443,6 +443,9 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     m_state.mark(std::move(mark));
     m_state.conclude(CommitsMade{commit}, event.evidence);
     recordBackwardCommits(m_state, event, commit, member);
+    if (commit.errorCode == error_code::kFencedInstanceId || commit.errorCode == error_code::kUnknownMemberId) {
+        recordRefusal(m_state, event, {commit.memberId, "OffsetCommit", commit.errorCode, "its commit rejected"});
+    }
     if (member != MemberIndex::None && commit.errorCode == error_code::kUnknownMemberId) {
         depart(event, member, {commit.memberId, GroupReason::Unknown, {}, {}});
     }

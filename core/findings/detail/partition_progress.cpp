@@ -61,6 +61,7 @@ void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
     }
     if (kind != Commit::Rejected) {
         sampleLag(at, offset);
+        m_backlog.count += offset < m_last.next && at.timeMs - m_backlog.to.timeMs >= kMinStuckMs ? 1 : 0;
     }
 }
 
@@ -75,6 +76,18 @@ void PartitionProgress::sampleLag(SeenAt at, std::int64_t offset) {
         offset < m_lag.end && offset >= m_lag.offset && end - offset >= m_lagStart.end - m_lagStart.offset;
     m_lag = {isBehind ? m_lag.from : at, at, offset, end, isBehind ? m_lag.count + 1 : 1};
     m_lagStart = isBehind ? m_lagStart : m_lag;
+}
+
+// A client without a prefetch thread sees the log end only when it has worked off its previous fetch.
+void PartitionProgress::sampleBacklog(SeenAt at, const PartitionFetch& fetch) {
+    const std::int64_t before = m_last.highWatermark - m_last.offset;
+    const std::int64_t now = fetch.highWatermark - fetch.offset;
+    const bool wasBusy = !awaitsResume(at.timeMs) && fetch.offset == m_last.next && m_last.next > m_last.offset &&
+                         at.timeMs - m_lastRecords.timeMs >= kMinStuckMs;
+    const bool hasGrown = wasBusy && now - before >= std::max(kMinLagGrowth, (fetch.offset - m_last.offset) / 4);
+    const bool grewBefore = m_backlog.end > 0;
+    m_backlog = hasGrown ? Period{m_lastRecords, at, before, now, grewBefore ? 1U : 0U} : Period();
+    m_lastRecords = at;
 }
 
 void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
@@ -95,6 +108,14 @@ void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingT
 }
 
 void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const {
+    // A retry of one record may follow its automatic commit.
+    if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark) {
+        tallies.hit("RECORDS_REPEATED", m_subject,
+                    {at.timeMs,
+                     {m_lastCommit.number, at.number},
+                     fmt::format("{} offsets {} to {}", label(), fetch.offset, m_committed - 1),
+                     static_cast<double>(m_committed - fetch.offset)});
+    }
     const bool wasDeleted = fetch.logStart > std::max(m_committed, m_fetchedEnd);
     const std::int64_t from =
         wasDeleted && m_committed >= 0 && awaitsResume(at.timeMs) ? m_committed : std::max(m_committed, m_fetchedEnd);
@@ -114,6 +135,7 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
 }
 
 void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
+    sampleBacklog(at, fetch);
     if (fetch.next > fetch.offset) {
         m_uncommitted.extend(at, 0, 0);
         if (fetch.offset < m_last.next) {
@@ -179,6 +201,13 @@ void PartitionProgress::reportLag(FindingTallies& tallies) const {
     const std::int64_t written = m_lag.end - m_lagStart.end;
     if (m_lag.count < kMinLagSamples || m_lag.lengthMs() < kMinStalledMs ||
         written - consumed < std::max(kMinLagGrowth, written / 5)) {
+        if (m_backlog.end > 0 && m_backlog.count > 0) {
+            tallies.hit("LAG_GROWING", m_subject,
+                        {m_backlog.to.timeMs,
+                         {m_backlog.from.number, m_backlog.to.number},
+                         fmt::format("The lag of {} grew from {} to {} in the {} between two fetches", label(),
+                                     m_backlog.offset, m_backlog.end, secondsText(m_backlog.lengthMs()))});
+        }
         return;
     }
     const std::string growth = fmt::format("grew from {} to {} in {}", m_lagStart.end - m_lagStart.offset,

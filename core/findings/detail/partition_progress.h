@@ -33,7 +33,7 @@ public:
     void offsetFetched(SeenAt at, std::int64_t offset, FindingTallies& tallies);
     enum class Commit : std::uint8_t { Accepted, Rejected, Transactional, Reset };
     void committed(SeenAt at, std::int64_t offset, Commit kind);
-    // The first Fetch after an OffsetFetch, if it is no continuation; and one that is beyond its predecessor's end.
+    // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
     void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
     void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const;
     // Each Fetch, after the above.
@@ -67,6 +67,7 @@ private:
 
     std::string label() const;
     void sampleLag(SeenAt at, std::int64_t offset);
+    void sampleBacklog(SeenAt at, const PartitionFetch& fetch);
     void reportLag(FindingTallies& tallies) const;
     bool wasOwnedDuring(const TimelineSnapshot& timeline, const Period& period) const;
 
@@ -77,6 +78,7 @@ private:
     std::int64_t m_fetchedEnd = -1;
     PartitionFetch m_last;
     SeenAt m_lastFetch;
+    SeenAt m_lastRecords;  // of m_last; a fetch session has later fetches without news
     SeenAt m_lastCommit;
     SeenAt m_offsetFetch;     // until the next Fetch
     Condition m_uncommitted;  // records arrive, and the group has no offset
@@ -85,6 +87,7 @@ private:
     Condition m_unfetched;
     Period m_lagStart;  // the first and the latest commit since the lag last shrank
     Period m_lag;
+    Period m_backlog;  // two rare fetches: `offset` and `end` are the lag at each, `count` the late commits since
 };
 
 }  // namespace brokerscope
