@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/finding.h"
 #include "core/groups/group_rows.h"
 #include "core/groups/timeline_set.h"
 
@@ -95,6 +96,8 @@ Q_SIGNALS:
     // folded already. Never null.
     void timelinesCame(const brokerscope::SharedTimelineNews& news);
     void lagsCame(const brokerscope::SharedLags& lags);
+    // All findings so far in the clients' exchanges, where the feed has those.
+    void trafficAnalysed(const std::vector<brokerscope::Finding>& findings);
     void sourcesChanged(const std::vector<brokerscope::FeedSource>& sources);
     // Nothing can be heard at present; a sentence with cause and next step. Empty: it can again.
     void failed(const QString& sentence);

@@ -3,6 +3,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/group_lags.h"
 #include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/parts/store_findings.h"
 
 #include <QFileInfo>
 
@@ -59,6 +60,9 @@ void FileGroupsFeed::start() {
         auto kept = std::make_shared<KeptGroups>(m_context.registry(), m_context.limits());
         m_kept = kept;
         m_isReading = true;
+        auto* findings = new StoreFindings(m_context, this);
+        connect(findings, &StoreFindings::analysed, this, &GroupsFeed::trafficAnalysed);
+        connect(this, &GroupsFeed::finished, findings, [findings, kept] { findings->analyse(kept->exchanges()); });
         m_thread = std::thread([this, kept] { read(kept); });
     }
 }

@@ -30,7 +30,8 @@ void GroupFindingsList::setTimeline(const SharedTimeline& timeline) {
     const SharedTimeline before = std::exchange(m_timeline, timeline);
     if (timeline == nullptr || before == nullptr || timeline->group != before->group) {
         m_work.cancel();
-        showFindings({});
+        m_ofTimeline.clear();
+        showFindings();
     }
     if (timeline != nullptr && timeline != before && !m_work.isRunning()) {
         analyse();
@@ -41,14 +42,26 @@ void GroupFindingsList::analyse() {
     m_work.start(
         this, [timeline = m_timeline](const CancelToken&) { return groupFindings(*timeline); },
         [this, analysed = m_timeline](const std::vector<Finding>& findings) {
-            showFindings(findings);
+            m_ofTimeline = findings;
+            showFindings();
             if (analysed != m_timeline) {
                 analyse();
             }
         });
 }
 
-void GroupFindingsList::showFindings(const std::vector<Finding>& findings) {
+void GroupFindingsList::setTrafficFindings(const std::vector<Finding>& findings) {
+    m_ofTraffic = findings;
+    showFindings();
+}
+
+void GroupFindingsList::showFindings() {
+    std::vector<Finding> findings = m_ofTimeline;
+    std::ranges::copy_if(m_ofTraffic, std::back_inserter(findings), [this](const Finding& finding) {
+        return m_timeline != nullptr && finding.subject.group == m_timeline->group &&
+               std::ranges::count(m_ofTimeline, finding.code, &Finding::code) == 0;
+    });
+    std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
     if (findings == m_findings) {
         return;
     }

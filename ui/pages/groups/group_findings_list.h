@@ -17,6 +17,8 @@ public:
     explicit GroupFindingsList(QWidget* parent);
 
     void setTimeline(const SharedTimeline& timeline);  // null: none
+    // Of all groups, from their clients' exchanges. They add the codes that the timeline does not have.
+    void setTrafficFindings(const std::vector<Finding>& findings);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
@@ -28,11 +30,13 @@ protected:
 
 private:
     void analyse();
-    void showFindings(const std::vector<Finding>& findings);
+    void showFindings();
 
     SharedTimeline m_timeline;
     LatestWork m_work;
-    std::vector<Finding> m_findings;
+    std::vector<Finding> m_ofTimeline;
+    std::vector<Finding> m_ofTraffic;
+    std::vector<Finding> m_findings;  // shown
 };
 
 }  // namespace brokerscope

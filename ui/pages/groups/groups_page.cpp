@@ -234,6 +234,7 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     m_group.clear();
     showGroup();
     m_timelines->clear();
+    m_findings->setTrafficFindings({});
     m_lags->clear();
     model().setGroups({});
     m_hasList = false;
@@ -253,6 +254,8 @@ void GroupsPage::connectFeed() {
     connect(m_feed, &GroupsFeed::listed, this, &GroupsPage::takeListings);
     connect(m_feed, &GroupsFeed::timelinesCame, this,
             [this](const SharedTimelineNews& news) { m_timelines->take(*news); });
+    connect(m_feed, &GroupsFeed::trafficAnalysed, this,
+            [this](const std::vector<Finding>& findings) { m_findings->setTrafficFindings(findings); });
     connect(m_feed, &GroupsFeed::lagsCame, this, &GroupsPage::takeLags);
     // Of this page, all of them: a feed that another one took the place of may go on.
     connect(m_feed, &GroupsFeed::sourcesChanged, this, [this](const std::vector<FeedSource>& sources) {

@@ -3,6 +3,7 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/groups/group_lags.h"
+#include "ui/pages/parts/store_findings.h"
 
 #include <QDateTime>
 
@@ -36,6 +37,9 @@ LiveGroupsFeed::LiveGroupsFeed(Workbench& workbench, const ReadingContext& conte
     , m_rows(kDeletedGroupsListed) {
     m_lagTimer.setInterval(kLagMs);
     connect(&m_lagTimer, &QTimer::timeout, this, &LiveGroupsFeed::askLag);
+    auto* findings = new StoreFindings(m_context, this);
+    connect(findings, &StoreFindings::analysed, this, &GroupsFeed::trafficAnalysed);
+    connect(&m_lagTimer, &QTimer::timeout, findings, [this, findings] { findings->analyse(m_workbench.exchanges()); });
 }
 
 LiveGroupsFeed::~LiveGroupsFeed() {

@@ -1,6 +1,5 @@
 #include "ui/pages/traffic/findings_panel.h"
 
-#include "core/findings/finding_analysis.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -18,26 +17,18 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kAnalysedPerStep = 2000;
 constexpr int kFindingsTableHeight = 124;
 
 }  // namespace
 
-struct FindingsPanel::Progress {
-    explicit Progress(const ReadingContext& context) : analysis(context.registry(), {}, context.limits()) {}
-
-    FindingAnalysis analysis;            // the pool's
-    ExchangeId last = ExchangeId::None;  // that was handed to the pool
-    std::vector<Finding> findings;       // after the last finished step
-};
-
 FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
     : QFrame(parent)
-    , m_context(std::move(context))
+    , m_analysis(new StoreFindings(std::move(context), this))
     , m_model(new TextTable({tr("Finding"), tr("Subject"), tr("Details")}, 0, 0, this))
     , m_table(m_model->makeView(tr("Findings"), this))
     , m_advice(new QLabel(this))
     , m_evidence(new QLabel(this)) {
+    connect(m_analysis, &StoreFindings::analysed, this, &FindingsPanel::showFindings);
     setFrameShape(QFrame::StyledPanel);
     followFont(*m_table, [this] { m_table->setFixedHeight(scaledToFont(kFindingsTableHeight)); });
     new ListPlaceholder(*m_table, tr("No findings"));
@@ -59,42 +50,6 @@ FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
     layout->addWidget(m_table);
     layout->addLayout(details);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FindingsPanel::showSelected);
-}
-
-void FindingsPanel::analyse(const std::shared_ptr<const ExchangeStore>& store) {
-    const bool isOther = std::exchange(m_store, store).lock() != store;
-    if (isOther) {
-        std::erase_if(m_progress, [](const auto& entry) { return entry.first.expired(); });
-        showFindings({});
-    }
-    if (m_work.isRunning()) {
-        return;
-    }
-    std::shared_ptr<Progress>& progress = m_progress[store];
-    progress = progress != nullptr ? progress : std::make_shared<Progress>(m_context);
-    auto exchanges = store->since(progress->last, kAnalysedPerStep);
-    if (exchanges.empty()) {
-        showFindings(progress->findings);
-        return;
-    }
-    progress->last = exchanges.back()->id;
-    m_work.start(
-        this,
-        [progress, exchanges = std::move(exchanges)](const CancelToken&) {
-            for (const auto& exchange : exchanges) {
-                progress->analysis.add(*exchange, static_cast<std::uint64_t>(exchange->id));
-            }
-            return progress->analysis.findings();
-        },
-        [this, progress, analysed = m_store](const std::vector<Finding>& findings) {
-            progress->findings = findings;
-            if (const auto shown = m_store.lock()) {
-                if (shown == analysed.lock()) {
-                    showFindings(findings);
-                }
-                analyse(shown);
-            }
-        });
 }
 
 void FindingsPanel::showFindings(std::vector<Finding> findings) {

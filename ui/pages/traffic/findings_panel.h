@@ -1,13 +1,8 @@
 #pragma once
 
-#include "core/exchange/exchange_store.h"
-#include "core/findings/finding.h"
-#include "ui/models/base/pool_work.h"
-#include "ui/models/base/reading_context.h"
+#include "ui/pages/parts/store_findings.h"
 
 #include <QFrame>
-
-#include <map>
 
 class QLabel;
 class QTableView;
@@ -16,8 +11,7 @@ namespace brokerscope {
 
 class TextTable;
 
-// The findings of an exchange store, with the advice and the evidence of the selected one. The analysis runs on the
-// thread pool, and each store keeps its own. GUI thread.
+// The findings of an exchange store, with the advice and the evidence of the selected one. GUI thread.
 class FindingsPanel : public QFrame {
     Q_OBJECT
 
@@ -25,7 +19,7 @@ public:
     FindingsPanel(ReadingContext context, QWidget* parent);
 
     // Analyses the exchanges that are new since the last call for this store, and shows its findings.
-    void analyse(const std::shared_ptr<const ExchangeStore>& store);
+    void analyse(const std::shared_ptr<const ExchangeStore>& store) { m_analysis->analyse(store); }
     const std::vector<Finding>& findings() const { return m_findings; }
     QLabel& evidenceLinks() const { return *m_evidence; }
 
@@ -34,15 +28,10 @@ Q_SIGNALS:
     void evidenceChosen(quint64 exchangeId);
 
 private:
-    struct Progress;
-
     void showFindings(std::vector<Finding> findings);
     void showSelected();
 
-    ReadingContext m_context;
-    std::weak_ptr<const ExchangeStore> m_store;
-    std::map<std::weak_ptr<const ExchangeStore>, std::shared_ptr<Progress>, std::owner_less<>> m_progress;
-    LatestWork m_work;  // one step at a time
+    StoreFindings* m_analysis;
     std::vector<Finding> m_findings;
     TextTable* m_model;
     QTableView* m_table;

@@ -402,6 +402,15 @@ TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
     EXPECT_TRUE(list.isHidden());
 }
 
+TEST_F(GroupsPageTest, theFindingsOfAGroupsFetchesAreListedToo) {
+    FileGroupsFeed feed(testing::reading(), {QStringLiteral(BROKERSCOPE_SOURCE_DIR
+                                                            "/tests/proxy/scenarios/problem-stuck-offset.bsrec.zst")});
+    page.setFeed(&feed);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.findings().count() == 1; }, 60'000));
+    EXPECT_THAT(page.findings().item(0)->text().toStdString(), HasSubstr("at offset 7"));
+    page.setFeed(nullptr);
+}
+
 TEST_F(GroupsOfFiles, evidenceOpensAtTheMembersId) {
     FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
     page.setFeed(&feed);
