@@ -3,7 +3,7 @@
 # scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
 # scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify, scripts/bench.sh proxy,
 # scripts/bench.sh commits [--records N], scripts/bench.sh bulk, scripts/bench.sh startup, scripts/bench.sh logdir,
-# scripts/bench.sh groups [--baseline BSCOPE]
+# scripts/bench.sh groups [--baseline BSCOPE], scripts/bench.sh diagnosis [--seed N]
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
 #   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio. --secure: over SASL_SSL.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
@@ -20,13 +20,14 @@
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
+#   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
 # Generated segments and captures stay in build/bench.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,23s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,24s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -34,15 +35,16 @@ case $what in
   '') usage >&2; exit 2 ;;
 esac
 shift
-release=4.4.0 seconds=5 records= bytes= secure=() baseline=()
+release=4.4.0 seconds=5 seed=1 records= bytes= secure=() baseline=()
 while [ $# -gt 0 ]; do
   case $1 in
-    --release|--seconds|--records|--bytes|--baseline)
+    --release|--seconds|--records|--bytes|--baseline|--seed)
       [ $# -ge 2 ] || { echo "bench.sh: $1 needs a value." >&2; exit 2; } ;;&
     --secure) secure=(--secure); shift ;;
     --release) release=$2; shift 2 ;;
     --seconds) seconds=$2; shift 2 ;;
     --records) records=$2; shift 2 ;;
+    --seed) seed=$(($2)); shift 2 ;;
     --bytes) bytes=$2; shift 2 ;;
     --baseline) baseline=("$2"); shift 2 ;;
     *) echo "bench.sh: Unknown option $1." >&2; usage >&2; exit 2 ;;
@@ -62,6 +64,13 @@ bench_codec() {
   echo "Brokerscope ..." >&2
   ours=$(build/release/tests/bench/codec_bench "tests/conformance/vectors/$release.jsonl.zst" "$release" "$seconds")
   printf '%s\n%s\n' "$theirs" "$ours" | python3 scripts/bench_ratio.py
+}
+
+bench_diagnosis() {
+  scripts/install.sh build kafka test >&2
+  cmake --preset release >/dev/null
+  cmake --build build/release --target bscope >&2
+  tests/bench/diagnosis/run.sh build/release/app/cli/bscope "$seed"
 }
 
 # Seconds that a command takes, its output thrown away.
@@ -251,6 +260,9 @@ compare_on_capture() {
   echo "$megabytes MB, exchanges: $found; messages with a topic by tshark: $wanted"
   side_by_side "all fields to text" "$megabytes" tshark_all bscope_all "tshark -V" "bscope --verbose"
   side_by_side "six columns" "$megabytes" tshark_columns bscope_columns "tshark -T fields" "bscope --fields"
+  # shellcheck disable=SC2034  # used by name
+  local bscope_findings=(build/release/app/cli/bscope findings "$file")
+  side_by_side "findings" "$megabytes" bscope_all bscope_findings "bscope --verbose" "bscope findings"
 }
 
 bench_ui() {
@@ -433,7 +445,7 @@ bench_proxy() {
 }
 
 case $what in
-  commits|bulk|startup|logdir|groups) "bench_$what" ;;
+  commits|bulk|startup|logdir|groups|diagnosis) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;
