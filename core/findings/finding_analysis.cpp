@@ -17,7 +17,7 @@ bool isAlteration(const Diagnostic& note) {
     return note.severity > Severity::Note && messageCode(note.id) == "PROXY_ALTERED";
 }
 
-// An effect whose cause was found in the same group gets no advice of its own.
+// An effect whose cause was found in the same group comes last, without advice of its own.
 void adviseByCause(std::vector<Finding>& findings) {
     std::map<std::pair<std::string, std::string_view>, std::string> causes;  // by group and effect
     for (const Finding& finding : findings) {
@@ -33,6 +33,9 @@ void adviseByCause(std::vector<Finding>& findings) {
             finding.advice = "Probably an effect of this group's " + cause->second + ": fix that first.";
         }
     }
+    std::ranges::stable_partition(findings, [&](const Finding& finding) {
+        return !causes.contains({finding.subject.group.value_or(""), finding.code});
+    });
 }
 
 // Bytes that a capture lacks are not the client's fault.
@@ -97,6 +100,10 @@ void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     m_producers.observe(seen);
     m_consumers->offsets.observe(seen);
     m_consumers->libraries.observe(seen);
+}
+
+bool FindingAnalysis::hasGroup(const std::string& group) const {
+    return m_consumers->groups.timelines().timelines().contains(group);
 }
 
 std::vector<Finding> FindingAnalysis::findings() const {

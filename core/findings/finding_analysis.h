@@ -23,6 +23,8 @@ public:
     void add(std::span<const GroupEvent> events);
     // So far; errors first. Later evidence may withdraw a finding.
     std::vector<Finding> findings() const;
+    // Whether the latest findings() covered that group.
+    bool hasGroup(const std::string& group) const;
 
 private:
     const SchemaRegistry& m_registry;

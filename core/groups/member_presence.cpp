@@ -244,7 +244,7 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     m_state.group.isRecounted = true;
     if (why.reason != GroupReason::StaticReplaced) {
         noteLook(event);
-        const std::int64_t aliveMs = why.reason == GroupReason::SessionTimeout ? cell.aliveMs : -1;
+        const std::int64_t aliveMs = why.reason == GroupReason::SessionTimeout || why.isTimeout ? cell.aliveMs : -1;
         m_triggers.hint({why.reason, index, event.timeMs, certainty, event.evidence, why.words, false, aliveMs});
     }
     m_tracker.memberGone(index);

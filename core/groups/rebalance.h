@@ -62,7 +62,7 @@ struct RebalanceTrigger {
     Certainty certainty = Certainty::Observed;
     EventEvidence evidence;
     std::string words;              // "c-3 joined from /10.0.0.9 (ConsumerGroupHeartbeat with member epoch 0)"
-    std::int64_t lastAliveMs = -1;  // of a member whose session timed out: its last heartbeat or commit; -1: unknown
+    std::int64_t lastAliveMs = -1;  // of a member that timed out: its last heartbeat or commit; -1: unknown
 };
 
 // From the first sign that the assignment is to change until every member has its part, or until the next one begins.

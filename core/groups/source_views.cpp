@@ -433,7 +433,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
             event.timeMs - heardMs <= kStillHeardMs) {
             return;
         }
-        noteCommit(m_state, m_state.member(member), event.timeMs);
+        noteCommit(m_state, m_state.member(member), commit, event.timeMs);
     }
     LaneMark mark;
     mark.kind = commit.errorCode > 0 ? LaneMark::Kind::StaleCommit : LaneMark::Kind::Committed;

@@ -18,6 +18,7 @@ PROBLEMS = {
     "duplicate-instance-848": ("DUPLICATE_INSTANCE_ID", "UNRELEASED_INSTANCE_ID"),
     "fenced-commit": ("DUPLICATE_INSTANCE_ID COMMIT_REJECTED RECORDS_REPEATED", "pod-0 got its commit rejected"),
     "growing-lag": ("LAG_GROWING", "from 62 to 270"),
+    "hanging-aiokafka": ("CONSUMER_STUCK", "committed at offset 134"),
     "invalid-record": ("REQUEST_FAILING", r"INVALID_RECORD \(20 in all"),
     "kafkajs-client-per-record": ("CLIENT_PER_RECORD", "30 of 30"),
     "kafkajs-retry": ("RETRY_WITHOUT_IDEMPOTENCE", "written: 2"),
@@ -37,6 +38,7 @@ PROBLEMS = {
     "silent-reset": ("RECORDS_SKIPPED", "^207 offsets.*committed 16, log start 180, resumed at 223"),
     "slow-handler": ("SESSION_TIMEOUT", "Slow processing.*kafkajs: sessionTimeout"),
     "slow-java": ("LAG_GROWING", "from 14 to 96"),
+    "stalled-aiokafka": ("POLL_TIMEOUT", "^stall did not poll"),
     "stuck-offset": ("CONSUMER_STUCK", "11 times at offset 7"),
     "sync-refused": ("REQUEST_FAILING REBALANCE_STORM", "SyncGroup failed with UNKNOWN_SERVER_ERROR.*max.message.bytes"),
 }
@@ -87,6 +89,7 @@ class Findings(unittest.TestCase):
             "--expect OFFSETS_LOST": 1,
             "--expect OFFSETS_LOST --ignore RECORDS_REPEATED": 0,
             "--ignore OFFSETS_LOST,RECORDS_REPEATED --expect THROTTLED": 1,
+            "--group misspelled": 1,
             "--ignore OFFSET_LOST": 2,
         }.items():
             self.assertEqual(bscope("findings", path_of("problem-offsets-lost"), *options.split()).returncode, status, options)

@@ -188,7 +188,7 @@ std::span<const LaneSpan> TimelineLanes::silences(MemberIndex member) {
         m_silences.emplace();
         for (const Rebalance& rebalance : m_timeline->rebalances) {
             for (const RebalanceTrigger& trigger : rebalance.triggers) {
-                if (trigger.reason == GroupReason::SessionTimeout && trigger.lastAliveMs >= 0) {
+                if (trigger.lastAliveMs >= 0) {
                     (*m_silences)[trigger.member].push_back(
                         {trigger.lastAliveMs, trigger.timeMs, 0, trigger.certainty});
                 }

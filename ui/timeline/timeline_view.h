@@ -50,7 +50,7 @@ public:
     void selectRebalance(std::uint32_t number);
     void goToRebalance(int step);  // 1: the next one, -1: the one before
     void selectRow(LaneRow row);
-    void selectMoment(std::int64_t timeMs, MemberIndex member);  // and the rebalance at that time; member may be None
+    void selectMoment(std::int64_t timeMs, MemberIndex member);  // and the latest rebalance by then; member may be None
     // Where the time area begins and ends in the widget.
     int timeLeft() const;
     int timeRight() const;

@@ -11,7 +11,11 @@ void FindingExpectations::addOptions(CLI::App& command, CLI::Option* required) {
          {command.add_option("--ignore", ignored, "Findings that do not affect the exit status"),
           command.add_option("--expect", expected, "Findings that must be present for status 0")}) {
         option->type_name("CODE,...")->delimiter(',')->allow_extra_args(false)->check([](const std::string& code) {
-            return findingCatalog().contains(code) ? "" : "unknown finding code \"" + code + '"';
+            std::string error = "unknown code \"" + code + "\". The codes are";
+            for (const auto& [known, kind] : findingCatalog()) {
+                error += ' ' + known;
+            }
+            return findingCatalog().contains(code) ? "" : error;
         });
         if (required != nullptr) {
             option->needs(required);

@@ -64,7 +64,7 @@ public:
             return status;
         }
         for (const std::string& group : m_options.groups) {
-            if (!m_exchanges && !m_groups.contains(group)) {
+            if (!m_groups.contains(group)) {
                 status = m_context.fail(kDataError, "group " + escapedName(group) + ": no data found");
             }
         }
@@ -121,6 +121,8 @@ private:
             return true;
         });
         m_findings = analysis.findings();
+        std::ranges::copy_if(m_options.groups, std::inserter(m_groups, m_groups.end()),
+                             [&](const std::string& group) { return analysis.hasGroup(group); });
         if (const auto failed = (*files)->failure()) {
             return m_context.fail(*failed);
         }
@@ -188,7 +190,7 @@ private:
     const FindingsOptions& m_options;
     std::vector<Finding> m_findings;
     std::optional<std::uint64_t> m_exchanges;  // of captures
-    std::set<std::string> m_groups;            // of segments or the cluster
+    std::set<std::string> m_groups;            // that were found
 };
 
 }  // namespace

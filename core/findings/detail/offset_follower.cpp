@@ -155,10 +155,19 @@ void OffsetFollower::observeCommit(const ObservedExchange& seen) {
         return;
     }
     const std::string group = textField(seen.request, "groupId").value_or("");
+    const SeenAt at{seen.doneMs, seen.number};
+    bool isRepeated = kind == Commit::Accepted;
     forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
-        usedBy(seen, group, topic, partition)
-            .progress.committed({seen.doneMs, seen.number}, offsetField(partition, "committedOffset"), kind);
+        PartitionProgress& progress = usedBy(seen, group, topic, partition).progress;
+        const std::int64_t offset = offsetField(partition, "committedOffset");
+        isRepeated = isRepeated && progress.isCommittedAt(offset);
+        progress.committed(at, offset, kind);
     });
+    if (isRepeated) {
+        forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
+            followed(seen, group, {topic, partitionField(partition)}).progress.commitRepeated(at);
+        });
+    }
 }
 
 void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& reader) {

@@ -47,6 +47,9 @@ void PartitionProgress::offsetFetched(SeenAt at, std::int64_t offset, FindingTal
 }
 
 void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
+    if (m_hanging.current.to.number != m_lastCommit.number) {
+        m_hanging.current = {};
+    }
     m_uncommitted = {};
     if (offset > m_lag.offset) {
         m_unfetched.current = {};
@@ -62,6 +65,12 @@ void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
     if (kind != Commit::Rejected) {
         sampleLag(at, offset);
         m_backlog.count += offset < m_last.next && at.timeMs - m_backlog.to.timeMs >= kMinStuckMs ? 1 : 0;
+    }
+}
+
+void PartitionProgress::commitRepeated(SeenAt at) {
+    if (m_committed < m_last.next) {
+        m_hanging.extend(at, m_committed, m_last.next);
     }
 }
 
@@ -156,6 +165,7 @@ void PartitionProgress::passedOver(SeenAt at, bool isInSession) {
         return;
     }
     m_lastFetch = at;
+    m_hanging.current = {};
     m_unfetched.current = {};
     if (m_last.stableOffset >= 0 && m_last.next >= m_last.stableOffset && m_last.stableOffset < m_last.highWatermark) {
         m_blocked.extend(at, m_last.stableOffset, m_last.highWatermark);
@@ -181,6 +191,11 @@ void PartitionProgress::report(const TimelineSnapshot* timeline, FindingTallies&
         hit("CONSUMER_STUCK", one,
             fmt::format("{} was fetched {} times at offset {} in {}", label(), one.count, one.offset,
                         secondsText(one.lengthMs())));
+    } else if (const Period& hanging = m_hanging.longest;
+               hanging.lengthMs() >= kMinStalledMs && m_unfetched.longest.lengthMs() < kMinStalledMs) {
+        hit("CONSUMER_STUCK/hanging", hanging,
+            fmt::format("{} stayed committed at offset {} for {}", label(), hanging.offset,
+                        secondsText(hanging.lengthMs())));
     } else {
         reportLag(tallies);
     }
@@ -189,8 +204,10 @@ void PartitionProgress::report(const TimelineSnapshot* timeline, FindingTallies&
             fmt::format("{} at offset {} for {}, while the high watermark reached {}", label(), one.offset,
                         secondsText(one.lengthMs()), one.end));
     }
-    if (const Period& one = m_unfetched.longest;
-        one.lengthMs() >= kMinStalledMs && timeline != nullptr && wasOwnedDuring(*timeline, one)) {
+    // A consumer that fetches rarely is busy with what it has.
+    if (const Period& one = m_unfetched.longest; one.lengthMs() >= kMinStalledMs && one.count >= kMinRefetches &&
+                                                 one.lengthMs() / static_cast<std::int64_t>(one.count) < kMinStuckMs &&
+                                                 timeline != nullptr && wasOwnedDuring(*timeline, one)) {
         hit("PARTITION_NOT_FETCHED", one,
             fmt::format("{} was assigned but not fetched for {}", label(), secondsText(one.lengthMs())));
     }

@@ -33,6 +33,9 @@ public:
     void offsetFetched(SeenAt at, std::int64_t offset, FindingTallies& tallies);
     enum class Commit : std::uint8_t { Accepted, Rejected, Transactional, Reset };
     void committed(SeenAt at, std::int64_t offset, Commit kind);
+    bool isCommittedAt(std::int64_t offset) const { return offset == m_committed; }
+    // After committed(), if the request changed no partition's offset.
+    void commitRepeated(SeenAt at);
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
     void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
     void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const;
@@ -84,6 +87,7 @@ private:
     Condition m_uncommitted;  // records arrive, and the group has no offset
     Condition m_refetched;
     Condition m_blocked;
+    Condition m_hanging;  // fetched records wait, and nothing is fetched or committed anew
     Condition m_unfetched;
     Period m_lagStart;  // the first and the latest commit since the lag last shrank
     Period m_lag;

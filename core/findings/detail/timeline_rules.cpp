@@ -3,6 +3,7 @@
 #include "core/findings/detail/finding_text.h"
 #include "core/findings/detail/member_lifetimes.h"
 #include "core/groups/group_moment.h"
+#include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
@@ -113,14 +114,17 @@ private:
         if (departure.partitions == 0 || m_timeline.type == GroupType::Share || m_timeline.protocolType == "connect") {
             return fmt::format(" after {} of silence", secondsText(unreadMs));
         }
+        bool isTakenOver = true;
         const RebalanceList& all = m_timeline.rebalances;
         if (const std::size_t at = firstEndingAfter(all, departure.timeMs - 1); at < all.size()) {
             for (const MovedPartition& moved : all[at].moved) {
+                isTakenOver = isTakenOver && (moved.from != departure.member || moved.to != MemberIndex::None);
                 unreadMs = moved.from == departure.member ? std::max(unreadMs, moved.unreadMs) : unreadMs;
             }
         }
-        return fmt::format(", leaving {} {} unread for about {}", departure.partitions,
-                           departure.partitions == 1 ? "partition" : "partitions", secondsText(unreadMs));
+        return fmt::format(", leaving {} {} unread for {} {}", departure.partitions,
+                           departure.partitions == 1 ? "partition" : "partitions", isTakenOver ? "about" : "at least",
+                           secondsText(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {
@@ -131,14 +135,15 @@ private:
             what = "did not poll in time";
         } else if (departure.silentSinceMs < 0) {
             return;
-        } else if (departure.reason == GroupReason::Unknown) {
-            code = "SESSION_TIMEOUT/sessionOrPoll";
         } else if (m_survivors.contains(departure.member)) {
             code = "SESSION_TIMEOUT/stillRunning";
         } else if (m_isStreams) {
             code = "SESSION_TIMEOUT/streams";
         } else if (!lane(departure.member).instanceId.empty()) {
             code = "SESSION_TIMEOUT/static";
+        } else if (departure.reason == GroupReason::Unknown) {
+            code = "SESSION_TIMEOUT/sessionOrPoll";
+            what = "timed out or stopped polling";
         } else if (m_timeline.type != GroupType::Classic) {
             code = "SESSION_TIMEOUT/brokerSession";
         }
@@ -252,8 +257,10 @@ private:
                 members, [&](const MemberAt& one) { return *state(one).topics != *state(members[0]).topics; });
             if (other != members.end() && !difference) {
                 difference = occurrence(timeMs, other->member, {state(*other).evidence},
-                                        fmt::format("{} subscribes to {}, but {} to {}", name(other->member),
-                                                    fmt::join(*state(*other).topics, ","), name(members[0].member),
+                                        fmt::format("{} subscribes to {}, but {} to {}",
+                                                    shortMemberName(m_timeline.lanes, other->member),
+                                                    fmt::join(*state(*other).topics, ","),
+                                                    shortMemberName(m_timeline.lanes, members[0].member),
                                                     fmt::join(*state(members[0]).topics, ",")));
                 size = members.size();
             } else if (other == members.end() && members.size() >= size) {

@@ -76,8 +76,11 @@ public:
         const std::string poll = fmt::format("max.poll.interval.ms {}", m_pollMs);
         const bool isPoll = mayBePoll && fitsPollTimeout();
         if (fitsSessionTimeout()) {
-            return isPoll ? timeout(GroupReason::Unknown, "which fits both its session timeout and " + poll)
-                          : timeout(GroupReason::SessionTimeout, sessionText());
+            return isPoll
+                       ? timeout(GroupReason::Unknown,
+                                 fmt::format("which fits both its session timeout and its rebalance timeout of {} ms",
+                                             m_pollMs))
+                       : timeout(GroupReason::SessionTimeout, sessionText());
         }
         return isPoll ? timeout(GroupReason::PollTimeout, poll) : TriggerFinder::Guess();
     }
@@ -167,8 +170,19 @@ bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::i
            (hasCommitPause(state, member, timeMs) || timeMs - member.activity.stallEndMs <= kJitterMs);
 }
 
-void noteCommit(const TimelineState& state, MemberCell& member, std::int64_t timeMs) {
+void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs) {
     MemberActivity& activity = member.activity;
+    // Some classic clients repeat their commit from a background task while the application hangs.
+    if (commit.offsets && state.isClassic() && member.heardMs >= 0) {
+        std::uint64_t sum = 1;
+        for (const OffsetsCommitted::Position& position : *commit.offsets) {
+            sum +=
+                static_cast<std::uint64_t>(position.offset) + (static_cast<std::uint64_t>(position.partition) << 32U);
+        }
+        if (std::exchange(activity.offsetSum, sum) == sum) {
+            return;
+        }
+    }
     activity.stallEndMs = hasCommitPause(state, member, timeMs) ? timeMs : activity.stallEndMs;
     activity.commitGapMs = timeMs - std::max(activity.commitMs, member.arrivedMs);
     activity.commitMs = timeMs;

@@ -106,7 +106,7 @@ void recordBackwardCommits(TimelineState& state, const GroupEvent& event, const 
     const auto& [position, before] = commit.backward.front();
     std::string details =
         fmt::format("{}-{} from {} to {}", position.topic, position.partition, before, position.offset);
-    details += commit.backward.size() > 1 ? fmt::format(" and {} more", commit.backward.size() - 1) : "";
+    details += commit.backward.size() > 1 ? fmt::format(", one of {} partitions", commit.backward.size()) : "";
     const bool isReset = commit.memberId.empty() && state.present.empty() &&
                          (event.evidence.source == EventSource::Exchange || state.group.now.state == "Empty");
     state.mark({0, LaneMark::Kind::BackwardCommit, member, 0, -1, details, event.evidence});

@@ -93,7 +93,7 @@ private:
         for (const RebalanceTrigger& trigger : m_rebalance.triggers) {
             const QString words = QString::fromStdString(trigger.words);
             QString text = triggerText(m_lanes, trigger);
-            if (trigger.reason == GroupReason::SessionTimeout && trigger.lastAliveMs >= 0) {
+            if (trigger.lastAliveMs >= 0) {
                 text += tr(" after %1 of silence").arg(spanText(trigger.timeMs - trigger.lastAliveMs));
             } else if (trigger.certainty == Certainty::Observed && words.contains(u": ")) {
                 text += words.mid(words.indexOf(u": "));  // the client's own reason, the topics that changed

@@ -84,19 +84,32 @@ void GroupFindingsList::showFindings() {
         }
     }
     setVisible(count() > 0);
+    fitRows();
+}
+
+// The style gives every row the height of one line. The width leaves room for the icon and a scroll bar.
+void GroupFindingsList::fitRows() {
+    const int line = fontMetrics().height();
+    const QRect room(0, 0, std::max(line, width() - 4 * line), 0);
+    for (int at = 0; at < count(); ++at) {
+        item(at)->setSizeHint(
+            {0, fontMetrics().boundingRect(room, Qt::TextWordWrap, item(at)->text()).height() + line / 2});
+    }
     updateGeometry();
 }
 
 QSize GroupFindingsList::sizeHint() const {
     constexpr int kMaxRows = 3;
-    const int rows = std::min(count(), kMaxRows);
-    const int height = rows == 0 ? 0 : rectForIndex(model()->index(rows - 1, 0)).bottom() + 1;
+    int height = 0;
+    for (int at = 0; at < std::min(count(), kMaxRows); ++at) {
+        height += item(at)->sizeHint().height();
+    }
     return {QListWidget::sizeHint().width(), height + 2 * frameWidth()};
 }
 
 void GroupFindingsList::resizeEvent(QResizeEvent* event) {
     QListWidget::resizeEvent(event);
-    updateGeometry();
+    fitRows();
 }
 
 }  // namespace brokerscope

@@ -30,6 +30,7 @@ protected:
 
 private:
     void analyse();
+    void fitRows();
     void showFindings();
 
     SharedTimeline m_timeline;

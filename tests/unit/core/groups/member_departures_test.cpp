@@ -173,7 +173,7 @@ TEST(MemberDepartures, TheSilenceIsComparedWithBothTimeouts) {
     EXPECT_EQ(departure(20'000, 30'000).reason, GroupReason::Unknown);
     EXPECT_EQ(departure(60'000, 30'000).reason, GroupReason::Unknown);
     EXPECT_EQ(departure(10'000, 10'000).words,
-              "no activity for 10000 ms, which fits both its session timeout and max.poll.interval.ms 10000");
+              "no activity for 10000 ms, which fits both its session timeout and its rebalance timeout of 10000 ms");
 }
 
 TEST(MemberDepartures, ALeaveBeforeASlowRejoinIsNoTimeout) {
