@@ -250,7 +250,7 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
         }
         const bool ends = at + 1 == intervals.size() || !isFollowedBy(span, intervals[at + 1].span);
         if (ends && span.toMs <= timeline.lastMs && scale.shows(span.toMs)) {
-            const GroupReason reason = departureReason(timeline.rebalances, MemberIndex{row.index}, span.toMs);
+            const GroupReason reason = departureReason(timeline.incidents, MemberIndex{row.index}, span.toMs);
             const bool isFailure = reason == GroupReason::SessionTimeout || reason == GroupReason::PollTimeout ||
                                    reason == GroupReason::Fenced;
             const int room = at + 1 == intervals.size()

@@ -10,10 +10,6 @@
 namespace brokerscope {
 namespace {
 
-// A departure is what begins the rebalance, or comes into one that goes on: triggers carry its moment, and sources
-// may say it a little later than the lane has it.
-constexpr std::int64_t kNearDeparture = 2000;
-
 bool isErrorMark(const LaneMark& mark) {
     return mark.kind == LaneMark::Kind::Refused || mark.kind == LaneMark::Kind::StaleCommit ||
            mark.kind == LaneMark::Kind::BackwardCommit;
@@ -222,14 +218,10 @@ int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number) {
     return found != rebalances.end() && found->number == number ? static_cast<int>(found - rebalances.begin()) : -1;
 }
 
-GroupReason departureReason(const RebalanceList& rebalances, MemberIndex member, std::int64_t endMs) {
-    auto one = std::ranges::lower_bound(rebalances, endMs - kNearDeparture, {},
-                                        [](const Rebalance& rebalance) { return rebalance.span.toMs; });
-    for (; one != rebalances.end() && one->span.fromMs <= endMs + kNearDeparture; ++one) {
-        for (const RebalanceTrigger& trigger : one->triggers) {
-            if (trigger.member == member && trigger.reason != GroupReason::Joined) {
-                return trigger.reason;
-            }
+GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs) {
+    for (const GroupIncident& incident : std::ranges::equal_range(incidents, endMs, {}, &GroupIncident::timeMs)) {
+        if (incident.kind == GroupIncident::Kind::Departure && incident.member == member) {
+            return incident.reason;
         }
     }
     return GroupReason::Unknown;

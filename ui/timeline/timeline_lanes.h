@@ -79,8 +79,8 @@ int rebalanceBefore(const RebalanceList& rebalances, std::int64_t ms);
 // The position of the rebalance with a number; -1: it is not kept (any more).
 int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number);
 
-// Why a member's presence ended at that moment, as the rebalance that it caused says. Unknown where none does.
-GroupReason departureReason(const RebalanceList& rebalances, MemberIndex member, std::int64_t endMs);
+// Why a member's presence ended at that moment; Unknown if it did not.
+GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs);
 
 // The number of the colour that a member wears, on all rows: by lane; a static member that came back keeps its own.
 int memberTint(const SharedList<MemberLane>& members, MemberIndex member);

@@ -203,9 +203,8 @@ void TimelineView::selectMoment(std::int64_t timeMs, MemberIndex member) {
         return;
     }
     const RebalanceList& rebalances = m_lanes.timeline()->rebalances;
-    const auto next =
-        std::ranges::partition_point(rebalances, [timeMs](const Rebalance& one) { return one.span.fromMs <= timeMs; });
-    const std::uint32_t number = next == rebalances.begin() ? 0 : std::prev(next)->number;
+    const int at = rebalanceBefore(rebalances, timeMs);
+    const std::uint32_t number = at < 0 ? 0 : rebalances[static_cast<std::size_t>(at)].number;
     if (!m_scale.shows(timeMs)) {
         const std::int64_t half = (m_scale.toMs() - m_scale.fromMs()) / 2;
         m_scale.show(timeMs - half, timeMs + half);

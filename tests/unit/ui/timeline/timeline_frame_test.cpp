@@ -162,10 +162,10 @@ TEST(TimelineLanes, whyAMemberWentIsWhatTheRebalanceSays) {
     const GroupTimeline timeline = timelineOf(classicOnTheWire());
     const MemberLane& lane = timeline.lanes().members[1];
     ASSERT_EQ(lane.memberId, "B");
-    EXPECT_EQ(departureReason(timeline.rebalances(), MemberIndex{1}, lane.intervals.back().span.toMs),
+    EXPECT_EQ(departureReason(timeline.snapshot()->incidents, MemberIndex{1}, lane.intervals.back().span.toMs),
               GroupReason::Left);
-    EXPECT_EQ(departureReason(timeline.rebalances(), MemberIndex{1}, kZero + 15'000), GroupReason::Unknown);
-    EXPECT_EQ(departureReason(timeline.rebalances(), MemberIndex{0}, lane.intervals.back().span.toMs),
+    EXPECT_EQ(departureReason(timeline.snapshot()->incidents, MemberIndex{1}, kZero + 15'000), GroupReason::Unknown);
+    EXPECT_EQ(departureReason(timeline.snapshot()->incidents, MemberIndex{0}, lane.intervals.back().span.toMs),
               GroupReason::Unknown);
 }
 
