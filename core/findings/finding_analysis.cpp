@@ -95,6 +95,8 @@ void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     }
     if (exchange.response != nullptr && !failureOf(exchange)) {
         seen.response = bodyOf(responseTree(m_registry, exchange, m_choice, m_limits));
+    } else if (const auto member = textField(seen.request, "memberId")) {
+        m_tallies.markUnanswered(*member, number);
     }
     m_requests.observe(seen);
     m_producers.observe(seen);

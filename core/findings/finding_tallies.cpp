@@ -76,6 +76,13 @@ void FindingTallies::markAltered(std::uint64_t number) {
     }
 }
 
+void FindingTallies::markUnanswered(const std::string& memberId, std::uint64_t number) {
+    if (m_unanswered.size() >= kMaxTallies) {
+        m_unanswered.erase(m_unanswered.begin());
+    }
+    m_unanswered.emplace(memberId, number);
+}
+
 void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
     const FindingKind& kind = findingKinds().find(code)->second;
     Tally* tally = tallyOf(code, subject, occurrence.cause);
@@ -87,8 +94,15 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         return;
     }
     ++tally->count;
+    std::vector<std::uint64_t> evidence = occurrence.evidence;
+    if (evidence.size() > 1 && !occurrence.memberId.empty()) {
+        const auto lost = m_unanswered.upper_bound({occurrence.memberId, evidence.front()});
+        if (lost != m_unanswered.end() && *lost < std::pair(occurrence.memberId, evidence.back())) {
+            evidence.push_back(lost->second);
+        }
+    }
     const auto isAltered = [this](std::uint64_t number) { return m_altered.contains(number); };
-    tally->altered += std::ranges::any_of(occurrence.evidence, isAltered) ? 1 : 0;
+    tally->altered += std::ranges::any_of(evidence, isAltered) ? 1 : 0;
     tally->sum += occurrence.value;
     tally->firstMs = std::min(tally->firstMs, occurrence.timeMs);
     tally->lastMs = std::max(tally->lastMs, occurrence.timeMs);
@@ -99,7 +113,7 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     } else if (!tally->details.ends_with(" and more")) {
         tally->details += " and more";
     }
-    addEvidence(tally->evidence, occurrence.evidence);
+    addEvidence(tally->evidence, evidence);
     addEvidence(tally->records, occurrence.records);
     if (tally->isReached) {
         return;

@@ -41,6 +41,8 @@ public:
     void replaceRecounted(const FindingTallies& other);
     // The proxy altered this exchange: findings that cite it say so.
     void markAltered(std::uint64_t number);
+    // A member's request got no response: it joins the evidence of that member's occurrence around it.
+    void markUnanswered(const std::string& memberId, std::uint64_t number);
     // Errors first, then by their first evidence, so that a cause precedes its effects.
     std::vector<Finding> findings() const;
 
@@ -67,6 +69,7 @@ private:
     std::map<Key, Tally> m_tallies;
     std::set<Key> m_unreached;
     std::set<std::uint64_t> m_altered;  // the latest kMaxTallies
+    std::set<std::pair<std::string, std::uint64_t>> m_unanswered;
 };
 
 // The entry of a map that peers can grow; a new one first evicts another once there are `max`.

@@ -60,6 +60,7 @@ class Findings(unittest.TestCase):
     def test_an_injected_error_is_marked(self):
         message = lambda code: findings(RECORDINGS / f"{code.lower()}.bad.bsrec.xz")[1][code]["message"]  # noqa: E731
         self.assertIn("Injected by the proxy", message("STALE_LEADER"))
+        self.assertIn("Injected by the proxy", message("SESSION_TIMEOUT"))
         self.assertNotIn("proxy", message("RECORD_TOO_LARGE"))
 
     def test_numbered_producers_count_as_one_subject(self):

@@ -31,7 +31,7 @@ std::string errorProperty(const std::string& api, const std::string& error, cons
 std::string assignorList(const NodeRef& join) {
     std::string names;
     for (const NodeRef& protocol : elementsField(join, "protocols")) {
-        names += (names.empty() ? "" : ",") + textField(protocol, "name").value_or("");
+        names.append(names.empty() ? "" : ",").append(textField(protocol, "name").value_or(""));
     }
     return names;
 }
