@@ -1,6 +1,7 @@
 #include "core/groups/detail/incident_recording.h"
 
 #include "core/schema/error_codes.h"
+#include "core/topology/coordinator_errors.h"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/cluster/fetch_options.h"
 #include "core/cluster/group_poll_options.h"
 #include "core/groups/group_sources.h"
 #include "core/workbench/fetch_stream.h"
