@@ -37,6 +37,8 @@ struct Finding {
     std::int64_t timeMs = 0;
     std::string memberId = {};  // empty: it is about no member
 
+    std::vector<LogLine> lines = {};  // evidence in text logs
+
     bool operator==(const Finding&) const = default;
 };
 

@@ -115,6 +115,7 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     }
     addEvidence(tally->evidence, evidence);
     addEvidence(tally->records, occurrence.records);
+    addEvidence(tally->lines, occurrence.lines);
     if (tally->isReached) {
         return;
     }
@@ -155,7 +156,7 @@ std::vector<Finding> FindingTallies::findings() const {
                             latest.advice.empty() ? kind.advice : latest.advice, tally.evidence, tally.records,
                             kind.isInferred || latest.isInferred ? Certainty::Inferred : Certainty::Observed,
                             slash == std::string::npos ? cause : std::string(name.substr(slash + 1)), latest.timeMs,
-                            latest.memberId});
+                            latest.memberId, tally.lines});
         std::ranges::sort(findings.back().evidence);
     }
     std::ranges::stable_sort(findings, {}, [](const Finding& finding) {

@@ -32,7 +32,8 @@ void SourceViews::takeSaid(const GroupEvent& event, const SourceBlind& blind) {
 bool SourceViews::isOnlyEye(std::size_t source) const {
     const GroupCell& group = m_state.group;
     for (std::size_t other = 0; other < group.lastSaid.size(); ++other) {
-        const bool isLooking = group.lastSaid[other] >= 0 && group.blindSince[other] < 0;
+        const bool isLooking =
+            !isTextLog(static_cast<EventSource>(other)) && group.lastSaid[other] >= 0 && group.blindSince[other] < 0;
         if (other != source && isLooking && other != static_cast<std::size_t>(EventSource::Metadata)) {
             return false;
         }

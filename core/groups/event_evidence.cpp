@@ -21,8 +21,8 @@ std::uint64_t exchangeNumber(ExchangeId id) {
 }
 
 std::string_view eventSourceName(EventSource source) {
-    static constexpr std::array<std::string_view, 5> kNames = {"offsets", "exchange", "describe", "metadata",
-                                                               "timeline"};
+    static constexpr std::array<std::string_view, kEventSourceCount> kNames = {
+        "offsets", "exchange", "describe", "metadata", "timeline", "brokerLog", "clientLog"};
     return kNames.at(static_cast<std::size_t>(source));
 }
 

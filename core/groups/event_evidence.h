@@ -5,19 +5,39 @@
 
 #include <compare>
 #include <cstdint>
+#include <memory>
+#include <string>
 #include <string_view>
 
 namespace brokerscope {
 
 // Where something about a group was learnt.
 enum class EventSource : std::uint8_t {
-    Offsets,   // records of __consumer_offsets
-    Exchange,  // a member's own requests and their answers, seen on the wire
-    Describe,  // answers to list and describe requests
-    Metadata,  // answers about the cluster
-    Timeline   // concluded from others
+    Offsets,    // records of __consumer_offsets
+    Exchange,   // a member's own requests and their answers, seen on the wire
+    Describe,   // answers to list and describe requests
+    Metadata,   // answers about the cluster
+    Timeline,   // concluded from others
+    BrokerLog,  // a coordinator's text log
+    ClientLog   // a member's text log
 };
-std::string_view eventSourceName(EventSource source);  // "offsets", "exchange", "describe", "metadata", "timeline"
+inline constexpr std::size_t kEventSourceCount = 7;
+
+std::string_view eventSourceName(EventSource source);  // "offsets", "brokerLog"
+
+constexpr bool isTextLog(EventSource source) {
+    return source == EventSource::BrokerLog || source == EventSource::ClientLog;
+}
+
+// A line of a text log, counted from 1. Its text stays in the file, because logs hold secrets.
+struct LogLine {
+    std::string file;
+    std::uint64_t number = 0;
+    std::size_t hash = 0;  // of its text, to notice a file that was rotated meanwhile
+
+    bool operator==(const LogLine&) const = default;
+    std::string toString() const { return file + ':' + std::to_string(number); }
+};
 
 // The id of an exchange of a capture: several may begin in one packet, and evidence must differ. Such ids ascend by
 // packet and place; no store gives them.
@@ -31,9 +51,10 @@ std::uint64_t exchangeNumber(ExchangeId id);
 struct EventEvidence {
     EventSource source = EventSource::Timeline;
     std::uint32_t feed = 0;  // which of several cluster connections, captures, recordings: ids count within one
-    ExchangeId exchange = ExchangeId::None;  // of Exchange, Describe, Metadata
-    RecordPlace record;                      // of Offsets: the first record of the operation
-    std::uint32_t index = 0;                 // of the events that one exchange or operation gives
+    ExchangeId exchange = ExchangeId::None;    // of Exchange, Describe, Metadata
+    RecordPlace record;                        // of Offsets: the first record of the operation
+    std::uint32_t index = 0;                   // of the events that one exchange or operation gives
+    std::shared_ptr<const LogLine> line = {};  // of text logs, whose events differ by `index`
 
     auto operator<=>(const EventEvidence&) const = default;
 };

@@ -71,7 +71,7 @@ void EventOrder::noteDistance(const GroupEvent& event, Put& put) {
 // that overtook it, and says nothing of their clock.
 std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
     const EventEvidence& evidence = event.evidence;
-    if (evidence.source == EventSource::Exchange) {
+    if (evidence.source == EventSource::Exchange || isTextLog(evidence.source)) {
         return event.timeMs;
     }
     Clock& clock = clockOf(evidence);

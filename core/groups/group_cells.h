@@ -133,9 +133,9 @@ struct GroupCell {
     std::int32_t unsettled = 0;  // members that are not away
     std::vector<TriggerHint> hints;
     OpenRebalance open;
-    std::array<std::int64_t, 5> blindSince = {-1, -1, -1, -1, -1};  // by source
-    std::array<std::int64_t, 5> firstSaid = {-1, -1, -1, -1, -1};
-    std::array<std::int64_t, 5> lastSaid = {-1, -1, -1, -1, -1};
+    std::array<std::int64_t, kEventSourceCount> blindSince = {-1, -1, -1, -1, -1, -1, -1};  // by source
+    std::array<std::int64_t, kEventSourceCount> firstSaid = {-1, -1, -1, -1, -1, -1, -1};
+    std::array<std::int64_t, kEventSourceCount> lastSaid = {-1, -1, -1, -1, -1, -1, -1};
     std::string lookState;         // as a describe answer last told it, used or not
     std::int64_t lookedMs = -1;    // when a describe answer last showed the members
     std::int64_t lastGoneMs = -1;  // when a member was last found to be gone
@@ -145,6 +145,7 @@ struct GroupCell {
     std::uint32_t rebalanceNumber = 0;
     bool isLimited = false;
     PendingCauses pending;
+    LogLimits log;
 };
 
 }  // namespace brokerscope

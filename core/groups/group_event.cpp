@@ -21,7 +21,9 @@ bool isBefore(const GroupEvent& left, const GroupEvent& right) {
     if (left.timeMs != right.timeMs) {
         return left.timeMs < right.timeMs;
     }
-    return left.evidence < right.evidence;
+    // The events of all logs are numbered together.
+    return left.evidence.line && right.evidence.line ? left.evidence.index < right.evidence.index
+                                                     : left.evidence < right.evidence;
 }
 
 }  // namespace brokerscope

@@ -92,6 +92,8 @@ using GroupSaying =
     std::variant<GroupStatus, MemberStatus, MemberGone, MemberRoster, MemberStep, OffsetsCommitted, MemberRefused,
                  CoordinatorSeen, TopicsChanged, ExpressionResolved, GroupSessions, GroupGone, Unchanged, SourceBlind>;
 
+struct LogDetails;
+
 // What one source said about one group at one moment: an observation, not a conclusion. A value; what is large in it is
 // shared. Times in ms since 1970.
 struct GroupEvent {
@@ -107,6 +109,7 @@ struct GroupEvent {
     // `type` is then what the exchanges that were answered before tell, and one that still waits may tell better.
     bool isOfClassicApi = false;
     bool isLateResponse = false;  // of a list or describe response that took DescribeEvents::kStallMs or more
+    std::shared_ptr<const LogDetails> log = {};  // of some events of text logs
 };
 
 // The order in which a timeline takes events: by time, then by source, then by evidence. Total; equal means the same

@@ -13,7 +13,12 @@ struct GroupIncident {
         DuplicateInstance,   // a live process was fenced or refused for its group.instance.id
         BackwardCommit,
         OffsetsReset,  // a backward commit by no member
-        OffsetsLost    // the group returned after its offsets were deleted
+        OffsetsLost,   // the group returned after its offsets were deleted
+        // From a member's log.
+        CommitRejected,
+        PositionReset,  // to auto.offset.reset, or by a seek to the beginning or end
+        OutOfRange,
+        PollTimeout  // without a departure for it
     };
 
     Kind kind = Kind::Departure;
@@ -28,6 +33,7 @@ struct GroupIncident {
     std::int64_t joinedMs = -1;       // -1: before the observation began
     std::int64_t silentSinceMs = -1;  // of a timeout; with the reason Unknown, either timeout fits
     std::size_t partitions = 0;       // that it owned
+    bool isLogged = false;            // a text log has it
 };
 
 using IncidentList = SharedList<GroupIncident, 64>;  // ascending by time

@@ -108,7 +108,8 @@ struct LaneMark {
         Deleted,
         CoordinatorMoved,
         ClockJump,
-        BackwardCommit
+        BackwardCommit,
+        OffsetReset
     };
     std::int64_t timeMs = 0;
     Kind kind = Kind::Committed;

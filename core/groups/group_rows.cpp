@@ -1,5 +1,7 @@
 #include "core/groups/group_rows.h"
 
+#include "core/groups/detail/log_details.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -19,6 +21,10 @@ public:
         m_row.state = isInOwnWords && !status.state.empty() ? status.state : m_row.state;
         m_row.protocolType = status.protocolType.empty() ? m_row.protocolType : status.protocolType;
         m_row.members = status.state == "Empty" ? 0 : m_row.members;
+        if (const auto& log = m_event.log) {
+            m_row.members = log->members >= 0 ? log->members : m_row.members;
+            m_row.state = log->endsUnseen && status.state != "Empty" ? std::string() : m_row.state;
+        }
         seen();
     }
     void operator()(const MemberRoster& roster) const {
@@ -115,7 +121,8 @@ bool GroupRows::take(std::span<const GroupEvent> events) {
             found->second.state.clear();
             found->second.members = -1;
         }
-        if (event.type != GroupType::Unknown) {
+        if (event.type != GroupType::Unknown &&
+            (event.evidence.source != EventSource::ClientLog || found->second.type == GroupType::Unknown)) {
             found->second.type = event.type;
         }
         std::visit(RowUpdate(event, found->second), event.said);

@@ -20,7 +20,10 @@
 namespace brokerscope {
 namespace {
 
-std::string clockWords(const EventOrder::Put& put) {
+std::string clockWords(const EventOrder::Put& put, EventSource source) {
+    if (isTextLog(source)) {
+        return "these lines have no timestamps: events are in line order, times are unknown";
+    }
     if (isUndated(put.timeMs)) {
         return "these records have no timestamps (magic 0): events are in offset order, times are unknown";
     }
@@ -230,7 +233,7 @@ void GroupTimeline::Fold::append(std::span<const GroupEvent> events) {
         }
         const bool beginsUndated = isUndated(put.timeMs) && !std::exchange(hasUndated, true);
         if (put.clockSetByMs != 0 || put.clockBehindMs || beginsUndated) {
-            clockJumps[put.timeMs] = {event->evidence, clockWords(put)};
+            clockJumps[put.timeMs] = {event->evidence, clockWords(put, event->evidence.source)};
         }
     }
     order.endBatch();

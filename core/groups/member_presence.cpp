@@ -2,6 +2,7 @@
 
 #include "core/groups/detail/departure_cause.h"
 #include "core/groups/detail/incident_recording.h"
+#include "core/groups/detail/log_folding.h"
 
 #include <algorithm>
 #include <utility>
@@ -221,7 +222,10 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     MemberCell& cell = m_state.touch(index);
     TriggerFinder::Guess why{gone.reason, gone.words};
     Certainty certainty = Certainty::Observed;
-    if (why.reason == GroupReason::Unknown) {
+    if (event.log) {
+        certainty = event.log->certainty;
+        why.isTimeout = why.reason == GroupReason::SessionTimeout;
+    } else if (why.reason == GroupReason::Unknown) {
         if (cell.goneWhy == GroupReason::Fenced) {
             why.reason = GroupReason::Fenced;
         } else if (why.words.empty() || event.evidence.source == EventSource::Exchange) {
@@ -245,7 +249,7 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     if (why.reason != GroupReason::StaticReplaced) {
         noteLook(event);
         const std::int64_t aliveMs = why.reason == GroupReason::SessionTimeout || why.isTimeout ? cell.aliveMs : -1;
-        m_triggers.hint({why.reason, index, event.timeMs, certainty, event.evidence, why.words, false, aliveMs});
+        m_triggers.hint({why.reason, index, event.timeMs, certainty, causeOf(event), why.words, false, aliveMs});
     }
     m_tracker.memberGone(index);
 }
@@ -285,9 +289,14 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
     // Told once more, and perhaps better.
     MemberCell& cell = m_state.member(known->second);
     const bool isGuess = cell.goneWhy == GroupReason::Unknown || cell.goneCertainty == Certainty::Inferred;
-    if (isGuess && gone.reason != GroupReason::Unknown &&
+    // A broker logs most poll timeouts as a plain leave or an expired session.
+    const bool isBetter =
+        event.log && (gone.reason == GroupReason::PollTimeout || cell.goneWhy == GroupReason::PollTimeout)
+            ? gone.reason == GroupReason::PollTimeout
+            : isGuess;
+    if (isBetter && gone.reason != GroupReason::Unknown &&
         event.timeMs - cell.presence.timeMs <= TriggerFinder::kLookAheadMs) {
-        m_tracker.explain(known->second, gone.reason, Certainty::Observed);
+        m_tracker.explain(known->second, gone.reason, event.log ? event.log->certainty : Certainty::Observed);
         m_state.touch(known->second).goneWords = gone.words;
         correctDeparture(m_state, known->second);
     }

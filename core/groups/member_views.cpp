@@ -217,7 +217,7 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
 void SourceViews::checkMember(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
     MemberCell& cell = m_state.member(index);
     const Said& known = cell.assignment;
-    if (known.timeMs < 0 || !isSameSource(known.evidence, event.evidence)) {
+    if (known.timeMs < 0 || !isSameSource(known.evidence, event.evidence) || isTextLog(event.evidence.source)) {
         return;
     }
     const auto violate = [&](GroupRule rule, std::string found) {
@@ -338,6 +338,12 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
         if (step.kind == MemberStepKind::LeaveSent) {
             takeSaid(event, MemberGone{step.memberId, GroupReason::Left, step.words, {}});
         }
+        return;
+    }
+    // A log has no heartbeats, so silence in it means nothing.
+    if (isTextLog(event.evidence.source)) {
+        m_state.touch(index);
+        takeClassicStep(event, step, index);
         return;
     }
     m_triggers.sign(index, event.timeMs);

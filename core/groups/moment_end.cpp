@@ -236,7 +236,8 @@ void MomentEnd::tellMember(const MemberDelta& delta) {
     cell.changed.clear();
     const bool isOther =
         !delta.gained.empty() || !delta.lost.empty() || !delta.gainedPending.empty() || !delta.lostPending.empty();
-    if (!isOther || (cell.isLoaded && !cell.hasOpen)) {
+    if (!isOther || (cell.isLoaded && !cell.hasOpen) ||
+        (cell.isPresent && !cell.now.assigned && delta.gainedPending.empty())) {
         return;
     }
     const auto share = [](Assignment assignment) { return std::make_shared<const Assignment>(std::move(assignment)); };
@@ -331,7 +332,7 @@ void MomentEnd::writeState() {
         m_writer.endState();
         return;
     }
-    if (group.now.state.empty() && group.now.epoch < 0) {
+    if (group.now.state.empty() && group.now.epoch < 0 && !group.stateTold.evidence.line) {
         return;
     }
     const auto& states = m_state.lanes.states;

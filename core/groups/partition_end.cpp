@@ -76,7 +76,7 @@ void MomentEnd::settleOwners(PartitionIndex index) {
         const bool isRestated = from.assignment.timeMs == m_state.momentMs;
         // Without epochs nobody can tell which of the two is the past.
         const bool isNoPast = from.now.epoch >= 0 && from.now.epoch >= to.now.epoch;
-        if (isOneSource && (isRestated || isNoPast)) {
+        if (isOneSource && !to.assignment.evidence.line && (isRestated || isNoPast)) {
             checkOwners(index, owner, gainer);
             return false;
         }
@@ -127,6 +127,9 @@ void MomentEnd::checkTarget(MemberIndex index) {
 
 // Whether anybody is to have the partition, as far as that is known.
 bool MomentEnd::isGiven(PartitionIndex index, const PartitionCell& cell) const {
+    if (m_state.group.log.hasUnknownOwners) {
+        return false;
+    }
     if (cell.next != MemberIndex::None || m_state.present.empty() || m_state.group.open.isOpen) {
         return true;
     }

@@ -94,6 +94,7 @@ struct Rebalance {
     bool hasRawAssignments = false;  // before or after it: more may have moved than `moved` has
     bool isUnseen = false;  // nobody saw the group for a part of it: it may have been over, or another, meanwhile
     std::int64_t unseenWaitMs = 0;  // classic: how long a round went on after the last JoinGroup that was seen
+    bool hasUnknownOwners = false;  // text logs lack assignments: `moved` is empty or incomplete
 
     // -1: it goes on, or nobody knows.
     std::int64_t durationMs() const { return span.toMs == kStillGoing || isUnseen ? -1 : span.toMs - span.fromMs; }

@@ -220,7 +220,7 @@ bool RebalanceTracker::isClassicDone() const {
     if (m_state.present.empty() && m_state.joiners.empty()) {
         return !isForming();
     }
-    if (awaitsSecondGeneration()) {
+    if (awaitsSecondGeneration() || group.log.hasSecondRound) {
         return false;
     }
     if (open.isMissed) {
@@ -270,6 +270,16 @@ bool RebalanceTracker::isDone() const {
 }
 
 void RebalanceTracker::end() {
+    if (std::exchange(m_state.group.log.startsUnseen, false)) {
+        addPhase(RebalancePhaseKind::NotLogged, MemberIndex::None, m_state.momentMs);
+    }
+    if (GroupCell& group = m_state.group; group.log.endsUnseen) {
+        if (isOpen()) {
+            finish(false);
+        }
+        group.log.endsUnseen = false;
+        group.now.state = group.now.state == "Empty" ? group.now.state : std::string();
+    }
     if (!isOpen() || !isDone()) {
         return;
     }

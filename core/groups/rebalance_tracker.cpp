@@ -1,5 +1,7 @@
 #include "core/groups/rebalance_tracker.h"
 
+#include "core/groups/undated_time.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -9,7 +11,8 @@ namespace {
 // Any other trigger replaces these.
 bool isUnknown(const RebalanceTrigger& trigger) {
     return (trigger.reason == GroupReason::Unknown && trigger.member == MemberIndex::None) ||
-           trigger.reason == GroupReason::LeaderRejoined || trigger.reason == GroupReason::Rejoined;
+           ((trigger.reason == GroupReason::LeaderRejoined || trigger.reason == GroupReason::Rejoined) &&
+            !trigger.evidence.line);
 }
 
 // Of a rebalance that no hint explains.
@@ -19,8 +22,11 @@ RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& trig
                 Certainty::Inferred,          EventEvidence(),   "members request different assignors"};
     }
     TriggerHint hint{GroupReason::Unknown, MemberIndex::None, state.momentMs, Certainty::Observed, {}, {}, false};
-    if (state.isClassic() && state.joiners.size() == 1 && state.group.open.lastJoinMs == state.momentMs &&
-        !state.group.now.leader.empty()) {
+    if (state.group.stateTold.evidence.line) {
+        hint.evidence = state.group.stateTold.evidence;
+        hint.words = hint.evidence.source == EventSource::ClientLog ? "add the coordinator's log" : "";
+    } else if (state.isClassic() && state.joiners.size() == 1 && state.group.open.lastJoinMs == state.momentMs &&
+               !state.group.now.leader.empty()) {
         hint.member = *state.joiners.begin();
         const bool isLeader = state.lane(hint.member).memberId == state.group.now.leader;
         hint.reason = isLeader ? GroupReason::LeaderRejoined : GroupReason::Rejoined;
@@ -104,6 +110,7 @@ void RebalanceTracker::begin(const Said& said) {
     rebalance.span = spanFrom(said, m_state.momentMs);
     rebalance.type = group.type;
     rebalance.hasRawAssignments = hasRawAssignments(m_state);
+    rebalance.hasUnknownOwners = group.log.hasUnknownOwners;
     rebalance.epochBefore = group.roundEpoch;
     rebalance.epochAfter = group.now.epoch;
     rebalance.mode = m_state.isClassic() ? group.now.mode : std::string();
@@ -185,7 +192,7 @@ void RebalanceTracker::memberGone(MemberIndex member) {
     cell.phase.reset();
     cell.isJoining = false;
     if (m_state.isClassic() && cell.presence.evidence.source != EventSource::Offsets &&
-        cell.goneWhy != GroupReason::StaticReplaced) {
+        !isTextLog(cell.presence.evidence.source) && cell.goneWhy != GroupReason::StaticReplaced) {
         begin(cell.presence);
     }
 }
@@ -205,7 +212,9 @@ void RebalanceTracker::closePhase(MemberIndex member) {
 }
 
 void RebalanceTracker::addPhase(RebalancePhaseKind kind, MemberIndex member, std::int64_t fromMs) {
-    if (!isOpen() || m_state.rebalances.back().phases.size() >= kMostPhases) {
+    if (!isOpen() || m_state.group.log.endsUnseen ||
+        (isUndated(m_state.momentMs) && kind != RebalancePhaseKind::NotLogged) ||
+        m_state.rebalances.back().phases.size() >= kMostPhases) {
         return;
     }
     const std::int64_t beginMs = std::clamp(fromMs, m_state.rebalances.back().span.fromMs, m_state.momentMs);
@@ -223,7 +232,7 @@ void RebalanceTracker::released(PartitionIndex partition, MemberIndex from, Cert
 }
 
 void RebalanceTracker::taken(MovedPartition moved) {
-    if (!isOpen()) {
+    if (!isOpen() || m_state.group.log.hasUnknownOwners) {
         return;
     }
     m_state.erase(m_state.loose, moved.partition);
@@ -302,9 +311,9 @@ void RebalanceTracker::attachTriggers() {
         return;
     }
     const Rebalance& last = m_state.rebalances.back();
-    const bool isUnexplained = last.triggers.size() == 1 && isUnknown(last.triggers.front()) &&
-                               m_state.momentMs - last.span.fromMs <= TriggerFinder::kLookAheadMs &&
-                               m_triggers.hasStrongHints();
+    const bool isUnexplained =
+        last.triggers.size() == 1 && isUnknown(last.triggers.front()) && !last.triggers.front().evidence.line &&
+        m_state.momentMs - last.span.fromMs <= TriggerFinder::kLookAheadMs && m_triggers.hasStrongHints();
     const bool isGathering = open.isOpen && m_state.isClassic();
     if (!open.needsTriggers && !isUnexplained && !isGathering) {
         return;
@@ -368,7 +377,9 @@ void RebalanceTracker::finish(bool isInterrupted) {
     if (m_state.isClassic() && rebalance.mode.empty()) {
         rebalance.mode = group.now.mode;  // it showed meanwhile
     }
-    rebalance.isUnseen = m_state.isBlindWithin(rebalance.span.fromMs - rebalance.span.doubtMs, m_state.momentMs);
+    rebalance.hasUnknownOwners = rebalance.hasUnknownOwners || group.log.hasUnknownOwners;
+    rebalance.isUnseen =
+        group.log.endsUnseen || m_state.isBlindWithin(rebalance.span.fromMs - rebalance.span.doubtMs, m_state.momentMs);
     rebalance.waitingFor.clear();
     rebalance.waitsAtMostUntilMs = -1;
     TimelineState& state = m_state;
@@ -386,11 +397,15 @@ void RebalanceTracker::finish(bool isInterrupted) {
         }
     }
     rebalance.unseenWaitMs = unseenWaitOf(rebalance.phases);
-    if (rebalance.unseenWaitMs >
-        std::max(kClocksDifferMs, rebalance.slowestPhase.span.toMs - rebalance.slowestPhase.span.fromMs)) {
+    // Logs show some members only. The one whose JoinGroup completed the round was the slowest.
+    const bool isInDoubt =
+        m_state.isClassic() && group.stateTold.evidence.line &&
+        (rebalance.unseenWaitMs > kLeastToldDoubtMs || rebalance.slowestPhase.kind == RebalancePhaseKind::Sync);
+    if (isInDoubt || rebalance.unseenWaitMs > std::max(kClocksDifferMs, rebalance.slowestPhase.span.toMs -
+                                                                            rebalance.slowestPhase.span.fromMs)) {
         rebalance.slowest = MemberIndex::None;
     }
-    group.awaitsEpoch = !isInterrupted && group.now.epoch <= group.open.above;
+    group.awaitsEpoch = !isInterrupted && !group.log.endsUnseen && group.now.epoch <= group.open.above;
     group.open = OpenRebalance();
     while (!m_state.joiners.empty()) {
         m_state.erase(m_state.joiners, MemberIndex(*m_state.joiners.begin()));
@@ -415,6 +430,7 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     fact.doubtMs = rebalance.span.doubtMs;
     fact.slowestMember = m_state.memberName(rebalance.slowest);
     fact.mode = rebalance.mode;
+    fact.hasUnknownOwners = rebalance.hasUnknownOwners;
     fact.hasRawAssignments = rebalance.hasRawAssignments;
     for (const RebalancePhase& phase : rebalance.phases) {
         fact.phases.push_back({std::string(rebalancePhaseName(phase.kind)), m_state.memberName(phase.member),

@@ -2,6 +2,7 @@
 
 #include "core/groups/detail/departure_cause.h"
 #include "core/groups/detail/incident_recording.h"
+#include "core/groups/detail/log_folding.h"
 #include "core/schema/error_codes.h"
 
 #include <fmt/format.h>
@@ -19,7 +20,7 @@ constexpr std::int64_t kReplicationMs = 3'000;
 // Heartbeats are usually 3 or 5 s apart.
 constexpr std::int64_t kStillHeardMs = 6'000;
 // The sources that see members.
-constexpr std::array kEyes{EventSource::Offsets, EventSource::Exchange, EventSource::Describe};
+constexpr std::array kEyes{EventSource::Offsets, EventSource::Exchange, EventSource::Describe, EventSource::BrokerLog};
 
 std::size_t numberOf(EventSource source) {
     return static_cast<std::size_t>(source);
@@ -39,7 +40,7 @@ void SourceViews::take(const GroupEvent& event) {
     if (isLook(event) && group.blindSince[source] >= 0) {
         endBlind(event, group.blindSince[source], {});
     }
-    if (!takeType(event)) {
+    if (isOvertakenLine(m_state, event) || !takeType(event)) {
         ++group.stale;
         return;
     }
@@ -50,6 +51,7 @@ void SourceViews::take(const GroupEvent& event) {
         group.firstSaid[source] = event.timeMs;
     }
     std::visit([&](const auto& said) { takeSaid(event, said); }, event.said);
+    applyLogDetails(m_state, m_triggers, event);
     group.lastSaid[source] = event.timeMs;
     // Of lists alone it is not said of members that they are unchanged.
     const bool isOfMembers = std::holds_alternative<MemberStatus>(event.said) ||
@@ -74,6 +76,9 @@ bool SourceViews::isLoaded(const GroupEvent& event) const {
     const EventSource source = event.evidence.source;
     if (event.earliestMs <= 0) {
         return true;
+    }
+    if (isTextLog(source)) {
+        return false;
     }
     if (source == EventSource::Exchange) {
         const auto* step = std::get_if<MemberStep>(&event.said);
@@ -127,6 +132,9 @@ bool SourceViews::takeType(const GroupEvent& event) {
     }
     const GroupType type = event.evidence.source == EventSource::Exchange ? typeOnWire(event) : event.type;
     if (type == group.type) {
+        return true;
+    }
+    if (event.evidence.source == EventSource::ClientLog) {
         return true;
     }
     if (isOlderView(event, group.typeTold)) {
@@ -392,37 +400,10 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
     group.now.topology = status.topology ? status.topology : group.now.topology;
 }
 
-// Of one request, which is one member's: what it commits it owns.
-MemberIndex SourceViews::committerOf(const Assignment& partitions) {
-    const SharedTopology& topology = m_state.group.now.topology;
-    const auto assigned = [&](const AssignedTopic& topic) {
-        AssignedTopic task;
-        if (topology && topology->contains(topic.name)) {
-            task.name = topology->find(topic.name)->second;
-        }
-        return task.name.empty() ? topic : task;
-    };
-    MemberIndex member = MemberIndex::None;
-    for (const AssignedTopic& topic : partitions) {
-        const PartitionDirectory::Topic number = m_state.directory.topic(assigned(topic));
-        for (const std::int32_t partition : topic.partitions) {
-            const PartitionIndex index = m_state.directory.known(number, partition);
-            if (index == PartitionIndex::None || static_cast<std::size_t>(index) >= m_state.partitions.size()) {
-                continue;
-            }
-            const PartitionCell& cell = m_state.partition(index);
-            if (cell.owners.size() == 1) {
-                member = cell.owners.front().member;
-            }
-        }
-    }
-    return member;
-}
-
 void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& commit) {
     MemberIndex member = commit.memberId.empty() ? MemberIndex::None : find(commit.memberId);
     if (member == MemberIndex::None && commit.partitions && commit.memberId.empty() && commit.errorCode == 0) {
-        member = committerOf(*commit.partitions);
+        member = committerOf(m_state, *commit.partitions);
     }
     if (member != MemberIndex::None && commit.errorCode == 0) {
         m_triggers.sign(member, event.timeMs);

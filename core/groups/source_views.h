@@ -72,7 +72,6 @@ private:
     void departExpired(const GroupEvent& event, std::int32_t generation);
     void depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone,
                 Certainty ofMoment = Certainty::Observed);
-    MemberIndex committerOf(const Assignment& partitions);
     void takeClassicStep(const GroupEvent& event, const MemberStep& step, MemberIndex index);
     void noteLook(const GroupEvent& event);
     bool isOnlyEye(std::size_t source) const;

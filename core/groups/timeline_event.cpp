@@ -20,6 +20,9 @@ std::string_view timelineEventName(const TimelineFact& fact) {
                                                                                                "blind",
                                                                                                "violation"};
     const auto* changed = std::get_if<MemberChanged>(&fact);
+    if (changed != nullptr && !changed->offsetReset.empty()) {
+        return "offsetReset";
+    }
     return changed != nullptr && changed->refusal ? "memberRefused" : kNames.at(fact.index());
 }
 

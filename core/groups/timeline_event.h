@@ -31,6 +31,7 @@ struct MemberChanged {
     std::vector<std::string> what;  // names of the fields that changed: "epoch", "topics"
     // Set: the event is "memberRefused". Another alternative of TimelineFact would break released visitors.
     std::optional<MemberRefused> refusal = {};
+    std::string offsetReset = {};  // not empty: the event is "offsetReset"
 };
 struct RebalanceBegan {
     std::uint32_t number = 0;
@@ -64,6 +65,7 @@ struct RebalanceFinished {
     bool hasRawAssignments = false;  // see Rebalance
     std::int64_t doubtMs = 0;        // it may have begun so much earlier: see LaneSpan
     std::string memberId = {};       // whom `words` is about; empty: no member
+    bool hasUnknownOwners = false;   // see Rebalance
 };
 struct TargetComputed {
     std::vector<std::pair<std::string, SharedAssignment>> targets;  // by member id: those that changed

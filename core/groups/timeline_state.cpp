@@ -26,7 +26,9 @@ LaneSpan spanFrom(const Said& said, std::int64_t fromMs) {
 }
 
 bool isOlderView(const GroupEvent& event, const Said& said) {
-    return said.timeMs >= 0 && event.evidence.source > said.evidence.source && event.earliestMs < said.timeMs;
+    const bool isWorse = isTextLog(said.evidence.source) ? event.evidence.source == EventSource::Describe
+                                                         : event.evidence.source > said.evidence.source;
+    return said.timeMs >= 0 && isWorse && event.earliestMs < said.timeMs;
 }
 
 bool isSameSource(const EventEvidence& left, const EventEvidence& right) {

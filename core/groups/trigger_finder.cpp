@@ -57,7 +57,11 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
         }
     }
     if (hint.reason == GroupReason::Unknown && name.empty()) {
-        return "unknown trigger";
+        return hint.evidence.line && !hint.words.empty()
+                   ? (hint.evidence.source == EventSource::BrokerLog ? "the coordinator's reason: "
+                                                                     : "unknown trigger: ") +
+                         hint.words
+                   : "unknown trigger";
     }
     const std::string_view known = kTriggerWords.at(static_cast<std::size_t>(hint.reason));
     const std::string sentence = fmt::format(fmt::runtime(known), name);

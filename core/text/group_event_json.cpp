@@ -44,8 +44,13 @@ public:
         addMember(fact.member);
         if (fact.refusal) {
             m_object.add("api", fact.refusal->api);
-            m_object.add("error", std::int64_t{fact.refusal->errorCode});
+            m_object.add("error", fact.refusal->errorCode == 0 ? std::nullopt
+                                                               : std::optional<std::int64_t>(fact.refusal->errorCode));
             addTextOrNull(m_object, "words", fact.refusal->words);
+            return;
+        }
+        if (!fact.offsetReset.empty()) {
+            addTextOrNull(m_object, "words", fact.offsetReset);
             return;
         }
         addNameArray(m_object, m_out, "changed", fact.what);
@@ -155,6 +160,11 @@ void addEvidence(JsonObject& object, std::string& out, const EventEvidence& evid
         JsonObject record(out);
         record.add("partition", std::int64_t{evidence.record.partition});
         record.add("offset", knownNumber(evidence.record.offset));
+    } else if (evidence.line) {
+        object.addKey("line");
+        JsonObject line(out);
+        line.add("file", shownName(evidence.line->file));
+        line.add("line", evidence.line->number);
     } else if (evidence.exchange != ExchangeId::None) {
         object.add("exchange", exchangeNumber(evidence.exchange));
     }
@@ -183,6 +193,9 @@ void addRebalanceFields(JsonObject& object, std::string& out, const RebalanceFin
     addTextOrNull(object, "slowestMember", rebalance.slowestMember);
     if (rebalance.hasRawAssignments) {
         object.add("undecoded", std::string_view("assignments cannot be decoded: more partitions may have moved"));
+    }
+    if (rebalance.hasUnknownOwners) {
+        object.add("movesUnknown", true);
     }
     object.addKey("moved");
     JsonArray moved(out);

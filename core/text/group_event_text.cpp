@@ -53,14 +53,18 @@ std::string slowestText(const RebalanceFinished& fact, const std::string& name) 
 }
 
 std::string movedText(const RebalanceFinished& fact) {
+    if (fact.moved.empty() && fact.hasUnknownOwners) {
+        return "; moves unknown";
+    }
     if (fact.moved.empty()) {
         return fact.hasRawAssignments ? "; moves unknown: assignments cannot be decoded" : "; no partitions moved";
     }
     const auto length = [](const PartitionMove& move) { return std::pair(move.unownedMs, move.atLeastMs); };
     const auto longest = std::ranges::max_element(fact.moved, {}, length);
     const std::int64_t unreadMs = std::ranges::max_element(fact.moved, {}, &PartitionMove::unreadMs)->unreadMs;
-    return fmt::format("; {}{} moved, longest unassigned {} {}{}", fact.hasRawAssignments ? "at least " : "",
-                       fact.moved.size(), partitionLabel(longest->partition.topic, longest->partition.partition),
+    return fmt::format("; {}{} moved, longest unassigned {} {}{}",
+                       fact.hasRawAssignments || fact.hasUnknownOwners ? "at least " : "", fact.moved.size(),
+                       partitionLabel(longest->partition.topic, longest->partition.partition),
                        unownedText(longest->unownedMs, longest->atLeastMs),
                        unreadMs < 0 ? "" : ", unread for up to " + millisecondsText(unreadMs));
 }
@@ -107,6 +111,9 @@ public:
                                escapedName(member.clientId.empty() ? "a client" : member.clientId), fact.refusal->api,
                                escapedName(fact.refusal->words));
         }
+        if (!fact.offsetReset.empty()) {
+            return fmt::format("{} reset {}", name(member.memberId), escapedName(fact.offsetReset));
+        }
         if (member.isAway == true) {
             return fmt::format("{} left temporarily (static member, instance {})", name(member.memberId),
                                escapedName(member.instanceId.value_or("?")));
@@ -121,6 +128,9 @@ public:
         return isNamed ? text : text + " by " + name(fact.memberId);
     }
     std::string operator()(const RebalanceFinished& fact) const {
+        if (fact.durationMs < 0 && fact.hasUnknownOwners) {
+            return fmt::format("rebalance {}, duration and moves not logged: {}", fact.number, reason(fact));
+        }
         const bool isNotLogged = std::ranges::any_of(fact.phases, [](const auto& phase) {
             return phase.phase == rebalancePhaseName(RebalancePhaseKind::NotLogged);
         });
@@ -268,6 +278,10 @@ void appendEventLine(std::string& out, const TimelineEvent& event, const EventTe
         out += fmt::format(" ({})", certaintyName(event.certainty));
     }
     out += event.isCorrection ? " (correction)" : "";
+    if (const auto& line = event.evidence.line) {
+        const std::string place = line->toString();
+        out += fmt::format(" [{}]", escapedName(place.substr(place.find_last_of("/\\") + 1)));
+    }
 }
 
 }  // namespace brokerscope

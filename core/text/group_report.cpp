@@ -63,6 +63,8 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
     if (rebalance.hasRawAssignments) {
         out += rebalance.moved.empty() ? "  moves unknown: assignments cannot be decoded\n"
                                        : "  more partitions may have moved: some assignments cannot be decoded\n";
+    } else if (rebalance.hasUnknownOwners) {
+        out += "  moves unknown: the logs lack some assignments\n";
     } else if (rebalance.moved.empty()) {
         out += "  no partitions moved\n";
     }
@@ -222,6 +224,9 @@ NamedPartition partitionName(const GroupLanes& lanes, PartitionIndex partition) 
 }
 
 std::string evidenceText(const EventEvidence& evidence) {
+    if (evidence.line) {
+        return escapedName(evidence.line->toString());
+    }
     if (evidence.source == EventSource::Offsets && evidence.record.partition >= 0) {
         return fmt::format("__consumer_offsets-{} @ {}", evidence.record.partition, evidence.record.offset);
     }
@@ -252,6 +257,7 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
     finished.mode = rebalance.mode;
     finished.doubtMs = rebalance.span.doubtMs;
     finished.hasRawAssignments = rebalance.hasRawAssignments;
+    finished.hasUnknownOwners = rebalance.hasUnknownOwners;
     return finished;
 }
 

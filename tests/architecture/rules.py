@@ -2,7 +2,7 @@
 
 OFFLINE = [
     "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
-    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text",
+    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
 UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
@@ -33,6 +33,7 @@ MAY_INCLUDE = {
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
     "core/text": (OFFLINE, ["nlohmann"]),
+    "core/text_logs": (EXCHANGE + ["core/groups", "core/text"], ["nlohmann"]),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
     "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain"]),

@@ -4,10 +4,13 @@
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/output/log_reports.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
 #include "core/text/assignment_text.h"
+#include "core/workbench/groups/detail/log_inputs.h"
+#include "core/workbench/groups/detail/watch_with_files.h"
 #include "core/workbench/groups/group_watch.h"
 #include "core/workbench/groups/kept_groups.h"
 
@@ -41,7 +44,11 @@ the end of the file. A missing segment is an observation gap. --since starts wit
 for that period; compaction removes old rebalances. Polling sends at most 50 requests per second. Without GROUP and
 --pace it describes at most 250 stable groups per second.
 
-Only a member's own requests show why it left. The other sources cannot distinguish leaving from a session timeout, so
+--file also reads text logs of brokers and clients, and folders of them (sources brokerLog and clientLog). A broker
+logs most poll timeouts as a plain leave: add the member's log. With --since, files are added to a live watch.
+
+Only logs and a member's own requests show why it left.
+ The other sources cannot distinguish leaving from a session timeout, so
 a reason derived from them (from the member's last commit compared with its session timeout and poll interval) is
 marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked: the
 unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
@@ -49,7 +56,7 @@ unassigned time is then unknown (null), apart from a lower bound (unownedAtLeast
 JSON: list prints an array, describe and watch one object per line:
   {"time":"...","group":"orders","type":"consumer","event":"memberLeft","source":"offsets","epoch":17,...}
 Events: state, memberJoined, memberLeft, memberChanged, memberRefused, rebalanceStarted, rebalanceEnded,
-targetAssignment, assignment, coordinatorChanged, committed, groupDeleted, blind, violation. Classic groups have
+targetAssignment, assignment, coordinatorChanged, committed, offsetReset, groupDeleted, blind, violation. Classic groups have
 generationId instead of epoch.
 
 The exit status is 1 if a group does not exist or access to it is denied, and 3 if a broker does not respond within
@@ -61,6 +68,7 @@ Examples:
   bscope --bootstrap 127.0.0.1:9092 groups watch orders payments --since 2h
   bscope --bootstrap 127.0.0.1:9092 --record night.bsrec groups watch orders --for 30m --report
   bscope groups watch orders --file night.bsrec --format json
+  bscope groups watch --file server.log --file app.log --log-zone Europe/Berlin
   bscope groups watch --file /var/lib/kafka/__consumer_offsets-18)";
 
 constexpr std::chrono::milliseconds kPatience{100};
@@ -80,9 +88,12 @@ struct GroupsOptions {
     std::string duration;  // of --for
     std::string since;
     std::string pace;
+    std::string logZone;
     bool report = false;
     bool all = false;
     bool lag = false;
+
+    bool isLive() const { return files.empty() || !since.empty(); }
 };
 
 struct SourceName {
@@ -121,7 +132,10 @@ std::string groupsMisuse(const GroupsOptions& options) {
         (!options.files.empty() || !options.source.empty() || !options.duration.empty() || options.report)) {
         return "--source, --for, --report and --file apply only to groups watch";
     }
-    if ((options.action != "watch" || !options.files.empty()) && (!options.since.empty() || !options.pace.empty())) {
+    if (!options.logZone.empty() && options.files.empty()) {
+        return "--log-zone applies only to groups watch --file";
+    }
+    if ((options.action != "watch" || !options.isLive()) && (!options.since.empty() || !options.pace.empty())) {
         return "--since and --pace apply only to groups watch on a live cluster";
     }
     if (!options.since.empty() && options.source == "describe") {
@@ -136,7 +150,7 @@ std::string groupsMisuse(const GroupsOptions& options) {
     if (options.action == "describe" && options.groups.empty() != options.all) {
         return "groups describe takes one or more GROUPs, or --all";
     }
-    return !options.files.empty() && !options.duration.empty()
+    return !options.isLive() && !options.duration.empty()
                ? "--for cannot be used with --file: the watch stops at the end of the file"
                : std::string();
 }
@@ -149,24 +163,38 @@ WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson, std::set<
     return {isJson, std::move(sources), width};
 }
 
-int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing) {
-    PipeCopies copies(context);
-    const auto paths = copies.replacePipes(options.files);
-    if (!paths) {
-        return context.fail(paths.error());
-    }
-    WatchedGroups watched(context, std::move(printing));
-    int status = kDone;
-    KeptGroups files(context.registry(), context.limits,
-                     {captureFilesOptions(context),
-                      {options.groups.begin(), options.groups.end()},
-                      false,
-                      printFileProblems(context, status)});
-    files.read(*paths, [&watched](const KeptGroupsPiece& chunk) {
-        if (!chunk.events.empty()) {
+// The files of --file. `status` is that of reading them.
+struct WatchedFiles {
+    WatchedFiles(const CommandContext& context, const GroupsOptions& options, std::vector<std::string> copied,
+                 TextLogOptions logs)
+        : paths(std::move(copied))
+        , reader(context.registry(), context.limits,
+                 {captureFilesOptions(context),
+                  {options.groups.begin(), options.groups.end()},
+                  false,
+                  printFileProblems(context, status),
+                  std::move(logs)}) {}
+
+    KeptGroups::Take sink(const CommandContext& context, WatchedGroups& watched) {
+        return [this, &context, &watched](const KeptGroupsPiece& chunk) {
+            if (!chunk.logs.empty() && !std::exchange(hasLogs, true)) {
+                printLogReports(context, chunk.logs);
+            }
             watched.take(chunk.events);
-        }
-    });
+        };
+    }
+
+    int status = kDone;
+    bool hasLogs = false;
+    std::vector<std::string> paths;
+    KeptGroups reader;
+};
+
+int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing,
+               WatchedFiles& files) {
+    WatchedGroups watched(context, std::move(printing));
+    files.reader.read(files.paths, files.sink(context, watched));
+    int status = std::max<int>(files.status, files.hasLogs && watched.groupCount() == 0 ? kDataError : kDone);
     watched.finish();
     watched.print();
     for (const std::string& group : options.groups) {
@@ -193,7 +221,8 @@ public:
               WatchedGroups& watched)
         : m_context(context), m_options(options), m_poll(std::move(poll)), m_watch(watch), m_watched(watched) {}
 
-    void run(std::optional<std::chrono::milliseconds> duration) {
+    void run(std::optional<std::chrono::milliseconds> duration, WatchedFiles& files) {
+        WatchWithFiles combined(files.reader, files.paths);
         const Interruption interruption;
         const auto begun = std::chrono::steady_clock::now();
         while (!interruption.isAsked() && !m_watch.problem() && m_context.streams.out.good()) {
@@ -201,7 +230,8 @@ public:
             if (duration && passed >= *duration) {
                 return;
             }
-            m_watched.take(m_watch.next(kPatience));
+            std::vector<GroupEvent> events = m_watch.next(kPatience);
+            combined.add(std::move(events), m_watch.status().isCatchingUp, files.sink(m_context, m_watched));
             if (m_watch.status().isCatchingUp) {
                 m_watched.print();
                 continue;
@@ -280,7 +310,8 @@ private:
     bool m_isPastTold = false;
 };
 
-int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing) {
+int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing,
+                 WatchedFiles& files) {
     std::optional<std::chrono::milliseconds> duration;
     std::optional<std::chrono::milliseconds> since;
     std::optional<std::chrono::milliseconds> pace;
@@ -307,7 +338,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     wanted.poll.maxGroupsPerSecond = pace ? 0 : wanted.poll.maxGroupsPerSecond;
     WatchedGroups watched(context, std::move(printing));
     GroupWatch watch(cluster.workbench(), context.registry(), wanted, context.limits);
-    LiveWatch(context, options, wanted.poll, watch, watched).run(duration);
+    LiveWatch(context, options, wanted.poll, watch, watched).run(duration, files);
     if (const auto problem = watch.problem()) {
         return cluster.fail(context, *problem);
     }
@@ -319,7 +350,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     if (options.report) {
         watched.printReports();
     }
-    return kDone;
+    return files.status;
 }
 
 int runGroups(const CommandContext& context, const GroupsOptions& options) {
@@ -342,8 +373,14 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
         return context.fail(sources.error());
     }
     WatchPrinting printing = watchPrinting(options, isJson, std::move(*sources));
-    return options.files.empty() ? watchCluster(context, options, std::move(printing))
-                                 : watchFiles(context, options, std::move(printing));
+    const auto logs = logOptionsForZone(options.logZone);
+    PipeCopies copies(context);
+    const auto paths = logs.and_then([&](const TextLogOptions&) { return copies.replacePipes(options.files); });
+    if (!paths) {
+        return context.fail(paths.error());
+    }
+    WatchedFiles files(context, options, *paths, *logs);
+    return (options.isLive() ? watchCluster : watchFiles)(context, options, std::move(printing), files);
 }
 
 }  // namespace
@@ -372,9 +409,13 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_flag("--report", options->report, "Print a report for each group when the watch ends");
     command
         ->add_option("--file", options->files,
-                     "Read events from a recording, capture or segments instead of a broker (repeatable)")
+                     "Read text logs, a recording, a capture or segments; with --since, the cluster too (repeatable)")
         ->type_name("FILE")
         ->allow_extra_args(false);
+    command
+        ->add_option("--log-zone", options->logZone,
+                     "Zone of log times that have none: +01:00, Europe/Berlin, local (default UTC)")
+        ->type_name("ZONE");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runGroups(context, *options); }; });
 }

@@ -20,7 +20,8 @@ namespace brokerscope {
 
 void WatchedGroups::take(const std::vector<GroupEvent>& events) {
     const auto isWanted = [this](const GroupEvent& event) {
-        return event.evidence.source == EventSource::Metadata || m_printing.sources.contains(event.evidence.source);
+        return event.evidence.source == EventSource::Metadata || isTextLog(event.evidence.source) ||
+               m_printing.sources.contains(event.evidence.source);
     };
     std::vector<GroupEvent> some;
     const bool areAllWanted = std::ranges::all_of(events, isWanted);
@@ -46,7 +47,7 @@ void WatchedGroups::take(const std::vector<GroupEvent>& events) {
 // Who is never let in makes no event.
 void WatchedGroups::tellRefusal(const GroupEvent& event) {
     const auto* refused = std::get_if<MemberRefused>(&event.said);
-    if (refused != nullptr && !isCoordinatorTrouble(refused->errorCode) &&
+    if (refused != nullptr && !event.evidence.line && !isCoordinatorTrouble(refused->errorCode) &&
         m_refusals.emplace(event.group, refused->errorCode).second) {
         m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused->api,
                                      escapedName(refused->words)));

@@ -17,7 +17,11 @@ std::string findingEvidenceText(const Finding& finding) {
         text += i == 0 ? fmt::format("__consumer_offsets-{} @ ", finding.records[i].partition) : "";
         text += std::to_string(finding.records[i].offset) + (i + 1 < finding.records.size() ? ", " : "; ");
     }
-    return text + eventTime(finding.timeMs);
+    for (const LogLine& line : finding.lines) {
+        text += escapedControls(line.toString(), LineBreaks::Escaped) + "; ";
+    }
+    const std::string time = eventTime(finding.timeMs);
+    return text + (time.empty() ? "time unknown" : time);
 }
 
 }  // namespace
@@ -38,6 +42,10 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
     for (const RecordPlace& record : finding.records) {
         records.push_back({{"partition", record.partition}, {"offset", record.offset}});
     }
+    OrderedJson lines = OrderedJson::array();
+    for (const LogLine& line : finding.lines) {
+        lines.push_back({{"file", line.file}, {"line", line.number}});
+    }
     const OrderedJson object{
         {"code", finding.code},
         {"severity", severityName(finding.severity)},
@@ -48,6 +56,7 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
         {"advice", finding.advice},
         {"evidence", finding.evidence},
         {"records", records},
+        {"lines", lines},
         {"certainty", certaintyName(finding.certainty)},
         {"time", eventTime(finding.timeMs)}};
     context.line(object.dump(-1, ' ', true, OrderedJson::error_handler_t::replace));

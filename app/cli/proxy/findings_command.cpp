@@ -3,6 +3,7 @@
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/output/log_reports.h"
 #include "app/cli/proxy/finding_expectations.h"
 #include "app/cli/proxy/finding_output.h"
 #include "app/cli/support/counted.h"
@@ -11,6 +12,7 @@
 #include "app/cli/topics/file_problems.h"
 #include "core/findings/finding_analysis.h"
 #include "core/text/assignment_text.h"
+#include "core/workbench/groups/detail/log_inputs.h"
 #include "core/workbench/groups/group_watch.h"
 #include "core/workbench/groups/kept_groups.h"
 
@@ -24,11 +26,11 @@ namespace {
 
 constexpr const char* kFindingsFooter =
     R"(Reports problems of clients and groups, such as a poll timeout, skipped records or a new producer per record, with
-the setting to change. It reads captures, recordings and segments of __consumer_offsets. Without FILE it reads that
+the setting to change. It reads text logs, captures, recordings and segments of __consumer_offsets. Without FILE it reads that
 topic from the cluster and describes the groups; it changes nothing there. The topic shows members and commits, but no
 fetches, producers or error codes.
 
-The evidence is frames (show one with capture --filter frame:N) or records of __consumer_offsets.
+The evidence is frames (show one with capture --filter frame:N), log lines or records of __consumer_offsets.
 
 Formats: text; json (one object per finding).
 The exit status is 1 for a warning or an error that neither --ignore nor --expect names, for a missing expected
@@ -36,6 +38,7 @@ finding, and if the input was not read completely.
 
 Examples:
   bscope findings kafka.pcap
+  bscope findings server.log app.log
   bscope findings -b kafka-1:9092 --since 1h --group billing
   bscope findings run.bsrec --expect POLL_TIMEOUT --format json)";
 
@@ -43,6 +46,7 @@ struct FindingsOptions {
     std::vector<std::string> paths;
     std::set<std::string> groups;
     std::string since = "1h";
+    std::string logZone;
     FindingExpectations expectations;
 };
 
@@ -81,7 +85,7 @@ private:
     void addEvents(FindingAnalysis& analysis, const std::vector<GroupEvent>& events) {
         analysis.add(events);
         for (const GroupEvent& event : events) {
-            if (std::holds_alternative<GroupStatus>(event.said) ||
+            if (std::holds_alternative<GroupStatus>(event.said) || event.evidence.line ||
                 std::holds_alternative<OffsetsCommitted>(event.said)) {
                 m_groups.insert(event.group);
             }
@@ -94,13 +98,18 @@ private:
         if (!paths) {
             return m_context.fail(paths.error());
         }
-        std::vector<std::string> segments;
-        std::vector<std::string> captures;
-        for (const std::string& path : *paths) {
-            (KeptGroups::hasSegments(path, m_context.limits, {}) ? segments : captures).push_back(path);
+        const auto logs = logOptionsForZone(m_options.logZone);
+        if (!logs) {
+            return m_context.fail(logs.error());
         }
+        const LogInputs inputs = findTextLogs(*paths, m_context.limits);
+        std::vector<std::string> captures = inputs.others;
+        std::erase_if(captures,
+                      [this](const std::string& path) { return KeptGroups::hasSegments(path, m_context.limits, {}); });
         const int status = captures.empty() ? kDone : readCaptures(captures);
-        return segments.empty() ? status : std::max(status, readSegments(segments));
+        return inputs.logs.empty() && captures.size() == inputs.others.size()
+                   ? status
+                   : std::max(status, readTimelines(*paths, *logs));
     }
 
     int readCaptures(const std::vector<std::string>& paths) {
@@ -132,15 +141,28 @@ private:
         return kDone;
     }
 
-    int readSegments(const std::vector<std::string>& paths) {
+    // Of all files together. Their findings replace those that the captures alone gave for the same problem.
+    int readTimelines(const std::vector<std::string>& paths, const TextLogOptions& logs) {
         int status = kDone;
         FindingAnalysis analysis = newAnalysis();
         KeptGroups files(
             m_context.registry(), m_context.limits,
-            {captureFilesOptions(m_context), m_options.groups, false, printFileProblems(m_context, status)});
-        files.read(paths, [&](const KeptGroupsPiece& chunk) { addEvents(analysis, chunk.events); });
-        std::ranges::move(analysis.findings(), std::back_inserter(m_findings));
-        return status;
+            {captureFilesOptions(m_context), m_options.groups, false, printFileProblems(m_context, status), logs});
+        std::vector<TextLogReport> reports;
+        files.read(paths, [&](const KeptGroupsPiece& chunk) {
+            addEvents(analysis, chunk.events);
+            reports = chunk.logs;
+        });
+        printLogReports(m_context, reports);
+        const std::vector<Finding> findings = analysis.findings();
+        std::erase_if(m_findings, [&](const Finding& old) {
+            return old.code == "SESSION_TIMEOUT" || old.code == "POLL_TIMEOUT" ||
+                   std::ranges::any_of(findings, [&](const Finding& one) {
+                       return one.code == old.code && one.subject.group == old.subject.group;
+                   });
+        });
+        m_findings.insert(m_findings.begin(), findings.begin(), findings.end());
+        return !reports.empty() && m_groups.empty() && !m_exchanges ? std::max<int>(status, kDataError) : status;
     }
 
     int readCluster() {
@@ -200,14 +222,19 @@ void addFindingsCommand(CLI::App& app, CommandContext& context, CommandAction& a
     CLI::App* command =
         app.add_subcommand("findings", "Report problems of clients and groups, from files or a cluster");
     command->footer(kFindingsFooter);
-    CLI::Option* files = command->add_option("FILE", options->paths,
-                                             "Captures, a recording, segments or archives; - for standard input");
+    CLI::Option* files = command->add_option(
+        "FILE", options->paths, "Text logs, captures, a recording, segments or archives; - for standard input");
     command->add_option("--group", options->groups, "Only this group (repeatable)")
         ->type_name("GROUP")
         ->allow_extra_args(false);
     command->add_option("--since", options->since, "How far back to read a cluster (default 1h, max 24h)")
         ->type_name("TIME")
         ->excludes(files);
+    command
+        ->add_option("--log-zone", options->logZone,
+                     "Zone of log times that have none: +01:00, Europe/Berlin, local (default UTC)")
+        ->type_name("ZONE")
+        ->needs(files);
     options->expectations.addOptions(*command, nullptr);
     command->callback([&context, &action, options] {
         action = [&context, options] {

@@ -68,6 +68,8 @@ private:
             one.evidence.push_back(exchangeNumber(place.exchange));
             if (place.source == EventSource::Offsets && place.record.offset >= 0) {
                 one.records.push_back(place.record);
+            } else if (place.line) {
+                one.lines.push_back(*place.line);
             }
         }
         return one;
@@ -91,11 +93,15 @@ private:
     }
 
     void checkIncident(const GroupIncident& incident) {
-        static const std::map<Kind, std::string_view> kCodes{{Kind::BackwardCommit, "COMMIT_BACKWARDS"},
-                                                             {Kind::OffsetsReset, "COMMIT_BACKWARDS/reset"},
-                                                             {Kind::OffsetsLost, "OFFSETS_LOST"}};
+        static const std::map<Kind, std::string_view> kCodes{
+            {Kind::BackwardCommit, "COMMIT_BACKWARDS"}, {Kind::OffsetsReset, "COMMIT_BACKWARDS/reset"},
+            {Kind::OffsetsLost, "OFFSETS_LOST"},        {Kind::CommitRejected, "COMMIT_REJECTED/logged"},
+            {Kind::PositionReset, "OFFSET_RESET"},      {Kind::OutOfRange, "OFFSET_OUT_OF_RANGE/logged"}};
         if (incident.kind == Kind::Departure) {
             checkTimeout(incident);
+        } else if (incident.kind == Kind::PollTimeout) {
+            m_tallies.hit("POLL_TIMEOUT", subject(incident.member),
+                          occurrence(incident, incident.details + " did not poll in time"));
         } else if (incident.kind == Kind::DuplicateInstance) {
             const std::string& instance = lane(incident.member).instanceId;
             m_tallies.hit("DUPLICATE_INSTANCE_ID", subject(),
@@ -133,7 +139,12 @@ private:
         if (departure.reason == GroupReason::PollTimeout) {
             code = "POLL_TIMEOUT";
             what = "did not poll in time";
-        } else if (departure.silentSinceMs < 0) {
+        } else if (departure.isLogged && departure.reason == GroupReason::Fenced) {
+            code = "POLL_TIMEOUT/rebalance";
+            what = "was removed for not completing a rebalance in time";
+        } else if (departure.silentSinceMs < 0 && departure.reason != GroupReason::SessionTimeout &&
+                   !(departure.isLogged && departure.reason == GroupReason::Unknown &&
+                     m_survivors.contains(departure.member))) {
             return;
         } else if (m_survivors.contains(departure.member)) {
             code = "SESSION_TIMEOUT/stillRunning";
@@ -185,8 +196,10 @@ private:
             std::string_view code;
             if (m_churning.contains(trigger.member) || reason == GroupReason::PollTimeout) {
                 code = "REBALANCE_STORM";
-            } else if ((isRejoin || isUnknown) && !movesWork) {
-                const bool seesAllMembers = stateEvidenceAt(rebalance.span.fromMs).source != EventSource::Exchange;
+            } else if ((isRejoin || isUnknown) && !movesWork &&
+                       (!trigger.evidence.line || &trigger == &rebalance.triggers.front())) {
+                const EventSource source = stateEvidenceAt(rebalance.span.fromMs).source;
+                const bool seesAllMembers = source != EventSource::Exchange && source != EventSource::ClientLog;
                 code = isRejoin || seesAllMembers ? "REBALANCE_STORM/rejoins" : "REBALANCE_STORM/unseen";
             } else {
                 continue;

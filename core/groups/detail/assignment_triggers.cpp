@@ -23,7 +23,8 @@ std::int32_t partitionsBefore(TimelineState& state, const GroupEvent& event, con
         return state.group.pending.partitionsBefore;
     }
     // Members' own requests may show only a part of the group.
-    if (event.evidence.source == EventSource::Exchange) {
+    if (event.evidence.source == EventSource::Exchange || isTextLog(event.evidence.source) ||
+        state.group.log.hasUnknownOwners) {
         return 0;
     }
     const std::vector<PartitionIndex> lanes = state.directory.partitionsOf(topic);

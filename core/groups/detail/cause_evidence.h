@@ -21,6 +21,14 @@ struct MemberActivity {
     bool hasRevoked = false;  // Connect: in the latest generation
 };
 
+// As the latest LogDetails have them.
+struct LogLimits {
+    bool hasUnknownOwners = false;
+    bool hasSecondRound = false;
+    bool startsUnseen = false;
+    bool endsUnseen = false;
+};
+
 // Changes whose effect on a group may come much later.
 struct PendingCauses {
     std::string grownTopic;  // its new partitions are not assigned yet

@@ -170,6 +170,32 @@ bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::i
            (hasCommitPause(state, member, timeMs) || timeMs - member.activity.stallEndMs <= kJitterMs);
 }
 
+MemberIndex committerOf(TimelineState& state, const Assignment& partitions) {
+    const SharedTopology& topology = state.group.now.topology;
+    const auto assigned = [&](const AssignedTopic& topic) {
+        AssignedTopic task;
+        if (topology && topology->contains(topic.name)) {
+            task.name = topology->find(topic.name)->second;
+        }
+        return task.name.empty() ? topic : task;
+    };
+    MemberIndex member = MemberIndex::None;
+    for (const AssignedTopic& topic : partitions) {
+        const PartitionDirectory::Topic number = state.directory.topic(assigned(topic));
+        for (const std::int32_t partition : topic.partitions) {
+            const PartitionIndex index = state.directory.known(number, partition);
+            if (index == PartitionIndex::None || static_cast<std::size_t>(index) >= state.partitions.size()) {
+                continue;
+            }
+            const PartitionCell& cell = state.partition(index);
+            if (cell.owners.size() == 1) {
+                member = cell.owners.front().member;
+            }
+        }
+    }
+    return member;
+}
+
 void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs) {
     MemberActivity& activity = member.activity;
     // Some classic clients repeat their commit from a background task while the application hangs.

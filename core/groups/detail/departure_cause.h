@@ -18,6 +18,8 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
 
 // Whether the member's application may have stopped polling for max.poll.interval.ms before `timeMs`.
 bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::int64_t timeMs);
+// The owner of the partitions in one commit; None if unknown.
+MemberIndex committerOf(TimelineState& state, const Assignment& partitions);
 void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs);
 
 }  // namespace brokerscope

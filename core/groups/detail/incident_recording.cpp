@@ -1,5 +1,6 @@
 #include "core/groups/detail/incident_recording.h"
 
+#include "core/groups/detail/log_details.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
 
@@ -21,6 +22,22 @@ std::size_t latestDeparture(const IncidentList& incidents, Predicate matches) {
         }
     }
     return 0;
+}
+
+// The member's latest, saved in the journal; null if it has none.
+GroupIncident* editDeparture(TimelineState& state, MemberIndex member) {
+    IncidentList& incidents = state.incidents;
+    const std::size_t back = latestDeparture(incidents, [member](MemberIndex one) { return one == member; });
+    if (back == 0) {
+        return nullptr;
+    }
+    GroupIncident& incident = incidents.change(incidents.size() - back);
+    state.journal.add([&incidents, back, before = incident] {
+        if (back <= incidents.size()) {
+            incidents.change(incidents.size() - back) = before;
+        }
+    });
+    return &incident;
 }
 
 void copyCause(MemberCell& cell, bool isTimeout, GroupIncident& incident) {
@@ -50,17 +67,11 @@ void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout) {
 }
 
 void correctDeparture(TimelineState& state, MemberIndex member) {
-    IncidentList& incidents = state.incidents;
-    const std::size_t back = latestDeparture(incidents, [member](MemberIndex one) { return one == member; });
-    if (back == 0) {
+    GroupIncident* latest = editDeparture(state, member);
+    if (latest == nullptr) {
         return;
     }
-    GroupIncident& incident = incidents.change(incidents.size() - back);
-    state.journal.add([&incidents, back, before = incident] {
-        if (back <= incidents.size()) {
-            incidents.change(incidents.size() - back) = before;
-        }
-    });
+    GroupIncident& incident = *latest;
     MemberCell& cell = state.touch(member);
     const bool isOtherReason = incident.reason != cell.goneWhy;
     copyCause(cell, cell.goneWhy == GroupReason::SessionTimeout, incident);
@@ -71,6 +82,18 @@ void correctDeparture(TimelineState& state, MemberIndex member) {
              cell.goneCertainty, true,
              MemberDeparted{{lane.memberId, cell.goneWhy, cell.goneWords, cell.replacedBy}, lane.clientId, lane.host}},
             state.momentMs);
+    }
+}
+
+void recordLoggedDeparture(TimelineState& state, const GroupEvent& event, MemberIndex member) {
+    GroupIncident* incident = editDeparture(state, member);
+    if (incident == nullptr) {
+        return;
+    }
+    incident->isLogged = true;
+    incident->evidence.insert(incident->evidence.end(), {event.log->cause, event.evidence});
+    if (event.log->silentSinceMs >= 0) {
+        incident->silentSinceMs = state.touch(member).activity.silentSinceMs = event.log->silentSinceMs;
     }
 }
 
@@ -90,8 +113,9 @@ void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRe
                                              {event.evidence},
                                              refused.words});
     }
-    if (refused.isJoin && !isCoordinatorTrouble(refused.errorCode) &&
-        refused.errorCode != error_code::kUnknownMemberId && refused.errorCode != error_code::kRebalanceInProgress) {
+    if (event.evidence.line ||
+        (refused.isJoin && !isCoordinatorTrouble(refused.errorCode) &&
+         refused.errorCode != error_code::kUnknownMemberId && refused.errorCode != error_code::kRebalanceInProgress)) {
         MemberStatus status;
         status.memberId = refused.memberId;
         status.clientId = refused.clientId;

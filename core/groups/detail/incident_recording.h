@@ -10,6 +10,8 @@ namespace brokerscope {
 void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout);
 // The cell has a better reason for the member's latest departure.
 void correctDeparture(TimelineState& state, MemberIndex member);
+// Adds the event's LogDetails to the latest departure of the member.
+void recordLoggedDeparture(TimelineState& state, const GroupEvent& event, MemberIndex member);
 void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRefused& refused);
 void recordBackwardCommits(TimelineState& state, const GroupEvent& event, const OffsetsCommitted& commit,
                            MemberIndex member);

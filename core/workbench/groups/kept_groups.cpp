@@ -8,6 +8,7 @@
 #include "core/records/batch_header.h"
 #include "core/records/record_trees.h"
 #include "core/workbench/files/segment_gaps.h"
+#include "core/workbench/groups/detail/log_inputs.h"
 #include "core/workbench/state/file_metadata.h"
 
 #include <algorithm>
@@ -46,14 +47,19 @@ class KeptGroups::Reading {
 public:
     Reading(KeptGroups& kept, const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel)
         : m_kept(kept)
-        , m_paths(paths)
+        , m_inputs(findTextLogs(paths, kept.m_limits, cancel))
+        , m_logs(kept.m_options.logs)
         , m_take(take)
         , m_cancel(cancel)
         , m_gaps(kept.m_limits)
         , m_files(kept.m_registry, std::string(kOffsetsTopic), fileOptions(), sinks()) {}
 
-    void run() {
-        m_files.read(inOrderOfOffsets(m_paths, m_kept.m_limits, m_cancel));
+    void run(std::vector<GroupEvent> live) {
+        m_events = std::move(live);
+        m_isCombined = !m_events.empty() || !m_inputs.logs.empty();
+
+        readLogs();
+        m_files.read(inOrderOfOffsets(m_inputs.others, m_kept.m_limits, m_cancel));
         give(true);
     }
 
@@ -119,7 +125,7 @@ private:
     // Records name most topics by their ids alone.
     void learnTopics() {
         const TopicRecordReader reader(m_kept.m_registry, m_kept.m_options.files.capture.schemas);
-        if (const auto metadata = metadataOfFiles(reader, m_paths, m_kept.m_limits, m_cancel)) {
+        if (const auto metadata = metadataOfFiles(reader, m_inputs.others, m_kept.m_limits, m_cancel)) {
             for (const auto& [id, topic] : metadata->image().topics) {
                 m_ofSegments->learnTopic(id, topic.name);
             }
@@ -140,7 +146,7 @@ private:
         m_ofSegments->records(segment.partition, entry.bytes, m_events);
         ++m_piece.records;
         if (m_events.size() >= m_givenEvents + kEventsOfAPiece ||
-            m_files.bytesRead() >= m_givenBytes + kBytesOfAPiece) {
+            m_logBytes + m_files.bytesRead() >= m_givenBytes + kBytesOfAPiece) {
             give(false);
         }
         return true;
@@ -173,26 +179,82 @@ private:
         }
     }
 
+    void readLogs() {
+        for (const std::string& path : m_inputs.logs) {
+            const auto progress = [this, before = m_logBytes](std::uint64_t read) {
+                m_logBytes = before + read;
+                if (m_logBytes >= m_givenBytes + kBytesOfAPiece) {
+                    pass({});
+                }
+                return !m_cancel.isCancelled();
+            };
+            const auto read = openInput(path, m_kept.m_limits).and_then([&](const auto& file) {
+                return m_logs.read(path, *file, progress);
+            });
+            if (const auto damage =
+                    read ? inspectInput(path, m_kept.m_limits).value_or(InputInfo()).damage : read.error()) {
+                noteDiagnostic({}, {Severity::Error, damage->id, damage->arguments, {}, {}});
+            }
+            if (m_cancel.isCancelled()) {
+                return;
+            }
+        }
+    }
+
     // Each source begins at its own beginning: events of several wait to be put in order together.
     void give(bool isLast) {
-        KeptGroupsPiece piece = m_piece;
-        piece.progress.read = m_files.bytesRead();
-        piece.progress.size = m_files.size();
-        if (isLast || m_files.sourceCount() == 1 || m_events.size() >= kMaxHeldEvents) {
-            if (m_feeds > 1) {
-                std::ranges::sort(m_events, isBefore);
-                std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
-            }
-            piece.events = std::exchange(m_events, {});
-            piece.offsets = std::exchange(m_offsets, {});
+        if (!isLast && (m_files.sourceCount() > 1 || m_isCombined) && m_events.size() < kMaxHeldEvents) {
+            pass({});
+            return;
         }
+        if (m_feeds > 1 || m_isCombined) {
+            std::ranges::sort(m_events, isBefore);
+            std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
+        }
+        std::vector<GroupEvent> events = std::exchange(m_events, {});
+        pass(m_inputs.logs.empty() ? std::move(events) : passWithLogs(std::move(events), isLast),
+             std::exchange(m_offsets, {}));
+    }
+
+    // Returns the last chunk.
+    std::vector<GroupEvent> passWithLogs(std::vector<GroupEvent> others, bool isLast) {
+        if (!m_logEvents) {
+            m_logEvents = m_logs.takeEvents(others, m_kept.m_options.groups);
+            m_piece.logs = m_logs.reports();
+        }
+        std::deque<GroupEvent>& logged = *m_logEvents;
+        std::vector<GroupEvent> chunk;
+        for (auto other = others.begin(); other != others.end() || (isLast && !logged.empty());) {
+            const bool isLog = other == others.end() || (!logged.empty() && isBefore(logged.front(), *other));
+            GroupEvent& next = isLog ? logged.front() : *other++;
+            if (chunk.size() >= kEventsOfAPiece && next.timeMs > chunk.back().timeMs) {
+                pass(std::exchange(chunk, {}));
+            }
+            chunk.push_back(std::move(next));
+            if (isLog) {
+                logged.pop_front();
+            }
+        }
+        return chunk;
+    }
+
+    void pass(std::vector<GroupEvent> events, std::vector<TimedOffsets> offsets = {}) {
+        KeptGroupsPiece piece = m_piece;
+        piece.progress.read = m_logBytes + m_files.bytesRead();
+        piece.progress.size = std::max(m_inputs.logBytes, m_logBytes) + m_files.size();
+        piece.events = std::move(events);
+        piece.offsets = std::move(offsets);
         m_givenEvents = m_events.size();
         m_givenBytes = piece.progress.read;
         m_take(std::move(piece));
     }
 
     KeptGroups& m_kept;
-    const std::vector<std::string>& m_paths;
+    LogInputs m_inputs;
+    TextLogs m_logs;
+    std::optional<std::deque<GroupEvent>> m_logEvents;  // that are not passed on yet
+    std::uint64_t m_logBytes = 0;
+    bool m_isCombined = false;
     const Take& m_take;
     CancelToken m_cancel;
     SegmentGaps m_gaps;
@@ -227,7 +289,13 @@ bool KeptGroups::isOfSegments(const std::string& path) {
 }
 
 void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
-    Reading(*this, paths, take, cancel).run();
+    Reading(*this, paths, take, cancel).run({});
+}
+
+void KeptGroups::read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
+                      const CancelToken& cancel) {
+    m_feeds = std::max(m_feeds, 1U);  // 0 is the watch's
+    Reading(*this, paths, take, cancel).run(std::move(live));
 }
 
 std::shared_ptr<const ValueTree> KeptGroups::batchOf(const RecordPlace& place) const {

@@ -4,6 +4,7 @@
 #include "core/cluster/recorded_offsets.h"
 #include "core/exchange/exchange_store.h"
 #include "core/groups/group_sources.h"
+#include "core/text_logs/text_logs.h"
 #include "core/value/value_tree.h"
 #include "core/workbench/files/file_reading.h"
 #include "core/workbench/files/record_faults.h"
@@ -28,6 +29,7 @@ struct KeptGroupsPiece {
     RecordFaults faults = {};  // of those segments, so far: what is broken, and files that were not read to their end
     std::string damage = {};   // the first part of a capture or recording that could not be read; empty: none
     std::vector<TimedOffsets> offsets = {};  // that a recorded watch was told
+    std::vector<TextLogReport> logs = {};    // once all files are read
 };
 
 struct KeptGroupsOptions {
@@ -36,11 +38,12 @@ struct KeptGroupsOptions {
     // False: no exchanges() and no offsets, and events name an exchange by its packet (exchangeInPacket).
     bool keepsExchanges = true;
     FileProblemSinks problems = {};  // gets every problem; a piece has only the first few
+    TextLogOptions logs = {};
 };
 
 // What files say about groups: a packet capture, a recording (of a watch, or of anything else that was connected), a
-// segment of __consumer_offsets, the folder of one of its partitions, or a log directory. The same events as of a live
-// cluster; what the file has not seen is not in them. read() belongs to one thread; the rest to any.
+// segment of __consumer_offsets, the folder of one of its partitions, a log directory, or text logs. The same events as
+// of a live cluster; what the file has not seen is not in them. read() belongs to one thread; the rest to any.
 class KeptGroups {
 public:
     // The registry must outlive it.
@@ -53,6 +56,10 @@ public:
     // The segments of all paths are replayed as one log; each capture or recording begins anew. The events of several
     // sources come sorted together, a million at a time.
     void read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel = {});
+    // The same, combined with the events that a live watch has had so far; they are passed on too.
+    void read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
+              const CancelToken& cancel);
+
     // Whether it is a folder or segment rather than a capture or recording. Blocks: it may unpack an archive.
     static bool hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel);
     static bool isOfSegments(const std::string& path);  // the same with the default limits

@@ -1,0 +1,111 @@
+#include "core/text_logs/detail/log_entry.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kMaxLoggedNumber = 2'000'000'000;
+
+std::int32_t boundedLogNumber(std::string_view text) {
+    const std::int64_t number = logNumber(text).value_or(-1);
+    return number < 0 || number > kMaxLoggedNumber ? -1 : static_cast<std::int32_t>(number);
+}
+
+}  // namespace
+
+bool LogEntry::isOneOf(std::initializer_list<LogFact> facts) const {
+    return std::ranges::find(facts, fact) != facts.end();
+}
+
+EventEvidence LogEntry::evidence() const {
+    return {isOfBroker() ? EventSource::BrokerLog : EventSource::ClientLog, 0, ExchangeId::None, {}, 0, line};
+}
+
+const std::string& LogEntry::text(LogField field) const {
+    static const std::string kAbsent;
+    const auto found = std::ranges::find(fields, field, &std::pair<LogField, std::string>::first);
+    return found == fields.end() ? kAbsent : found->second;
+}
+
+const std::string& LogEntry::clientName() const {
+    return text(text(LogField::Instance).empty() ? LogField::Client : LogField::Instance);
+}
+
+std::int32_t LogEntry::number(LogField field) const {
+    return boundedLogNumber(text(field));
+}
+
+void LogEntry::fill(LogField field, std::string_view value) {
+    if (field == LogField::Group || field == LogField::Member) {
+        std::string& name = field == LogField::Group ? group : member;
+        if (name.empty()) {
+            name = value;
+        }
+    } else if (field == LogField::Epoch) {
+        epoch = boundedLogNumber(value);
+    } else if (!value.empty() && text(field).empty()) {
+        fields.emplace_back(field, value);
+    }
+}
+
+std::string memberIdPrefix(std::string_view memberId) {
+    constexpr std::size_t kSuffix = 37;
+    const bool hasUuid = memberId.size() > kSuffix && Uuid::fromString(memberId.substr(memberId.size() - kSuffix + 1));
+    return hasUuid ? std::string(memberId.substr(0, memberId.size() - kSuffix)) : std::string();
+}
+
+Assignment loggedPartitions(std::string_view text) {
+    constexpr std::string_view kSeparators = " ,[]{}()'\":=";
+    std::map<std::string_view, std::vector<std::int32_t>> topics;
+    std::string_view topic;
+    for (std::size_t at = 0; (at = text.find_first_not_of(kSeparators)) != std::string_view::npos;) {
+        const std::string_view word = text.substr(at, text.find_first_of(kSeparators, at) - at);
+        text.remove_prefix(at + word.size());
+        const std::size_t hyphen = word.rfind('-');
+        if (text.starts_with('\'') || text.starts_with('"') || text.starts_with("=[") ||
+            (text.starts_with(" [") && text.substr(2, 1).find_first_of("0123456789") == 0)) {
+            topic = word;
+        } else if (!topic.empty() && boundedLogNumber(word) >= 0) {
+            topics[topic].push_back(boundedLogNumber(word));
+        } else if (hyphen != std::string_view::npos && hyphen > 0 && boundedLogNumber(word.substr(hyphen + 1)) >= 0) {
+            topics[word.substr(0, hyphen)].push_back(boundedLogNumber(word.substr(hyphen + 1)));
+            // What a layout appends, such as a thread's name, is no partition.
+            if (!text.starts_with(", ")) {
+                break;
+            }
+        } else if (topic.empty() && !text.starts_with('(') && !text.starts_with('=')) {
+            break;
+        }
+    }
+    Assignment assignment;
+    for (auto& [name, partitions] : topics) {
+        assignment.push_back({std::string(name), {}, TaskRole::Active, std::move(partitions), {}});
+    }
+    return normalized(std::move(assignment));
+}
+
+std::string firstPartitionName(std::string_view text) {
+    const Assignment topics = loggedPartitions(text);
+    return topics.empty() ? std::string()
+                          : topics.front().name + '-' + std::to_string(topics.front().partitions.front());
+}
+
+std::map<std::string, Assignment> loggedAssignments(std::string_view text) {
+    constexpr std::string_view kList = "partitions=";
+    std::map<std::string, Assignment> assignments;
+    while (text.starts_with('{') || text.starts_with(", ")) {
+        text.remove_prefix(text.starts_with('{') ? 1 : 2);
+        const std::size_t list = text.find(kList);
+        const std::size_t end = text.find(')', list);
+        if (end == std::string_view::npos) {
+            return {};
+        }
+        assignments[std::string(text.substr(0, text.rfind('=', list)))] =
+            loggedPartitions(text.substr(0, end).substr(list + kList.size()));
+        text.remove_prefix(end + 1);
+    }
+    return text.starts_with('}') ? assignments : std::map<std::string, Assignment>();
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,185 @@
+#include "core/text_logs/detail/log_lines.h"
+
+#include "core/base/uuid.h"
+#include "core/text/detail/bom_decoder.h"
+#include "core/text_logs/detail/log_time.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kLogChunkBytes = std::size_t{256} * 1024;
+
+bool isUuidCharacter(char c) {
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || c == '-';
+}
+
+bool breaksUuid(std::string_view before, std::string_view after) {
+    constexpr std::size_t kLength = 36;
+    if (before.size() < kLength || !isUuidCharacter(before.back())) {
+        return false;
+    }
+    after = after.substr(0, kLength);
+    const auto length = static_cast<std::size_t>(std::ranges::find_if_not(after, isUuidCharacter) - after.begin());
+    before.remove_prefix(before.size() - (kLength - length));
+    return length > 0 && std::ranges::all_of(before, isUuidCharacter) &&
+           Uuid::fromString(std::string(before).append(after.substr(0, length))).has_value();
+}
+
+// Where the text of "2026-01-02T03:04:05.123456789Z stdout P text" starts; 0: it is no CRI line with that tag.
+std::size_t criTextStart(std::string_view line, char tag) {
+    const std::size_t blank =
+        line.size() > 30 && line[10] == 'T' ? line.substr(0, 36).find(" std") : std::string_view::npos;
+    return blank != std::string_view::npos && line.size() >= blank + 10 && line[blank + 8] == tag &&
+                   line[blank + 9] == ' '
+               ? blank + 10
+               : 0;
+}
+
+// The width that a good part of the lines fill and none exceeds; 0: they are not wrapped.
+std::size_t wrapWidth(std::string_view head) {
+    std::vector<std::size_t> lengths;
+    for (std::size_t end = 0; (end = head.find('\n')) != std::string_view::npos; head.remove_prefix(end + 1)) {
+        lengths.push_back(end - (head.substr(0, end).ends_with('\r') ? 1 : 0));
+    }
+    const std::size_t width = lengths.empty() ? 0 : std::ranges::max(lengths);
+    const auto full = std::ranges::count(lengths, width);
+    return width >= 40 && width <= 250 && full >= 2 && full * 3 >= std::ssize(lengths) ? width : 0;
+}
+
+// Holds each line back until the next shows whether it continues it.
+class LineJoiner {
+public:
+    explicit LineJoiner(const LogLineSinks& sinks) : m_sinks(sinks) {}
+
+    void addChunk(std::string_view text) {
+        if (std::exchange(m_isFirst, false)) {
+            m_width = wrapWidth(text);
+            m_lineEnd =
+                text.find('\n') == std::string_view::npos && text.find('\r') != std::string_view::npos ? '\r' : '\n';
+        }
+        const bool isPlain = text.find('\0') == std::string_view::npos && text.find('\x1b') == std::string_view::npos;
+        for (std::size_t end = 0; m_isWanted && (end = text.find(m_lineEnd)) != std::string_view::npos;
+             text.remove_prefix(end + 1)) {
+            if (isPlain && m_partial.empty() && !m_isOverlong && !m_isBinary) {
+                addLine(text.substr(0, end));
+            } else {
+                addPart(text.substr(0, end));
+                endParts();
+            }
+        }
+        addPart(text);
+    }
+
+    LogLineCounts finish(bool isComplete) {
+        if (isComplete && (!m_partial.empty() || m_isOverlong || m_isBinary)) {
+            endParts();
+        }
+        release();
+        return m_counts;
+    }
+
+    bool isWanted() const { return m_isWanted; }
+
+private:
+    void addPart(std::string_view part) {
+        if (const std::size_t zero = part.rfind('\0'); zero != std::string_view::npos) {
+            part.remove_prefix(zero + 1);
+            m_partial.clear();
+            m_isBinary = true;
+            m_isOverlong = false;
+        }
+        m_isOverlong = m_isOverlong || m_partial.size() + part.size() > kMaxLogLineBytes;
+        m_partial += m_isOverlong ? std::string_view() : part;
+    }
+
+    void endParts() {
+        addLine(m_isOverlong ? std::string() : withoutColourCodes(m_partial));
+        m_counts.overlong += std::exchange(m_isOverlong, false) ? 1 : 0;
+        m_counts.binary += std::exchange(m_isBinary, false) ? 1 : 0;
+        m_partial.clear();
+    }
+
+    void addLine(std::string_view line) {
+        line.remove_suffix(line.ends_with('\r') ? 1 : 0);
+        ++m_counts.lines;
+        const bool hasRoom = m_held.size() + line.size() <= kMaxLogLineBytes;
+        // Copying from a terminal drops a blank in the last column.
+        const bool isWrapped = m_width > 0 && (m_lastLength == m_width || m_lastLength + 1 == m_width) &&
+                               !findLogTime(line.substr(0, 60), 0) && !line.starts_with(m_held.substr(0, 8));
+        if (hasRoom && m_isSplit) {
+            m_held += line.substr(criTextStart(line, 'P') + criTextStart(line, 'F'));
+        } else if (hasRoom && (isWrapped || breaksUuid(m_held, line))) {
+            m_held.append(isWrapped && m_lastLength < m_width ? " " : "").append(line);
+        } else {
+            release();
+            m_held = line;
+            m_heldNumber = m_counts.lines;
+        }
+        m_isSplit = criTextStart(line, 'P') > 0;
+        m_lastLength = line.size();
+    }
+
+    void release() { m_isWanted = m_isWanted && (m_heldNumber == 0 || m_sinks.line(m_held, m_heldNumber)); }
+
+    const LogLineSinks& m_sinks;
+    LogLineCounts m_counts;
+    std::string m_partial;  // the line that the last chunk ended in
+    std::string m_held;
+    std::uint64_t m_heldNumber = 0;
+    std::size_t m_width = 0;
+    std::size_t m_lastLength = 0;
+    char m_lineEnd = '\n';
+    bool m_isFirst = true;
+    bool m_isWanted = true;
+    bool m_isSplit = false;
+    bool m_isOverlong = false;
+    bool m_isBinary = false;
+};
+
+// Of UTF-16 that lacks it, as `tail` leaves it.
+std::string_view missingByteOrderMark(std::string_view head) {
+    std::string zeros;
+    for (const char c : head.substr(0, 16)) {
+        zeros += c == '\0' ? '0' : 'x';
+    }
+    return zeros == "x0x0x0x0x0x0x0x0" ? "\xff\xfe" : zeros == "0x0x0x0x0x0x0x0x" ? "\xfe\xff" : "";
+}
+
+}  // namespace
+
+std::string withoutColourCodes(std::string_view text) {
+    std::string plain;
+    for (std::size_t at = 0; (at = text.find("\x1b[")) != std::string_view::npos;) {
+        plain += text.substr(0, at);
+        text.remove_prefix(std::min(text.find_first_not_of("0123456789;", at + 2), text.size() - 1) + 1);
+    }
+    return plain.append(text);
+}
+
+Result<LogLineCounts> readLogLines(const ByteSource& source, const LogLineSinks& sinks) {
+    LineJoiner joiner(sinks);
+    BomDecoder decoder;
+    ByteBuffer buffer(std::clamp<std::uint64_t>(source.size().value_or(0), 64, kLogChunkBytes));
+    // Rotation by copytruncate leaves a hole at the start.
+    for (std::uint64_t offset = source.skipHole(0); joiner.isWanted();) {
+        const auto size = source.read(offset, buffer);
+        if (!size) {
+            return tl::unexpected(size.error());
+        }
+        const std::string_view chunk = asText(ByteView(buffer).first(*size));
+        if (const std::string_view mark = missingByteOrderMark(chunk); offset == 0 && !mark.empty()) {
+            decoder.decode(mark);
+        }
+        decoder.encoding() == BomEncoding::None ? joiner.addChunk(chunk) : joiner.addChunk(decoder.decode(chunk));
+        offset += *size;
+        if (*size == 0 || !sinks.progress(offset)) {
+            return joiner.finish(*size == 0);
+        }
+    }
+    return joiner.finish(false);
+}
+
+}  // namespace brokerscope

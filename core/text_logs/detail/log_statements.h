@@ -1,0 +1,103 @@
+#pragma once
+
+#include "core/groups/member_saying.h"
+#include "core/internal_topics/group_type.h"
+#include "core/text_logs/detail/log_pattern.h"
+
+#include <span>
+
+namespace brokerscope {
+
+// resources/log_statements.json: what brokers and clients log about groups. All of it is immutable; any thread.
+
+// Its name in the file starts in lower case.
+enum class LogFact : std::uint8_t {
+    Context,  // only names or settings
+    IdOffered,
+    IdWithdrawn,
+    Join,
+    Rejoin,  // a member or the metadata asks for a rebalance
+    Departure,
+    Replaced,  // static
+    Away,      // static
+    Refused,
+    PartitionAdded,
+    // Of coordinators.
+    Preparing,
+    Completing,
+    Stable,
+    Empty,
+    Deleted,
+    Loaded,
+    Epoch,
+    Target,
+    MemberState,
+    // Of clients.
+    Started,   // its next join is that of a new member
+    Notified,  // of a rebalance
+    Joining,
+    Joined,
+    Synced,
+    Roster,  // the leader's assignment for everyone
+    MemberEpoch,
+    SessionEnded,  // it is done with a generation
+    Assigned,      // all that it owns
+    Added,
+    Revoked,
+    Cleared,
+    Closing,  // the reason for its next departure
+    PollTimeout,
+    CommitFailed,
+    CommitSkipped,  // also routine during a rebalance
+    ResetCause,
+    OutOfRange,
+    Reset
+};
+
+struct LogWriter {
+    std::string name;
+    bool isBroker = false;
+    bool needsGroup = false;          // a line without a group is another writer's
+    bool hasJsonFields = false;       // its patterns are for the JSON object around the message
+    std::vector<LogPattern> context;  // fields that any of its statements may come with
+};
+
+struct LogStatement {
+    const LogWriter* writer = nullptr;
+    LogPattern pattern;
+    LogFact fact = LogFact::Context;
+    GroupType type = GroupType::Unknown;
+    GroupReason reason = GroupReason::Unknown;
+    std::string message;  // the reason, if the line has none; of a refusal, the API
+    std::string error;
+    std::uint64_t follows = 0;  // it continues an entry at most so many lines before
+};
+
+// The shortest anchor that findLogAnchor() finds.
+inline constexpr std::size_t kMinLogAnchorBytes = 11;
+
+std::span<const LogStatement> logStatements();
+
+// The position of an anchor of some statement in the line; npos: it holds no statement. Reads every fourth position.
+std::size_t findLogAnchor(std::string_view line);
+
+struct LogMatch {
+    const LogStatement* statement = nullptr;
+    std::size_t start = 0;
+    std::vector<LogCapture> captures;
+};
+
+// The statement that starts first, since its values may quote others; of several, the first in the file.
+std::optional<LogMatch> matchLogStatement(std::string_view message, bool isJsonObject);
+
+// The key of "rejoinReasons" that a client's reason belongs to; empty: none.
+std::string_view rejoinKind(std::string_view reason);
+
+struct LoggedError {
+    std::int16_t code = 0;
+    std::string name;
+};
+// The error that a text names or describes; code 0 for routine and unknown ones.
+LoggedError loggedError(std::string_view text);
+
+}  // namespace brokerscope

@@ -1,0 +1,106 @@
+#include "core/workbench/groups/detail/log_inputs.h"
+
+#include "core/capture/capture_files.h"
+#include "core/input/input_path.h"
+#include "core/workbench/files/file_topics.h"
+
+#include <QDateTime>
+#include <QTimeZone>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kMaxLogFolderDepth = 6;
+
+class LogFinder {
+public:
+    LogFinder(const Limits& limits, const CancelToken& cancel) : m_limits(limits), m_cancel(cancel) {}
+
+    void add(const std::string& path) {
+        const std::size_t logs = found.logs.size();
+        const std::size_t others = found.others.size();
+        search(path, 0);
+        if (found.logs.size() == logs) {
+            found.others.resize(others);
+            found.others.push_back(path);
+        }
+    }
+
+    LogInputs found;
+
+private:
+    void search(const std::string& path, int depth) {
+        if (m_cancel.isCancelled() || depth > kMaxLogFolderDepth) {
+            return;
+        }
+        if (!isInputFolder(path, m_limits, m_cancel)) {
+            addFile(path);
+            return;
+        }
+        const InputFolder folder = listInput(path, m_limits, m_cancel).value_or(InputFolder());
+        for (const InputFile& file : folder.files) {
+            // A broker's data files are many, and their records may hold log lines.
+            const bool isNumbered = file.name.find_first_not_of("0123456789") == 20;
+            if (!isNumbered && !file.name.ends_with(".properties") && !file.name.ends_with("checkpoint") &&
+                !file.name.ends_with(".md") && file.size > 0) {
+                search(file.path, depth + 1);
+            }
+        }
+        if (std::ranges::any_of(folder.folders, [](const std::string& inner) {
+                return std::filesystem::path(inner).filename().string().starts_with(kOffsetsTopic);
+            })) {
+            found.others.push_back(path);
+        }
+        for (const std::string& inner : folder.folders) {
+            search(inner, depth + 1);
+        }
+    }
+
+    void addFile(const std::string& path) {
+        const auto file = openInput(path, m_limits, m_cancel);
+        if (exchangeFormatOf(path, m_limits) != ExchangeFormat::None) {
+            found.others.push_back(path);
+        } else if (file && !isSegmentFile(path, m_limits).value_or(true) && isTextLog(**file)) {
+            found.logs.push_back(path);
+            found.logBytes += (*file)->size().value_or(0);
+        }
+    }
+
+    const Limits& m_limits;
+    const CancelToken& m_cancel;
+};
+
+}  // namespace
+
+LogInputs findTextLogs(const std::vector<std::string>& paths, const Limits& limits, const CancelToken& cancel) {
+    LogFinder finder(limits, cancel);
+    for (const std::string& path : paths) {
+        finder.add(path);
+    }
+    return std::move(finder.found);
+}
+
+Result<TextLogOptions> logOptionsForZone(const std::string& zone) {
+    if (zone.empty() || zone == "UTC") {
+        return TextLogOptions();
+    }
+    if (const auto time = zone.find_first_of("+-Z") == 0 ? readTime("1970-01-01T00:00" + zone) : std::nullopt) {
+        return TextLogOptions{[offsetMs = -time->fromMs](std::int64_t) { return offsetMs; }, zone};
+    }
+    const QByteArray id = QByteArray::fromStdString(zone);
+    if (zone != "local" && !QTimeZone::isTimeZoneIdAvailable(id)) {
+        return failure(MessageId::InvalidValue,
+                       {"--log-zone", zone, "UTC, local, an offset such as +01:00, or a name such as Europe/Berlin"});
+    }
+    const QTimeZone named = zone == "local" ? QTimeZone::systemTimeZone() : QTimeZone(id);
+    return TextLogOptions{[named](std::int64_t ms) {
+                              return std::int64_t{1000} *
+                                     named.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()));
+                          },
+                          named.id().toStdString()};
+}
+
+}  // namespace brokerscope
