@@ -225,6 +225,11 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     if (event.log) {
         certainty = event.log->certainty;
         why.isTimeout = why.reason == GroupReason::SessionTimeout;
+        if (auto guess = m_triggers.whyGone(cell, event.timeMs, event.timeMs);
+            event.log->mayHidePollTimeout && guess.reason == GroupReason::PollTimeout) {
+            why = std::move(guess);
+            certainty = Certainty::Inferred;
+        }
     } else if (why.reason == GroupReason::Unknown) {
         if (cell.goneWhy == GroupReason::Fenced) {
             why.reason = GroupReason::Fenced;

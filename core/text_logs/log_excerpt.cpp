@@ -16,7 +16,6 @@ Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogLine& wante
         for (const LogCapture& capture : match.captures) {
             excerpt.values.push_back({displayUtf8(asBytes(capture.before)), displayUtf8(asBytes(capture.text))});
         }
-        excerpt.values.push_back({{}, match.statement->pattern.anchor()});
     };
     const auto addLine = [&](std::string_view line, std::uint64_t at) {
         if (at + kNeighbours >= number) {

@@ -16,6 +16,7 @@ struct LogDetails {
     std::optional<GroupIncident::Kind> incident = {};
     Certainty certainty = Certainty::Observed;  // of the trigger, or of the reason of a departure
     EventEvidence cause = {};                   // the member's own line with that reason
+    bool mayHidePollTimeout = false;            // a plain leave, or a static member's expired session
     std::int64_t silentSinceMs = -1;            // of a timeout; -1: unknown
     std::int32_t members = -1;                  // of the group; -1: unknown
     std::int32_t epochBefore = -1;              // of the rebalance that starts; -1: unknown

@@ -10,6 +10,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr std::int64_t kMaxRecordDelayMs = 1'000;
+
 class ClassicLog {
 public:
     ClassicLog(std::span<LogEntry> entries, const ObservedGroup& observed, LogEventWriter& writer)
@@ -63,6 +65,10 @@ private:
                 stabilize(entry);
             }
         }
+        // Lines that were searched for, such as all expired sessions.
+        if (m_lastEpoch < 0 && m_phase == Phase::Preparing) {
+            endUnseen();
+        }
     }
 
     void addOfClient(const LogEntry& entry) {
@@ -76,7 +82,8 @@ private:
         } else if (entry.isOneOf({LogFact::Joined, LogFact::Synced, LogFact::Assigned, LogFact::Added}) &&
                    !entry.member.empty()) {
             addResult(entry, drives);
-        } else if (entry.isOneOf({LogFact::Revoked, LogFact::Cleared}) && entry.epoch == m_generation) {
+        } else if (entry.isOneOf({LogFact::Revoked, LogFact::Cleared}) && entry.epoch == m_generation &&
+                   m_phase == Phase::Preparing) {
             if (const auto own = m_writer.present().find(entry.member);
                 own != m_writer.present().end() && own->second) {
                 m_writer.assign(entry.member, ownedAfter(own->second, entry), entry);
@@ -85,7 +92,8 @@ private:
             addOwnDeparture(entry);
         } else if (entry.fact == LogFact::SessionEnded && !m_writer.isKnownToCoordinator(entry.member)) {
             m_writer.arrive(entry.member, false);
-            if (entry.epoch > m_generation && !m_generations[entry.epoch + 1].isOfBroker) {
+            if ((entry.epoch > m_generation || m_phase == Phase::Preparing) &&
+                !m_generations[entry.epoch + 1].isOfBroker) {
                 prepare(entry.epoch);
                 endUnseen();
             }
@@ -273,7 +281,10 @@ private:
         }
         m_phase = Phase::Stable;
         m_stableMs = entry.timeMs;
-        m_writer.startMoment();
+        // The rebalance must not end before the record or response with its assignments.
+        m_writer.startMoment(isObserved(m_generation)
+                                 ? std::min(m_observed.epochs.at(m_generation), entry.timeMs + kMaxRecordDelayMs)
+                                 : 0);
         if (!isObserved(m_generation)) {
             writeShares(entry);
         }

@@ -56,9 +56,9 @@ private:
     void enter(LogEntry& entry) {
         entry.isNewMember = entry.member != m_member && (m_isStarting || !m_member.empty());
         for (LogEntry* step : std::exchange(m_steps, {})) {
-            if (entry.fact != LogFact::SessionEnded && (!entry.isNewMember || step->fact == LogFact::Joining)) {
+            if (!entry.isNewMember || step->fact == LogFact::Joining) {
                 step->member = entry.member;
-                step->epoch = entry.epoch;
+                step->epoch = entry.epoch + (entry.fact == LogFact::SessionEnded ? 1 : 0);
             }
             step->isNewMember = entry.isNewMember;
         }

@@ -10,6 +10,11 @@
 namespace brokerscope {
 namespace {
 
+bool isUnexplainedLeave(const LogEntry& entry) {
+    const std::string& reason = entry.text(LogField::Reason);
+    return entry.reason == GroupReason::Left && !entry.cause && (reason.empty() || reason == "not provided");
+}
+
 std::string departureMessage(const LogEntry& entry, std::int32_t pollMs) {
     const std::string& reason = entry.text(LogField::Reason);
     if (entry.reason == GroupReason::PollTimeout) {
@@ -18,9 +23,8 @@ std::string departureMessage(const LogEntry& entry, std::int32_t pollMs) {
     if (!reason.empty() && reason != "not provided") {
         return reason;
     }
-    return entry.reason == GroupReason::Left && !entry.cause
-               ? "closed or stopped polling; add this member's log to see which"
-               : entry.statement->message;
+    return isUnexplainedLeave(entry) ? "closed or stopped polling; add this member's log to see which"
+                                     : entry.statement->message;
 }
 
 }  // namespace
@@ -98,8 +102,8 @@ void LogEventWriter::moveTo(const LogEntry& entry) {
     m_timeMs = std::max(m_timeMs, entry.timeMs);
 }
 
-void LogEventWriter::startMoment() {
-    m_momentMs = m_timeMs = std::max(m_timeMs, m_momentMs + 1);
+void LogEventWriter::startMoment(std::int64_t notBeforeMs) {
+    m_momentMs = m_timeMs = std::max({m_timeMs, m_momentMs + 1, notBeforeMs});
 }
 
 GroupEvent& LogEventWriter::write(GroupSaying said) {
@@ -149,6 +153,8 @@ void LogEventWriter::depart(const LogEntry& entry) {
     const MemberStatus& member = identity(entry.member);
     LogDetails details;
     details.certainty = entry.isInferred ? Certainty::Inferred : Certainty::Observed;
+    details.mayHidePollTimeout =
+        isUnexplainedLeave(entry) || (entry.reason == GroupReason::SessionTimeout && member.instanceId);
     details.cause = {EventSource::ClientLog, 0, ExchangeId::None, {}, 0, entry.cause};
     if (entry.reason == GroupReason::PollTimeout && member.rebalanceTimeoutMs > 0 && !isUndated(m_timeMs)) {
         details.silentSinceMs = (entry.cause ? entry.causeMs : m_timeMs) - member.rebalanceTimeoutMs;

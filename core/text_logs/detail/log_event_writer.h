@@ -18,7 +18,7 @@ public:
     // The entry that the next events come from.
     void moveTo(const LogEntry& entry);
     // Call before a change of state: two in one millisecond would hide the first.
-    void startMoment();
+    void startMoment(std::int64_t notBeforeMs = 0);
     GroupEvent& write(GroupSaying said);
     GroupEvent& write(GroupSaying said, LogDetails details);
     // From the group's previous change of state until now.

@@ -5,6 +5,7 @@
 #include "core/text_logs/detail/log_time.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace brokerscope {
@@ -60,7 +61,8 @@ public:
             m_lineEnd =
                 text.find('\n') == std::string_view::npos && text.find('\r') != std::string_view::npos ? '\r' : '\n';
         }
-        const bool isPlain = text.find('\0') == std::string_view::npos && text.find('\x1b') == std::string_view::npos;
+        const bool isPlain = std::ranges::none_of(std::array{'\0', '\x1b', '\xc2'},
+                                                  [text](char c) { return text.find(c) != std::string_view::npos; });
         for (std::size_t end = 0; m_isWanted && (end = text.find(m_lineEnd)) != std::string_view::npos;
              text.remove_prefix(end + 1)) {
             if (isPlain && m_partial.empty() && !m_isOverlong && !m_isBinary) {
@@ -85,18 +87,19 @@ public:
 
 private:
     void addPart(std::string_view part) {
-        if (const std::size_t zero = part.rfind('\0'); zero != std::string_view::npos) {
-            part.remove_prefix(zero + 1);
-            m_partial.clear();
-            m_isBinary = true;
-            m_isOverlong = false;
+        const auto zeros = static_cast<std::size_t>(std::ranges::count(part, '\0'));
+        m_isBinary = m_isBinary || zeros > 0;
+        m_isOverlong = m_isOverlong || m_partial.size() + part.size() - zeros > kMaxLogLineBytes;
+        if (!m_isOverlong) {
+            m_partial += part;
         }
-        m_isOverlong = m_isOverlong || m_partial.size() + part.size() > kMaxLogLineBytes;
-        m_partial += m_isOverlong ? std::string_view() : part;
+        if (zeros > 0) {
+            std::erase(m_partial, '\0');
+        }
     }
 
     void endParts() {
-        addLine(m_isOverlong ? std::string() : withoutColourCodes(m_partial));
+        addLine(m_isOverlong ? std::string() : plainLogText(m_partial));
         m_counts.overlong += std::exchange(m_isOverlong, false) ? 1 : 0;
         m_counts.binary += std::exchange(m_isBinary, false) ? 1 : 0;
         m_partial.clear();
@@ -109,7 +112,12 @@ private:
         // Copying from a terminal drops a blank in the last column.
         const bool isWrapped = m_width > 0 && (m_lastLength == m_width || m_lastLength + 1 == m_width) &&
                                !findLogTime(line.substr(0, 60), 0) && !line.starts_with(m_held.substr(0, 8));
-        if (hasRoom && m_isSplit) {
+        m_isIndentedJson = m_isIndentedJson || (m_counts.lines == 1 && (line == "[" || line == "{"));
+        const std::string_view unindented =
+            line.substr(m_isIndentedJson ? std::min(line.find_first_not_of(" \t"), line.size()) : 0);
+        if (hasRoom && m_isIndentedJson && m_heldNumber > 0 && unindented != "{" && unindented.size() < line.size()) {
+            m_held += unindented;
+        } else if (hasRoom && m_isSplit) {
             m_held += line.substr(criTextStart(line, 'P') + criTextStart(line, 'F'));
         } else if (hasRoom && (isWrapped || breaksUuid(m_held, line))) {
             m_held.append(isWrapped && m_lastLength < m_width ? " " : "").append(line);
@@ -134,6 +142,7 @@ private:
     char m_lineEnd = '\n';
     bool m_isFirst = true;
     bool m_isWanted = true;
+    bool m_isIndentedJson = false;
     bool m_isSplit = false;
     bool m_isOverlong = false;
     bool m_isBinary = false;
@@ -150,13 +159,19 @@ std::string_view missingByteOrderMark(std::string_view head) {
 
 }  // namespace
 
-std::string withoutColourCodes(std::string_view text) {
+std::string plainLogText(std::string_view text) {
     std::string plain;
     for (std::size_t at = 0; (at = text.find("\x1b[")) != std::string_view::npos;) {
         plain += text.substr(0, at);
         text.remove_prefix(std::min(text.find_first_not_of("0123456789;", at + 2), text.size() - 1) + 1);
     }
-    return plain.append(text);
+    plain += text;
+    std::string spaced;
+    text = plain;
+    for (std::size_t at = 0; (at = text.find("\xc2\xa0")) != std::string_view::npos; text.remove_prefix(at + 2)) {
+        spaced.append(text.substr(0, at)) += ' ';
+    }
+    return spaced.append(text);
 }
 
 Result<LogLineCounts> readLogLines(const ByteSource& source, const LogLineSinks& sinks) {

@@ -12,7 +12,7 @@ inline constexpr std::size_t kMaxLogLineBytes = std::size_t{1} << 20U;
 struct LogLineCounts {
     std::uint64_t lines = 0;
     std::uint64_t overlong = 0;
-    std::uint64_t binary = 0;  // lines with NUL bytes; the text after the last of them is still read
+    std::uint64_t binary = 0;  // lines with NUL bytes; the text among them is still read
 };
 
 // Both return false to stop.
@@ -22,10 +22,11 @@ struct LogLineSinks {
 };
 
 // Streams the lines of UTF-8 or UTF-16 text, without their ends and colour codes. Parts of one line come joined, under
-// the number of the first: lines split by a container runtime, wrapped at a terminal's width, or broken inside a UUID.
-// Errors: FileUnreadable.
+// the number of the first: lines split by a container runtime, wrapped at a terminal's width, broken inside a UUID, or
+// an indented JSON object. Errors: FileUnreadable.
 Result<LogLineCounts> readLogLines(const ByteSource& source, const LogLineSinks& sinks);
 
-std::string withoutColourCodes(std::string_view text);
+// Without colour codes, and with blanks for the no-break spaces of web pages.
+std::string plainLogText(std::string_view text);
 
 }  // namespace brokerscope

@@ -68,27 +68,37 @@ void findStatements(const UnwrappedLine& line,
 void LogParser::addLine(std::string_view line, std::uint64_t number) {
     if (findLogAnchor(line) != std::string_view::npos) {
         const std::size_t before = m_entries.size();
-        const UnwrappedLine parts = unwrapLogLine(line);
-        std::optional<LogTime> outer;
-        for (const std::string& envelope : parts.envelopes) {
-            outer = completedLogTime(outer, findLogTime(envelope, m_nowMs));
-        }
-        const std::string origin = logOrigin(line);
         const auto place =
             std::make_shared<const LogLine>(LogLine{m_file, number, std::hash<std::string_view>()(line)});
-        findStatements(parts, [&](const LogMatch& match, std::string_view prefix) {
-            // Names may hold a timestamp too.
-            auto time = completedLogTime(
-                findLogTime(prefix.substr(0, std::min(prefix.find("clientId="), prefix.find("[Group"))), m_nowMs),
-                outer);
-            // An unquoted column or a layout may have it at the end, and java.util.logging in the line before.
-            const std::string_view end = line.substr(line.size() - std::min(line.size(), kMaxTimePrefixBytes));
-            time = time ? time : findLogTime(end.substr(std::min(end.find_first_of(",;\t"), end.size())), m_nowMs);
-            addMatch(match, time ? time : findLogTime(m_previousLine, m_nowMs), origin, place);
-        });
+        // A whole JSON array may be in one line.
+        const bool isJson = line.starts_with("[{") || line.starts_with('{');
+        const std::string_view separator = line.find("},{\"") != std::string_view::npos ? "},{\"" : "}, {\"";
+        for (std::string_view rest = line; !rest.empty();) {
+            const std::string_view record = rest.substr(0, isJson ? rest.find(separator, 1) : rest.size());
+            addRecord(record, place);
+            rest.remove_prefix(record.size());
+        }
         m_usedLines += m_entries.size() > before ? 1 : 0;
     }
     m_previousLine = line.substr(0, kMaxTimePrefixBytes);
+}
+
+void LogParser::addRecord(std::string_view line, const std::shared_ptr<const LogLine>& place) {
+    const UnwrappedLine parts = unwrapLogLine(line);
+    std::optional<LogTime> outer;
+    for (const std::string& envelope : parts.envelopes) {
+        outer = completedLogTime(outer, findLogTime(envelope, m_nowMs));
+    }
+    const std::string origin = logOrigin(line);
+    findStatements(parts, [&](const LogMatch& match, std::string_view prefix) {
+        // Names may hold a timestamp too.
+        auto time = completedLogTime(
+            findLogTime(prefix.substr(0, std::min(prefix.find("clientId="), prefix.find("[Group"))), m_nowMs), outer);
+        // An unquoted column or a layout may have it at the end, and java.util.logging in the line before.
+        const std::string_view end = line.substr(line.size() - std::min(line.size(), kMaxTimePrefixBytes));
+        time = time ? time : findLogTime(end.substr(std::min(end.find_first_of(",;\t"), end.size())), m_nowMs);
+        addMatch(match, time ? time : findLogTime(m_previousLine, m_nowMs), origin, place);
+    });
 }
 
 bool LogParser::continuePrevious(LogEntry& entry) const {

@@ -14,6 +14,7 @@ constexpr auto kLogFieldNames = std::to_array<std::string_view>(
     {"epoch",  "count", "broker",   "hash",  "offset",  "newOffset", "sessionMs", "pollMs",     "durationMs",
      "handle", "state", "type",     "topic", "topicId", "member",    "successor", "leader",     "instance",
      "client", "host",  "protocol", "group", "members", "reason",    "error",     "partitions", "pending"});
+constexpr std::size_t kShortLiteral = 24;  // it needs its "=", although a few JSON writers escape that
 constexpr std::size_t kMaxLogNameBytes = 512;
 
 // Without a bracket that was opened before, and without the logger that a layout appends: "(kafka.server.X)".
@@ -70,7 +71,8 @@ LogPattern::LogPattern(std::string_view pattern) : m_literals(1) {
     for (std::size_t index = 0; index < m_literals.size(); ++index) {
         const std::string& literal = m_literals[index];
         for (std::size_t from = 0; from < literal.size();) {
-            const std::size_t end = std::min(literal.find_first_of("\"'/<>", from), literal.size());
+            const std::size_t end = std::min(
+                literal.find_first_of(literal.size() > kShortLiteral ? "\"'/<>=" : "\"'/<>", from), literal.size());
             if (end - from > m_anchor.size()) {
                 m_anchor = literal.substr(from, end - from);
                 m_anchorLiteral = index;

@@ -39,7 +39,7 @@ std::string_view quotedAround(std::string_view text, std::size_t position) {
 
 std::string unquotedLogText(std::string_view quoted) {
     if (const auto json = nlohmann::json::parse(quoted, nullptr, false); json.is_string()) {
-        return withoutColourCodes(json.get_ref<const std::string&>());
+        return plainLogText(json.get_ref<const std::string&>());
     }
     std::string text;
     for (std::size_t at = 1; at < quoted.size(); ++at) {
