@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Generates the start page's samples from a real broker and kcat. Takes about three minutes.
+# Generates the start page's samples from a real broker and kcat. Takes about five minutes.
 # Usage: scripts/make_samples.sh BSCOPE [DIR (default resources/samples)]
 # Needs kcat and dumpcap (scripts/install.sh test) and the right to capture on the loopback interface.
 set -euo pipefail
@@ -82,6 +82,27 @@ capture_clients() {
   wait
 }
 
+# Group "shipping": one of three consumers blocks on its output for longer than max.poll.interval.ms; later another is closed.
+record_logs() {
+  local member=(kcat -b "$bootstrap" -G shipping -q -u -X session.timeout.ms=10000 -X max.poll.interval.ms=20000) others=() name
+  create_topic parcels 6
+  for name in packer-1 packer-2; do
+    "${member[@]}" -X "client.id=$name" parcels >/dev/null 2>&1 &
+    others+=($!)
+    sleep 12
+  done
+  timeout 75 "${member[@]}" -X client.id=label-printer -d cgrp -E parcels 2>"$work/consumer.log" | { sleep 50; cat >/dev/null; } &
+  sleep 15
+  produce parcels 20000
+  sleep 50
+  kill "${others[1]}"
+  sleep 7
+  grep -F 'shipping' "$(sed -n 's/^log=//p' <<<"$broker")" >"$samples/broker.log"
+  grep -Ev 'COMMIT|OFFSET|DUMP|CGRPOP|Heartbeat for' "$work/consumer.log" >"$samples/consumer.log"
+  kill "${others[0]}"
+  wait
+}
+
 create_topic orders 24
 create_topic payments 8
 "$bscope" -b "$bootstrap" send CreateTopics --yes >/dev/null --body '{"timeoutMs":30000,"topics":[{"name":"invoices",
@@ -91,4 +112,5 @@ capture_clients
 mkdir -p "$samples/__consumer_offsets-0"
 install -m 644 "$work/rolling-restart.bsrec" "$work/client-capture.pcap" "$samples"
 install -m 644 "$data/__consumer_offsets-0/00000000000000000000.log" "$samples/__consumer_offsets-0"
+record_logs
 echo "The samples are in $samples."

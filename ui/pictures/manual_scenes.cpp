@@ -5,6 +5,7 @@
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/proxy/fault_rules_panel.h"
 #include "ui/pages/proxy/proxy_form.h"
@@ -96,6 +97,14 @@ void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
         tour.addScene(QLatin1String(scene),
                       [&window, name = QLatin1String(group)] { window.groups().chooseGroup(name); });
     }
+    tour.addStep([&window] {
+        FileLauncher& launcher = *window.findChild<FileLauncher*>();
+        window.groupsLink().open(
+            {launcher.extract(QStringLiteral("broker.log")), launcher.extract(QStringLiteral("consumer.log"))});
+    });
+    tour.addWait(QStringLiteral("the logs' finding"),
+                 [&window] { return window.groups().findChild<GroupFindingsList*>()->count() > 0; });
+    tour.addScene(QStringLiteral("groups-logs"), [] {});
 }
 
 void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {

@@ -26,6 +26,7 @@ struct FileLauncher::Sample {
     const char* detail = "";
     const char* file = "";  // below resources/samples
     Page page = Page::Files;
+    const char* secondFile = nullptr;
 };
 
 FileLauncher::FileLauncher(MainWindow& window, const Actions& actions)
@@ -35,6 +36,14 @@ FileLauncher::FileLauncher(MainWindow& window, const Actions& actions)
     connect(&window.topics(), &TopicsPage::opened, this, &FileLauncher::addRecentFile);
     connect(&window.groupsLink(), &GroupsLink::opened, this, &FileLauncher::addRecentFile);
     connect(&window.traffic().sources(), &TrafficSources::opened, this, &FileLauncher::addRecentFile);
+    connect(&window.files(), &FilesPage::logsWanted, this, [this](const QStringList& paths) {
+        GroupsLink& groups = m_window.groupsLink();
+        const FileGroupsFeed* shown = groups.file();
+        const bool adds = shown != nullptr && !shown->logs().empty() && !isSample(shown->paths().value(0)) &&
+                          !shown->paths().contains(paths.value(0));
+        adds ? groups.add(paths) : groups.open(paths);
+        m_window.showPage(Page::Groups);
+    });
     // A sample must not be mistaken for the cluster that was just connected.
     connect(&window, &MainWindow::connected, this, [this] {
         if (isSample(m_window.traffic().sources().path())) {
@@ -61,6 +70,8 @@ void FileLauncher::offerSamples(QMenu& fileMenu, QMenu& recentMenu) {
                "client-capture.pcap", Page::Traffic},
         Sample{QT_TR_NOOP("Offsets log"), QT_TR_NOOP("A segment of __consumer_offsets"),
                "__consumer_offsets-0/00000000000000000000.log", Page::Topics},
+        Sample{QT_TR_NOOP("Broker and client logs"), QT_TR_NOOP("A consumer exceeds its poll interval"), "broker.log",
+               Page::Groups, "consumer.log"},
     };
     auto* menu = new QMenu(tr("Open sample"), &fileMenu);
     const QList<QAction*> siblings = fileMenu.actions();
@@ -93,6 +104,8 @@ void FileLauncher::openSample(const Sample& sample) {
     }
     if (sample.page == Page::Topics) {
         m_window.topics().open(QFileInfo(path).path());
+    } else if (sample.secondFile != nullptr) {
+        m_window.groupsLink().open({path, extract(QLatin1String(sample.secondFile))});
     } else {
         m_window.traffic().openCapture(path);
         m_window.groupsLink().open(path);
@@ -128,7 +141,7 @@ void FileLauncher::setRecentFiles(const QStringList& paths) {
         }
     }
     std::vector<StartPage::Entry> entries{{QStringLiteral("open"), tr("Open file…"),
-                                           tr("Capture, recording, segment or index"),
+                                           tr("Text log, capture, recording or segment"),
                                            [this] { m_actions.action(ActionId::OpenFiles)->trigger(); }}};
     for (const QString& path : std::as_const(m_recentFiles)) {
         const auto open = [this, path] { m_window.openFiles({path}); };

@@ -1,5 +1,6 @@
 #include "ui/shell/groups_link.h"
 
+#include "core/workbench/groups/detail/log_inputs.h"
 #include "core/workbench/recordings/run_recording.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/file_groups_feed.h"
@@ -11,8 +12,10 @@
 
 #include <QDateTime>
 #include <QFileDialog>
+#include <QInputDialog>
 #include <QPointer>
 #include <QPushButton>
+#include <QTimeZone>
 
 #include <algorithm>
 
@@ -26,7 +29,7 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Grou
     , m_evidence(new EvidenceFinder(workbench, context, this))
     , m_past(GroupsSourceBar::kDefaultPast) {
     m_page.setIdleText(tr("Connect to a cluster to watch its groups' members, assignments and rebalances live. Or open "
-                          "a recording, a capture or a __consumer_offsets segment."),
+                          "text logs, a recording, a capture or a __consumer_offsets segment."),
                        tr("Connect…"));
     connect(&m_page, &GroupsPage::evidenceWanted, this, &GroupsLink::showEvidence);
     connect(m_evidence, &EvidenceFinder::found, &m_page, &GroupsPage::showEvidence);
@@ -37,6 +40,9 @@ void GroupsLink::connectSourceBar() {
     const GroupsSourceBar& bar = m_page.sourceBar();
     connect(&bar, &GroupsSourceBar::fileWanted, this, &GroupsLink::askForFile);
     connect(&bar, &GroupsSourceBar::folderWanted, this, &GroupsLink::askForFolder);
+    connect(&bar, &GroupsSourceBar::addWanted, this,
+            [this] { add(QFileDialog::getOpenFileNames(&m_page, tr("Add text logs, captures or segments"))); });
+    connect(&bar, &GroupsSourceBar::logZoneWanted, this, &GroupsLink::askForLogZone);
     connect(&bar, &GroupsSourceBar::liveWanted, this, &GroupsLink::showLive);
     connect(&bar, &GroupsSourceBar::recordWanted, this, &GroupsLink::toggleRecording);
     connect(&bar, &GroupsSourceBar::watchingWanted, this, &GroupsLink::setWatching);
@@ -76,6 +82,7 @@ void GroupsLink::setCluster(const QString& cluster, const std::string& clusterId
 }
 
 void GroupsLink::forgetCluster() {
+    m_liveFiles.clear();
     if (m_file == nullptr) {
         m_evidence->cancel();
         m_page.setFeed(nullptr);
@@ -115,6 +122,8 @@ void GroupsLink::start() {
             options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(m_past).count();
         }
         m_feed = std::make_unique<LiveGroupsFeed>(m_workbench, m_context, m_cluster, std::move(options));
+        m_feed->addFiles(m_liveFiles, m_logOptions);
+        connect(m_feed.get(), &LiveGroupsFeed::logsRead, this, &GroupsLink::showLogZone);
         // Queued, since the feed is replaced; for as long as this one is the feed.
         connect(
             m_feed.get(), &LiveGroupsFeed::pastIsLarge, this,
@@ -132,8 +141,8 @@ void GroupsLink::start() {
 }
 
 void GroupsLink::askForFile() {
-    const QStringList paths =
-        QFileDialog::getOpenFileNames(&m_page, tr("Open recordings, packet captures or __consumer_offsets segments"));
+    const QStringList paths = QFileDialog::getOpenFileNames(
+        &m_page, tr("Open text logs, recordings, packet captures or __consumer_offsets segments"));
     if (!paths.isEmpty()) {
         open(paths);
     }
@@ -149,16 +158,73 @@ void GroupsLink::askForFolder() {
 void GroupsLink::open(const QStringList& paths) {
     m_evidence->cancel();
     m_page.setFeed(nullptr);
-    m_file = std::make_unique<FileGroupsFeed>(m_context, paths);
+    m_file = std::make_unique<FileGroupsFeed>(m_context, paths, m_logOptions);
     GroupsSourceBar& bar = m_page.sourceBar();
     bar.setFile(m_file->name());
-    connect(m_file.get(), &FileGroupsFeed::progressed, &bar,
-            [this, &bar] { bar.setProgress(m_file->isReading() ? std::min(m_file->progress().percent(), 99) : 100); });
+    connect(m_file.get(), &FileGroupsFeed::progressed, &bar, [this, &bar] {
+        bar.setProgress(m_file->isReading() ? std::min(m_file->progress().percent(), 99) : 100);
+        showLogZone(m_file->logs());
+    });
     m_page.setFeed(m_file.get());
     for (const QString& path : paths) {
         Q_EMIT opened(path);
     }
     Q_EMIT sourceChanged();
+}
+
+void GroupsLink::add(const QStringList& paths) {
+    if (paths.isEmpty()) {
+        return;
+    }
+    if (m_file == nullptr && m_cluster.isEmpty()) {
+        open(paths);
+        return;
+    }
+    const bool isLive = m_file == nullptr;
+    const QString before = isLive ? m_cluster : m_file->name();
+    QStringList all = (isLive ? m_liveFiles : m_file->paths()) + paths;
+    all.removeDuplicates();
+    m_liveFiles = isLive ? all : m_liveFiles;
+    isLive ? showLive() : open(all);
+    m_page.messages().showMessage(StatusKind::Info, tr("Added to %1.").arg(before));
+    connect(m_page.messages().addAction(tr("Open separately")), &QPushButton::clicked, this, [this, paths] {
+        m_liveFiles.removeIf([&paths](const QString& path) { return paths.contains(path); });
+        open(paths);
+    });
+}
+
+void GroupsLink::showLogZone(const std::vector<TextLogReport>& logs) {
+    const bool isUsed = std::ranges::any_of(logs, &TextLogReport::assumesZone);
+    m_page.sourceBar().setLogZone(isUsed ? QString::fromStdString(m_logOptions.zoneName) : QString());
+}
+
+void GroupsLink::askForLogZone() {
+    QStringList zones{QString::fromStdString(m_logOptions.zoneName), QStringLiteral("UTC"),
+                      QString::fromUtf8(QTimeZone::systemTimeZoneId())};
+    for (const QByteArray& id : QTimeZone::availableTimeZoneIds()) {
+        zones.append(QString::fromUtf8(id));
+    }
+    zones.removeDuplicates();
+    bool isAccepted = false;
+    const QString zone = QInputDialog::getItem(
+        &m_page, tr("Log time zone"), tr("Zone of times that have none (a name, or an offset such as +01:00):"), zones,
+        0, true, &isAccepted);
+    if (isAccepted) {
+        setLogZone(zone.trimmed());
+    }
+}
+
+void GroupsLink::setLogZone(const QString& zone) {
+    const auto options = logOptionsForZone(zone.toStdString());
+    if (!options) {
+        m_page.messages().showMessage(StatusKind::Error, tr("Unknown time zone \"%1\".").arg(zone),
+                                      tr("Enter a name such as Europe/Berlin, or an offset such as +01:00."));
+        return;
+    }
+    m_logOptions = *options;
+    const QString group = m_page.group();
+    m_file != nullptr ? open(QStringList(m_file->paths())) : showLive();
+    m_page.chooseGroup(group);
 }
 
 // What the cluster said meanwhile is asked for anew.
@@ -247,6 +313,8 @@ void GroupsLink::stopRecording() {
 void GroupsLink::showEvidence(const EventEvidence& evidence) {
     if (m_file != nullptr) {
         m_evidence->findKept(m_file->kept(), evidence);
+    } else if (m_feed != nullptr && !m_liveFiles.isEmpty() && evidence.feed > 0) {
+        m_evidence->findKept(m_feed->files(), evidence);
     } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {
         m_page.showEvidence(tr("Connect to read this record"), nullptr);
     } else {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/event_evidence.h"
+#include "core/text_logs/text_logs.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
 
@@ -41,6 +42,9 @@ public:
     // A recording, a packet capture, a segment of __consumer_offsets, a partition's folder or a log directory.
     void open(const QString& path) { open(QStringList{path}); }
     void open(const QStringList& paths);  // several, as one story
+    // To the files or the live watch that the page shows.
+    void add(const QStringList& paths);
+    void setLogZone(const QString& zone);  // of log times that have none; reads the logs again
     void askForFile();
     void askForFolder();
     void showLive();
@@ -57,6 +61,8 @@ Q_SIGNALS:
 
 private:
     void connectSourceBar();
+    void askForLogZone();
+    void showLogZone(const std::vector<TextLogReport>& logs);
     void start();
     void shortenPast();
     void closeFile();
@@ -77,6 +83,8 @@ private:
     std::unique_ptr<FileGroupsFeed> m_file;
     std::unique_ptr<RunRecording> m_recording;
     QString m_recordingPath;
+    TextLogOptions m_logOptions;
+    QStringList m_liveFiles;  // added to the watch of this cluster
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,8 @@
 #include "ui/timeline/time_ticks.h"
 
+#include "core/groups/undated_time.h"
+
+#include <QCoreApplication>
 #include <QDateTime>
 
 #include <algorithm>
@@ -63,6 +66,11 @@ std::int64_t floorTo(std::int64_t value, std::int64_t step) {
     return value - (rest < 0 ? rest + step : rest);
 }
 
+// A view starts before its first event.
+bool isOnUndatedAxis(std::int64_t ms) {
+    return isUndated(ms) || (ms >= kUndatedFromMs / 2 && ms < kUndatedFromMs);
+}
+
 QString labelOf(const QDateTime& time, std::int64_t step) {
     if (step >= kDay || (step >= kSecond && time.time() == QTime(0, 0))) {
         return time.toString(QStringLiteral("d MMM"));
@@ -88,7 +96,7 @@ std::vector<TimeTick> timeTicks(const TimeScale& scale, const QTimeZone& zone, i
         }
         const double x = scale.xOf(ms);
         const bool isNear = !ticks.empty() && x - ticks.back().x < leastDistance / 2.0;
-        if (ms >= scale.fromMs() && !isNear) {
+        if (ms >= scale.fromMs() && !isNear && !isOnUndatedAxis(ms)) {
             ticks.push_back({ms, x, labelOf(QDateTime::fromMSecsSinceEpoch(ms, zone), step)});
         }
     }
@@ -96,14 +104,20 @@ std::vector<TimeTick> timeTicks(const TimeScale& scale, const QTimeZone& zone, i
 }
 
 QString momentText(std::int64_t ms, const QTimeZone& zone) {
-    return QDateTime::fromMSecsSinceEpoch(ms, zone).toString(QStringLiteral("d MMM yyyy HH:mm:ss.zzz"));
+    return isOnUndatedAxis(ms)
+               ? dayText(ms, zone)
+               : QDateTime::fromMSecsSinceEpoch(ms, zone).toString(QStringLiteral("d MMM yyyy HH:mm:ss.zzz"));
 }
 
 QString clockText(std::int64_t ms, const QTimeZone& zone) {
-    return QDateTime::fromMSecsSinceEpoch(ms, zone).toString(QStringLiteral("HH:mm:ss.zzz"));
+    return isOnUndatedAxis(ms) ? QStringLiteral("?")
+                               : QDateTime::fromMSecsSinceEpoch(ms, zone).toString(QStringLiteral("HH:mm:ss.zzz"));
 }
 
 QString dayText(std::int64_t ms, const QTimeZone& zone) {
+    if (isOnUndatedAxis(ms)) {
+        return QCoreApplication::translate("TimeTicks", "Order only, no times");
+    }
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(ms, zone);
     const int minutes = zone.offsetFromUtc(time) / 60;
     const QString offset = minutes == 0 ? QString()

@@ -45,6 +45,25 @@ std::string GroupTimelines::mostActive(const std::vector<GroupListing>& groups) 
     return found == groups.end() ? std::string() : found->group;
 }
 
+std::pair<std::string, const GroupIncident*> GroupTimelines::loggedTimeout() const {
+    const auto rank = [](const GroupIncident& one) {
+        const auto isOwn = [](const EventEvidence& place) {
+            return place.line && place.source == EventSource::ClientLog;
+        };
+        return std::tuple(std::ranges::any_of(one.evidence, isOwn), one.reason == GroupReason::PollTimeout, one.timeMs);
+    };
+    std::pair<std::string, const GroupIncident*> found;
+    for (const auto& [group, timeline] : m_timelines) {
+        for (const GroupIncident& one : timeline->incidents) {
+            const bool isTimeout = one.reason == GroupReason::PollTimeout || one.reason == GroupReason::SessionTimeout;
+            if (one.isLogged && isTimeout && (found.second == nullptr || rank(one) > rank(*found.second))) {
+                found = {group, &one};
+            }
+        }
+    }
+    return found;
+}
+
 bool GroupTimelines::isFlapping(const std::string& group, std::int64_t nowMs) const {
     int later = 0;
     for (int period = 1; period <= kFlappingPeriods; ++period) {

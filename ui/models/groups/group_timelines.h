@@ -35,6 +35,9 @@ public:
     int rebalances(const std::string& group, std::int64_t fromMs = 0) const;
     // Of the groups with members, if any, the one that rebalanced last, else the largest; empty for an empty list.
     std::string mostActive(const std::vector<GroupListing>& groups) const;
+    // The group and departure that somebody who opens logs most likely looks for: the latest timeout, preferring a poll
+    // timeout and one that a client's log has. Null: text logs show none. Valid until the next news.
+    std::pair<std::string, const GroupIncident*> loggedTimeout() const;
     bool isFlapping(const std::string& group, std::int64_t nowMs) const;
 
 Q_SIGNALS:

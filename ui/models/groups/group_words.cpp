@@ -87,7 +87,7 @@ QString evidenceShown(const EventEvidence& evidence) {
     if (evidence.source == EventSource::Offsets && evidence.record.partition >= 0) {
         return QStringLiteral("__consumer_offsets-%1 @ %2").arg(evidence.record.partition).arg(evidence.record.offset);
     }
-    return QString::fromStdString(evidenceText(evidence));
+    return QString::fromStdString(evidenceText(evidence)).section(u'/', -1);
 }
 
 QString unownedShown(const MovedPartition& moved) {

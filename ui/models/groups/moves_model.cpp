@@ -42,6 +42,9 @@ QString MovesModel::summary() const {
     if (m_rebalance->hasRawAssignments && m_rebalance->moved.empty()) {
         return tr("unknown: assignments cannot be decoded");
     }
+    if (m_rebalance->hasUnknownOwners) {
+        return tr("unknown: the logs lack some assignments");
+    }
     std::set<PartitionIndex> distinct;  // one may move twice
     for (const MovedPartition& move : m_rebalance->moved) {
         distinct.insert(move.partition);

@@ -22,6 +22,9 @@ public:
     // `rebalance` is one of the timeline's; null: no rows.
     void show(const SharedTimeline& timeline, const Rebalance* rebalance);
     QString summary() const;  // "2 of 8 moved"
+    bool areMovesUnknown() const {
+        return m_rebalance != nullptr && (m_rebalance->hasUnknownOwners || m_rebalance->hasRawAssignments);
+    }
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

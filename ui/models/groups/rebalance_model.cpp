@@ -1,5 +1,6 @@
 #include "ui/models/groups/rebalance_model.h"
 
+#include "core/groups/undated_time.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 
@@ -120,14 +121,15 @@ QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
         case NumberColumn:
             return grouped(rebalance.number);
         case BeganColumn:
-            return QDateTime::fromMSecsSinceEpoch(rebalance.span.fromMs, m_zone)
-                .toString(QStringLiteral("HH:mm:ss.zzz"));
+            return isUndated(rebalance.span.fromMs) ? QStringLiteral("?")
+                                                    : QDateTime::fromMSecsSinceEpoch(rebalance.span.fromMs, m_zone)
+                                                          .toString(QStringLiteral("HH:mm:ss.zzz"));
         case TookColumn:
             return rebalance.span.toMs == kStillGoing ? tr("in progress") : tookText(rebalance);
         case WhyColumn:
             return why(rebalance);
         case MovedColumn:
-            if (rebalance.hasRawAssignments && rebalance.moved.empty()) {
+            if ((rebalance.hasRawAssignments || rebalance.hasUnknownOwners) && rebalance.moved.empty()) {
                 return QStringLiteral("?");
             }
             return (rebalance.hasRawAssignments ? QStringLiteral("≥ ") : QString()) +

@@ -1,5 +1,6 @@
 #include "ui/models/groups/rebalance_story.h"
 
+#include "core/groups/undated_time.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 
@@ -40,9 +41,9 @@ public:
     static QStringList flagOf(const GroupLanes& lanes, const Rebalance& one) {
         QString cause = one.triggers.empty() ? reasonText(GroupReason::Unknown) : triggerText(lanes, one.triggers[0]);
         cause += one.triggers.size() > 1 ? QStringLiteral(" +%1").arg(one.triggers.size() - 1) : QString();
-        const QString moved = cause + QStringLiteral(" · ") + movedText(movedIn(one).size(), one.hasRawAssignments);
+        const QString moved = cause + movedText(movedIn(one).size(), one.hasRawAssignments || one.hasUnknownOwners);
         const QString took = one.span.toMs == kStillGoing ? tr("in progress") : tookText(one);
-        return {moved + QStringLiteral(" · ") + took, moved, cause,
+        return {one.isUnseen && one.hasUnknownOwners ? moved : moved + QStringLiteral(" · ") + took, moved, cause,
                 causeWord(one.triggers.empty() ? RebalanceTrigger() : one.triggers.front())};
     }
 
@@ -57,20 +58,24 @@ public:
                 ++(known != causes.end() ? *known : causes.emplace_back(cause, 0)).second;
             }
             moved.merge(movedIn(all[at]));
-            hasRawAssignments = hasRawAssignments || all[at].hasRawAssignments;
+            hasRawAssignments = hasRawAssignments || all[at].hasRawAssignments || all[at].hasUnknownOwners;
         }
         QStringList parts;
         for (const auto& [cause, count] : causes) {
             parts.append(QStringLiteral("%1 %2").arg(count).arg(cause));
         }
         const QString summary = parts.join(QStringLiteral(", "));
-        return {summary + QStringLiteral(" · ") + movedText(moved.size(), hasRawAssignments), summary,
+        return {summary + movedText(moved.size(), hasRawAssignments), summary,
                 tr("%1 rebalances").arg(last - first + 1)};
     }
 
 private:
     static QString movedText(std::size_t count, bool isAtLeast) {
-        return (isAtLeast ? tr("at least %1 moved") : tr("%1 moved")).arg(grouped(static_cast<std::int64_t>(count)));
+        if (isAtLeast && count == 0) {
+            return {};
+        }
+        return QStringLiteral(" · ") +
+               (isAtLeast ? tr("at least %1 moved") : tr("%1 moved")).arg(grouped(static_cast<std::int64_t>(count)));
     }
     static std::set<PartitionIndex> movedIn(const Rebalance& one) {
         std::set<PartitionIndex> partitions;
@@ -95,7 +100,7 @@ private:
             QString text = triggerText(m_lanes, trigger);
             if (trigger.lastAliveMs >= 0) {
                 text += tr(" after %1 of silence").arg(spanText(trigger.timeMs - trigger.lastAliveMs));
-            } else if (trigger.certainty == Certainty::Observed && words.contains(u": ")) {
+            } else if ((trigger.certainty == Certainty::Observed || trigger.evidence.line) && words.contains(u": ")) {
                 text += words.mid(words.indexOf(u": "));  // the client's own reason, the topics that changed
             }
             text += trigger.certainty == Certainty::Inferred ? tr(" (inferred)") : QString();
@@ -127,6 +132,9 @@ private:
 
     void times(const QTimeZone& zone) {
         const LaneSpan& span = m_rebalance.span;
+        if (isUndated(span.fromMs)) {
+            return;
+        }
         StoryLine& started =
             add(tr("Started"), QDateTime::fromMSecsSinceEpoch(span.fromMs, zone).toString(u"HH:mm:ss.zzz"));
         if (span.doubtMs >= kLeastToldDoubtMs) {

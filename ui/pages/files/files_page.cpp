@@ -3,6 +3,7 @@
 #include "core/capture/tcpdump_text.h"
 #include "core/identify/decode_hints.h"
 #include "core/input/unpacked_archive.h"
+#include "core/text_logs/text_logs.h"
 #include "core/workbench/files/file_listing.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
@@ -10,6 +11,7 @@
 #include "ui/pages/files/file_filter_model.h"
 #include "ui/pages/files/file_list_model.h"
 #include "ui/pages/files/file_view.h"
+#include "ui/pages/files/log_detection.h"
 #include "ui/pages/files/pasted_bytes.h"
 #include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/parts/remark_delegate.h"
@@ -226,11 +228,12 @@ void FilesPage::open(const QStringList& paths) {
     for (const QString& path : paths) {
         const auto asked = std::make_shared<Asked>(Asked{path, m_listing});
         m_asked.push_back(asked);
-        const auto listing = onPool([path = path.toStdString(), cancel = m_listing, limits = m_context.limits()] {
-            return listFiles(path, cancel, limits);
+        const auto listing = onPool([path = path.toStdString(), cancel = m_listing, context = m_context.frozen()] {
+            const auto files = listFiles(path, cancel, context.limits());
+            return std::pair(files, files && opensAsTextLogs(context, path, *files, cancel));
         });
-        whenDone(listing, this, [this, asked](const Result<std::vector<FileEntry>>& files) {
-            asked->files = files;
+        whenDone(listing, this, [this, asked](const std::pair<Result<std::vector<FileEntry>>, bool>& found) {
+            std::tie(asked->files, asked->hasLogs) = found;
             takeListed();
         });
     }
@@ -242,7 +245,13 @@ void FilesPage::takeListed() {
     while (!m_asked.empty() && m_asked.front()->files) {
         const std::shared_ptr<Asked> asked = m_asked.front();
         m_asked.pop_front();
-        take(asked->path, *asked->files, asked->cancel.isCancelled());
+        m_listedPaths.append(asked->path);
+        m_hasListedLogs = m_hasListedLogs || asked->hasLogs;
+        if (!asked->hasLogs || std::ranges::any_of(**asked->files, [](const FileEntry& file) {
+                return file.content != FileContent::Nothing;
+            })) {
+            take(asked->path, *asked->files, asked->cancel.isCancelled());
+        }
     }
     showListing();
     // Not earlier: the files of a rotation are opened together.
@@ -251,6 +260,11 @@ void FilesPage::takeListed() {
         Q_EMIT listed();
     }
     showTroubles();
+    if (!isListing()) {
+        if (const QStringList paths = std::exchange(m_listedPaths, {}); std::exchange(m_hasListedLogs, false)) {
+            Q_EMIT logsWanted(paths);
+        }
+    }
 }
 
 void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& files, bool isCancelled) {
@@ -329,9 +343,21 @@ void FilesPage::openText(const QString& hex) {
         open({QString::fromStdString(capture.path())});
         return;
     }
+    const QByteArray bytes = hex.toUtf8();
+    const auto text = std::make_shared<MemoryByteSource>(ByteBuffer(bytes.begin(), bytes.end()));
+    const auto openLog = [this, text] {
+        Q_EMIT logsWanted(
+            {QString::fromStdString(m_pastedLogs.emplace_back(tr("Pasted log").toStdString(), text).path())});
+    };
+    if (hasGroupStatements(*text)) {
+        openLog();
+        return;
+    }
     m_pasting.start(
         this, [context = m_context.frozen(), hex](const CancelToken& /*cancel*/) { return readPasted(context, hex); },
-        [this](const Result<Identification>& pasted) { showPasted(pasted); });
+        [this, text, openLog, isLong = hex.count(u'\n') > 1](const Result<Identification>& pasted) {
+            !pasted&& isLong&& isTextLog(*text) ? openLog() : showPasted(pasted);
+        });
 }
 
 void FilesPage::showPasted(const Result<Identification>& pasted) {

@@ -71,6 +71,7 @@ Q_SIGNALS:
     void troublesFound();                          // something could not be opened: the page says what
     void captureWanted(const QStringList& paths);  // one, or the files of a rotation
     void segmentsListed(const QString& folder);    // a folder or archive that was asked for has some
+    void logsWanted(const QStringList& paths);     // text logs, and what was opened with them
     void pathHovered(const QString& text);
     void listed();  // what was opened stands in the list
 
@@ -80,6 +81,7 @@ private:
         QString path;
         CancelToken cancel;
         std::optional<Result<std::vector<FileEntry>>> files = {};  // once it was listed
+        bool hasLogs = false;
     };
 
     QWidget* makeBar();
@@ -125,6 +127,9 @@ private:
     std::shared_ptr<const Identification> m_pasted;  // null: no pasted bytes are shown
     QString m_pastedTitle;
     std::list<NamedInput> m_pastedCaptures;
+    std::list<NamedInput> m_pastedLogs;
+    QStringList m_listedPaths;  // since the list of m_asked was last empty
+    bool m_hasListedLogs = false;
     QComboBox* m_candidates = nullptr;
     QWidget* m_candidatesBar = nullptr;
 };

@@ -2,6 +2,7 @@
 
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/group_lags.h"
+#include "ui/pages/groups/log_sources.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/store_findings.h"
 
@@ -23,8 +24,8 @@ SharedLags lagsOf(const std::vector<TimedOffsets>& rounds, const SchemaRegistry&
 
 }  // namespace
 
-FileGroupsFeed::FileGroupsFeed(const ReadingContext& context, QStringList paths, QObject* parent)
-    : GroupsFeed(parent), m_context(context), m_paths(std::move(paths)) {}
+FileGroupsFeed::FileGroupsFeed(const ReadingContext& context, QStringList paths, TextLogOptions logs, QObject* parent)
+    : GroupsFeed(parent), m_context(context), m_paths(std::move(paths)), m_logOptions(std::move(logs)) {}
 
 FileGroupsFeed::~FileGroupsFeed() {
     m_cancel.cancel();
@@ -38,7 +39,9 @@ QString FileGroupsFeed::name() const {
     for (const QString& path : m_paths) {
         names.append(QFileInfo(path).fileName());
     }
-    return names.join(QStringLiteral(" + "));
+    constexpr qsizetype kMaxNames = 4;
+    return names.size() > kMaxNames ? tr("%1 + %2 more").arg(names.front()).arg(names.size() - 1)
+                                    : names.join(QStringLiteral(" + "));
 }
 
 QString FileGroupsFeed::pathOfRecords() const {
@@ -57,7 +60,8 @@ QString FileGroupsFeed::findPathOfRecords() const {
 
 void FileGroupsFeed::start() {
     if (m_kept == nullptr) {
-        auto kept = std::make_shared<KeptGroups>(m_context.registry(), m_context.limits());
+        auto kept = std::make_shared<KeptGroups>(m_context.registry(), m_context.limits(),
+                                                 KeptGroupsOptions{.logs = m_logOptions});
         m_kept = kept;
         m_isReading = true;
         auto* findings = new StoreFindings(m_context, this);
@@ -94,7 +98,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
     };
     KeptGroupsPiece last;
     const auto take = [&](KeptGroupsPiece piece) {
-        last = {piece.progress, {}, piece.exchanges, piece.records, piece.faults, piece.damage};
+        last = {piece.progress, {}, piece.exchanges, piece.records, piece.faults, piece.damage, {}, piece.logs};
         hand(std::move(piece), false);
     };
     std::vector<std::string> paths;
@@ -106,6 +110,7 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
 void FileGroupsFeed::take(const News& news) {
     m_progress = news.piece.progress;
     m_nowMs = news.lastMs;
+    m_logs = news.piece.logs;
     m_pathOfRecords = news.pathOfRecords;
     if (news.rows != nullptr) {
         m_hasRows = true;
@@ -137,6 +142,11 @@ void FileGroupsFeed::tellSource(const KeptGroupsPiece& piece) {
     }
     if (piece.records > 0) {
         parts.append(countText(piece.records, tr("batch"), tr("batches")));
+    }
+    if (!piece.logs.empty()) {
+        parts.append(logSourcesText(piece.logs));
+    } else if (m_isReading) {
+        parts.append(QStringLiteral("%1 %").arg(piece.progress.percent()));
     }
     const bool isCut = !m_isReading && piece.progress.read < piece.progress.size;
     Q_EMIT sourcesChanged(

@@ -11,13 +11,14 @@
 
 namespace brokerscope {
 
-// Groups as files tell them: a capture, a recording, or segments of __consumer_offsets. They are read and
+// Groups as files tell them: text logs, a capture, a recording, or segments of __consumer_offsets. They are read and
 // folded in a thread of the feed's own, which ends with it. The registry must outlive it.
 class FileGroupsFeed : public GroupsFeed {
     Q_OBJECT
 
 public:
-    FileGroupsFeed(const ReadingContext& context, QStringList paths, QObject* parent = nullptr);
+    FileGroupsFeed(const ReadingContext& context, QStringList paths, TextLogOptions logs = {},
+                   QObject* parent = nullptr);
     ~FileGroupsFeed() override;
 
     QString name() const override;
@@ -30,6 +31,7 @@ public:
 
     const QStringList& paths() const { return m_paths; }  // at least one; together they tell one story
     QString pathOfRecords() const;                        // the likeliest of them to have records of __consumer_offsets
+    const std::vector<TextLogReport>& logs() const { return m_logs; }  // once they are read
     bool isReading() const { return m_isReading; }
     const FileProgress& progress() const { return m_progress; }
     // For what is behind an event; any thread.
@@ -57,6 +59,8 @@ private:
 
     ReadingContext m_context;
     QStringList m_paths;
+    TextLogOptions m_logOptions;
+    std::vector<TextLogReport> m_logs;
     QString m_pathOfRecords;  // empty until the thread has sent news
     std::shared_ptr<const KeptGroups> m_kept;
     std::thread m_thread;

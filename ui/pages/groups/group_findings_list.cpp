@@ -61,7 +61,9 @@ void GroupFindingsList::showFindings() {
         return m_timeline != nullptr && finding.subject.group == m_timeline->group &&
                std::ranges::count(m_ofTimeline, finding.code, &Finding::code) == 0;
     });
-    std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
+    std::ranges::stable_sort(findings, std::greater(), [](const Finding& finding) {
+        return std::pair(finding.severity, finding.code == "POLL_TIMEOUT");
+    });
     if (findings == m_findings) {
         return;
     }

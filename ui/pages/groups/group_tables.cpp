@@ -9,6 +9,7 @@
 #include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/groups/member_chip_delegate.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/time_ticks.h"
@@ -44,7 +45,7 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_choice->setAccessibleName(tr("Table"));
     m_title->addBefore(m_choice);
     m_moveTable = makeTable(*m_moves, tr("Partitions that the rebalance moved"));
-    new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
+    m_noMoves = new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
     m_stack->addWidget(m_moveTable);
     m_memberTable = makeTable(*m_members, tr("Members"));
     // States are long words, and mostly the same.
@@ -58,9 +59,13 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
                                       "are included in recordings saved from this page."));
     m_stack->addWidget(lagTable);
     m_inspector = new Inspector(registry, this);
-    m_inspector->setEmptyText(tr(
-        "Select a timeline interval and press Enter, or click an evidence link, to see the raw exchange or record."));
-    m_stack->addWidget(m_inspector);
+    m_inspector->setEmptyText(tr("Select a timeline interval and press Enter, or click an evidence link, to see the "
+                                 "exchange, record or log line."));
+    m_logLines = new LogExcerptView(this);
+    m_evidence = new QStackedWidget(this);
+    m_evidence->addWidget(m_inspector);
+    m_evidence->addWidget(m_logLines);
+    m_stack->addWidget(m_evidence);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
@@ -139,11 +144,14 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
     m_isShowing = false;
     m_comparison->setCurrentIndex(static_cast<int>(Comparison::Target));
     m_inspector->clear();
+    m_evidence->setCurrentWidget(m_inspector);
     m_inspector->titleBar().setHeading({});
     m_lag->clear();
     // Without a rebalance there are no moves to look at.
     if (timeline != nullptr && (table() == Table::Moves || table() == Table::Members)) {
-        setTable(timeline->rebalances.empty() ? Table::Members : Table::Moves);
+        setTable(timeline->rebalances.empty()                   ? Table::Members
+                 : timeline->rebalances.back().hasUnknownOwners ? Table::Rebalances
+                                                                : Table::Moves);
     }
     show(timeline, timeline != nullptr ? timeline->lastMs : 0, 0);
 }
@@ -160,6 +168,8 @@ void GroupTables::refreshTable() {
     switch (table()) {
         case Table::Moves:
             m_moves->show(m_timeline, shownRebalance());
+            m_noMoves->setText(m_moves->areMovesUnknown() ? tr("The sources do not show which partitions moved.")
+                                                          : tr("No partitions moved."));
             break;
         case Table::Members:
             m_members->show(m_timeline, m_timeMs);
@@ -274,6 +284,7 @@ void GroupTables::updateRemark() {
             m_lagProblem->setText(QString::fromStdString(m_lag->problem()));
             break;
         case Table::Evidence:
+            remark = m_evidence->currentWidget() == m_logLines ? m_logPlace : QString();
             break;
     }
     const bool isOfMoment = table() == Table::Members || table() == Table::Owners;
@@ -284,8 +295,17 @@ void GroupTables::updateRemark() {
     m_lagProblem->setVisible(table() == Table::Lag && !m_lag->problem().empty());
 }
 
+void GroupTables::showEvidence(const LogLine& line) {
+    m_logPlace = QString::fromStdString(line.toString()).section(u'/', -1);
+    m_logLines->showLine(line);
+    m_evidence->setCurrentWidget(m_logLines);
+    setTable(Table::Evidence);
+    updateRemark();
+}
+
 void GroupTables::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
     m_inspector->setDocument(document);
+    m_evidence->setCurrentWidget(m_inspector);
     m_inspector->titleBar().setHeading(title);
     if (document == nullptr) {
         m_inspector->setEmptyText(title);

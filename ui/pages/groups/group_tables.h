@@ -20,6 +20,8 @@ namespace brokerscope {
 
 class AssignmentModel;
 class Inspector;
+class ListPlaceholder;
+class LogExcerptView;
 class LagModel;
 class MembersModel;
 class MovesModel;
@@ -55,6 +57,7 @@ public:
     void pinMoment();
     // The raw exchange or record, with what it is; null: it cannot be shown, and the title says why.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
+    void showEvidence(const LogLine& line);
 
     MovesModel& moves() const { return *m_moves; }
     MembersModel& members() const { return *m_members; }
@@ -103,6 +106,10 @@ private:
     QTableView* m_memberTable = nullptr;
     QTableView* m_assignmentTable = nullptr;
     QTableView* m_rebalanceTable = nullptr;
+    ListPlaceholder* m_noMoves = nullptr;
+    QStackedWidget* m_evidence = nullptr;
+    LogExcerptView* m_logLines = nullptr;
+    QString m_logPlace;
     Inspector* m_inspector = nullptr;
 };
 

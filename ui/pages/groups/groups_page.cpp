@@ -65,7 +65,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
     , m_ticker(new QTimer(this))
     , m_idleText(tr("See each consumer group's members, partition assignments and rebalances on a timeline. Connect to "
-                    "a broker, or open a capture, a recording or a __consumer_offsets segment."))
+                    "a broker, or open text logs, a capture, a recording or a __consumer_offsets segment."))
     , m_idleAction(tr("Connect…")) {
     m_columns->addWidget(makeList());
     m_columns->addWidget(makeGroupSide());
@@ -74,7 +74,8 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     m_columns->setStretchFactor(1, 1);
     keepSizes(*m_columns, "groups/columns");
     m_columns->setSizes({kGroupListWidth, kGroupWidth});
-    connect(m_empty, &EmptyPage::actionWanted, this, &GroupsPage::actionWanted);
+    connect(m_empty, &EmptyPage::actionWanted, this,
+            [this] { Q_EMIT m_feed && !m_hasList ? m_sourceBar->cancelWanted() : actionWanted(); });
     m_empty->setOtherAction(tr("Open…"));
     connect(m_empty, &EmptyPage::otherActionWanted, this,
             [this] { m_sourceBar->offerFiles(mapToGlobal(rect().center())); });
@@ -243,6 +244,7 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     m_feed = feed;
     m_messages->clear();
     m_sources->hide();
+    m_sources->setText(feed != nullptr ? feed->name() : QString());
     if (m_feed) {
         connectFeed();
         m_feed->start();
@@ -263,8 +265,17 @@ void GroupsPage::connectFeed() {
         const QString files = m_feed->isLive() ? QString() : sourcesText(sources, &FeedSource::text);
         m_sources->setText((files + u' ' + sourcesText(sources, &FeedSource::missing)).simplified());
         m_sources->setVisible(!m_sources->text().isEmpty());
+        if (!files.isEmpty() && model().groupCount() == 0) {
+            updateShown();
+        }
     });
-    connect(m_feed, &GroupsFeed::finished, this, [this] { m_view->showAll(); });
+    connect(m_feed, &GroupsFeed::finished, this, [this] {
+        if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_isChoiceOurs) {
+            m_picker->choose(QString::fromStdString(group));
+            m_view->selectMoment(timeout->timeMs, timeout->member);
+        }
+        m_view->showAll();
+    });
     connect(m_feed, &GroupsFeed::failed, this, &GroupsPage::showFailure);
     connect(m_feed, &QObject::destroyed, this, [this] { setFeed(nullptr); });
 }
@@ -298,6 +309,7 @@ void GroupsPage::takeListings(const SharedListings& groups) {
         const bool hasMembers = std::ranges::any_of(*groups, [](const auto& one) { return one.row.members > 0; });
         if (m_group.empty() || hasMembers) {
             m_picker->choose(QString::fromStdString(active));
+            m_isChoiceOurs = true;
             // Consumers that start with the window need a moment to join.
             m_provisionalUntilMs = hasMembers || !m_feed->isLive() ? 0 : nowMs() + kProvisionalMs;
         }
@@ -319,6 +331,7 @@ void GroupsPage::showChosen(const QString& group) {
     }
     m_group = group.toStdString();
     m_provisionalUntilMs = 0;
+    m_isChoiceOurs = false;
     if (m_feed) {
         m_feed->watch(m_group);
     }
@@ -472,11 +485,12 @@ void GroupsPage::updateShown() {
     m_columns->setVisible(!isEmpty);
     m_empty->setNextStep(
         !m_feed      ? m_idleText
-        : !m_hasList ? (m_feed->isLive() ? tr("Listing groups…") : tr("Reading %1…").arg(m_feed->name()))
+        : !m_hasList ? (m_feed->isLive() ? tr("Listing groups…") : tr("Reading %1…").arg(m_sources->text()))
         : m_feed->isLive()
             ? tr("No groups found on %1. A group appears here as soon as a consumer joins it.").arg(m_feed->name())
-            : tr("%1 contains no group data.").arg(m_feed->name()));
-    m_empty->setAction(m_feed && m_feed->isLive() ? QString() : m_idleAction);
+            : tr("%1 contains no group data.").arg(m_feed->name()) +
+                  m_sources->text().mid(m_feed->name().size()).replace(QStringLiteral(" · "), QStringLiteral("\n")));
+    m_empty->setAction(m_feed && m_feed->isLive() ? QString() : m_feed && !m_hasList ? tr("Cancel") : m_idleAction);
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);
     m_noNews->setVisible(!hasNews);
@@ -516,6 +530,10 @@ void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDo
 }
 
 void GroupsPage::askForEvidence(const EventEvidence& evidence) {
+    if (evidence.line) {
+        m_tables->showEvidence(*evidence.line);
+        return;
+    }
     MemberIndex member = MemberIndex::None;
     if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
         member = MemberIndex{row->index};

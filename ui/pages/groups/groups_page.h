@@ -115,8 +115,9 @@ private:
     // Until then, an empty group that the page selected gives way to one with members.
     std::int64_t m_provisionalUntilMs = 0;
     QString m_wanted;
-    QString m_evidenceMember;  // id of the member that the evidence last asked for is about
-    bool m_hasList = false;    // the feed has said which groups there are
+    QString m_evidenceMember;     // id of the member that the evidence last asked for is about
+    bool m_isChoiceOurs = false;  // nobody asked for this group
+    bool m_hasList = false;       // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
     GroupTimelines* m_timelines = nullptr;
     GroupPicker* m_picker = nullptr;

@@ -20,11 +20,12 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     , m_open(new QPushButton(icon(QStringLiteral("open")), tr("Open…"), this))
     , m_record(new QPushButton(this))
     , m_live(new QPushButton(icon(QStringLiteral("play")), tr("Live"), this)) {
-    m_open->setToolTip(tr("Load groups from a recording, a packet capture or __consumer_offsets segments"));
+    m_open->setToolTip(tr("Load groups from text logs, a recording, a packet capture or __consumer_offsets segments"));
     auto* menu = new QMenu(m_open);
-    connect(menu->addAction(tr("Recording, capture or segment…")), &QAction::triggered, this,
+    connect(menu->addAction(tr("Text logs, recording, capture or segment…")), &QAction::triggered, this,
             &GroupsSourceBar::fileWanted);
     connect(menu->addAction(tr("Log folder…")), &QAction::triggered, this, &GroupsSourceBar::folderWanted);
+    menu->addAction(tr("Add files to this timeline…"), this, &GroupsSourceBar::addWanted);
     m_open->setMenu(menu);
     m_record->setCheckable(true);
     m_live->setToolTip(tr("Return to the cluster's live groups"));
@@ -47,6 +48,11 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     watch->addWidget(m_stop);
     layout->addLayout(watch);
     setWatching(true);
+    m_logZone = new QPushButton(this);
+    m_logZone->setToolTip(tr("Set the zone of log times that have none"));
+    connect(m_logZone, &QPushButton::clicked, this, &GroupsSourceBar::logZoneWanted);
+    layout->addWidget(m_logZone);
+    setLogZone({});
     layout->addLayout(buttons);
     setRecording(false);
     setProgress(100);
@@ -103,6 +109,7 @@ QWidget* GroupsSourceBar::makeReading() {
 
 void GroupsSourceBar::setFile(const QString& name) {
     m_isFile = !name.isEmpty();
+    setLogZone({});
     m_progress->setFormat(name + QStringLiteral("  %p %"));
     setProgress(m_isFile ? 0 : 100);
     showButtons();
@@ -111,6 +118,11 @@ void GroupsSourceBar::setFile(const QString& name) {
 void GroupsSourceBar::setProgress(int percent) {
     m_progress->setValue(percent);
     m_reading->setVisible(percent < 100);
+}
+
+void GroupsSourceBar::setLogZone(const QString& zone) {
+    m_logZone->setText(tr("Log zone: %1").arg(zone));
+    m_logZone->setVisible(!zone.isEmpty());
 }
 
 void GroupsSourceBar::setLive(bool isThere) {

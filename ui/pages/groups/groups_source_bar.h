@@ -26,6 +26,7 @@ public:
     // Whether there is a cluster to be live with, and to record.
     void setLive(bool isThere);
     void setRecording(bool isRecording, const QString& tip = {});
+    void setLogZone(const QString& zone);  // empty: no log needs one
     void setWatching(bool isWatching);
     static constexpr std::chrono::hours kDefaultPast{1};
     void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
@@ -33,6 +34,8 @@ public:
 Q_SIGNALS:
     void fileWanted();
     void folderWanted();
+    void addWanted();
+    void logZoneWanted();
     void liveWanted();
     void cancelWanted();
     void watchingWanted(bool isWanted);
@@ -48,6 +51,7 @@ private:
     QPushButton* m_open = nullptr;
     QPushButton* m_record = nullptr;
     QPushButton* m_live = nullptr;
+    QPushButton* m_logZone = nullptr;
     QPushButton* m_watch = nullptr;
     QPushButton* m_stop = nullptr;
     std::map<std::chrono::seconds, QAction*> m_pasts;

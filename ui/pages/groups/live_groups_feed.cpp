@@ -3,6 +3,7 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/groups/group_lags.h"
+#include "ui/pages/groups/log_sources.h"
 #include "ui/pages/parts/store_findings.h"
 
 #include <QDateTime>
@@ -43,6 +44,7 @@ LiveGroupsFeed::LiveGroupsFeed(Workbench& workbench, const ReadingContext& conte
 }
 
 LiveGroupsFeed::~LiveGroupsFeed() {
+    m_fileReading.cancel();
     stopListening();
 }
 
@@ -129,12 +131,37 @@ void LiveGroupsFeed::setPace(std::chrono::milliseconds calm) {
 
 void LiveGroupsFeed::listen() {
     while (!m_isEnding && !m_watch->problem()) {
-        fold(m_watch->next(kListenMs));
+        m_withFiles ? foldWithFiles(m_watch->next(kListenMs)) : fold(m_watch->next(kListenMs));
         std::this_thread::sleep_for(kBatchMs);
     }
     if (!m_isEnding) {
         fold({});  // the watch may have failed during the pause
     }
+}
+
+void LiveGroupsFeed::addFiles(const QStringList& paths, const TextLogOptions& logs) {
+    if (paths.isEmpty()) {
+        return;
+    }
+    std::vector<std::string> files;
+    std::ranges::transform(paths, std::back_inserter(files), &QString::toStdString);
+    m_files = std::make_shared<KeptGroups>(m_context.registry(), m_context.limits(), KeptGroupsOptions{.logs = logs});
+    m_withFiles.emplace(*m_files, std::move(files));
+}
+
+void LiveGroupsFeed::foldWithFiles(std::vector<GroupEvent> events) {
+    const auto take = [this](const KeptGroupsPiece& chunk) {
+        if (!chunk.logs.empty() || chunk.progress.failure) {
+            const auto report = [this, logs = chunk.logs, failure = chunk.progress.failure] {
+                m_fileNotes =
+                    logSourcesText(logs) + (failure ? u' ' + QString::fromStdString(failure->text()) : QString());
+                Q_EMIT logsRead(logs);
+            };
+            QMetaObject::invokeMethod(this, report, Qt::QueuedConnection);
+        }
+        fold(chunk.events);
+    };
+    m_withFiles->add(std::move(events), m_watch->status().isCatchingUp, take, m_fileReading);
 }
 
 void LiveGroupsFeed::fold(const std::vector<GroupEvent>& events) {
@@ -213,6 +240,9 @@ void LiveGroupsFeed::tellSources(const GroupWatchStatus& status) {
     }
     if (!status.pastProblem.empty() && status.pastProblem != status.recordsProblem && !status.isTopicRefused) {
         sources.push_back({{}, tr("The history is incomplete: %1").arg(QString::fromStdString(status.pastProblem))});
+    }
+    if (!m_fileNotes.isEmpty()) {
+        sources.push_back({{}, m_fileNotes});
     }
     Q_EMIT sourcesChanged(sources);
 }

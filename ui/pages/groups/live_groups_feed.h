@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/group_rows.h"
+#include "core/workbench/groups/detail/watch_with_files.h"
 #include "core/workbench/groups/group_watch.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/models/groups/groups_feed.h"
@@ -32,6 +33,9 @@ public:
     void start() override;
     void watch(const std::string& group) override;
     void setVisibleGroups(const std::set<std::string>& groups) override;
+    // Before start(): logs, captures or segments that join the timelines. Their evidence has a feed above 0.
+    void addFiles(const QStringList& paths, const TextLogOptions& logs);
+    std::shared_ptr<const KeptGroups> files() const { return m_files; }
     void setPace(std::chrono::milliseconds calm);
     // Asks at once for what is asked only now and then, such as the lengths of sessions.
     void askAnew() { setPace(std::chrono::milliseconds(m_options.poll.calmMs)); }
@@ -41,6 +45,7 @@ public:
 Q_SIGNALS:
     // The past that it was asked to read has more records than are worth waiting for.
     void pastIsLarge();
+    void logsRead(const std::vector<brokerscope::TextLogReport>& logs);
 
 private:
     // What the thread hands over, a batch at a time.
@@ -53,6 +58,7 @@ private:
 
     void listen();
     void stopListening();
+    void foldWithFiles(std::vector<GroupEvent> events);
     void fold(const std::vector<GroupEvent>& events);
     void take(const News& news);
     void dropHiddenLags();
@@ -66,6 +72,10 @@ private:
     QString m_cluster;
     GroupWatchOptions m_options;
     std::unique_ptr<GroupWatch> m_watch;
+    std::shared_ptr<KeptGroups> m_files;
+    std::optional<WatchWithFiles> m_withFiles;
+    CancelToken m_fileReading;
+    QString m_fileNotes;
     std::thread m_thread;
     GroupRows m_rows;  // these three belong to the thread while it runs
     TimelineSet m_timelines;

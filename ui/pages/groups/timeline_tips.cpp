@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline_tips.h"
 
+#include "core/groups/undated_time.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 #include "ui/models/groups/rebalance_story.h"
@@ -76,10 +77,12 @@ private:
     void writeSpan(const LaneSpan& span, const EventEvidence& evidence) {
         const bool goesOn = span.toMs == kStillGoing;
         m_lines.append(
-            QCoreApplication::translate("TimelineTips", "%1 – %2 · %3")
-                .arg(clockText(span.fromMs, m_zone),
-                     goesOn ? QCoreApplication::translate("TimelineTips", "now") : clockText(span.toMs, m_zone),
-                     spanText(std::max<std::int64_t>(0, (goesOn ? m_nowMs : span.toMs) - span.fromMs))));
+            isUndated(span.fromMs)
+                ? QCoreApplication::translate("TimelineTips", "Time unknown")
+                : QCoreApplication::translate("TimelineTips", "%1 – %2 · %3")
+                      .arg(clockText(span.fromMs, m_zone),
+                           goesOn ? QCoreApplication::translate("TimelineTips", "now") : clockText(span.toMs, m_zone),
+                           spanText(std::max<std::int64_t>(0, (goesOn ? m_nowMs : span.toMs) - span.fromMs))));
         QStringList how{QString::fromUtf8(certaintyName(span.certainty).data()), evidenceShown(evidence)};
         if (span.doubtMs > 0) {
             how.append(
@@ -237,13 +240,18 @@ QString markText(const LaneMark& mark) {
             text = QCoreApplication::translate("TimelineTips", "committed offsets");
             break;
         case LaneMark::Kind::Refused:
-            text = QCoreApplication::translate("TimelineTips", "rejected, error %1").arg(mark.errorCode);
+            text = mark.errorCode == 0
+                       ? QCoreApplication::translate("TimelineTips", "failed")
+                       : QCoreApplication::translate("TimelineTips", "rejected, error %1").arg(mark.errorCode);
             break;
         case LaneMark::Kind::StaleCommit:
             text = QCoreApplication::translate("TimelineTips", "stale commit rejected, error %1").arg(mark.errorCode);
             break;
         case LaneMark::Kind::BackwardCommit:
             text = QCoreApplication::translate("TimelineTips", "commit went backwards");
+            break;
+        case LaneMark::Kind::OffsetReset:
+            text = QCoreApplication::translate("TimelineTips", "offset reset");
             break;
         case LaneMark::Kind::Deleted:
             text = QCoreApplication::translate("TimelineTips", "group deleted");

@@ -1,12 +1,18 @@
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/files/files_page.h"
+#include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/log_excerpt_view.h"
+#include "ui/pages/groups/why_panel.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/file_launcher.h"
+#include "ui/shell/groups_link.h"
 #include "ui/shell/help_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/settings_dialog.h"
@@ -89,6 +95,45 @@ TEST_F(WindowFrame, TheRestartSampleShowsItsGroups) {
     EXPECT_TRUE(QTest::qWaitFor([this] { return m_window.groups().group() == u"fulfilment"; }, kFrameWaitMs));
     EXPECT_EQ(m_window.windowTitle(), QStringLiteral("rolling-restart.bsrec – Brokerscope"));
     EXPECT_TRUE(m_window.settings().recentFiles.isEmpty());
+}
+
+TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
+    FileLauncher& launcher = *m_window.findChild<FileLauncher*>();
+    m_window.openFiles(
+        {launcher.extract(QStringLiteral("broker.log")), launcher.extract(QStringLiteral("consumer.log"))});
+    const auto& findings = *m_window.groups().findChild<GroupFindingsList*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return findings.count() > 0 && !m_window.groupsLink().file()->isReading(); },
+                                kFrameWaitMs));
+    EXPECT_EQ(m_window.page(), Page::Groups);
+    EXPECT_TRUE(findings.item(0)->text().startsWith(u"label-printer did not poll in time, leaving 2 partitions"));
+    EXPECT_TRUE(findings.item(0)->text().contains(u"raise max.poll.interval.ms"));
+
+    auto& why = *m_window.groups().findChild<WhyPanel*>();
+    Q_EMIT why.evidenceWanted(why.firstEvidence().value_or(EventEvidence()));
+    const auto& lines = *m_window.groups().findChild<LogExcerptView*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return lines.extraSelections().size() > 1; }, kFrameWaitMs));
+    EXPECT_TRUE(lines.extraSelections()[0].cursor.selectedText().contains(u"MAXPOLL"));
+    EXPECT_EQ(lines.extraSelections()[1].cursor.selectedText(), u"20000");
+}
+
+TEST_F(WindowFrame, PastedLogsAddUpAndTakeAZone) {
+    const auto waitForLogs = [this](std::size_t count) {
+        return QTest::qWaitFor(
+            [&] {
+                return !m_window.groupsLink().file()->isReading() &&
+                       m_window.groupsLink().file()->logs().size() == count;
+            },
+            kFrameWaitMs);
+    };
+    m_window.files().openText(QStringLiteral("[2026-01-02 03:04:05,000] Member a in group g has failed, removing it"));
+    ASSERT_TRUE(waitForLogs(1));
+    m_window.files().openText(QStringLiteral("[2026-01-02 03:04:06,000] Group g with generation 2 is now empty"));
+    ASSERT_TRUE(waitForLogs(2));
+    const std::int64_t lastMs = m_window.groupsLink().file()->nowMs();
+    m_window.groupsLink().setLogZone(QStringLiteral("+01:00"));
+    ASSERT_TRUE(waitForLogs(2));
+    EXPECT_EQ(m_window.groupsLink().file()->nowMs(), lastMs - 3'600'000);
+    EXPECT_EQ(m_window.groups().group(), u"g");
 }
 
 TEST_F(WindowFrame, TheOffsetsSampleOpensInTopics) {

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "core/groups/event_evidence.h"
+#include "core/text_logs/log_excerpt.h"
+#include "ui/models/base/pool_work.h"
+
+#include <QPlainTextEdit>
+
+namespace brokerscope {
+
+// A line of a text log among its neighbours, with the matched values highlighted. It reads the file again, in the pool.
+// GUI thread.
+class LogExcerptView : public QPlainTextEdit {
+    Q_OBJECT
+
+public:
+    explicit LogExcerptView(QWidget* parent = nullptr);
+
+    void showLine(const LogLine& line);
+
+private:
+    void showExcerpt(const LogExcerpt& excerpt);
+
+    LatestWork m_work;
+};
+
+}  // namespace brokerscope
