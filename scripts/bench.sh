@@ -3,7 +3,7 @@
 # scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
 # scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify, scripts/bench.sh proxy,
 # scripts/bench.sh commits [--records N], scripts/bench.sh bulk, scripts/bench.sh startup, scripts/bench.sh logdir,
-# scripts/bench.sh groups [--baseline BSCOPE], scripts/bench.sh diagnosis [--seed N]
+# scripts/bench.sh groups [--baseline BSCOPE], scripts/bench.sh diagnosis [--seed N], scripts/bench.sh logs
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
 #   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio. --secure: over SASL_SSL.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
@@ -21,13 +21,14 @@
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
+#   logs    the timelines of a text log of 1 GB, beside grep -cF for the same statements.
 # Generated segments and captures stay in build/bench.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,24s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,25s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -71,6 +72,19 @@ bench_diagnosis() {
   cmake --preset release >/dev/null
   cmake --build build/release --target bscope >&2
   tests/bench/diagnosis/run.sh build/release/app/cli/bscope "$seed"
+}
+
+bench_logs() {
+  scripts/install.sh build >&2
+  cmake --preset release >/dev/null
+  cmake --build build/release --target bscope >&2
+  mkdir -p build/bench
+  python3 tests/bench/make_log.py build/bench/server.log build/bench/statements.txt
+  # grep stops at the first match if its output is /dev/null.
+  # shellcheck disable=SC2034  # used by name
+  local grep_lines=(sh -c 'LC_ALL=C grep -cF -f build/bench/statements.txt build/bench/server.log >build/bench/matches.txt') \
+    bscope_logs=(build/release/app/cli/bscope groups watch --file build/bench/server.log)
+  side_by_side "text log" 1000 grep_lines bscope_logs "grep -cF" "bscope"
 }
 
 # Seconds that a command takes, its output thrown away.
@@ -445,7 +459,7 @@ bench_proxy() {
 }
 
 case $what in
-  commits|bulk|startup|logdir|groups|diagnosis) "bench_$what" ;;
+  commits|bulk|startup|logdir|groups|diagnosis|logs) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

@@ -1,11 +1,13 @@
 // A consumer of kafkajs. scene.py describes its argument, commands and output.
-const { Kafka, logLevel } = require("kafkajs");
+const { Kafka } = require("kafkajs");
 const { createInterface } = require("readline");
 const { setTimeout: sleep } = require("timers/promises");
 
+console.info = console.error; // standard output is for records
+
 async function main(options) {
   const { topic } = options;
-  const kafka = new Kafka({ clientId: options.name, brokers: [options.bootstrap], logLevel: logLevel.NOTHING });
+  const kafka = new Kafka({ clientId: options.name, brokers: [options.bootstrap] });
   const consumer = kafka.consumer({
     groupId: options.group, sessionTimeout: options.sessionMs, rebalanceTimeout: options.pollMs, heartbeatInterval: 2000,
   });

@@ -1,6 +1,7 @@
 """A consumer of confluent-kafka or kafka-python. scene.py describes its argument, commands and output."""
 
 import json
+import logging
 import select
 import sys
 import time
@@ -27,7 +28,7 @@ if OPTIONS["instance"]:
 if OPTIONS["client"] == "librdkafka":
     from confluent_kafka import Consumer, TopicPartition
 
-    consumer = Consumer(SETTINGS | {"log_level": 0})
+    consumer = Consumer(SETTINGS | ({"debug": "cgrp"} if OPTIONS["debugs"] else {}))
 
     def poll():
         record = consumer.poll(0.1)
@@ -38,6 +39,7 @@ if OPTIONS["client"] == "librdkafka":
 else:
     from kafka import KafkaConsumer, TopicPartition
 
+    logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s %(message)s")
     consumer = KafkaConsumer(**{name.replace(".", "_"): value for name, value in SETTINGS.items()})
 
     def poll():

@@ -16,8 +16,9 @@ from bscope import Proxy, bscope
 from confluent_kafka import Producer
 
 HERE = Path(__file__).parent
+JAVA_LOG = [f"-Dorg.slf4j.simpleLogger.{one}" for one in ("showDateTime=true", "dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS")]
 PROGRAMS = {
-    "java": ["java", "-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "Member"],
+    "java": ["java", "-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", *JAVA_LOG, "Member"],
     "librdkafka": [sys.executable, HERE / "member.py"],
     "kafka-python": [sys.executable, HERE / "member.py"],
     "kafkajs": ["node", HERE / "member.js"],
@@ -46,10 +47,11 @@ class Scene:
         topic = {"name": self.group, "numPartitions": self.partitions, "replicationFactor": 1}
         self.request("CreateTopics", {"topics": [topic], "timeoutMs": 20000})
         proxy = stack.enter_context(Proxy("-b", self.broker, "--findings", "--record", folder / f"{self.group}.bsrec"))
-        self.log = stack.enter_context((folder / f"{self.group}.log").open("w"))
+        self.logs = folder / self.group
+        self.logs.mkdir()
         self.options = options | {"bootstrap": proxy.address, "topic": self.group, "pollMs": int(self.poll * 1000)}
         self.options |= {"commits": True, "commitMs": random.choice((1000, 2000, 3000)), "reset": "earliest"}
-        self.options |= {"delayMs": 0, "poison": -1, "instance": None}
+        self.options |= {"delayMs": 0, "poison": -1, "instance": None, "debugs": random.random() < 0.5}
         ended = threading.Event()
         stack.callback(ended.set)
         threading.Thread(target=self.produce, args=(ended, random.uniform(0.5, 0.9), random.random() < 0.3)).start()
@@ -76,7 +78,8 @@ class Scene:
                 producer.commit_transaction() if rounds % 5 else producer.abort_transaction()
 
     def start(self, name, waits=True, **options):
-        member = Member(self.options | {"name": name} | options, self.log)
+        with (self.logs / f"{len(list(self.logs.iterdir()))}.log").open("w") as log:
+            member = Member(self.options | {"name": name} | options, log)
         self.stack.callback(member.process.wait)
         self.stack.callback(member.process.kill)
         assert not waits or member.consumes.wait(90), f"{name} consumes nothing"

@@ -4,6 +4,7 @@ Usage: scoreboard.py FOLDER SEED. The recordings stay in FOLDER; each miss is pr
 """
 
 import json
+import shutil
 import sys
 from collections import Counter, defaultdict
 from concurrent.futures import ThreadPoolExecutor
@@ -55,10 +56,11 @@ def record(folder, seed):
         with ThreadPoolExecutor(CONCURRENT_SCENES) as pool:
             runs = list(filter(None, pool.map(lambda plan: play(*plan, folder, seed), plans)))
         history = objects(bscope(*watch, "--since", "2h", "--for", "20s", "--format", "json"))
+        shutil.copy(broker["log"], folder / "broker.log")
     return runs, {"live watch": live.objects, "history": history, "describe only": described.objects}
 
 
-def score_departures(run, source, events, scores):
+def score_departures(run, source, events, scores, client_ids):
     latest = {}  # a correction replaces the member's previous departure
     for event in events:
         if event["event"] == "memberLeft" and event["group"] == run["group"] and event["time"] < run["end"]:
@@ -66,35 +68,50 @@ def score_departures(run, source, events, scores):
             latest[event["member"]] = [*(earlier[:-1] if event.get("correction") else earlier), event]
     reported = [event for events in latest.values() for event in events]
     for name, truth in run["departures"]:
-        event = next((one for one in reported if (one["clientId"] or one["member"].split("-")[0]) == name), None)
+        event = next((one for one in reported if client_ids.get(one["member"], one["clientId"]) == name), None)
         reported = [one for one in reported if one is not event]
         reason = event["reason"] if event else "unknown"
+        if reason != truth and event and "add this member's log" in (event["words"] or ""):
+            reason = "unknown"
         scores["true" if reason == truth else "undecided" if reason == "unknown" else "wrong"] += 1
-        if reason != truth and (source == "live watch" or reason != "unknown"):
+        if reason != truth and (source in ("live watch", "broker and client logs") or reason != "unknown"):
             print(f"{run['group']}: {source}: {name} {truth} as {reason}: {event and event['words']}", file=sys.stderr)
     for event in reported:
         scores["wrong"] += 1
         print(f"{run['group']}: {source}: unscripted departure {event}", file=sys.stderr)
 
 
+def watch_files(group, paths):
+    return objects(bscope("groups", "watch", group, *(f"--file={path}" for path in paths), "--format", "json"))
+
+
 def score(folder, runs, sources):
     causes, totals = defaultdict(Counter), Counter()
+    # A broker's log has no client id for static and KIP-848 members.
+    client_ids = {one["member"]: one["clientId"] for one in sources["history"] if one.get("clientId")}
     for run in runs:
         recording = folder / f"{run['group']}.bsrec"
-        wire = objects(bscope("groups", "watch", "--file", recording, "--format", "json"))
-        for source, events in (sources | {"proxy": wire}).items() if run["departures"] is not None else ():
-            score_departures(run, source, events, causes[source])
+        logs = [folder / "broker.log", folder / run["group"]]
+        files = {"proxy": [recording], "broker log": logs[:1], "client logs": logs[1:], "broker and client logs": logs}
+        files["logs, proxy and watch"] = [*logs, recording, folder / "watch.bsrec"]
+        read = {source: watch_files(run["group"], paths) for source, paths in files.items()}
+        for source, events in (sources | read).items() if run["departures"] is not None else ():
+            score_departures(run, source, events, causes[source], client_ids)
         warnings = [one for one in objects(bscope("findings", recording, "--format", "json")) if one["severity"] != "note"]
         false = [one["message"] for one in warnings if one["code"] not in run["codes"]]
         missed = set(run["codes"][:1]) - {one["code"] for one in warnings}
         totals.update(planted=len(run["codes"][:1]), missed=len(missed), false=len(false))
-        if false or missed:
-            print(f"{run['group']}: missed {missed}, false {false}", file=sys.stderr)
+        logged = objects(bscope("findings", *logs, "--group", run["group"], "--format", "json"))
+        logged = [one for one in logged if one["time"] < run["end"]]
+        false_logged = [one["message"] for one in logged if one["severity"] != "note" and one["code"] not in run["codes"]]
+        totals.update(false_logged=len(false_logged))
+        if false or missed or false_logged:
+            print(f"{run['group']}: missed {missed}, false {false}, from logs {false_logged}", file=sys.stderr)
     print("| source | true cause | undecided | wrong |\n|---|---|---|---|")
     for source, scores in causes.items():
         print(f"| {source} | {scores['true']} | {scores['undecided']} | {scores['wrong']} |")
     print(f"\n{totals['planted'] - totals['missed']} of {totals['planted']} problems found;", end=" ")
-    print(f"{totals['false']} false warnings in {len(runs)} runs")
+    print(f"{totals['false']} false warnings in {len(runs)} runs, and {totals['false_logged']} from their logs")
 
 
 if __name__ == "__main__":
