@@ -154,10 +154,12 @@ std::vector<TimelineEvent> Conclusions::take() {
             }
         }
     }
+    settle(m_settledMs);
     return taken;
 }
 
 void Conclusions::settle(std::int64_t timeMs) {
+    m_settledMs = timeMs;
     while (!m_entries.empty() && m_entries.front().momentMs < timeMs &&
            (m_entries.front().isTaken || m_entries.size() > kMostUntaken)) {
         m_entries.pop_front();

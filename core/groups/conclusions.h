@@ -43,6 +43,7 @@ private:
     FoldJournal& m_journal;
     std::deque<Entry> m_entries;
     TakenBack m_takenBack;  // of those that were taken
+    std::int64_t m_settledMs = INT64_MIN;
     std::int64_t m_takenMs = INT64_MIN;
 };
 

@@ -181,6 +181,10 @@ struct WatchedFiles {
                 printLogReports(context, chunk.logs);
             }
             watched.take(chunk.events);
+            // Logs state their causes, so no later event corrects them.
+            if (hasLogs && chunk.exchanges + chunk.records == 0) {
+                watched.print();
+            }
         };
     }
 
