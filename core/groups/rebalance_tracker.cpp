@@ -400,7 +400,8 @@ void RebalanceTracker::finish(bool isInterrupted) {
     // Logs show some members only. The one whose JoinGroup completed the round was the slowest.
     const bool isInDoubt =
         m_state.isClassic() && group.stateTold.evidence.line &&
-        (rebalance.unseenWaitMs > kLeastToldDoubtMs || rebalance.slowestPhase.kind == RebalancePhaseKind::Sync);
+        (rebalance.unseenWaitMs > kLeastToldDoubtMs || !m_state.present.contains(rebalance.slowest) ||
+         rebalance.slowestPhase.kind == RebalancePhaseKind::Sync);
     if (isInDoubt || rebalance.unseenWaitMs > std::max(kClocksDifferMs, rebalance.slowestPhase.span.toMs -
                                                                             rebalance.slowestPhase.span.fromMs)) {
         rebalance.slowest = MemberIndex::None;

@@ -112,7 +112,8 @@ public:
                                escapedName(fact.refusal->words));
         }
         if (!fact.offsetReset.empty()) {
-            return fmt::format("{} reset {}", name(member.memberId), escapedName(fact.offsetReset));
+            return fmt::format("{} reset {}", member.memberId.empty() ? "a consumer" : name(member.memberId),
+                               escapedName(fact.offsetReset));
         }
         if (member.isAway == true) {
             return fmt::format("{} left temporarily (static member, instance {})", name(member.memberId),

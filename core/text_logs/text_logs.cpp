@@ -143,7 +143,8 @@ std::deque<GroupEvent> TextLogs::takeEvents(std::span<const GroupEvent> others, 
     auto shifts = alignClocks(m_entries, observed);
     std::set<std::string> dated;
     for (const LogEntry& entry : m_entries) {
-        if (const auto shift = shifts.extract(entry.process)) {
+        if (const auto shift =
+                entry.fact != LogFact::Context ? shifts.extract(entry.process) : decltype(shifts)::node_type()) {
             addNote(entry, clockNote(entry, shift.mapped(), m_options.zoneName));
             m_reports[m_reportOfProcess[entry.process]].assumesZone |=
                 entry.timeForm && entry.timeForm != LogTime::Form::Complete;

@@ -3,6 +3,10 @@
 In the groups java-* and rd-*, anna leads, bert closes, carl is killed, dora exceeds its poll interval and returns, the
 static stan-0 restarts, the topic grows, and stan-0 exceeds its poll interval. The runs of 2.8.2 and of 3.9.2 with
 KIP-848 have no poll timeouts. In the Java groups of 4.4.0, the restart outlasts the session.
+
+mixed-*: one member stalls in pods and podsn (two processes with one client id), rdpy* (Python's logging), kp (two
+consumers in a process), rdcoop and shr (share). rev revokes too slowly, slow rejoins late, mig migrates to KIP-848 and
+back, subn changes its subscription, and rdrs loses its broker before a member stalls.
 """
 
 import tarfile

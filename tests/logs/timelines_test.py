@@ -150,6 +150,33 @@ class Timelines(StoredLogs):
             self.assertIn("poll timeout has expired", self.lines(line["file"])[line["line"] - 1])
         self.assertNotIn("hunter2", self.run_watch([BROKER, client], "--report").stdout)
 
+    def test_several_scenarios_on_one_broker(self):
+        for files, group, codes, pattern in [
+            ("pod1", "podsn", "POLL_TIMEOUT COMMIT_REJECTED", ""),
+            ("merged", "pods", "POLL_TIMEOUT", "in time Process"),
+            ("server merged", "podsn", "POLL_TIMEOUT COMMIT_REJECTED", ""),
+            ("server rdpydbg", "rdpydbg", "POLL_TIMEOUT", ""),
+            ("server rdpy", "rdpy", "POLL_TIMEOUT", ""),
+            ("server kp", "kp", "POLL_TIMEOUT", "^kafka-python"),
+            ("server app", "shr", "POLL_TIMEOUT", "^h1"),
+            ("server app", "rev", "POLL_TIMEOUT", "rebalance listener"),
+            ("app", "rev", "POLL_TIMEOUT", "^r1"),
+            ("server app", "slow", "SLOW_REJOIN", "for w1"),
+            ("restart rdrs", "rdrs", "SESSION_TIMEOUT POLL_TIMEOUT", "no response from its coordinator.*raise session"),
+        ]:
+            with self.subTest(files, group=group):
+                found = self.findings(*(f"mixed-{name}.log" for name in files.split()))
+                found = [one for one in found if one["subject"]["group"] == group and one["severity"] != "note"]
+                self.assertEqual(" ".join(one["code"] for one in found), codes)
+                self.assertRegex(found[0]["message"] + " " + found[0]["advice"], pattern or ".")
+
+    def test_triggers_of_rarer_rebalances(self):
+        both = ("mixed-server.log", "mixed-app.log")
+        self.assertEqual(triggers(self.watch("mig", *both)), ["joined", "migration", "left", "migration", "left"])
+        self.assertIn("subscriptionChanged", triggers(self.watch("subn", *both)))
+        self.assertEqual(triggers(self.watch("rdcoop", "mixed-rdcoop.log")), ["joined", "joined", "pollTimeout", "joined", "left", "left"])
+        self.assertEqual(len(only(self.watch("rdrs", "mixed-restart.log"), "coordinatorChanged")), 1)
+
     def test_offsets_out_of_range(self):
         for client, offsets in [("java", " from offset 3 to 10"), ("kafka-python", " from offset 3 to 10"),
                                 ("librdkafka", " from offset 3"), ("kafkajs", "")]:

@@ -186,7 +186,7 @@ void GroupsLink::add(const QStringList& paths) {
     all.removeDuplicates();
     m_liveFiles = isLive ? all : m_liveFiles;
     isLive ? showLive() : open(all);
-    m_page.messages().showMessage(StatusKind::Info, tr("Added to %1.").arg(before));
+    m_page.messages().showMessage(StatusKind::Info, tr("Added to the timelines of %1.").arg(before));
     connect(m_page.messages().addAction(tr("Open separately")), &QPushButton::clicked, this, [this, paths] {
         m_liveFiles.removeIf([&paths](const QString& path) { return paths.contains(path); });
         open(paths);

@@ -118,6 +118,9 @@ private:
         }
         std::int64_t unreadMs = departure.timeMs - departure.silentSinceMs;
         if (departure.partitions == 0 || m_timeline.type == GroupType::Share || m_timeline.protocolType == "connect") {
+            if (departure.isLogged && departure.reason == GroupReason::PollTimeout) {
+                return fmt::format(": no poll for at least {}", secondsText(unreadMs));
+            }
             return fmt::format(" after {} of silence", secondsText(unreadMs));
         }
         bool isTakenOver = true;
@@ -146,9 +149,15 @@ private:
                    !(departure.isLogged && departure.reason == GroupReason::Unknown &&
                      m_survivors.contains(departure.member))) {
             return;
+        } else if (departure.reason == GroupReason::SessionTimeout &&
+                   std::ranges::any_of(departure.evidence, [](const EventEvidence& one) {
+                       return one.line && one.source == EventSource::ClientLog;
+                   })) {
+            code = "SESSION_TIMEOUT/noResponse";
         } else if (m_survivors.contains(departure.member)) {
             code = "SESSION_TIMEOUT/stillRunning";
-        } else if (m_isStreams) {
+        } else if (m_isStreams || (m_timeline.type == GroupType::Classic &&
+                                   name(departure.member).find("-StreamThread-") != std::string::npos)) {
             code = "SESSION_TIMEOUT/streams";
         } else if (!lane(departure.member).instanceId.empty()) {
             code = "SESSION_TIMEOUT/static";
@@ -235,8 +244,11 @@ private:
             }
             previous = &phase;
         }
-        const bool hasTimeout =
-            std::ranges::count(rebalance.triggers, GroupReason::SessionTimeout, &RebalanceTrigger::reason) > 0;
+        const bool hasTimeout = std::ranges::any_of(rebalance.triggers, [](const RebalanceTrigger& one) {
+            return one.reason == GroupReason::SessionTimeout ||
+                   (one.evidence.line && one.member != MemberIndex::None &&
+                    (one.reason == GroupReason::Fenced || one.reason == GroupReason::Unknown));
+        });
         if (rebalance.unseenWaitMs >= kMinUnseenWaitMs && rebalance.epochAfter > 1 && !hasTimeout) {
             // An empty group is at generation 0, or at 2 and above.
             const bool hadMembers =

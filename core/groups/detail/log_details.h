@@ -23,6 +23,7 @@ struct LogDetails {
 
     std::optional<bool> hasUnknownOwners = {};  // from now on, a partition without a known owner may have one
     bool forgetsAssignment = false;             // the member's partitions are unknown from now on
+    bool isReloaded = false;                    // by its coordinator, after a restart or failover
     bool hasSecondRound = false;                // this Stable does not end the cooperative rebalance
     bool startsUnseen = false;                  // the rebalance began before this line
     bool endsUnseen = false;                    // the open rebalance ends here, and its duration is not logged

@@ -57,6 +57,11 @@ void applyLogDetails(TimelineState& state, TriggerFinder& triggers, const GroupE
                       [&](const TriggerHint& hint) { return hint.reason == log.trigger && !hint.evidence.line; });
         triggers.hint({*log.trigger, member, event.timeMs, log.certainty, causeOf(event), log.reason});
     }
+    if (log.isReloaded && (state.lanes.marks.empty() || state.lanes.marks.back().timeMs != state.momentMs)) {
+        state.mark({0, LaneMark::Kind::CoordinatorMoved, MemberIndex::None, 0, state.group.coordinator,
+                    "after a restart or failover", event.evidence});
+        state.conclude(CoordinatorMoved{-1, state.group.coordinator}, event.evidence);
+    }
     if (log.incident) {
         recordLoggedIncident(state, event, *log.incident, member);
     }

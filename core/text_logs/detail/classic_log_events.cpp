@@ -20,6 +20,9 @@ public:
             if (entry.isOneOf({LogFact::Join, LogFact::IdWithdrawn})) {
                 m_decidedOffers.insert(entry.member);
             }
+            if (entry.fact == LogFact::Departure) {
+                m_departuresMs[entry.member] = entry.timeMs;
+            }
             m_lastEpoch = std::max(m_lastEpoch, entry.epoch);
         }
         m_hasSyncs = std::ranges::any_of(
@@ -48,12 +51,14 @@ private:
         if (entry.fact == LogFact::Join || isOnlyOffer) {
             prepare(entry.epoch);
             m_writer.arrive(entry.member, true);
+            addJoiner(entry.member);
         } else if (entry.fact == LogFact::Departure) {
             prepare(entry.epoch);
             m_writer.depart(entry);
         } else if (entry.fact == LogFact::Rejoin) {
             prepare(entry.epoch);
             writeRejoin(entry);
+            addJoiner(entry.member);
         } else if (entry.fact == LogFact::Preparing) {
             prepare(entry.epoch);
             if (!entry.text(LogField::Reason).empty()) {
@@ -83,7 +88,7 @@ private:
                    !entry.member.empty()) {
             addResult(entry, drives);
         } else if (entry.isOneOf({LogFact::Revoked, LogFact::Cleared}) && entry.epoch == m_generation &&
-                   m_phase == Phase::Preparing) {
+                   !isAboutToLeave(entry)) {
             if (const auto own = m_writer.present().find(entry.member);
                 own != m_writer.present().end() && own->second) {
                 m_writer.assign(entry.member, ownedAfter(own->second, entry), entry);
@@ -176,6 +181,20 @@ private:
                 m_writer.assign(member, nullptr, entry);
             }
         }
+    }
+
+    // Only beside the waits that clients log: alone, it would look like a wait for an unknown member.
+    void addJoiner(const std::string& member) {
+        if (m_phase == Phase::Preparing && !m_generations[m_generation + 1].joiners.empty() &&
+            !isObserved(m_generation + 1) && m_joiners.insert(member).second) {
+            writeStep(member, MemberStepKind::JoinSent);
+        }
+    }
+
+    // Its partitions then count as moved by the rebalance that follows.
+    bool isAboutToLeave(const LogEntry& entry) const {
+        const auto departure = m_departuresMs.find(entry.member);
+        return departure != m_departuresMs.end() && departure->second - entry.timeMs <= kMaxRecordDelayMs;
     }
 
     void writeStep(const std::string& member, MemberStepKind kind) {
@@ -323,6 +342,7 @@ private:
     std::map<std::int32_t, LoggedGeneration> m_generations;
     const ObservedGroup& m_observed;
     LogEventWriter& m_writer;
+    std::map<std::string, std::int64_t> m_departuresMs;
     std::set<std::string> m_decidedOffers;
     std::set<std::string> m_joiners;  // whose JoinGroup is logged
     std::int32_t m_lastEpoch = -1;    // in any entry

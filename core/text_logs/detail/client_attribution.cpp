@@ -15,7 +15,7 @@ bool areInterleaved(const ConsumerEntries& entries) {
     std::set<std::string_view> members;
     const LogEntry* previous = nullptr;
     for (const LogEntry* entry : entries) {
-        if (entry->member.empty() || !entry->isOneOf({LogFact::Joined, LogFact::Synced, LogFact::MemberEpoch})) {
+        if (entry->member.empty() || entry->isOneOf({LogFact::Refused, LogFact::IdOffered})) {
             continue;
         }
         const bool isNew = members.insert(entry->member).second;
@@ -33,6 +33,7 @@ class ConsumerFollower {
 public:
     void add(LogEntry& entry) {
         if (entry.isOneOf({LogFact::Started, LogFact::IdOffered})) {
+            entry.fill(LogField::Member, m_member);
             m_isStarting = true;
             return;
         }
@@ -66,15 +67,12 @@ private:
         m_epoch = entry.epoch;
         m_isStarting = false;
         m_closing.clear();
-        m_timeout = nullptr;
     }
 
     void depart(LogEntry& entry) {
-        if (m_timeout != nullptr) {
-            m_timeout->fill(LogField::Member, entry.member);
-        }
+
         m_member = m_member.empty() ? entry.member : m_member;
-        m_timeout = entry.fact == LogFact::PollTimeout ? &entry : nullptr;
+
         if (entry.fact != LogFact::Refused ||
             loggedError(entry.statement->error + entry.text(LogField::Error)).code != 0) {
             m_steps.clear();
@@ -106,14 +104,22 @@ private:
     bool m_isStarting = false;
     std::string m_closing;
     ConsumerEntries m_steps;  // towards the next generation
-    LogEntry* m_timeout = nullptr;
+
     std::map<std::string, LogEntry*> m_resetCauses;
 };
 
 // Entries of one client id, which consumers of several groups or instances may share.
 void attributeClient(const ConsumerEntries& entries) {
     std::set<std::string> groups;
-    for (const LogEntry* entry : entries) {
+    LogEntry* timeout = nullptr;
+    for (LogEntry* entry : entries) {
+        // Only the leave that follows a poll timeout at once says whose it is.
+        if (timeout != nullptr && entry->fact == LogFact::Departure && entry->timeMs - timeout->timeMs < 100 &&
+            (timeout->group.empty() || timeout->group == entry->group)) {
+            timeout->group = entry->group;
+            std::exchange(timeout, nullptr)->fill(LogField::Member, entry->member);
+        }
+        timeout = entry->fact == LogFact::PollTimeout ? entry : timeout;
         groups.insert(entry->group);
     }
     groups.erase("");

@@ -9,6 +9,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxLinesToEpoch = 50;
+constexpr std::int64_t kMaxHeartbeatMs = 6'000;
 constexpr std::int64_t kWatchSlackMs = 1'000;
 
 class EpochLog {
@@ -32,16 +33,20 @@ public:
         m_writer.moveTo(entry);
         m_writer.writeCommon(entry);
         if (entry.fact == LogFact::Departure && !entry.member.empty()) {
-            const bool isAway =
-                !entry.isOfBroker() && (m_writer.isStatic(entry.member) || m_observed.members.contains(entry.member));
-            if (!isAway) {
+            // From 4.1 on every epoch is logged; there is none where the group becomes classic again.
+            const bool keepsEpoch = entry.isOfBroker()
+                                        ? !m_hash.empty() && nextEpoch(rest) < 0
+                                        : m_writer.isStatic(entry.member) || m_observed.members.contains(entry.member);
+            if (!keepsEpoch) {
                 m_writer.startMoment();
             }
             m_writer.depart(entry);
-            if (!isAway) {
+            if (!keepsEpoch) {
                 raise(entry,
                       m_epoch >= 0 && (m_hasMemberStates || nextEpoch(rest) < 0) ? m_epoch + 1 : nextEpoch(rest));
             }
+        } else if (entry.fact == LogFact::Join && !memberIdPrefix(entry.member).empty() && nextEpoch(rest) < 0) {
+            m_writer.arrive(entry.member, false);  // a classic member joins for every epoch
         } else if (entry.fact == LogFact::Join && !m_writer.present().contains(entry.member) &&
                    (entry.isOfBroker() || (!m_writer.isKnownToCoordinator(entry.member) && nextEpoch(rest) > 0))) {
             m_writer.startMoment();
@@ -113,11 +118,16 @@ private:
             if (cause != nullptr) {
                 m_writer.arrive(cause->member, false);
                 details = {.memberId = cause->member, .trigger = cause->reason, .cause = cause->evidence()};
+            } else if (m_subscription != nullptr && entry.timeMs - m_subscription->timeMs <= kMaxHeartbeatMs) {
+                details = {.memberId = m_subscription->member,
+                           .trigger = GroupReason::SubscriptionChanged,
+                           .certainty = Certainty::Inferred,
+                           .cause = m_subscription->evidence()};
             } else if (entry.epoch == m_epoch + 1 && !m_hash.empty() && entry.fact == LogFact::Epoch &&
                        entry.text(LogField::Hash) != m_hash) {
                 const std::string& topic = entry.text(LogField::Topic);
-                details = {.reason =
-                               topic.empty() ? "or a subscription did" : topic + " got new partitions shortly before",
+                details = {.reason = topic.empty() ? "a new metadata hash, which a changed subscription also causes"
+                                                   : topic + " got new partitions shortly before",
                            .trigger = GroupReason::MetadataChanged,
                            .certainty = Certainty::Inferred};
             }
@@ -179,6 +189,8 @@ private:
 
     void addOfClient(std::span<const LogEntry> rest) {
         const LogEntry& entry = rest.front();
+        m_subscription =
+            entry.fact == LogFact::Started && m_writer.present().contains(entry.member) ? &entry : m_subscription;
         if (m_hasMemberStates || isObserved(entry) || entry.member.empty()) {
             return;
         }
@@ -214,6 +226,7 @@ private:
     std::map<std::string, SharedAssignment> m_owned;
     std::set<std::string> m_settled;
     std::set<std::string> m_withEpoch;
+    const LogEntry* m_subscription = nullptr;
     const LogEntry* m_cause = nullptr;
     std::string m_hash;
     std::int32_t m_epoch = -1;

@@ -61,7 +61,8 @@ std::pair<std::size_t, GroupType> firstLife(std::span<const LogEntry> entries, b
         }
         const bool isCounted = isByBroker ? entry.epoch >= 0 : entry.isNewMember && entry.epoch > 0;
         const bool isOtherType = entry.type != GroupType::Unknown && type != GroupType::Unknown && entry.type != type;
-        if ((isOtherType && isByBroker) || (isCounted && entry.epoch < epoch && entry.epoch <= 2)) {
+        if ((isOtherType && (isByBroker || type == GroupType::Classic)) ||
+            (isCounted && entry.epoch < epoch && entry.epoch <= 2)) {
             return {std::max<std::size_t>(end, 1), type};
         }
         type = type == GroupType::Unknown || entry.type > GroupType::Classic ? entry.type : type;

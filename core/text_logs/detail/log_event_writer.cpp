@@ -219,7 +219,8 @@ void LogEventWriter::refuse(const LogEntry& entry) {
     if (error.name.empty() || m_timeMs - std::exchange(m_refusedMs[entry.member + api], m_timeMs) < 1000) {
         return;
     }
-    if (error.code == error_code::kUnknownMemberId && m_observed.members.empty()) {
+    if (error.code == error_code::kUnknownMemberId && m_observed.members.empty() &&
+        (!isCommit || m_type == GroupType::Classic)) {
         depart({entry.member, GroupReason::Unknown, "the coordinator had removed it", {}},
                {.certainty = Certainty::Inferred});
     }
@@ -252,6 +253,9 @@ void LogEventWriter::writeCommon(const LogEntry& entry) {
     if (entry.number(LogField::Broker) >= 0 &&
         (!std::exchange(m_hasCoordinator, true) || entry.fact == LogFact::Loaded)) {
         write(CoordinatorSeen{entry.number(LogField::Broker), 0});
+        if (entry.fact == LogFact::Loaded) {
+            write(Unchanged(), {.isReloaded = true});
+        }
     }
     if (entry.fact == LogFact::Replaced) {
         replace(entry);
@@ -259,8 +263,10 @@ void LogEventWriter::writeCommon(const LogEntry& entry) {
         refuse(entry);
     } else if (entry.isOneOf({LogFact::Reset, LogFact::OutOfRange})) {
         reset(entry);
-    } else if (entry.fact == LogFact::PollTimeout) {
-        writeIncident(GroupIncident::Kind::PollTimeout, entry.clientName().empty() ? "A member" : entry.clientName());
+    } else if (entry.fact == LogFact::PollTimeout ||
+               (entry.fact == LogFact::Departure && entry.reason == GroupReason::PollTimeout &&
+                hasGone(entry.member))) {
+        writeIncident(GroupIncident::Kind::PollTimeout, entry.clientName().empty() ? "A consumer" : entry.clientName());
     } else if (entry.fact == LogFact::Deleted) {
         write(GroupGone());
     } else if (entry.fact == LogFact::Away) {

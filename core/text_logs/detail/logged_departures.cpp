@@ -89,24 +89,25 @@ private:
     bool mergeWithBroker(const Claim& claim) {
         LogEntry& own = *claim.entry;
         auto next = std::ranges::lower_bound(m_ofBroker, own.causeMs - kLogSkewMs, {}, &LogEntry::timeMs);
-        const bool wasRemoved = next != m_ofBroker.begin() && next[-1]->fact != LogFact::Join;
+        LogEntry* previous = next != m_ofBroker.begin() ? next[-1] : nullptr;
+        const bool wasRemoved = previous != nullptr && previous->fact != LogFact::Join;
         next += next != m_ofBroker.end() && (*next)->fact == LogFact::Join ? 1 : 0;
         const bool isPoll = own.reason == GroupReason::PollTimeout;
-        if (wasRemoved || (own.reason == GroupReason::SessionTimeout && !m_ofBroker.empty())) {
-            own.fact = LogFact::Context;
-            return true;
-        }
-        if (next == m_ofBroker.end()) {
+        if (!wasRemoved && next == m_ofBroker.end()) {
             return false;
         }
-        LogEntry& removal = **next;
+        LogEntry& removal = wasRemoved ? *previous : **next;
+        // A leave is the member's own doing, however late its line is: some bindings log only when they are polled.
         const bool isSame = removal.fact == LogFact::Departure && removal.timeMs <= claim.rejoinedMs + kLogSkewMs;
+        const bool explains = removal.reason == own.reason ||
+                              (isPoll && (removal.reason == GroupReason::Left ||
+                                          (removal.reason == GroupReason::SessionTimeout && !wasRemoved)));
         own.fact = isPoll && !isSame ? LogFact::PollTimeout : LogFact::Context;
-        if (isSame && (isPoll || removal.reason == GroupReason::Left)) {
-            removal.isInferred = isPoll && own.isInferred && removal.reason != own.reason;
+        if (isSame && explains && (!removal.cause || (removal.isInferred && !own.isInferred))) {
+            removal.isInferred = own.isInferred && (removal.isInferred || removal.reason != own.reason);
             removal.reason = own.reason;
             removal.cause = own.cause;
-            removal.causeMs = own.causeMs;
+            removal.causeMs = std::min(own.causeMs, removal.timeMs);
             std::erase(removal.fields, std::pair<LogField, std::string>(LogField::Reason, "not provided"));
             removal.fill(LogField::Reason, own.text(LogField::Reason));
         }
@@ -141,7 +142,7 @@ void mergeDepartures(std::span<LogEntry> entries, const ObservedGroup& observed)
     std::map<std::string, MemberDepartures> members;
     for (LogEntry& entry : entries) {
         if (!namesMembers && entry.isOneOf({LogFact::PollTimeout, LogFact::Departure})) {
-            entry.fill(LogField::Member, entry.clientName().empty() ? "a member" : entry.clientName());
+            entry.fill(LogField::Member, entry.clientName().empty() ? "A consumer" : entry.clientName());
         }
         if (!entry.member.empty()) {
             members[entry.member].add(entry);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -31,6 +32,7 @@ public:
                 extend(members[id], entry, id);
             } else if (!entry.clientName().empty()) {
                 names[entry.member] = entry.clientName();
+                m_withOwnLog.insert(entry.member);
             }
         }
         for (const auto& [group, seen] : observed) {
@@ -44,7 +46,8 @@ public:
         for (const auto& [id, memberships] : members) {
             const std::string prefix = memberIdPrefix(id);
             for (const std::string& name :
-                 std::set{names[id].empty() ? prefix : names[id], prefix.empty() ? names[id] : prefix}) {
+                 std::set{names[id].empty() ? prefix : names[id], prefix.empty() ? names[id] : prefix,
+                          memberships.empty() ? "" : '\n' + memberships.front().group}) {
                 std::ranges::copy(memberships, std::back_inserter(m_byName[name]));
             }
         }
@@ -55,22 +58,22 @@ public:
 
     const Membership* find(const LogEntry& entry) const {
         const std::int64_t atMs = entry.timeMs;
-        const std::string& name = entry.clientName();
+        const std::string name = entry.clientName().empty() ? '\n' + entry.group : entry.clientName();
         if (entry.reason == GroupReason::SessionTimeout) {
             return single(entry, name, [&](const Membership& one) {
                 return one.toMs < atMs + kMaxNoticeMs / 10 && one.reason != GroupReason::Left;
             });
         }
         if (!entry.isOneOf({LogFact::PollTimeout, LogFact::Departure}) || !entry.text(LogField::Instance).empty()) {
-            const Membership* alive = single(entry, name, [&](const Membership& one) { return one.toMs > atMs; });
-            return alive != nullptr || entry.fact == LogFact::PollTimeout
-                       ? alive
-                       : single(entry, name, [](const Membership&) { return true; });
+            // A member that is refused may be gone already.
+            const bool mayBeGone = entry.isOneOf({LogFact::Refused, LogFact::CommitFailed});
+            return single(entry, name, [&](const Membership& one) { return mayBeGone || one.toMs > atMs; });
         }
         const Membership* found = nearestLeave(entry, name);
+        found = found == nullptr && entry.fact == LogFact::PollTimeout ? leaveBeforeRejoin(entry, name) : found;
         // With KIP-848, librdkafka leaves only at its next poll, and joins again at once.
         for (const std::string& key : {name, std::string()}) {
-            if (found == nullptr && entry.fact == LogFact::PollTimeout) {
+            if (found == nullptr && entry.fact == LogFact::PollTimeout && !entry.clientName().empty()) {
                 found = single(entry, key, [&](const Membership& one) {
                     return one.toMs >= atMs && one.fromMs <= atMs - entry.number(LogField::PollMs) + kSameStepMs &&
                            one.returnsAtOnce;
@@ -111,11 +114,13 @@ private:
     template <typename Predicate>
     std::vector<const Membership*> candidates(const LogEntry& entry, const std::string& name, Predicate fits) const {
         std::vector<const Membership*> found;
-        if (const auto named = m_byName.find(name); named != m_byName.end() && !entry.clientName().empty()) {
+        if (const auto named = m_byName.find(name); named != m_byName.end()) {
             const auto first =
                 std::ranges::lower_bound(named->second, entry.timeMs - kMaxNoticeMs, {}, &Membership::toMs);
             for (auto one = first; one != named->second.end() && one - first < kMaxCandidates; ++one) {
-                if (one->fromMs <= entry.timeMs && (entry.group.empty() || entry.group == one->group) && fits(*one)) {
+                if (one->fromMs <= entry.timeMs &&
+                    (entry.group.empty() ? !m_withOwnLog.contains(one->member) : entry.group == one->group) &&
+                    fits(*one)) {
                     found.push_back(&*one);
                 }
             }
@@ -127,6 +132,20 @@ private:
     const Membership* single(const LogEntry& entry, const std::string& name, Predicate fits) const {
         const auto found = candidates(entry, name, fits);
         return found.size() == 1 ? found.front() : nullptr;
+    }
+
+    // Python's binding logs at the next poll, just before the member's successor joins.
+    const Membership* leaveBeforeRejoin(LogEntry entry, const std::string& name) const {
+        constexpr std::int64_t kRejoinMs = 500;
+        const std::int64_t atMs = std::exchange(entry.timeMs, entry.timeMs + kRejoinMs);
+        const Membership* successor =
+            single(entry, name, [&](const Membership& one) { return one.fromMs >= atMs - kRejoinMs / 10; });
+        if (successor == nullptr) {
+            return nullptr;
+        }
+        entry.group = successor->group;
+        const auto gone = candidates(entry, name, [&](const Membership& one) { return one.toMs < successor->fromMs; });
+        return !gone.empty() && gone.back()->reason == GroupReason::Left ? gone.back() : nullptr;
     }
 
     // The record of a classic generation follows a leave by a heartbeat interval.
@@ -143,7 +162,9 @@ private:
                    : nullptr;
     }
 
-    std::map<std::string, std::vector<Membership>> m_byName;  // by client id and instance id; "": neither is known
+    std::map<std::string, std::vector<Membership>>
+        m_byName;  // by client id, instance id, and "\n" + group; "": no id is known
+    std::set<std::string> m_withOwnLog;
 };
 
 }  // namespace

@@ -14,6 +14,11 @@ LogExcerptView::LogExcerptView(QWidget* parent) : QPlainTextEdit(parent) {
     setAccessibleName(tr("Log lines"));
 }
 
+void LogExcerptView::resizeEvent(QResizeEvent* event) {
+    QPlainTextEdit::resizeEvent(event);
+    centerCursor();
+}
+
 void LogExcerptView::showLine(const LogLine& line) {
     setExtraSelections({});
     setPlainText(tr("Reading %1…").arg(QString::fromStdString(line.toString())));
@@ -57,6 +62,10 @@ void LogExcerptView::showExcerpt(const LogExcerpt& excerpt) {
         }
     }
     setExtraSelections(marks);
+    // Scrolling counts wrapped lines, which are known only for blocks that have been laid out.
+    for (QTextBlock one = document()->begin(); one.isValid(); one = one.next()) {
+        blockBoundingRect(one);
+    }
     setTextCursor(QTextCursor(block));
     centerCursor();
 }

@@ -18,6 +18,9 @@ public:
 
     void showLine(const LogLine& line);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     void showExcerpt(const LogExcerpt& excerpt);
 
