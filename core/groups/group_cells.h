@@ -55,8 +55,7 @@ struct MemberCell {
     std::int64_t longestSilenceMs = 0;
     std::int64_t longestSilenceEndMs = -1;
     std::uint32_t signs = 0;
-    // The phase of a rebalance that goes on.
-    std::optional<RebalancePhaseKind> phase;
+    std::optional<RebalancePhaseKind> phase;  // of a rebalance in progress
     std::int64_t phaseFromMs = -1;
     // What its lane shows.
     bool hasOpen = false;

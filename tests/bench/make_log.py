@@ -9,7 +9,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 OTHER_LINES = [
-    "INFO [LocalLog partition=orders-{0}, dir=/var/lib/kafka] Rolled new log segment at offset {0}4711 in 2 ms. (kafka.log.LocalLog)",
+    "INFO [LocalLog partition=orders-{0}, dir=/var/lib/kafka] Rolled new log segment at offset {0}4711 in 2 ms. "
+    "(kafka.log.LocalLog)",
     "INFO [Partition orders-{0} broker=1] ISR updated to 1,2,3 and version updated to {0} (kafka.cluster.Partition)",
     "INFO [UnifiedLog partition=orders-{0}, dir=/var/lib/kafka] Deleting segment LogSegment(baseOffset={0}, size=1073741, "
     "lastModifiedTime=1798446820111) due to log retention time 604800000ms breach (kafka.log.UnifiedLog)",

@@ -174,7 +174,8 @@ class Timelines(StoredLogs):
         both = ("mixed-server.log", "mixed-app.log")
         self.assertEqual(triggers(self.watch("mig", *both)), ["joined", "migration", "left", "migration", "left"])
         self.assertIn("subscriptionChanged", triggers(self.watch("subn", *both)))
-        self.assertEqual(triggers(self.watch("rdcoop", "mixed-rdcoop.log")), ["joined", "joined", "pollTimeout", "joined", "left", "left"])
+        self.assertEqual(triggers(self.watch("rdcoop", "mixed-rdcoop.log")),
+                         ["joined", "joined", "pollTimeout", "joined", "left", "left"])
         self.assertEqual(len(only(self.watch("rdrs", "mixed-restart.log"), "coordinatorChanged")), 1)
 
     def test_offsets_out_of_range(self):
@@ -183,6 +184,11 @@ class Timelines(StoredLogs):
             finding = self.findings(f"range-{client}.log")[0]
             self.assertEqual(finding["code"], "OFFSET_OUT_OF_RANGE")
             self.assertIn(f"orders-0{offsets}:", finding["message"])
+
+    def test_a_reset_without_a_committed_offset_is_a_note(self):
+        [reset] = [one for one in self.findings("java-client.log") if one["code"] == "OFFSET_RESET"]
+        self.assertEqual(reset["severity"], "note")
+        self.assertTrue(reset["lines"])
 
     def test_a_log_without_group_events_names_the_logger(self):
         result = self.run_watch([self.write("quiet.log", self.lines(BROKER)[:2])])

@@ -19,18 +19,18 @@ void markTopicGrowth(std::vector<LogEntry>& entries) {
     std::int64_t grownMs = 0;
     std::set<std::string> marked;
     for (LogEntry& entry : entries) {
-        if (entry.isOfBroker() && entry.fact == LogFact::PartitionAdded) {
-            for (const AssignedTopic& topic : loggedPartitions(entry.text(LogField::Partitions))) {
-                if (topic.partitions.front() == 0) {
-                    createdMs[topic.name] = entry.timeMs;
-                } else if (entry.timeMs - createdMs[topic.name] > kMaxTopicCreationMs) {
-                    grown = topic.name;
-                    grownMs = entry.timeMs;
-                    marked.clear();
-                }
+        const bool isAdded = entry.isOfBroker() && entry.fact == LogFact::PartitionAdded;
+        for (const AssignedTopic& topic : loggedPartitions(isAdded ? entry.text(LogField::Partitions) : "")) {
+            if (topic.partitions.front() == 0) {
+                createdMs[topic.name] = entry.timeMs;
+            } else if (entry.timeMs - createdMs[topic.name] > kMaxTopicCreationMs) {
+                grown = topic.name;
+                grownMs = entry.timeMs;
+                marked.clear();
             }
-        } else if (entry.isOfBroker() && entry.timeForm && entry.isOneOf({LogFact::Rejoin, LogFact::Epoch}) &&
-                   entry.timeMs - grownMs <= kMaxGrowthNoticeMs && marked.insert(entry.group).second) {
+        }
+        if (entry.isOfBroker() && entry.timeForm && entry.isOneOf({LogFact::Rejoin, LogFact::Epoch}) &&
+            entry.timeMs - grownMs <= kMaxGrowthNoticeMs && marked.insert(entry.group).second) {
             entry.fill(LogField::Topic, grown);
         }
     }

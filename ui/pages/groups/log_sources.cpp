@@ -1,5 +1,4 @@
 #include "ui/pages/groups/log_sources.h"
-#include "ui/pages/topics/topic_rows_view.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
