@@ -58,6 +58,17 @@ void GroupPicker::setUpList() {
     }
 }
 
+void GroupPicker::setGroups(const std::vector<GroupListing>& groups) {
+    const std::string selected = m_list->currentIndex().data(GroupListModel::GroupRole).toString().toStdString();
+    // A group that changes its section is removed and inserted, and Qt selects a neighbour in between.
+    const QSignalBlocker blocker(this);
+    m_model->setGroups(groups);
+    const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(selected));
+    if (index != m_list->currentIndex()) {
+        m_list->setCurrentIndex(index);
+    }
+}
+
 bool GroupPicker::choose(const QString& group) {
     const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(group.toStdString()));
     if (!index.isValid()) {

@@ -11,6 +11,7 @@ namespace brokerscope {
 
 class GroupFilterModel;
 class GroupListModel;
+struct GroupListing;
 class SearchField;
 
 // The list of groups, under headings by their type, and a filter over it. GUI thread.
@@ -26,6 +27,7 @@ public:
     std::set<std::string> visibleGroups() const;
     void expand();
     void focusFilter();
+    void setGroups(const std::vector<GroupListing>& groups);  // the selection stays on its group
     GroupListModel& model() const { return *m_model; }
     QTreeView& list() const { return *m_list; }
 

@@ -298,7 +298,7 @@ void GroupsPage::showFailure(const QString& message) {
 
 void GroupsPage::takeListings(const SharedListings& groups) {
     m_hasList = true;
-    model().setGroups(*groups);
+    m_picker->setGroups(*groups);
     refreshStories();
     m_picker->expand();
     if (m_group.empty() || !m_wanted.isEmpty()) {
@@ -322,6 +322,8 @@ void GroupsPage::chooseGroup(const QString& group) {
     m_wanted = group;
     if (!group.isEmpty() && m_picker->choose(group)) {
         m_wanted.clear();
+        m_provisionalUntilMs = 0;
+        m_isChoiceOurs = false;
     }
 }
 
