@@ -2,6 +2,7 @@
 
 #include "core/capture/exchange_columns.h"
 #include "core/capture/wire_size.h"
+#include "core/exchange/exchange_info.h"
 #include "core/query/path_values.h"
 #include "core/topology/node_values.h"
 
@@ -136,7 +137,8 @@ constexpr std::array kColumns{
                   if (c.exchange.clientSoftware != nullptr) {
                       visitText(visit, *c.exchange.clientSoftware);
                   }
-              }}};
+              }},
+    ColumnRow{"info", Text, "what the exchange means, in one line", nullptr}};
 
 }  // namespace
 
@@ -171,6 +173,10 @@ void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
     const ColumnRow& row = kColumns.at(column);
     if (row.visit != nullptr) {
         row.visit(m_captured, m_registry, visit);
+        return;
+    }
+    if (std::string_view(row.name) == "info") {
+        visitText(visit, exchangeInfo(m_registry, m_captured.exchange, m_schemas, m_limits));
         return;
     }
     if (row.name == kClientId) {

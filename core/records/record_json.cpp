@@ -1,5 +1,7 @@
 #include "core/records/record_json.h"
 
+#include "core/records/batch_iterator.h"
+#include "core/records/crc.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_reader_scalars.h"
 
@@ -118,6 +120,60 @@ Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& 
     return records.empty() ? ByteBuffer() : batchOfRecords(records);
 }
 
+// The positions are those of RecordBatchHeader.
+Result<void> setBatchField(ByteBuffer& batch, const JsonMember& member, const std::string& path) {
+    struct Field {
+        std::string_view name;
+        std::size_t at;
+        std::size_t size;
+        std::int64_t max;
+    };
+    constexpr std::array kFields{Field{"producerId", 43, 8, INT64_MAX}, Field{"producerEpoch", 51, 2, INT16_MAX},
+                                 Field{"baseSequence", 53, 4, INT32_MAX}};
+    const auto write = [&batch](std::size_t at, std::size_t size, std::uint64_t value) {
+        for (; size-- > 0; value >>= 8U) {
+            batch[at + size] = static_cast<std::uint8_t>(value);
+        }
+    };
+    Result<void> read;
+    if (const auto field = std::ranges::find(kFields, member.name, &Field::name); field != kFields.end()) {
+        read = integerFromJson(member.value, -1, field->max, path + '.' + member.name).map([&](std::int64_t value) {
+            write(field->at, field->size, static_cast<std::uint64_t>(value));
+        });
+    } else if (member.name == "transactional" && member.value.as<bool>() != nullptr) {
+        write(22, 1, (batch[22] & ~0x10U) | (*member.value.as<bool>() ? 0x10U : 0U));
+    } else if (member.name != "batch") {
+        read = invalidMember(path, member,
+                             "batch, producerId, producerEpoch, baseSequence or transactional (true or false)");
+    }
+    write(17, 4, crc32c(ByteView(batch).subspan(21)));
+    return read;
+}
+
+Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path) {
+    const auto* members = json.as<JsonValue::Object>();
+    if (members == nullptr) {
+        return batchOfJsonRecords(json, path);
+    }
+    const JsonValue& inner = std::ranges::find(*members, "batch", &JsonMember::name)->value;
+    std::optional<ByteBuffer> decoded;
+    auto batch = inner.as<JsonValue::Array>() != nullptr
+                     ? batchOfJsonRecords(inner, path + ".batch")
+                     : readJsonBytes(inner, RecordJsonForm::Fetched, path + ".batch", decoded).map([&] {
+                           return decoded.value_or(ByteBuffer());
+                       });
+    if (BatchEntry entry; batch && (!BatchIterator(*batch).next(entry) || entry.kind != EntryKind::Batch ||
+                                    entry.bytes.size() != batch->size())) {
+        return wrongType(path + ".batch", "a list of records, or one record batch as base64", inner);
+    }
+    for (auto member = members->begin(); batch && member != members->end(); ++member) {
+        if (auto set = setBatchField(*batch, *member, path); !set) {
+            return tl::unexpected(std::move(set.error()));
+        }
+    }
+    return batch;
+}
+
 bool haveSameBytes(const NewRecord& a, const NewRecord& b) {
     return a.key == b.key && a.value == b.value &&
            std::ranges::equal(a.headers, b.headers, {}, &NewRecord::Header::value, &NewRecord::Header::value);
@@ -148,7 +204,7 @@ Result<RecordLine> readRecordLine(const JsonValue& json, RecordJsonForm form) {
 
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits) {
-    return draftFromJson(std::move(spec), json, limits, batchOfJsonRecords);
+    return draftFromJson(std::move(spec), json, limits, recordsOfJson);
 }
 
 Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits) {

@@ -8,6 +8,8 @@ namespace brokerscope {
 // draftFromJson() for what users write: a `records` field is base64, or a list of records that becomes one batch:
 //   {"key":"k", "value":{"base64":"AAE="}, "headers":[{"key":"h","value":null}], "timestamp":1700000000000}
 // Every member is optional. Strings are UTF-8 text, and `headers` may also be an object of names and values.
+// For an idempotent producer, either form is the "batch" of an object that sets its header fields:
+//   {"producerId":7, "producerEpoch":0, "baseSequence":0, "transactional":true, "batch":[…]}
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits = {});
 

@@ -5,6 +5,7 @@
 #include "core/codec/frame_size.h"
 #include "core/document/nested_opener.h"
 #include "core/document/record_sets.h"
+#include "core/exchange/exchange_info.h"
 #include "core/exchange/foreign_bytes.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
@@ -236,6 +237,7 @@ bool addExchangeJson(JsonObject& object, const ExchangeReading& reading, const S
     object.addJson("errors", errorFindingsJson(*reading.registry, exchange.errors.findings));
     object.add("requestBytes", requestWireBytes(exchange));
     object.add("responseBytes", responseWireBytes(exchange));
+    object.add("info", exchangeInfoOfTrees(*reading.registry, shown.exchange, shown.request, shown.response));
     object.addJson("timing", timingJson(shown));
     return said.isWithinGood;
 }

@@ -30,7 +30,8 @@ std::optional<std::string> textField(const NodeRef& structure, std::string_view 
 
 ByteView bytesField(const NodeRef& structure, std::string_view jsonName) {
     const auto field = presentField(structure, jsonName);
-    return field && field->kind() == NodeKind::Bytes ? field->content() : ByteView();
+    return field && (field->kind() == NodeKind::Bytes || field->kind() == NodeKind::Records) ? field->content()
+                                                                                             : ByteView();
 }
 
 std::uint16_t portField(const NodeRef& structure) {

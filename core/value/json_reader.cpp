@@ -100,9 +100,14 @@ private:
         return array;
     }
 
+    static bool isSequenced(const JsonValue& json) {
+        const auto* members = json.as<JsonValue::Object>();
+        return members != nullptr && std::ranges::count(*members, "batch", &JsonMember::name) == 1;
+    }
+
     Result<DraftValue> readOne(const FieldSpec& field, const JsonValue& json) {
         if (field.type == FieldType::Records && m_readRecordList != nullptr && json.as<std::string>() == nullptr) {
-            if (json.as<JsonValue::Array>() == nullptr) {
+            if (json.as<JsonValue::Array>() == nullptr && !isSequenced(json)) {
                 return wrongType(m_path, "an array of records or a base64 string", json);
             }
             return m_readRecordList(json, m_path).map([](ByteBuffer bytes) { return DraftValue(std::move(bytes)); });

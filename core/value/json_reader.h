@@ -22,7 +22,8 @@ Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, 
                                        const Limits& limits = {});
 
 struct JsonValue;
-// Gives the bytes of a records field that the text has as an array; errors name the path.
+// Gives the bytes of a records field that the text has as an array, or as an object with a "batch"; errors name the
+// path.
 using RecordListReader = Result<ByteBuffer> (*)(const JsonValue& list, const std::string& path);
 // The same, where such a field is accepted; bodyFromJson() in core/records passes its reader.
 Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,

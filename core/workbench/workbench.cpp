@@ -76,6 +76,7 @@ void Workbench::adopt(WorkbenchSession& session) {
 }
 
 QFuture<Result<ClusterView>> Workbench::connectToCluster(ClusterSettings settings) {
+    Q_EMIT aboutToLeaveCluster();
     m_settings = withNewIdentity(std::move(settings));
     m_view = {};
     auto promise = startedPromise<Result<ClusterView>>();
@@ -100,6 +101,7 @@ void Workbench::useCluster(ClusterSettings settings) {
 }
 
 void Workbench::disconnectFromCluster() {
+    Q_EMIT aboutToLeaveCluster();
     m_view = {};
     QMetaObject::invokeMethod(m_session, [session = m_session] { session->disconnectFromCluster(); });
 }

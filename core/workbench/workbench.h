@@ -112,6 +112,8 @@ public:
     static std::string routingText(const SchemaRegistry& registry, int apiKey);
 
 Q_SIGNALS:
+    // Within connectToCluster() and disconnectFromCluster(): send() still reaches the previous cluster.
+    void aboutToLeaveCluster();
     void stateChanged(brokerscope::ClusterState state, const QString& sentence);
     void clusterChanged(const brokerscope::ClusterView& view);
     // New exchanges are in the store, internal ones too; at most about 20 signals a second. Read them with

@@ -2,7 +2,7 @@
 
 OFFLINE = [
     "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
-    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs",
+    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs", "core/conversations",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
 UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
@@ -26,12 +26,13 @@ MAY_INCLUDE = {
     "core/log_files": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], []),
     "core/topology": (["core/base", "core/schema", "core/value"], []),
     "core/query": (["core/base", "core/schema", "core/value"], []),
-    "core/exchange": (EXCHANGE, []),
+    "core/exchange": (EXCHANGE, ["nlohmann"]),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
     "core/findings": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
     "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security"], []),
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
+    "core/conversations": (EXCHANGE + ["core/exchange", "core/collections"], ["nlohmann"]),
     "core/text": (OFFLINE, ["nlohmann"]),
     "core/text_logs": (EXCHANGE + ["core/groups", "core/text"], ["nlohmann"]),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),

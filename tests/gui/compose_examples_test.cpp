@@ -36,7 +36,7 @@ protected:
     void set(const char* path, const QVariant& value) {
         ASSERT_TRUE(m_page.draft().setData(m_page.draft().indexOfPath(QLatin1String(path)), value)) << path;
     }
-    std::string summary() { return m_page.response().inspector().titleBar().summary().toStdString(); }
+    std::string summary() { return m_page.response().outcome().cause().toStdString(); }
     bool confirm(const char* button) {
         QSignalSpy answered(&m_page, &ComposePage::answered);
         return clickLast(m_page.messages(), QLatin1String(button)) && waitUntil([&] { return answered.count() == 1; });
@@ -46,7 +46,7 @@ protected:
         open(api_key::kCreateTopics);
         set("topics[0].name", m_topic);
         ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);
-        EXPECT_EQ(summary(), "Created " + m_topic.toStdString());
+        EXPECT_EQ(summary(), m_topic.toStdString() + ", 1 topic created");
         m_window.showPage(Page::Topics);
         ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().chooseTopic(m_topic); }, 60'000));
     }
@@ -74,7 +74,7 @@ TEST_F(ComposeExamples, MetadataCreatesNothingAndItsResponseLeavesWithIt) {
     open(api_key::kMetadata);
     EXPECT_FALSE(boolField(bodyOf(m_page.request().tree()), "allowAutoTopicCreation", true));
     ASSERT_NE(sendAndWait(), nullptr);
-    EXPECT_THAT(summary(), ::testing::StartsWith("Brokers: 1, Topics: "));
+    EXPECT_THAT(summary(), ::testing::StartsWith("1 broker, "));
     open(api_key::kListGroups);
     EXPECT_EQ(m_page.response().inspector().document(), nullptr);
     EXPECT_EQ(summary(), "");
@@ -97,7 +97,7 @@ TEST_F(ComposeExamples, ProduceWritesItsRecordStampedAtSendTime) {
     // A new partition rejects writes until its leader is ready.
     std::shared_ptr<const Exchange> sent;
     ASSERT_TRUE(waitUntil([&] { return (sent = sendAndWait("Send Produce")) != nullptr && sent->errors.isEmpty(); }));
-    EXPECT_EQ(summary(), m_topic.toStdString() + "-0 @ 0");
+    EXPECT_EQ(summary(), m_topic.toStdString() + "-0 @ 0, 1 record");
     EXPECT_NE(asText(*sent->request).find("Hello, Kafka!"), std::string_view::npos);
     EXPECT_EQ(*sent->request, m_page.request().frame());
     EXPECT_GT(recordTime(), opened);

@@ -257,7 +257,7 @@ TEST_F(TypedInput, ADecodedStructureIsCopiedWholeWithItsSecretsMasked) {
     auto& tree = *page().request().findChild<FieldTree*>();
     const QModelIndex element =
         tree.model()
-            ->match(tree.model()->index(0, 0), PathRole, QStringLiteral("upsertions[0]"), 1, Qt::MatchRecursive)
+            ->match(tree.model()->index(0, 0), PathRole, QStringLiteral("upsertions"), 1, Qt::MatchRecursive)
             .value(0);
     const QString copied = QString::fromStdString(copy(tree, element));
     EXPECT_GE(copied.count(u"2a"), 300);

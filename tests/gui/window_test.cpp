@@ -18,6 +18,7 @@
 #include "ui/widgets/version_slider.h"
 
 #include "core/topology/node_values.h"
+#include "ui/inspector/explanation_pane.h"
 
 #include <QAbstractItemModelTester>
 #include <QAbstractItemView>
@@ -514,7 +515,7 @@ TEST_F(ConnectedWindow, TheConnectionStoryBeginsWithTcp) {
 TEST_F(ConnectedWindow, AFieldIsExplainedWithItsHelp) {
     compose(kMetadata, newestMetadata(m_window, m_view));
     m_window.compose().request().form().goTo(QStringLiteral("allowAutoTopicCreation"));
-    const auto* explanation = m_window.compose().request().findChild<QTextBrowser*>();
+    const auto* explanation = m_window.compose().findChild<ExplanationPane*>();
     ASSERT_NE(explanation, nullptr);
     const QString help = m_window.compose()
                              .draft()

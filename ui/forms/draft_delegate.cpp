@@ -4,6 +4,7 @@
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/cell_keys.h"
 #include "ui/forms/field_editors.h"
+#include "ui/forms/structure_dialog.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/style/icons.h"
@@ -96,6 +97,7 @@ QString iconOf(DraftDelegate::Button button) {
     switch (button) {
         case DraftDelegate::Button::Add:
             return QStringLiteral("add");
+        case DraftDelegate::Button::Structure:
         case DraftDelegate::Button::Records:
             return QStringLiteral("table");
         case DraftDelegate::Button::Null:
@@ -116,6 +118,8 @@ QString helpOf(DraftDelegate::Button button) {
             return DraftDelegate::tr("Add (Insert)");
         case DraftDelegate::Button::Records:
             return DraftDelegate::tr("Edit records (Return)");
+        case DraftDelegate::Button::Structure:
+            return DraftDelegate::tr("Edit as a form (Return)");
         case DraftDelegate::Button::Null:
             return DraftDelegate::tr("Toggle null (Ctrl+0)");
         case DraftDelegate::Button::Default:
@@ -159,6 +163,9 @@ QList<DraftDelegate::Button> DraftDelegate::buttonsOf(const QModelIndex& index) 
     }
     if (model->holdsRecords(row)) {
         buttons.append(Button::Records);
+    } else if (row.data(EditorRole).toInt() == static_cast<int>(EditorKind::Bytes) &&
+               !StructureDialog::structuresOf(*model, row).isEmpty()) {
+        buttons.append(Button::Structure);
     }
     if (row.data(NullableRole).toBool()) {
         buttons.append(Button::Null);
@@ -166,7 +173,7 @@ QList<DraftDelegate::Button> DraftDelegate::buttonsOf(const QModelIndex& index) 
     if (hovered && kind == RowKind::Field && row.data(TouchedRole).toBool()) {
         buttons.append(Button::Default);
     }
-    if (hovered && (kind == RowKind::Element || kind == RowKind::UnknownTag)) {
+    if (hovered && (model->isElement(row) || kind == RowKind::UnknownTag)) {
         buttons.append(Button::Remove);
     }
     return buttons;
@@ -208,7 +215,8 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     paintFieldContents(*painter, contents, option, cell, m_texts);
     for (qsizetype i = 0; i < buttons.size(); ++i) {
         const bool isNull = buttons[i] == Button::Null && index.siblingAtColumn(0).data(IsNullRole).toBool();
-        const bool strong = isNull || buttons[i] == Button::Add || buttons[i] == Button::Records || hovered;
+        const bool strong = isNull || buttons[i] == Button::Add || buttons[i] == Button::Records ||
+                            buttons[i] == Button::Structure || hovered;
         icon(iconOf(buttons[i]), strong ? IconRole::Accent : IconRole::Muted)
             .paint(painter, buttonRect(option.rect, i).adjusted(3, 3, -3, -3));
     }

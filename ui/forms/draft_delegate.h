@@ -14,7 +14,7 @@ class DraftDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    enum class Button { None, Add, Records, Null, Default, Remove };
+    enum class Button { None, Add, Records, Structure, Null, Default, Remove };
 
     using QStyledItemDelegate::QStyledItemDelegate;
 

@@ -64,7 +64,9 @@ void DraftJsonView::follow() {
         return;
     }
     const std::string before = std::exchange(m_shown, fingerprint());
-    const auto invalid = asInvalidInput(m_model.indexOfPath({}).data(InvalidInputRole));
+    const InvalidFields fields = m_model.invalidFields();
+    const auto body = std::ranges::find(fields, QString(), &InvalidField::path);
+    const auto invalid = body != fields.end() ? std::optional(body->input) : std::nullopt;
     const bool isSameText = invalid ? invalid->text == typedText(*m_editor) : m_editor->isReadable();
     if (m_isTaking || (before == m_shown && isSameText)) {
         m_editor->setVersion(m_model.version());

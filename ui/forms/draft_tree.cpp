@@ -8,6 +8,7 @@
 #include "ui/models/base/roles.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
+#include "ui/widgets/minor_rows.h"
 #include "ui/widgets/row_keys.h"
 
 #include <QClipboard>
@@ -47,7 +48,7 @@ const QList<DraftTree::Command>& DraftTree::commands() {
     using Row = const QModelIndex&;
     static const QList<Command> kCommands{
         {RowCommand::Add, tr("Add"), [](Model m, Row r) { return m.isArray(r) || m.canHoldTags(r) || m.isElement(r); },
-         [](DraftTree& t, Row r) { t.add(t.m_model.isElement(r) ? r.parent() : r); }},
+         [](DraftTree& t, Row r) { t.add(t.m_model.isElement(r) && !t.m_model.isArray(r) ? r.parent() : r); }},
         {RowCommand::AddMany, tr("Add multiple…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftTree& t, Row r) { t.addMany(r); }},
         {RowCommand::PasteLines, tr("Paste lines as elements"), [](Model m, Row r) { return m.takesElements(r); },
@@ -89,6 +90,12 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
     : QTreeView(parent), m_model(model), m_delegate(new DraftDelegate(this)) {
     setModel(&model);
     m_columns = new FieldColumns(*this);
+    model.setCompact(true);
+    auto* minor = new MinorRows(*this, IsMinorRole);
+    addAction(&minor->showAll());
+    connect(&minor->showAll(), &QAction::toggled, &model, [&model](bool isShown) { model.setCompact(!isShown); });
+    connect(&model, &DraftModel::draftChanged, minor, &MinorRows::update);
+    minor->update();
     setItemDelegate(m_delegate);
     connect(m_delegate, &DraftDelegate::editorOpened, &model, &DraftModel::endTyping);
     setEditTriggers(DoubleClicked | SelectedClicked | EditKeyPressed | AnyKeyPressed);
@@ -111,28 +118,24 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
 void DraftTree::setUpReset() {
     connect(&m_model, &QAbstractItemModel::modelAboutToBeReset, this, [this] {
         m_shown = m_model.isEmpty() ? nullptr : m_model.body().spec.get();
-        m_beforeReset = TreeViewState::of(*this);
+        m_beforeReset = TreeViewState::of(*this, StableNameRole);
     });
     connect(&m_model, &QAbstractItemModel::modelReset, this, [this] {
         const bool same = !m_model.isEmpty() && m_shown != nullptr && m_shown->name == m_model.body().spec->name;
-        if (same) {
-            m_beforeReset.restore(*this);
-        } else {
-            openFirstRows();
-            scrollToTop();
-        }
+        openFirstRows();
+        same ? m_beforeReset.restore(*this) : scrollToTop();
     });
     openFirstRows();
 }
 
 // The header is right as it is, and stays closed.
 void DraftTree::openFirstRows() {
-    QModelIndexList pending{m_model.index(m_model.rowCount() - 1, 0)};
-    for (int opened = 0; !pending.isEmpty() && pending.front().isValid() && opened < kMaxOpenedRows;) {
+    QModelIndexList pending{QModelIndex()};
+    for (int opened = 0; !pending.isEmpty() && opened < kMaxOpenedRows;) {
         const QModelIndex parent = pending.takeFirst();
         expand(parent);
         opened += m_model.rowCount(parent);
-        for (int row = 0; row < std::min(m_model.rowCount(parent), kMaxOpenedRows); ++row) {
+        for (int row = parent.isValid() ? 0 : 1; row < std::min(m_model.rowCount(parent), kMaxOpenedRows); ++row) {
             const QModelIndex child = m_model.index(row, 0, parent);
             if (!m_model.canHoldTags(child) && child.data(InVersionRole).toBool()) {
                 pending.append(child);
@@ -150,6 +153,35 @@ void DraftTree::goTo(const QModelIndex& index) {
     }
     setCurrentIndex(index.siblingAtColumn(TreeColumn::Value));
     scrollTo(index);
+}
+
+// Opens what it passes, except the header. Invalid at either end.
+QModelIndex DraftTree::nextField(bool isForward) {
+    for (QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field); row.isValid();) {
+        if (isForward && row != m_model.index(0, 0)) {
+            expand(row);
+        }
+        row = isForward ? indexBelow(row) : indexAbove(row);
+        const QModelIndex value = row.siblingAtColumn(TreeColumn::Value);
+        if (value.flags().testAnyFlags(Qt::ItemIsEditable | Qt::ItemIsUserCheckable)) {
+            return value;
+        }
+    }
+    return {};
+}
+
+QModelIndex DraftTree::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) {
+    return action == MoveNext || action == MovePrevious ? nextField(action == MoveNext)
+                                                        : QTreeView::moveCursor(action, modifiers);
+}
+
+bool DraftTree::focusNextPrevChild(bool isNext) {
+    const QModelIndex next = nextField(isNext);
+    goTo(next);
+    if (next.isValid()) {
+        setFocus(Qt::OtherFocusReason);
+    }
+    return next.isValid() || QTreeView::focusNextPrevChild(isNext);
 }
 
 // Each keystroke moves the bytes of all elements behind it, and Qt would find the place of every one of their cells.
@@ -216,6 +248,7 @@ void DraftTree::askForStructure(const QModelIndex& field) {
     const QByteArray bytes = value.data(Qt::EditRole).toByteArray();
     auto* dialog =
         new StructureDialog(m_model.registry(), StructureDialog::structuresOf(m_model, field), viewOf(bytes), this);
+    dialog->draft().setOffers(m_model.offers());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog, value] {
         m_model.endTyping();
@@ -229,9 +262,12 @@ void DraftTree::openNew(const QModelIndex& index) {
     if (!index.isValid()) {
         return;
     }
+    if (m_model.rowCount(index.parent()) == 2) {
+        expand(index.siblingAtRow(0));
+    }
     expand(index);
     QModelIndex cell = index;
-    if ((index.siblingAtColumn(TreeColumn::Value).flags() & Qt::ItemIsEditable) == 0) {
+    if (m_model.isArray(index) || (index.siblingAtColumn(TreeColumn::Value).flags() & Qt::ItemIsEditable) == 0) {
         for (int row = 0; row < m_model.rowCount(index); ++row) {
             const QModelIndex child = m_model.index(row, 0, index);
             if ((child.siblingAtColumn(TreeColumn::Value).flags() & Qt::ItemIsEditable) != 0 &&
@@ -308,6 +344,9 @@ void DraftTree::mousePressEvent(QMouseEvent* event) {
         case DraftDelegate::Button::Records:
             Q_EMIT recordsWanted(row);
             return;
+        case DraftDelegate::Button::Structure:
+            askForStructure(row);
+            return;
         case DraftDelegate::Button::Null:
             setNullOf(row);
             return;
@@ -338,6 +377,10 @@ void DraftTree::mouseDoubleClickEvent(QMouseEvent* event) {
         Q_EMIT recordsWanted(index.siblingAtColumn(TreeColumn::Field));
         return;
     }
+    if (index.column() == TreeColumn::Value && !StructureDialog::structuresOf(m_model, index).isEmpty()) {
+        askForStructure(index);
+        return;
+    }
     QTreeView::mouseDoubleClickEvent(event);
 }
 
@@ -366,6 +409,8 @@ void DraftTree::contextMenuEvent(QContextMenuEvent* event) {
             action->setShortcut(command.keysIn(*this));
         }
     }
+    menu.addSeparator();
+    menu.addActions(actions());
     menu.exec(event->globalPos());
 }
 

@@ -28,6 +28,8 @@ Q_SIGNALS:
 protected:
     void dataChanged(const QModelIndex& first, const QModelIndex& last, const QList<int>& roles) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
+    QModelIndex moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) override;
+    bool focusNextPrevChild(bool isNext) override;
     bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
@@ -44,6 +46,7 @@ private:
     bool isOwnKey(const QKeyEvent& event) const;
 
     void setUpReset();
+    QModelIndex nextField(bool isForward);
     void openFirstRows();
     void sizeColumns();
     void setHoveredRow(const QModelIndex& index);

@@ -3,7 +3,7 @@
 #include "core/codec/decoder.h"
 #include "core/schema/nested_rules.h"
 #include "core/schema/overlays.h"
-#include "ui/forms/json_editor.h"
+#include "ui/forms/draft_form.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/widgets/first_size.h"
 
@@ -45,7 +45,8 @@ StructureDialog::StructureDialog(const SchemaRegistry& registry, const QStringLi
     , m_registry(registry)
     , m_structure(new QComboBox(this))
     , m_version(new WholeNumberBox(0, 0, this))
-    , m_editor(new JsonEditor(this)) {
+    , m_draft(new DraftModel(FieldTexts(registry), this))
+    , m_editor(new DraftForm(*m_draft, this)) {
     setWindowTitle(tr("Embedded structure"));
     m_structure->addItems(structures);
     setUpLayout();
@@ -55,10 +56,10 @@ StructureDialog::StructureDialog(const SchemaRegistry& registry, const QStringLi
     connect(m_structure, &QComboBox::activated, this, &StructureDialog::showEmpty);
     connect(m_version, &WholeNumberBox::edited, this, [this] {
         if (const auto version = m_version->value()) {
-            m_editor->setVersion(static_cast<int>(*version));
+            m_draft->setVersion(static_cast<int>(*version));
         }
     });
-    connect(m_editor, &JsonEditor::draftRead, this, [this](const ValueDraft* draft) { m_draft = draft->clone(); });
+
     resize(firstSize(kStructureDialogSize, *this));
     m_editor->setFocus();
 }
@@ -72,18 +73,16 @@ void StructureDialog::setUpLayout() {
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     m_version->setAccessibleName(tr("Version"));
     const auto update = [this, problem, buttons] {
-        problem->setText(m_version->value() ? m_jsonProblem : m_version->problem());
-        buttons->button(QDialogButtonBox::Ok)->setEnabled(m_editor->isReadable() && m_version->value());
+        problem->setText(m_version->value() ? QString() : m_version->problem());
+        buttons->button(QDialogButtonBox::Ok)->setEnabled(m_draft->invalidFields().isEmpty() && m_version->value());
     };
     connect(m_version, &WholeNumberBox::textChanged, this, update);
-    connect(m_editor, &JsonEditor::problemChanged, this, [this, update](const QString& sentence) {
-        m_jsonProblem = sentence;
-        update();
-    });
+    connect(m_draft, &DraftModel::draftChanged, this, update);
     auto* form = new QFormLayout(this);
     form->addRow(tr("Structure"), m_structure);
     form->addRow(tr("Version"), m_version);
     form->addRow(m_editor);
+    m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     form->addRow(problem);
     form->addRow(buttons);
 }
@@ -99,22 +98,22 @@ bool StructureDialog::showBytes(const QString& structure, ByteView bytes) {
     if (tree->hasErrors()) {
         return false;
     }
-    m_draft = draftFromTree(*tree);
+    m_draft->setDraft(draftFromTree(*tree), version);
+    const VersionRange versions = m_draft->body().spec->validVersions;
     m_structure->setCurrentText(structure);
-    m_version->setRange(m_draft.spec->validVersions.min, m_draft.spec->validVersions.max);
+    m_version->setRange(versions.min, versions.max);
     m_version->setValue(version);
-    m_editor->showDraft(m_draft, version);
+
     return true;
 }
 
-// By way of its bytes, so that every field stands in the text.
 void StructureDialog::showEmpty() {
     const auto spec = *m_registry.spec(m_structure->currentText().toStdString());
     showBytes(m_structure->currentText(), versionedBytes(ValueDraft::fromDefaults(spec), spec->validVersions.max));
 }
 
 ByteBuffer StructureDialog::bytes() const {
-    return versionedBytes(m_draft, static_cast<int>(m_version->value().value_or(0)));
+    return versionedBytes(m_draft->body(), static_cast<int>(m_version->value().value_or(0)));
 }
 
 }  // namespace brokerscope

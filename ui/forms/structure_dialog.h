@@ -11,7 +11,7 @@ class QComboBox;
 namespace brokerscope {
 
 class DraftModel;
-class JsonEditor;
+class DraftForm;
 
 // Writes the structure that a bytes field holds behind its int16 version, such as the subscription of a JoinGroup. The
 // overlays say which ones it may be. GUI thread. The registry must outlive it.
@@ -26,8 +26,8 @@ public:
     StructureDialog(const SchemaRegistry& registry, const QStringList& structures, ByteView bytes,
                     QWidget* parent = nullptr);
 
-    ByteBuffer bytes() const;  // of the last text that could be read
-    JsonEditor& editor() const { return *m_editor; }
+    DraftModel& draft() const { return *m_draft; }
+    ByteBuffer bytes() const;
 
 private:
     void setUpLayout();
@@ -35,11 +35,11 @@ private:
     void showEmpty();
 
     const SchemaRegistry& m_registry;
-    ValueDraft m_draft;
-    QString m_jsonProblem;
+
     QComboBox* m_structure;
     WholeNumberBox* m_version;
-    JsonEditor* m_editor;
+    DraftModel* m_draft = nullptr;
+    DraftForm* m_editor;
 };
 
 }  // namespace brokerscope

@@ -39,7 +39,7 @@ bool BytesAndExplanation::event(QEvent* event) {
 }
 
 void BytesAndExplanation::share() {
-    if (m_movedByHand) {
+    if (m_movedByHand || count() < 2) {
         return;
     }
     const int room = height() - handleWidth();

@@ -60,6 +60,12 @@ void BytesPane::addToTitle(QWidget* widget) {
     m_bar->addAfter(widget);
 }
 
+QWidget* BytesPane::takeExplanation() {
+    m_bar->hide();
+    m_hex->setMinimumHeight(2 * m_hex->heightOfRow());
+    return m_explanation;
+}
+
 void BytesPane::setUpHex() {
     m_hex->setFrameShape(QFrame::NoFrame);
     m_hex->setContextMenuPolicy(Qt::CustomContextMenu);

@@ -1,5 +1,6 @@
 #include "ui/inspector/explanation_pane.h"
 
+#include "core/text/error_texts.h"
 #include "core/text/explanation.h"
 #include "core/value/node_lookup.h"
 #include "ui/models/base/field_texts.h"
@@ -60,7 +61,15 @@ QString helpHtml(const SchemaRegistry& registry, const NodeRef& node, const Pale
     }
     const QString type = coloured(texts.type(node).toHtmlEscaped(), palette.muted);
     QString html = QStringLiteral("<b>%1</b>&nbsp; %2").arg(texts.name(node).toHtmlEscaped(), type);
-    if (!help.isEmpty()) {
+    if (node.kind() == NodeKind::Scalar && node.field() != nullptr && texts.isErrorCode(*node.field()->spec) &&
+        node.node().integer != 0) {
+        const auto code = static_cast<int>(node.node().integer);
+        const ErrorCodeInfo* info = registry.errorCode(code);
+        html += info == nullptr
+                    ? QString()
+                    : QStringLiteral("<br><b>%1</b>: %2 %3")
+                          .arg(escaped(info->name), escaped(errorText(code).text), escaped(errorText(code).hint));
+    } else if (!help.isEmpty()) {
         html += QStringLiteral("<br>") + help.toHtmlEscaped();
     }
     return paragraph(html);

@@ -7,6 +7,7 @@
 #include "ui/models/message/value_tree_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
+#include "ui/widgets/minor_rows.h"
 
 #include <QContextMenuEvent>
 #include <QMenu>
@@ -34,6 +35,15 @@ FieldTree::FieldTree(ValueTreeModel& model, SelectionLink& link, QWidget* parent
     : QTreeView(parent), m_model(model), m_link(link), m_copying(this) {
     setModel(&model);
     m_columns = new FieldColumns(*this);
+    model.setCompact(true);
+    QAction& showAll = (new MinorRows(*this, IsMinorRole))->showAll();
+    addAction(&showAll);
+    connect(&showAll, &QAction::toggled, this, [this](bool isShown) {
+        m_model.setCompact(!isShown);
+        showRemarksWhole();
+        openUntilFull();
+        showSelection(m_link.selection(), nullptr);
+    });
     setItemDelegate(new FieldDelegate(this));
     setAccessibleName(tr("Message fields"));
     setHorizontalScrollMode(ScrollPerPixel);
@@ -52,17 +62,16 @@ void FieldTree::showDocument(std::shared_ptr<OpenDocument> document) {
     // Between two messages there may be none: while one waits for the second.
     if (m_model.tree() != nullptr) {
         m_lastKind = kindOfMessage(m_model.tree());
-        m_before = TreeViewState::of(*this);
+        m_before = TreeViewState::of(*this, StableNameRole);
     }
     const bool isAlike = tree != nullptr && kindOfMessage(tree) == m_lastKind && !m_before.isEmpty();
     m_quiet = true;
     m_model.setDocument(std::move(document));
     showRemarksWhole();
     sizeColumns();
+    openUntilFull();
     if (isAlike) {
         m_before.restore(*this);
-    } else {
-        openUntilFull();
     }
     m_quiet = false;
     if (currentIndex().isValid()) {
@@ -82,7 +91,16 @@ void FieldTree::openUntilFull() {
     const int room = std::max(viewport()->height() / brokerscope::rowHeight(), kRowsOpenedAtOnce) * 2;
     std::deque<QModelIndex> top;
     for (int row = 0; row < m_model.rowCount(); ++row) {
-        top.push_back(m_model.index(row, 0));
+        // The header, and a long list among the body's fields, stay closed.
+        const QModelIndex index = m_model.index(row, 0);
+        const NodeRef node = m_model.node(index);
+        const bool isOfBody = node.parent().isValid() && node.parent().parent().isValid() &&
+                              node.parent().parent().kind() == NodeKind::Frame;
+        const bool isHeader =
+            m_model.rowCount(index) > 0 && m_model.node(m_model.index(0, 0, index)).kind() == NodeKind::Size;
+        if (!isHeader && !(isOfBody && (m_model.rowCount(index) > kRowsOpenedAtOnce || m_model.canFetchMore(index)))) {
+            top.push_back(index);
+        }
     }
     open(std::move(top), room, kRowsOpenedAtOnce);
 }

@@ -1,5 +1,6 @@
 #include "ui/inspector/fields_and_bytes.h"
 
+#include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/style/metrics.h"
 
@@ -33,8 +34,22 @@ bool FieldsAndBytes::event(QEvent* event) {
     return done;
 }
 
+QWidget* FieldsAndBytes::stack() {
+    setOrientation(Qt::Vertical);
+    return m_pane.takeExplanation();
+}
+
 void FieldsAndBytes::share() {
     if (m_movedByHand) {
+        return;
+    }
+    if (orientation() == Qt::Vertical) {
+        // By the window, so that panes side by side agree. At 768 pixels it leaves room for a Fetch down to its offset.
+        const int bytes = std::max(3 * m_pane.hexView().heightOfRow(), (window()->height() - 370) / 4) +
+                          widget(1)->height() - m_pane.height();
+        if (sizes().last() != bytes) {
+            setSizes({height() - handleWidth() - bytes, bytes});
+        }
         return;
     }
     const int frame =

@@ -21,6 +21,9 @@ public:
     QByteArray handState() const override { return m_movedByHand ? saveState() : QByteArray(); }
     void restoreHandState(const QByteArray& state) override { m_movedByHand = restoreState(state); }
 
+    // Puts the bytes below the fields, without their title. Returns their explanation, for the caller to place.
+    QWidget* stack();
+
 protected:
     bool event(QEvent* event) override;
 

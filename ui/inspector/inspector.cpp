@@ -32,7 +32,7 @@ Inspector::Inspector(const SchemaRegistry& registry, QWidget* parent)
     , m_records(new RecordsPane(*m_link))
     , m_navigator(new MessageNavigator(registry, *m_bytes, *m_link))
     , m_stack(new QStackedWidget)
-    , m_switch(new SegmentedControl({tr("Tree + hex"), tr("JSON"), tr("Records")}))
+    , m_switch(new SegmentedControl({tr("Tree"), tr("JSON"), tr("Records")}))
     , m_bar(new TitleBar)
     , m_empty(new EmptyPage({}, {}, tr("No message."), {})) {
     setUpViews();
@@ -196,6 +196,10 @@ Inspector::View Inspector::addView(const QString& name, QWidget* view) {
     m_switch->setItems(m_switch->items() + QStringList{name});
     updateShownPage();
     return static_cast<View>(place);
+}
+
+void Inspector::addBelowTitle(QWidget* widget) {
+    static_cast<QVBoxLayout*>(layout())->insertWidget(1, widget);
 }
 
 void Inspector::keepWithoutMessage(View view) {

@@ -50,6 +50,7 @@ public:
     EmptyPage& emptyPage() const { return *m_empty; }
     void setView(View view);
     View view() const;
+    void addBelowTitle(QWidget* widget);
     View addView(const QString& name, QWidget* view);  // one of the page's own, behind the others; takes it over
     void keepWithoutMessage(View view);                // that one has something to show even where there is none
 

@@ -1,6 +1,9 @@
 #include "ui/pictures/manual_scenes.h"
 
 #include "core/schema/api_keys.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/conversation_panel.h"
+#include "ui/pages/compose/response_panel.h"
 #include "ui/pages/files/file_list_model.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
@@ -16,11 +19,14 @@
 #include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QAbstractProxyModel>
 #include <QLineEdit>
 #include <QProcess>
+#include <QPushButton>
 #include <QTableView>
+#include <QTimer>
 #include <QTreeView>
 
 #include <set>
@@ -44,6 +50,30 @@ std::size_t heartbeatingClients(const ExchangeStore& store) {
         }
     }
     return connections.size();
+}
+
+// Clicks the default button of each response, and Send, from the first JoinGroup to the commit.
+void addConversationScene(PictureTour& tour, MainWindow& window) {
+    ComposePage& page = window.compose();
+    MessageBar& outcome = page.response().outcome();
+    tour.addStep([&window, &page] {
+        window.showPage(Page::Compose);
+        page.focusFilter();
+        page.chooseApi(api_key::kJoinGroup);
+        page.sendNow(true);
+    });
+    tour.addWait(QStringLiteral("a committed offset"), [&page, &outcome] {
+        if (outcome.isHidden() || page.apiKey() == api_key::kOffsetCommit) {
+            return !outcome.isHidden();
+        }
+        if (auto* next = outcome.findChild<QPushButton*>(QStringLiteral("step"))) {
+            next->click();
+            QTimer::singleShot(0, &page, [&page] { page.sendNow(true); });
+        }
+        return false;
+    });
+    tour.addScene(QStringLiteral("compose-conversation"), [] {});
+    tour.addStep([&page] { page.conversation().findChildren<QPushButton*>().constLast()->click(); });
 }
 
 void addProxyScenes(PictureTour& tour, MainWindow& window) {
@@ -121,6 +151,7 @@ void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& l
     });
     tour.addScene(QStringLiteral("files-log-directory"), [&files] { files.view().table().selectRow(1); });
     addProxyScenes(tour, window);
+    addConversationScene(tour, window);
 }
 
 }  // namespace brokerscope

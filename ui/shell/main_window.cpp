@@ -265,7 +265,8 @@ void MainWindow::restore() {
         int number = 0;
         for (QObject* part : m_pages->widget(static_cast<int>(page))->findChildren<QObject*>()) {
             if (auto* sized = dynamic_cast<HandSized*>(part)) {
-                const QString name = QStringLiteral("%1/part%2").arg(pageName(page)).arg(++number);
+                const QString name = QLatin1String(page == Page::Compose ? "%1/pane%2" : "%1/part%2")
+                                         .arg(pageName(page), QString::number(++number));
                 sized->restoreHandState(m_settings.layouts.value(name));
                 m_handSized.emplace(name, sized);
             }

@@ -11,6 +11,7 @@
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/answer_views.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
@@ -218,6 +219,13 @@ void MainWindow::setUpRequestActions() {
     };
     connect(m_pages, &QStackedWidget::currentChanged, m_actions, enableSending);
     enableSending(m_pages->currentIndex());
+    connect(&m_compose->conversation(), &ConversationPanel::timelineWanted, this, [this](const QString& group) {
+        if (m_groupsLink->file() != nullptr) {
+            m_groupsLink->showLive();
+        }
+        showPage(Page::Groups);
+        m_groups->chooseGroup(group);
+    });
     onCompose(ActionId::PasteRequest, [this] { m_compose->tools().paste(); });
     onCompose(ActionId::ShowRequestTools, [this] { m_compose->tools().showMenu(); });
     onCompose(ActionId::FilterApis, [this] { m_compose->focusFilter(); });

@@ -5,6 +5,7 @@
 #include <QAbstractItemView>
 #include <QGuiApplication>
 #include <QHeaderView>
+#include <QScrollBar>
 #include <QTreeView>
 
 #include <algorithm>
@@ -25,6 +26,7 @@ constexpr int kSpareLetters = 14;      // for deep names and long values, before
 constexpr int kLeastTypeLetters = 15;  // "compact string"
 constexpr int kFieldShare = 40;        // percent of what the bytes leave
 constexpr int kFieldShareAlone = 58;   // where there are no types
+constexpr int kMinValueLetters = 8;    // even beside the longest name
 constexpr int kTypeShare = 24;
 constexpr int kWidestFieldLetters = 60;
 constexpr int kWidestTypeLetters = 32;
@@ -32,7 +34,8 @@ constexpr int kWidestTypeLetters = 32;
 }  // namespace
 
 FieldColumnWidths FieldColumnWidths::share(int width, int bytes, int letter, int names, int types) {
-    const int least = (kLeastFieldLetters + kLeastValueLetters) * letter;
+    const int least = std::max(names, kLeastFieldLetters * letter) + kLeastValueLetters * letter +
+                      (names > 0 ? kLeastValueLetters * letter : 0);
     const int leastType = kLeastTypeLetters * letter;
     const bool hasTypes = width >= least + leastType;
     const bool hasBytes = width - bytes >= least + leastType + kSpareLetters * letter;
@@ -40,7 +43,9 @@ FieldColumnWidths FieldColumnWidths::share(int width, int bytes, int letter, int
     const int mostType = std::clamp(rest * kTypeShare / 100, leastType, kWidestTypeLetters * letter);
     const int type = !hasTypes ? 0 : types == 0 ? mostType : std::clamp(types, kLeastSection, mostType);
     const int most = std::min(rest * (hasTypes ? kFieldShare : kFieldShareAlone) / 100, kWidestFieldLetters * letter);
-    const int field = names == 0 ? most : std::min(most, std::max(names, kLeastFieldLetters * letter));
+    const int field = names == 0 ? most
+                                 : std::min(std::max(most, rest - type - kMinValueLetters * letter),
+                                            std::max(names, kLeastFieldLetters * letter));
     return {field, type, hasBytes ? bytes : 0, rest - field - type};
 }
 
@@ -61,6 +66,8 @@ FieldColumns::FieldColumns(QTreeView& view) : QObject(&view), m_view(view) {
         const bool isHeld = QGuiApplication::mouseButtons() != Qt::NoButton && m_view.header()->underMouse();
         m_sizedByHand = m_sizedByHand || (isHeld && !m_isFitting);
     });
+    connect(view.verticalScrollBar(), &QScrollBar::valueChanged, this, &FieldColumns::refit);
+    connect(view.model(), &QAbstractItemModel::layoutChanged, this, &FieldColumns::refit);
     connect(&view, &QTreeView::expanded, this, &FieldColumns::refit);
     connect(view.model(), &QAbstractItemModel::rowsInserted, this, &FieldColumns::refit);
     connect(view.model(), &QAbstractItemModel::modelReset, this, [this] {

@@ -15,6 +15,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kSegmentRoom = 11;
+constexpr int kMinSegmentRoom = 4;
 
 }  // namespace
 
@@ -23,7 +24,7 @@ SegmentedControl::SegmentedControl(const QStringList& items, QWidget* parent) : 
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
     setMouseTracking(true);
-    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setItems(items);
 }
 
@@ -61,11 +62,19 @@ int SegmentedControl::itemWidth(int index) const {
 }
 
 QRect SegmentedControl::itemRect(int index) const {
-    int left = 0;
-    for (int before = 0; before < index; ++before) {
-        left += itemWidth(before);
-    }
-    return {left, 0, itemWidth(index), height()};
+    const int missing = std::max(0, sizeHint().width() - std::max(width(), minimumSizeHint().width()));
+    const auto edge = [&](int item) {
+        int left = 0;
+        for (int before = 0; before < item; ++before) {
+            left += itemWidth(before);
+        }
+        return left - missing * item / static_cast<int>(m_items.size());
+    };
+    return {edge(index), 0, edge(index + 1) - edge(index), height()};
+}
+
+QSize SegmentedControl::minimumSizeHint() const {
+    return sizeHint() - QSize(2 * (kSegmentRoom - kMinSegmentRoom) * static_cast<int>(m_items.size()), 0);
 }
 
 QSize SegmentedControl::sizeHint() const {

@@ -23,7 +23,7 @@ public:
 
     QRect itemRect(int index) const;
     QSize sizeHint() const override;
-    QSize minimumSizeHint() const override { return sizeHint(); }
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void currentIndexChanged(int index);

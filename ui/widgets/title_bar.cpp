@@ -35,22 +35,23 @@ TitleBar::TitleBar(const QString& heading, Height height, QWidget* parent)
     , m_layout(new QHBoxLayout(this))
     , m_heading(makeLabel(this))
     , m_status(makeLabel(this))
-    , m_summary(new ElidedLabel({}, ElidedLabel::Rank::Plain, this))
+
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_chips(new ChipRow(this)) {
     followFont(*this, [this, height] {
         setFixedHeight(height == Height::Panel ? controlHeight() + kRoomAroundControls : headerHeight());
     });
     m_status->installEventFilter(this);
+    m_status->setMinimumWidth(1);  // a long one must not widen the window
     m_layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing / 2, 1);
     m_layout->setSpacing(Metrics::Margin);
     m_layout->addWidget(m_heading);
     m_layout->addWidget(m_status);
-    m_layout->addWidget(m_summary);
+
     m_layout->addWidget(m_facts, 1);
     m_layout->addWidget(m_chips, 1);
     m_chips->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_summary->hide();
+
     m_chips->hide();
     setHeading(heading);
     setStatus({});
@@ -90,15 +91,6 @@ bool TitleBar::eventFilter(QObject* watched, QEvent* event) {
 
 QString TitleBar::status() const {
     return m_status->text();
-}
-
-void TitleBar::setSummary(const QString& summary) {
-    m_summary->setText(summary);
-    m_summary->setVisible(!summary.isEmpty());
-}
-
-QString TitleBar::summary() const {
-    return m_summary->text();
 }
 
 void TitleBar::setFacts(const QString& facts) {

@@ -31,8 +31,7 @@ public:
     QString status() const;
     // A click on the status then says statusClicked(); empty: it is plain text.
     void setStatusAction(const QString& toolTip);
-    void setSummary(const QString& summary);  // beside the status, in plain text; empty: none
-    QString summary() const;
+
     void setFacts(const QString& facts);  // several, joined by " · ", become chips
     QString facts() const;
     void addBefore(QWidget* widget);  // left of the heading
@@ -52,7 +51,7 @@ private:
     QHBoxLayout* m_layout = nullptr;
     QLabel* m_heading = nullptr;
     QLabel* m_status = nullptr;
-    ElidedLabel* m_summary = nullptr;
+
     ElidedLabel* m_facts = nullptr;
     ChipRow* m_chips = nullptr;
     StatusKind m_kind = StatusKind::Neutral;

@@ -11,11 +11,13 @@ namespace brokerscope {
 // what a view shows again after its model was filled anew with something alike.
 struct TreeViewState {
     QSet<QString> open;
+    QSet<QString> closed;
+    int nameRole = Qt::DisplayRole;
     QString current;
     int scroll = 0;
 
     // Looks at open rows only.
-    static TreeViewState of(const QTreeView& view);
+    static TreeViewState of(const QTreeView& view, int nameRole = Qt::DisplayRole);
     // Opens what exists; does not emit more than the view itself does.
     void restore(QTreeView& view) const;
     bool isEmpty() const { return open.isEmpty() && current.isEmpty(); }

@@ -1,8 +1,10 @@
 #include "app/cli/captures/captured_output.h"
 
 #include "app/cli/support/data_fault.h"
+#include "core/base/control_characters.h"
 #include "core/base/utc_time.h"
 #include "core/capture/frame_stream.h"
+#include "core/exchange/exchange_info.h"
 #include "core/schema/field_meaning.h"
 #include "core/schema/overlays.h"
 #include "core/text/decode_answer.h"
@@ -44,7 +46,7 @@ bool printMessage(const CapturedMessages& messages, GroupFacts& groups, RecordSe
     return isGood;
 }
 
-void printHeading(const CapturedMessages& messages) {
+void printHeading(const CapturedMessages& messages, bool hasInfo) {
     const CapturedExchange& captured = messages.captured();
     const CommandContext& context = messages.context();
     const Exchange& exchange = captured.exchange;
@@ -55,7 +57,9 @@ void printHeading(const CapturedMessages& messages) {
     if (exchange.request && exchange.response && totalMs >= 0) {
         line += fmt::format(", {:.3f} ms", totalMs);
     }
-    context.line(line);
+    const std::string info =
+        hasInfo ? exchangeInfoOfTrees(context.registry(), exchange, messages.request(), messages.response()) : "";
+    context.line(info.empty() ? line : line + "  " + escapedControls(info, LineBreaks::Escaped));
 }
 
 }  // namespace
@@ -132,7 +136,7 @@ std::string captureRemarkLine(const CaptureDiagnostic& remark) {
 }
 
 bool printCaptured(const CapturedMessages& messages) {
-    printHeading(messages);
+    printHeading(messages, true);
     printOutcome(messages.context(), messages.captured().exchange, "  ");
     const ExchangeRemarks within = remarksWithin(readingOf(messages.context()), messages.shown());
     for (const Diagnostic& remark : within.remarks) {
@@ -144,7 +148,7 @@ bool printCaptured(const CapturedMessages& messages) {
 }
 
 bool printCaptured(const CapturedMessages& messages, GroupFacts& groups, RecordSetOutput& sets) {
-    printHeading(messages);
+    printHeading(messages, false);  // all its fields follow
     const bool isRequestGood = printMessage(messages, groups, sets, messages.request());
     const bool isResponseGood = printMessage(messages, groups, sets, messages.response(), messages.request());
     printOutcome(messages.context(), messages.captured().exchange, "  ",

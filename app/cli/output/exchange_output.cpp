@@ -7,6 +7,7 @@
 #include "core/base/control_characters.h"
 #include "core/base/hex.h"
 #include "core/capture/wire_size.h"
+#include "core/exchange/exchange_info.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
@@ -217,6 +218,10 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
     context.line(exchangeHeading(context, exchange, id + exchange.broker.toString()));
     if (!sent.routing.empty()) {
         context.line(escapedControls(sent.routing, LineBreaks::Escaped));
+    }
+    if (const std::string info = exchangeInfoOfTrees(context.registry(), exchange, sent.request, sent.response);
+        !info.empty()) {
+        context.line(escapedControls(info, LineBreaks::Escaped));
     }
     const bool printsRequest = shown.request && sent.request != nullptr;
     if (printsRequest) {

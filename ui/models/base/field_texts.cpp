@@ -1,6 +1,7 @@
 #include "ui/models/base/field_texts.h"
 
 #include "core/base/utf8.h"
+#include "core/exchange/exchange_info.h"
 #include "core/schema/field_meaning.h"
 #include "core/text/field_help.h"
 #include "core/text/readable_value.h"
@@ -115,6 +116,19 @@ QString FieldTexts::name(const NodeRef& node) const {
     return layout->spec->name == "RequestHeader" ? translated("Request header") : translated("Response header");
 }
 
+TopicLookup topicLookup(const EntityNames& names) {
+    return
+        [&names](const Uuid& id) { return names.topicById.value(QString::fromStdString(id.toString())).toStdString(); };
+}
+
+QString FieldTexts::label(const NodeRef& element) const {
+    constexpr qsizetype kMaxLetters = 28;
+    const QString text = element.isValid() && element.elementIndex() >= 0
+                             ? shownText(QString::fromStdString(elementLabel(element, topicLookup(m_names))))
+                             : QString();
+    return text.size() <= kMaxLetters && text != u"\"\"" ? text : QString();
+}
+
 QString FieldTexts::help(const NodeRef& node) const {
     const NodeRef named = node.elementIndex() >= 0 ? node.parent() : node;
     const MessageLayout* layout = layoutOf(node);
@@ -158,6 +172,11 @@ QString FieldTexts::value(const NodeRef& node) const {
         case NodeKind::String:
             return text(*self.field->spec, beginningOf(node));
         case NodeKind::Bytes:
+            if (const std::string label = consumerStructureLabel(*m_registry, node); !label.empty()) {
+                return withMeaning(shownText(QString::fromStdString(label)),
+                                   countText(node.content().size(), translated("byte"), translated("bytes")));
+            }
+            [[fallthrough]];
         case NodeKind::Records:
         case NodeKind::UnknownTag:
         case NodeKind::Gap:
@@ -269,7 +288,9 @@ QString FieldTexts::type(const NodeRef& node) const {
 bool FieldTexts::isError(const NodeRef& node) const {
     const Node self = node.node();
     return self.kind == NodeKind::Scalar && self.field != nullptr && self.integer != 0 &&
-           isErrorCode(*self.field->spec);
+           isErrorCode(*self.field->spec) &&
+           (layoutOf(node) == nullptr ||
+            !isRoutineError(layoutOf(node)->spec->apiKey.value_or(-1), static_cast<int>(self.integer)));
 }
 
 bool FieldTexts::isErrorCode(const FieldSpec& field) const {
@@ -324,7 +345,7 @@ QString FieldTexts::uuid(const Uuid& value) const {
         return withMeaning(text, translated("no ID"));
     }
     const QString topic = m_names.topicById.value(text);
-    return withMeaning(text, topic);
+    return topic.isEmpty() ? text : withMeaning(topic, text);
 }
 
 QVariantList FieldTexts::choices(const FieldSpec& field, int version) const {

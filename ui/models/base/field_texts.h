@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/uuid.h"
+#include "core/exchange/detail/message_entities.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/node_ref.h"
 #include "ui/models/base/entity_names.h"
@@ -29,6 +30,8 @@ public:
     // "compact nullable string", "int16".
     QString type(const NodeRef& node) const;
     // "Request header", "Body", "Size" for the parts of a frame; else the node's name.
+    // What an element stands for, such as "orders-3"; empty: nothing, or too long for a name.
+    QString label(const NodeRef& element) const;
     QString name(const NodeRef& node) const;
     // What the field means, in one sentence; empty where nothing is known. An element has the help of its array.
     QString help(const NodeRef& node) const;
@@ -55,5 +58,7 @@ private:
     EntityNames m_names;
     bool m_showsSecrets = false;
 };
+
+TopicLookup topicLookup(const EntityNames& names);  // borrows them
 
 }  // namespace brokerscope

@@ -21,13 +21,15 @@ enum Role : int {
     RemarkCountRole,  // int: warnings and errors of the row and all below it
     OwnRemarksRole,   // QStringList: sentences of the row itself
     HelpRole,         // QString: what the field means; empty where nothing is known
-    // Drafts.
-    InVersionRole,  // bool: the chosen version has the field
-    LossRole,       // int: Loss
-    TouchedRole,    // bool: set by hand; otherwise the definition's default
-    NullableRole,   // bool: may be null at the chosen version
-    EditorRole,     // int: EditorKind
-    LeastRole,      // qlonglong: range of a whole number
+    IsMinorRole,      // bool: an empty tag section, or a field that the version lacks; views may hide it
+    StableNameRole,   // QString: a name that does not depend on values
+                      // Drafts.
+    InVersionRole,    // bool: the chosen version has the field
+    LossRole,         // int: Loss
+    TouchedRole,      // bool: set by hand; otherwise the definition's default
+    NullableRole,     // bool: may be null at the chosen version
+    EditorRole,       // int: EditorKind
+    LeastRole,        // qlonglong: range of a whole number
     GreatestRole,
     ChoicesRole,  // QVariantList of Choice: labels of an enumeration, known error codes, or a ListChoice each
     EntityRole,   // QString: entityType, empty where there is none

@@ -19,12 +19,14 @@ DraftDocument::DraftDocument(const SchemaRegistry& registry, ValueDraft header, 
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownBody(int version) const {
-    return m_registry.request(m_body.spec->apiKey.value_or(-1), version, {{}, true});
+    return m_body.spec->apiKey ? m_registry.request(*m_body.spec->apiKey, version, {{}, true})
+                               : m_registry.layout(m_body.spec->name, version);
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownHeader(int version) const {
-    if (m_header.headerVersion) {
-        return m_registry.requestHeader(*m_header.headerVersion);
+    // A structure that is no request gets a header only so that it has a preview.
+    if (m_header.headerVersion || !m_body.spec->apiKey) {
+        return m_registry.requestHeader(m_header.headerVersion.value_or(1));
     }
     return m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), version, {{}, true})
         .and_then([this](int headerVersion) { return m_registry.requestHeader(headerVersion); });

@@ -1,5 +1,6 @@
 #include "ui/models/draft/draft_model.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model_state.h"
 
 namespace brokerscope {
@@ -23,6 +24,8 @@ void DraftModel::setDraft(ValueDraft header, ValueDraft body, int version) {
     m_state->document->setAutomatic(m_state->clientId.toStdString(), m_state->correlationId);
     m_state->rows = std::make_unique<DraftRows>(m_state->document->header(), m_state->document->body());
     m_state->editedBytes = nullptr;
+    m_state->origins.clear();
+    m_state->folding.foldsBody = m_state->document->body().trailing.empty();
     m_state->undo.clear();
     m_state->redo.clear();
     m_state->typedIn = nullptr;
@@ -136,10 +139,76 @@ DraftRow* DraftModel::rowOf(const QModelIndex& index) const {
     return m_state->rows != nullptr ? &m_state->rows->root() : nullptr;
 }
 
+DraftRow* DraftModel::elementOf(const QModelIndex& index) const {
+    DraftRow* only = index.isValid() ? m_state->folding.foldedChild(*m_state->rows, *rowOf(index)) : nullptr;
+    return only != nullptr ? only : rowOf(index);
+}
+
 QModelIndex DraftModel::indexOfRow(const DraftRow* row, int column) const {
-    return row == nullptr || row->parent == nullptr
-               ? QModelIndex()
-               : createIndex(static_cast<int>(row->position), column, const_cast<DraftRow*>(row));
+    row = row != nullptr && m_state->folding.isFolded(*row) ? row->parent : row;
+    if (row == nullptr || row->parent == nullptr) {
+        return {};
+    }
+    const std::size_t before = m_state->folding.isFolded(*row->parent) ? row->parent->position : 0;
+    return createIndex(static_cast<int>(before + row->position), column, const_cast<DraftRow*>(row));
+}
+
+void DraftModel::setCompact(bool isCompact) {
+    beginResetModel();
+    m_state->folding.isCompact = isCompact;
+    endResetModel();
+}
+
+void DraftModel::setUnfolded(DraftRow& array, bool isUnfolded) {
+    const bool changes = m_state->folding.isCompact && brokerscope::isArray(array) &&
+                         m_state->rows->childCount(array) == 1 && isStructure(*array.children.front());
+    if (changes) {
+        Q_EMIT layoutAboutToBeChanged();
+    }
+    m_state->folding.unfolded = isUnfolded ? &array : nullptr;
+    if (changes) {
+        for (const QModelIndex& index : persistentIndexList()) {
+            changePersistentIndex(index, indexOfRow(rowOf(index), index.column()));
+        }
+        Q_EMIT layoutChanged();
+    }
+}
+
+void DraftModel::setOrigins(const QHash<QString, QString>& origins) {
+    m_state->origins.clear();
+    for (auto origin = origins.begin(); origin != origins.end(); ++origin) {
+        if (const DraftRow* row = m_state->rows->find(origin.key().toStdString())) {
+            m_state->origins.insert(origin.key(), {*origin, valueText(*row)});
+        }
+    }
+    announce();
+}
+
+QString DraftModel::compactText(DraftRow& row, int column) const {
+    QString plain = text(row, column);
+    if (!m_state->folding.isCompact || column > TreeColumn::Value) {
+        return plain;
+    }
+    const DraftRow* only = m_state->folding.foldedChild(*m_state->rows, row);
+    const QString label = only != nullptr || row.kind == RowKind::Element
+                              ? m_state->texts.label(nodeOf(only != nullptr ? *only : row))
+                              : QString();
+    if (column == TreeColumn::Field) {
+        return only != nullptr                                ? plain + text(*only, column)
+               : row.kind == RowKind::Section && row.isHeader ? tr("Header")
+               : label.isEmpty()                              ? plain
+                                                              : label;
+    }
+    if (only != nullptr) {
+        return withMeaning(label.isEmpty() ? valueText(*only) : label, overrideText(row));
+    }
+    const auto origin = m_state->origins.isEmpty()
+                            ? m_state->origins.end()
+                            : m_state->origins.find(QString::fromStdString(m_state->rows->path(row)));
+    return !label.isEmpty() ? text(row, TreeColumn::Field)
+           : origin != m_state->origins.end() && origin->second == plain
+               ? withMeaning(plain.section(u'\u2003', 0, 0), origin->first)
+               : plain;
 }
 
 QModelIndex DraftModel::indexOfPath(const QString& path) const {
@@ -199,8 +268,14 @@ QModelIndex DraftModel::index(int row, int column, const QModelIndex& parent) co
     if (!hasIndex(row, column, parent)) {
         return {};
     }
-    const auto& children = m_state->rows->childrenOf(*rowOf(parent));
-    return createIndex(row, column, children[static_cast<std::size_t>(row)].get());
+    DraftRow* above = rowOf(parent);
+    auto position = static_cast<std::size_t>(row);
+    if (DraftRow* folded = m_state->folding.foldedChild(*m_state->rows, *above);
+        folded != nullptr && position >= folded->position) {
+        position -= folded->position;
+        above = folded;
+    }
+    return createIndex(row, column, m_state->rows->childrenOf(*above)[position].get());
 }
 
 QModelIndex DraftModel::parent(const QModelIndex& child) const {
@@ -209,7 +284,12 @@ QModelIndex DraftModel::parent(const QModelIndex& child) const {
 
 int DraftModel::rowCount(const QModelIndex& parent) const {
     DraftRow* row = rowOf(parent);
-    return row == nullptr || parent.column() > 0 ? 0 : static_cast<int>(m_state->rows->childCount(*row));
+    if (row == nullptr || parent.column() > 0) {
+        return 0;
+    }
+    DraftRow* folded = m_state->folding.foldedChild(*m_state->rows, *row);
+    return static_cast<int>(folded != nullptr ? folded->position + m_state->rows->childCount(*folded)
+                                              : m_state->rows->childCount(*row));
 }
 
 bool DraftModel::hasChildren(const QModelIndex& parent) const {

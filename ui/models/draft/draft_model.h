@@ -9,13 +9,10 @@
 
 namespace brokerscope {
 
-// A request that is being written, as a tree: header and body, every field of the definitions at any version. Fields
-// that the chosen version lacks are kept and say so by their roles. Editing goes through setData() and the functions
-// below; each edit emits draftChanged() once. Text that a field cannot hold becomes its InvalidInput;
-// what Kafka would refuse is a problem.
-//
-// Untouched header fields follow the message: api key, version, and what setAutomatic() gave. The value of the
-// header's own row is its version; -1: the one that belongs to the request.
+// An editable request: header and body, with every field of any version. Roles mark those that the selected version
+// lacks. Each edit emits draftChanged() once. Text that a field cannot hold becomes its InvalidInput; what Kafka would
+// refuse is a problem. Untouched header fields follow the message: api key, version, and what setAutomatic() gave.
+// The value of the header's own row is its version; -1: the one that belongs to the request.
 // Bytes, tints and remarks of rows come from the preview: the draft encoded as a frame. GUI thread.
 class DraftModel : public QAbstractItemModel {
     Q_OBJECT
@@ -27,8 +24,7 @@ public:
     void setDraft(ValueDraft body, int version);  // another request; forgets undo steps
     void setDraft(ValueDraft header, ValueDraft body, int version);
     bool isEmpty() const;
-    // Another header and body, such as edited bytes say, as a step that can be undone, the version included. They are
-    // of the same message. `isSameStep`: it goes on with the step before, as typing does.
+    // Replaces the same message's header, body and version in one undo step; `isSameStep` continues the previous one.
     void adopt(ValueDraft header, ValueDraft body, int version, bool isSameStep = false);
     // A frame that stands in the place of the form, as a step of the same history; null: the form counts.
     void setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool isSameStep = false);
@@ -37,13 +33,13 @@ public:
     void setVersion(int version);  // keeps all values and rows
     int version() const;
     void setAutomatic(const QString& clientId, std::int32_t correlationId);  // for untouched header fields
+    void setCompact(bool isCompact);  // as ValueTreeModel::setCompact(); an array then also stands for its only element
+    void setOrigins(const QHash<QString, QString>& origins);  // by path; each is shown until its row changes
     void setOffers(EntityOffers offers);
     const EntityOffers& offers() const;
-    // A topic id then takes a name too; where a version has only one of the two, the other follows it.
-    void setNames(const EntityNames& names);
+    void setNames(const EntityNames& names);  // a topic's id then takes a name too, and each follows the other
 
-    // Of each new draft they are hidden: their rows read "***". EditRole always has the value.
-    void showSecrets(bool shown);
+    void showSecrets(bool shown);  // in each new draft their rows read "***"; EditRole always has the value
     bool showsSecrets() const;
     bool holdsSecrets() const;  // that are not empty; looks at the whole request each time
 
@@ -108,6 +104,9 @@ private:
     DraftRow* rowOf(const QModelIndex& index) const;
     QModelIndex indexOfRow(const DraftRow* row, int column = 0) const;
     NodeRef nodeOf(const DraftRow& row) const;
+    DraftRow* elementOf(const QModelIndex& index) const;
+    void setUnfolded(DraftRow& array, bool isUnfolded);
+    QString compactText(DraftRow& row, int column) const;
 
     void remember(const DraftRow* typedIn = nullptr);
     void announce();

@@ -1,3 +1,4 @@
+#include "core/exchange/detail/message_entities.h"
 #include "core/schema/default_value.h"
 #include "core/schema/field_meaning.h"
 #include "core/value/draft_defaults.h"
@@ -156,6 +157,10 @@ QString DraftModel::valueText(const DraftRow& row) const {
     if (const NodeRef element = row.kind == RowKind::Element && isStructure(row) ? nodeOf(row) : NodeRef();
         element.isValid()) {
         return m_state->texts.value(element);  // which one it is, also while it is closed
+    }
+    if (const NodeRef node = nodeOf(row);
+        node.isValid() && node.kind() == NodeKind::Bytes && !consumerStructureLabel(registry(), node).empty()) {
+        return withMeaning(m_state->texts.value(node), overrideText(row));
     }
     DraftValue holder;
     const DraftValue& value = *shownValue(row, holder);
@@ -393,7 +398,18 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
     const bool isValue = index.column() == TreeColumn::Value;
     switch (role) {
         case Qt::DisplayRole:
-            return text(row, index.column());
+            return compactText(*rowOf(index), index.column());
+        case StableNameRole:
+            return text(row, TreeColumn::Field);
+        case IsMinorRole: {
+            if (row.kind == RowKind::Section || row.kind == RowKind::Element) {
+                return row.isHeader && !body().spec->apiKey;
+            }
+            const bool isUnused = row.kind == RowKind::Tags ? !nodeOf(row).isValid() || nodeOf(row).span().length <= 1
+                                                            : !isInVersion(row);
+            return isUnused && remarks(row, RemarkCountRole).toInt() == 0 && lossOf(row) != Loss::Refused &&
+                   m_state->rows->invalidFields(row).isEmpty();
+        }
         case Qt::ToolTipRole:
             return toolTip(row, index.column());
         case kCopyRole:

@@ -29,8 +29,9 @@ void DraftModel::announce() {
         for (const auto& child : row->children) {
             child->number = child->position;
         }
-        Q_EMIT dataChanged(indexOfRow(row->children.front().get()),
-                           indexOfRow(row->children.back().get(), TreeColumn::Count - 1));
+        const DraftRow& last =
+            m_state->folding.isFolded(*row->children.back()) ? *row->children.front() : *row->children.back();
+        Q_EMIT dataChanged(indexOfRow(row->children.front().get()), indexOfRow(&last, TreeColumn::Count - 1));
         for (const auto& child : row->children) {
             if (child->populated) {
                 pending.push_back(child.get());
@@ -50,6 +51,7 @@ bool DraftModel::assign(DraftRow& row, DraftValue value) {
         *stored = std::move(value);
         return true;
     }
+    setUnfolded(row, true);
     const QModelIndex parent = indexOfRow(&row);
     if (const std::size_t before = m_state->rows->childCount(row); before > 0) {
         beginRemoveRows(parent, 0, static_cast<int>(before) - 1);
@@ -65,6 +67,7 @@ bool DraftModel::assign(DraftRow& row, DraftValue value) {
         row.children = std::move(made);
         endInsertRows();
     }
+    setUnfolded(row, false);
     return true;
 }
 
@@ -220,7 +223,7 @@ bool DraftModel::canHoldTags(const QModelIndex& index) const {
 }
 
 bool DraftModel::isElement(const QModelIndex& index) const {
-    return index.isValid() && rowOf(index)->kind == RowKind::Element;
+    return index.isValid() && elementOf(index)->kind == RowKind::Element;
 }
 
 bool DraftModel::insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values) {
@@ -232,9 +235,11 @@ bool DraftModel::insert(DraftRow& array, std::size_t at, std::vector<DraftValue>
         return false;
     }
     takeBackBytes(array);
+    setUnfolded(array, true);
     beginInsertRows(indexOfRow(&array), static_cast<int>(at), static_cast<int>(at + values.size()) - 1);
     m_state->rows->insertElements(array, at, std::move(values));
     endInsertRows();
+    setUnfolded(array, false);
     announce();
     return m_state->rows->childCount(array) > before;
 }
@@ -274,7 +279,7 @@ QModelIndex DraftModel::addElement(const QModelIndex& array) {
     if (!addElements(array, 1)) {
         return {};
     }
-    return index(rowCount(array.siblingAtColumn(0)) - 1, 0, array.siblingAtColumn(0));
+    return indexOfRow(rowOf(array)->children.back().get());
 }
 
 QModelIndex DraftModel::duplicate(const QModelIndex& element) {
@@ -282,7 +287,7 @@ QModelIndex DraftModel::duplicate(const QModelIndex& element) {
         return {};
     }
     remember();
-    DraftRow& row = *rowOf(element);
+    DraftRow& row = *elementOf(element);
     std::vector<DraftValue> values;
     values.push_back(cloneValue(*m_state->rows->value(row)));
     const std::size_t at = row.position + 1;
@@ -293,11 +298,11 @@ QModelIndex DraftModel::duplicate(const QModelIndex& element) {
                            QString::fromStdString(m_state->rows->path(*row.parent->children[at])));
     }
     setInvalidFields(invalidFields() + copied);
-    return element.siblingAtColumn(0).siblingAtRow(static_cast<int>(at));
+    return indexOfRow(row.parent->children[at].get());
 }
 
 bool DraftModel::move(const QModelIndex& element, int by) {
-    if (!isElement(element)) {
+    if (!isElement(element) || elementOf(element) != rowOf(element)) {
         return false;
     }
     DraftRow& row = *rowOf(element);
@@ -318,7 +323,7 @@ bool DraftModel::move(const QModelIndex& element, int by) {
 }
 
 bool DraftModel::removeElement(const QModelIndex& elementOrTag) {
-    DraftRow* row = elementOrTag.isValid() ? rowOf(elementOrTag) : nullptr;
+    DraftRow* row = elementOrTag.isValid() ? elementOf(elementOrTag) : nullptr;
     if (row == nullptr || (row->kind != RowKind::Element && row->kind != RowKind::UnknownTag)) {
         return false;
     }
@@ -327,9 +332,11 @@ bool DraftModel::removeElement(const QModelIndex& elementOrTag) {
     DraftRow& above = *row->parent;
     const std::size_t at = row->position;
     const bool isTag = row->kind == RowKind::UnknownTag;
+    setUnfolded(above, true);
     beginRemoveRows(indexOfRow(&above), static_cast<int>(at), static_cast<int>(at));
     isTag ? m_state->rows->removeUnknownTag(above, at) : m_state->rows->removeElements(above, at, 1);
     endRemoveRows();
+    setUnfolded(above, false);
     announce();
     return true;
 }
@@ -442,6 +449,7 @@ void DraftModel::restore(ValueDraft header, ValueDraft body, int version, const 
     m_state->document->replace(std::move(header), std::move(body));
     m_state->document->setVersion(version);
     m_state->resetRows();
+    m_state->folding.foldsBody = m_state->document->body().trailing.empty();
     m_state->rows->markInvalid(invalid);
     endResetModel();
     if (version != before) {

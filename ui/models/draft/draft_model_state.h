@@ -3,6 +3,7 @@
 #include "ui/models/draft/draft_document.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_rows.h"
+#include "ui/models/draft/row_folding.h"
 
 #include <deque>
 #include <memory>
@@ -36,6 +37,8 @@ struct DraftModel::State {
     std::int32_t correlationId = 0;
     std::unique_ptr<DraftDocument> document;
     std::unique_ptr<DraftRows> rows;
+    RowFolding folding;
+    QHash<QString, std::pair<QString, QString>> origins;  // by path, with the value's text
     std::shared_ptr<const ByteBuffer> editedBytes;
     std::deque<Snapshot> undo;
     std::vector<Snapshot> redo;

@@ -44,11 +44,31 @@ void ValueTreeModel::setDocument(std::shared_ptr<OpenDocument> document) {
         m_root->below = shownOf(*m_root->within);
         m_root->setExtent(0, m_root->below.childCount());
         m_root->prefixes = std::min(m_root->node.diagnostics().size(), kMostRemarks);
+        foldFrame();
         connect(m_document.get(), &OpenDocument::opened, this, &ValueTreeModel::showOpened);
         connect(m_document.get(), &OpenDocument::secretsShown, this, [this] { setTexts(m_texts); });
         m_texts.showSecrets(m_document->showsSecrets());
     }
     endResetModel();
+}
+
+void ValueTreeModel::setCompact(bool isCompact) {
+    m_isCompact = isCompact;
+    setDocument(m_document);
+}
+
+// A frame that has more, less or problems keeps the rows that show it.
+void ValueTreeModel::foldFrame() {
+    const NodeRef& frame = m_root->node;
+    if (m_isCompact && frame.kind() == NodeKind::Frame && frame.childCount() == 3 &&
+        frame.child(2).kind() == NodeKind::Struct && frame.child(0).diagnostics().empty() &&
+        frame.child(2).diagnostics().empty()) {
+        m_root->isFolded = true;
+        m_root->leading = frame.child(1);
+        ++m_root->prefixes;
+        m_root->below = frame.child(2);
+        m_root->setExtent(0, m_root->below.childCount());
+    }
 }
 
 std::shared_ptr<const ValueTree> ValueTreeModel::tree() const {
@@ -75,6 +95,15 @@ ValueTreeModel::Row* ValueTreeModel::childRow(Row& parent, std::size_t position)
     slot->parent = &parent;
     slot->position = position;
     slot->within = parent.opened != nullptr ? parent.opened : parent.within;
+    if (parent.leading.isValid() && position + 1 == parent.prefixes) {
+        slot->node = parent.leading;
+        fill(*slot);
+        if (&parent == m_root.get()) {
+            slot->leading = parent.node.child(0);
+            slot->prefixes = 1;
+        }
+        return slot.get();
+    }
     if (position < parent.prefixes && &parent == m_root.get()) {
         slot->node = parent.node;
         slot->remark = parent.node.diagnostics()[position];
@@ -101,7 +130,10 @@ ValueTreeModel::Row* ValueTreeModel::childRow(Row& parent, std::size_t position)
 
 // The rows below a node's row.
 void ValueTreeModel::fill(Row& row) const {
-    row.below = row.node;
+    row.isFolded = m_isCompact && row.node.kind() == NodeKind::Array && row.node.childCount() == 1 &&
+                   row.node.node().integer == 1 && row.node.child(0).kind() == NodeKind::Struct &&
+                   row.node.child(0).diagnostics().empty();
+    row.below = row.isFolded ? row.node.child(0) : row.node;
     if (m_document->mayOpen(row.node)) {
         row.opened = m_document->openedAt(row.node);
     }
@@ -227,8 +259,15 @@ QModelIndex ValueTreeModel::indexOf(const NodeRef& node) const {
         (row->opened != nullptr || row == m_root.get())) {
         positions.erase(positions.begin());
     }
-    for (const std::size_t position : positions) {
-        row = rowBelow(row, position);
+    bool isAtElement = false;
+    for (const std::size_t& position : positions) {
+        isAtElement = row->isFolded && !isAtElement && (row != m_root.get() || position == 2);
+        if (row == m_root.get() && row->isFolded && position < 2 && &position == positions.data()) {
+            row = childRow(*row, row->prefixes - 1);
+            row = position == 0 ? childRow(*row, 0) : row;
+        } else if (!isAtElement) {
+            row = rowBelow(row, position);
+        }
         if (row == nullptr) {
             return {};
         }

@@ -32,6 +32,11 @@ public:
     std::shared_ptr<const ValueTree> tree() const;  // the message; null: empty
     void setTexts(FieldTexts texts);                // names of topics became known
 
+    // Fewer levels: the size is in the header, the body's fields are at the top, an array's only structure has no row
+    // of its
+    // own, and elements are named by what they stand for.
+    void setCompact(bool isCompact);
+
     // The node of a row; invalid for the invisible root. A range row gives its array.
     NodeRef node(const QModelIndex& index) const;
     // What a view selects with a row; of the version before a structure its bytes.
@@ -57,6 +62,7 @@ private:
     Row* rowOf(const QModelIndex& index) const;
     Row* childRow(Row& parent, std::size_t position) const;
     void fill(Row& row) const;
+    void foldFrame();
     Row* rowBelow(Row* row, std::size_t child) const;
     void showOpened(const NodeRef& node);
     void countRemarks(const DocumentPart& part, Row* row);
@@ -77,6 +83,7 @@ private:
     std::shared_ptr<OpenDocument> m_document;
     std::map<const DocumentPart*, DiagnosticCounts> m_counts;
     std::unique_ptr<Row> m_root;
+    bool m_isCompact = false;
 };
 
 }  // namespace brokerscope

@@ -145,11 +145,21 @@ QString ValueTreeModel::text(const Row& row, int column) const {
         const QString elements = countText(row.count, tr("element"), tr("elements"));
         return column == TreeColumn::Field ? rangeName(row) : column == TreeColumn::Value ? elements : QString();
     }
+    const QString label =
+        m_isCompact && column <= TreeColumn::Value ? m_texts.label(row.isFolded ? row.below : row.node) : QString();
     switch (column) {
         case TreeColumn::Field:
-            return m_texts.name(row.node);
+            return row.isFolded            ? m_texts.name(row.node) + m_texts.name(row.below)
+                   : row.leading.isValid() ? tr("Header")
+                   : label.isEmpty()       ? m_texts.name(row.node)
+                                           : label;
         case TreeColumn::Value:
-            return valueText(row);
+            if (row.leading.isValid()) {
+                return withMeaning(valueText(row), countText(tree()->bytes->size(), tr("byte"), tr("bytes in all")));
+            }
+            return row.isFolded      ? (label.isEmpty() ? m_texts.value(row.below) : label)
+                   : label.isEmpty() ? valueText(row)
+                                     : m_texts.name(row.node);
         case TreeColumn::Type:
             return m_texts.type(row.node);
         default: {
@@ -242,6 +252,10 @@ QVariant ValueTreeModel::data(const QModelIndex& index, int role) const {
                                          : QVariant();
         case RowKindRole:
             return static_cast<int>(kindOf(row));
+        case StableNameRole:
+            return row.isNode() ? m_texts.name(row.node) : text(row, TreeColumn::Field);
+        case IsMinorRole:
+            return kindOf(row) == RowKind::Tags && row.rows() == 0 && row.node.diagnostics().empty();
         case SeverityRole:
         case RemarkCountRole:
         case OwnRemarksRole:

@@ -17,6 +17,8 @@ struct ValueTreeModel::Row {
     Row* parent = nullptr;
     std::size_t position = 0;  // among the parent's rows
     bool isRange = false;
+    bool isFolded = false;                    // `below` is the only element of `node`, or the body of the frame
+    NodeRef leading;                          // a node from elsewhere, as the last of the rows before those of `below`
     const StructurePrefix* prefix = nullptr;  // the row is that number, `node` the bytes that it is in
     const Diagnostic* remark = nullptr;       // the row is that remark, `node` the whole message
     const DocumentPart* opened = nullptr;     // what lies in the node's bytes

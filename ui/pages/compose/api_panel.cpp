@@ -89,6 +89,16 @@ int ApiPanel::widthOf(int column) const {
     return widest;
 }
 
+void ApiPanel::markResponse(int apiKey, bool hasFailed) {
+    static_cast<ApiDelegate*>(m_view->itemDelegate())->failures()[apiKey] = hasFailed;
+    m_view->viewport()->update();
+}
+
+void ApiPanel::clearMarks() {
+    static_cast<ApiDelegate*>(m_view->itemDelegate())->failures().clear();
+    m_view->viewport()->update();
+}
+
 QSize ApiPanel::sizeHint() const {
     return {m_wantedWidth, QWidget::sizeHint().height()};
 }

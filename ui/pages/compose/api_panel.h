@@ -24,6 +24,8 @@ public:
     void setVersions(const BrokerVersions* versions);  // null: not connected
     void choose(int apiKey);                           // selects it; nothing where it is not listed. Emits apiChosen.
     std::optional<int> chosen() const { return m_chosen; }  // also where the filter hides it
+    void markResponse(int apiKey, bool hasFailed);          // beside the API's name
+    void clearMarks();
     void focusFilter();
     QSize sizeHint() const override;  // wide enough for the names of almost all requests
 

@@ -3,12 +3,15 @@
 #include "core/exchange/exchange_annotation.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
+#include "ui/inspector/fields_and_bytes.h"
+#include "ui/inspector/inspector.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/api_panel.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_side.h"
+#include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/request_pane.h"
@@ -30,6 +33,7 @@
 #include <QDateTime>
 #include <QPushButton>
 #include <QSplitter>
+#include <QStackedWidget>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -39,8 +43,7 @@ namespace brokerscope {
 
 namespace {
 
-constexpr int kRequestShare = 510;  // of the height
-constexpr int kResponseShare = 490;
+constexpr int kExplanationLines = 3;
 constexpr int kComposeShare = 4;  // of the width, the list of APIs one
 
 }  // namespace
@@ -65,6 +68,9 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_response(new ResponsePanel(context, this)) {
     m_confirmation = new SendConfirmation(*this, *m_header, workbench, context,
                                           [this](RequestTarget target) { return requestTo(std::move(target)); });
+    m_conversation = new ConversationPanel(*this, workbench, context.registry());
+    connect(m_conversation, &ConversationPanel::responded, m_apis, &ApiPanel::markResponse);
+    connect(m_conversation, &ConversationPanel::cleared, m_apis, &ApiPanel::clearMarks);
     m_guard = new InputGuard(*this, *m_header);
     m_collection->setSaveCheck([this] { return !m_guard->blocks(tr("The request was not saved.")); });
     setUpLayout();
@@ -76,29 +82,57 @@ ComposePage::~ComposePage() {
     m_kept.flush();
 }
 
-void ComposePage::setUpLayout() {
+bool ComposePage::isAsking() const {
+    return m_confirmation->isAsking();
+}
+
+// Side by side, above the explanation of whichever has the latest selection.
+QWidget* ComposePage::makeMessages() {
+    auto* sides = new QSplitter(Qt::Horizontal, this);
+    auto* explanations = new QStackedWidget(this);
+    explanations->setFrameShape(QFrame::StyledPanel);
+    explanations->setMinimumHeight(kExplanationLines * fontMetrics().lineSpacing());
+    explanations->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    for (const auto& [side, link] : {std::pair<QWidget*, SelectionLink*>{m_request, &m_request->link()},
+                                     {m_response, m_response->inspector().link()}}) {
+        sides->addWidget(side);
+        const int index = explanations->addWidget(side->findChild<FieldsAndBytes*>()->stack());
+        connect(link, &SelectionLink::selectionChanged, explanations,
+                [explanations, index](const LinkedSelection& selection) {
+                    if (!selection.isEmpty()) {
+                        explanations->setCurrentIndex(index);
+                    }
+                });
+    }
     auto* rows = new QSplitter(Qt::Vertical, this);
-    rows->addWidget(m_request);
-    rows->addWidget(m_response);
-    rows->setStretchFactor(0, 1);
-    rows->setStretchFactor(1, 1);
-    rows->setChildrenCollapsible(false);
-    rows->setSizes({kRequestShare, kResponseShare});
-    rows->setHandleWidth(Metrics::Spacing);
-    keepSizes(*rows, "compose/rows");
+    rows->addWidget(sides);
+    rows->addWidget(explanations);
+    for (QSplitter* splitter : {sides, rows}) {
+        splitter->setChildrenCollapsible(false);
+        splitter->setHandleWidth(Metrics::Spacing);
+    }
+    sides->setSizes({10'000, 10'000});
+    rows->setSizes({9'000, 1'000});
+    keepSizes(*sides, "compose/sides");
+    keepSizes(*rows, "compose/explanation");
+    return rows;
+}
+
+void ComposePage::setUpLayout() {
 
     auto* work = new QWidget(this);
     auto* workLayout = new QVBoxLayout(work);
     workLayout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
-    workLayout->setSpacing(Metrics::Spacing);
+    workLayout->setSpacing(Metrics::Spacing / 2);
     workLayout->addWidget(m_header);
     auto* story = new QHBoxLayout;
     story->addWidget(&m_header->factsRow(), 1);
     story->addWidget(m_tools);
     workLayout->addLayout(story);
     workLayout->addWidget(&m_tools->delivery());
+    workLayout->addWidget(m_conversation);
     workLayout->addWidget(m_messages);
-    workLayout->addWidget(rows, 1);
+    workLayout->addWidget(makeMessages(), 1);
 
     auto* columns = new QSplitter(Qt::Horizontal, this);
     columns->addWidget(m_side);
@@ -215,7 +249,7 @@ void ComposePage::chooseApi(int apiKey) {
     m_header->setApi(apiKey, version);
     m_apis->choose(apiKey);
     m_messages->clear();
-    if (isOtherApi) {
+    if (isOtherApi && !m_conversation->showLastResponse(apiKey)) {
         m_response->clear(tr("Send the request to see its response."), tr("Send"));
     }
     if (kept) {

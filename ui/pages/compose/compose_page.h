@@ -1,6 +1,5 @@
 #pragma once
 
-#include "core/collections/composed_request.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/models/draft/draft_model.h"
@@ -8,13 +7,9 @@
 #include "ui/pages/parts/request_draft.h"
 
 #include <QPointer>
-#include <QWidget>
+#include <QPushButton>
 
-#include <functional>
-#include <optional>
 #include <set>
-
-class QPushButton;
 
 namespace brokerscope {
 
@@ -22,6 +17,7 @@ class ApiPanel;
 class CollectionPanel;
 class ComposeHeader;
 class ComposeSide;
+class ConversationPanel;
 class HistoryPanel;
 class InputGuard;
 class MessageBar;
@@ -49,7 +45,7 @@ public:
     void stepVersion(int by);
     void chooseNewestVersion();
     void renewExample();  // with the topics and groups that are known now, unless it was edited or sent
-    // A request to edit: one that was sent before, or one that the proxy holds. What no form can say opens as bytes.
+    // Opens a sent request for editing, as bytes if no form can represent it.
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
     void openPausedExchange(const std::shared_ptr<const Exchange>& exchange);
     void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
@@ -75,6 +71,8 @@ public:
     HistoryPanel& historyPanel() const { return *m_historyPanel; }
     DraftModel& draft() { return m_draft; }
     KeptDrafts& keptDrafts() { return m_kept; }
+    ConversationPanel& conversation() const { return *m_conversation; }
+    bool isAsking() const;  // for a confirmation
     InputGuard& inputGuard() const { return *m_guard; }
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
@@ -90,6 +88,7 @@ Q_SIGNALS:
     void connectWanted();
 
 private:
+    QWidget* makeMessages();
     void setUpLayout();
     void setUpConnections();
     std::optional<ComposedRequest> touchedDraft() const;
@@ -145,6 +144,7 @@ private:
     ResponsePanel* m_response = nullptr;
     SendConfirmation* m_confirmation = nullptr;
     InputGuard* m_guard = nullptr;
+    ConversationPanel* m_conversation = nullptr;
 };
 
 }  // namespace brokerscope

@@ -183,7 +183,7 @@ void ComposePage::start(SendRequest request) {
             if (sent != m_request->frame() && m_messages->isHidden()) {
                 m_messages->showMessage(
                     StatusKind::Info,
-                    tr("The request was edited after it was sent. The result below is for the earlier request."));
+                    tr("The request was edited after it was sent. The response is for the earlier request."));
             }
             finish(result);
         },

@@ -12,9 +12,4 @@ namespace brokerscope {
 QString changeQuestion(const std::shared_ptr<const ValueTree>& request, const QString& api, std::int32_t brokerId,
                        const EntityNames& names, const Limits& limits);
 
-// The gist of a response in a few words: "customers-0 @ 25", "Created orders", "Brokers: 3, Topics: 6". Elements with
-// an error code are left out. Empty: there is nothing to report, or a tree is null.
-QString responseSummary(const std::shared_ptr<const ValueTree>& request,
-                        const std::shared_ptr<const ValueTree>& response, const EntityNames& names);
-
 }  // namespace brokerscope

@@ -80,6 +80,11 @@ void RequestPane::setUpLeft() {
     m_left->addWidget(m_json);
     m_left->addWidget(m_read);
     m_leftPanel = new TitledPanel(tr("Request"), m_left, this);
+    auto* allRows = new QToolButton(this);
+    allRows->setAutoRaise(true);
+    allRows->setDefaultAction(m_form->view()->actions().constFirst());
+    m_leftPanel->addToTitle(allRows);
+    m_form->view()->setHeaderHidden(true);
     m_leftPanel->addToTitle(m_mode);
     m_mode->setAccessibleName(tr("Edit mode"));
     connect(m_mode, &SegmentedControl::currentIndexChanged, this,
@@ -104,7 +109,7 @@ void RequestPane::setUpSecrets() {
     m_secrets->setAutoRaise(true);
     m_secrets->setCheckable(true);
     m_secrets->setToolTip(tr("Passwords and other secrets are masked except while their field is being edited"));
-    m_bytes->addToTitle(m_secrets);
+    m_leftPanel->addToTitle(m_secrets);
     m_secrets->hide();
     connect(m_secrets, &QToolButton::clicked, &m_draft, &DraftModel::showSecrets);
     connect(&m_draft, &DraftModel::secretsShown, this, [this] {
@@ -150,6 +155,7 @@ void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
         m_read->showDocument(document);
     }
     m_bytes->setDocument(document);
+    m_leftPanel->setRemark(frame != nullptr ? countText(frame->bytes->size(), tr("byte"), tr("bytes")) : QString());
     updateSecretsButton();
 }
 

@@ -19,6 +19,7 @@
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/all_versions_window.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/repeat_window.h"
@@ -149,6 +150,8 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     all->addAction(brokerscope::icon(QStringLiteral("compare")), tr("Send at all versions"), this,
                    &RequestTools::sendAtAllVersions);
     all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Repeat…"), this, &RequestTools::askToRepeat);
+    all->addSeparator();
+    all->addAction(tr("Save conversation as collection…"), this, [this] { m_page.conversation().saveAsCollection(); });
     setMenu(all);
     connect(&page, &ComposePage::answered, this, &RequestTools::remarkOn);
 }

@@ -3,11 +3,15 @@
 #include "core/text/missing_acl.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/answer_views.h"
-#include "ui/pages/compose/request_outcome.h"
+
+#include "core/exchange/exchange_info.h"
+#include "core/text/error_texts.h"
+#include "ui/inspector/field_tree.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/failure_notice.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QVBoxLayout>
@@ -23,6 +27,11 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     layout->setContentsMargins(1, 1, 1, 1);
     setFrameShape(QFrame::StyledPanel);
     layout->addWidget(m_inspector);
+    m_meaning = new MessageBar(this);
+    m_meaning->setNarrow();
+    m_meaning->hideCloseButton();
+    m_inspector->addBelowTitle(m_meaning);
+    m_inspector->fieldTree().setHeaderHidden(true);
     showTitle();
     connect(m_inspector, &Inspector::pathHovered, this, &ResponsePanel::pathHovered);
     connect(m_inspector, &Inspector::emptyActionWanted, this, &ResponsePanel::nextStepWanted);
@@ -42,18 +51,32 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     }
     m_answered = Request{exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(-1)};
     m_outcome = outcomeText(m_context.registry(), exchange);
-    if (const auto acls = missingAcls(m_context.registry(), exchange, {}, m_context.limits()); !acls.empty()) {
-        m_outcome += QStringLiteral(" · ") + QString::fromStdString(acls.front());
-    }
+
     m_outcomeKind = outcomeKind(exchange);
+    // The name of an error code is in the line below, and too long for the title.
+    m_status = exchange.failure || exchange.errors.count != 1 ? m_outcome
+               : hasRealErrors(exchange)                      ? tr("1 error")
+                                                              : QString();
     showTitle();
     m_inspector->titleBar().setFacts(facts);
-    m_inspector->titleBar().setSummary(responseSummary(result.request, result.response, m_names));
+    const QString info =
+        QString::fromStdString(exchangeInfoOfTrees(m_context.registry(), exchange, result.request, result.response))
+            .simplified();
+    const auto acls = missingAcls(m_context.registry(), exchange, {}, m_context.limits());
+    const ErrorText remedy =
+        exchange.errors.findings.empty() ? ErrorText() : errorText(exchange.errors.findings.front().code);
+    m_meaning->showMessage(
+        m_outcomeKind == StatusKind::Neutral ? StatusKind::Info : m_outcomeKind, info.isEmpty() ? m_outcome : info,
+        exchange.errors.isEmpty()
+            ? (when.isEmpty() ? factsText(exchange) : facts)
+            : QString::fromStdString(acls.empty() ? remedy.text + ' ' + remedy.hint : acls.front()).trimmed());
+    m_meaning->setToolTip(facts);
+    m_meaning->setVisible(!exchange.failure);
     m_nextStep.clear();
     showNextStep();
     m_inspector->setEmptyText(tr("No response is expected (acks=0)."));
     showFailure(m_inspector->emptyPage(), exchange,
-                when.isEmpty() ? tr("The request is kept in the form above.") : QString());
+                when.isEmpty() ? tr("The request is kept in the form.") : QString());
     const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
     m_views->take(exchange, answer);
     m_inspector->setDocument(answer);
@@ -67,9 +90,10 @@ void ResponsePanel::showWaiting(const QString& what) {
 void ResponsePanel::clear(const QString& reason, const QString& nextStep) {
     m_answered.reset();
     m_outcome.clear();
+    m_status.clear();
     showTitle();
     m_inspector->titleBar().setFacts({});
-    m_inspector->titleBar().setSummary({});
+    m_meaning->clear();
     m_inspector->emptyPage().clearProblem();
     m_inspector->setEmptyText(reason);
     m_nextStep = nextStep;
@@ -98,11 +122,11 @@ bool ResponsePanel::isOfEarlierRequest() const {
 void ResponsePanel::showTitle() {
     const bool isEarlier = isOfEarlierRequest();
     m_inspector->titleBar().setHeading(isEarlier ? tr("Previous response") : tr("Response"));
-    m_inspector->titleBar().setStatus(m_outcome, isEarlier ? StatusKind::Neutral : m_outcomeKind);
+    m_inspector->titleBar().setStatus(m_status, isEarlier ? StatusKind::Neutral : m_outcomeKind);
 }
 
 void ResponsePanel::setNames(const EntityNames& names) {
-    m_names = names;
+
     m_inspector->setNames(names);
 }
 

@@ -13,6 +13,7 @@ namespace brokerscope {
 
 class AnswerViews;
 class Inspector;
+class MessageBar;
 
 // What came of the last request: one line of result, and the answer in an inspector; or why there is none. GUI thread.
 class ResponsePanel : public QFrame {
@@ -33,6 +34,7 @@ public:
     void setAnyway(bool anyway);
     bool isOfEarlierRequest() const;
     Inspector& inspector() const { return *m_inspector; }
+    MessageBar& outcome() const { return *m_meaning; }  // what the response means; the next steps go here
     AnswerViews& views() const { return *m_views; }
 
 Q_SIGNALS:
@@ -51,10 +53,11 @@ private:
     ReadingContext m_context;
     Inspector* m_inspector = nullptr;
     AnswerViews* m_views = nullptr;
-    EntityNames m_names;
+    MessageBar* m_meaning = nullptr;
     Request m_inForm;
     std::optional<Request> m_answered;  // nothing: there is no result
     QString m_outcome;
+    QString m_status;
     QString m_nextStep;  // empty: none
     bool m_anyway = false;
     StatusKind m_outcomeKind = StatusKind::Neutral;

@@ -2,8 +2,10 @@
 
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/pages/compose/change_effects.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/request_outcome.h"
 #include "ui/pages/compose/request_pane.h"
@@ -76,7 +78,8 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
 
 void SendConfirmation::sendOrAsk() {
     const auto found = change();
-    if (found && !(found->caveat.isEmpty() && m_waivedApis.contains(found->api))) {
+    if (found &&
+        !(found->caveat.isEmpty() && (m_waivedApis.contains(found->api) || m_page.conversation().isRoutineStep()))) {
         m_reason.clear();
         ask(*found);
     } else {
@@ -127,6 +130,8 @@ void SendConfirmation::follow() {
         m_page.messages().clear();  // this is another request now
         return;
     }
+    m_effect.clear();
+    m_brokerId = -1;
     m_page.messages().setCause(question(-1));
     m_page.messages().setNextStep(destination());
     const std::uint64_t lookup = ++m_lookups;
@@ -135,11 +140,18 @@ void SendConfirmation::follow() {
     if (!target || target->kind == TargetKind::Address || m_page.tools().delivery().delivery().skipsApiVersions) {
         return;
     }
+    findChangeEffect(m_workbench, m_page.request().tree(), entityNames(m_snapshot.get()), this,
+                     [this, lookup](const QString& effect) {
+                         if (lookup == m_lookups && m_button != nullptr) {
+                             m_effect = u'\n' + effect;
+                             m_page.messages().setCause(question(m_brokerId) + m_effect);
+                         }
+                     });
     // Nobody has to wait for it; a lookup that fails is reported when the request is sent.
     whenDone(m_workbench.findTarget(m_requestTo(std::move(*target))), this,
              [this, lookup](const Result<FoundTarget>& found) {
                  if (found && lookup == m_lookups && m_button != nullptr) {
-                     m_page.messages().setCause(question(found->broker.id));
+                     m_page.messages().setCause(question(m_brokerId = found->broker.id) + m_effect);
                      m_page.messages().setNextStep(destination(foundText(*found, m_workbench.settings().resolve)));
                  }
              });

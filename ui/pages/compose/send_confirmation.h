@@ -29,6 +29,7 @@ public:
     void setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot) { m_snapshot = std::move(snapshot); }
     void leaveCluster();  // withdraws the question, and asks about every API again
     // Sends the page's request: at once if it changes nothing or the user has waived the question, else after asking.
+    bool isAsking() const { return m_button != nullptr; }
     void sendOrAsk();
     // For a change that only the cluster could reveal, such as an internal topic that would be created.
     void askBecause(const QString& reason);
@@ -56,6 +57,8 @@ private:
     QSet<QString> m_waivedApis;
     QPointer<QPushButton> m_button;  // null: no question is shown
     Change m_asked;
+    QString m_effect;  // what the cluster says that the request would change
+    std::int32_t m_brokerId = -1;
     QString m_reason;             // of askBecause(); empty: the request itself is the reason
     std::uint64_t m_lookups = 0;  // of the target; only the latest counts
 };

@@ -1,5 +1,7 @@
 #include "ui/pages/history/history_model.h"
 
+#include "core/exchange/exchange_info.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/widgets/status_kind.h"
@@ -29,7 +31,9 @@ QString historyOutcome(const SchemaRegistry& registry, const HistorySummary& sum
 }
 
 StatusKind historyOutcomeKind(const HistorySummary& summary) {
-    return !summary.failure.empty() || summary.error ? StatusKind::Error : StatusKind::Neutral;
+    return !summary.failure.empty() || (summary.error && !isRoutineError(summary.apiKey.value_or(-1), *summary.error))
+               ? StatusKind::Error
+               : StatusKind::Neutral;
 }
 
 QString historyTip(const SchemaRegistry& registry, const HistorySummary& summary) {
@@ -145,6 +149,22 @@ int HistoryModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
+QString HistoryModel::infoOf(HistoryId id) const {
+    if (!m_readInfo) {
+        return {};
+    }
+    if (m_infos.try_emplace(id).second) {
+        auto* self = const_cast<HistoryModel*>(this);
+        whenDone(onPool([read = m_readInfo, id] { return read(id); }), self, [self, id](const QString& info) {
+            self->m_infos[id] = info;
+            if (self->rowCount() > 0) {
+                Q_EMIT self->dataChanged(self->index(0), self->index(self->rowCount() - 1), {InfoRole});
+            }
+        });
+    }
+    return m_infos[id];
+}
+
 QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     const HistorySummary* summary = summaryAt(index);
     if (summary == nullptr) {
@@ -162,6 +182,8 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
             return historyTimeText(summary->wallMs);
         case TargetRole:
             return historyTarget(*summary);
+        case InfoRole:
+            return infoOf(summary->id).isEmpty() ? historyTarget(*summary) : infoOf(summary->id);
         case OutcomeRole:
             return historyOutcome(m_registry, *summary);
         case OutcomeKindRole:

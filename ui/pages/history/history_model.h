@@ -4,6 +4,8 @@
 
 #include <QAbstractListModel>
 
+#include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <vector>
@@ -20,11 +22,14 @@ public:
         WhenRole,                          // "10:41:07", of another day "24 Nov 10:41"
         TargetRole,                        // "broker 1 · 127.0.0.1:9092"
         OutcomeRole,                       // "NOT_COORDINATOR", "CONNECTION_CLOSED", "3.1 ms"
-        OutcomeKindRole                    // int: StatusKind, how good that is
+        OutcomeKindRole,                   // int: StatusKind, how good that is
+        InfoRole                           // what the exchange means; the target until that is read, or if it is empty
     };
 
     explicit HistoryModel(const SchemaRegistry& registry, QObject* parent = nullptr);
 
+    // `read` runs in the pool, for the rows that are shown.
+    void setInfoSource(std::function<QString(HistoryId)> read) { m_readInfo = std::move(read); }
     void setList(const ExchangeHistory::List& list);
     // Shows these alone; nothing: all.
     void setFound(std::optional<std::set<HistoryId>> found);
@@ -39,12 +44,15 @@ public:
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
 
 private:
+    QString infoOf(HistoryId id) const;
     void showRows();
     std::vector<HistoryId> wantedRows() const;
 
     const SchemaRegistry& m_registry;
     ExchangeHistory::List m_list;
     std::optional<std::set<HistoryId>> m_found;
+    std::function<QString(HistoryId)> m_readInfo;
+    mutable std::map<HistoryId, QString> m_infos;
     std::set<HistoryId> m_hidden;
     std::vector<HistoryId> m_rows;  // the newest first
 };

@@ -1,6 +1,7 @@
 #include "ui/pages/history/history_panel.h"
 
 #include "core/capture/exchange_fields.h"
+#include "core/exchange/exchange_info.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/history/history_model.h"
 #include "ui/pages/history/request_history.h"
@@ -82,7 +83,7 @@ void HistoryPanel::setUpList() {
     m_list->setModel(m_model);
     m_list->setAccessibleName(tr("History"));
     m_list->setItemDelegate(new TwoLineDelegate(
-        {HistoryModel::WhenRole, HistoryModel::TargetRole, HistoryModel::OutcomeRole, HistoryModel::OutcomeKindRole},
+        {HistoryModel::WhenRole, HistoryModel::InfoRole, HistoryModel::OutcomeRole, HistoryModel::OutcomeKindRole},
         m_list));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setUniformItemSizes(true);
@@ -137,6 +138,17 @@ void HistoryPanel::setFilterText(const QString& text) {
 
 void HistoryPanel::takeHistory() {
     const auto& file = m_history.file();
+    m_model->setInfoSource(
+        [file = std::weak_ptr(file), context = m_context.frozen(), names = m_history.topicNames()](HistoryId id) {
+            const auto history = file.lock();
+            auto loaded = history ? history->load(id) : failure(MessageId::Other);
+            if (!loaded) {
+                return QString();
+            }
+            loaded->exchange.topicNames = names ? names : loaded->exchange.topicNames;
+            return QString::fromStdString(exchangeInfo(context.registry(), loaded->exchange, {}, context.limits()))
+                .simplified();
+        });
     m_model->setList(file ? file->list() : nullptr);
     const QString problem = m_history.problem();
     if (!problem.isEmpty() && problem != m_messages->cause()) {

@@ -68,6 +68,11 @@ void RequestHistory::keepOut(const std::vector<ByteBuffer>& secrets) {
                          [this](const ByteBuffer& secret) { return std::ranges::count(m_keptOut, secret) == 0; });
 }
 
+std::shared_ptr<const TopicNames> RequestHistory::topicNames() const {
+    const auto latest = m_store->find(ExchangeId{m_store->status().appended});
+    return latest != nullptr ? latest->topicNames : nullptr;
+}
+
 QString RequestHistory::problem() const {
     if (!m_failure.isEmpty()) {
         return m_failure;

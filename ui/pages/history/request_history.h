@@ -31,6 +31,7 @@ public:
     void keepOut(const std::vector<ByteBuffer>& secrets);
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
+    std::shared_ptr<const TopicNames> topicNames() const;                    // of the latest exchange; may be null
     bool isOpening() const { return m_isOpening; }
     // Why something is not kept, as a sentence; empty: all is.
     QString problem() const;

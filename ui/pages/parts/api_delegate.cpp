@@ -1,6 +1,7 @@
 #include "ui/pages/parts/api_delegate.h"
 
 #include "ui/models/base/roles.h"
+#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
@@ -58,6 +59,12 @@ void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     text.state &= ~(QStyle::State_Selected | QStyle::State_MouseOver | QStyle::State_HasFocus);
     text.backgroundBrush = Qt::NoBrush;
     text.rect.adjust(index.column() == 0 ? kInset : 0, 0, index.column() == 0 ? 0 : -kInset, 0);
+    if (const auto failed = m_failures.find(index.data(ApiKeyRole).toInt());
+        index.column() == 1 && !isFamily(index) && failed != m_failures.end()) {
+        icon(*failed ? QStringLiteral("error") : QStringLiteral("ok"), *failed ? IconRole::Error : IconRole::Ok)
+            .paint(painter, text.rect.adjusted(0, 4, 0, -4), Qt::AlignRight | Qt::AlignVCenter);
+        return;
+    }
     style->drawControl(QStyle::CE_ItemViewItem, &text, painter, option.widget);
 }
 

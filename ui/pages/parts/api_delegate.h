@@ -14,8 +14,14 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
+    // By API key: whether its last response was a failure. Those that have one get a mark instead of their versions.
+    QHash<int, bool>& failures() { return m_failures; }
+
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
+
+private:
+    QHash<int, bool> m_failures;
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "ui/pages/parts/exchange_documents.h"
 
+#include "core/exchange/exchange_info.h"
 #include "core/exchange/topic_names.h"
 #include "core/topology/node_values.h"
 
@@ -34,7 +35,8 @@ ExchangeDocuments documentsOf(const ReadingContext& reading, const Exchange& exc
         context.nested.group = trees.responseGroup;
         context.nested.request = trees.request != nullptr ? bodyOf(trees.request) : NodeRef();
         documents.response = std::make_shared<OpenDocument>(trees.response, std::move(context));
-        documents.response->setErrors(errorFields(trees.response, exchange.errors));
+        documents.response->setErrors(
+            errorFields(trees.response, hasRealErrors(exchange) ? exchange.errors : ErrorSummary()));
     }
     return documents;
 }

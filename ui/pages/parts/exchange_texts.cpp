@@ -1,5 +1,6 @@
 #include "ui/pages/parts/exchange_texts.h"
 
+#include "core/exchange/exchange_info.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
 #include "ui/models/base/value_format.h"
@@ -150,14 +151,7 @@ QString summaryBesideError(const SchemaRegistry& registry, const Exchange& excha
     if (exchange.failure || exchange.errors.findings.empty()) {
         return summaryText(registry, exchange);
     }
-    // Whom the error is about: the code has a column of its own.
-    const QString field = QString::fromStdString(exchange.errors.findings.front().path);
-    const QString path = field == u"errorCode"           ? ExchangeTexts::tr("top-level error")
-                         : field.endsWith(u".errorCode") ? field.section(u'.', 0, -2)
-                                                         : field;
-    return exchange.notes.empty()
-               ? path
-               : QStringLiteral("%1 · %2").arg(path, QString::fromStdString(exchange.notes.front().text()));
+    return exchange.notes.empty() ? QString() : QString::fromStdString(exchange.notes.front().text());
 }
 
 namespace {
@@ -216,12 +210,12 @@ QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange) {
 }
 
 StatusKind outcomeKind(const Exchange& exchange) {
-    if (exchange.failure || exchange.errors.count > 0 || exchange.unread > 0) {
+    if (exchange.failure || hasRealErrors(exchange) || exchange.unread > 0) {
         return StatusKind::Error;
     }
-    return exchange.responseDiagnostics > 0 ? StatusKind::Warning
-           : exchange.noResponseByDesign    ? StatusKind::Neutral
-                                            : StatusKind::Ok;
+    return exchange.responseDiagnostics > 0                           ? StatusKind::Warning
+           : exchange.noResponseByDesign || exchange.errors.count > 0 ? StatusKind::Neutral
+                                                                      : StatusKind::Ok;
 }
 
 QString factsText(const Exchange& exchange) {
@@ -274,13 +268,14 @@ bool isOddlyRead(const Exchange& exchange) {
 }
 
 bool hasProblem(const Exchange& exchange) {
-    // Background requests look for topics that may not exist yet, such as __consumer_offsets on a new cluster.
-    const auto isMissingTopic = [](const ErrorFinding& error) {
-        return error.code == error_code::kUnknownTopicOrPartition;
+    // Background requests look for groups and topics that may not exist yet, such as __consumer_offsets on a new
+    // cluster.
+    const auto isMissing = [&exchange](const ErrorFinding& error) {
+        return error.code == (exchange.apiKey == api_key::kMetadata ? error_code::kUnknownTopicOrPartition
+                                                                    : error_code::kGroupIdNotFound);
     };
-    const bool isProbe = exchange.internal && exchange.apiKey == api_key::kMetadata &&
-                         std::ranges::all_of(exchange.errors.findings, isMissingTopic);
-    return exchange.failure || (exchange.errors.count > 0 && !isProbe) || exchange.unread > 0 ||
+    const bool isProbe = exchange.internal && std::ranges::all_of(exchange.errors.findings, isMissing);
+    return exchange.failure || (hasRealErrors(exchange) && !isProbe) || exchange.unread > 0 ||
            exchange.responseDiagnostics > 0 || exchange.requestDiagnostics > 0;
 }
 

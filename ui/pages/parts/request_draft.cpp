@@ -48,6 +48,12 @@ RequestVariables exampleVariables(const ExampleSource& source, int version) {
     const TopicInfo* topic = source.snapshot != nullptr ? firstOwnTopic(*source.snapshot) : nullptr;
     variables.insert(QStringLiteral("morePartitions"),
                      topic != nullptr ? static_cast<int>(topic->partitions.size()) + 1 : 2);
+    // ConsumerProtocolSubscription v0: one topic, and null user data.
+    const QByteArray subscribed = variables.value(QStringLiteral("topic")).toString().toUtf8().left(249);
+    variables.insert(QStringLiteral("subscription"),
+                     QString::fromLatin1((QByteArray::fromHex("00000000000100") + static_cast<char>(subscribed.size()) +
+                                          subscribed + QByteArray::fromHex("ffffffff"))
+                                             .toBase64()));
     variables.insert(QStringLiteral("records"), exampleRecords(version, source.recordTimeMs));
     for (const auto& [name, entity] : {std::pair{"anyGroup", "groupId"},
                                        {"classicGroup", "groupId:classic"},

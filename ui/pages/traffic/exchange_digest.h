@@ -6,9 +6,7 @@
 
 namespace brokerscope {
 
-// What an exchange was about, in one line: the topics and groups that the request names, and how many elements the
-// lists of the answer have: "orders, payments · Topics: 2"; before that the first warning or error of its decode.
-// Frames above 64 KiB are left out; empty: nothing to say. Decodes, so it is work for a thread of the pool.
+// exchangeInfo() for a table cell, after the first diagnostic of the response, if it has one. Any thread.
 QString exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits);
 
 }  // namespace brokerscope

@@ -18,12 +18,31 @@ void ExchangeDigests::read(const std::vector<Row>& rows) {
         return;
     }
     for (const Row& row : rows) {
-        if (row->id > m_asked && (isOddlyRead(*row) || summaryText(m_context.registry(), *row).isEmpty())) {
+        if (row->id > m_asked) {
             m_unread.push_back(row);
         }
     }
     m_asked = rows.back()->id;
     readNext();
+}
+
+void ExchangeDigests::show(const Row& row) {
+    constexpr std::uint64_t kMaxBytesAtOnce = 16'384;
+    if (!m_digests.try_emplace(row->id).second) {
+        return;
+    }
+    const auto read = [context = m_context.frozen(), row] {
+        return exchangeDigest(context.registry(), *row, context.limits());
+    };
+    if (row->requestBytes() + row->responseBytes() <= kMaxBytesAtOnce) {
+        m_digests[row->id] = read();
+        return;
+    }
+    whenDone(onPool(read), this, [this, row, store = m_store](const QString& digest) {
+        if (store == m_store) {
+            take({row}, {{row->id, digest}});
+        }
+    });
 }
 
 void ExchangeDigests::readNext() {
@@ -52,7 +71,9 @@ void ExchangeDigests::readNext() {
 }
 
 void ExchangeDigests::take(const std::vector<Row>& rows, const Digests& digests) {
-    m_digests.insert(digests.upper_bound(m_dropped), digests.end());
+    for (auto digest = digests.upper_bound(m_dropped); digest != digests.end(); ++digest) {
+        m_digests[digest->first] = digest->second;
+    }
     Q_EMIT came(rows);
 }
 

@@ -26,8 +26,9 @@ public:
     explicit ExchangeDigests(const ReadingContext& context, QObject* parent = nullptr)
         : QObject(parent), m_context(context) {}
 
-    // Reads those that were not asked for before; exchanges that say an error or a reason need no digest.
+    // Reads those that were not asked for before, for a filter.
     void read(const std::vector<Row>& rows);
+    void show(const Row& row);        // reads a small one at once
     QString of(ExchangeId id) const;  // empty: nothing to say, or not read yet
     bool isReadingUpTo(ExchangeId last) const { return m_isReading && m_firstRead <= last; }
     void dropUpTo(ExchangeId last);  // these exchanges are gone

@@ -176,7 +176,9 @@ void TrafficModel::lookAtSome() {
             m_last = rows.back()->id;
         }
         m_marks.adopt(rows);
-        m_digests->read(rows);
+        if (!m_filter.words.empty()) {
+            m_digests->read(rows);
+        }
         std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found),
                      [this](const Row& row) { return matches(*row); });
     } while (!isEnd && clock.elapsed() < kSliceMs);
@@ -198,9 +200,9 @@ void TrafficModel::askFilter() {
         return;
     }
     m_marks.adopt(rows);
-    m_digests->read(rows);
     std::vector<std::string> texts(rows.size());
     if (m_filter.looksAtRow) {
+        m_digests->read(rows);
         std::ranges::transform(rows, texts.begin(), [this](const Row& row) { return allTexts(*row); });
     }
     const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
@@ -435,11 +437,7 @@ QString TrafficModel::summary(const Exchange& exchange) const {
     }
     const QString text = summaryBesideError(m_context.registry(), exchange);
     const QString digest = m_digests->of(exchange.id);
-    // The digest says where and why an answer could not be read, and whom an error is about.
-    if ((isOddlyRead(exchange) || !exchange.errors.isEmpty()) && !digest.isEmpty()) {
-        return QStringLiteral("%1 · %2").arg(text, digest);
-    }
-    return text.isEmpty() ? digest : text;
+    return text.isEmpty() || digest.isEmpty() ? text + digest : QStringLiteral("%1 · %2").arg(text, digest);
 }
 
 std::shared_ptr<const Exchange> TrafficModel::exchange(const QModelIndex& index) const {
@@ -524,6 +522,9 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
     }
     switch (role) {
         case Qt::DisplayRole:
+            if (index.column() == SummaryColumn) {
+                m_digests->show(m_rows[static_cast<std::size_t>(index.row())]);
+            }
             return text(*row, index.column());
         case Qt::ToolTipRole:
             if (index.column() == LatencyColumn) {
@@ -570,7 +571,7 @@ QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int 
     }
     const QStringList titles{tr("Time"),        tr("Conn."),     tr("Broker"),   tr("API"),      tr("Version"),
                              tr("Correlation"), tr("Request"),   tr("Response"), tr("Latency"),  tr("Throttle"),
-                             tr("Error"),       tr("Client ID"), tr("Client"),   tr("Software"), tr("Summary")};
+                             tr("Error"),       tr("Client ID"), tr("Client"),   tr("Software"), tr("Info")};
     return titles.value(section);
 }
 

@@ -36,6 +36,7 @@ protected:
     QTreeView& view() { return *form.view(); }
     QModelIndex at(const char* path) const { return model.indexOfPath(QString::fromLatin1(path)); }
     QString text(const char* path) const { return at(path).siblingAtColumn(TreeColumn::Value).data().toString(); }
+    int elements(const char* path) const { return static_cast<int>(model.node(at(path)).childCount()); }
     // Opens the editor of a field by keyboard.
     template <typename Editor>
     Editor* edit(const char* path) {
@@ -161,17 +162,16 @@ TEST_F(DraftFormTest, arraysAreFilledByKeyboard) {
     show("MetadataRequest", 12);
     form.goTo(QStringLiteral("topics"));
     QTest::keyClick(&view(), Qt::Key_Insert);
-    EXPECT_EQ(model.rowCount(at("topics")), 1);
+    EXPECT_EQ(elements("topics"), 1);
     EXPECT_TRUE(view().isExpanded(at("topics")));
-    QTest::keyClick(&view(), Qt::Key_0, Qt::ControlModifier);
     form.goTo(QStringLiteral("topics[0]"));
     QTest::keyClick(&view(), Qt::Key_D, Qt::ControlModifier);
-    EXPECT_EQ(model.rowCount(at("topics")), 2);
+    EXPECT_EQ(elements("topics"), 2);
     form.goTo(QStringLiteral("topics[1]"));
     QTest::keyClick(&view(), Qt::Key_Delete);
-    EXPECT_EQ(model.rowCount(at("topics")), 1);
+    EXPECT_EQ(elements("topics"), 1);
     QTest::keyClick(&view(), Qt::Key_Z, Qt::ControlModifier);
-    EXPECT_EQ(model.rowCount(at("topics")), 2);
+    EXPECT_EQ(elements("topics"), 2);
 }
 
 TEST_F(DraftFormTest, spaceSwitchesABool) {
@@ -211,7 +211,7 @@ TEST_F(DraftFormTest, whatAListSaysIsChosenFromWords) {
     EXPECT_FALSE(items->item(1)->isEnabled());
     EXPECT_TRUE(items->item(1)->toolTip().contains(QStringLiteral("Not available in v0")));
     QTest::keyClick(words, Qt::Key_Down);
-    EXPECT_EQ(model.rowCount(at("topics")), 1) << "the greyed one is passed over";
+    EXPECT_EQ(elements("topics"), 1) << "the greyed one is passed over";
 }
 
 TEST_F(DraftFormTest, offersEnumerationsAndKnownNames) {
@@ -273,7 +273,7 @@ TEST_F(DraftFormTest, keysOfTheFormComeBeforeThoseOfTheWindow) {
     ASSERT_TRUE(model.addElement(at("protocols")).isValid());
     form.goTo(QStringLiteral("protocols[0]"));
     QTest::keyClick(&view(), Qt::Key_D, Qt::ControlModifier);
-    EXPECT_EQ(model.rowCount(at("protocols")), 2);
+    EXPECT_EQ(elements("protocols"), 2);
     // Where a row has no use for them they do nothing else either.
     form.goTo(QStringLiteral("groupId"));
     QTest::keyClick(&view(), Qt::Key_D, Qt::ControlModifier);
@@ -285,9 +285,9 @@ TEST_F(DraftFormTest, undoNeedsNoCurrentRow) {
     ASSERT_TRUE(model.addElement(at("protocols")).isValid());
     view().setCurrentIndex({});
     QTest::keyClick(&view(), Qt::Key_Z, Qt::ControlModifier);
-    EXPECT_EQ(model.rowCount(at("protocols")), 0);
+    EXPECT_EQ(elements("protocols"), 0);
     QTest::keyClick(&view(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-    EXPECT_EQ(model.rowCount(at("protocols")), 1);
+    EXPECT_EQ(elements("protocols"), 1);
 }
 
 TEST_F(DraftFormTest, aClickOnASwitchSelectsItsRow) {

@@ -142,7 +142,7 @@ TEST_F(InspectorTest, anExplanationNamesTheTypeOfItsField) {
 }
 
 TEST_F(InspectorTest, aStructureIsNotExplainedAsItsFirstField) {
-    inspector.goToPath(QStringLiteral("assignment.topicPartitions[0]"));
+    inspector.goToPath(QStringLiteral("assignment"));
     const QString explained = inspector.findChild<ExplanationPane*>()->toPlainText();
     EXPECT_TRUE(explained.contains(QStringLiteral("A structure of"))) << explained.toStdString();
     EXPECT_FALSE(explained.contains(QStringLiteral("TopicId"))) << explained.toStdString();

@@ -50,7 +50,7 @@ TEST_F(RecordedCommands, CaptureListsARecording) {
     ASSERT_GE(lines.size(), 5u);
     EXPECT_EQ(lines[0],
               "1 2023-11-14T22:13:25.001000000Z ApiVersions v0, connection:3-broker-1:9092, correlation id 1, "
-              "15 bytes sent, 14 received, 1.000 ms");
+              "15 bytes sent, 14 received, 1.000 ms  0 APIs");
     EXPECT_THAT(lines[1], StartsWith("2 2023-11-14T22:13:25.003000000Z ApiVersions v99, "));
     EXPECT_THAT(lines[2], HasSubstr("the broker does not support ApiVersions v99"));
     EXPECT_THAT(lines[3], HasSubstr("! error at byte 12, request: ApiVersionsRequest has no version 99"));

@@ -63,6 +63,8 @@ TEST_F(ValueTreeModelTest, showsAFrameAsSizeHeaderAndBody) {
 
 TEST_F(ValueTreeModelTest, tellsErrorCodesApart) {
     model.setDocument(testing::documentOf(heartbeatAnswer()));
+    EXPECT_FALSE(model.indexOfPath(QStringLiteral("errorCode")).data(IsErrorRole).toBool()) << "a rebalance is routine";
+    model.setDocument(testing::documentOf(decodeResponse(12, 4, "0000000c000000120000000000001900")));
     EXPECT_TRUE(model.indexOfPath(QStringLiteral("errorCode")).data(IsErrorRole).toBool());
     EXPECT_FALSE(model.indexOfPath(QStringLiteral("throttleTimeMs")).data(IsErrorRole).toBool());
 }
@@ -176,7 +178,7 @@ TEST_F(ValueTreeModelTest, namesTopicsOfKnownIds) {
     model.setDocument(testing::documentOf(
         decodeBody("ProduceRequest", 13, "00ffff0000753002ea4c921649cd45d1b427513d5dd3b8b0020000000000000000")));
     const QModelIndex id = model.indexOfPath(QStringLiteral("topicData[0].topicId")).siblingAtColumn(TreeColumn::Value);
-    EXPECT_EQ(id.data().toString().section(QChar(kMeaningSeparator), 1), QStringLiteral("orders"));
+    EXPECT_EQ(id.data().toString().section(QChar(kMeaningSeparator), 0, 0), QStringLiteral("orders"));
     EXPECT_EQ(model.indexOfPath(QStringLiteral("timeoutMs"))
                   .siblingAtColumn(TreeColumn::Value)
                   .data()

@@ -228,7 +228,8 @@ TEST_F(RequestPaneTest, linesBecomeElementsAllOrNone) {
     QSignalSpy refused(&model, &DraftModel::editRefused);
     EXPECT_FALSE(model.addLines(at("topics"), QStringLiteral("a\nno id\tb")));
     EXPECT_THAT(refused.at(0).at(1).toString().toStdString(), HasSubstr("line 2: "));
-    EXPECT_EQ(model.rowCount(at("topics")), 1);
+    EXPECT_TRUE(at("topics[0]").isValid());
+    EXPECT_FALSE(at("topics[1]").isValid());
 }
 
 TEST_F(RequestPaneTest, anotherLengthChangesThePrefixAlone) {
@@ -246,8 +247,7 @@ TEST_F(RequestPaneTest, aSubscriptionIsWrittenAsWhatItIs) {
     const QStringList structures = StructureDialog::structuresOf(model, at("protocols[0].metadata"));
     ASSERT_FALSE(structures.isEmpty());
     StructureDialog dialog(model.registry(), structures, *fromHex("0000 00000001 0001 61 ffffffff"));
-    dialog.editor().setPlainText(
-        dialog.editor().toPlainText().replace(QStringLiteral("\"a\""), QStringLiteral("\"bc\"")));
+    ASSERT_TRUE(dialog.draft().setData(dialog.draft().indexOfPath(QStringLiteral("topics[0]")), QStringLiteral("bc")));
     EXPECT_EQ(dialog.bytes(), *fromHex("0000 00000001 0002 6263 ffffffff"));
     EXPECT_EQ(StructureDialog(model.registry(), structures, {}).bytes(),
               *fromHex("0003 00000000 ffffffff 00000000 ffffffff ffff"));

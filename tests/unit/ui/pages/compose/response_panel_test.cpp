@@ -71,18 +71,17 @@ TEST_F(ResponsePanelTest, TheNextStepIsAnywayWhereTheRequestHasProblems) {
 
 // The answer's error is counted on the way to it, and is a click away.
 TEST_F(ResponsePanelTest, AnErrorIsLedTo) {
-    Exchange rebalancing = testing::withErrors(testing::heartbeat(), {{"errorCode", 27}});
-    rebalancing.response = std::make_shared<const ByteBuffer>(*fromHex("00000006 00000007 001b"));
+    Exchange rejected = testing::withErrors(testing::heartbeat(), {{"errorCode", 25}});
+    rejected.response = std::make_shared<const ByteBuffer>(*fromHex("00000006 00000007 0019"));
     SendResult result;
-    result.response = responseTree(testing::registry(), rebalancing, {}, {});
-    result.exchange = std::make_shared<const Exchange>(std::move(rebalancing));
+    result.response = responseTree(testing::registry(), rejected, {}, {});
+    result.exchange = std::make_shared<const Exchange>(std::move(rejected));
     panel.showResult(result);
     Inspector& inspector = panel.inspector();
     ASSERT_NE(inspector.document(), nullptr);
     ASSERT_EQ(inspector.document()->errors().size(), 1u);
-    const QModelIndex body = inspector.fieldTree().model()->index(2, 0);
-    EXPECT_EQ(body.data(Role::RemarkCountRole).toInt(), 1);
-    EXPECT_EQ(body.data(Role::SeverityRole).toInt(), static_cast<int>(Severity::Error));
+    inspector.goToPath(QStringLiteral("errorCode"));
+    EXPECT_TRUE(inspector.fieldTree().currentIndex().data(Role::IsErrorRole).toBool());
     inspector.goToPath(QStringLiteral("header.correlationId"));
     Q_EMIT inspector.titleBar().statusClicked();
     EXPECT_EQ(inspector.fieldTree().currentIndex().data(Role::PathRole).toString(), QStringLiteral("errorCode"));

@@ -107,10 +107,9 @@ TEST(ExchangeTexts, acksZeroIsNoFailure) {
 
 TEST(ExchangeTexts, aSummaryBesideTheErrorDoesNotRepeatIt) {
     Exchange exchange = withErrors(answeredMetadata(), {{"topics[0].errorCode", 3}});
-    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), QStringLiteral("topics[0]"));
+    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), QString());
     exchange.notes.push_back(Diagnostic{Severity::Note, MessageId::Other, {"an older version answered"}, {}, {}});
-    EXPECT_EQ(summaryBesideError(testing::registry(), exchange),
-              QStringLiteral("topics[0] · an older version answered"));
+    EXPECT_EQ(summaryBesideError(testing::registry(), exchange), QStringLiteral("an older version answered"));
     EXPECT_EQ(summaryBesideError(testing::registry(), answeredMetadata()),
               summaryText(testing::registry(), answeredMetadata()));
 }

@@ -38,7 +38,7 @@ Exchange metadata() {
 
 TEST(ExchangeDigest, namesWhatTheRequestIsAboutAndCountsTheListsOfTheAnswer) {
     EXPECT_EQ(exchangeDigest(testing::registry(), metadata(), {}),
-              QStringLiteral("orders, payments · Brokers: 1 · Topics: 2"));
+              QStringLiteral("orders, payments, 1 broker, 2 topics"));
 }
 
 // The answer ends within its list of topics.
@@ -58,7 +58,7 @@ TEST(ExchangeDigest, manyNamesAreCounted) {
     exchange.response = nullptr;
     exchange.request =
         request(3, 1, R"({"topics":[{"name":"a"},{"name":"b"},{"name":"c"},{"name":"d"},{"name":"e"}]})");
-    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("a, b, c + 2"));
+    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("a, b, c and 2 more"));
 }
 
 TEST(ExchangeDigest, groupsAreNames) {
@@ -67,16 +67,15 @@ TEST(ExchangeDigest, groupsAreNames) {
     exchange.apiVersion = 0;
     exchange.response = nullptr;
     exchange.request = request(12, 0, R"({"groupId":"billing","generationId":1,"memberId":"m"})");
-    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("billing"));
+    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("billing: generation 1"));
 }
 
-TEST(ExchangeDigest, aLargeFrameIsLeftOut) {
+TEST(ExchangeDigest, aLargeFrameHasItsInfoToo) {
     Exchange exchange = metadata();
-    auto large = std::make_shared<ByteBuffer>(*exchange.response);
-    large->resize(100'000);
-    exchange.response = large;
+    const std::string topic = R"({"name":")" + std::string(30'000, 'x') + R"("})";
+    exchange.response = answer(3, 1, R"({"topics":[)" + topic + ',' + topic + ',' + topic + "]}");
     EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}),
-              QStringLiteral("orders, payments · large response: decoded when opened"));
+              QStringLiteral("orders, payments, 0 brokers, 3 topics"));
 }
 
 TEST(ExchangeDigest, saysNothingOfTokensAndOfNothing) {

@@ -163,12 +163,10 @@ TEST_F(TrafficModelTest, similarCellsAreFoundByTheirOwnTexts) {
     }
 }
 
-TEST_F(TrafficModelTest, aGoodAnswerIsSummedUpALittleLater) {
-    const QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+TEST_F(TrafficModelTest, aSmallExchangeHasItsInfoAtOnce) {
     store->append(heartbeat());
     model.append();
-    ASSERT_TRUE(QTest::qWaitFor([&changed] { return !changed.isEmpty(); }));
-    EXPECT_EQ(text(0, TrafficModel::SummaryColumn), QStringLiteral("billing"));
+    EXPECT_EQ(text(0, TrafficModel::SummaryColumn), QStringLiteral("billing: generation 1"));
 }
 
 TEST_F(TrafficModelTest, whatTheFilterFindsInASummaryIsInsertedInItsPlace) {

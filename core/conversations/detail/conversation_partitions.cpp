@@ -1,0 +1,189 @@
+#include "core/conversations/detail/conversation_partitions.h"
+
+#include "core/base/base64.h"
+#include "core/codec/encoder.h"
+#include "core/conversations/detail/conversation_table.h"
+#include "core/records/batch_header.h"
+#include "core/records/batch_iterator.h"
+#include "core/topology/node_values.h"
+#include "core/value/json_reader.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+std::string assignmentBytes(const SchemaRegistry& registry,
+                            const std::map<std::string, std::vector<std::int32_t>>& topics) {
+    ConversationJson assigned = ConversationJson::array();
+    for (const auto& [topic, partitions] : topics) {
+        assigned.push_back({{"topic", topic}, {"partitions", partitions}});
+    }
+    const auto layout = registry.layout("ConsumerProtocolAssignment", 0);
+    const auto read = layout.and_then([&](const auto& known) {
+        return draftFromJson(known->spec, conversationText({{"assignedPartitions", assigned}}));
+    });
+    ByteBuffer bytes = read ? encodeBytes(**layout, read->draft) : ByteBuffer();
+    bytes.insert(bytes.begin(), 2, 0);
+    return toBase64(bytes);
+}
+
+void readPosition(CarriedPartition& partition, std::string_view what, const NodeRef& node, const std::string& api) {
+    const bool hasError = integerField(node, "errorCode", 0) != 0;
+    if (what == "acquired") {
+        partition.acquired.resize(api == "ShareAcknowledge" ? 0 : partition.acquired.size());
+        for (const NodeRef& range : elementsField(node, "acquiredRecords")) {
+            partition.acquired.emplace_back(integerField(range, "firstOffset", 0),
+                                            integerField(range, "lastOffset", 0));
+        }
+        std::ranges::sort(partition.acquired);
+        partition.acquired.erase(std::ranges::unique(partition.acquired).begin(), partition.acquired.end());
+        return;
+    }
+    partition.offsetOrigin = api;
+    partition.isFetched = what == "records" && !hasError;
+    partition.offset = hasError            ? -1
+                       : what == "offsets" ? integerField(node, "committedOffset", integerField(node, "offset", -1))
+                                           : std::max(integerField(node, "fetchOffset", partition.offset),
+                                                      recordSetExtent(bytesField(node, "records")).nextOffset);
+}
+
+}  // namespace
+
+std::vector<PartitionEntry> ConversationTurn::partitionsIn(const NodeRef& node) const {
+    return messageEntities(node,
+                           [this](const Uuid& id) {
+                               const TopicInfo* topic = cluster.topic(id);
+                               return topic != nullptr ? topic->name : std::string();
+                           })
+        .partitions;
+}
+
+CarriedPartition& ConversationPartitions::add(const ConversationTurn& turn, const PartitionEntry& entry) {
+    CarriedPartition& carried =
+        m_partitions
+            .try_emplace({entry.topic, entry.partition},
+                         CarriedPartition{entry.topic, entry.topicId, entry.partition, -1, turn.api})
+            .first->second;
+    if (const TopicInfo* topic = turn.cluster.topic(entry.topic)) {
+        const auto partition = std::ranges::find(topic->partitions, entry.partition, &PartitionInfo::index);
+        carried.topicId = topic->id;
+        carried.leader = partition != topic->partitions.end() ? partition->leader : -1;
+    }
+    return carried;
+}
+
+void ConversationPartitions::assign(const ConversationTurn& turn) {
+    const NodeRef node = turn.response.findField("assignment").value_or(NodeRef());
+    if (!node.isValid() || node.isNull()) {
+        return;
+    }
+    auto before = std::exchange(m_partitions, {});
+    for (const PartitionEntry& entry :
+         turn.partitionsIn(node.kind() == NodeKind::Bytes
+                               ? consumerStructure(turn.registry, "ConsumerProtocolAssignment", node.content())
+                               : node)) {
+        m_partitions.insert(before.extract({entry.topic, entry.partition}));
+        add(turn, entry);
+    }
+}
+
+void ConversationPartitions::write(const ConversationTurn& turn) {
+    for (const PartitionEntry& entry : turn.partitionsIn(turn.request)) {
+        m_written = {entry.topic, entry.partition};
+        CarriedPartition& partition = add(turn, entry);
+        BatchIterator batches(entry.node.kind() == NodeKind::Struct ? bytesField(entry.node, "records") : ByteView());
+        for (BatchEntry batch; batches.next(batch) && batch.kind == EntryKind::Batch;) {
+            const BatchHeader header = BatchHeader::read(batch.bytes);
+            partition.sequence = std::max(partition.sequence, header.sequenceAt(header.recordsCount));
+        }
+    }
+}
+
+void ConversationPartitions::read(std::string_view what, const ConversationTurn& turn, bool isMember) {
+    if (what == "assignment") {
+        assign(turn);
+    } else if (what == "written") {
+        write(turn);
+    } else if (what == "members") {
+        m_partitions.clear();
+    } else if (what == "producer") {
+        m_partitions.clear();
+        const auto topic = std::ranges::find_if(
+            turn.cluster.topics, [](const TopicInfo& one) { return !one.internal && !one.name.starts_with('_'); });
+        m_written.first = m_written.first.empty() && topic != turn.cluster.topics.end() ? topic->name : m_written.first;
+        add(turn, {m_written.first, {}, m_written.second, {}}).origin.clear();
+    } else if (!what.empty()) {
+        auto entries = turn.partitionsIn(what == "records" ? turn.request : NodeRef());
+        std::ranges::copy(turn.partitionsIn(turn.response), std::back_inserter(entries));
+        for (const PartitionEntry& entry : entries) {
+            if (!isMember || m_partitions.contains({entry.topic, entry.partition})) {
+                readPosition(add(turn, entry), what, entry.node, turn.api);
+            }
+        }
+    }
+}
+
+std::optional<std::vector<CarriedPartition>> ConversationPartitions::list(std::string_view name) const {
+    const std::int32_t leader = m_partitions.empty() ? -1 : m_partitions.begin()->second.leader;
+    const std::map<std::string_view, std::function<bool(const CarriedPartition&)>> lists{
+        {"assigned", [](const auto&) { return true; }},
+        {"oneLeader", [&](const auto& one) { return one.leader == leader; }},
+        {"unpositioned", [&](const auto& one) { return one.leader == leader && one.offset < 0; }},
+        {"fetchable", [&](const auto& one) { return one.leader == leader && one.offset >= 0; }},
+        {"fetched", [](const auto& one) { return one.isFetched; }},
+        {"acquired", [](const auto& one) { return !one.acquired.empty(); }},
+        {"written", [&](const auto& one) { return Key(one.topic, one.partition) == m_written; }}};
+    const auto fits = lists.find(name);
+    if (fits == lists.end()) {
+        return std::nullopt;
+    }
+    std::vector<CarriedPartition> found;
+    for (const auto& [key, partition] : m_partitions) {
+        if (fits->second(partition)) {
+            found.push_back(partition);
+        }
+    }
+    return found;
+}
+
+std::string proposedAssignments(const ConversationTurn& turn) {
+    std::map<std::string, std::map<std::string, std::vector<std::int32_t>>> shares;  // by member and topic
+    std::map<std::string, std::vector<std::string>> subscribers;
+    std::map<std::pair<std::string, std::int32_t>, std::string> owners;
+    for (const NodeRef& member : textField(turn.request, "protocolType") == "consumer"
+                                     ? elementsField(turn.response, "members")
+                                     : std::vector<NodeRef>()) {
+        const std::string id = textField(member, "memberId").value_or("");
+        shares[id] = {};
+        const NodeRef subscription =
+            consumerStructure(turn.registry, "ConsumerProtocolSubscription", bytesField(member, "metadata"));
+        for (const NodeRef& topic :
+             subscription.isValid() ? elementsField(subscription, "topics") : std::vector<NodeRef>()) {
+            subscribers[topic.text()].push_back(id);
+        }
+        for (const PartitionEntry& owned : turn.partitionsIn(subscription)) {
+            owners[{owned.topic, owned.partition}] = id;
+        }
+    }
+    for (auto& [name, members] : subscribers) {
+        std::ranges::sort(members);
+        const TopicInfo* topic = turn.cluster.topic(name);
+        for (std::size_t at = 0; topic != nullptr && at < topic->partitions.size(); ++at) {
+            const std::string& member = members[at * members.size() / topic->partitions.size()];
+            const std::int32_t partition = topic->partitions[at].index;
+            if (textField(turn.response, "protocolName") != "cooperative-sticky" ||
+                owners.try_emplace({name, partition}, member).first->second == member) {
+                shares[member][name].push_back(partition);
+            }
+        }
+    }
+    ConversationJson assignments = ConversationJson::array();
+    for (const auto& [member, topics] : shares) {
+        assignments.push_back({{"memberId", member}, {"assignment", assignmentBytes(turn.registry, topics)}});
+    }
+    return conversationText(assignments);
+}
+
+}  // namespace brokerscope

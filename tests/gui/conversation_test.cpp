@@ -1,0 +1,246 @@
+#include "tests/gui/connected_window.h"
+
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+#include "ui/forms/draft_tree.h"
+#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/conversation_panel.h"
+#include "ui/pages/compose/holding_bar.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/response_panel.h"
+
+#include <QCheckBox>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QUuid>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+using ::testing::EndsWith;
+using ::testing::HasSubstr;
+
+// Each test has a topic with two records. Its group or transactional id has the topic's name.
+class ComposeConversation : public ConnectedWindow {
+protected:
+    void SetUp() override {
+        ASSERT_NO_FATAL_FAILURE(ConnectedWindow::SetUp());
+        m_window.resize(1366, 768);
+        m_window.showPage(Page::Compose);
+        m_other.connectToCluster(m_window.workbench().settings()).waitForFinished();
+        ask(api_key::kCreateTopics, 5,
+            R"({"topics": [{"name": "@", "numPartitions": 1, "replicationFactor": 1}], "timeoutMs": 20000})");
+        ask(api_key::kProduce, 9,
+            R"({"acks": -1, "timeoutMs": 5000, "topicData": [{"name": "@", "partitionData": [{"index": 0, "records": [{"value": "a"}, {"value": "b"}]}]}]})");
+        ask(api_key::kOffsetFetch, 3, R"({"groupId": "@", "topics": null})");
+        QObject::connect(&m_window.workbench(), &Workbench::clusterChanged, &m_other,
+                         [this](const ClusterView& view) { m_view = view; });
+        m_window.workbench().refresh();
+        ASSERT_TRUE(
+            waitUntil([this] { return m_view.snapshot != nullptr && m_view.snapshot->topic(m_name) != nullptr; }));
+    }
+
+    // As another client, until the response has no error.
+    NodeRef ask(std::int16_t apiKey, std::int16_t version, const char* body) {
+        NodeRef response;
+        EXPECT_TRUE(QTest::qWaitFor(
+            [&] {
+                if (!response.isValid()) {
+                    SendRequest request;
+                    request.apiKey = apiKey;
+                    request.version = version;
+                    request.body = JsonBody{QString::fromUtf8(body).replace(u'@', name()).toStdString()};
+                    const auto result = m_other.send(std::move(request)).result();
+                    response = result && result->response && result->exchange->errors.isEmpty()
+                                   ? bodyOf(result->response)
+                                   : NodeRef();
+                }
+                return response.isValid();
+            },
+            60'000))
+            << body;
+        return response;
+    }
+    std::string askFor(const char* path, std::int16_t apiKey, std::int16_t version, const char* body) {
+        const auto node = ask(apiKey, version, body).find(path);
+        return !node ? "" : node->kind() == NodeKind::String ? node->text() : std::to_string(node->node().integer);
+    }
+    std::string consumerGroupState() {
+        return askFor("groups[0].groupState", api_key::kConsumerGroupDescribe, 0, R"({"groupIds": ["@"]})");
+    }
+    bool transactionBecomes(const std::string& state) {
+        return waitUntil([&] {
+            return askFor("transactionStates[0].transactionState", api_key::kDescribeTransactions, 0,
+                          R"({"transactionalIds": ["@"]})") == state;
+        });
+    }
+
+    std::int16_t key(const char* api) {
+        return m_window.registry().spec(std::string(api) + "Request").value()->apiKey.value_or(-1);
+    }
+    QString name() const { return QString::fromStdString(m_name); }
+    QModelIndex at(const char* path) { return m_page.draft().indexOfPath(QLatin1String(path)); }
+    void set(const char* path, const QVariant& value) { EXPECT_TRUE(m_page.draft().setData(at(path), value)) << path; }
+    bool isInSight(const char* path) {
+        QCoreApplication::processEvents();
+        const auto* tree = m_page.request().findChild<DraftTree*>();
+        return tree->viewport()->rect().contains(tree->visualRect(at(path)));
+    }
+    std::string outcome() { return m_page.response().outcome().cause().toStdString(); }
+    std::string send(const char* confirmation = nullptr) {
+        return sendAndWait(confirmation) != nullptr ? outcome() : "not sent";
+    }
+    void open(const char* step) {
+        EXPECT_TRUE(clickLast(m_page.response().outcome(), QLatin1String(step))) << step << " after " << outcome();
+        EXPECT_TRUE(waitUntil([this] { return outcome().empty(); }));
+    }
+    std::string next(const char* step, const char* confirmation = nullptr) {
+        open(step);
+        return send(confirmation);
+    }
+    HoldingBar* bar() { return m_page.findChild<HoldingBar*>(); }
+    bool end(const char* button) {
+        return bar() != nullptr && clickLast(*bar(), QLatin1String(button)) &&
+               waitUntil([this] { return bar() == nullptr; });
+    }
+
+    void joinByHeartbeats(int apiKey, const char* confirmation) {
+        m_page.chooseApi(apiKey);
+        set("groupId", name());
+        set("subscribedTopicNames[0]", name());
+        EXPECT_THAT(send(confirmation), HasSubstr(": join, epoch "));
+        ASSERT_NE(bar(), nullptr);
+        bar()->findChild<QCheckBox*>()->setChecked(true);
+        ASSERT_TRUE(QTest::qWaitFor(
+            [this] { return bar() != nullptr && bar()->cause().endsWith(name() + QLatin1String(" 0")); }, 60'000));
+    }
+    void fetchAndCommit() {
+        EXPECT_THAT(next("Next: OffsetFetch"), EndsWith("-0 no offset"));
+        EXPECT_THAT(next("Next: ListOffsets"), EndsWith("-0 earliest @ 0"));
+        EXPECT_THAT(next("Next: Fetch"), HasSubstr("-0 @ 0, 2 records"));
+        EXPECT_TRUE(isInSight("topics[0].partitions[0].fetchOffset"));
+        open("Next: OffsetCommit");
+        EXPECT_TRUE(isInSight("topics[0].partitions[0].committedOffset"));
+        EXPECT_THAT(at("topics[0].partitions[0].committedOffset").siblingAtColumn(1).data().toString().toStdString(),
+                    EndsWith("from Fetch"));
+        m_page.send();
+        EXPECT_TRUE(waitUntil([this] { return m_page.messages().cause().endsWith(u"-0: none → 2."); }));
+        EXPECT_THAT(send("Send OffsetCommit"), EndsWith("-0 → 2"));
+        EXPECT_EQ(askFor("topics[0].partitions[0].committedOffset", api_key::kOffsetFetch, 3,
+                         R"({"groupId": "@", "topics": null})"),
+                  "2");
+    }
+    void beginTransaction() {
+        ask(key("InitProducerId"), 1, R"({"transactionalId": "@", "transactionTimeoutMs": 60000})");
+        m_page.chooseApi(key("InitProducerId"));
+        set("transactionalId", name());
+        send("Send InitProducerId");
+        open("Next: AddPartitionsToTxn");
+        set("v3AndBelowTopics[0].name", name());
+        send("Send AddPartitionsToTxn");
+        EXPECT_THAT(next("Next: Produce", "Send Produce"), EndsWith("-0 @ 2, 1 record"));
+    }
+    std::string replay() {
+        CollectionPanel& panel = m_page.collection();
+        panel.open(m_folder.path());
+        EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+        chooseEntry(m_page, "Save conversation as collection…");
+        EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+        panel.run();
+        EXPECT_TRUE(waitUntil([&] { return panel.messages().findChild<QPushButton*>() != nullptr; }));
+        panel.messages().findChild<QPushButton*>()->click();
+        EXPECT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }, 60'000));
+        return panel.messages().cause().toStdString();
+    }
+
+    ComposePage& m_page = m_window.compose();
+    Workbench m_other;
+    QTemporaryDir m_folder;
+    std::string m_name = "talk-" + QUuid::createUuid().toString(QUuid::Id128).left(10).toStdString();
+};
+
+TEST_F(ComposeConversation, AClassicMemberJoinsCommitsLeavesAndIsReplayed) {
+    m_page.chooseApi(api_key::kJoinGroup);
+    set("groupId", name());
+    set("protocols[0].metadata",
+        QByteArray(QByteArray::fromHex("000000000001000f") + name().toUtf8() + QByteArray::fromHex("ffffffff")));
+    EXPECT_THAT(send("Send JoinGroup"), EndsWith("MEMBER_ID_REQUIRED"));
+    EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Info);
+    EXPECT_EQ(next("Next: JoinGroup"), m_name + ": generation 1, leader, 1 member");
+    EXPECT_THAT(next("Next: SyncGroup"), EndsWith("assigned " + m_name + "-0"));
+    EXPECT_TRUE(
+        at("assignments[0].assignment").siblingAtColumn(1).data().toString().startsWith(name() + QLatin1String("-0")));
+    fetchAndCommit();
+    ASSERT_TRUE(end("Leave group"));
+    EXPECT_EQ(askFor("groups[0].groupState", api_key::kDescribeGroups, 1, R"({"groups": ["@"]})"), "Empty");
+    m_page.chooseApi(api_key::kJoinGroup);
+    EXPECT_THAT(outcome(), EndsWith("leader, 1 member"));
+    EXPECT_EQ(replay(), "8 of 8 requests passed.");
+}
+
+TEST_F(ComposeConversation, AConsumerMemberCommitsAndLeavesOnDisconnect) {
+    ASSERT_NO_FATAL_FAILURE(joinByHeartbeats(api_key::kConsumerGroupHeartbeat, "Send ConsumerGroupHeartbeat"));
+    ASSERT_TRUE(waitUntil([this] {
+        return m_page.response().outcome().findChildren<QPushButton*>().value(0)->text() == u"Next: OffsetFetch";
+    }));
+    fetchAndCommit();
+    m_window.workbench().disconnectFromCluster();
+    EXPECT_EQ(bar(), nullptr);
+    EXPECT_EQ(consumerGroupState(), "Empty");
+}
+
+TEST_F(ComposeConversation, AShareMemberAcknowledgesWhatItAcquired) {
+    ask(key("IncrementalAlterConfigs"), 1,
+        R"({"resources": [{"resourceType": 32, "resourceName": "@", "configs": [{"name": "share.auto.offset.reset", "value": "earliest"}]}]})");
+    ASSERT_NO_FATAL_FAILURE(joinByHeartbeats(api_key::kShareGroupHeartbeat, "Send ShareGroupHeartbeat"));
+    // A share partition has no records while it loads.
+    ASSERT_TRUE(waitUntil([this] {
+        return outcome().find("2 records") != std::string::npos ||
+               next("Next: ShareFetch").find("2 records") != std::string::npos;
+    })) << outcome();
+    EXPECT_THAT(next("Next: ShareAcknowledge", "Send ShareAcknowledge"), EndsWith("-0 up to 1"));
+    EXPECT_TRUE(end("Leave group"));
+}
+
+TEST_F(ComposeConversation, JoiningOtherMembersWarns) {
+    ask(api_key::kConsumerGroupHeartbeat, 1,
+        R"({"groupId": "@", "memberId": "other", "rebalanceTimeoutMs": 60000, "subscribedTopicNames": ["@"], "topicPartitions": []})");
+    m_page.chooseApi(api_key::kJoinGroup);
+    set("groupId", name());
+    m_page.send();
+    EXPECT_TRUE(waitUntil([this] { return m_page.messages().cause().contains(u"you take partitions"); }));
+}
+
+TEST_F(ComposeConversation, ATransactionCommitsAndIsReplayed) {
+    beginTransaction();
+    EXPECT_THAT(next("Produce", "Send Produce"), EndsWith("-0 @ 3, 1 record"));
+    EXPECT_THAT(next("Next: EndTxn (commit)", "Send EndTxn"), HasSubstr(": commit, producer "));
+    EXPECT_EQ(bar(), nullptr);
+    EXPECT_TRUE(transactionBecomes("CompleteCommit"));
+    EXPECT_EQ(replay(), "5 of 5 requests passed.");
+}
+
+TEST_F(ComposeConversation, ATransactionIsAborted) {
+    beginTransaction();
+    EXPECT_TRUE(end("Abort"));
+    EXPECT_TRUE(transactionBecomes("CompleteAbort"));
+}
+
+TEST_F(ComposeConversation, TheNextFetchContinuesItsSession) {
+    m_page.chooseApi(api_key::kListOffsets);
+    set("topics[0].name", name());
+    set("topics[0].partitions[0].timestamp", -2);
+    send();
+    next("Next: Fetch");
+    EXPECT_THAT(next("Next: Fetch"), HasSubstr("-0 @ 2"));
+    EXPECT_EQ(integerField(bodyOf(m_page.request().tree()), "sessionEpoch", 0), 1);
+    EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Ok);
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,62 @@
+#include "ui/pages/compose/holding_bar.h"
+
+#include "core/text/assignment_text.h"
+
+#include <QCheckBox>
+#include <QLayout>
+#include <QPushButton>
+
+namespace brokerscope {
+
+HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversation, QWidget* parent)
+    : MessageBar(parent), m_conversation(std::move(conversation)) {
+    constexpr int kHeartbeatMs = 2000;  // a third of the shortest session that brokers allow by default
+    const bool isMember = m_conversation->holding() != "transaction";
+    hideCloseButton();
+    showMessage(StatusKind::Info, isMember ? tr("You are joining a group.") : tr("Your transaction is open."));
+    layout()->setContentsMargins(layout()->contentsMargins().left(), 2, 4, 2);
+    if (isMember) {
+        const auto heartbeat = [this, &conversations] { conversations.heartbeat(m_conversation); };
+        connect(&m_heartbeats, &QTimer::timeout, this, heartbeat);
+        QCheckBox* keeps = addOption(tr("Keep heartbeating"));
+        keeps->setToolTip(tr("Without heartbeats, the coordinator removes you after the session timeout"));
+        connect(keeps, &QCheckBox::toggled, this, [this, heartbeat](bool isOn) {
+            m_heartbeats.stop();
+            if (isOn) {
+                m_heartbeats.start(kHeartbeatMs);
+                heartbeat();
+            }
+        });
+        connect(addAction(tr("Show in timeline")), &QPushButton::clicked, this,
+                [this] { Q_EMIT timelineWanted(QString::fromStdString(m_conversation->value("group"))); });
+    }
+    connect(addAction(isMember ? tr("Leave group") : tr("Abort")), &QPushButton::clicked, this,
+            [this, &conversations] { conversations.end(m_conversation); });
+    connect(&conversations, &Conversations::changed, this, &HoldingBar::showState);
+    showState();
+}
+
+void HoldingBar::showState() {
+    const auto value = [this](const char* variable) { return QString::fromStdString(m_conversation->value(variable)); };
+    if (m_conversation->holding() == "transaction") {
+        setCause(tr("Your transaction %1 is open, as producer %2, epoch %3")
+                     .arg(value("transaction"), value("producerId"), value("producerEpoch")));
+        return;
+    }
+    Assignment assigned;
+    for (const CarriedPartition& one : m_conversation->partitions()) {
+        assigned.push_back({one.topic, {}, TaskRole::Active, {one.partition}, {}});
+    }
+    const QString partitions =
+        assigned.empty()
+            ? tr("no partitions")
+            : QString::fromStdString(assignmentText(std::make_shared<const Assignment>(normalized(assigned)), 12));
+    setCause(value("generation").isEmpty()
+                 ? tr("You are joining %1").arg(value("group"))
+                 : (m_conversation->holding() == "classic" ? tr("You are in %1, generation %2, with %3")
+                                                           : tr("You are in %1, epoch %2, with %3"))
+                       .arg(value("group"), value("generation"), partitions));
+    setToolTip(tr("Member ID: %1").arg(value("member")));
+}
+
+}  // namespace brokerscope
