@@ -1,6 +1,7 @@
 #include "app/cli/groups/groups_command.h"
 
 #include "app/cli/groups/group_overview.h"
+#include "app/cli/groups/group_reset.h"
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
@@ -35,6 +36,8 @@ describe  each GROUP: members, current and target assignments, committed offsets
 watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
           joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
           unassigned, commits, and observation gaps. Times are UTC
+reset     the committed offsets of a GROUP without members. It prints old and new offsets, and applies them with --yes
+          or after confirmation. If one partition's new offset is unknown or outside its log, nothing is applied
 
 watch polls the coordinators (describe) and reads __consumer_offsets (offsets); --source selects one of the two. Without
 permission to read the topic, it prints a warning and continues with describe; once access is granted, it catches up on
@@ -47,17 +50,16 @@ for that period; compaction removes old rebalances. Polling sends at most 50 req
 --file also reads text logs of brokers and clients, and folders of them (sources brokerLog and clientLog). A broker
 logs most poll timeouts as a plain leave: add the member's log. With --since, files are added to a live watch.
 
-Only logs and a member's own requests show why it left.
- The other sources cannot distinguish leaving from a session timeout, so
-a reason derived from them (from the member's last commit compared with its session timeout and poll interval) is
-marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked: the
-unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
+Only logs and a member's own requests show why it left. The other sources cannot distinguish leaving from a session
+timeout, so a reason derived from them (from the member's last commit compared with its session timeout and poll
+interval) is marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked:
+the unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
 
 JSON: list prints an array, describe and watch one object per line:
   {"time":"...","group":"orders","type":"consumer","event":"memberLeft","source":"offsets","epoch":17,...}
 Events: state, memberJoined, memberLeft, memberChanged, memberRefused, rebalanceStarted, rebalanceEnded,
-targetAssignment, assignment, coordinatorChanged, committed, offsetReset, groupDeleted, blind, violation. Classic groups have
-generationId instead of epoch.
+targetAssignment, assignment, coordinatorChanged, committed, offsetReset, groupDeleted, blind, violation. Classic
+groups have generationId instead of epoch.
 
 The exit status is 1 if a group does not exist or access to it is denied, and 3 if a broker does not respond within
 --timeout.
@@ -67,6 +69,7 @@ Examples:
   bscope --bootstrap 127.0.0.1:9092 groups describe orders --format json
   bscope --bootstrap 127.0.0.1:9092 groups watch orders payments --since 2h
   bscope --bootstrap 127.0.0.1:9092 --record night.bsrec groups watch orders --for 30m --report
+  bscope --bootstrap 127.0.0.1:9092 groups reset billing --as-of @2026-11-30T12:00:00Z
   bscope groups watch orders --file night.bsrec --format json
   bscope groups watch --file server.log --file app.log --log-zone Europe/Berlin
   bscope groups watch --file /var/lib/kafka/__consumer_offsets-18)";
@@ -89,6 +92,7 @@ struct GroupsOptions {
     std::string since;
     std::string pace;
     std::string logZone;
+    ResetArguments reset;
     bool report = false;
     bool all = false;
     bool lag = false;
@@ -128,6 +132,13 @@ Result<std::set<EventSource>> readSources(const GroupsOptions& options) {
 
 // The sentence about options that the action does not take; empty: none.
 std::string groupsMisuse(const GroupsOptions& options) {
+    const ResetArguments& reset = options.reset;
+    if (options.action == "reset" && (options.groups.size() != 1 || reset.to.empty() == reset.asOf.empty())) {
+        return "groups reset takes one GROUP, and either --to or --as-of";
+    }
+    if (options.action != "reset" && !(reset.topics.empty() && reset.to.empty() && reset.asOf.empty())) {
+        return "--topic, --to and --as-of apply only to groups reset";
+    }
     if (options.action != "watch" &&
         (!options.files.empty() || !options.source.empty() || !options.duration.empty() || options.report)) {
         return "--source, --for, --report and --file apply only to groups watch";
@@ -160,7 +171,7 @@ WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson, std::set<
     for (const std::string& group : options.groups) {
         width = options.groups.size() > 1 ? std::max(width, std::min(group.size(), kWidestGroup)) : 0;
     }
-    return {isJson, std::move(sources), width};
+    return {isJson, std::move(sources), width, !options.files.empty()};
 }
 
 // The files of --file. `status` is that of reading them.
@@ -372,6 +383,9 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
     if (options.action == "describe") {
         return describeGroups(context, options.groups, isJson);
     }
+    if (options.action == "reset") {
+        return resetGroup(context, options.groups.front(), options.reset, isJson);
+    }
     auto sources = readSources(options);
     if (!sources) {
         return context.fail(sources.error());
@@ -391,11 +405,11 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
 
 void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<GroupsOptions>();
-    CLI::App* command = app.add_subcommand("groups", "List, describe or watch the groups of a cluster");
+    CLI::App* command = app.add_subcommand("groups", "List, describe or watch groups, or reset their offsets");
     command->footer(kGroupsFooter);
-    command->add_option("ACTION", options->action, "list, describe or watch")
+    command->add_option("ACTION", options->action, "list, describe, watch or reset")
         ->required()
-        ->check(CLI::IsMember({"list", "describe", "watch"}));
+        ->check(CLI::IsMember({"list", "describe", "watch", "reset"}));
     command->add_option("GROUP", options->groups, "Groups to describe, or to watch (default: all)");
     command->add_flag("--all", options->all, "Describe every group");
     command->add_flag("--lag", options->lag, "List each group's total lag too");
@@ -420,6 +434,13 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
         ->add_option("--log-zone", options->logZone,
                      "Zone of log times that have none: +01:00, Europe/Berlin, local (default UTC)")
         ->type_name("ZONE");
+    command->add_option("--topic", options->reset.topics, "Reset this topic or partition only (repeatable)")
+        ->type_name("TOPIC[:PARTITION]")
+        ->allow_extra_args(false);
+    command->add_option("--to", options->reset.to, "Reset to earliest, latest, OFFSET, @TIME, +N or -N")
+        ->type_name("POSITION");
+    command->add_option("--as-of", options->reset.asOf, "Reset to the offsets that were committed then")
+        ->type_name("@TIME");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runGroups(context, *options); }; });
 }

@@ -97,7 +97,7 @@ void WatchedGroups::print() {
         } else {
             constexpr std::size_t kDateLength = 10;
             const std::string date = eventTime(event.timeMs).substr(0, kDateLength);
-            if (!date.empty() && !m_date.empty() && date != m_date) {
+            if (!date.empty() && (m_printing.hasFirstDate || !m_date.empty()) && date != m_date) {
                 out += "-- " + date + " (UTC)\n";
             }
             m_date = date.empty() ? m_date : date;

@@ -15,6 +15,7 @@ struct WatchPrinting {
     bool isJson = false;
     std::set<EventSource> sources;  // whose events are used; Metadata always is
     std::size_t groupWidth = 0;     // 0: one group is watched, so that its name is left out of lines
+    bool hasFirstDate = false;      // later ones are always printed
 };
 
 // Timelines of the groups that events speak of, and what they conclude printed a line each. Not thread safe.

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "core/base/cancel_token.h"
+#include "core/workbench/workbench.h"
+
+#include <set>
+
+namespace brokerscope {
+
+enum class ResetTarget : std::uint8_t {
+    Earliest,
+    Latest,
+    Offset,
+    Shift,  // by a number of offsets, within the log
+    Time,   // the first record at or after it
+    AsOf    // what was committed at that time
+};
+
+struct OffsetReset {
+    std::string group;
+    ResetTarget target = ResetTarget::Earliest;
+    std::int64_t value = 0;  // times are ms since 1970
+    // Partition -1: all of the topic. Empty: those that the group has offsets for, or had at that time.
+    std::set<std::pair<std::string, std::int32_t>> partitions = {};
+};
+
+struct OffsetChange {
+    struct Commit {
+        std::int64_t offset = -1;  // -1: none
+        std::string metadata = {};
+    };
+    std::string topic;
+    std::int32_t partition = -1;
+    Commit from = {};
+    Commit to = {};
+    std::string note = {};
+    bool isImpossible = false;  // the note says why
+    Uuid topicId = {};
+};
+
+struct ResetPlan {
+    std::string group;
+    std::string clusterId = {};
+    std::vector<OffsetChange> changes = {};
+    std::string refusal = {};  // why the group cannot be reset now; empty: it can
+    bool isNewGroup = false;
+
+    ResetPlan reversed() const;  // undoes it
+};
+
+// Plans and applies resets of a group's committed offsets. Both block the calling thread, which must not be the network
+// thread. Borrows its arguments.
+class OffsetResetter {
+public:
+    OffsetResetter(Workbench& workbench, const SchemaRegistry& registry, CancelToken cancel = {})
+        : m_workbench(workbench), m_registry(registry), m_cancel(std::move(cancel)) {}
+
+    // Changes nothing in the cluster.
+    Result<ResetPlan> plan(const OffsetReset& reset) const;
+    // Refuses unless cluster, topics and old offsets are still those of the plan, and the group has no members. If the
+    // coordinator rejects some partitions, the error names them.
+    Result<void> apply(const ResetPlan& plan) const;
+
+private:
+    using Partition = std::pair<std::string, std::int32_t>;
+    struct Current;
+
+    Result<NodeRef> ask(std::int16_t apiKey, const std::string& body, bool isWrite = false) const;
+    Result<Current> current(const std::string& group) const;
+    Result<std::map<Partition, std::int64_t>> listOffsets(const Current& now, const std::vector<OffsetChange>& changes,
+                                                          std::int64_t timestamp) const;
+    Result<void> write(const ResetPlan& plan, bool deletes) const;
+
+    Workbench& m_workbench;
+    const SchemaRegistry& m_registry;
+    CancelToken m_cancel;
+};
+
+}  // namespace brokerscope
