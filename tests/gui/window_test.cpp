@@ -515,7 +515,10 @@ TEST_F(ConnectedWindow, TheConnectionStoryBeginsWithTcp) {
 TEST_F(ConnectedWindow, AFieldIsExplainedWithItsHelp) {
     compose(kMetadata, newestMetadata(m_window, m_view));
     m_window.compose().request().form().goTo(QStringLiteral("allowAutoTopicCreation"));
-    const auto* explanation = m_window.compose().findChild<ExplanationPane*>();
+    const ExplanationPane* explanation = nullptr;
+    for (const auto* pane : m_window.compose().findChildren<ExplanationPane*>()) {
+        explanation = pane->isVisibleTo(&m_window.compose()) ? pane : explanation;
+    }
     ASSERT_NE(explanation, nullptr);
     const QString help = m_window.compose()
                              .draft()

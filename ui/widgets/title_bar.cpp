@@ -42,7 +42,6 @@ TitleBar::TitleBar(const QString& heading, Height height, QWidget* parent)
         setFixedHeight(height == Height::Panel ? controlHeight() + kRoomAroundControls : headerHeight());
     });
     m_status->installEventFilter(this);
-    m_status->setMinimumWidth(1);  // a long one must not widen the window
     m_layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing / 2, 1);
     m_layout->setSpacing(Metrics::Margin);
     m_layout->addWidget(m_heading);
@@ -69,6 +68,8 @@ QString TitleBar::heading() const {
 void TitleBar::setStatus(const QString& status, StatusKind kind) {
     m_kind = kind;
     m_status->setText(status);
+    // A long one must not widen the window.
+    m_status->setMinimumWidth(m_status->fontMetrics().horizontalAdvance(status.left(10)) + 1);
     m_status->setVisible(!status.isEmpty());
     updateLook();
 }

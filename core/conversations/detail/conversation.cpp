@@ -123,9 +123,7 @@ bool Conversation::add(const ConversationTurn& turn, bool isBackground) {
         }
     }
     FullRequest& first = m_requests[turn.api];
-    first = {first.body.empty() || (rule->contains("starts") && !holds("request.memberEpoch")) ? toJson(turn.request)
-                                                                                               : first.body,
-             turn.version};
+    first = {first.body.empty() || !holds("request.memberEpoch") ? toJson(turn.request) : first.body, turn.version};
     for (const std::string& variable : namesIn(*rule, "resets")) {
         reset(variable);
     }
@@ -143,6 +141,10 @@ bool Conversation::add(const ConversationTurn& turn, bool isBackground) {
         reset("session");
     }
     m_partitions.read(reads, turn, !value("member").empty());
+    if (reads == "written" && m_partitions.isDuplicateWrite()) {
+        m_note = "Not written: this sequence number was used before, so the broker took the batch for a retry and "
+                 "returned the earlier offset.";
+    }
     m_holding = rule->value("holds", m_holding);
     if (isBackground && turn.error.empty()) {
         std::erase(m_next, heartbeatStep());

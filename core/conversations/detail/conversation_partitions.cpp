@@ -90,12 +90,14 @@ void ConversationPartitions::assign(const ConversationTurn& turn) {
 }
 
 void ConversationPartitions::write(const ConversationTurn& turn) {
+    m_isDuplicateWrite = false;
     for (const PartitionEntry& entry : turn.partitionsIn(turn.request)) {
         m_written = {entry.topic, entry.partition};
         CarriedPartition& partition = add(turn, entry);
         BatchIterator batches(entry.node.kind() == NodeKind::Struct ? bytesField(entry.node, "records") : ByteView());
         for (BatchEntry batch; batches.next(batch) && batch.kind == EntryKind::Batch;) {
             const BatchHeader header = BatchHeader::read(batch.bytes);
+            m_isDuplicateWrite = m_isDuplicateWrite || header.baseSequence < partition.sequence;
             partition.sequence = std::max(partition.sequence, header.sequenceAt(header.recordsCount));
         }
     }

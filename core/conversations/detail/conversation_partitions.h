@@ -42,6 +42,7 @@ public:
     // By topic and partition. Nothing: there is no list of that name. One request goes to one broker, so most lists
     // have only the partitions with the leader of the first.
     std::optional<std::vector<CarriedPartition>> list(std::string_view name) const;
+    bool isDuplicateWrite() const { return m_isDuplicateWrite; }  // the last Produce repeated a sequence number
 
 private:
     using Key = std::pair<std::string, std::int32_t>;
@@ -52,6 +53,7 @@ private:
 
     std::map<Key, CarriedPartition> m_partitions;
     Key m_written;
+    bool m_isDuplicateWrite = false;
 };
 
 // The leader's assignments for a JoinGroup response, as JSON: each topic in ranges among its subscribers. A partition

@@ -1,4 +1,5 @@
 #include "core/exchange/detail/message_entities.h"
+#include "core/records/batch_header.h"
 #include "core/schema/default_value.h"
 #include "core/schema/field_meaning.h"
 #include "core/value/draft_defaults.h"
@@ -161,6 +162,16 @@ QString DraftModel::valueText(const DraftRow& row) const {
     if (const NodeRef node = nodeOf(row);
         node.isValid() && node.kind() == NodeKind::Bytes && !consumerStructureLabel(registry(), node).empty()) {
         return withMeaning(m_state->texts.value(node), overrideText(row));
+    }
+    if (const NodeRef node = nodeOf(row);
+        node.isValid() && node.kind() == NodeKind::Records && node.content().size() >= BatchHeader::kSize) {
+        if (const BatchHeader batch = BatchHeader::read(node.content()); batch.magic == 2 && batch.producerId >= 0) {
+            return withMeaning(tr("sequence %1, producer %2, epoch %3")
+                                   .arg(batch.baseSequence)
+                                   .arg(batch.producerId)
+                                   .arg(batch.producerEpoch),
+                               overrideText(row));
+        }
     }
     DraftValue holder;
     const DraftValue& value = *shownValue(row, holder);

@@ -208,7 +208,12 @@ QString ValueTreeModel::toolTip(const Row& row, int column) const {
 QVariant ValueTreeModel::nodeData(const NodeRef& node, int role) const {
     switch (role) {
         case kCopyRole:
-            return copiedField(*m_document, m_texts, node);
+            // An array of one structure stands for it.
+            return copiedField(*m_document, m_texts,
+                               node.kind() == NodeKind::Array && node.childCount() == 1 &&
+                                       node.child(0).kind() == NodeKind::Struct
+                                   ? node.child(0)
+                                   : node);
         case RawValueRole:
             return rawText(node, false);
         case PathRole:

@@ -40,6 +40,7 @@ namespace brokerscope {
 namespace {
 
 enum Mode : int { FormMode, JsonMode, BytesMode };
+constexpr int kMinRequestWidth = 260;  // whatever its title holds, so that the window fits a small screen
 
 }  // namespace
 
@@ -60,6 +61,7 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     setUpSecrets();
     setUpBytes();
     setUpByteEditing();
+    setMinimumWidth(kMinRequestWidth);
     auto* box = new QFrame(this);
     box->setFrameShape(QFrame::StyledPanel);
     auto* boxLayout = new QVBoxLayout(box);
@@ -105,7 +107,6 @@ void RequestPane::setUpSecrets() {
     m_secrets = new QToolButton(this);
     m_secrets->setIcon(icon(QStringLiteral("lock")));
     m_secrets->setText(tr("Show secrets"));
-    m_secrets->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_secrets->setAutoRaise(true);
     m_secrets->setCheckable(true);
     m_secrets->setToolTip(tr("Passwords and other secrets are masked except while their field is being edited"));

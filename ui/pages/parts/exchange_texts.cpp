@@ -271,6 +271,13 @@ bool hasProblem(const Exchange& exchange) {
     // Background requests look for groups and topics that may not exist yet, such as __consumer_offsets on a new
     // cluster.
     const auto isMissing = [&exchange](const ErrorFinding& error) {
+        // They also try what older brokers lack, and wait for coordinators that are loading.
+        constexpr int kInvalidRequest = 42;
+        if ((exchange.apiKey == api_key::kApiVersions && error.code == error_code::kUnsupportedVersion) ||
+            (exchange.apiKey == api_key::kDescribeConfigs && error.code == kInvalidRequest) ||
+            (exchange.apiKey == api_key::kFindCoordinator && error.code == error_code::kCoordinatorNotAvailable)) {
+            return true;
+        }
         return error.code == (exchange.apiKey == api_key::kMetadata ? error_code::kUnknownTopicOrPartition
                                                                     : error_code::kGroupIdNotFound);
     };

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include <QUuid>
+
 namespace brokerscope {
 namespace {
 
@@ -76,7 +78,12 @@ Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegist
     }
     const bool onController = source.snapshot != nullptr && source.snapshot->fromController;
     const MinimalRequest* example = MinimalRequests::embedded().findExample(apiKey, version, onController);
-    auto read = draftFromJson((*layout)->spec, minimalBodyText(example, exampleVariables(source, version)));
+    // Two users must not join under one id.
+    static const QString kMemberId = QString::fromLatin1(
+        QUuid::createUuid().toRfc4122().toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals));
+    RequestVariables variables = exampleVariables(source, version);
+    variables[QStringLiteral("memberId")] = kMemberId;
+    auto read = draftFromJson((*layout)->spec, minimalBodyText(example, variables));
     return read ? std::move(read->draft) : ValueDraft::fromDefaults((*layout)->spec);
 }
 
