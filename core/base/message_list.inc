@@ -413,3 +413,5 @@ BROKERSCOPE_MESSAGE(OneCoordinator, "ONE_COORDINATOR", "{0} covers only the brok
 BROKERSCOPE_MESSAGE(ClusterMismatch, "CLUSTER_MISMATCH", "{0}. {1}")
 BROKERSCOPE_MESSAGE(BrokerMismatch, "BROKER_MISMATCH", "{0}. {1}")
 BROKERSCOPE_MESSAGE(PossibleSaslToken, "POSSIBLE_SASL_TOKEN", "this frame has no request header and may be a SASL token, so it is masked; brokers accept raw tokens only after SaslHandshake v0")
+BROKERSCOPE_MESSAGE(RecordsLeftOut, "RECORDS_LEFT_OUT", "the contents of these records were left out when the file was saved")
+BROKERSCOPE_MESSAGE(RecordingHasView, "RECORDING_HAS_VIEW", "the file also holds saved timelines, which the Groups page shows; they may cover more than its exchanges")

@@ -243,11 +243,10 @@ private:
                                 fault->span.offset, where, fault->text()),
                     line(LogLine::UnreadableBody)};
         }
-        return {
-            CloseReason::UnexpectedClose,
-            fmt::format("the broker could not parse the body of {} v{}, was stopped, or closed an idle connection{}",
-                        m_api->name, version(), tls),
-            line(LogLine::UnreadableBody)};
+        return {CloseReason::UnexpectedClose,
+                fmt::format("the broker may have stopped or closed an idle connection; no fault was found in {} v{}{}",
+                            m_api->name, version(), tls),
+                line(LogLine::UnreadableBody)};
     }
 
     const SchemaRegistry& m_registry;

@@ -22,6 +22,8 @@ public:
             case RecordingKind::Lost:
             case RecordingKind::RunEnd:
                 return m_hasRun ? m_append(block) : Result<void>();
+            case RecordingKind::View:
+                break;
         }
         return put(block);
     }

@@ -37,7 +37,8 @@ inline constexpr std::uint64_t kLargestBlock = 1'073'741'824;
 using RecordingMarker = std::array<std::uint8_t, 8>;
 
 // Numbers of the file; those that are not listed may come from a later program.
-enum class RecordingKind : std::uint16_t { RunHead = 1, Exchange = 2, Lost = 3, RunEnd = 4 };
+// A View follows the first RunHead of a saved workspace: see core/findings/detail/saved_view.h.
+enum class RecordingKind : std::uint16_t { RunHead = 1, Exchange = 2, Lost = 3, RunEnd = 4, View = 5 };
 
 // One block as it stands in the file.
 struct RecordingBlock {

@@ -2,6 +2,10 @@
 
 #include "core/codec/frame_layouts.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/topic_names.h"
+#include "core/records/detail/masked_batch.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>
@@ -36,7 +40,46 @@ Frame hiddenToken(const Frame& frame) {
     return frame == nullptr ? nullptr : hidden(frame, {{BufferId::Main, kFrameSizeBytes, frame->size()}});
 }
 
+void maskRecordsBelow(const NodeRef& node, const Exchange& exchange, ByteBuffer& frame) {
+    const std::size_t end = std::min<std::size_t>(node.span().end(), frame.size());
+    if (node.kind() == NodeKind::Records || node.kind() == NodeKind::Gap) {
+        const std::size_t size = node.kind() == NodeKind::Gap ? node.span().length : node.content().size();
+        const auto bytes = std::span(frame).first(end).last(std::min(size, end));
+        node.kind() == NodeKind::Gap ? std::fill(bytes.begin(), bytes.end(), kMaskedByte) : maskRecordSet(bytes);
+        return;
+    }
+    if (node.kind() == NodeKind::Struct && exchange.apiKey == api_key::kFetch && !exchange.malformed) {
+        const auto named = exchange.topicNames ? exchange.topicNames->name(uuidField(node, "topicId")) : std::nullopt;
+        if (textField(node, "topic").value_or(named.value_or("")) == "__consumer_offsets") {
+            return;
+        }
+    }
+    for (std::size_t at = 0; at < node.childCount(); ++at) {
+        maskRecordsBelow(node.child(at), exchange, frame);
+    }
+}
+
 }  // namespace
+
+Exchange withoutRecordContents(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
+    Exchange masked = exchange;
+    const bool isProduce = exchange.apiKey == api_key::kProduce;
+    Frame& frame = isProduce ? masked.request : masked.response;
+    if (frame == nullptr || !(isProduce || !exchange.apiKey || exchange.apiKey == api_key::kFetch ||
+                              exchange.apiKey == api_key::kShareFetch || exchange.apiKey == api_key::kFetchSnapshot)) {
+        return masked;
+    }
+    const auto tree =
+        isProduce ? requestTree(registry, exchange, {}, limits) : responseTree(registry, exchange, {}, limits);
+    if (const NodeRef body = bodyOf(tree); !body.isValid() || !exchange.apiKey) {
+        frame = hidden(frame, {{BufferId::Main, 2 * kFrameSizeBytes, frame->size()}});
+    } else {
+        auto copy = std::make_shared<ByteBuffer>(*frame);
+        maskRecordsBelow(NodeRef::root(tree), exchange, *copy);
+        frame = std::move(copy);
+    }
+    return masked;
+}
 
 RecordedExchange withoutSecrets(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
                                 const Limits& limits) {

@@ -14,4 +14,8 @@ namespace brokerscope {
 RecordedExchange withoutSecrets(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
                                 const Limits& limits);
 
+// The exchange with '*' in place of its records' keys, values and headers, and of undecoded bytes that may be such.
+// Fetched records of __consumer_offsets stay.
+Exchange withoutRecordContents(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits);
+
 }  // namespace brokerscope

@@ -21,7 +21,7 @@ std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
 const RecordingMigrations& RecordingMigrations::own() {
     static const RecordingMigrations migrations(
         {withVersion(RecordingKind::RunHead), withVersion(RecordingKind::Exchange), withVersion(RecordingKind::Lost),
-         withVersion(RecordingKind::RunEnd)},
+         withVersion(RecordingKind::RunEnd), withVersion(RecordingKind::View)},
         {{RecordingKind::Exchange, 1, keptAsItIs}, {RecordingKind::Exchange, 2, keptAsItIs}});
     return migrations;
 }

@@ -3,6 +3,10 @@
 #include <fmt/format.h>
 
 namespace brokerscope {
+namespace message {
+extern const MessageId kRecordingHasView;
+}  // namespace message
+
 namespace {
 
 // Room for two frames and all that stands beside them.
@@ -45,6 +49,9 @@ std::optional<RecordedExchange> RecordingReader::next() {
             } else {
                 noteUnfit(*block);
             }
+        } else if (block->kind == RecordingKind::View) {
+            m_diagnostics.push_back(
+                {Severity::Note, message::kRecordingHasView, {}, {BufferId::Main, block->offset, block->size}, {}});
         } else if (block->kind == RecordingKind::Lost) {
             if (const auto loss = readLoss(block->payload)) {
                 noteLoss(*block, *loss);

@@ -37,7 +37,7 @@ struct Finding {
     std::int64_t timeMs = 0;
     std::string memberId = {};  // empty: it is about no member
 
-    std::vector<LogLine> lines = {};  // evidence in text logs
+    std::vector<LogPlace> lines = {};  // evidence in text logs
 
     bool operator==(const Finding&) const = default;
 };

@@ -22,7 +22,7 @@ struct Occurrence {
     // Occurrences with different names are different findings. With the advice, it replaces that of the catalog.
     std::string cause = {};
     std::string advice = {};
-    std::vector<LogLine> lines = {};
+    std::vector<LogPlace> lines = {};
 };
 
 // Counts occurrences by code and subject, and turns those that reach the catalog's thresholds into findings. A finding
@@ -59,7 +59,7 @@ private:
         std::deque<std::int64_t> recentMs;  // of the last `minCount` occurrences
         std::vector<std::uint64_t> evidence;
         std::vector<RecordPlace> records;
-        std::vector<LogLine> lines;
+        std::vector<LogPlace> lines;
         Occurrence latest;
         std::string details;  // of the first occurrences
         bool isReached = false;

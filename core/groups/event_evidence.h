@@ -30,12 +30,12 @@ constexpr bool isTextLog(EventSource source) {
 }
 
 // A line of a text log, counted from 1. Its text stays in the file, because logs hold secrets.
-struct LogLine {
+struct LogPlace {
     std::string file;
     std::uint64_t number = 0;
     std::size_t hash = 0;  // of its text, to notice a file that was rotated meanwhile
 
-    bool operator==(const LogLine&) const = default;
+    bool operator==(const LogPlace&) const = default;
     std::string toString() const { return file + ':' + std::to_string(number); }
 };
 
@@ -51,10 +51,10 @@ std::uint64_t exchangeNumber(ExchangeId id);
 struct EventEvidence {
     EventSource source = EventSource::Timeline;
     std::uint32_t feed = 0;  // which of several cluster connections, captures, recordings: ids count within one
-    ExchangeId exchange = ExchangeId::None;    // of Exchange, Describe, Metadata
-    RecordPlace record;                        // of Offsets: the first record of the operation
-    std::uint32_t index = 0;                   // of the events that one exchange or operation gives
-    std::shared_ptr<const LogLine> line = {};  // of text logs, whose events differ by `index`
+    ExchangeId exchange = ExchangeId::None;     // of Exchange, Describe, Metadata
+    RecordPlace record;                         // of Offsets: the first record of the operation
+    std::uint32_t index = 0;                    // of the events that one exchange or operation gives
+    std::shared_ptr<const LogPlace> line = {};  // of text logs, whose events differ by `index`
 
     auto operator<=>(const EventEvidence&) const = default;
 };

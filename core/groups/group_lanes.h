@@ -109,7 +109,9 @@ struct LaneMark {
         CoordinatorMoved,
         ClockJump,
         BackwardCommit,
-        OffsetReset
+        OffsetReset,
+        OffsetsSet  // forwards, by no member, in a group whose members have left
+
     };
     std::int64_t timeMs = 0;
     Kind kind = Kind::Committed;

@@ -55,6 +55,19 @@ std::string shortMemberName(const GroupLanes& lanes, MemberIndex member) {
     return withoutStreamThread(lane.clientId) + (length == 0 ? "" : "·" + std::string(own.substr(0, length)));
 }
 
+std::string shortMemberId(const std::string& memberId, const std::string& clientId) {
+    constexpr std::size_t kUuidSuffix = 37;
+    const bool endsWithUuid = memberId.size() > kUuidSuffix && memberId[memberId.size() - kUuidSuffix] == '-' &&
+                              std::count(memberId.end() - kUuidSuffix, memberId.end(), '-') == 5;
+    MemberLane lane;
+    lane.memberId = memberId;
+    lane.clientId = endsWithUuid ? memberId.substr(0, memberId.size() - kUuidSuffix) : clientId;
+    if (lane.clientId.empty() || memberId.empty()) {
+        return memberId + lane.clientId;
+    }
+    return withoutStreamThread(lane.clientId) + "·" + std::string(distinctPart(lane).substr(0, kMinSuffixLength));
+}
+
 MemberIndex findMember(const GroupLanes& lanes, std::string_view memberId) {
     for (std::size_t at = lanes.members.size(); at-- > 0;) {
         if (lanes.members[at].memberId == memberId) {

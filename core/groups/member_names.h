@@ -11,6 +11,9 @@ namespace brokerscope {
 // through restarts. Without either id it is the member id. Empty for None. Costs a pass over the members.
 std::string shortMemberName(const GroupLanes& lanes, MemberIndex member);
 
+// The same where the group's other members are not known: always with the start of the id. `clientId` may be empty.
+std::string shortMemberId(const std::string& memberId, const std::string& clientId = {});
+
 // The lane of a member id; None where there is none.
 MemberIndex findMember(const GroupLanes& lanes, std::string_view memberId);
 

@@ -251,7 +251,8 @@ bool RebalanceTracker::isDone() const {
                              !group.isRaised && !open.isAhead;
     const bool isAssigned = group.now.assignmentEpoch < 0 || group.now.assignmentEpoch >= group.now.epoch;
     if (m_state.present.empty()) {
-        return isAssigned || !isEpochTold;
+        // In Kafka 3.9, an empty group gets no assignment for its last epoch.
+        return isAssigned || !isEpochTold || group.now.state == "Empty";
     }
     if (!isAssigned || (group.now.assignmentEpoch < 0 && isEpochTold)) {
         return false;

@@ -72,6 +72,9 @@ ProxyConnection::ProxyConnection(QTcpSocket* client, const ProxyRoute& route, co
     auto* dialer = new Dialer(this);
     connect(dialer, &Dialer::connected, this, [this](QTcpSocket* socket) {
         m_broker = socket;
+        if (const auto& dialled = m_policy.options().dialled) {
+            dialled(m_brokerAddress, {});
+        }
         watch(*socket);
         m_upstream.receive({}, currentTime());
         pump();
@@ -235,9 +238,14 @@ void ProxyConnection::endIfDone(StreamTime now) {
 
 void ProxyConnection::failToConnect(const Error& error) {
     const auto& identity = m_policy.options().identity;
-    fail((identity != nullptr && !identity->isBootstrap(m_brokerAddress) ? identity->noteFailure(m_brokerAddress, error)
-                                                                         : error)
-             .text());
+    const std::string reason =
+        (identity != nullptr && !identity->isBootstrap(m_brokerAddress) ? identity->noteFailure(m_brokerAddress, error)
+                                                                        : error)
+            .text();
+    if (const auto& dialled = m_policy.options().dialled) {
+        dialled(m_brokerAddress, reason);
+    }
+    fail(reason);
 }
 
 void ProxyConnection::fail(const std::string& reason) {

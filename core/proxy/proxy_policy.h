@@ -40,6 +40,7 @@ public:
         AddressRewriter::Mapping mapping;
         std::function<void(std::string)> notify;         // what the user should know; the same text may come often
         std::shared_ptr<ClusterIdentity> identity = {};  // learns the brokers from responses; may be null
+        std::function<void(const Endpoint&, const std::string&)> dialled = {};  // with the failure, if any
     };
 
     ProxyPolicy(const SchemaRegistry& registry, Options options);

@@ -48,7 +48,13 @@ ProxyServer::ProxyServer(const SchemaRegistry& registry, ProxySettings settings,
     , m_publish(std::move(publish))
     , m_policy(registry, {m_settings.upstream.schemas, m_settings.upstream.limits, m_settings.upstream.readOnly,
                           [this](const Endpoint& broker, std::int32_t id) { return portFor(broker, id); },
-                          [this](std::string notice) { notify(std::move(notice)); }, m_settings.upstream.identity}) {}
+                          [this](std::string notice) { notify(std::move(notice)); }, m_settings.upstream.identity,
+                          [this, failed = Endpoint()](const Endpoint& broker, const std::string& failure) mutable {
+                              if (!failure.empty() || broker == failed) {
+                                  failed = broker;
+                                  m_status.outage = failure;
+                              }
+                          }}) {}
 
 // Connections use the members, which are destroyed before the children.
 ProxyServer::~ProxyServer() {

@@ -24,6 +24,7 @@ struct ProxyStatus {
     std::vector<std::string> notices;  // oldest first, each once; the first hundred
     std::vector<std::uint64_t> ruleHits;
     std::vector<Exchange> paused;  // requests that a pause rule holds, at most one a connection
+    std::string outage = {};       // why a broker could not be reached; empty again once it was
 };
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/codec/walk.h"
 #include "core/records/batch_crc.h"
+#include "core/records/detail/masked_batch.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_reader.h"
 
@@ -84,7 +85,9 @@ private:
         const std::size_t node = m_builder.tree().nodes.size();
         Walk<TreeBuilder> walk(readerOf(entry), m_builder, m_limits, prefix);
         walk.readStruct(*field.structure, &field, start, 0);
-        if (const auto crc = checkCrc(entry)) {
+        if (auto masked = maskedBatchNote(entry.bytes, entry.position)) {
+            say(std::move(*masked), node);
+        } else if (const auto crc = checkCrc(entry)) {
             if (auto wrong = crc->remark(entry.position)) {
                 say(std::move(*wrong), node + (entry.kind == EntryKind::Batch ? kBatchCrc : kMessageCrc));
             }

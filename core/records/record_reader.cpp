@@ -1,5 +1,7 @@
 #include "core/records/record_reader.h"
 
+#include "core/records/detail/masked_batch.h"
+
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -59,6 +61,10 @@ bool RecordReader::open(const BatchEntry& entry) {
 
 bool RecordReader::openBatch(const BatchEntry& entry) {
     m_header = BatchHeader::read(entry.bytes);
+    if (auto masked = maskedBatchNote(entry.bytes, 0)) {
+        m_remarks.push_back(std::move(*masked));
+        return false;
+    }
     const ByteSpan attributes{BufferId::Main, BatchHeader::kAttributesAt, 2};
     if (const std::uint16_t unknown = m_header.unknownAttributes(); unknown != 0) {
         remark(Severity::Note, MessageId::AttributeBitsUnknown, {fmt::format("0x{:04x}", unknown)}, attributes,

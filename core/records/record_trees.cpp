@@ -1,6 +1,7 @@
 #include "core/records/record_trees.h"
 
 #include "core/records/batch_header.h"
+#include "core/records/detail/masked_batch.h"
 #include "core/records/entry_tree.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_reader.h"
@@ -117,6 +118,9 @@ OpenedRecords openRecords(const NodeRef& element, const Limits& limits) {
     const ByteView content = contentOf(element, isBatch ? "records" : "value");
     const auto count = static_cast<std::int32_t>(numberOf(element, "recordsCount"));
     const ByteSpan span = spanOf(tree, content);
+    if (isBatch && maskedBatchNote(ByteView(*tree.bytes).subspan(element.span().offset, element.span().length), 0)) {
+        return opened;
+    }
     if (!codec) {
         opened.remarks.push_back({Severity::Warning,
                                   MessageId::CompressionUnknown,

@@ -4,6 +4,7 @@
 #include "core/base/utc_time.h"
 #include "core/groups/rebalance.h"
 #include "core/groups/undated_time.h"
+#include "core/schema/schema_registry.h"
 #include "core/text/assignment_text.h"
 
 #include <fmt/format.h>
@@ -170,7 +171,8 @@ public:
             commit.errorCode == 0 ? "committed" : "not committed",
             commit.offsets ? positions(*commit.offsets) : partitions(commit.partitions),
             (commit.memberId.empty() ? "" : " by " + name(commit.memberId)) +
-                (commit.errorCode == 0 ? "" : fmt::format(" (error {})", commit.errorCode)) +
+                (commit.errorCode == 0 ? ""
+                                       : fmt::format(": {}", SchemaRegistry::embedded().errorName(commit.errorCode))) +
                 (commit.backward.empty()
                      ? ""
                      : fmt::format(" (backwards: {} was at {})",

@@ -33,7 +33,9 @@ std::string spanText(const LaneSpan& span, const EventTextOptions& options) {
 }
 
 std::string certaintyNote(Certainty certainty) {
-    return certainty == Certainty::Observed ? std::string() : fmt::format(" ({})", certaintyName(certainty));
+    return certainty == Certainty::Observed ? std::string()
+           : certainty == Certainty::Blind  ? " (no data)"
+                                            : fmt::format(" ({})", certaintyName(certainty));
 }
 
 std::string withEvidence(std::string line, const EventEvidence& evidence) {
@@ -88,6 +90,9 @@ void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalanc
 
 void appendPhases(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance) {
     for (const RebalancePhase& phase : rebalance.phases) {
+        if (phase.kind == RebalancePhaseKind::NotLogged) {
+            continue;
+        }
         const std::string who = shortMemberName(facts.lanes, phase.member);
         const bool isOpen = phase.span.toMs == kStillGoing;
         out += fmt::format("  phase {}{}: {}{}\n", rebalancePhaseName(phase.kind),

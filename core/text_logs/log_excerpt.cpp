@@ -6,7 +6,7 @@
 
 namespace brokerscope {
 
-Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogLine& wanted, const CancelToken& cancel) {
+Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogPlace& wanted, const CancelToken& cancel) {
     constexpr std::uint64_t kNeighbours = 20;
     constexpr std::size_t kMaxShownBytes = 4000;
     const std::uint64_t number = wanted.number;

@@ -27,6 +27,6 @@ struct LogExcerpt {
 };
 
 // Reads the file from its start. Errors: FileUnreadable, also if the line has changed.
-Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogLine& wanted, const CancelToken& cancel = {});
+Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogPlace& wanted, const CancelToken& cancel = {});
 
 }  // namespace brokerscope

@@ -1,4 +1,4 @@
-brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_groups core_log_files core_text core_text_logs QT)
+brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_findings core_groups core_log_files core_text core_text_logs QT)
 brokerscope_system_sources(connecting/keychain_windows.cpp)
 if(NOT WIN32)
   find_package(Qt6Keychain REQUIRED)

@@ -9,6 +9,9 @@
 #include "ui/pages/compose/holding_bar.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/reset_dialog.h"
+#include "ui/timeline/timeline_view.h"
 
 #include <QCheckBox>
 #include <QPushButton>
@@ -118,6 +121,13 @@ protected:
         bar()->findChild<QCheckBox*>()->setChecked(true);
         ASSERT_TRUE(QTest::qWaitFor(
             [this] { return bar() != nullptr && bar()->cause().endsWith(name() + QLatin1String(" 0")); }, 60'000));
+        // Until a heartbeat has acknowledged the assignment, that is the next step.
+        ASSERT_TRUE(waitUntil([this] {
+            return std::ranges::any_of(m_page.response().outcome().findChildren<QPushButton*>(),
+                                       [](const QPushButton* step) {
+                                           return step->text().startsWith(u"Next: ") && step->text().endsWith(u"Fetch");
+                                       });
+        }));
     }
     void fetchAndCommit() {
         EXPECT_THAT(next("Next: OffsetFetch"), EndsWith("-0 no offset"));
@@ -142,7 +152,8 @@ protected:
         send("Send InitProducerId");
         open("Next: AddPartitionsToTxn");
         set("v3AndBelowTopics[0].name", name());
-        send("Send AddPartitionsToTxn");
+        // It is unedited if the topic happens to be the cluster's first.
+        send(m_page.conversation().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
         EXPECT_THAT(next("Next: Produce", "Send Produce"), EndsWith("-0 @ 2, 1 record"));
     }
     std::string replay() {
@@ -229,6 +240,36 @@ TEST_F(ComposeConversation, ATransactionIsAborted) {
     beginTransaction();
     EXPECT_TRUE(end("Abort"));
     EXPECT_TRUE(transactionBecomes("CompleteAbort"));
+}
+
+TEST_F(ComposeConversation, ARepeatedSequenceIsReportedAsNotWritten) {
+    beginTransaction();
+    send("Send Produce");
+    EXPECT_THAT(m_page.response().outcome().nextStep().toStdString(), HasSubstr("Not written"));
+}
+
+TEST_F(ComposeConversation, ItsCommitIsResetLabelledAndUndone) {
+    ASSERT_NO_FATAL_FAILURE(joinByHeartbeats(api_key::kConsumerGroupHeartbeat, "Send ConsumerGroupHeartbeat"));
+    fetchAndCommit();
+    ASSERT_TRUE(end("Leave group"));
+    GroupsPage& groups = m_window.groups();
+    const auto committedAfter = [&](const char* message) {
+        EXPECT_TRUE(waitUntil([&] { return groups.messages().cause().startsWith(QLatin1String(message)); }));
+        return askFor("topics[0].partitions[0].committedOffset", api_key::kOffsetFetch, 3,
+                      R"({"groupId": "@", "topics": null})");
+    };
+    m_window.workspace().go({Page::Groups, {name()}, -1, {{QStringLiteral("reset"), true}}});
+    ASSERT_TRUE(waitUntil([&] {
+        const auto* dialog = groups.findChild<ResetDialog*>();
+        return dialog == nullptr || clickLast(*dialog, QStringLiteral("Reset 1 partition"));
+    }));
+    EXPECT_EQ(committedAfter("Reset 1 partition"), "0");
+    EXPECT_TRUE(waitUntil([&] {
+        const SharedTimeline timeline = groups.timeline().shown();
+        return timeline && std::ranges::count(timeline->lanes.marks, LaneMark::Kind::OffsetReset, &LaneMark::kind) == 1;
+    }));
+    ASSERT_TRUE(clickLast(groups.messages(), QStringLiteral("Undo")));
+    EXPECT_EQ(committedAfter("Restored"), "2");
 }
 
 TEST_F(ComposeConversation, TheNextFetchContinuesItsSession) {

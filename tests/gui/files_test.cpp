@@ -1,5 +1,6 @@
 #include "tests/gui/connected_window.h"
 
+#include "tests/support/open_source.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/inspector.h"
@@ -56,6 +57,7 @@ protected:
         ASSERT_TRUE(enter.isAccepted());
         QDropEvent dropped(place, Qt::CopyAction, &data, Qt::LeftButton, {});
         QCoreApplication::sendEvent(&m_window, &dropped);
+        waitUntilOpened(m_window);
     }
 };
 
@@ -102,7 +104,7 @@ TEST_F(FilesOfTheWindow, ADroppedCaptureOpensInTraffic) {
     EXPECT_TRUE(waitUntil([&] { return page.sources().facts().contains(QStringLiteral("40 packets")); }));
     page.table().setCurrentIndex(page.model().index(0, 0));
     EXPECT_TRUE(waitUntil([&] { return page.inspector().tree() != nullptr; }));
-    page.sources().showLive();
+    m_window.workspace().select(SourceId::Live);
     EXPECT_FALSE(page.sources().isCapture());
     EXPECT_GT(page.model().hiddenCount(), 0U) << "the background requests of the run";
 }

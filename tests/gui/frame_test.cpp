@@ -168,7 +168,8 @@ TEST_F(FrameOfTheWindow, WorkOfAnotherPageIsInTheStatusLineWhileItRuns) {
         }
         return texts.join(u'|').toStdString();
     };
-    m_window.traffic().openCapture(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/streams.pcap"));
+    m_window.traffic().sources().openCapture(
+        {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/streams.pcap")});
     EXPECT_EQ(jobs(), "reading the capture 0 % · Cancel");
     EXPECT_TRUE(waitUntil([&] { return jobs().empty(); }));
 }

@@ -2,6 +2,7 @@
 
 #include "core/schema/api_keys.h"
 #include "core/workbench/workbench.h"
+#include "tests/support/open_source.h"
 #include "tests/support/temporary_path.h"
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
@@ -143,19 +144,19 @@ TEST_F(GroupsOfTheWindow, AWatchIsRecordedAndOpenedAgain) {
     EXPECT_FALSE(link.isRecording());
     EXPECT_EQ(page.messages().kind(), StatusKind::Ok) << page.messages().cause().toStdString();
 
-    link.open(QString::fromStdString(path));
+    openSource(m_window, {QString::fromStdString(path)}, Page::Groups);
     ASSERT_TRUE(waitUntil([&] { return !link.file()->isReading(); }));
     page.chooseGroup(QString::fromLatin1(kGroup));
     ASSERT_NE(timeline(), nullptr) << "the recording tells the same story";
     EXPECT_EQ(timeline()->lanes.members.size(), members);
     EXPECT_EQ(timeline()->type, GroupType::Classic);
-    link.showLive();
+    m_window.workspace().select(SourceId::Live);
     EXPECT_EQ(link.file(), nullptr);
     EXPECT_TRUE(waitUntil([&] { return page.model().indexOf(kGroup).isValid(); }));
 
     link.setCluster({});
     m_window.showPage(Page::Traffic);
-    m_window.traffic().openCapture(QString::fromStdString(path));
+    openSource(m_window, {QString::fromStdString(path)}, Page::Traffic);
     m_window.showPage(Page::Groups);
     ASSERT_NE(link.file(), nullptr) << "what Traffic shows, where there is no cluster";
     EXPECT_TRUE(waitUntil([&] { return timeline() != nullptr; }));

@@ -71,7 +71,7 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
     const auto state = [&] { return page().clientTable().model()->index(0, 5).data().toString(); };
     EXPECT_TRUE(waitUntil([&] { return state() == u"Connected"; }));
     m_client.disconnectFromCluster();
-    EXPECT_TRUE(waitUntil([&] { return state() == u"Gone"; }));
+    EXPECT_TRUE(waitUntil([&] { return state() == u"Disconnected"; }));
 }
 
 TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {

@@ -3,6 +3,7 @@
 #include "core/base/base64.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/workbench.h"
+#include "tests/support/open_source.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/models/groups/group_timelines.h"
 #include "ui/pages/groups/file_groups_feed.h"
@@ -233,7 +234,8 @@ TEST(FilesWithoutCluster, RecordsOfAGroupAndBackAndTwoSourcesAsOneStory) {
     MainWindow window(nullptr, {});
     GroupsLink& link = window.groupsLink();
     const QString group = QStringLiteral("classic-range");
-    window.topics().showRecordsOf(group, partition);
+    openSource(window, {partition}, Page::Files);
+    window.workspace().go({Page::Topics, {group}});
     ASSERT_TRUE(QTest::qWaitFor([&] { return window.topics().rows().model().rowCount() > 0; }, kMostWaitMs));
     window.topics().rows().table().selectRow(0);
     window.topics().wantGroup();
@@ -241,7 +243,8 @@ TEST(FilesWithoutCluster, RecordsOfAGroupAndBackAndTwoSourcesAsOneStory) {
         QTest::qWaitFor([&] { return window.groups().group() == group && !link.file()->isReading(); }, kMostWaitMs));
     const SharedTimeline logged = window.groups().timelines().timeline(group.toStdString());
 
-    link.open({partition, lives.filePath(QStringLiteral("classic-range.pcap"))});
+    window.workspace().add({lives.filePath(QStringLiteral("classic-range.pcap"))});
+    waitUntilOpened(window);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !link.file()->isReading(); }, kMostWaitMs));
     const SharedTimeline both = window.groups().timelines().timeline(group.toStdString());
     ASSERT_EQ(both->rebalances.size(), logged->rebalances.size());

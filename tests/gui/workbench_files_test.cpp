@@ -4,6 +4,7 @@
 #include "core/schema/api_keys.h"
 #include "core/workbench/recordings/exchange_export.h"
 #include "tests/support/full_disk.h"
+#include "tests/support/open_source.h"
 #include "tests/support/temporary_path.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/draft/draft_model.h"
@@ -190,7 +191,7 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
         EXPECT_TRUE(waitUntil([&] {
             return traffic.messages().kind() == StatusKind::Ok && traffic.messages().cause().contains(path(name));
         }));
-        traffic.openCapture(path(name));
+        openSource(m_window, {path(name)}, Page::Traffic);
         EXPECT_TRUE(waitUntil([&] { return !traffic.sources().isReading() && rows.waitingCount() == 0; }));
     };
     saveAndOpen("marked.bsrec");
@@ -202,20 +203,16 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     saveAndOpen("pinned.bsrec");
     ASSERT_EQ(rows.rowCount(), 1);
     EXPECT_FALSE(rows.index(0, TrafficModel::SummaryColumn).data().toString().contains(u"here it begins"));
-    const auto press = [&traffic](const char* text) {
-        const auto buttons = traffic.findChildren<QPushButton*>();
-        (*std::ranges::find(buttons, QLatin1String(text), &QPushButton::text))->click();
-    };
     rows.setNote(rows.index(0, 0), QStringLiteral("not saved"));
-    press("Close");
+    trigger(m_window, ActionId::CloseSource);
     EXPECT_EQ(traffic.sources().path(), path("pinned.bsrec")) << "it asks first";
-    press("Discard");
+    clickLast(m_window, QStringLiteral("Discard"));
     EXPECT_FALSE(traffic.sources().isCapture());
-    traffic.openCapture(path("marked.bsrec"));
-    press("Close");
+    openSource(m_window, {path("marked.bsrec")}, Page::Traffic);
+    trigger(m_window, ActionId::CloseSource);
     EXPECT_FALSE(traffic.sources().isCapture()) << "its marks were saved";
     traffic.setFilterText({});
-    traffic.openCapture(path("marked.bsrec"));
+    openSource(m_window, {path("marked.bsrec")}, Page::Traffic);
     ASSERT_TRUE(
         waitUntil([&] { return !traffic.sources().isReading() && rows.waitingCount() == 0 && rows.rowCount() > 1; }));
     rows.setNote(rows.index(0, 0), QStringLiteral("hidden by the filter"));
@@ -223,7 +220,7 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     ASSERT_TRUE(waitUntil([&] { return rows.waitingCount() == 0 && rows.rowCount() == 1; }));
     traffic.exportShown(ExchangeForm::Recording, path("part.bsrec"));
     ASSERT_TRUE(waitUntil([&] { return traffic.messages().cause().contains(path("part.bsrec")); }));
-    press("Close");
+    trigger(m_window, ActionId::CloseSource);
     EXPECT_TRUE(traffic.sources().isCapture()) << "that note is in no file";
 }
 
@@ -335,7 +332,7 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     picture(QStringLiteral("traffic"), m_window);
 
     traffic.setFilterText({});
-    traffic.openCapture(path("run.bsrec"));
+    openSource(m_window, {path("run.bsrec")}, Page::Traffic);
     ASSERT_TRUE(waitUntil([&] { return !traffic.sources().isReading() && traffic.model().rowCount() == shown; }));
     traffic.askForReplay();
     ASSERT_TRUE(waitUntil([&] { return m_window.replay().isVisible(); }));

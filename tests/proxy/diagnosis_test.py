@@ -38,7 +38,7 @@ PROBLEMS = {
     "silent-reset": ("RECORDS_SKIPPED", "^207 offsets.*committed 16, log start 180, resumed at 223"),
     "slow-handler": ("SESSION_TIMEOUT", "Slow processing.*kafkajs: sessionTimeout"),
     "slow-java": ("LAG_GROWING", "from 14 to 96"),
-    "stalled-aiokafka": ("POLL_TIMEOUT", "^stall did not poll"),
+    "stalled-aiokafka": ("POLL_TIMEOUT", "^stall(·....)? did not poll"),
     "stuck-offset": ("CONSUMER_STUCK", "11 times at offset 7"),
     "sync-refused": ("REQUEST_FAILING REBALANCE_STORM", "SyncGroup failed with UNKNOWN_SERVER_ERROR.*max.message.bytes"),
 }

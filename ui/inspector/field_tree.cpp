@@ -233,6 +233,7 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event) {
         return;
     }
     QMenu menu(this);
+    Q_EMIT menuOpening(menu, m_model.node(currentIndex()));
     addCopyActions(menu);
     menu.addAction(tr("Save bytes…"), this, [this] {
         const NodeRef node = m_model.node(currentIndex());

@@ -5,6 +5,7 @@
 #include "ui/selection/selection_link.h"
 #include "ui/widgets/tree_view_state.h"
 
+#include <QMenu>
 #include <QPersistentModelIndex>
 #include <QTreeView>
 
@@ -33,7 +34,8 @@ public:
     void addCopyActions(QMenu& menu);  // of the chosen row; none without one
 
 Q_SIGNALS:
-    void saveWanted(const brokerscope::ByteSpan& span);  // these bytes, to a file
+    void menuOpening(QMenu& menu, const brokerscope::NodeRef& node);  // for the actions of a page
+    void saveWanted(const brokerscope::ByteSpan& span);               // these bytes, to a file
 
 protected:
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;

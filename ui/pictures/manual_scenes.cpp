@@ -118,10 +118,11 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
 
 void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
     tour.addStep([&window] {
-        window.groupsLink().open(window.findChild<FileLauncher*>()->extract(QStringLiteral("rolling-restart.bsrec")));
-        window.showPage(Page::Groups);
+        window.workspace().open({window.findChild<FileLauncher*>()->extract(QStringLiteral("rolling-restart.bsrec"))},
+                                Page::Groups);
     });
-    tour.addWait(QStringLiteral("the sample"), [&window] { return !window.groupsLink().file()->isReading(); });
+    tour.addWait(QStringLiteral("the sample"),
+                 [&window] { return !window.workspace().isOpening() && !window.groupsLink().file()->isReading(); });
     for (const auto& [scene, group] :
          {std::pair{"groups-rolling-restart", "fulfilment"}, {"groups-killed-consumer", "payments"}}) {
         tour.addScene(QLatin1String(scene),
@@ -129,18 +130,21 @@ void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
     }
     tour.addStep([&window] {
         FileLauncher& launcher = *window.findChild<FileLauncher*>();
-        window.groupsLink().open(
-            {launcher.extract(QStringLiteral("broker.log")), launcher.extract(QStringLiteral("consumer.log"))});
+        window.workspace().open(
+            {launcher.extract(QStringLiteral("broker.log")), launcher.extract(QStringLiteral("consumer.log"))},
+            Page::Groups);
     });
-    tour.addWait(QStringLiteral("the logs' finding"),
-                 [&window] { return window.groups().findChild<GroupFindingsList*>()->count() > 0; });
+    tour.addWait(QStringLiteral("the logs' finding"), [&window] {
+        return !window.workspace().isOpening() && window.groups().findChild<GroupFindingsList*>()->count() > 0;
+    });
     tour.addScene(QStringLiteral("groups-logs"), [] {});
+    tour.addStep([&window] { window.workspace().select(SourceId::Live); });
 }
 
 void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {
     FilesPage& files = window.files();
-    tour.addStep([&window, logDirectory] { window.openFiles({logDirectory}); });
-    tour.addWait(logDirectory, [&files] { return !files.isListing(); });
+    tour.addStep([&window, logDirectory] { window.workspace().open({logDirectory}, Page::Files); });
+    tour.addWait(logDirectory, [&] { return !window.workspace().isOpening() && !files.isListing(); });
     tour.addStep([&files, logDirectory] {
         files.tree().collapseAll();
         const QModelIndex segment =
@@ -150,6 +154,7 @@ void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& l
         files.tree().scrollTo(files.tree().currentIndex());
     });
     tour.addScene(QStringLiteral("files-log-directory"), [&files] { files.view().table().selectRow(1); });
+    tour.addStep([&window] { window.workspace().select(SourceId::Live); });
     addProxyScenes(tour, window);
     addConversationScene(tour, window);
 }

@@ -296,28 +296,23 @@ void PictureTour::makeFileSteps() {
     }
     for (const QString& path : m_files) {
         if (QFileInfo(path).fileName().startsWith(QLatin1String("__consumer_offsets"))) {
-            addStep([this, path] {
-                m_window.showPage(Page::Groups);
-                m_window.groupsLink().open(path);
-            });
+            addStep([this, path] { m_window.workspace().open({path}, Page::Groups); });
             addStep([this] { chooseFirstGroup(); });
             addScene(QStringLiteral("groups-file"), [this] { m_window.groups().timeline().showAll(); });
             continue;
         }
-        addStep([this, path] { m_window.openFiles({path}); });
+        addStep(
+            [this, path] { m_window.workspace().open({path}, QFileInfo(path).isDir() ? Page::Files : Page::Traffic); });
         if (QFileInfo(path).isDir()) {
             addFolderScenes();
             continue;
         }
         addCaptureScenes();
-        addStep([this, path] {
-            m_window.showPage(Page::Topics);
-            m_window.topics().open(path);
-        });
+        addStep([this] { m_window.showPage(Page::Topics); });
         addStep([this] { m_window.topics().read(); });
         addScene(QStringLiteral("topics-capture"), [this] { chooseTopicRow(0); });
     }
-    addStep([this] { m_window.traffic().sources().showLive(); });
+    addStep([this] { m_window.workspace().select(SourceId::Live); });
 }
 
 void PictureTour::makeSampleSteps() {

@@ -111,7 +111,14 @@ enum class ActionId : int {
     ShowUserGuide,
     ShowAbout,
     ShowProxy,
-    ShowFindings
+    ShowFindings,
+    GoBack,
+    GoForward,
+    AddFiles,
+    ReloadSource,
+    CloseSource,
+    SaveWorkspace,
+    ResetOffsets
 };
 
 }  // namespace brokerscope

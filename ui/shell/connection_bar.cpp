@@ -51,7 +51,7 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     m_lock->setAutoRaise(true);
     quickGo.setParent(this);
     followFont(*this, [this] { setFixedHeight(headerBarHeight()); });
-    followFontWidth(quickGo, kQuickGoWidth);
+    followFont(quickGo, [&quickGo] { quickGo.setMaximumWidth(scaledToFont(kQuickGoWidth)); });
 
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing, 1);
@@ -60,7 +60,7 @@ ConnectionBar::ConnectionBar(const Actions& actions, QuickGo& quickGo, QWidget* 
     layout->addWidget(m_chip);
     layout->addWidget(m_security);
     layout->addWidget(m_facts, 1);
-    layout->addWidget(&quickGo);
+    layout->addWidget(&quickGo, 1);
     layout->addWidget(m_lock);
     setState(ClusterState::Disconnected, {});
     setReadOnly(false);
@@ -72,6 +72,10 @@ void ConnectionBar::setProfile(const QString& name, int tint) {
     m_profile->setVisible(!name.isEmpty());
     updateDot();
     update();
+}
+
+void ConnectionBar::addBefore(QWidget* widget) {
+    static_cast<QBoxLayout*>(layout())->insertWidget(0, widget);
 }
 
 void ConnectionBar::setUpChip() {

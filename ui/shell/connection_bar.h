@@ -30,6 +30,7 @@ public:
     // Shows the protocol unless it is PLAINTEXT, and a warning where verification is off.
     void setSecurity(const SecuritySettings& security);
     void setReadOnly(bool readOnly);
+    void addBefore(QWidget* widget);
     // Before the address, and its tint along the bar; an empty name: none.
     void setProfile(const QString& name, int tint);
 

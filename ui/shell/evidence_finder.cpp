@@ -2,9 +2,11 @@
 
 #include "core/internal_topics/group_type.h"
 #include "core/records/record_trees.h"
+#include "core/schema/api_keys.h"
 #include "core/workbench/groups/kept_groups.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/parts/exchange_documents.h"
+#include "ui/pages/parts/exchange_texts.h"
 
 namespace brokerscope {
 namespace {
@@ -43,7 +45,8 @@ void EvidenceFinder::find(const EventEvidence& evidence) {
     }
 }
 
-void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence) {
+void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence,
+                              const std::shared_ptr<const SavedView>& saved) {
     cancel();
     if (kept == nullptr) {
         return;
@@ -53,7 +56,11 @@ void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, con
         return;
     }
     m_work.start(
-        this, [kept, place = evidence.record](const CancelToken&) { return kept->batchOf(place); },
+        this,
+        [kept, saved, place = evidence.record, limits = m_context.limits()](const CancelToken&) {
+            const auto bytes = saved ? saved->batchOf(place) : nullptr;
+            return bytes ? openRecordSet(bytes, {BufferId::Main, 0, bytes->size()}, limits) : kept->batchOf(place);
+        },
         [this, place = evidence.record](const std::shared_ptr<const ValueTree>& tree) { showRecord(place, tree); });
 }
 
@@ -65,7 +72,7 @@ void EvidenceFinder::findExchange(ExchangeId id, const std::shared_ptr<ExchangeS
     const QString title = tr("exchange %1").arg(static_cast<qulonglong>(id));
     const std::shared_ptr<const Exchange> exchange = store->find(id);
     if (exchange == nullptr) {
-        Q_EMIT found(tr("%1 is no longer stored").arg(title), nullptr);
+        Q_EMIT found(tr("The exchange is no longer stored"), nullptr);
         return;
     }
     m_work.start(
@@ -75,7 +82,12 @@ void EvidenceFinder::findExchange(ExchangeId id, const std::shared_ptr<ExchangeS
         },
         [this, exchange, title](const ExchangeTrees& trees) {
             const ExchangeDocuments documents = documentsOf(m_context, *exchange, trees);
-            Q_EMIT found(title, documents.response != nullptr ? documents.response : documents.request);
+            const bool isAcknowledgement = exchange->errors.isEmpty() && (exchange->apiKey == api_key::kLeaveGroup ||
+                                                                          exchange->apiKey == api_key::kOffsetCommit);
+            const bool isRequest = m_prefersRequest.value_or(isAcknowledgement) || documents.response == nullptr;
+            Q_EMIT found((isRequest ? tr("%1 request from %2, %3") : tr("%1 response to %2, %3"))
+                             .arg(apiText(m_context.registry(), *exchange), clientIdText(*exchange), title),
+                         isRequest ? documents.request : documents.response);
         });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/detail/saved_view.h"
 #include "core/groups/event_evidence.h"
 #include "core/workbench/fetch_stream.h"
 #include "core/workbench/workbench.h"
@@ -28,7 +29,10 @@ public:
     // Of the cluster that the workbench is connected to. A record is asked for again: what a watch read is not kept.
     void find(const EventEvidence& evidence);
     // Out of files; null: nothing was read of them yet.
-    void findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence);
+    void findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence,
+                  const std::shared_ptr<const SavedView>& saved = {});
+    // Which side of an exchange is shown. Nothing: the one that says more.
+    void preferRequest(std::optional<bool> prefers) { m_prefersRequest = prefers; }
     void cancel();
 
 Q_SIGNALS:
@@ -44,6 +48,7 @@ private:
     Workbench& m_workbench;
     ReadingContext m_context;
     LatestWork m_work;
+    std::optional<bool> m_prefersRequest;
     std::shared_ptr<FetchStream> m_record;  // that is waited for; null: none
 };
 

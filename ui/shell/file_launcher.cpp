@@ -1,16 +1,8 @@
 #include "ui/shell/file_launcher.h"
 
-#include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/start_page.h"
-#include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/file_groups_feed.h"
-#include "ui/pages/topics/topic_picker.h"
-#include "ui/pages/topics/topics_page.h"
-#include "ui/pages/traffic/traffic_page.h"
-#include "ui/pages/traffic/traffic_sources.h"
 #include "ui/shell/actions.h"
-#include "ui/shell/groups_link.h"
-#include "ui/shell/main_window.h"
+#include "ui/shell/page_controller.h"
 #include "ui/shell/status_line.h"
 
 #include <QFileInfo>
@@ -29,36 +21,11 @@ struct FileLauncher::Sample {
     const char* secondFile = nullptr;
 };
 
-FileLauncher::FileLauncher(MainWindow& window, const Actions& actions)
-    : QObject(&window), m_window(window), m_actions(actions) {
+FileLauncher::FileLauncher(PageContext& context, StartPage& start)
+    : QObject(&context.window), m_context(context), m_start(start), m_actions(context.actions) {
+    const Actions& actions = context.actions;
     connect(actions.action(ActionId::ClearRecentFiles), &QAction::triggered, this, [this] { setRecentFiles({}); });
-    connect(&window.files(), &FilesPage::opened, this, &FileLauncher::addRecentFile);
-    connect(&window.topics(), &TopicsPage::opened, this, &FileLauncher::addRecentFile);
-    connect(&window.groupsLink(), &GroupsLink::opened, this, &FileLauncher::addRecentFile);
-    connect(&window.traffic().sources(), &TrafficSources::opened, this, &FileLauncher::addRecentFile);
-    connect(&window.files(), &FilesPage::logsWanted, this, [this](const QStringList& paths) {
-        GroupsLink& groups = m_window.groupsLink();
-        const FileGroupsFeed* shown = groups.file();
-        const bool adds = shown != nullptr && !shown->logs().empty() && !isSample(shown->paths().value(0)) &&
-                          !shown->paths().contains(paths.value(0));
-        adds ? groups.add(paths) : groups.open(paths);
-        m_window.showPage(Page::Groups);
-    });
-    // A sample must not be mistaken for the cluster that was just connected.
-    connect(&window, &MainWindow::connected, this, [this] {
-        if (isSample(m_window.traffic().sources().path())) {
-            m_window.traffic().sources().showLive();
-            m_window.traffic().setFilterText({});
-        }
-        if (const ListedTopic* topic = m_window.topics().picker().chosen();
-            topic != nullptr && isSample(topic->path())) {
-            m_window.topics().chooseTopic(QString(topic->name));
-        }
-        if (const FileGroupsFeed* file = m_window.groupsLink().file();
-            file != nullptr && isSample(file->paths().value(0))) {
-            m_window.groupsLink().showLive();
-        }
-    });
+    connect(&context.workspace, &Workspace::opened, this, &FileLauncher::addRecentFile);
     offerSamples(actions.menuOf(ActionId::OpenFiles), actions.menuOf(ActionId::ClearRecentFiles));
 }
 
@@ -82,7 +49,7 @@ void FileLauncher::offerSamples(QMenu& fileMenu, QMenu& recentMenu) {
         menu->addAction(tr(sample.title), this, open);
         entries.push_back({pageIcon(sample.page), tr(sample.title), tr(sample.detail), open});
     }
-    m_window.cluster().start().setEntries(StartPage::Section::Samples, entries);
+    m_start.setEntries(StartPage::Section::Samples, entries);
 }
 
 QString FileLauncher::extract(const QString& name) {
@@ -99,18 +66,14 @@ QString FileLauncher::extract(const QString& name) {
 void FileLauncher::openSample(const Sample& sample) {
     const QString path = extract(QLatin1String(sample.file));
     if (path.isEmpty()) {
-        m_window.statusLine().setPath(tr("Cannot write the sample to %1.").arg(QDir::tempPath()));
+        m_context.status.setPath(tr("Cannot write the sample to %1.").arg(QDir::tempPath()));
         return;
     }
-    if (sample.page == Page::Topics) {
-        m_window.topics().open(QFileInfo(path).path());
-    } else if (sample.secondFile != nullptr) {
-        m_window.groupsLink().open({path, extract(QLatin1String(sample.secondFile))});
-    } else {
-        m_window.traffic().openCapture(path);
-        m_window.groupsLink().open(path);
+    QStringList paths{sample.page == Page::Topics ? QFileInfo(path).path() : path};
+    if (sample.secondFile != nullptr) {
+        paths.append(extract(QLatin1String(sample.secondFile)));
     }
-    m_window.showPage(sample.page);
+    m_context.workspace.open(paths, sample.page);
 }
 
 bool FileLauncher::isSample(const QString& path) const {
@@ -140,11 +103,11 @@ void FileLauncher::setRecentFiles(const QStringList& paths) {
             action->deleteLater();
         }
     }
-    std::vector<StartPage::Entry> entries{{QStringLiteral("open"), tr("Open file…"),
+    std::vector<StartPage::Entry> entries{{QStringLiteral("files"), tr("Open file…"),
                                            tr("Text log, capture, recording or segment"),
                                            [this] { m_actions.action(ActionId::OpenFiles)->trigger(); }}};
     for (const QString& path : std::as_const(m_recentFiles)) {
-        const auto open = [this, path] { m_window.openFiles({path}); };
+        const auto open = [this, path] { m_context.workspace.open({path}); };
         auto* action = new QAction(QDir::toNativeSeparators(path).replace(u'&', QStringLiteral("&&")), &menu);
         connect(action, &QAction::triggered, this, open);
         menu.insertAction(clear, action);
@@ -152,7 +115,7 @@ void FileLauncher::setRecentFiles(const QStringList& paths) {
         entries.push_back({QStringLiteral("history"), file.fileName(), QDir::toNativeSeparators(file.path()), open});
     }
     menu.insertSeparator(clear);
-    m_window.cluster().start().setEntries(StartPage::Section::RecentFiles, entries);
+    m_start.setEntries(StartPage::Section::RecentFiles, entries);
 }
 
 }  // namespace brokerscope

@@ -11,7 +11,8 @@ class QMenu;
 namespace brokerscope {
 
 class Actions;
-class MainWindow;
+class StartPage;
+struct PageContext;
 
 // Offers recent files and the built-in samples, in the File menu and on the start page. GUI thread.
 class FileLauncher : public QObject {
@@ -20,7 +21,7 @@ class FileLauncher : public QObject {
 public:
     static constexpr int kMaxRecentFiles = 10;
 
-    FileLauncher(MainWindow& window, const Actions& actions);
+    FileLauncher(PageContext& context, StartPage& start);
 
     const QStringList& recentFiles() const { return m_recentFiles; }  // absolute paths, the latest first
     void setRecentFiles(const QStringList& paths);
@@ -36,7 +37,8 @@ private:
     void addRecentFile(const QString& path);  // samples are ignored
     bool isSample(const QString& path) const;
 
-    MainWindow& m_window;
+    PageContext& m_context;
+    StartPage& m_start;
     const Actions& m_actions;
     QStringList m_recentFiles;
     bool m_hasOpenedFile = false;

@@ -4,10 +4,12 @@
 #include "core/workbench/recordings/run_recording.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/live_groups_feed.h"
 #include "ui/shell/evidence_finder.h"
+#include "ui/shell/save_dialog.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDateTime>
@@ -38,12 +40,7 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Grou
 
 void GroupsLink::connectSourceBar() {
     const GroupsSourceBar& bar = m_page.sourceBar();
-    connect(&bar, &GroupsSourceBar::fileWanted, this, &GroupsLink::askForFile);
-    connect(&bar, &GroupsSourceBar::folderWanted, this, &GroupsLink::askForFolder);
-    connect(&bar, &GroupsSourceBar::addWanted, this,
-            [this] { add(QFileDialog::getOpenFileNames(&m_page, tr("Add text logs, captures or segments"))); });
     connect(&bar, &GroupsSourceBar::logZoneWanted, this, &GroupsLink::askForLogZone);
-    connect(&bar, &GroupsSourceBar::liveWanted, this, &GroupsLink::showLive);
     connect(&bar, &GroupsSourceBar::recordWanted, this, &GroupsLink::toggleRecording);
     connect(&bar, &GroupsSourceBar::watchingWanted, this, &GroupsLink::setWatching);
     connect(&bar, &GroupsSourceBar::pastWanted, this, &GroupsLink::watchFrom);
@@ -106,12 +103,106 @@ void GroupsLink::shortenPast() {
     }
 }
 
-void GroupsLink::pageShown(const QStringList& capture) {
+void GroupsLink::startWatching() {
     m_wasSeen = true;
-    if (m_cluster.isEmpty() && m_file == nullptr && !capture.isEmpty()) {
-        open(capture);
-    }
     start();
+}
+
+void GroupsLink::restart() {
+    const QString group = m_page.group();
+    m_evidence->cancel();
+    m_feed.reset();
+    start();
+    m_page.chooseGroup(group);
+}
+
+void GroupsLink::setSource(const Source& source) {
+    m_source = source;
+    m_evidence->cancel();
+    m_page.chooseGroup({});
+    m_page.sourceBar().setFile(source.isLive() ? QString() : source.fileNames());
+    m_file = nullptr;
+    if (source.isLive()) {
+        m_liveFiles = source.paths;
+        if (std::exchange(m_liveRevision, source.revision) != source.revision) {
+            m_feed.reset();
+        }
+        m_page.setFeed(m_feed.get());
+        return;
+    }
+    const auto showProgress = [this] {
+        if (m_file != nullptr) {
+            m_page.sourceBar().setProgress(m_file->isReading() ? std::min(m_file->progress().percent(), 99) : 100);
+            showLogZone(m_file->logs());
+        }
+    };
+    std::unique_ptr<FileGroupsFeed>& feed = m_files[{source.id, source.revision}];
+    if (feed == nullptr) {
+        QStringList paths = source.segmentPaths;
+        for (const QStringList& stream : source.captures) {
+            paths += stream;
+        }
+        feed = std::make_unique<FileGroupsFeed>(
+            m_context, source.hasLogs || source.captures.isEmpty() ? source.paths : paths, m_logOptions);
+        feed->setSaved(source.saved && !source.saved->timelines.empty() ? source.saved : nullptr);
+        connect(feed.get(), &FileGroupsFeed::progressed, this, showProgress);
+    }
+    m_file = feed.get();
+    m_page.setFeed(m_file);
+    showProgress();
+}
+
+void GroupsLink::closeAllBut(const std::map<SourceId, Source>& open) {
+    std::erase_if(m_files, [&](const auto& entry) {
+        const auto source = open.find(entry.first.first);
+        const bool isClosed = source == open.end() || source->second.revision != entry.first.second;
+        m_file = isClosed && entry.second.get() == m_file ? nullptr : m_file;
+        return isClosed;
+    });
+}
+
+bool GroupsLink::addTo(SaveContent& content) const {
+    const GroupsFeed* feed = m_file != nullptr ? static_cast<const GroupsFeed*>(m_file) : m_feed.get();
+    content.exchanges = feed != nullptr ? feed->exchanges() : m_workbench.exchanges();
+    if (feed == nullptr || (m_file != nullptr && m_file->saved())) {
+        content.view = feed != nullptr ? *m_file->saved() : SavedView();
+    } else {
+        const GroupsFeed::Delivered& delivered = feed->delivered();
+        SavedView& view = content.view;
+        view.origin = feed->name().toStdString();
+        view.nowMs = feed->nowMs();
+        view.groups = delivered.groups ? *delivered.groups : view.groups;
+        view.trafficFindings = delivered.trafficFindings;
+        for (const auto& [group, timeline] : delivered.timelines) {
+            view.timelines.push_back(timeline);
+        }
+        for (const auto& [group, lags] : delivered.lags) {
+            view.lags.insert(view.lags.end(), lags.begin(), lags.end());
+        }
+        content.evidence = {m_file != nullptr ? m_file->kept() : m_feed->files(), 1, feed->isLive(),
+                            m_context.limits()};
+    }
+    return m_file == nullptr || m_file->isAnalysed();
+}
+
+void GroupsLink::showEvidence(const EventEvidence& evidence, std::optional<bool> isRequest) {
+    const std::shared_ptr<const SavedView> saved = m_file != nullptr ? m_file->saved() : nullptr;
+    m_evidence->cancel();
+    m_evidence->preferRequest(isRequest);
+    if (evidence.line) {
+        const std::pair line(evidence.line->file, evidence.line->number);
+        m_page.tables().showEvidence(
+            *evidence.line,
+            !saved ? std::nullopt : std::optional(saved->logLines.contains(line) ? saved->logLines.at(line) : ""));
+    } else if (m_file != nullptr) {
+        m_evidence->findKept(m_file->kept(), evidence, saved);
+    } else if (m_feed != nullptr && !m_liveFiles.isEmpty() && evidence.feed > 0) {
+        m_evidence->findKept(m_feed->files(), evidence);
+    } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {
+        m_page.showEvidence(tr("Connect to read this record"), nullptr);
+    } else {
+        m_evidence->find(evidence);
+    }
 }
 
 void GroupsLink::start() {
@@ -137,60 +228,8 @@ void GroupsLink::start() {
         if (m_file == nullptr) {
             m_page.setFeed(m_feed.get());
         }
+        m_feed->start();
     }
-}
-
-void GroupsLink::askForFile() {
-    const QStringList paths = QFileDialog::getOpenFileNames(
-        &m_page, tr("Open text logs, recordings, packet captures or __consumer_offsets segments"));
-    if (!paths.isEmpty()) {
-        open(paths);
-    }
-}
-
-void GroupsLink::askForFolder() {
-    const QString path = QFileDialog::getExistingDirectory(&m_page, tr("Open log directory or partition folder"));
-    if (!path.isEmpty()) {
-        open(path);
-    }
-}
-
-void GroupsLink::open(const QStringList& paths) {
-    m_evidence->cancel();
-    m_page.setFeed(nullptr);
-    m_file = std::make_unique<FileGroupsFeed>(m_context, paths, m_logOptions);
-    GroupsSourceBar& bar = m_page.sourceBar();
-    bar.setFile(m_file->name());
-    connect(m_file.get(), &FileGroupsFeed::progressed, &bar, [this, &bar] {
-        bar.setProgress(m_file->isReading() ? std::min(m_file->progress().percent(), 99) : 100);
-        showLogZone(m_file->logs());
-    });
-    m_page.setFeed(m_file.get());
-    for (const QString& path : paths) {
-        Q_EMIT opened(path);
-    }
-    Q_EMIT sourceChanged();
-}
-
-void GroupsLink::add(const QStringList& paths) {
-    if (paths.isEmpty()) {
-        return;
-    }
-    if (m_file == nullptr && m_cluster.isEmpty()) {
-        open(paths);
-        return;
-    }
-    const bool isLive = m_file == nullptr;
-    const QString before = isLive ? m_cluster : m_file->name();
-    QStringList all = (isLive ? m_liveFiles : m_file->paths()) + paths;
-    all.removeDuplicates();
-    m_liveFiles = isLive ? all : m_liveFiles;
-    isLive ? showLive() : open(all);
-    m_page.messages().showMessage(StatusKind::Info, tr("Added to the timelines of %1.").arg(before));
-    connect(m_page.messages().addAction(tr("Open separately")), &QPushButton::clicked, this, [this, paths] {
-        m_liveFiles.removeIf([&paths](const QString& path) { return paths.contains(path); });
-        open(paths);
-    });
 }
 
 void GroupsLink::showLogZone(const std::vector<TextLogReport>& logs) {
@@ -223,32 +262,16 @@ void GroupsLink::setLogZone(const QString& zone) {
     }
     m_logOptions = *options;
     const QString group = m_page.group();
-    m_file != nullptr ? open(QStringList(m_file->paths())) : showLive();
-    m_page.chooseGroup(group);
-}
-
-// What the cluster said meanwhile is asked for anew.
-void GroupsLink::showLive() {
-    const QString group = m_page.group();
-    closeFile();
-    m_feed.reset();
-    start();
+    m_files.clear();
+    m_source.isLive() ? restart() : setSource(Source(m_source));
     m_page.chooseGroup(group);
 }
 
 void GroupsLink::watchFrom(std::chrono::seconds past) {
     m_isPastChosen = true;
     if (std::exchange(m_past, past) != past || past.count() > 0) {
-        showLive();
+        restart();
     }
-}
-
-void GroupsLink::closeFile() {
-    m_evidence->cancel();
-    m_page.setFeed(nullptr);
-    m_file.reset();
-    m_page.sourceBar().setFile({});
-    Q_EMIT sourceChanged();
 }
 
 void GroupsLink::toggleRecording() {
@@ -307,19 +330,7 @@ void GroupsLink::stopRecording() {
                             : QString());
     }
     connect(m_page.messages().addAction(tr("Open recording")), &QPushButton::clicked, this,
-            [this, path = m_recordingPath] { open(path); });
-}
-
-void GroupsLink::showEvidence(const EventEvidence& evidence) {
-    if (m_file != nullptr) {
-        m_evidence->findKept(m_file->kept(), evidence);
-    } else if (m_feed != nullptr && !m_liveFiles.isEmpty() && evidence.feed > 0) {
-        m_evidence->findKept(m_feed->files(), evidence);
-    } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {
-        m_page.showEvidence(tr("Connect to read this record"), nullptr);
-    } else {
-        m_evidence->find(evidence);
-    }
+            [this, path = m_recordingPath] { Q_EMIT openRequested(path); });
 }
 
 }  // namespace brokerscope

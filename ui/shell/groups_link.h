@@ -4,6 +4,7 @@
 #include "core/text_logs/text_logs.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/shell/source.h"
 
 #include <QObject>
 #include <QStringList>
@@ -16,6 +17,7 @@ namespace brokerscope {
 
 class EvidenceFinder;
 class GroupsPage;
+struct SaveContent;
 class FileGroupsFeed;
 class LiveGroupsFeed;
 class RunRecording;
@@ -36,28 +38,21 @@ public:
     void setCluster(const QString& cluster, const std::string& clusterId = {});
     void forgetCluster();  // its timelines go
     void setWatching(bool isWatching);
-    // The page is shown now. `capture`, which may be empty, is open elsewhere: it is read where there is nothing else
-    // to show.
-    void pageShown(const QStringList& capture = {});
-    // A recording, a packet capture, a segment of __consumer_offsets, a partition's folder or a log directory.
-    void open(const QString& path) { open(QStringList{path}); }
-    void open(const QStringList& paths);  // several, as one story
-    // To the files or the live watch that the page shows.
-    void add(const QStringList& paths);
-    void setLogZone(const QString& zone);  // of log times that have none; reads the logs again
-    void askForFile();
-    void askForFolder();
-    void showLive();
+    void startWatching();  // from now on, whenever a cluster is connected
+    void setSource(const Source& source);
+    SourceId sourceId() const { return m_source.id; }
+    void closeAllBut(const std::map<SourceId, Source>& open);
+    bool addTo(SaveContent& content) const;     // false: files are still being read
+    void setLogZone(const QString& zone);       // of log times that have none; reads the logs again
     void watchFrom(std::chrono::seconds past);  // anew, from so long ago
     // From now on into that file; one that is a recording is added to. Nothing happens without a cluster.
     void record(const QString& path);
     void toggleRecording();  // asks where to, or ends it
     bool isRecording() const { return m_recording != nullptr; }
-    const FileGroupsFeed* file() const { return m_file.get(); }  // null: the cluster is shown
+    const FileGroupsFeed* file() const { return m_file; }  // null: the cluster is shown
 
 Q_SIGNALS:
-    void opened(const QString& path);
-    void sourceChanged();  // file() is another
+    void openRequested(const QString& path);
 
 private:
     void connectSourceBar();
@@ -65,9 +60,9 @@ private:
     void showLogZone(const std::vector<TextLogReport>& logs);
     void start();
     void shortenPast();
-    void closeFile();
+    void restart();
     void stopRecording();
-    void showEvidence(const EventEvidence& evidence);
+    void showEvidence(const EventEvidence& evidence, std::optional<bool> isRequest);
 
     Workbench& m_workbench;
     ReadingContext m_context;
@@ -80,7 +75,10 @@ private:
     bool m_isPastChosen = false;                      // by the user: it is read however large it is
     std::optional<std::chrono::milliseconds> m_pace;  // nothing: the usual one
     std::unique_ptr<LiveGroupsFeed> m_feed;
-    std::unique_ptr<FileGroupsFeed> m_file;
+    Source m_source;
+    std::map<std::pair<SourceId, int>, std::unique_ptr<FileGroupsFeed>> m_files;  // by source and revision
+    FileGroupsFeed* m_file = nullptr;
+    int m_liveRevision = 0;
     std::unique_ptr<RunRecording> m_recording;
     QString m_recordingPath;
     TextLogOptions m_logOptions;

@@ -1,75 +1,63 @@
 #include "ui/shell/main_window.h"
 
-#include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/profile_import.h"
+#include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
-#include "ui/models/base/pool_work.h"
-#include "ui/models/base/value_format.h"
 #include "ui/pages/cluster/cluster_page.h"
-#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/cluster/start_page.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/entity_directory.h"
-#include "ui/pages/compose/request_tools.h"
-#include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/history/request_history.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/reference/reference_page.h"
-#include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topics_page.h"
-#include "ui/pages/traffic/replay_window.h"
-#include "ui/pages/traffic/traffic_model.h"
-#include "ui/pages/traffic/traffic_page.h"
-#include "ui/pages/traffic/traffic_sources.h"
-#include "ui/pages/traffic/traffic_tools.h"
-#include "ui/shell/actions.h"
 #include "ui/shell/broker_address_bar.h"
+#include "ui/shell/clipboard_actions.h"
 #include "ui/shell/combo_paste_filter.h"
 #include "ui/shell/connection_bar.h"
-#include "ui/shell/connection_monitor.h"
-#include "ui/shell/destinations.h"
 #include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
-#include "ui/shell/proxy_link.h"
-#include "ui/shell/quick_go.h"
-#include "ui/shell/status_line.h"
-#include "ui/shell/window_title.h"
+#include "ui/shell/help_window.h"
+#include "ui/shell/message_actions.h"
+#include "ui/shell/save_dialog.h"
+#include "ui/shell/settings_dialog.h"
+#include "ui/shell/source_switcher.h"
+#include "ui/shell/traffic_controller.h"
 #include "ui/style/application_style.h"
-#include "ui/style/icons.h"
+#include "ui/style/fonts.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/message_bar.h"
 #include "ui/widgets/page_focus.h"
 #include "ui/widgets/page_rail.h"
 
+#include <QAction>
 #include <QApplication>
-#include <QCheckBox>
-#include <QComboBox>
+#include <QBoxLayout>
+#include <QCoreApplication>
+#include <QDialog>
 #include <QDragEnterEvent>
-#include <QFileInfo>
+#include <QDropEvent>
+#include <QEvent>
+#include <QFileDialog>
 #include <QGridLayout>
 #include <QKeyEvent>
+#include <QKeySequence>
+#include <QMenu>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QMimeData>
+#include <QMouseEvent>
+#include <QPushButton>
 #include <QStackedWidget>
-#include <QTableView>
 #include <QThreadPool>
-#include <QUrl>
-
-#include <algorithm>
-#include <utility>
+#include <QVBoxLayout>
 
 namespace brokerscope {
 
 namespace {
 
 constexpr QSize kFirstSize(1440, 900);
-const QString kReferenceState = QStringLiteral("reference/state");
-const QString kTrafficState = QStringLiteral("traffic/state");
-const QString kProxyState = QStringLiteral("proxy/state");
-const QString kEnvironment = QStringLiteral("compose/environment");
 constexpr ExchangeStoreLimits kKeptOfARun{.count = 1'000'000};
 
 }  // namespace
@@ -91,27 +79,21 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     m_rail = new PageRail(this);
     m_pages = new QStackedWidget(this);
     m_status = new StatusLine(this);
-    m_cluster = new ClusterPage(m_workbench, *m_registry, this);
-    m_compose = new ComposePage(m_workbench, m_context, this);
-    m_directory = new EntityDirectory(m_workbench, m_compose->draft());
-    m_traffic = new TrafficPage(m_context, m_workbench.exchanges(), this);
-    m_groups = new GroupsPage(*m_registry, this);
-    m_groupsLink = new GroupsLink(m_workbench, m_context, *m_groups, this);
-    m_topics = new TopicsPage(m_workbench, m_context, this);
-    m_files = new FilesPage(m_context, this);
-    m_reference = new ReferencePage(*m_registry, this);
-    m_proxy = new ProxyPage(m_workbench, m_context, this);
-    m_monitor = new ConnectionMonitor(m_workbench, this);
-    m_launcher = new FileLauncher(*this, *m_actions);
-    setUpLayout();
-    setUpActions();
+    m_workspace = new Workspace(
+        m_context, [this] { return controller(page()).location(); }, this);
+    m_session = std::make_unique<ClusterSession>(m_workbench, m_registry, m_settings, *m_bar);
+    m_session->setParent(this);
+    auto* content = new QVBoxLayout;
+    m_pageContext = std::make_unique<PageContext>(
+        PageContext{*this, m_workbench, m_context, *m_actions, *m_workspace, *m_session, *m_status, *content});
+    setUpLayout(content);
     setUpPages();
-    setUpTopics();
-    setUpFiles();
-    setUpReference();
-    linkProxyPage(*this, *m_actions);
-    setUpWorkbench();
-    showState(ClusterState::Disconnected, {});
+    content->addWidget(m_pages, 1);
+    m_launcher = new FileLauncher(*m_pageContext, *findChild<StartPage*>());
+    setUpFrameActions();
+    setUpViewActions();
+    setUpSourceActions();
+    setUpSession();
     restore();
 }
 
@@ -132,129 +114,171 @@ void MainWindow::retire() {
         }
     }
     hide();
-    ++m_attempt;
-    m_workbench.disconnect(this);
-    delete std::exchange(m_monitor, nullptr);
+    m_session->blockSignals(true);
     m_workbench.disconnectFromCluster();
-    delete std::exchange(m_groupsLink, nullptr);
-    delete std::exchange(m_replay, nullptr);
-    delete std::exchange(m_pages, nullptr);
+    const std::unique_ptr<QWidget> pages(std::exchange(m_pages, nullptr));
+    delete findChild<SaveDialog*>();
+    m_controllers.clear();
+    m_session.reset();
+    delete std::exchange(m_workspace, nullptr);
     m_workbench.exchanges()->evictAll();
 }
 
-void MainWindow::setUpLayout() {
-    for (QWidget* page :
-         QWidgetList{m_cluster, m_compose, m_traffic, m_groups, m_topics, m_files, m_reference, m_proxy}) {
-        m_pages->addWidget(page);
-    }
-    for (const Page page : kPages) {
-        m_rail->addPage(pageIcon(page), pageTitle(page));
-    }
+void MainWindow::setUpLayout(QBoxLayout* content) {
     auto* layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->setMenuBar(&m_actions->menuBar());
     layout->addWidget(m_bar, 0, 0, 1, 2);
     layout->addWidget(m_rail, 1, 0);
-    auto* content = new QVBoxLayout;
-    auto* addresses = new BrokerAddressBar(*m_monitor, this);
+    auto* addresses = new BrokerAddressBar(m_session->monitor(), this);
     connect(addresses, &BrokerAddressBar::reconnectRequested, this, [this] { connectTo(m_settings.bootstrap); });
     content->addWidget(addresses);
-    content->addWidget(&m_proxy->pausedBar());
-    content->addWidget(m_pages, 1);
     layout->addLayout(content, 1, 1);
     layout->addWidget(m_status, 2, 0, 1, 2);
     layout->setRowStretch(1, 1);
     layout->setColumnStretch(1, 1);
+    setAcceptDrops(true);
 }
 
 void MainWindow::setUpPages() {
-    connect(m_rail, &PageRail::currentPageChanged, this, [this](int page) { showPage(static_cast<Page>(page)); });
-    new Destinations(*this, *m_quickGo, *m_directory);
-    connect(m_directory, &EntityDirectory::changed, m_compose, &ComposePage::renewExample);
-    connect(m_cluster, &ClusterPage::composeWanted, this, [this](int apiKey) {
-        showPage(Page::Compose);
-        m_compose->chooseApi(apiKey);
-    });
-    connect(m_cluster, &ClusterPage::connectRequested, this, &MainWindow::connectTo);
-    connect(m_cluster, &ClusterPage::profilesRequested, this, &MainWindow::profilesWanted);
-    connect(m_cluster, &ClusterPage::disconnectRequested, m_actions->action(ActionId::Disconnect), &QAction::trigger);
-    connect(m_cluster, &ClusterPage::exchangeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
-        showPage(Page::Traffic);
-        m_traffic->sources().showLive();
-        m_traffic->background().setChecked(true);
-        m_traffic->choose(exchange->id);
-    });
-    connect(m_traffic, &TrafficPage::composeWanted, this, &MainWindow::openInCompose);
-    connect(m_compose, &ComposePage::exchangeOpened, &m_compose->collection(), &CollectionPanel::forgetFile);
-    connect(m_compose, &ComposePage::editingBytesChanged, m_actions->action(ActionId::EditBytes), &QAction::setChecked);
-    QAction* connectAction = m_actions->action(ActionId::Connect);
-    connect(m_compose, &ComposePage::connectWanted, connectAction, &QAction::trigger);
-    connect(m_traffic, &TrafficPage::connectWanted, connectAction, &QAction::trigger);
-    connect(m_compose, &ComposePage::pathHovered, m_status, &StatusLine::setPath);
-    connect(m_traffic, &TrafficPage::pathHovered, m_status, &StatusLine::setPath);
-    connect(m_groups, &GroupsPage::pathHovered, m_status, &StatusLine::setPath);
-    connect(m_groups, &GroupsPage::actionWanted, connectAction, &QAction::trigger);
-}
-
-void MainWindow::setUpFiles() {
-    setAcceptDrops(true);
-    new ComboPasteFilter(*this);
-    const auto on = [this](ActionId id, void (FilesPage::*handler)()) {
-        m_actions->on(id, this, [this, handler] {
-            showPage(Page::Files);
-            (m_files->*handler)();
-        });
-    };
-    on(ActionId::OpenFiles, &FilesPage::askForFiles);
-    on(ActionId::OpenFolder, &FilesPage::askForFolder);
-    on(ActionId::PasteHex, &FilesPage::paste);
-    connect(m_files, &FilesPage::pathHovered, m_status, &StatusLine::setPath);
-    connect(m_files, &FilesPage::statusChanged, this, &MainWindow::showStatus);
-    connect(&m_traffic->sources(), &TrafficSources::chosen, this, &MainWindow::showStatus);
-    connect(&m_traffic->sources(), &TrafficSources::grew, this, &MainWindow::showStatus);
-    connect(m_groupsLink, &GroupsLink::sourceChanged, this, &MainWindow::showStatus);
-    connect(&m_topics->picker(), &TopicPicker::chosenChanged, this, &MainWindow::showStatus);
-    connect(m_files, &FilesPage::troublesFound, this, [this] { showPage(Page::Files); });
-    connect(m_files, &FilesPage::captureWanted, this, [this](const QStringList& paths) {
-        showPage(Page::Traffic);
-        m_traffic->openCapture(paths);
-    });
-    connect(m_files, &FilesPage::segmentsListed, this, [this](const QString& folder) {
-        // Opening chooses a topic, which would end what is read there.
-        if (!m_topics->hasReading()) {
-            m_topics->open(folder);
+    m_controllers = makePageControllers(*m_pageContext);
+    m_messages = new MessageActions(*m_pageContext, [this]() -> PageController& { return controller(page()); });
+    connect(m_messages, &MessageActions::comparisonCreated, this, &MainWindow::followHexOptions);
+    for (const auto& one : m_controllers) {
+        m_pages->addWidget(&one->widget());
+        m_rail->addPage(pageIcon(one->id()), pageTitle(one->id()));
+        connect(one.get(), &PageController::statusChanged, this, &MainWindow::showStatus);
+        connect(one.get(), &PageController::destinationsChanged, this, &MainWindow::updateDestinations);
+        connect(one.get(), &PageController::comparisonRequested, this,
+                [this](const ComparedMessage& before, const ComparedMessage& after) {
+                    comparison().compare(before, after);
+                });
+    }
+    connect(m_rail, &PageRail::currentPageChanged, this, [this](int index) {
+        if (static_cast<Page>(index) != page()) {
+            showPage(static_cast<Page>(index));
         }
     });
+    connect(m_workspace, &Workspace::navigated, this, &MainWindow::showLocation);
+    connect(m_quickGo, &QuickGo::destinationsWanted, this, &MainWindow::updateDestinations);
+    new ClipboardActions(*m_pages, *m_actions);
+    new ComboPasteFilter(*this);
 }
 
-void MainWindow::setUpWorkbench() {
-    connect(&m_workbench, &Workbench::stateChanged, this, &MainWindow::showState);
-    connect(&m_workbench, &Workbench::clusterChanged, this, &MainWindow::showCluster);
-    const auto takeExchanges = [this] {
+void MainWindow::setUpSourceActions() {
+    m_bar->addBefore(new SourceSwitcher(
+        *m_pageContext, [this] { return std::ranges::any_of(m_controllers, &PageController::hasUnsavedChanges); }));
+    m_actions->on(ActionId::SaveWorkspace, this, [this] { (new SaveDialog(*m_pageContext, m_controllers))->open(); });
+    m_actions->on(ActionId::OpenFiles, this,
+                  [this] { openFiles(QFileDialog::getOpenFileNames(this, tr("Open files"))); });
+    m_actions->on(ActionId::QuickGo, this, [this] {
+        m_quickGo->setFocus(Qt::ShortcutFocusReason);
+        m_quickGo->selectAll();
+    });
+}
+
+void MainWindow::setUpSession() {
+    ClusterSession* const session = m_session.get();
+    m_actions->on(ActionId::Disconnect, session, [session] { session->disconnectFromCluster(); });
+    m_actions->on(ActionId::Refresh, session, [this] { m_workbench.refresh(); });
+    connect(session, &ClusterSession::connected, this, &MainWindow::connected);
+    connect(session, &ClusterSession::connectFailed, this, &MainWindow::connectFailed);
+    connect(session, &ClusterSession::replaced, this, [this] { m_workspace->close(SourceId::Live); });
+    connect(session, &ClusterSession::stateChanged, this, [this](ClusterState state, const QString& message) {
+        for (const ActionId id : {ActionId::Disconnect, ActionId::Refresh}) {
+            m_actions->action(id)->setEnabled(state != ClusterState::Disconnected);
+        }
+        m_status->setActivity(state == ClusterState::Connecting ? message : tr("Ready"));
+        showStatus();
+    });
+    connect(session, &ClusterSession::exchangesAppended, this, [this] {
         for (const auto& exchange : m_workbench.exchanges()->since(m_counted)) {
             m_counted = exchange->id;
             m_warnings += hasProblem(*exchange) ? 1 : 0;
-            m_monitor->observe(*exchange);
+            m_session->monitor().observe(*exchange);
         }
-        m_traffic->takeNew();
         showStatus();
+    });
+    Q_EMIT session->stateChanged(ClusterState::Disconnected, {});
+    Q_EMIT session->clusterChanged({});
+}
+
+void MainWindow::setUpFrameActions() {
+    const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
+    const auto openSettings = [this](SettingsDialog::Tab tab) {
+        auto* dialog = new SettingsDialog(settings(), *m_actions, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, [this, dialog] {
+            const WindowSettings edited = dialog->settings();
+            takeLook(edited);
+            setHexOptions(edited.hex);
+            setLimits(edited.limits);
+        });
+        dialog->showTab(tab);
+        dialog->open();
     };
-    connect(&m_workbench, &Workbench::exchangesAppended, this, takeExchanges);
-    connect(m_proxy, &ProxyPage::exchangesAppended, this, takeExchanges);
-    connect(m_monitor, &ConnectionMonitor::healthChanged, this, [this] {
-        if (m_state == ClusterState::Connected) {
-            m_bar->setHealth(m_monitor->health(), m_monitor->summary());
-            m_cluster->showOutage(m_monitor->health() == StatusKind::Error ? m_monitor->message() : QString());
-        }
+    on(ActionId::EditSettings, [=] { openSettings(SettingsDialog::Tab::Appearance); });
+    on(ActionId::EditShortcuts, [=] { openSettings(SettingsDialog::Tab::Shortcuts); });
+    on(ActionId::EditProfiles, [this] { Q_EMIT profilesWanted(); });
+    on(ActionId::Quit, &QApplication::closeAllWindows);
+    on(ActionId::ShowAbout, [this] { showAboutBox(*this); });
+    on(ActionId::ShowUserGuide, [this] {
+        auto* help = findChild<HelpWindow*>();
+        help = help != nullptr ? help : new HelpWindow(this);
+        help->show();
+        help->activateWindow();
     });
-    connect(m_status, &StatusLine::warningsClicked, this, [this] {
-        if (page() != Page::Traffic) {
-            m_traffic->sources().showLive();
+    on(ActionId::ReadOnly, [this, hasAsked = std::make_shared<bool>(false)] {
+        const bool asks = m_session->isReadOnly() && !*hasAsked;
+        setReadOnly(asks || !m_session->isReadOnly());
+        if (!asks) {
+            return;
         }
-        showPage(Page::Traffic);
-        m_traffic->showWarnings();
+        auto* box = new QMessageBox(QMessageBox::Warning, tr("Read-only"), tr("Leave read-only mode?"),
+                                    QMessageBox::Cancel, this);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->setInformativeText(tr("This window will be able to send requests that modify the cluster."));
+        connect(box->addButton(tr("Allow writes"), QMessageBox::AcceptRole), &QPushButton::clicked, this,
+                [this, hasAsked] {
+                    *hasAsked = true;
+                    setReadOnly(false);
+                });
+        box->setDefaultButton(QMessageBox::Cancel);
+        box->open();
     });
+}
+
+void MainWindow::setUpViewActions() {
+    const auto on = [this](ActionId id, std::function<void()> handler) { m_actions->on(id, this, std::move(handler)); };
+    on(ActionId::LargerText, [this] { setFontSize(fontSize() + 1); });
+    on(ActionId::SmallerText, [this] { setFontSize(fontSize() - 1); });
+    on(ActionId::DesktopText, [this] { setFontSize(0); });
+    on(ActionId::NextRowLength, [this] {
+        const auto next = std::ranges::upper_bound(kHexRowLengths, m_settings.hex.columns);
+        setHexOptions({next != kHexRowLengths.end() ? *next : 0, m_settings.hex.offsets});
+    });
+    QMenu& rowLengths = m_actions->menuOf(ActionId::NextRowLength);
+    QAction* const separator = rowLengths.insertSeparator(m_actions->action(ActionId::NextRowLength));
+    const auto offer = [this, &rowLengths, separator](const QString& label, int length) {
+        auto* action = new QAction(label, &rowLengths);
+        action->setCheckable(true);
+        rowLengths.insertAction(separator, action);
+        connect(action, &QAction::triggered, this, [this, length] { setHexOptions({length, m_settings.hex.offsets}); });
+        connect(&rowLengths, &QMenu::aboutToShow, action,
+                [this, action, length] { action->setChecked(m_settings.hex.columns == length); });
+    };
+    for (const int length : kHexRowLengths) {
+        offer(QString::number(length), length);
+    }
+    offer(tr("Fit to width"), 0);
+    on(ActionId::SwitchOffsets, [this] {
+        const bool isHex = m_settings.hex.offsets == HexOffsets::Hex;
+        setHexOptions({m_settings.hex.columns, isHex ? HexOffsets::Decimal : HexOffsets::Hex});
+    });
+    for (const auto& [theme, id] : kThemeActions) {
+        on(id, [this, theme = theme] { setTheme(theme); });
+    }
 }
 
 void MainWindow::restore() {
@@ -272,27 +296,12 @@ void MainWindow::restore() {
             }
         }
     }
-    m_reference->restoreState(m_settings.layouts.value(kReferenceState));
-    m_traffic->tools().restoreState(m_settings.layouts.value(kTrafficState));
-    m_proxy->restoreState(m_settings.layouts.value(kProxyState));
-    m_cluster->setAddress(m_settings.bootstrap);
     m_launcher->setRecentFiles(m_settings.recentFiles);
-    if (!m_settings.dataFolder.isEmpty()) {
-        m_compose->history().open(m_settings.dataFolder + QStringLiteral("/history.bsrec"));
-        m_compose->keptDrafts().open(m_settings.dataFolder + QStringLiteral("/drafts.jsonl"));
-    }
-    m_compose->collection().preferEnvironment(m_settings.profile.name.isEmpty()
-                                                  ? QString::fromUtf8(m_settings.layouts.value(kEnvironment))
-                                                  : m_settings.profile.environment);
-    if (!m_settings.collection.isEmpty()) {
-        m_compose->collection().open(m_settings.collection);
+    for (const auto& one : m_controllers) {
+        one->restore(m_settings);
     }
     setTheme(m_settings.theme);
-    setLimits(m_settings.limits);
-    setHexOptions(m_settings.hex);
-    for (BytesPane* bytes : findChildren<BytesPane*>()) {
-        connect(bytes, &BytesPane::optionsChosen, this, &MainWindow::setHexOptions);
-    }
+    followHexOptions();
     const auto shown =
         std::find_if(kPages.begin(), kPages.end(), [this](Page page) { return pageName(page) == m_settings.page; });
     showPage(shown == kPages.end() ? Page::Cluster : *shown);
@@ -304,116 +313,13 @@ WindowSettings MainWindow::settings() const {
     settings.page = pageName(page());
     settings.layouts = m_sizes->all();
     settings.recentFiles = m_launcher->recentFiles();
-    settings.collection = m_compose->collection().path();
     for (const auto& [name, sized] : m_handSized) {
         settings.layouts.insert(name, sized->handState());
     }
-    if (const QComboBox& box = m_compose->collection().environment();
-        box.count() > 0 && settings.profile.name.isEmpty()) {
-        settings.layouts.insert(kEnvironment, box.currentData().toByteArray());
+    for (const auto& one : m_controllers) {
+        one->store(settings);
     }
-    settings.layouts.insert(kReferenceState, m_reference->state());
-    settings.layouts.insert(kProxyState, m_proxy->state());
-    settings.layouts.insert(kTrafficState, m_traffic->tools().state());
     return settings;
-}
-
-void MainWindow::connectAs(const Profile& profile) {
-    if (profile == m_settings.profile && profile.bootstrap == m_settings.bootstrap &&
-        m_state == ClusterState::Connected) {
-        return;
-    }
-    const bool isLockedByHand = m_readOnly && !m_settings.profile.readOnly;
-    m_settings.profile = profile;
-    m_compose->collection().preferEnvironment(profile.environment);
-    setReadOnly(profile.readOnly || isLockedByHand);
-    connectTo(profile.bootstrap);
-}
-
-void MainWindow::connectTo(const QString& bootstrap) {
-    m_cluster->setAddress(bootstrap);
-    Profile profile = bootstrap == m_settings.profile.bootstrap ? m_settings.profile : Profile();
-    profile.bootstrap = bootstrap;
-    auto read = profile.clusterSettings();
-    if (!read) {
-        const QString sentence = QString::fromStdString(read.error().text());
-        showPage(Page::Cluster);
-        m_cluster->showUnreadableAddress(sentence, read.error().id == MessageId::InvalidValue);
-        Q_EMIT connectFailed(sentence);
-        return;
-    }
-    m_settings.bootstrap = bootstrap;
-    const SecuritySettings& security = securityOf(*read);
-    const bool skipsLogin = security.skipsLogin;
-    m_bar->setSecurity(security);
-    leaveCluster();
-    m_monitor->reset();
-    m_bar->setProfile(profile.name, profile.colour);
-    m_bar->setCluster(bootstrap, {});
-    ClusterSettings settings = std::move(*read);
-    m_monitor->applyMappings(settings);
-    settings.readOnly = m_readOnly;
-    settings.registry = m_registry;
-    settings.limits = m_settings.limits;
-    m_groupsLink->setCluster({});
-    // Of another cluster nothing may stand under this one's name.
-    if (settings.bootstrap != m_workbench.settings().bootstrap) {
-        m_groupsLink->forgetCluster();
-        showCluster({});
-    }
-    m_cluster->beginConnecting(bootstrap);
-    m_announcing = true;
-    const std::uint64_t attempt = ++m_attempt;
-    // Without the login a SASL listener closes the connection at Metadata. reachCluster() reports no states.
-    const auto connecting =
-        skipsLogin ? m_workbench.reachCluster(std::move(settings)) : m_workbench.connectToCluster(std::move(settings));
-    if (skipsLogin) {
-        showState(ClusterState::Connecting, tr("Connecting…"));
-    }
-    whenDone(connecting, this, [this, attempt, skipsLogin](const Result<ClusterView>& view) {
-        if (attempt != m_attempt) {
-            return;
-        }
-        const QString problem = view ? QString() : QString::fromStdString(view.error().text());
-        if (skipsLogin) {
-            showState(view ? ClusterState::Connected : ClusterState::Failed, problem);
-        }
-        if (!view) {
-            m_announcing = false;
-            showCluster({});
-            Q_EMIT connectFailed(problem);
-        } else if (skipsLogin) {
-            m_bar->setCluster(m_settings.bootstrap,
-                              tr("Authentication skipped: send SaslHandshake and SaslAuthenticate"));
-            showPage(Page::Compose);
-        }
-    });
-}
-
-// What was meant for one cluster must not reach another.
-void MainWindow::leaveCluster() {
-    m_proxy->stop();
-    m_compose->collection().leaveCluster();
-    m_compose->tools().leaveCluster();
-    if (m_replay != nullptr) {
-        m_replay->leaveCluster();
-    }
-}
-
-void MainWindow::disconnectFromCluster() {
-    leaveCluster();
-    ++m_attempt;
-    m_announcing = false;
-    m_workbench.disconnectFromCluster();
-    // Not only once the network thread has heard of it: what is done next must not connect again.
-    showState(ClusterState::Disconnected, {});
-}
-
-void MainWindow::setReadOnly(bool readOnly) {
-    m_readOnly = readOnly;
-    m_bar->setReadOnly(readOnly);
-    m_workbench.setReadOnly(readOnly);
-    m_proxy->setReadOnly(readOnly);
 }
 
 void MainWindow::takeLook(const WindowSettings& other) {
@@ -435,91 +341,90 @@ void MainWindow::setLimits(const Limits& limits) {
     const bool isOther = changedLimits(limits) != changedLimits(m_settings.limits);
     m_settings.limits = limits;
     m_context.setLimits(limits);
-    m_traffic->readAgain();
+    std::ranges::for_each(m_controllers, &PageController::limitsChanged);
     // They are a property of the connection, so a change of them means connecting anew.
-    if (isOther && m_state != ClusterState::Disconnected) {
-        connectTo(m_settings.bootstrap);
+    if (isOther && m_session->state() != ClusterState::Disconnected) {
+        m_session->connectTo(m_settings.bootstrap);
     }
 }
 
-void MainWindow::showState(ClusterState state, const QString& sentence) {
-    if (state == ClusterState::Failed && m_state == ClusterState::Disconnected) {
-        return;  // the end of an attempt that was given up
-    }
-    if (m_state == ClusterState::Connected && !m_announcing &&
-        (state == ClusterState::Failed || state == ClusterState::Connected)) {
-        if (state == ClusterState::Failed) {
-            m_monitor->reportRefreshFailure(sentence);
-        }
-        return;  // the result of a refresh: the cluster remains that of the window
-    }
-    m_state = state;
-    for (const ActionId id : {ActionId::Disconnect, ActionId::Refresh}) {
-        m_actions->action(id)->setEnabled(state != ClusterState::Disconnected);
-    }
-    m_bar->setState(state, sentence);
-    m_compose->setState(state);
-    m_proxy->setConnected(state == ClusterState::Connected);
-    m_cluster->setState(state, sentence);
-    m_status->setActivity(state == ClusterState::Connecting ? sentence : tr("Ready"));
-    if (state == ClusterState::Disconnected) {
-        showCluster({});
-    }
+void MainWindow::connectAs(const Profile& profile) {
+    m_workspace->select(SourceId::Live);
+    m_session->connectAs(profile);
+}
+
+void MainWindow::connectTo(const QString& bootstrap) {
+    m_workspace->select(SourceId::Live);
+    m_session->connectTo(bootstrap);
+}
+
+void MainWindow::setReadOnly(bool readOnly) {
+    m_session->setReadOnly(readOnly);
+}
+
+void MainWindow::showPage(Page page) {
+    m_workspace->go({page});
+}
+
+Page MainWindow::page() const {
+    return m_workspace->page();
+}
+
+void MainWindow::showLocation(const Location& location) {
+    PageController& shown = controller(location.page);
+    QWidget* const before = shown.widget().focusWidget();
+    m_pages->setCurrentWidget(&shown.widget());
+    m_rail->setCurrentPage(static_cast<int>(location.page));
+    m_status->setPath({});
+    focusPage(shown.widget(), before);
+    shown.enter(location);
     showStatus();
-}
-
-void MainWindow::showCluster(const ClusterView& view) {
-    if (!m_monitor->setSnapshot(view.snapshot)) {
-        return;
-    }
-    m_cluster->setCluster(view);
-    m_directory->setCluster(view);
-    m_compose->setCluster(view);
-    m_traffic->setCluster(view);
-    m_topics->setCluster(view);
-    const QString answering = view.snapshot ? QString::fromStdString(view.snapshot->answeredBy.toString()) : QString();
-    // It is the same cluster when another of its addresses answers a refresh: a watch and its recording go on.
-    if (m_announcing || answering.isEmpty() || m_clusterName.isEmpty()) {
-        m_clusterName = answering;
-    }
-    m_groupsLink->setCluster(m_clusterName, view.snapshot ? view.snapshot->clusterId : std::string());
-    if (m_replay != nullptr) {
-        m_replay->setCluster(m_clusterName);
-    }
-    if (view.snapshot) {
-        m_bar->setCluster(answering, clusterSummary(*m_registry, view));
-        // Only now does every page know the cluster.
-        if (std::exchange(m_announcing, false)) {
-            Q_EMIT connected(view);
-        }
-    }
 }
 
 void MainWindow::showStatus() {
     if (m_pages == nullptr) {
         return;  // retired
     }
-    const TrafficSources& sources = m_traffic->sources();
-    const QString opened = page() == Page::Files     ? m_files->status()
-                           : page() == Page::Traffic ? sources.status()
-                                                     : QString();
+    const PageController& shown = controller(page());
+    const QString files =
+        showsSource(page()) && !m_workspace->source().isLive() ? m_workspace->source().fileNames() : QString();
+    const QString opened = shown.status().isEmpty() ? files : shown.status();
     m_status->setStatus(m_workbench.exchanges()->status());
     m_status->setOpened(opened);
-    m_status->setWarnings(opened.isEmpty() ? m_warnings : page() == Page::Traffic ? sources.warnings() : 0);
-    m_monitor->setPolling(m_state == ClusterState::Connected && (page() == Page::Cluster || page() == Page::Topics));
+    m_status->setWarnings(opened.isEmpty() ? m_warnings : shown.warnings());
+    m_session->monitor().setPolling(m_session->state() == ClusterState::Connected &&
+                                    (page() == Page::Cluster || page() == Page::Topics));
+    QStringList title{files, m_session->title(), tr("Brokerscope")};
+    title.removeAll(QString());
+    setWindowTitle(title.join(QStringLiteral(" – ")));
+}
 
-    const bool isOfProfile = !m_settings.profile.name.isEmpty() && m_settings.bootstrap == m_settings.profile.bootstrap;
-    const QString address = m_state != ClusterState::Disconnected ? m_settings.bootstrap : QString();
-    setWindowTitle(windowTitleOf(*this, isOfProfile ? m_settings.profile.name : address));
+void MainWindow::updateDestinations() {
+    if (m_quickGo->text().isEmpty()) {
+        return;
+    }
+    std::vector<Destination> all;
+    for (const Page page : kPages) {
+        all.push_back({pageTitle(page), tr("page"), pageIcon(page), [this, page] { showPage(page); }});
+    }
+    for (const auto& one : m_controllers) {
+        if (one->id() != Page::Reference) {
+            one->addDestinations(all);
+        }
+    }
+    for (QAction* action : actions()) {
+        if (action->isEnabled() && std::ranges::count(kPages, action->text(), pageTitle) == 0) {
+            const QString keys = action->shortcut().toString(QKeySequence::NativeText);
+            all.push_back({action->text(), keys.isEmpty() ? tr("command") : keys, QStringLiteral("chevron-right"),
+                           [action] { action->trigger(); }});
+        }
+    }
+    controller(Page::Reference).addDestinations(all);  // last, since they are thousands
+    m_quickGo->setDestinations(std::move(all));
 }
 
 bool MainWindow::isUnused() const {
-    return m_attempt == 0 && !m_launcher->hasOpenedFile();
-}
-
-void MainWindow::openInCompose(const std::shared_ptr<const Exchange>& exchange) {
-    showPage(Page::Compose);
-    m_compose->openExchange(exchange);
+    return m_session->isUnused() && !m_launcher->hasOpenedFile();
 }
 
 void MainWindow::openFiles(const QStringList& paths) {
@@ -527,8 +432,7 @@ void MainWindow::openFiles(const QStringList& paths) {
         Q_EMIT importWanted(paths.front());
         return;
     }
-    showPage(Page::Files);
-    m_files->open(paths);
+    m_workspace->open(paths);
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
@@ -551,35 +455,23 @@ void MainWindow::dropEvent(QDropEvent* event) {
         openFiles(paths);
     } else if (event->mimeData()->hasText()) {
         event->acceptProposedAction();
-        showPage(Page::Files);
-        m_files->openText(event->mimeData()->text());
+        m_workspace->go({.page = Page::Files, .view = {{QStringLiteral("text"), event->mimeData()->text()}}});
     }
 }
 
 // Paste gets here only if the focus has no use for it. A shortcut would compete with those of text fields and forms.
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (event->matches(QKeySequence::Paste)) {
-        showPage(Page::Files);
-        m_files->paste();
+        m_actions->action(ActionId::PasteHex)->trigger();
     } else {
         QWidget::keyPressEvent(event);
     }
 }
 
-void MainWindow::showPage(Page page) {
-    QWidget* const before = m_pages->widget(static_cast<int>(page))->focusWidget();
-    m_pages->setCurrentIndex(static_cast<int>(page));
-    m_rail->setCurrentPage(static_cast<int>(page));
-    m_status->setPath({});
-    showStatus();
-    focusPage(*m_pages->currentWidget(), before);
-    if (page == Page::Groups) {
-        m_groupsLink->pageShown(m_traffic->sources().paths());
+void MainWindow::mousePressEvent(QMouseEvent* event) {
+    if (event->button() == Qt::BackButton || event->button() == Qt::ForwardButton) {
+        m_workspace->step(event->button() == Qt::BackButton ? -1 : 1);
     }
-}
-
-Page MainWindow::page() const {
-    return static_cast<Page>(m_pages->currentIndex());
 }
 
 void MainWindow::setTheme(Theme theme) {
@@ -595,6 +487,76 @@ void MainWindow::changeEvent(QEvent* event) {
         setTheme(Theme::System);
     }
     QWidget::changeEvent(event);
+}
+
+// All that are there now; the one that shows records of a request is made later, and takes over those of the request.
+void MainWindow::setHexOptions(const HexOptions& options) {
+    m_settings.hex = options;
+    m_actions->action(ActionId::SwitchOffsets)->setChecked(options.offsets == HexOffsets::Decimal);
+    for (HexView* view : findChildren<HexView*>()) {
+        view->setOptions(options);
+    }
+}
+
+int MainWindow::fontSize() const {
+    return m_settings.fontSize > 0 ? std::clamp(m_settings.fontSize, kSmallestFontSize, kLargestFontSize)
+                                   : desktopFontSize();
+}
+
+void MainWindow::setFontSize(int pixels) {
+    m_settings.fontSize = pixels > 0 ? std::clamp(pixels, kSmallestFontSize, kLargestFontSize) : 0;
+    setTheme(m_settings.theme);
+}
+
+void MainWindow::followHexOptions() {
+    setHexOptions(m_settings.hex);
+    for (BytesPane* bytes : findChildren<BytesPane*>()) {
+        connect(bytes, &BytesPane::optionsChosen, this, &MainWindow::setHexOptions, Qt::UniqueConnection);
+    }
+}
+
+ComparisonWindow& MainWindow::comparison() {
+    return m_messages->comparison();
+}
+
+ReplayWindow& MainWindow::replay() {
+    return findChild<TrafficController*>()->replay();
+}
+
+GroupsLink& MainWindow::groupsLink() const {
+    return *controller(Page::Groups).findChild<GroupsLink*>();
+}
+
+ClusterPage& MainWindow::cluster() const {
+    return dynamic_cast<ClusterPage&>(controller(Page::Cluster).widget());
+}
+
+ComposePage& MainWindow::compose() const {
+    return dynamic_cast<ComposePage&>(controller(Page::Compose).widget());
+}
+
+TrafficPage& MainWindow::traffic() const {
+    return dynamic_cast<TrafficPage&>(controller(Page::Traffic).widget());
+}
+
+GroupsPage& MainWindow::groups() const {
+    return dynamic_cast<GroupsPage&>(controller(Page::Groups).widget());
+}
+
+TopicsPage& MainWindow::topics() const {
+    return dynamic_cast<TopicsPage&>(controller(Page::Topics).widget());
+}
+
+FilesPage& MainWindow::files() const {
+    return dynamic_cast<FilesPage&>(controller(Page::Files).widget());
+}
+
+ReferencePage& MainWindow::reference() const {
+    return dynamic_cast<ReferencePage&>(controller(Page::Reference).widget());
+}
+
+ProxyPage& MainWindow::proxy() const {
+    return dynamic_cast<ProxyPage&>(controller(Page::Proxy).widget());
 }
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "ui/inspector/comparison_view.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/shell/page.h"
+#include "ui/shell/page_controller.h"
 #include "ui/shell/window_parts.h"
 #include "ui/shell/window_settings.h"
 #include "ui/widgets/hand_sized.h"
@@ -17,8 +18,10 @@ class QStackedWidget;
 
 namespace brokerscope {
 
-// The window: connection bar, page rail, pages and status line around one workbench. It joins them and does no work of
-// its own. GUI thread.
+class MessageActions;
+
+// The frame around the pages: menus, top bar, page rail, status line and appearance. It knows pages as PageControllers.
+// GUI thread.
 class MainWindow : public QWidget {
     Q_OBJECT
 
@@ -34,7 +37,7 @@ public:
     void setReadOnly(bool readOnly);
     // Gives up all work, the connection and the pages, without waiting. Nothing but the destructor may follow.
     void retire();
-    // Files and folders open on the Files page, packet captures in Traffic.
+    // As one source of the workspace; a client configuration is imported instead.
     void openFiles(const QStringList& paths);
     void showPage(Page page);
     Page page() const;
@@ -50,15 +53,17 @@ public:
 
     Workbench& workbench() { return m_workbench; }
     const SchemaRegistry& registry() const { return *m_registry; }
-    ClusterPage& cluster() const { return *m_cluster; }
-    ComposePage& compose() const { return *m_compose; }
-    TrafficPage& traffic() const { return *m_traffic; }
-    GroupsPage& groups() const { return *m_groups; }
-    GroupsLink& groupsLink() const { return *m_groupsLink; }
-    TopicsPage& topics() const { return *m_topics; }
-    FilesPage& files() const { return *m_files; }
-    ReferencePage& reference() const { return *m_reference; }
-    ProxyPage& proxy() const { return *m_proxy; }
+    Workspace& workspace() const { return *m_workspace; }
+    // For tests and the picture tour.
+    ClusterPage& cluster() const;
+    ComposePage& compose() const;
+    TrafficPage& traffic() const;
+    GroupsPage& groups() const;
+    TopicsPage& topics() const;
+    FilesPage& files() const;
+    ReferencePage& reference() const;
+    ProxyPage& proxy() const;
+    GroupsLink& groupsLink() const;
     StatusLine& statusLine() const { return *m_status; }
     ComparisonWindow& comparison();  // made when it is first asked for
     ReplayWindow& replay();          // the same
@@ -74,53 +79,31 @@ protected:
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
 
 private:
-    void setUpLayout();
-    void setUpActions();
-    void onPage(Page page, ActionId id, std::function<void()> handler);  // the action shows the page first
-    void setUpMessageActions();
-    void setUpViewActions();
-    void setUpRequestActions();
-    void setUpKeepingActions();
-    void setUpTrafficActions();
-    void setUpEditing();
-    void setUpPages();
-    void setUpTopics();
-    void setUpFiles();
-    void setUpUndo();
-    void setUpReference();
-    void setUpWorkbench();
-    void restore();
-    void showState(ClusterState state, const QString& sentence);
-    void leaveCluster();
-    void showCluster(const ClusterView& view);
-    void showStatus();
-    void showRecordsOf(const QString& group);
-    void openInCompose(const std::shared_ptr<const Exchange>& exchange);
-    void showInReference();
+    void setUpLayout(QBoxLayout* content);
     void setUpFrameActions();
-    void disconnectFromCluster();
-    Inspector* inspector() const;
-    bool isRequestMeant() const;
-    MessageNavigator* navigator() const;
-    ComparedMessage shownMessage() const;
-    void chooseForComparison();
-    void compareWithChosen();
+    void setUpViewActions();
+    void setUpSourceActions();
+    void setUpSession();
+    void setUpPages();
+    void restore();
+    void followHexOptions();
+    void showLocation(const Location& location);
+    void showStatus();
+    void updateDestinations();
+    PageController& controller(Page page) const { return *m_controllers.at(static_cast<std::size_t>(page)); }
     int fontSize() const;
-    void find(SearchMode mode);
-    void stepVersion(int by);
 
     std::shared_ptr<const SchemaRegistry> m_registry;
     WindowSettings m_settings;
     std::map<QString, const HandSized*> m_handSized;  // those that pages have from the start, by their stored names
     ReadingContext m_context;
     Workbench m_workbench;
-    bool m_readOnly = false;
-    ClusterState m_state = ClusterState::Disconnected;
-    QString m_clusterName;        // as it is called in the window; empty: none is connected
-    std::uint64_t m_attempt = 0;  // to connect; what earlier ones bring is out of date
-    bool m_announcing = false;    // connected() is due
+    std::unique_ptr<ClusterSession> m_session;
+    std::unique_ptr<PageContext> m_pageContext;
+    std::vector<std::unique_ptr<PageController>> m_controllers;
     std::uint64_t m_warnings = 0;
     ExchangeId m_counted = ExchangeId::None;
     KeptSizes* m_sizes = nullptr;
@@ -130,21 +113,9 @@ private:
     PageRail* m_rail = nullptr;
     QStackedWidget* m_pages = nullptr;
     StatusLine* m_status = nullptr;
-    ConnectionMonitor* m_monitor = nullptr;
+    Workspace* m_workspace = nullptr;
+    MessageActions* m_messages = nullptr;
     FileLauncher* m_launcher = nullptr;
-    ClusterPage* m_cluster = nullptr;
-    ComposePage* m_compose = nullptr;
-    EntityDirectory* m_directory = nullptr;
-    TrafficPage* m_traffic = nullptr;
-    GroupsPage* m_groups = nullptr;
-    GroupsLink* m_groupsLink = nullptr;
-    TopicsPage* m_topics = nullptr;
-    FilesPage* m_files = nullptr;
-    ReferencePage* m_reference = nullptr;
-    ProxyPage* m_proxy = nullptr;
-    ComparedMessage m_compared;  // chosen to compare others with
-    ComparisonWindow* m_comparison = nullptr;
-    ReplayWindow* m_replay = nullptr;
 };
 
 }  // namespace brokerscope

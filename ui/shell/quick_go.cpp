@@ -19,7 +19,7 @@ constexpr std::size_t kMostOffered = 200;
 }  // namespace
 
 QuickGo::QuickGo(QWidget* parent)
-    : SearchField(tr("Search APIs, groups, topics, commands"), parent)
+    : SearchField(tr("Search everywhere"), parent)
     , m_entries(new QStandardItemModel(this))
     , m_completer(new QCompleter(m_entries, this)) {
     m_completer->setWidget(this);

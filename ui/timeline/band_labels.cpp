@@ -18,6 +18,9 @@ constexpr int kTopicInset = 22;
 }  // namespace
 
 void BandLabels::addRow(const PartitionLane& lane, const QRect& row) {
+    if (m_numbers.empty() || row.center().y() - m_numbers.back().second >= QFontMetrics(m_scene.smallFont).ascent()) {
+        m_numbers.emplace_back(lane.partition, row.center().y());
+    }
     const PartitionLane* above = m_topics.empty() ? nullptr : m_topics.back().first;
     if (above != nullptr && above->topic == lane.topic && above->topicId == lane.topicId) {
         m_topics.back().rect.setBottom(row.bottom());
@@ -59,12 +62,17 @@ void BandLabels::paint(QPainter& painter) const {
                                                                              : m_scene.lanes.memberSuffix(block.owner));
         }
     }
+    painter.setPen(m_scene.palette.muted);
+    for (const auto& [partition, y] : m_numbers) {
+        painter.drawText(QRect(0, y, m_scene.frame.gutter - 2 * kBandInset, 1),
+                         Qt::AlignRight | Qt::AlignVCenter | int{Qt::TextDontClip}, QString::number(partition));
+    }
     painter.setPen(m_scene.palette.text);
     for (const TopicRows& topic : m_topics) {
         if (&topic != &m_topics.front()) {
             painter.fillRect(0, topic.rect.top(), topic.rect.width(), 1, m_scene.palette.border);
         }
-        const QRect room(kTopicInset, topic.rect.top(), m_scene.frame.gutter - kTopicInset - kBandInset,
+        const QRect room(kTopicInset, topic.rect.top(), m_scene.frame.gutter - 2 * kTopicInset - kBandInset,
                          topic.rect.height());
         const std::string name = topic.first->topic.empty() ? topic.first->topicId.toString() : topic.first->topic;
         if (room.height() >= metrics.ascent()) {

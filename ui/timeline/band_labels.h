@@ -35,6 +35,7 @@ private:
     const TimelineScene& m_scene;
     std::vector<Block> m_blocks;
     std::vector<TopicRows> m_topics;
+    std::vector<std::pair<int, int>> m_numbers;  // partitions that have room for their number, with its y
 };
 
 }  // namespace brokerscope

@@ -7,7 +7,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFirstMember = 2;  // after the state and the heading
-constexpr int kMinBandRow = 3;
+constexpr int kMinBandRow = 2;
 constexpr int kGoodBandRow = 6;
 
 }  // namespace

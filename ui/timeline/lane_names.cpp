@@ -18,7 +18,7 @@ QString membersHeading(const TimelineSnapshot& timeline) {
     const auto gone = std::ranges::count_if(lanes.members, [&](const auto& lane) { return hasLeft(lane, timeline); });
     const auto active = static_cast<std::ptrdiff_t>(lanes.members.size()) - gone;
     return gone == 0 ? QCoreApplication::translate("Timeline", "Members (%1)").arg(active)
-                     : QCoreApplication::translate("Timeline", "Members (%1 active, %2 gone)").arg(active).arg(gone);
+                     : QCoreApplication::translate("Timeline", "Members (%1 active, %2 former)").arg(active).arg(gone);
 }
 
 QString partitionsHeading(const TimelineScene& scene) {

@@ -344,6 +344,26 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
     const int width = m_scene.frame.timeWidth();
     const auto timeOf = [](const LaneSign& sign) { return sign.timeMs; };
     const auto& marks = m_scene.lanes.timeline()->lanes.marks;
+    int labelledUpTo = 0;
+    const auto labelReset = [&](const LaneSign& sign, int x) {
+        const auto kind = sign.isViolation ? LaneMark::Kind::Refused : marks[sign.position].kind;
+        if (row != LaneRow() || (kind != LaneMark::Kind::OffsetReset && kind != LaneMark::Kind::OffsetsSet)) {
+            return;
+        }
+        const QString text =
+            kind == LaneMark::Kind::OffsetReset ? QObject::tr("offsets reset") : QObject::tr("offsets set");
+        QRect label(x + 2 * kSignWidth, rect.top() + 2, m_painter.fontMetrics().horizontalAdvance(text) + 8,
+                    rect.height() - 4);
+        if (label.right() > m_scene.frame.gutter + width) {
+            label.moveRight(x - kSignWidth);
+        }
+        if (label.left() > labelledUpTo) {
+            m_painter.fillRect(label, m_scene.palette.surface);
+            m_painter.setPen(m_scene.palette.text);
+            m_painter.drawText(label, Qt::AlignCenter, text);
+            labelledUpTo = label.right();
+        }
+    };
     onePerPixel(m_scene.lanes.signs(row), m_scene.scale, 0, width, timeOf, [&](std::size_t at, int pixel) {
         const LaneSign& sign = m_scene.lanes.signs(row)[at];
         const bool isCommit = marks[sign.position].kind == LaneMark::Kind::Committed;
@@ -354,8 +374,9 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
             m_painter.fillRect(x, rect.top(), kSignWidth, rect.height(), m_scene.palette.accent);
         }
     });
-    onePerPixel(m_scene.lanes.errors(row), m_scene.scale, 0, width, timeOf, [&](std::size_t, int pixel) {
+    onePerPixel(m_scene.lanes.errors(row), m_scene.scale, 0, width, timeOf, [&](std::size_t at, int pixel) {
         const int x = m_scene.frame.gutter + pixel;
+        labelReset(m_scene.lanes.errors(row)[at], x);
         m_painter.fillRect(x, rect.top() + 1, kSignWidth, rect.height() - 2, m_scene.palette.error);
         m_painter.fillRect(x - 2, rect.top() + 1, kSignWidth * 3, 4, m_scene.palette.error);
     });

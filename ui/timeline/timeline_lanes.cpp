@@ -12,7 +12,8 @@ namespace {
 
 bool isErrorMark(const LaneMark& mark) {
     return mark.kind == LaneMark::Kind::Refused || mark.kind == LaneMark::Kind::StaleCommit ||
-           mark.kind == LaneMark::Kind::BackwardCommit || mark.kind == LaneMark::Kind::OffsetReset;
+           mark.kind == LaneMark::Kind::BackwardCommit || mark.kind == LaneMark::Kind::OffsetReset ||
+           mark.kind == LaneMark::Kind::OffsetsSet;
 }
 
 // Entries are added, and taken back, at the end alone: where the last one is shared, all are.

@@ -39,8 +39,10 @@ public:
                                m_scene.palette.blend(m_scene.palette.border, kGridStrength));
         }
         paintSelectedBand();
-        paintBlind();
     }
+
+    // Above the bars: what they show is not known to have lasted.
+    void paintGaps() { paintBlind(); }
 
     void paintRuler() {
         const QRect ruler(0, 0, m_scene.frame.size.width(), m_scene.frame.line);
@@ -111,12 +113,12 @@ private:
     }
 
     void paintBlind(const BlindInterval& blind, QRect band) {
-        if (blind.isTotal) {
-            m_painter.fillRect(band, m_scene.palette.alternate);
-        }
         // Records that do not come look as those of a calm group: answers alone show that the broker is there.
         if (blind.isTotal || blind.source == EventSource::Describe) {
-            paintHatch(m_painter, band, m_scene.palette.border, 8);
+            QColor veil = m_scene.palette.alternate;
+            veil.setAlphaF(blind.isTotal ? 0.85F : 0.7F);
+            m_painter.fillRect(band, veil);
+            paintHatch(m_painter, band, m_scene.palette.frame, 8);
         }
         band.setHeight(kPartialBlindHeight);
         m_painter.fillRect(band, m_scene.palette.warning);
@@ -155,6 +157,7 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     }
     lanes.finish();
     painter.restore();
+    ground.paintGaps();
     ground.paintOver();
     painter.restore();
     ground.paintRuler();

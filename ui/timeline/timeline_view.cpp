@@ -165,6 +165,13 @@ void TimelineView::showSpan(std::int64_t ms) {
     scaleChanged();
 }
 
+void TimelineView::showRange(std::int64_t fromMs, std::int64_t toMs) {
+    if (fromMs >= 0 && fromMs < toMs) {
+        m_scale.show(fromMs, toMs);
+        scaleChanged();
+    }
+}
+
 void TimelineView::showAll() {
     const std::int64_t first = dataBeginMs();
     const auto room = static_cast<std::int64_t>(static_cast<double>(m_nowMs - first) * kRoomAround);
@@ -315,6 +322,11 @@ void TimelineView::updateAccessibleText() {
 }
 
 TimelineScene TimelineView::scene(const TimelineFrame& frame) {
+    // Without a selected rebalance, the page describes the latest.
+    TimelineSelection highlighted = m_selection;
+    if (highlighted.rebalance == 0 && shown() != nullptr && !shown()->rebalances.empty()) {
+        highlighted.rebalance = shown()->rebalances.back().number;
+    }
     return {.lanes = m_lanes,
             .layout = m_layout,
             .scale = m_scale,
@@ -323,7 +335,7 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
             .words = m_words,
             .smallFont = smallFont(),
             .zone = m_zone,
-            .selection = m_selection,
+            .selection = highlighted,
             .nowMs = m_nowMs,
             .hoveredMs = m_hoveredMs,
             .hasFocus = hasFocus()};

@@ -45,6 +45,7 @@ public:
     void setFollowing(bool following);
     void showSpan(std::int64_t ms);
     void showAll();
+    void showRange(std::int64_t fromMs, std::int64_t toMs);
     void setPartitionsOpen(bool open);
     // 0: none. Comes into view.
     void selectRebalance(std::uint32_t number);

@@ -68,6 +68,15 @@ void TimelineView::mousePressEvent(QMouseEvent* event) {
         m_pressed = event->pos();
         m_draggedX = event->pos().x();
         m_isDragging = false;
+    } else if (event->button() != Qt::RightButton) {
+        event->ignore();
+    } else if (auto hit = hitAt(event->pos()); hit && m_lanes.timeline() != nullptr) {
+        // The context menu is that of the selection.
+        const bool isLane =
+            hit->row && hit->row->kind != LaneKind::MembersHeading && hit->row->kind != LaneKind::PartitionsHeading;
+        hit->row = isLane ? hit->row : std::nullopt;
+        m_selection = {std::nullopt, -1, -1, m_selection.rebalance};
+        choose(*hit);
     }
 }
 

@@ -13,6 +13,7 @@
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QShortcut>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -84,6 +85,20 @@ void MessageBar::showMessage(StatusKind kind, const QString& cause, const QStrin
     setNextStep(nextStep);
     updateLook();
     show();
+    if (kind == StatusKind::Ok) {
+        // A success that offers nothing more needs no dismissing.
+        auto* timer = new QTimer(this);
+        connect(this, &MessageBar::cleared, timer, [timer] {
+            timer->stop();
+            timer->deleteLater();
+        });
+        timer->callOnTimeout(this, [this] {
+            if (isVisible() && !m_close->isHidden() && findChild<QPushButton*>() == nullptr && !underMouse()) {
+                clear();
+            }
+        });
+        timer->start(std::chrono::seconds(10));
+    }
     QAccessibleEvent alert(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);
 }

@@ -78,6 +78,8 @@ constexpr auto kRenamedTitles = std::to_array<RenamedTitle>({
     {"Unstable in", "As an unstable version"},
     {"Value", "What it says"},
     {"Wait", "Waited"},
+    {"Written at", "Set by record"},
+    {"Member", "Member ID"},
 });
 
 }  // namespace

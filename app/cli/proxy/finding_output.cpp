@@ -17,7 +17,7 @@ std::string findingEvidenceText(const Finding& finding) {
         text += i == 0 ? fmt::format("__consumer_offsets-{} @ ", finding.records[i].partition) : "";
         text += std::to_string(finding.records[i].offset) + (i + 1 < finding.records.size() ? ", " : "; ");
     }
-    for (const LogLine& line : finding.lines) {
+    for (const LogPlace& line : finding.lines) {
         text += escapedControls(line.toString(), LineBreaks::Escaped) + "; ";
     }
     const std::string time = eventTime(finding.timeMs);
@@ -43,7 +43,7 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
         records.push_back({{"partition", record.partition}, {"offset", record.offset}});
     }
     OrderedJson lines = OrderedJson::array();
-    for (const LogLine& line : finding.lines) {
+    for (const LogPlace& line : finding.lines) {
         lines.push_back({{"file", line.file}, {"line", line.number}});
     }
     const OrderedJson object{

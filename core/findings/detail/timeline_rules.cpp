@@ -56,6 +56,8 @@ private:
         return !one.instanceId.empty() ? one.instanceId : !one.clientId.empty() ? one.clientId : one.memberId;
     }
 
+    std::string shortName(MemberIndex member) const { return shortMemberName(m_timeline.lanes, member); }
+
     FindingSubject subject(MemberIndex member = MemberIndex::None) const {
         const std::string& clientId = lane(member).clientId;
         return {clientId.empty() ? std::nullopt : std::optional(clientId), m_timeline.group};
@@ -167,8 +169,9 @@ private:
         } else if (m_timeline.type != GroupType::Classic) {
             code = "SESSION_TIMEOUT/brokerSession";
         }
-        m_tallies.hit(code, subject(departure.member),
-                      occurrence(departure, fmt::format("{} {}{}", name(departure.member), what, costOf(departure))));
+        m_tallies.hit(
+            code, subject(departure.member),
+            occurrence(departure, fmt::format("{} {}{}", shortName(departure.member), what, costOf(departure))));
     }
 
     void checkRestarts() {
@@ -239,8 +242,8 @@ private:
             // Nobody waits for a new member.
             if (previous != nullptr && previous->span.toMs >= phase.span.fromMs && at > 0 && at < intervals.size()) {
                 m_tallies.hit("SLOW_REJOIN", subject(phase.member),
-                              occurrence(phase.span.fromMs, phase.member, {intervals[at].evidence}, name(phase.member),
-                                         phase.span.fromMs - previous->span.fromMs));
+                              occurrence(phase.span.fromMs, phase.member, {intervals[at].evidence},
+                                         shortName(phase.member), phase.span.fromMs - previous->span.fromMs));
             }
             previous = &phase;
         }
@@ -314,7 +317,7 @@ private:
             }
             if (const std::int64_t idleMs = std::min(state.span.toMs, m_timeline.lastMs) - fromMs; idleMs >= minMs) {
                 m_tallies.hit("IDLE_MEMBERS", subject(),
-                              occurrence(fromMs, member, {state.evidence}, name(member), idleMs));
+                              occurrence(fromMs, member, {state.evidence}, shortName(member), idleMs));
                 return;
             }
         }

@@ -14,8 +14,8 @@ inline constexpr std::string_view kUnnamedGroup = "(unknown group)";
 // A statement that was found. Later steps fill in what its line leaves to the context.
 struct LogEntry {
     const LogStatement* statement = nullptr;
-    std::shared_ptr<const LogLine> line;
-    std::shared_ptr<const LogLine> cause;  // of a departure: the member's own line with the reason
+    std::shared_ptr<const LogPlace> line;
+    std::shared_ptr<const LogPlace> cause;  // of a departure: the member's own line with the reason
     std::int64_t causeMs = 0;
     std::int64_t timeMs = 0;
     std::optional<LogTime::Form> timeForm;  // nothing: the line has no time

@@ -69,7 +69,7 @@ void LogParser::addLine(std::string_view line, std::uint64_t number) {
     if (findLogAnchor(line) != std::string_view::npos) {
         const std::size_t before = m_entries.size();
         const auto place =
-            std::make_shared<const LogLine>(LogLine{m_file, number, std::hash<std::string_view>()(line)});
+            std::make_shared<const LogPlace>(LogPlace{m_file, number, std::hash<std::string_view>()(line)});
         // A whole JSON array may be in one line.
         const bool isJson = line.starts_with("[{") || line.starts_with('{');
         const std::string_view separator = line.find("},{\"") != std::string_view::npos ? "},{\"" : "}, {\"";
@@ -83,7 +83,7 @@ void LogParser::addLine(std::string_view line, std::uint64_t number) {
     m_previousLine = line.substr(0, kMaxTimePrefixBytes);
 }
 
-void LogParser::addRecord(std::string_view line, const std::shared_ptr<const LogLine>& place) {
+void LogParser::addRecord(std::string_view line, const std::shared_ptr<const LogPlace>& place) {
     const UnwrappedLine parts = unwrapLogLine(line);
     std::optional<LogTime> outer;
     for (const std::string& envelope : parts.envelopes) {
@@ -117,7 +117,7 @@ bool LogParser::continuePrevious(LogEntry& entry) const {
 }
 
 void LogParser::addMatch(const LogMatch& match, const std::optional<LogTime>& time, const std::string& origin,
-                         const std::shared_ptr<const LogLine>& line) {
+                         const std::shared_ptr<const LogPlace>& line) {
     const LogStatement& statement = *match.statement;
     LogEntry entry;
     entry.statement = &statement;

@@ -23,9 +23,9 @@ public:
     std::vector<LogEntry> finish(const ZoneOffset& zone);
 
 private:
-    void addRecord(std::string_view line, const std::shared_ptr<const LogLine>& place);
+    void addRecord(std::string_view line, const std::shared_ptr<const LogPlace>& place);
     void addMatch(const LogMatch& match, const std::optional<LogTime>& time, const std::string& origin,
-                  const std::shared_ptr<const LogLine>& line);
+                  const std::shared_ptr<const LogPlace>& line);
     bool continuePrevious(LogEntry& entry) const;
 
     std::string m_file;

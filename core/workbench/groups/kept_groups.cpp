@@ -303,13 +303,13 @@ std::shared_ptr<const ValueTree> KeptGroups::batchOf(const RecordPlace& place) c
     return found != nullptr ? found : batchOfExchanges(place);
 }
 
+std::vector<TopicSegment> KeptGroups::segments() const {
+    const std::lock_guard lock(m_mutex);
+    return m_segments;
+}
+
 std::shared_ptr<const ValueTree> KeptGroups::batchOfSegments(const RecordPlace& place) const {
-    std::vector<TopicSegment> segments;
-    {
-        const std::lock_guard lock(m_mutex);
-        segments = m_segments;
-    }
-    for (const TopicSegment& segment : segments) {
+    for (const TopicSegment& segment : segments()) {
         const auto file = segment.partition == place.partition ? openInput(segment.path, m_limits)
                                                                : Result<std::shared_ptr<const ByteSource>>();
         if (!file || *file == nullptr) {

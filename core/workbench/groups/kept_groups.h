@@ -69,6 +69,7 @@ public:
     // The batch that a record of __consumer_offsets is in, out of the segments or of a Fetch answer that brought it.
     // Null: it is not there any more. Reads files: work for a thread of the pool.
     std::shared_ptr<const ValueTree> batchOf(const RecordPlace& place) const;
+    std::vector<TopicSegment> segments() const;  // of __consumer_offsets, as found so far
 
 private:
     class Reading;

@@ -34,7 +34,9 @@ bool isMasked(const std::shared_ptr<const Exchange>& exchange) {
     return exchange->isRequestMasked || exchange->isResponseMasked;
 }
 
-RecordedExchange recordedOf(const ExchangeExport& what, const Exchange& exchange) {
+RecordedExchange recordedOf(const ExchangeExport& what, const Exchange& whole) {
+    const Exchange exchange =
+        what.keepsRecordContents ? whole : withoutRecordContents(*what.registry, whole, what.limits);
     return what.keepsSecrets ? RecordedExchange{exchange, exchange.isRequestMasked, exchange.isResponseMasked}
                              : withoutSecrets(*what.registry, exchange, {}, what.limits);
 }
@@ -50,6 +52,9 @@ Result<void> eachBlock(const ExchangeExport& what, const Append& append, const T
     if (written) {
         const bool hasAllSecrets = what.keepsSecrets && std::ranges::none_of(what.exchanges, isMasked);
         written = block(RecordingKind::RunHead, runHeadPayload(beginningRun({}, hasAllSecrets)));
+    }
+    if (written && what.view) {
+        written = block(RecordingKind::View, what.view());
     }
     for (std::size_t i = 0; written && i < what.exchanges.size() && told(i); ++i) {
         written = block(RecordingKind::Exchange, exchangePayload(recordedOf(what, *what.exchanges[i])));

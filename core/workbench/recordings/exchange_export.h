@@ -28,6 +28,8 @@ struct ExchangeExport {
     const SchemaRegistry* registry = nullptr;
     Limits limits;
     bool keepsSecrets = false;  // else their bytes are '*'; what was masked before stays so either way
+    bool keepsRecordContents = true;
+    std::function<ByteBuffer()> view = {};  // gives the payload of a recording's View block, on the writing thread
 };
 
 struct ExportProgress {

@@ -2,6 +2,7 @@
 
 #include "core/records/batch_crc.h"
 #include "core/records/control_record.h"
+#include "core/records/detail/masked_batch.h"
 #include "core/text/value_summary.h"
 #include "core/workbench/tasks/offset_distance.h"
 #include "core/workbench/topics/record_preview.h"
@@ -112,9 +113,9 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
     }
     const auto crc = checkCrc(entry);
     const bool isBroken = hasError(m_entry.takeRemarks()) || (crc && !crc->isGood());
-    batch.isFaulty = !isOpen || batch.isCut || isBroken;
+    batch.isFaulty = (!isOpen || batch.isCut || isBroken) && !maskedBatchNote(entry.bytes, 0);
     const std::int64_t others = offsetsBetween(batch.baseOffset, offsetAfter(batch.lastOffset));
-    const bool isCounted = entry.kind == EntryKind::Batch && !batch.isFaulty;
+    const bool isCounted = entry.kind == EntryKind::Batch && isOpen && !batch.isFaulty;
     batch.missingWithin = isCounted ? std::max<std::int64_t>(others - (std::int64_t{number} - 1), 0) : 0;
     return batch.rows > 0 || number == 0;
 }

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "core/exchange/exchange_store.h"
 #include "core/findings/finding.h"
+#include "core/groups/detail/group_lag.h"
 #include "core/groups/group_rows.h"
 #include "core/groups/timeline_set.h"
 
@@ -8,6 +10,7 @@
 #include <QString>
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -16,35 +19,6 @@
 #include <vector>
 
 namespace brokerscope {
-
-// One line of a list of groups.
-struct GroupListing {
-    std::string group;
-    GroupRow row;
-    std::int64_t lag = -1;  // committed offsets against the ends of the logs, all partitions together; -1: not known
-
-    bool operator==(const GroupListing&) const = default;
-};
-
-// How far a group was behind in one partition. -1: not known.
-struct PartitionLag {
-    std::string topic;
-    std::int32_t partition = -1;
-    std::int64_t done = -1;    // committed; of share groups the start offset
-    std::int64_t logEnd = -1;  // the high watermark
-    std::int64_t lastStable = -1;
-    std::optional<std::int64_t> lag;  // below zero: the group is beyond the end
-    std::string problem;              // why something is not known; empty: nothing is amiss
-};
-
-// How far a group was behind at one moment.
-struct GroupLag {
-    std::string group;
-    std::int64_t timeMs = 0;
-    std::int64_t lag = -1;                                        // -1: not known then, a gap
-    std::shared_ptr<const std::vector<PartitionLag>> partitions;  // ascending; null: not told of each
-    std::string problem;                                          // why nothing is known; empty: it is
-};
 
 // One source of a feed, as the page says it: "describe 4.0/s", "__consumer_offsets-18 (+12 ms)".
 struct FeedSource {
@@ -75,7 +49,20 @@ class GroupsFeed : public QObject {
     Q_OBJECT
 
 public:
-    using QObject::QObject;
+    // What its signals have delivered, for a page that returns to it and for saving.
+    struct Delivered {
+        SharedListings groups;  // null: none yet
+        std::map<std::string, SharedTimeline> timelines;
+        std::map<std::string, std::deque<GroupLag>> lags;  // only the last of a group has its partitions
+        std::vector<Finding> trafficFindings;
+        std::vector<FeedSource> sources;
+        QString failure;
+    };
+
+    explicit GroupsFeed(QObject* parent = nullptr);
+
+    const Delivered& delivered() const { return m_delivered; }
+    virtual std::shared_ptr<const ExchangeStore> exchanges() const { return nullptr; }  // that its events cite
 
     // "staging", "orders.pcapng"
     virtual QString name() const = 0;
@@ -103,6 +90,9 @@ Q_SIGNALS:
     void failed(const QString& sentence);
     // Nothing more comes.
     void finished();
+
+private:
+    Delivered m_delivered;
 };
 
 }  // namespace brokerscope

@@ -84,7 +84,7 @@ private:
     }
     static QString causeWord(const RebalanceTrigger& trigger) {
         return trigger.reason == GroupReason::Unknown && trigger.member != MemberIndex::None
-                   ? tr("gone")
+                   ? tr("left or timed out")
                    : reasonText(trigger.reason);
     }
 

@@ -74,6 +74,8 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     facts->setContentsMargins(0, 0, 0, 0);
     facts->addWidget(m_chips);
     facts->addWidget(m_story, 1);
+    m_cluster = new ElidedLabel({}, ElidedLabel::Rank::Muted, m_factsRow);
+    facts->addWidget(m_cluster);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -221,6 +223,10 @@ void ComposeHeader::updateVersion() {
     const ApiInfo* api = m_registry.api(m_apiKey);
     const bool isPreview = !m_bytesVersion && api != nullptr && version() > api->request.max;
     m_version->setText((isPreview ? tr("v%1 preview") : tr("v%1")).arg(m_bytesVersion.value_or(version())));
+}
+
+void ComposeHeader::setClusterName(const QString& name) {
+    m_cluster->setText(name.isEmpty() ? tr("Not connected") : tr("Sends to %1").arg(name));
 }
 
 void ComposeHeader::showFacts(int apiKey, const VersionStory& story) {

@@ -30,6 +30,7 @@ public:
 
     void setApi(int apiKey, int version);
     void setCluster(const ClusterView& view);  // without versions: not connected
+    void setClusterName(const QString& name);  // that requests go to; empty: none
     void setSendState(SendState state);
     int version() const;
     void setVersion(int version);
@@ -77,6 +78,7 @@ private:
     QWidget* m_factsRow = nullptr;
     ChipRow* m_chips = nullptr;
     ElidedLabel* m_story = nullptr;
+    ElidedLabel* m_cluster = nullptr;
 };
 
 }  // namespace brokerscope

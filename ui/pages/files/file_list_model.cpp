@@ -159,19 +159,6 @@ const FileEntry* FileListModel::file(const QModelIndex& index) const {
     return listed != m_files.end() ? &listed->second.entry : nullptr;
 }
 
-QStringList FileListModel::rotationOf(const FileEntry& capture) const {
-    const std::string key = rotationKey(capture.path);
-    QStringList paths;
-    for (const auto& [path, listed] : m_files) {
-        const bool isPackets = listed.entry.content == FileContent::Capture && !isRecording(listed.entry.first);
-        if (path == capture.path || (isPackets && !isRecording(capture.first) && rotationKey(path) == key)) {
-            paths.append(QString::fromStdString(path));
-        }
-    }
-    paths.sort();
-    return paths;
-}
-
 QModelIndex FileListModel::indexOf(const std::string& path) const {
     const auto listed = m_files.find(path);
     return listed != m_files.end() ? listed->second.item->index() : QModelIndex();

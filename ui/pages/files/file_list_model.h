@@ -34,9 +34,7 @@ public:
     // What reading a file found: its size, which may have changed meanwhile, and how many problems it has.
     void setFound(const std::string& path, std::uint64_t size, std::uint64_t problems);
     const FileEntry* file(const QModelIndex& index) const;  // null: the row is no file
-    // The listed captures of that one's rotation, itself included.
-    QStringList rotationOf(const FileEntry& capture) const;
-    QModelIndex indexOf(const std::string& path) const;  // invalid: it is not listed
+    QModelIndex indexOf(const std::string& path) const;     // invalid: it is not listed
     std::size_t fileCount() const { return m_files.size(); }
     std::uint64_t problems() const;  // of all files
 

@@ -11,7 +11,6 @@
 #include "ui/pages/files/file_filter_model.h"
 #include "ui/pages/files/file_list_model.h"
 #include "ui/pages/files/file_view.h"
-#include "ui/pages/files/log_detection.h"
 #include "ui/pages/files/pasted_bytes.h"
 #include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/parts/remark_delegate.h"
@@ -28,7 +27,6 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QLabel>
@@ -95,18 +93,10 @@ QWidget* FilesPage::makeBar() {
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
-    const auto add = [&](const QString& iconName, const QString& text, const QString& tip, auto handler) {
-        auto* button = new QPushButton(icon(iconName), text, bar);
-        button->setToolTip(tip);
-        connect(button, &QPushButton::clicked, this, handler);
-        layout->addWidget(button);
-    };
-    add(QStringLiteral("open"), tr("Open files…"),
-        tr("Segments, indexes, snapshots, checkpoints, packet captures, archives"), &FilesPage::askForFiles);
-    add(QStringLiteral("files"), tr("Open folder…"), tr("A partition folder or a whole log directory"),
-        &FilesPage::askForFolder);
-    add(QStringLiteral("bytes"), tr("Paste bytes"),
-        tr("Identify the bytes on the clipboard: hex, a dump, a list, an escaped string or base64"), &FilesPage::paste);
+    auto* paste = new QPushButton(icon(QStringLiteral("bytes")), tr("Paste bytes"), bar);
+    paste->setToolTip(tr("Identify the bytes on the clipboard: hex, a dump, a list, an escaped string or base64"));
+    connect(paste, &QPushButton::clicked, this, &FilesPage::paste);
+    layout->addWidget(paste);
     layout->addWidget(makeCandidates());
     m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
     layout->addWidget(m_count, 1);
@@ -187,11 +177,11 @@ void FilesPage::showListing() {
 
 QWidget* FilesPage::makeEmpty() {
     auto* empty =
-        new EmptyPage(QStringLiteral("files"), tr("No files yet"),
+        new EmptyPage(QStringLiteral("files"), tr("No files in this source"),
                       tr("Drop a segment, index, checkpoint, packet capture, log directory or archive here, or paste "
                          "bytes. The file type is detected automatically."),
                       tr("Open files…"), this);
-    connect(empty, &EmptyPage::actionWanted, this, &FilesPage::askForFiles);
+    connect(empty, &EmptyPage::actionWanted, this, &FilesPage::openRequested);
     return empty;
 }
 
@@ -212,7 +202,11 @@ void FilesPage::setUpTree() {
                                metrics.horizontalAdvance(QLatin1String("999.9 MB")) + Metrics::CellRoom);
     });
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FilesPage::showChosen);
-    connect(m_tree, &QTreeView::activated, this, &FilesPage::showChosen);
+    connect(m_tree, &QTreeView::activated, this, [this] {
+        const FileEntry* file = chosen();
+        file != nullptr && file->content == FileContent::Capture ? captureActivated(QString::fromStdString(file->path))
+                                                                 : showChosen();
+    });
     auto* close = new QAction(tr("Close file"), m_tree);
     RowKeys::follow(*close, RowCommand::Remove, *m_tree);
     close->setShortcutContext(Qt::WidgetShortcut);
@@ -221,19 +215,32 @@ void FilesPage::setUpTree() {
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
 }
 
+void FilesPage::setPaths(const QStringList& paths) {
+    cancel();
+    m_asked.clear();
+    m_pasted = nullptr;
+    m_tree->setCurrentIndex({});
+    while (m_model->rowCount() > 0) {
+        m_model->remove(m_model->index(m_model->rowCount() - 1, 0));
+    }
+    m_view->clear({}, tr("Select a file."));
+    open(paths);
+    updateShown();
+}
+
 void FilesPage::open(const QStringList& paths) {
     m_messages->clear();
     m_troubles.clear();
     m_toShow.clear();
+    m_hasPasted = false;
     for (const QString& path : paths) {
         const auto asked = std::make_shared<Asked>(Asked{path, m_listing});
         m_asked.push_back(asked);
         const auto listing = onPool([path = path.toStdString(), cancel = m_listing, context = m_context.frozen()] {
-            const auto files = listFiles(path, cancel, context.limits());
-            return std::pair(files, files && opensAsTextLogs(context, path, *files, cancel));
+            return listFiles(path, cancel, context.limits());
         });
-        whenDone(listing, this, [this, asked](const std::pair<Result<std::vector<FileEntry>>, bool>& found) {
-            std::tie(asked->files, asked->hasLogs) = found;
+        whenDone(listing, this, [this, asked](const Result<std::vector<FileEntry>>& files) {
+            asked->files = files;
             takeListed();
         });
     }
@@ -245,26 +252,17 @@ void FilesPage::takeListed() {
     while (!m_asked.empty() && m_asked.front()->files) {
         const std::shared_ptr<Asked> asked = m_asked.front();
         m_asked.pop_front();
-        m_listedPaths.append(asked->path);
-        m_hasListedLogs = m_hasListedLogs || asked->hasLogs;
-        if (!asked->hasLogs || std::ranges::any_of(**asked->files, [](const FileEntry& file) {
-                return file.content != FileContent::Nothing;
-            })) {
-            take(asked->path, *asked->files, asked->cancel.isCancelled());
-        }
+        take(asked->path, *asked->files, asked->cancel.isCancelled());
     }
     showListing();
-    // Not earlier: the files of a rotation are opened together.
     if (!isListing() && !m_toShow.empty()) {
-        choose(std::exchange(m_toShow, {}));
+        // Bytes that were pasted meanwhile stay.
+        if (const std::string first = std::exchange(m_toShow, {}); !std::exchange(m_hasPasted, false)) {
+            choose(first);
+        }
         Q_EMIT listed();
     }
     showTroubles();
-    if (!isListing()) {
-        if (const QStringList paths = std::exchange(m_listedPaths, {}); std::exchange(m_hasListedLogs, false)) {
-            Q_EMIT logsWanted(paths);
-        }
-    }
 }
 
 void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& files, bool isCancelled) {
@@ -292,11 +290,6 @@ void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& 
     m_filtered->setDynamicSortFilter(true);
     m_filtered->invalidate();
     updateShown();
-    Q_EMIT opened(path);
-    if (files->front().path != path.toStdString() &&
-        std::ranges::find(*files, FileContent::Batches, &FileEntry::content) != files->end()) {
-        Q_EMIT segmentsListed(path);
-    }
     // Traffic reports the damage of a capture.
     if (const auto& damage = files->back().remark;
         damage && damage->id == message::kArchiveDamaged && (segment != files->end() || capture == files->end())) {
@@ -312,11 +305,7 @@ void FilesPage::choose(const std::string& path) {
         m_showsEmpty->setChecked(true);
         row = m_filtered->mapFromSource(m_model->indexOf(path));
     }
-    if (m_tree->currentIndex().siblingAtColumn(row.column()) != row) {
-        m_tree->setCurrentIndex(row);
-    } else if (chosen() != nullptr && chosen()->content == FileContent::Capture) {
-        showChosen();
-    }
+    m_tree->setCurrentIndex(row);
     m_tree->scrollTo(row);
 }
 
@@ -332,22 +321,22 @@ void FilesPage::showTroubles() {
     m_messages->showMessage(StatusKind::Error, shown.join(u'\n'),
                             tr("Open log files, packet captures or folders containing them."));
     m_troubles.clear();
-    Q_EMIT troublesFound();
 }
 
 void FilesPage::openText(const QString& hex) {
+    m_hasPasted = true;
     if (const std::string text = hex.toStdString(); countTcpdumpPackets(text) > 1) {
         const NamedInput& capture =
-            m_pastedCaptures.emplace_back(tr("Pasted capture").toStdString(),
-                                          std::make_shared<MemoryByteSource>(ByteBuffer(text.begin(), text.end())));
-        open({QString::fromStdString(capture.path())});
+            m_pastedFiles.emplace_back(tr("Pasted capture").toStdString(),
+                                       std::make_shared<MemoryByteSource>(ByteBuffer(text.begin(), text.end())));
+        Q_EMIT filePasted(QString::fromStdString(capture.path()));
         return;
     }
     const QByteArray bytes = hex.toUtf8();
     const auto text = std::make_shared<MemoryByteSource>(ByteBuffer(bytes.begin(), bytes.end()));
     const auto openLog = [this, text] {
-        Q_EMIT logsWanted(
-            {QString::fromStdString(m_pastedLogs.emplace_back(tr("Pasted log").toStdString(), text).path())});
+        Q_EMIT filePasted(
+            QString::fromStdString(m_pastedFiles.emplace_back(tr("Pasted log").toStdString(), text).path()));
     };
     if (hasGroupStatements(*text)) {
         openLog();
@@ -421,17 +410,6 @@ void FilesPage::showCandidate(int index) {
                          std::make_shared<OpenDocument>(candidate.tree, std::move(context)));
 }
 
-void FilesPage::askForFiles() {
-    open(QFileDialog::getOpenFileNames(this, tr("Open files")));
-}
-
-void FilesPage::askForFolder() {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open partition folder or log directory"));
-    if (!folder.isEmpty()) {
-        open({folder});
-    }
-}
-
 void FilesPage::paste() {
     openText(QGuiApplication::clipboard()->text());
 }
@@ -453,8 +431,7 @@ const FileEntry* FilesPage::chosen() const {
 
 void FilesPage::showChosen() {
     const FileEntry* file = chosen();
-    // The list selects its first row when it gets the focus; the rest of a rotation may not be listed yet.
-    if (file == nullptr || (file->content == FileContent::Capture && !m_toShow.empty())) {
+    if (file == nullptr) {
         return;
     }
     m_pasted = nullptr;
@@ -462,9 +439,7 @@ void FilesPage::showChosen() {
     m_candidatesBar->hide();
     Q_EMIT statusChanged();
     if (file->content == FileContent::Capture) {
-        m_view->clear(fileName(*file),
-                      tr("This %1 is open in Traffic. Any problems are reported there.").arg(fileKind(*file)));
-        Q_EMIT captureWanted(m_model->rotationOf(*file));
+        m_view->clear(fileName(*file), tr("Double-click this %1 to see it in Traffic.").arg(fileKind(*file)));
         return;
     }
     m_view->showFile(*file);

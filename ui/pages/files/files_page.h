@@ -43,9 +43,8 @@ public:
 
     // Files and folders, listed in that order; the first one of them is shown. What cannot be read is said on the page.
     void open(const QStringList& paths);
-    void openText(const QString& hex);  // shown a little later
-    void askForFiles();
-    void askForFolder();
+    void openText(const QString& hex);        // shown a little later
+    void setPaths(const QStringList& paths);  // in place of those that are listed
     void paste();
     // Ends what is read in the background.
     void cancel();
@@ -66,12 +65,10 @@ public:
     QString shownName() const;  // of the selected file; empty: none
 
 Q_SIGNALS:
-    void opened(const QString& path);  // a file or folder that was asked for
     void statusChanged();
-    void troublesFound();                          // something could not be opened: the page says what
-    void captureWanted(const QStringList& paths);  // one, or the files of a rotation
-    void segmentsListed(const QString& folder);    // a folder or archive that was asked for has some
-    void logsWanted(const QStringList& paths);     // text logs, and what was opened with them
+    void openRequested();
+    void filePasted(const QString& path);  // pasted text is a log or a capture, which this path names
+    void captureActivated(const QString& path);
     void pathHovered(const QString& text);
     void listed();  // what was opened stands in the list
 
@@ -81,7 +78,6 @@ private:
         QString path;
         CancelToken cancel;
         std::optional<Result<std::vector<FileEntry>>> files = {};  // once it was listed
-        bool hasLogs = false;
     };
 
     QWidget* makeBar();
@@ -126,10 +122,8 @@ private:
     QWidget* m_empty = nullptr;
     std::shared_ptr<const Identification> m_pasted;  // null: no pasted bytes are shown
     QString m_pastedTitle;
-    std::list<NamedInput> m_pastedCaptures;
-    std::list<NamedInput> m_pastedLogs;
-    QStringList m_listedPaths;  // since the list of m_asked was last empty
-    bool m_hasListedLogs = false;
+    bool m_hasPasted = false;  // since the listing began
+    std::list<NamedInput> m_pastedFiles;
     QComboBox* m_candidates = nullptr;
     QWidget* m_candidatesBar = nullptr;
 };

@@ -1,9 +1,15 @@
 #include "ui/pages/groups/evidence_field.h"
 
+#include "ui/inspector/field_tree.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/message/open_document.h"
 
 #include <algorithm>
 #include <vector>
+
+#include <QAbstractItemModel>
+#include <QAbstractItemView>
+#include <QTimer>
 
 namespace brokerscope {
 namespace {
@@ -46,6 +52,22 @@ QModelIndex findEvidenceField(QAbstractItemModel& tree, const QString& group, co
                                       QStringLiteral("epoch"), QStringLiteral("errorCode")}));
     }
     return found == rows.end() ? QModelIndex() : *found;
+}
+
+void selectEvidenceField(FieldTree& tree, OpenDocument& document, const QString& group, const QString& member) {
+    // Once for all the parts that open together.
+    auto* search = new QTimer(&document);
+    search->setSingleShot(true);
+    QObject::connect(&document, &OpenDocument::opened, search, [search] { search->start(); });
+    QObject::connect(search, &QTimer::timeout, &tree, [&tree, group, member] {
+        if (const QModelIndex field = findEvidenceField(*tree.model(), group, member); field.isValid()) {
+            tree.setCurrentIndex(field);
+            tree.scrollTo(field, QAbstractItemView::PositionAtCenter);
+        }
+    });
+    search->start();
+    // What the user opens afterwards must not move the selection.
+    QTimer::singleShot(std::chrono::milliseconds(1500), search, &QObject::deleteLater);
 }
 
 }  // namespace brokerscope

@@ -11,4 +11,10 @@ namespace brokerscope {
 // then.
 QModelIndex findEvidenceField(QAbstractItemModel& tree, const QString& group, const QString& memberId);
 
+class FieldTree;
+class OpenDocument;
+
+// Selects that field, also in the nested parts that open within the next moments.
+void selectEvidenceField(FieldTree& tree, OpenDocument& document, const QString& group, const QString& member);
+
 }  // namespace brokerscope

@@ -44,18 +44,8 @@ QString FileGroupsFeed::name() const {
                                     : names.join(QStringLiteral(" + "));
 }
 
-QString FileGroupsFeed::pathOfRecords() const {
-    return m_pathOfRecords.isEmpty() ? findPathOfRecords() : m_pathOfRecords;
-}
-
-QString FileGroupsFeed::findPathOfRecords() const {
-    if (m_paths.size() == 1) {
-        return m_paths.constFirst();
-    }
-    const auto found = std::ranges::find_if(m_paths, [this](const QString& path) {
-        return KeptGroups::hasSegments(path.toStdString(), m_context.limits(), m_cancel);
-    });
-    return found != m_paths.end() ? *found : m_paths.constFirst();
+bool FileGroupsFeed::isAnalysed() const {
+    return m_kept != nullptr && !m_isReading && !findChild<StoreFindings*>()->isRunning();
 }
 
 void FileGroupsFeed::start() {
@@ -66,17 +56,22 @@ void FileGroupsFeed::start() {
         m_isReading = true;
         auto* findings = new StoreFindings(m_context, this);
         connect(findings, &StoreFindings::analysed, this, &GroupsFeed::trafficAnalysed);
-        connect(this, &GroupsFeed::finished, findings, [findings, kept] { findings->analyse(kept->exchanges()); });
+        connect(this, &GroupsFeed::finished, findings, [this, findings, kept] {
+            m_saved ? trafficAnalysed(m_saved->trafficFindings) : findings->analyse(kept->exchanges());
+        });
         m_thread = std::thread([this, kept] { read(kept); });
     }
 }
 
 void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
-    const QString pathOfRecords = findPathOfRecords();
     GroupRows rows;
     TimelineSet timelines;
     std::int64_t lastMs = 0;
     const auto hand = [&](KeptGroupsPiece piece, bool isLast) {
+        if (m_saved) {
+            piece.events.clear();
+            piece.offsets.clear();
+        }
         News news;
         news.rows = rows.take(piece.events) ? listingsOf(rows.rows()) : nullptr;
         for (const GroupEvent& event : piece.events) {
@@ -90,7 +85,12 @@ void FileGroupsFeed::read(std::shared_ptr<KeptGroups> kept) {
         news.lastMs = lastMs;
         news.lags = lagsOf(std::exchange(piece.offsets, {}), m_context.registry());
         news.piece = std::move(piece);
-        news.pathOfRecords = pathOfRecords;
+        if (m_saved && isLast) {
+            news.rows = std::make_shared<const std::vector<GroupListing>>(m_saved->groups);
+            news.timelines = std::make_shared<const TimelineNews>(TimelineNews{m_saved->timelines, {}});
+            news.lags = std::make_shared<const std::vector<GroupLag>>(m_saved->lags);
+            news.lastMs = m_saved->nowMs;
+        }
         news.isLast = isLast;
         // Queued calls of an object that is gone are dropped; the destructor waits for this thread.
         QMetaObject::invokeMethod(
@@ -111,7 +111,6 @@ void FileGroupsFeed::take(const News& news) {
     m_progress = news.piece.progress;
     m_nowMs = news.lastMs;
     m_logs = news.piece.logs;
-    m_pathOfRecords = news.pathOfRecords;
     if (news.rows != nullptr) {
         m_hasRows = true;
         Q_EMIT listed(news.rows);
@@ -137,6 +136,9 @@ void FileGroupsFeed::take(const News& news) {
 
 void FileGroupsFeed::tellSource(const KeptGroupsPiece& piece) {
     QStringList parts{name()};
+    if (m_saved) {
+        parts.append(tr("saved from %1").arg(QString::fromStdString(m_saved->origin)));
+    }
     if (piece.exchanges > 0) {
         parts.append(countText(piece.exchanges, tr("exchange"), tr("exchanges")));
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/detail/saved_view.h"
 #include "core/workbench/groups/kept_groups.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/models/groups/groups_feed.h"
@@ -25,14 +26,18 @@ public:
     bool isLive() const override { return false; }
     std::int64_t nowMs() const override { return m_nowMs; }
     void start() override;
+    std::shared_ptr<const ExchangeStore> exchanges() const override { return m_kept ? m_kept->exchanges() : nullptr; }
+    // Before start(): these timelines are shown, and the file is read only for their evidence.
+    void setSaved(std::shared_ptr<const SavedView> saved) { m_saved = std::move(saved); }
+    const std::shared_ptr<const SavedView>& saved() const { return m_saved; }  // may be null
     void watch(const std::string&) override {}
     // What was read stays; finished() follows.
     void cancel() { m_cancel.cancel(); }
 
-    const QStringList& paths() const { return m_paths; }  // at least one; together they tell one story
-    QString pathOfRecords() const;                        // the likeliest of them to have records of __consumer_offsets
+    const QStringList& paths() const { return m_paths; }               // at least one; together they tell one story
     const std::vector<TextLogReport>& logs() const { return m_logs; }  // once they are read
     bool isReading() const { return m_isReading; }
+    bool isAnalysed() const;  // read, and its traffic findings are complete
     const FileProgress& progress() const { return m_progress; }
     // For what is behind an event; any thread.
     const std::shared_ptr<const KeptGroups>& kept() const { return m_kept; }
@@ -48,11 +53,9 @@ private:
         std::int64_t lastMs = 0;  // of the last event so far
         SharedListings rows;      // null: as before
         SharedLags lags;
-        QString pathOfRecords;
         bool isLast = false;
     };
 
-    QString findPathOfRecords() const;  // blocks; any thread
     void read(std::shared_ptr<KeptGroups> kept);
     void take(const News& news);
     void tellSource(const KeptGroupsPiece& piece);
@@ -61,8 +64,8 @@ private:
     QStringList m_paths;
     TextLogOptions m_logOptions;
     std::vector<TextLogReport> m_logs;
-    QString m_pathOfRecords;  // empty until the thread has sent news
     std::shared_ptr<const KeptGroups> m_kept;
+    std::shared_ptr<const SavedView> m_saved;
     std::thread m_thread;
     CancelToken m_cancel;
     FileProgress m_progress;

@@ -10,7 +10,7 @@
 
 namespace brokerscope {
 
-GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent) {
+GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent), m_links(new FindingLinks(parent)) {
     setAccessibleName(tr("Findings of the group"));
     setWordWrap(true);
     setResizeMode(Adjust);
@@ -18,6 +18,7 @@ GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     hide();
     const auto select = [this] {
+        m_links->setFinding(selected());
         if (const auto items = selectedItems(); !items.isEmpty()) {
             Q_EMIT findingSelected(m_findings[static_cast<std::size_t>(row(items.front()))]);
         }
@@ -36,6 +37,11 @@ void GroupFindingsList::setTimeline(const SharedTimeline& timeline) {
     if (timeline != nullptr && timeline != before && !m_work.isRunning()) {
         analyse();
     }
+}
+
+Finding GroupFindingsList::selected() const {
+    const auto at = static_cast<std::size_t>(std::max(0, currentRow()));
+    return at < m_findings.size() ? m_findings[at] : Finding();
 }
 
 void GroupFindingsList::analyse() {
@@ -86,6 +92,10 @@ void GroupFindingsList::showFindings() {
         }
     }
     setVisible(count() > 0);
+    if (count() > 1 && selectedItems().isEmpty()) {
+        setCurrentRow(0);  // shows whose links they are
+    }
+    m_links->setFinding(this->selected());
     fitRows();
 }
 

@@ -3,6 +3,7 @@
 #include "core/findings/finding.h"
 #include "core/groups/timeline_snapshot.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/pages/parts/finding_links.h"
 
 #include <QListWidget>
 
@@ -22,6 +23,10 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
+    const std::vector<Finding>& findings() const { return m_findings; }
+    Finding selected() const;  // else the first; without a code: there is none
+    FindingLinks& links() const { return *m_links; }
+
 Q_SIGNALS:
     void findingSelected(const brokerscope::Finding& finding);
 
@@ -33,6 +38,7 @@ private:
     void fitRows();
     void showFindings();
 
+    FindingLinks* m_links;  // for the owner to place
     SharedTimeline m_timeline;
     LatestWork m_work;
     std::vector<Finding> m_ofTimeline;

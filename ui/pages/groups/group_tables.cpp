@@ -11,6 +11,7 @@
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/groups/member_chip_delegate.h"
+#include "ui/pages/groups/sequence_view.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
@@ -39,7 +40,8 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     , m_lag(new LagModel(this))
     , m_title(new TitleBar({}, TitleBar::Height::Panel, this))
     , m_choice(new SegmentedControl(
-          {tr("Moves"), tr("Members"), tr("Assignment"), tr("Rebalances"), tr("Lag"), tr("Evidence")}, this))
+          {tr("Moves"), tr("Members"), tr("Assignment"), tr("Rebalances"), tr("Lag"), tr("Evidence"), tr("Sequence")},
+          this))
     , m_stack(new QStackedWidget(this)) {
     setFrameShape(QFrame::StyledPanel);
     m_choice->setAccessibleName(tr("Table"));
@@ -66,6 +68,8 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_evidence->addWidget(m_inspector);
     m_evidence->addWidget(m_logLines);
     m_stack->addWidget(m_evidence);
+    m_sequence = new SequenceView(registry, this);
+    m_stack->addWidget(m_sequence);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
@@ -123,18 +127,27 @@ void GroupTables::setUpChoices() {
         updateRemark();
     });
     connect(m_inspector, &Inspector::pathHovered, this, &GroupTables::pathHovered);
-    const auto choose = [this](QTableView* table, int role, auto signal) {
+    for (QTableView* table : objectTables()) {
         connect(table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-                [this, role, signal](const QModelIndex& index) {
-                    if (index.isValid() && !m_isShowing) {
-                        Q_EMIT(this->*signal)(index.data(role).toUInt());
-                    }
-                });
-    };
-    choose(m_moveTable, MovesModel::PartitionRole, &GroupTables::partitionChosen);
-    choose(m_memberTable, MembersModel::MemberRole, &GroupTables::memberChosen);
-    choose(m_assignmentTable, AssignmentModel::PartitionRole, &GroupTables::partitionChosen);
-    choose(m_rebalanceTable, RebalanceModel::NumberRole, &GroupTables::rebalanceChosen);
+                [this, table] { chooseCurrent(*table); });
+    }
+    connect(m_rebalanceTable, &QTableView::doubleClicked, this, [this] { setTable(Table::Sequence); });
+}
+
+void GroupTables::chooseCurrent(const QTableView& table) {
+    const QModelIndex row = table.currentIndex();
+    if (!row.isValid() || m_isShowing) {
+        return;
+    }
+    if (&table == m_memberTable) {
+        Q_EMIT memberChosen(row.data(MembersModel::MemberRole).toUInt());
+    } else if (&table == m_rebalanceTable) {
+        Q_EMIT rebalanceChosen(row.data(RebalanceModel::NumberRole).toUInt());
+    } else {
+        Q_EMIT partitionChosen(
+            row.data(&table == m_moveTable ? int{MovesModel::PartitionRole} : int{AssignmentModel::PartitionRole})
+                .toUInt());
+    }
 }
 
 void GroupTables::setTimeline(const SharedTimeline& timeline) {
@@ -179,6 +192,9 @@ void GroupTables::refreshTable() {
             break;
         case Table::Rebalances:
             showRebalances();
+            break;
+        case Table::Sequence:
+            m_sequence->showRebalance(m_timeline, shownRebalance());
             break;
         case Table::Lag:
         case Table::Evidence:
@@ -283,6 +299,11 @@ void GroupTables::updateRemark() {
             remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not fetched");
             m_lagProblem->setText(QString::fromStdString(m_lag->problem()));
             break;
+        case Table::Sequence:
+            remark = m_rebalance > 0
+                         ? tr("Rebalance %1, without idle heartbeats. Click an arrow for its bytes").arg(m_rebalance)
+                         : QString();
+            break;
         case Table::Evidence:
             remark = m_evidence->currentWidget() == m_logLines ? m_logPlace : QString();
             break;
@@ -295,11 +316,10 @@ void GroupTables::updateRemark() {
     m_lagProblem->setVisible(table() == Table::Lag && !m_lag->problem().empty());
 }
 
-void GroupTables::showEvidence(const LogLine& line) {
+void GroupTables::showEvidence(const LogPlace& line, const std::optional<std::string>& savedText) {
     m_logPlace = QString::fromStdString(line.toString()).section(u'/', -1);
-    m_logLines->showLine(line);
+    m_logLines->showLine(line, savedText);
     m_evidence->setCurrentWidget(m_logLines);
-    setTable(Table::Evidence);
     updateRemark();
 }
 
@@ -310,7 +330,7 @@ void GroupTables::showEvidence(const QString& title, const std::shared_ptr<OpenD
     if (document == nullptr) {
         m_inspector->setEmptyText(title);
     }
-    setTable(Table::Evidence);
+    updateRemark();
 }
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/groups/timeline_snapshot.h"
 #include "ui/models/groups/groups_feed.h"
+#include "ui/timeline/lane_layout.h"
 
 #include <QFrame>
 #include <QTimeZone>
@@ -20,6 +21,7 @@ namespace brokerscope {
 
 class AssignmentModel;
 class Inspector;
+class SequenceView;
 class ListPlaceholder;
 class LogExcerptView;
 class LagModel;
@@ -37,7 +39,7 @@ class GroupTables : public QFrame {
     Q_OBJECT
 
 public:
-    enum class Table : int { Moves, Members, Owners, Rebalances, Lag, Evidence };
+    enum class Table : int { Moves, Members, Owners, Rebalances, Lag, Evidence, Sequence };
     // What the assignment is compared with.
     enum class Comparison : int { Target, Before, Moment };  // Before: the rebalance that is told of
 
@@ -57,7 +59,12 @@ public:
     void pinMoment();
     // The raw exchange or record, with what it is; null: it cannot be shown, and the title says why.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
-    void showEvidence(const LogLine& line);
+    void showEvidence(const LogPlace& line, const std::optional<std::string>& savedText);
+    QList<QTableView*> objectTables() const {
+        return {m_moveTable, m_memberTable, m_assignmentTable, m_rebalanceTable};
+    }
+    void chooseCurrent(const QTableView& table);  // emits the signal of its current row again
+    SequenceView& sequence() const { return *m_sequence; }
 
     MovesModel& moves() const { return *m_moves; }
     MembersModel& members() const { return *m_members; }
@@ -110,6 +117,7 @@ private:
     QStackedWidget* m_evidence = nullptr;
     LogExcerptView* m_logLines = nullptr;
     QString m_logPlace;
+    SequenceView* m_sequence = nullptr;
     Inspector* m_inspector = nullptr;
 };
 

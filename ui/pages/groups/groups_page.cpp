@@ -27,7 +27,6 @@
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
-#include <QFileDialog>
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
@@ -48,7 +47,6 @@ constexpr int kTimelineShare = 620;
 constexpr int kTablesShare = 260;
 constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
 constexpr int kWhyShare = 420;
-constexpr int kEvidenceSearchMs = 1500;
 constexpr std::int64_t kProvisionalMs = 60'000;
 constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
@@ -76,9 +74,6 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     m_columns->setSizes({kGroupListWidth, kGroupWidth});
     connect(m_empty, &EmptyPage::actionWanted, this,
             [this] { Q_EMIT m_feed && !m_hasList ? m_sourceBar->cancelWanted() : actionWanted(); });
-    m_empty->setOtherAction(tr("Open…"));
-    connect(m_empty, &EmptyPage::otherActionWanted, this,
-            [this] { m_sourceBar->offerFiles(mapToGlobal(rect().center())); });
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->setSpacing(Metrics::Spacing);
@@ -122,7 +117,6 @@ QWidget* GroupsPage::makeGroupSide() {
     m_view = new TimelineView(side);
     m_noNews = new EmptyPage({}, {}, {}, {}, side);
     m_lag = new LineChart(tr("Lag"), side);
-    m_lags = std::make_unique<GroupLags>(*m_lag);
     m_sources = new QLabel(side);
     m_sources->setTextFormat(Qt::PlainText);
     m_sources->setForegroundRole(QPalette::PlaceholderText);
@@ -142,11 +136,17 @@ QWidget* GroupsPage::makeGroupSide() {
     timeline->setSpacing(Metrics::Spacing / 2);
     m_problemBar = new MessageBar(above);
     timeline->addWidget(m_problemBar);
-    timeline->addWidget(m_findings);
+    auto* findings = new QHBoxLayout;
+    findings->addWidget(m_findings, 1);
+    findings->addWidget(&m_findings->links());
+    timeline->addLayout(findings);
     timeline->addWidget(m_view, 1);
     timeline->addWidget(m_noNews, 1);
-    timeline->addWidget(m_lag);
-    timeline->addWidget(m_sources);
+    auto* extras = new QWidget(above);
+    (new QVBoxLayout(extras))->setContentsMargins(0, 0, 0, 0);
+    extras->layout()->addWidget(m_lag);
+    extras->layout()->addWidget(m_sources);
+    timeline->addWidget(extras);
     m_rows = new QSplitter(Qt::Vertical, side);
     m_rows->addWidget(above);
     m_rows->addWidget(below);
@@ -163,18 +163,7 @@ QWidget* GroupsPage::makeGroupSide() {
 }
 
 void GroupsPage::setUpTimeline() {
-    m_view->setWords(
-        {.reason = memberReasonText,
-         .partition = partitionText,
-         .assignment = [this](const SharedAssignment& held) { return assignmentShown(held, m_view->shown()->type); },
-         .duration = [](std::int64_t ms) { return spanText(ms); },
-         .flag = [this](std::size_t first, std::size_t last) { return flagTexts(*m_view->shown(), first, last); },
-         .toolTip =
-             [this](const TimelineHit& hit) {
-                 const SharedTimeline timeline = current();
-                 return timeline != nullptr ? timelineTip(timeline, hit, nowMs(), QTimeZone::systemTimeZone())
-                                            : QString();
-             }});
+    m_view->setWords(timelineWords(*m_view, [this] { return nowMs(); }));
     connect(m_bar, &TimelineBar::followWanted, m_view, &TimelineView::setFollowing);
     connect(m_view, &TimelineView::followingChanged, m_bar, &TimelineBar::setFollowing);
     connect(m_view, &TimelineView::rangeChanged, m_lag, [this] {
@@ -184,29 +173,32 @@ void GroupsPage::setUpTimeline() {
     connect(m_bar, &TimelineBar::spanWanted, m_view,
             [this](qint64 ms) { ms > 0 ? m_view->showSpan(ms) : m_view->showAll(); });
     connect(m_bar, &TimelineBar::recordsWanted, this, [this] { Q_EMIT recordsWanted(group()); });
-    connect(m_bar, &TimelineBar::exportWanted, this, &GroupsPage::askForExport);
+    connect(m_bar, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
     connect(m_view, &TimelineView::selectionChanged, this, [this] {
         refreshStory();
         m_tables->show(current(), shownMoment(), toldRebalance() != nullptr ? toldRebalance()->number : 0);
+        followEvidence();
     });
-    connect(m_view, &TimelineView::evidenceWanted, this, [this] {
-        const auto evidence = m_view->evidence();
-        const auto told = m_why->firstEvidence();
-        if (evidence || told) {
-            askForEvidence(evidence ? *evidence : *told);
-        }
-    });
+    connect(m_view, &TimelineView::evidenceWanted, this, [this] { m_tables->setTable(GroupTables::Table::Evidence); });
 }
 
 void GroupsPage::setUpTables() {
     connect(m_findings, &GroupFindingsList::findingSelected, this, [this](const Finding& finding) {
         m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
     });
-    connect(m_why, &WhyPanel::evidenceWanted, this, &GroupsPage::askForEvidence);
+    connect(m_why, &WhyPanel::evidenceWanted, this,
+            [this](const EventEvidence& evidence) { askForEvidence(evidence); });
     connect(m_why, &WhyPanel::stepWanted, m_view, &TimelineView::goToRebalance);
-    // The inspector needs the whole width.
-    connect(m_tables, &GroupTables::tableChanged, m_why,
-            [this] { m_why->setVisible(m_tables->table() != GroupTables::Table::Evidence); });
+    // The inspector and the diagram need the whole width, and most of the height.
+    connect(m_tables, &GroupTables::tableChanged, this, [this, usual = QList<int>()]() mutable {
+        if (const bool isLarge = m_tables->table() >= GroupTables::Table::Evidence; isLarge != m_why->isHidden()) {
+            m_why->setHidden(isLarge);
+            m_lag->parentWidget()->setHidden(isLarge);
+            const QList<int> before = std::exchange(usual, m_rows->sizes());
+            m_rows->setSizes(isLarge ? QList{kWhyShare, kTimelineShare} : before);
+        }
+        followEvidence();
+    });
     connect(m_tables, &GroupTables::rebalanceChosen, m_view, &TimelineView::selectRebalance);
     connect(m_tables, &GroupTables::memberChosen, m_view, [this](std::uint32_t member) {
         m_view->selectRow({LaneKind::Member, member});
@@ -236,7 +228,6 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     showGroup();
     m_timelines->clear();
     m_findings->setTrafficFindings({});
-    m_lags->clear();
     model().setGroups({});
     m_hasList = false;
     m_empty->clearProblem();
@@ -248,36 +239,52 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     if (m_feed) {
         connectFeed();
         m_feed->start();
+        const GroupsFeed::Delivered& before = m_feed->delivered();
+        for (const auto& [group, timeline] : before.timelines) {
+            m_timelines->take({{timeline}, {}});
+        }
+        m_findings->setTrafficFindings(before.trafficFindings);
+        showFailure(before.failure);
+        if (before.groups != nullptr) {
+            takeListings(before.groups);
+            showSources(before.sources);
+        }
     }
+    m_tables->sequence().setExchanges(m_feed ? m_feed->exchanges() : nullptr);
     updateShown();
 }
 
 void GroupsPage::connectFeed() {
     connect(m_feed, &GroupsFeed::listed, this, &GroupsPage::takeListings);
-    connect(m_feed, &GroupsFeed::timelinesCame, this,
-            [this](const SharedTimelineNews& news) { m_timelines->take(*news); });
+    connect(m_feed, &GroupsFeed::timelinesCame, this, [this](const SharedTimelineNews& news) {
+        m_timelines->take(*news);
+        Q_EMIT loaded();
+    });
     connect(m_feed, &GroupsFeed::trafficAnalysed, this,
             [this](const std::vector<Finding>& findings) { m_findings->setTrafficFindings(findings); });
     connect(m_feed, &GroupsFeed::lagsCame, this, &GroupsPage::takeLags);
     // Of this page, all of them: a feed that another one took the place of may go on.
-    connect(m_feed, &GroupsFeed::sourcesChanged, this, [this](const std::vector<FeedSource>& sources) {
-        m_bar->setSources(sourcesText(sources, &FeedSource::text));
-        const QString files = m_feed->isLive() ? QString() : sourcesText(sources, &FeedSource::text);
-        m_sources->setText((files + u' ' + sourcesText(sources, &FeedSource::missing)).simplified());
-        m_sources->setVisible(!m_sources->text().isEmpty());
-        if (!files.isEmpty() && model().groupCount() == 0) {
-            updateShown();
-        }
-    });
+    connect(m_feed, &GroupsFeed::sourcesChanged, this, &GroupsPage::showSources);
     connect(m_feed, &GroupsFeed::finished, this, [this] {
         if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_isChoiceOurs) {
             m_picker->choose(QString::fromStdString(group));
             m_view->selectMoment(timeout->timeMs, timeout->member);
         }
         m_view->showAll();
+        Q_EMIT loaded();
     });
     connect(m_feed, &GroupsFeed::failed, this, &GroupsPage::showFailure);
     connect(m_feed, &QObject::destroyed, this, [this] { setFeed(nullptr); });
+}
+
+void GroupsPage::showSources(const std::vector<FeedSource>& sources) {
+    m_bar->setSources(sourcesText(sources, &FeedSource::text));
+    const QString files = m_feed->isLive() ? QString() : sourcesText(sources, &FeedSource::text);
+    m_sources->setText((files + u' ' + sourcesText(sources, &FeedSource::missing)).simplified());
+    m_sources->setVisible(!m_sources->text().isEmpty());
+    if (!files.isEmpty() && model().groupCount() == 0) {
+        updateShown();
+    }
 }
 
 void GroupsPage::showFailure(const QString& message) {
@@ -304,7 +311,7 @@ void GroupsPage::takeListings(const SharedListings& groups) {
     if (m_group.empty() || !m_wanted.isEmpty()) {
         chooseGroup(m_wanted);
     }
-    if (m_wanted.isEmpty() && (m_group.empty() || nowMs() < m_provisionalUntilMs)) {
+    if ((m_wanted.isEmpty() || !m_feed->isLive()) && (m_group.empty() || nowMs() < m_provisionalUntilMs)) {
         const std::string active = m_timelines->mostActive(*groups);
         const bool hasMembers = std::ranges::any_of(*groups, [](const auto& one) { return one.row.members > 0; });
         if (m_group.empty() || hasMembers) {
@@ -345,13 +352,15 @@ void GroupsPage::showGroup() {
     m_view->setTimeline(current(), isLive);
     m_view->refresh(current(), nowMs());
     m_tables->setTimeline(current());
-    m_lags->show(m_group);
-    if (const GroupLag* lag = m_lags->latest()) {
-        m_tables->takeLag(*lag);
+    const bool hasLags = m_feed && m_feed->delivered().lags.contains(m_group);
+    showLags(*m_lag, hasLags ? m_feed->delivered().lags.at(m_group) : std::deque<GroupLag>());
+    if (hasLags) {
+        m_tables->takeLag(m_feed->delivered().lags.at(m_group).back());
     }
     m_bar->setLive(isLive);
     m_problem.clear();
     refreshAll();
+    followEvidence();
     updateShown();
 }
 
@@ -425,9 +434,10 @@ void GroupsPage::takeLags(const SharedLags& lags) {
         model().setLag(lag.group, lag.lag);
         if (lag.group == m_group) {
             m_tables->takeLag(lag);
+            m_lag->append(lag.timeMs, lag.lag);
+            m_lag->setVisible(!m_lag->isHidden() || lag.lag > 0);
         }
     }
-    m_lags->take(*lags);
     refreshFacts();
 }
 
@@ -473,7 +483,7 @@ void GroupsPage::refreshFacts() {
     const GroupListing* listing = model().listing(model().indexOf(m_group));
     m_bar->setGroup(QString::fromStdString(m_group), groupFacts(listing, current().get()));
     const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
-    if (m_problem.empty()) {
+    if (m_problem.empty() || !m_sourceBar->isWatching() || !m_feed || !m_feed->isLive()) {
         m_problemBar->clear();
     } else if (m_problem != before) {
         m_problemBar->showMessage(StatusKind::Warning,
@@ -492,7 +502,7 @@ void GroupsPage::updateShown() {
             ? tr("No groups found on %1. A group appears here as soon as a consumer joins it.").arg(m_feed->name())
             : tr("%1 contains no group data.").arg(m_feed->name()) +
                   m_sources->text().mid(m_feed->name().size()).replace(QStringLiteral(" · "), QStringLiteral("\n")));
-    m_empty->setAction(m_feed && m_feed->isLive() ? QString() : m_feed && !m_hasList ? tr("Cancel") : m_idleAction);
+    m_empty->setAction(!m_feed ? m_idleAction : !m_feed->isLive() && !m_hasList ? tr("Cancel") : QString());
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);
     m_noNews->setVisible(!hasNews);
@@ -512,30 +522,20 @@ void GroupsPage::focusFilter() {
 
 void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
     m_tables->showEvidence(title, document);
-    if (document == nullptr) {
-        return;
+    if (document != nullptr) {
+        selectEvidenceField(m_tables->inspector().fieldTree(), *document, group(), m_evidenceMember);
     }
-    // Once for all the parts that open together.
-    auto* search = new QTimer(document.get());
-    search->setSingleShot(true);
-    connect(document.get(), &OpenDocument::opened, search, [search] { search->start(); });
-    connect(search, &QTimer::timeout, this, [this] {
-        FieldTree& tree = m_tables->inspector().fieldTree();
-        if (const QModelIndex field = findEvidenceField(*tree.model(), group(), m_evidenceMember); field.isValid()) {
-            tree.setCurrentIndex(field);
-            tree.scrollTo(field, QAbstractItemView::PositionAtCenter);
-        }
-    });
-    search->start();
-    // What the user opens afterwards must not move the selection.
-    QTimer::singleShot(kEvidenceSearchMs, search, &QObject::deleteLater);
 }
 
-void GroupsPage::askForEvidence(const EventEvidence& evidence) {
-    if (evidence.line) {
-        m_tables->showEvidence(*evidence.line);
-        return;
+void GroupsPage::followEvidence() {
+    const auto evidence = m_view->evidence() ? m_view->evidence() : m_why->firstEvidence();
+    if (evidence && current() != nullptr && m_tables->table() == GroupTables::Table::Evidence) {
+        askForEvidence(*evidence);
     }
+}
+
+void GroupsPage::askForEvidence(const EventEvidence& evidence, std::optional<bool> isRequest) {
+    m_tables->setTable(GroupTables::Table::Evidence);
     MemberIndex member = MemberIndex::None;
     if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
         member = MemberIndex{row->index};
@@ -545,7 +545,7 @@ void GroupsPage::askForEvidence(const EventEvidence& evidence) {
         member = trigger != rebalance->triggers.end() ? trigger->member : member;
     }
     m_evidenceMember = QString::fromStdString(memberName(current()->lanes, member));
-    Q_EMIT evidenceWanted(evidence);
+    Q_EMIT evidenceWanted(evidence, isRequest);
 }
 
 bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
@@ -555,21 +555,13 @@ bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
     // What lasts is known to last until now.
     TimelineSnapshot shown = *current();
     shown.lastMs = nowMs();
-    const QString problem = saveTimeline(kind, *m_view, shown, path);
+    const QString problem = saveTimeline(kind, *this, shown, path);
     if (problem.isEmpty()) {
         m_messages->showMessage(StatusKind::Ok, tr("Saved %1.").arg(path));
     } else {
         m_messages->showMessage(StatusKind::Error, problem, tr("Select another location."));
     }
     return problem.isEmpty();
-}
-
-void GroupsPage::askForExport(TimelineBar::Export kind) {
-    const QString path =
-        QFileDialog::getSaveFileName(this, tr("Export timeline"), exportName(kind, QString::fromStdString(m_group)));
-    if (!path.isEmpty()) {
-        saveAs(kind, path);
-    }
 }
 
 void GroupsPage::showEvent(QShowEvent* event) {

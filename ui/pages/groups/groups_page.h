@@ -21,7 +21,6 @@ namespace brokerscope {
 class ElidedLabel;
 class EmptyPage;
 class GroupFindingsList;
-class GroupLags;
 class GroupListModel;
 class GroupPicker;
 class GroupTables;
@@ -50,6 +49,8 @@ public:
     void chooseGroup(const QString& group);
     QString group() const { return QString::fromStdString(m_group); }
     void focusFilter();
+    bool awaitsGroup() const { return !m_wanted.isEmpty(); }
+    void askForEvidence(const EventEvidence& evidence, std::optional<bool> isRequest = {});
     // Answers evidenceWanted(): what it is, and the exchange or record decoded; null where it is not kept any more.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
     // What stands there without a feed, and its button; the button is actionWanted().
@@ -71,7 +72,8 @@ public:
 
 Q_SIGNALS:
     // The raw thing behind an event is to be shown: the owner finds it by its id and calls showEvidence().
-    void evidenceWanted(const brokerscope::EventEvidence& evidence);
+    void evidenceWanted(const brokerscope::EventEvidence& evidence, std::optional<bool> isRequest);
+    void loaded();  // more of the feed is shown
     void actionWanted();
     // What was written about the group in its topic is to be shown.
     void recordsWanted(const QString& group);
@@ -90,6 +92,7 @@ private:
     void setUpTables();
     void setUpTicking();
     void connectFeed();
+    void showSources(const std::vector<FeedSource>& sources);
     void showFailure(const QString& message);  // empty: it is over
     void takeListings(const SharedListings& groups);
     void takeLags(const SharedLags& lags);
@@ -102,9 +105,8 @@ private:
     void refreshStory();
     void refreshFacts();
     void updateShown();
-    void askForExport(TimelineBar::Export kind);
     void refreshStories();
-    void askForEvidence(const EventEvidence& evidence);
+    void followEvidence();
     SharedTimeline current() const;
     const Rebalance* toldRebalance() const;
     std::int64_t shownMoment() const;
@@ -125,8 +127,7 @@ private:
     TimelineBar* m_bar = nullptr;
     MessageBar* m_messages = nullptr;
     TimelineView* m_view = nullptr;
-    LineChart* m_lag = nullptr;  // hidden where no lag was told
-    std::unique_ptr<GroupLags> m_lags;
+    LineChart* m_lag = nullptr;     // hidden where no lag was told
     EmptyPage* m_noNews = nullptr;  // in place of the timeline
     QLabel* m_sources = nullptr;
     MessageBar* m_problemBar = nullptr;

@@ -17,26 +17,18 @@ namespace brokerscope {
 
 GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     : QWidget(parent)
-    , m_open(new QPushButton(icon(QStringLiteral("open")), tr("Open…"), this))
-    , m_record(new QPushButton(this))
-    , m_live(new QPushButton(icon(QStringLiteral("play")), tr("Live"), this)) {
-    m_open->setToolTip(tr("Load groups from text logs, a recording, a packet capture or __consumer_offsets segments"));
-    auto* menu = new QMenu(m_open);
-    connect(menu->addAction(tr("Text logs, recording, capture or segment…")), &QAction::triggered, this,
-            &GroupsSourceBar::fileWanted);
-    connect(menu->addAction(tr("Log folder…")), &QAction::triggered, this, &GroupsSourceBar::folderWanted);
-    menu->addAction(tr("Add files to this timeline…"), this, &GroupsSourceBar::addWanted);
-    m_open->setMenu(menu);
-    m_record->setCheckable(true);
-    m_live->setToolTip(tr("Return to the cluster's live groups"));
+    , m_record(new QPushButton(tr("Stop recording"), this))
+    , m_reset(new QPushButton(tr("Reset offsets…"), this)) {
+    auto* save = new QPushButton(icon(QStringLiteral("save")), tr("Save…"), this);
+    save->setToolTip(tr("Save the timelines, findings and evidence in one file"));
+    connect(save, &QPushButton::clicked, this, &GroupsSourceBar::saveRequested);
     connect(m_record, &QPushButton::clicked, this, &GroupsSourceBar::recordWanted);
-    connect(m_live, &QPushButton::clicked, this, &GroupsSourceBar::liveWanted);
+    connect(m_reset, &QPushButton::clicked, this, &GroupsSourceBar::resetRequested);
     auto* buttons = new QHBoxLayout;
     buttons->setContentsMargins(0, 0, 0, 0);
     buttons->setSpacing(Metrics::Spacing);
-    buttons->addWidget(m_open, 1);
-    buttons->addWidget(m_live, 1);
-    buttons->addWidget(m_record);
+    buttons->addWidget(save, 1);
+    buttons->addWidget(m_reset);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -53,6 +45,7 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     connect(m_logZone, &QPushButton::clicked, this, &GroupsSourceBar::logZoneWanted);
     layout->addWidget(m_logZone);
     setLogZone({});
+    layout->addWidget(m_record);
     layout->addLayout(buttons);
     setRecording(false);
     setProgress(100);
@@ -131,36 +124,25 @@ void GroupsSourceBar::setLive(bool isThere) {
 }
 
 void GroupsSourceBar::showButtons() {
-    m_live->setVisible(m_isFile && m_isLiveThere);
-    m_record->setVisible(m_isLiveThere && !m_isFile);
+    m_reset->setVisible(m_isLiveThere && !m_isFile);
     m_watch->setVisible(m_isLiveThere && !m_isFile);
     m_stop->setVisible(m_isLiveThere && !m_isFile);
 }
 
 void GroupsSourceBar::setWatching(bool isWatching) {
     m_isWatching = isWatching;
-    m_stop->setIcon(icon(isWatching ? QStringLiteral("stop") : QStringLiteral("play")));
-    m_stop->setToolTip(isWatching ? tr("Stop watching") : tr("Resume watching"));
+    m_stop->setIcon(icon(isWatching ? QStringLiteral("pause") : QStringLiteral("play")));
+    m_stop->setToolTip(isWatching ? tr("Pause watching") : tr("Resume watching"));
     m_stop->setAccessibleName(m_stop->toolTip());
 }
 
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {
-    const QSignalBlocker quiet(m_record);
-    m_record->setChecked(isRecording);
-    m_record->setText(isRecording ? tr("Stop recording") : tr("Record…"));
-    m_record->setIcon(icon(isRecording ? QStringLiteral("stop") : QStringLiteral("save")));
-    m_record->setToolTip(
-        tip.isEmpty()
-            ? tr("Record from now on to a file, with secrets masked. Open it here or with bscope groups watch --file")
-            : tip);
+    m_record->setVisible(isRecording);
+    m_record->setToolTip(tip);
 }
 
 void GroupsSourceBar::choosePast(std::chrono::seconds past) {
     m_pasts.at(past)->trigger();
-}
-
-void GroupsSourceBar::offerFiles(QPoint globalPosition) {
-    m_open->menu()->popup(globalPosition);
 }
 
 }  // namespace brokerscope

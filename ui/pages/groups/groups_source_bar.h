@@ -10,8 +10,7 @@ class QPushButton;
 
 namespace brokerscope {
 
-// Where the groups of the page come from: the cluster, live, or a file that was opened; and the recording of what is
-// watched. GUI thread.
+// The controls of the source: history and polling of a watch, progress and log zone of files, saving. GUI thread.
 class GroupsSourceBar : public QWidget {
     Q_OBJECT
 
@@ -20,7 +19,6 @@ public:
 
     // A file is shown; empty: the cluster.
     void setFile(const QString& name);
-    void offerFiles(QPoint globalPosition);  // the menu of Open, also while the bar is not seen
     // How far it is read; 100: all of it.
     void setProgress(int percent);
     // Whether there is a cluster to be live with, and to record.
@@ -28,15 +26,14 @@ public:
     void setRecording(bool isRecording, const QString& tip = {});
     void setLogZone(const QString& zone);  // empty: no log needs one
     void setWatching(bool isWatching);
+    bool isWatching() const { return m_isWatching; }
     static constexpr std::chrono::hours kDefaultPast{1};
     void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
 
 Q_SIGNALS:
-    void fileWanted();
-    void folderWanted();
-    void addWanted();
+    void saveRequested();
+    void resetRequested();
     void logZoneWanted();
-    void liveWanted();
     void cancelWanted();
     void watchingWanted(bool isWanted);
     void recordWanted(bool isWanted);
@@ -48,9 +45,8 @@ private:
     QPushButton* makeWatch();
     void showButtons();
 
-    QPushButton* m_open = nullptr;
     QPushButton* m_record = nullptr;
-    QPushButton* m_live = nullptr;
+    QPushButton* m_reset = nullptr;
     QPushButton* m_logZone = nullptr;
     QPushButton* m_watch = nullptr;
     QPushButton* m_stop = nullptr;

@@ -66,6 +66,10 @@ std::int64_t LiveGroupsFeed::nowMs() const {
     return QDateTime::currentMSecsSinceEpoch() + m_wallBehindMs;
 }
 
+std::shared_ptr<const ExchangeStore> LiveGroupsFeed::exchanges() const {
+    return m_workbench.exchanges();
+}
+
 void LiveGroupsFeed::start() {
     if (m_watch == nullptr) {
         m_watch = std::make_unique<GroupWatch>(m_workbench, m_context.registry(), m_options, m_context.limits());

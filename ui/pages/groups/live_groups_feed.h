@@ -31,6 +31,7 @@ public:
     bool isLive() const override { return true; }
     std::int64_t nowMs() const override;
     void start() override;
+    std::shared_ptr<const ExchangeStore> exchanges() const override;
     void watch(const std::string& group) override;
     void setVisibleGroups(const std::set<std::string>& groups) override;
     // Before start(): logs, captures or segments that join the timelines. Their evidence has a feed above 0.

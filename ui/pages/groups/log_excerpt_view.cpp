@@ -19,8 +19,17 @@ void LogExcerptView::resizeEvent(QResizeEvent* event) {
     centerCursor();
 }
 
-void LogExcerptView::showLine(const LogLine& line) {
+void LogExcerptView::showLine(const LogPlace& line, const std::optional<std::string>& savedText) {
     setExtraSelections({});
+    if (savedText) {
+        m_work.cancel();
+        const MemoryByteSource alone(ByteBuffer(savedText->begin(), savedText->end()));
+        const auto read = readLogExcerpt(alone, {line.file, 1, std::hash<std::string>()(*savedText)});
+        showExcerpt({{{line.number, savedText->empty() ? tr("(not saved)").toStdString() : *savedText}},
+                     line.number,
+                     read.value_or(LogExcerpt()).values});
+        return;
+    }
     setPlainText(tr("Reading %1…").arg(QString::fromStdString(line.toString())));
     m_work.start(
         this,

@@ -16,7 +16,8 @@ class LogExcerptView : public QPlainTextEdit {
 public:
     explicit LogExcerptView(QWidget* parent = nullptr);
 
-    void showLine(const LogLine& line);
+    // `savedText`: the line as a saved workspace has it; its file is not read then.
+    void showLine(const LogPlace& line, const std::optional<std::string>& savedText = {});
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -61,7 +61,8 @@ void TimelineBar::addExport() {
     layout()->addWidget(m_records);
     m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);
     auto* menu = new QMenu(m_export);
-    const std::vector<std::pair<QString, Export>> kinds = {{tr("PNG image…"), Export::Png},
+    const std::vector<std::pair<QString, Export>> kinds = {{tr("Report (HTML)…"), Export::Html},
+                                                           {tr("PNG image…"), Export::Png},
 #ifndef BROKERSCOPE_NO_SVG
                                                            {tr("SVG image…"), Export::Svg},
 #endif

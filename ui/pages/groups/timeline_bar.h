@@ -18,7 +18,7 @@ class TimelineBar : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Export : std::uint8_t { Png, Svg, Json, Report };
+    enum class Export : std::uint8_t { Png, Svg, Json, Report, Html };
 
     explicit TimelineBar(QWidget* parent = nullptr);
 

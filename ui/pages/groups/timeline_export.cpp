@@ -2,11 +2,19 @@
 
 #include "core/base/control_characters.h"
 #include "core/base/output_file.h"
+#include "core/groups/undated_time.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
 #include "core/text/xml_text.h"
+#include "ui/charts/line_chart.h"
 #include "ui/models/base/byte_arrays.h"
+#include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/html_report.h"
+#include "ui/pages/groups/timeline_tips.h"
+#include "ui/style/fonts.h"
+#include "ui/style/palette.h"
 #include "ui/timeline/timeline_view.h"
 
 #include <QBuffer>
@@ -17,6 +25,8 @@
 #ifndef BROKERSCOPE_NO_SVG
 #include <QSvgGenerator>
 #endif
+#include <QFileDialog>
+#include <QIODevice>
 #include <QTimeZone>
 
 #include <array>
@@ -25,12 +35,45 @@ namespace brokerscope {
 namespace {
 
 constexpr qreal kPictureRatio = 2;
-constexpr std::array<const char*, 4> kSuffixes = {"png", "svg", "json", "txt"};
+constexpr std::array<const char*, 5> kSuffixes = {"png", "svg", "json", "txt", "html"};
 
-QByteArray pngOf(TimelineView& view) {
-    QImage image(view.viewport()->size() * kPictureRatio, QImage::Format_RGB32);
+// The time that is in view, with every row, below the group's name and above its lag.
+QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline) {
+    constexpr std::size_t kMaxRows = 100;
+    const TimelineView& shown = page.timeline();
+    const int line = shown.fontMetrics().height();
+    TimelineView view;
+    view.setAttribute(Qt::WA_DontShowOnScreen);
+    view.setWords(timelineWords(view, [&timeline] { return timeline.lastMs; }));
+    view.resize(shown.width(),
+                10 * line + (line + 6) * static_cast<int>(std::min(kMaxRows, shown.rows().members().size() +
+                                                                                 timeline.lanes.partitions.size())));
+    view.show();
+    view.setTimeline(std::make_shared<const TimelineSnapshot>(timeline), false);
+    view.showRange(shown.scale().fromMs(), shown.scale().toMs());
+    LineChart& lag = page.lag();
+    const QRect title(line / 2, 0, view.viewport()->width() - line, 2 * line);
+    QImage image((view.viewport()->size() + QSize(0, title.height() + (lag.isHidden() ? 0 : lag.height()))) *
+                     kPictureRatio,
+                 QImage::Format_RGB32);
     image.setDevicePixelRatio(kPictureRatio);
+    image.fill(Palette::of(view.palette()).surface);
     QPainter painter(&image);
+    painter.setPen(Palette::of(view.palette()).text);
+    if (!isUndated(shown.scale().fromMs())) {
+        painter.drawText(title, Qt::AlignRight | Qt::AlignVCenter,
+                         QDateTime::fromMSecsSinceEpoch(shown.scale().fromMs()).toString(u"yyyy-MM-dd t"));
+    }
+    painter.setFont(headingFont());
+    painter.drawText(title, Qt::AlignVCenter, QString::fromStdString(escapedName(timeline.group)));
+    if (!lag.isHidden()) {
+        lag.showTime(view.scale().fromMs(), view.scale().toMs(), view.timeLeft(),
+                     std::max(1, view.width() - view.timeRight()));
+        lag.render(&painter, {0, title.height() + view.viewport()->height()});
+        Q_EMIT page.timeline().rangeChanged();
+    }
+    painter.setFont(view.font());
+    painter.translate(0, title.height());
     view.paintPicture(painter);
     painter.end();
     QByteArray bytes;
@@ -68,15 +111,17 @@ QByteArray reportOf(const TimelineSnapshot& timeline) {
     return QByteArray::fromStdString(timelineReport(timeline, options));
 }
 
-QByteArray contentOf(TimelineBar::Export kind, TimelineView& view, const TimelineSnapshot& timeline) {
+QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const TimelineSnapshot& timeline) {
     switch (kind) {
         case TimelineBar::Export::Png:
-            return pngOf(view);
+            return pngOf(page, timeline);
+        case TimelineBar::Export::Html:
+            return htmlReport(timeline, page.findings().findings(), pngOf(page, timeline));
         case TimelineBar::Export::Svg:
 #ifdef BROKERSCOPE_NO_SVG
             break;  // not offered
 #else
-            return svgOf(view, timeline);
+            return svgOf(page.timeline(), timeline);
 #endif
         case TimelineBar::Export::Json:
             return QByteArray::fromStdString(timelineJson(timeline) + '\n');
@@ -88,9 +133,9 @@ QByteArray contentOf(TimelineBar::Export kind, TimelineView& view, const Timelin
 
 }  // namespace
 
-QString saveTimeline(TimelineBar::Export kind, TimelineView& view, const TimelineSnapshot& timeline,
+QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const TimelineSnapshot& timeline,
                      const QString& path) {
-    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, view, timeline)));
+    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, page, timeline)));
     return saved ? QString() : QString::fromStdString(saved.error().text());
 }
 
@@ -102,6 +147,14 @@ QString exportName(TimelineBar::Export kind, const QString& group) {
     }
     return QStringLiteral("%1.%2").arg(name.isEmpty() ? QStringLiteral("group") : name,
                                        QLatin1String(kSuffixes.at(static_cast<std::size_t>(kind))));
+}
+
+void askToExport(GroupsPage& page, TimelineBar::Export kind) {
+    const QString path =
+        QFileDialog::getSaveFileName(&page, GroupsPage::tr("Export timeline"), exportName(kind, page.group()));
+    if (!path.isEmpty()) {
+        page.saveAs(kind, path);
+    }
 }
 
 }  // namespace brokerscope

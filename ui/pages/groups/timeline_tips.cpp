@@ -1,6 +1,7 @@
 #include "ui/pages/groups/timeline_tips.h"
 
 #include "core/groups/undated_time.h"
+#include "core/schema/schema_registry.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 #include "ui/models/groups/rebalance_story.h"
@@ -242,16 +243,21 @@ QString markText(const LaneMark& mark) {
         case LaneMark::Kind::Refused:
             text = mark.errorCode == 0
                        ? QCoreApplication::translate("TimelineTips", "failed")
-                       : QCoreApplication::translate("TimelineTips", "rejected, error %1").arg(mark.errorCode);
+                       : QCoreApplication::translate("TimelineTips", "rejected with %1")
+                             .arg(QString::fromStdString(SchemaRegistry::embedded().errorName(mark.errorCode)));
             break;
         case LaneMark::Kind::StaleCommit:
-            text = QCoreApplication::translate("TimelineTips", "stale commit rejected, error %1").arg(mark.errorCode);
+            text = QCoreApplication::translate("TimelineTips", "stale commit rejected with %1")
+                       .arg(QString::fromStdString(SchemaRegistry::embedded().errorName(mark.errorCode)));
             break;
         case LaneMark::Kind::BackwardCommit:
             text = QCoreApplication::translate("TimelineTips", "commit went backwards");
             break;
         case LaneMark::Kind::OffsetReset:
             text = QCoreApplication::translate("TimelineTips", "offset reset");
+            break;
+        case LaneMark::Kind::OffsetsSet:
+            text = QCoreApplication::translate("TimelineTips", "offsets set from outside the group");
             break;
         case LaneMark::Kind::Deleted:
             text = QCoreApplication::translate("TimelineTips", "group deleted");
@@ -271,6 +277,20 @@ QString markText(const LaneMark& mark) {
 
 QString timelineTip(const SharedTimeline& timeline, const TimelineHit& hit, std::int64_t nowMs, const QTimeZone& zone) {
     return TipWriter(timeline, hit, nowMs, zone).write();
+}
+
+TimelineWords timelineWords(const TimelineView& view, const std::function<std::int64_t()>& nowMs) {
+    return {.reason = memberReasonText,
+            .partition = partitionText,
+            .assignment = [&view](const SharedAssignment& held) { return assignmentShown(held, view.shown()->type); },
+            .duration = [](std::int64_t ms) { return spanText(ms); },
+            .flag = [&view](std::size_t first, std::size_t last) { return flagTexts(*view.shown(), first, last); },
+            .toolTip =
+                [&view, nowMs](const TimelineHit& hit) {
+                    return view.shown() != nullptr
+                               ? timelineTip(view.shown(), hit, nowMs(), QTimeZone::systemTimeZone())
+                               : QString();
+                }};
 }
 
 }  // namespace brokerscope

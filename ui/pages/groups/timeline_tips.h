@@ -2,6 +2,7 @@
 
 #include "core/groups/timeline_snapshot.h"
 #include "ui/timeline/timeline_frame.h"
+#include "ui/timeline/timeline_view.h"
 
 #include <QString>
 #include <QTimeZone>
@@ -14,5 +15,8 @@ QString timelineTip(const SharedTimeline& timeline, const TimelineHit& hit, std:
 
 // "refused: Heartbeat, error 27", "coordinator moved to broker 2".
 QString markText(const LaneMark& mark);
+
+// The labels and tooltips of a view, which must outlive them.
+TimelineWords timelineWords(const TimelineView& view, const std::function<std::int64_t()>& nowMs);
 
 }  // namespace brokerscope

@@ -19,6 +19,8 @@ public:
     // Analyses the exchanges that are new since the last call for this store.
     void analyse(const std::shared_ptr<const ExchangeStore>& store);
 
+    bool isRunning() const { return m_work.isRunning(); }
+
 Q_SIGNALS:
     void analysed(const std::vector<brokerscope::Finding>& findings);  // all so far, of the latest store
 

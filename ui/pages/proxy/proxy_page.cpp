@@ -1,6 +1,7 @@
 #include "ui/pages/proxy/proxy_page.h"
 
 #include "core/exchange/frame_facts.h"
+#include "core/groups/member_names.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/titled_panel.h"
@@ -28,7 +29,6 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kProxyPollInterval{200};
-enum ClientTableColumn : int { ClientIdCell = 0, MemberIdCell = 4 };
 
 }  // namespace
 
@@ -45,8 +45,8 @@ ProxyPage::ProxyPage(Workbench& workbench, const ReadingContext& context, QWidge
     , m_messages(new MessageBar(this))
     , m_pausedBar(new MessageBar(this))
     , m_portModel(new TextTable({tr("Proxy address"), tr("Broker"), tr("Broker address")}, 0, 0, this))
-    , m_clientModel(new TextTable(
-          {tr("Client ID"), tr("Host"), tr("Software"), tr("Group"), tr("Member ID"), tr("State")}, 0, 0, this))
+    , m_clientModel(new TextTable({tr("Client ID"), tr("Host"), tr("Software"), tr("Group"), tr("Member"), tr("State")},
+                                  0, 0, this))
     , m_clientTable(m_clientModel->makeView(tr("Clients"), this))
     , m_rules(new FaultRulesPanel(context.registry(), this)) {
     QTableView* ports = m_portModel->makeView(tr("Ports"), this);
@@ -145,9 +145,14 @@ void ProxyPage::stop() {
 
 void ProxyPage::poll() {
     const std::size_t noticed = m_status.notices.size();
+    const std::string outage = m_status.outage;
     m_status = m_proxy->status();
     if (m_status.notices.size() > noticed) {
         m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.notices.back()));
+    } else if (!m_status.outage.empty() && m_status.outage != outage) {
+        m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.outage));
+    } else if (m_status.outage.empty() && !outage.empty() && m_messages->cause().toStdString() == outage) {
+        m_messages->clear();
     }
     const auto exchanges = m_workbench.exchanges()->since(m_observed);
     for (const auto& exchange : exchanges) {
@@ -191,36 +196,49 @@ void ProxyPage::showState() {
 // The selection stays with its client, not with its row.
 void ProxyPage::showClients() {
     const auto identity = [this](int row) {
-        return std::pair(m_clientModel->index(row, ClientIdCell).data(),
-                         m_clientModel->index(row, MemberIdCell).data());
+        const Client client = row >= 0 && row < std::ssize(m_rows) ? m_rows[static_cast<std::size_t>(row)] : Client();
+        return std::pair(client.clientId, client.memberId);
     };
     const int selectedRow = m_clientTable->selectionModel()->selectedRows().value(0).row();
     const auto selected = identity(selectedRow);
     const std::set<ProxyClients::Key> connected = m_clients.usersOf(m_status.openConnectionIds);
     std::vector<QStringList> rows;
+    m_rows.clear();
+    std::map<std::string, int> users;
     for (const auto& [key, client] : m_clients.clients()) {
+        ++users[key.clientId];
+    }
+    for (const auto& [key, client] : m_clients.clients()) {
+        const std::string name =
+            key.memberId.empty() || users[key.clientId] == 1 ? key.clientId : shortMemberId(key.memberId, key.clientId);
+        m_rows.push_back({QString::fromStdString(key.clientId), QString::fromStdString(client.group),
+                          QString::fromStdString(key.memberId), QString::fromStdString(name)});
         QStringList& row = rows.emplace_back();
-        for (const std::string& text : {key.clientId, key.host, client.software, client.group, key.memberId}) {
+        for (const std::string& text :
+             {key.clientId, key.host, client.software, client.group, key.memberId.empty() ? std::string() : name}) {
             row.append(QString::fromStdString(text));
         }
-        row.append(connected.contains(key) ? tr("Connected") : tr("Gone"));
+        row.append(connected.contains(key) ? tr("Connected") : tr("Disconnected"));
     }
     m_clientModel->setTexts(rows);
     if (selectedRow >= 0 && identity(selectedRow) != selected) {
         m_clientTable->clearSelection();
         for (int row = 0; row < m_clientModel->rowCount(); ++row) {
             if (identity(row).first == selected.first && !m_clientTable->selectionModel()->hasSelection() &&
-                (identity(row) == selected || selected.second.toString().isEmpty())) {
+                (identity(row) == selected || selected.second.isEmpty())) {
                 m_clientTable->selectRow(row);
             }
         }
     }
 }
 
+ProxyPage::Client ProxyPage::selectedClient() const {
+    const auto row = static_cast<std::size_t>(m_clientTable->selectionModel()->selectedRows().value(0).row());
+    return row < m_rows.size() ? m_rows[row] : Client();
+}
+
 void ProxyPage::chooseTarget() {
-    const QModelIndex row = m_clientTable->selectionModel()->selectedRows().value(0);
-    m_rules->setTarget(row.siblingAtColumn(ClientIdCell).data().toString(),
-                       row.siblingAtColumn(MemberIdCell).data().toString());
+    m_rules->setTarget(selectedClient().clientId, selectedClient().memberId);
 }
 
 void ProxyPage::showPaused() {

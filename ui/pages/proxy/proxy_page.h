@@ -40,6 +40,14 @@ public:
     QByteArray state() const;
     void restoreState(const QByteArray& state);
 
+    struct Client {
+        QString clientId;
+        QString group;
+        QString memberId;
+        QString name;  // as on the timeline
+    };
+    Client selectedClient() const;  // empty texts: none
+
     ProxyForm& form() const { return *m_form; }
     FaultRulesPanel& rules() const { return *m_rules; }
     QTableView& clientTable() const { return *m_clientTable; }
@@ -67,6 +75,7 @@ private:
     std::unique_ptr<Proxy> m_proxy;
     ProxyStatus m_status;
     ProxyClients m_clients;
+    std::vector<Client> m_rows;
     ExchangeId m_observed = ExchangeId::None;
     std::optional<std::pair<ConnectionId, std::int64_t>> m_shownPaused;  // its connection and time
     std::function<ByteBuffer()> m_editedFrame;

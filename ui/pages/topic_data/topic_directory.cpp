@@ -208,7 +208,10 @@ void TopicDirectory::open(const QString& path) {
         }
         return listOpened(path, cancel, context.limits());
     });
-    whenDone(listing, this, [this, path, names](const OpenedPath& opened) {
+    whenDone(listing, this, [this, path, names, open = m_listing](const OpenedPath& opened) {
+        if (open.isCancelled()) {
+            return;
+        }
         m_fileTopics.merge(*names);
         if (opened.isCapture) {
             readCapture(path);
@@ -237,10 +240,18 @@ void TopicDirectory::readCapture(const QString& path) {
                 Q_EMIT captureGrew(path, piece);
             }
         },
-        [this, path, last, cancel = m_cancelCapture] {
+        [this, path, last, cancel = m_cancelCapture, open = m_listing] {
             --m_captures;
-            Q_EMIT captureRead(path, *last, cancel.isCancelled());
+            if (!open.isCancelled()) {
+                Q_EMIT captureRead(path, *last, cancel.isCancelled());
+            }
         });
+}
+
+void TopicDirectory::closeFiles() {
+    cancelCapture();
+    std::exchange(m_listing, {}).cancel();
+    m_fileTopics.clear();
 }
 
 void TopicDirectory::cancelCapture() {

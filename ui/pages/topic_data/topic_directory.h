@@ -44,6 +44,7 @@ public:
     // A partition's folder, a log directory, a segment, a packet capture or a recording, told by its content. One
     // capture is read at a time: another one cancels it.
     void open(const QString& path);
+    void closeFiles();  // nothing more is reported of what was opened
     bool isReadingCapture() const { return m_captures > 0; }
     void cancelCapture();  // the topics of what was read are listed
 

@@ -135,6 +135,12 @@ void TopicListModel::setSizes(const TopicSizes& sizes) {
     }
 }
 
+void TopicListModel::clear() {
+    beginResetModel();
+    m_topics.clear();
+    endResetModel();
+}
+
 void TopicListModel::addFiles(const QString& path, const std::vector<FileTopic>& topics) {
     beginResetModel();
     std::erase_if(m_topics,

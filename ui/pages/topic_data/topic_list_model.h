@@ -51,6 +51,7 @@ public:
 
     // Null: no cluster. Topics of files and captures stay.
     void setCluster(const ClusterSnapshot* snapshot);
+    void clear();
     void setSizes(const TopicSizes& sizes);
     // In place of those of the same path, which was opened.
     void addFiles(const QString& path, const std::vector<FileTopic>& topics);

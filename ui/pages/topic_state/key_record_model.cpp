@@ -1,5 +1,6 @@
 #include "ui/pages/topic_state/key_record_model.h"
 
+#include "core/groups/member_names.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topic_data/copied_record.h"
@@ -43,7 +44,7 @@ QString effectText(const KeyRecord& record) {
 
 // "c-3 (app-4) at host9"
 QString holderText(const PartitionHolder& holder) {
-    QString text = QString::fromStdString(holder.clientId.empty() ? holder.memberId : holder.clientId);
+    QString text = QString::fromStdString(shortMemberId(holder.memberId, holder.clientId));
     if (holder.instanceId) {
         text += QStringLiteral(" (%1)").arg(QString::fromStdString(*holder.instanceId));
     }

@@ -106,7 +106,9 @@ void StateFactModel::setFacts(const std::optional<StateObject>& object, const Ob
     const auto add = [&](const FactPath& path, const StateFact* now, const StateFact* before, bool isChanged) {
         const StateFact& fact = now != nullptr ? *now : *before;
         m_rows.push_back({QString::fromStdString(factName(path)), valueOf(now), valueOf(before),
-                          fact.from.offset < 0 ? QString() : QString::fromStdString(placeText(fact.from)),
+                          fact.from.offset < 0       ? QString()
+                          : fact.from.checkpoint < 0 ? tr("offset %1").arg(fact.from.offset)
+                                                     : tr("snapshot %1").arg(fact.from.checkpoint),
                           fact.from.checkpoint < 0 ? fact.from.offset : -1, isChanged});
     };
     for (const StateFact& fact : object ? object->facts : std::vector<StateFact>()) {
@@ -177,7 +179,7 @@ QVariant StateFactModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant StateFactModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Field"), tr("Value"), tr("Before"), tr("Set by record")};
+    const QStringList titles{tr("Field"), tr("Value"), tr("Before"), tr("Written at")};
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

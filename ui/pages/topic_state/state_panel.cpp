@@ -104,7 +104,7 @@ void StatePanel::fitColumns() {
     m_objectTable->setColumnWidth(StateObjectModel::ChangeColumn, width("changed"));
     m_factTable->setColumnWidth(StateFactModel::FactColumn, width("members[consumer-1].assignment"));
     m_factTable->setColumnWidth(StateFactModel::BeforeColumn, width("orders-0, orders-1"));
-    m_factTable->setColumnWidth(StateFactModel::FromColumn, width("Set by record"));
+    m_factTable->setColumnWidth(StateFactModel::FromColumn, width("offset 99999999"));
 }
 
 void StatePanel::clear(const QString& sentence) {

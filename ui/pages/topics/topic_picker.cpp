@@ -8,7 +8,6 @@
 #include "ui/widgets/search_field.h"
 
 #include <QHeaderView>
-#include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScopedValueRollback>
@@ -63,14 +62,7 @@ void TopicPicker::followTable() {
 }
 
 QWidget* TopicPicker::makeOpening() {
-    auto* place = new QWidget(this);
-    m_open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), place);
-    m_open->setToolTip(tr("Open topics from a log folder, a segment, a capture or a recording"));
-    auto* menu = new QMenu(m_open);
-    connect(menu->addAction(tr("Log folder…")), &QAction::triggered, this, &TopicPicker::folderWanted);
-    connect(menu->addAction(tr("Capture, recording or segment…")), &QAction::triggered, this, &TopicPicker::fileWanted);
-    m_open->setMenu(menu);
-    m_reading = new QWidget(place);
+    m_reading = new QWidget(this);
     m_progress = new QProgressBar(m_reading);
     m_progress->setAccessibleName(tr("Capture reading progress"));
     auto* cancel = new QPushButton(tr("Cancel"), m_reading);
@@ -82,16 +74,11 @@ QWidget* TopicPicker::makeOpening() {
     reading->setSpacing(Metrics::Spacing);
     reading->addWidget(m_progress, 1);
     reading->addWidget(cancel);
-    auto* layout = new QVBoxLayout(place);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_open);
-    layout->addWidget(m_reading);
     m_reading->hide();
-    return place;
+    return m_reading;
 }
 
 void TopicPicker::showReading(const QString& name, int percent) {
-    m_open->setVisible(name.isEmpty());
     m_reading->setVisible(!name.isEmpty());
     m_progress->setFormat(name + QStringLiteral("  %p %"));
     m_progress->setValue(percent);
@@ -103,6 +90,13 @@ void TopicPicker::fitColumns() {
                             metrics.horizontalAdvance(QLatin1String("9 999")) + Metrics::CellRoom);
     m_table->setColumnWidth(TopicListModel::SizeColumn,
                             metrics.horizontalAdvance(QLatin1String("999.9 MB")) + Metrics::CellRoom);
+}
+
+void TopicPicker::clear() {
+    m_chosen.clear();
+    m_model->clear();
+    showReading({});
+    Q_EMIT chosenChanged();
 }
 
 void TopicPicker::setCluster(const ClusterSnapshot* snapshot) {

@@ -5,7 +5,6 @@
 #include <QWidget>
 
 class QProgressBar;
-class QPushButton;
 class QTableView;
 
 namespace brokerscope {
@@ -19,6 +18,7 @@ class TopicPicker : public QWidget {
 public:
     explicit TopicPicker(QWidget* parent = nullptr);
 
+    void clear();
     void setCluster(const ClusterSnapshot* snapshot);
     void addFiles(const QString& path, const std::vector<FileTopic>& topics);  // the first of them is chosen
     void addCaptured(const std::vector<SharedCapturedTopic>& topics);
@@ -34,9 +34,7 @@ public:
 
 Q_SIGNALS:
     void chosenChanged();
-    void readWanted();  // Return or a double click
-    void folderWanted();
-    void fileWanted();
+    void readWanted();    // Return or a double click
     void cancelWanted();  // of what is being read
 
 private:
@@ -51,9 +49,8 @@ private:
     TopicFilterModel* m_filtered = nullptr;
     SearchField* m_filter = nullptr;
     QTableView* m_table = nullptr;
-    QWidget* m_reading = nullptr;  // in place of the button
+    QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;
-    QPushButton* m_open = nullptr;
     QString m_chosen;
     TopicOrigin m_origin = TopicOrigin::Cluster;
     QString m_path;

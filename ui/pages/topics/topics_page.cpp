@@ -24,10 +24,10 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTableView>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -106,22 +106,14 @@ QWidget* TopicsPage::makeRecordSide() {
 }
 
 void TopicsPage::setUpEmpty() {
-    m_empty =
-        new EmptyPage(QStringLiteral("topics"), tr("No topics yet"),
-                      tr("Browse the records of any topic. Internal topics are decoded to show committed offsets and "
-                         "open transactions. Connect to a broker, or open a log folder, a capture or a recording."),
-                      tr("Connect…"), this);
+    m_empty = new EmptyPage(QStringLiteral("topics"), tr("No topics"), {}, tr("Connect…"), this);
     connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
-    m_empty->setOtherAction(tr("Open log folder…"));
-    connect(m_empty, &EmptyPage::otherActionWanted, this, &TopicsPage::askForFolder);
     connect(m_nothingRead, &EmptyPage::actionWanted, this, &TopicsPage::read);
 }
 
 void TopicsPage::connectParts() {
     connect(m_picker, &TopicPicker::chosenChanged, this, &TopicsPage::showTopic);
     connect(m_picker, &TopicPicker::readWanted, this, &TopicsPage::read);
-    connect(m_picker, &TopicPicker::folderWanted, this, &TopicsPage::askForFolder);
-    connect(m_picker, &TopicPicker::fileWanted, this, &TopicsPage::askForFile);
     connect(m_picker, &TopicPicker::cancelWanted, m_directory, &TopicDirectory::cancelCapture);
     connect(m_bar, &TopicReadingBar::readWanted, this, &TopicsPage::read);
     connect(m_bar, &TopicReadingBar::pauseWanted, this, &TopicsPage::togglePause);
@@ -150,16 +142,12 @@ void TopicsPage::connectParts() {
     connect(m_directory, &TopicDirectory::filesListed, this,
             [this](const QString& path, const std::vector<FileTopic>& topics) {
                 m_picker->addFiles(path, topics);
-                if (topics.size() == 1 && m_wantedGroup.isEmpty() && isVisible()) {
-                    read();
-                }
-                readGroup(std::exchange(m_wantedGroup, {}), TopicOrigin::Files, path);
-                updateShown();
+                openNext();
             });
     connect(m_directory, &TopicDirectory::filesFailed, this, [this](const QString& sentence) {
         m_messages->showMessage(StatusKind::Error, sentence,
                                 tr("Open a segment, a partition folder or a log directory."));
-        updateShown();
+        openNext();
     });
     connect(m_directory, &TopicDirectory::archiveDamaged, this, [this](const QString& message) {
         m_messages->showMessage(StatusKind::Error, message, tr("Records after the damage are missing."));
@@ -185,7 +173,7 @@ void TopicsPage::showEvent(QShowEvent* event) {
 void TopicsPage::setCluster(const ClusterView& view) {
     m_snapshot = view.snapshot;
     m_detail->setNames(entityNames(m_snapshot.get()));
-    m_picker->setCluster(m_snapshot.get());
+    m_picker->setCluster(m_files.isEmpty() ? m_snapshot.get() : nullptr);
     m_directory->setCluster(m_snapshot);
     m_detail->setTopicNames(m_directory->topicNames());
     if (isVisible()) {
@@ -219,19 +207,13 @@ void TopicsPage::followConnection() {
     }
 }
 
-void TopicsPage::open(const QString& path) {
-    m_messages->clear();
-    m_wantedGroup.clear();
-    m_directory->open(path);
-    Q_EMIT opened(path);
-}
-
 void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled) {
     if (!m_directory->isReadingCapture()) {
         m_picker->showReading({});
     }
     m_picker->addCaptured(piece.topics);
-    readGroup(std::exchange(m_wantedGroup, {}), TopicOrigin::Capture, path);
+    m_unopened = isCancelled ? QStringList() : m_unopened;
+    openNext();
     const QString name = QFileInfo(path).fileName();
     if (piece.progress.failure) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(piece.progress.failure->text()),
@@ -252,55 +234,104 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
     updateShown();
 }
 
-void TopicsPage::askForFolder() {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open partition folder or log directory"));
-    if (!folder.isEmpty()) {
-        open(folder);
+void TopicsPage::open(const QString& path) {
+    m_messages->clear();
+    m_unopened.append(path);
+    if (!m_isOpening) {
+        openNext();
     }
 }
 
-void TopicsPage::askForFile() {
-    const QString file = QFileDialog::getOpenFileName(this, tr("Open packet capture, recording or segment"));
-    if (!file.isEmpty()) {
-        open(file);
+void TopicsPage::openNext() {
+    m_isOpening = !m_unopened.isEmpty();
+    if (m_isOpening) {
+        m_directory->open(m_unopened.takeFirst());
+    } else if (m_whenOpened) {
+        std::exchange(m_whenOpened, {})();
+    } else if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
+        read();
+        m_wantedRecord = RecordPlace();
     }
+    updateShown();
+}
+
+bool TopicsPage::defers(std::function<void()> action) {
+    m_whenOpened = m_isOpening ? std::move(action) : nullptr;
+    return m_isOpening;
+}
+
+void TopicsPage::showCluster() {
+    showFiles({}, {});
+    m_picker->setCluster(m_snapshot.get());
+    m_directory->refreshSizes();
+    updateShown();
+}
+
+void TopicsPage::showFiles(const QString& name, const QStringList& paths, const QString& note) {
+    m_files = name;
+    m_filesNote = note;
+    m_unopened = paths;
+    m_whenOpened = nullptr;
+    m_directory->closeFiles();
+    m_picker->clear();
+    m_messages->clear();
+    openNext();
 }
 
 bool TopicsPage::chooseTopic(const QString& topic) {
-    return m_picker->choose(topic);
+    return m_picker->choose(topic) || m_picker->choose(topic, TopicOrigin::Files) ||
+           m_picker->choose(topic, TopicOrigin::Capture);
 }
 
-void TopicsPage::showRecordsOf(const QString& group, const QString& path) {
-    if (path.isEmpty()) {
-        readGroup(group, TopicOrigin::Cluster, {});
-    } else {
-        open(path);
-        m_wantedGroup = group;
+void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead) {
+    if (defers([=, this] { showRecord(topic, partition, offset, filter, isRead); })) {
+        return;
+    }
+    if ((m_picker->chosen() == nullptr || m_picker->chosen()->name != topic) && !chooseTopic(topic)) {
+        m_messages->showMessage(StatusKind::Info, tr("This source has no records of %1.").arg(topic));
+        updateShown();
+        return;
+    }
+    if (filter != m_rows->filter().text()) {
+        m_rows->setFilterText(filter);
+    }
+    if (isRead || (offset >= 0 && !m_rows->chooseRecord(partition, offset))) {
+        // The state of an internal topic needs the records before.
+        const bool isFromStart = offset < 0 || m_picker->chosen()->isInternal || !m_files.isEmpty();
+        m_bar->setStart({partition >= 0 ? std::optional(partition) : std::nullopt,
+                         isFromStart ? FetchFrom::Beginning : FetchFrom::Offset, isFromStart ? 0 : offset});
+        read();
+        m_wantedRecord = RecordPlace{partition, offset};
     }
 }
 
 // Files may have some partitions only, so that the group's cannot be worked out.
-void TopicsPage::readGroup(const QString& group, TopicOrigin origin, const QString& path) {
-    if (group.isEmpty()) {
+void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
+    if (defers([=, this] { showRecordsOf(group, filter); })) {
         return;
     }
     const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
-    if (!m_picker->choose(topic, origin, path)) {
+    if (!chooseTopic(topic)) {
         m_messages->showMessage(
             StatusKind::Warning,
-            path.isEmpty() ? tr("%1 does not exist on the cluster, or is not visible to this user.").arg(topic)
-                           : tr("%1 has no records of %2.").arg(QFileInfo(path).fileName(), topic),
-            path.isEmpty() ? tr("It is created with the first group, and reading it requires READ permission.")
-                           : QString());
+            m_files.isEmpty() ? tr("%1 does not exist on the cluster, or is not visible to this user.").arg(topic)
+                              : tr("%1 has no records of %2.").arg(m_files, topic),
+            m_files.isEmpty() ? tr("It is created with the first group, and reading it requires READ permission.")
+                              : QString());
+        updateShown();
         return;
     }
     ReadingStart start;
     const std::int32_t partition = groupPartition(group.toStdString(), m_picker->chosen()->partitions);
-    start.partition = partition >= 0 && path.isEmpty() ? std::optional(partition) : std::nullopt;
-    start.follow = path.isEmpty();
+    start.partition = partition >= 0 && m_files.isEmpty() ? std::optional(partition) : std::nullopt;
+    start.follow = m_files.isEmpty();
     m_bar->setStart(start);
-    m_rows->setFilterText(QStringLiteral("group:") + quotedForFilter(group));
+    m_rows->setFilterText((QStringLiteral("group:") + quotedForFilter(group) + u' ' + filter).trimmed());
     read();
+    if (!filter.isEmpty()) {
+        m_wantedRecord = RecordPlace();
+        m_detail->setView(TopicRecordPanel::View::History);
+    }
     if (start.partition) {
         widenUnlessFound(group, *start.partition);
     }
@@ -365,7 +396,8 @@ void TopicsPage::read() {
         m_messages->showMessage(StatusKind::Warning, m_bar->problem());
         return;
     }
-    m_messages->clear();
+    m_filesNote.isEmpty() || m_picker->chosen()->isInternal ? m_messages->clear()
+                                                            : m_messages->showMessage(StatusKind::Info, m_filesNote);
     m_isOfCluster = m_picker->chosen()->isOfCluster();
     m_detail->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
     begin(topicSource(m_workbench, m_context, *m_picker->chosen(), *start), start->follow);
@@ -375,6 +407,7 @@ void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
     const std::string topic = m_picker->chosen()->name.toStdString();
     m_locating.cancel();
     m_reading.reset();
+    m_wantedRecord.reset();
     TopicRowOptions options;
     options.decodedAs = internalTopicOf(m_context.registry(), topic);
     options.nameOf = m_directory->topicNames();
@@ -400,6 +433,13 @@ void TopicsPage::take() {
         m_rows->append(m_reading->take());
         m_detail->setRecords(m_rows->model().context(), m_rows->model().pieces(), m_reading->status().isOver);
         showStatus();
+        if (m_wantedRecord && m_wantedRecord->offset < 0 && m_rows->model().rowCount() > 0) {
+            m_rows->table().selectRow(0);
+        }
+        if (m_wantedRecord && (m_rows->table().currentIndex().isValid() ||
+                               m_rows->chooseRecord(m_wantedRecord->partition, m_wantedRecord->offset))) {
+            m_wantedRecord.reset();
+        }
     }
 }
 
@@ -491,8 +531,15 @@ void TopicsPage::saveAs(TopicExportForm form, const QString& path) {
 }
 
 void TopicsPage::updateShown() {
-    const bool isAny = m_picker->model().rowCount() > 0 || m_reading != nullptr || !m_messages->cause().isEmpty();
+    const bool isAny =
+        m_isOpening || m_picker->model().rowCount() > 0 || m_reading != nullptr || !m_messages->cause().isEmpty();
     m_empty->setVisible(!isAny);
+    m_empty->setAction(m_files.isEmpty() ? tr("Connect…") : QString());
+    m_empty->setNextStep(
+        m_files.isEmpty()
+            ? tr("Browse the records of any topic. Internal topics are decoded to show committed offsets and open "
+                 "transactions. Connect to a broker, or open a log folder, a capture or a recording.")
+            : tr("%1 has no segments, captures or recordings.").arg(m_files));
     m_columns->setVisible(isAny);
     const bool isRead = m_reading != nullptr;
     m_parts->setVisible(isRead);

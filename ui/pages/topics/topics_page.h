@@ -41,12 +41,15 @@ public:
     // A partition's folder, a log directory, a segment, a packet capture or a recording; its topics are added to the
     // list.
     void open(const QString& path);
-    void askForFolder();
-    void askForFile();
+    void showCluster();
+    void showFiles(const QString& name, const QStringList& paths,
+                   const QString& note = {});  // in place of the cluster's topics
     // False: there is no such topic.
     bool chooseTopic(const QString& topic);
     // The records of a group: its partition of __consumer_offsets is read, and filtered.
-    void showRecordsOf(const QString& group, const QString& path = {});  // in that file or folder; empty: the cluster
+    void showRecordsOf(const QString& group, const QString& filter = {});
+    // Selects the topic; reads it if `isRead`, or to select a record that is not loaded. -1: any partition, no record.
+    void showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead);
     void read();
     void togglePause();
     void compareWithBrokers();  // the chosen topic, in a window of its own
@@ -65,7 +68,6 @@ public:
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
-    void opened(const QString& path);
     void groupWanted(const QString& group);
     void connectWanted();
     void pathHovered(const QString& text);
@@ -80,7 +82,8 @@ private:
     void connectParts();
     void followConnection();
     void showTopic();
-    void readGroup(const QString& group, TopicOrigin origin, const QString& path);
+    void openNext();
+    bool defers(std::function<void()> action);
     void followGroupFilter(const QString& group);
     void widenUnlessFound(const QString& group, std::int32_t partition);
     void takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled);
@@ -106,7 +109,12 @@ private:
     EmptyPage* m_empty = nullptr;        // in place of the page
     QSplitter* m_columns = nullptr;
     QSplitter* m_parts = nullptr;
-    QString m_wantedGroup;                                // of what is being opened
+    QString m_files;  // the name of the source; empty: the cluster is shown
+    QString m_filesNote;
+    QStringList m_unopened;
+    bool m_isOpening = false;
+    std::function<void()> m_whenOpened;
+    std::optional<RecordPlace> m_wantedRecord;            // offset -1: the first
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
     bool m_isOfCluster = false;                           // what is read

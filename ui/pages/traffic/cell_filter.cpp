@@ -1,6 +1,8 @@
 #include "ui/pages/traffic/cell_filter.h"
 
 #include "core/capture/wire_size.h"
+#include "core/value/json_writer.h"
+#include "core/value/overlay_values.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/traffic/traffic_model.h"
 
@@ -61,17 +63,42 @@ QString testOfCell(const Exchange& exchange, int column, const QString& shown) {
     return test("row~", quotedForFilter(shown));
 }
 
+QString narrowedBy(const QString& filter, const QString& test) {
+    const bool hasOr = filter.contains(QRegularExpression(QStringLiteral("(?i)\\bor\\b")));
+    const QString before = hasOr ? u'(' + filter.trimmed() + u')' : filter.trimmed();
+    return (before + u' ' + test).trimmed();
+}
+
 }  // namespace
+
+QString filterPathOf(const NodeRef& node, bool isRequest) {
+    if (!node.isValid() || node.kind() < NodeKind::Scalar || node.kind() > NodeKind::String || isHidden(node)) {
+        return {};
+    }
+    const QString path = QString::fromStdString(node.path())
+                             .replace(QRegularExpression(QStringLiteral(R"(\[\d+\])")), QStringLiteral("[]"));
+    return QLatin1String(path.startsWith(u"header.") ? "" : isRequest ? "request." : "response.") + path;
+}
+
+QString narrowedToField(const QString& filter, const QString& path, const NodeRef& node) {
+    const bool isText = node.kind() == NodeKind::String && !node.isNull();
+    return narrowedBy(filter, path + u':' +
+                                  (isText ? quotedForFilter(QString::fromStdString(node.text()))
+                                          : QString::fromStdString(toJson(node))));
+}
 
 QString narrowedToCell(const QString& filter, const TrafficModel& model, const QModelIndex& index) {
     const auto exchange = model.exchange(index);
     const QString shown = index.data().toString();
+    if (exchange != nullptr && !shown.isEmpty() && index.column() >= TrafficModel::ColumnCount) {
+        const QString first = shown.section(QStringLiteral(", "), 0, 0);
+        return narrowedBy(filter, model.fieldColumns().value(index.column() - TrafficModel::ColumnCount) + u':' +
+                                      (first == u"null" ? first : quotedForFilter(first)));
+    }
     if (exchange == nullptr || shown.isEmpty()) {
         return filter;
     }
-    const bool hasOr = filter.contains(QRegularExpression(QStringLiteral("(?i)\\bor\\b")));
-    const QString before = hasOr ? u'(' + filter.trimmed() + u')' : filter.trimmed();
-    return (before + u' ' + testOfCell(*exchange, index.column(), shown)).trimmed();
+    return narrowedBy(filter, testOfCell(*exchange, index.column(), shown));
 }
 
 }  // namespace brokerscope

@@ -12,4 +12,10 @@ class TrafficModel;
 // Unchanged where the cell is empty.
 QString narrowedToCell(const QString& filter, const TrafficModel& model, const QModelIndex& index);
 
+class NodeRef;
+
+// "request.topics[].name". Empty for a secret, and for a node that is no number, text or uuid.
+QString filterPathOf(const NodeRef& node, bool isRequest);
+QString narrowedToField(const QString& filter, const QString& path, const NodeRef& node);
+
 }  // namespace brokerscope

@@ -27,7 +27,8 @@ FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
     , m_model(new TextTable({tr("Finding"), tr("Subject"), tr("Details")}, 0, 0, this))
     , m_table(m_model->makeView(tr("Findings"), this))
     , m_advice(new QLabel(this))
-    , m_evidence(new QLabel(this)) {
+    , m_evidence(new QLabel(this))
+    , m_links(new FindingLinks(this)) {
     connect(m_analysis, &StoreFindings::analysed, this, &FindingsPanel::showFindings);
     setFrameShape(QFrame::StyledPanel);
     followFont(*m_table, [this] { m_table->setFixedHeight(scaledToFont(kFindingsTableHeight)); });
@@ -44,6 +45,8 @@ FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
     auto* details = new QHBoxLayout;
     details->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, Metrics::Spacing);
     details->addWidget(m_advice, 1);
+    details->addWidget(m_links);
+    details->addSpacing(Metrics::Margin);
     details->addWidget(m_evidence);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
@@ -83,9 +86,14 @@ void FindingsPanel::showFindings(std::vector<Finding> findings) {
     Q_EMIT findingsChanged();
 }
 
-void FindingsPanel::showSelected() {
+Finding FindingsPanel::selected() const {
     const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
-    const Finding finding = row < m_findings.size() ? m_findings[row] : Finding();
+    return row < m_findings.size() ? m_findings[row] : Finding();
+}
+
+void FindingsPanel::showSelected() {
+    const Finding finding = selected();
+    m_links->setFinding(finding);
     m_advice->setText(QString::fromStdString(finding.advice));
     QStringList links;
     for (const std::uint64_t number : finding.evidence) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/pages/parts/finding_links.h"
 #include "ui/pages/parts/store_findings.h"
 
 #include <QFrame>
@@ -23,6 +24,9 @@ public:
     const std::vector<Finding>& findings() const { return m_findings; }
     QLabel& evidenceLinks() const { return *m_evidence; }
 
+    Finding selected() const;  // else the first; without a code: there is none
+    FindingLinks& links() const { return *m_links; }
+
 Q_SIGNALS:
     void findingsChanged();
     void evidenceChosen(quint64 exchangeId);
@@ -37,6 +41,7 @@ private:
     QTableView* m_table;
     QLabel* m_advice;
     QLabel* m_evidence;
+    FindingLinks* m_links;
 };
 
 }  // namespace brokerscope

@@ -4,7 +4,9 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/exchange_brief.h"
+#include "ui/pages/traffic/exchange_digest.h"
 #include "ui/pages/traffic/exchange_digests.h"
+#include "ui/pages/traffic/traffic_cells.h"
 
 #include <QStringList>
 
@@ -27,35 +29,6 @@ constexpr std::size_t kSummariesAsked = 8192;
 
 std::uint64_t numberOf(ExchangeId id) {
     return static_cast<std::uint64_t>(id);
-}
-
-// The number that alone decides the text of a cell, if there is one.
-std::optional<std::int64_t> cellKey(const Exchange& exchange, int column) {
-    const auto keyIf = [](bool decides, auto key) {
-        return decides ? std::optional(static_cast<std::int64_t>(key)) : std::nullopt;
-    };
-    switch (column) {
-        case TrafficModel::ConnectionColumn:
-            return keyIf(true, exchange.connection);
-        case TrafficModel::BrokerColumn:
-            return keyIf(exchange.brokerId >= 0, exchange.brokerId);
-        case TrafficModel::ApiColumn:
-            return keyIf(exchange.apiKey && !exchange.saslMechanism, exchange.apiKey.value_or(0));
-        case TrafficModel::VersionColumn:
-            return keyIf(exchange.apiVersion.has_value(), exchange.apiVersion.value_or(0));
-        case TrafficModel::RequestColumn:
-            return keyIf(exchange.request != nullptr, requestWireBytes(exchange));
-        case TrafficModel::ResponseColumn:
-            return keyIf(exchange.response != nullptr, responseWireBytes(exchange));
-        case TrafficModel::LatencyColumn: {
-            // Below 100 ms it is shown in tenths. Close to a half, the last bit decides the rounding.
-            const double tenths = timingOf(exchange.times).totalMs * 10;
-            return keyIf(tenths >= 0 && tenths < 999 && std::abs(tenths - std::round(tenths)) < 0.49,
-                         std::llround(tenths));
-        }
-        default:
-            return std::nullopt;
-    }
 }
 
 }  // namespace
@@ -120,10 +93,10 @@ void TrafficModel::insertFound() {
 bool TrafficModel::isBefore(const Row& first, const Row& second) const {
     // The store has exchanges in the order in which they ended.
     const auto key = [this](const Exchange& one) {
-        return std::tuple(m_isGrouped ? one.connection : ConnectionId::None, one.times.wallMs, one.times.sentNs,
-                          one.id);
+        return std::tuple(m_isGrouped ? one.connection : ConnectionId::None, sortKey(one), one.times.wallMs,
+                          one.times.sentNs, one.id);
     };
-    return key(*first) < key(*second);
+    return m_isDescending ? key(*second) < key(*first) : key(*first) < key(*second);
 }
 
 bool TrafficModel::isGone(const Row& row) const {
@@ -179,8 +152,10 @@ void TrafficModel::lookAtSome() {
         if (!m_filter.words.empty()) {
             m_digests->read(rows);
         }
-        std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found),
-                     [this](const Row& row) { return matches(*row); });
+        std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found), [this](const Row& row) {
+            sortKey(*row);  // within this slice of time
+            return matches(*row);
+        });
     } while (!isEnd && clock.elapsed() < kSliceMs);
     if (isEnd) {
         m_more.stop();
@@ -194,7 +169,7 @@ void TrafficModel::askFilter() {
     if (m_asking.isRunning()) {
         return;
     }
-    const bool isSlow = m_filter.looksAtRow || m_filter.filter->usesPaths();
+    const bool isSlow = m_sortColumn >= SummaryColumn || m_filter.looksAtRow || m_filter.filter->usesPaths();
     std::vector<Row> rows = m_store->since(m_last, isSlow ? kRowsAsked : kSummariesAsked);
     if (rows.empty()) {
         return;
@@ -234,13 +209,16 @@ void TrafficModel::dropEvicted() {
     const std::uint64_t before = std::exchange(m_evicted, m_store->status().evicted);
     m_digests->dropUpTo(ExchangeId{m_evicted});
     m_texts.dropUpTo(ExchangeId{m_evicted});
+    m_sortKeys.erase(m_sortKeys.begin(), m_sortKeys.upper_bound(ExchangeId{m_evicted}));
     if (m_evicted == before) {
         return;
     }
     const auto gone = std::bind_front(&TrafficModel::isGone, this);
     // An evicted row behind a long poll that is still stored goes when that one does.
     const auto isStored = [this](const Row& row) { return numberOf(row->id) > m_evicted; };
-    const auto end = m_isGrouped ? m_rows.end() : std::ranges::find_if(m_rows, isStored);
+    const auto end = m_isGrouped || m_isDescending || m_sortColumn != TimeColumn
+                         ? m_rows.end()
+                         : std::ranges::find_if(m_rows, isStored);
     if (!std::is_partitioned(m_rows.begin(), end, gone)) {
         reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
     }
@@ -352,6 +330,7 @@ void TrafficModel::reload() {
     m_more.stop();
     beginResetModel();
     m_rows.clear();
+    m_sortKeys.clear();
     m_last = ExchangeId::None;
     m_evicted = m_store->status().evicted;
     m_found.clear();
@@ -474,45 +453,65 @@ int TrafficModel::rowCount(const QModelIndex& parent) const {
 }
 
 int TrafficModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
+    return parent.isValid() ? 0 : ColumnCount + static_cast<int>(m_fields.size());
 }
 
 QString TrafficModel::text(const Exchange& exchange, int column) const {
-    switch (column) {
-        case TimeColumn:
-            return wallTimeText(exchange);
-        case ConnectionColumn:
-            return QString::number(static_cast<std::uint32_t>(exchange.connection));
-        case BrokerColumn:
-            return brokerText(exchange);
-        case ApiColumn:
-            return apiText(m_context.registry(), exchange);
-        case VersionColumn:
-            return exchange.apiVersion ? QStringLiteral("v%1").arg(*exchange.apiVersion) : QString();
-        case CorrelationColumn:
-            return exchange.correlationId ? QString::number(*exchange.correlationId) : QString();
-        case RequestColumn:
-            return exchange.request ? bytesCountText(requestWireBytes(exchange)) : QString();
-        case ResponseColumn:
-            return exchange.response ? bytesCountText(responseWireBytes(exchange)) : QString();
-        case LatencyColumn:
-            return millisText(timingOf(exchange.times).totalMs);
-        case ThrottleColumn:
-            return exchange.throttleMs.value_or(0) > 0 ? millisText(*exchange.throttleMs) : QString();
-        case ErrorColumn:
-            return errorText(m_context.registry(), exchange);
-        case ClientIdColumn:
-            return clientIdText(exchange);
-        case ClientColumn:
-            return exchange.client ? QString::fromStdString(exchange.client->toString()) : QString();
-        case SoftwareColumn:
-            return exchange.clientSoftware ? QString::fromStdString(*exchange.clientSoftware) : QString();
-        case SummaryColumn:
-            return note(exchange.id).isEmpty() ? summary(exchange)
-                                               : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
-        default:
-            return {};
+    if (column != SummaryColumn) {
+        return column < ColumnCount ? trafficCellText(m_context.registry(), exchange, column)
+                                    : fieldCellText(m_context, exchange, m_fields.value(column - ColumnCount));
     }
+    return note(exchange.id).isEmpty() ? summary(exchange) : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
+}
+
+TrafficModel::SortKey TrafficModel::sortKey(const Exchange& exchange) const {
+    if (const auto number = cellNumber(exchange, m_sortColumn)) {
+        return {*number, {}};
+    }
+    const auto [entry, isNew] = m_sortKeys.try_emplace(exchange.id);
+    if (isNew) {
+        const QString cell = m_sortColumn == SummaryColumn
+                                 ? exchangeDigest(m_context.registry(), exchange, m_context.limits())
+                                 : text(exchange, m_sortColumn);
+        bool isNumber = false;
+        const qint64 number = cell.section(u',', 0, 0).toLongLong(&isNumber);
+        entry->second = {isNumber ? static_cast<double>(number) : std::numeric_limits<double>::lowest(),
+                         cell.toCaseFolded()};
+    }
+    return entry->second;
+}
+
+void TrafficModel::sort(int column, Qt::SortOrder order) {
+    const std::pair wanted(std::max(0, column), order == Qt::DescendingOrder);
+    if (wanted != std::pair(m_sortColumn, m_isDescending)) {
+        std::tie(m_sortColumn, m_isDescending) = wanted;
+        reload();
+    }
+}
+
+void TrafficModel::setFieldColumns(const QStringList& paths) {
+    if (!m_fields.isEmpty()) {
+        beginRemoveColumns({}, ColumnCount, columnCount() - 1);
+        m_fields.clear();
+        endRemoveColumns();
+    }
+    if (!paths.isEmpty()) {
+        beginInsertColumns({}, ColumnCount, ColumnCount + static_cast<int>(paths.size()) - 1);
+        m_fields = paths;
+        endInsertColumns();
+    }
+}
+
+bool TrafficModel::hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const {
+    return store == m_store ? m_marks.isUnsaved : m_otherMarks.contains(store) && m_otherMarks.at(store).isUnsaved;
+}
+
+std::shared_ptr<const Exchange> TrafficModel::withMarks(const Row& exchange) const {
+    const Row own = m_store->find(exchange->id);
+    return own != nullptr && own->times.wallMs == exchange->times.wallMs &&
+                   own->correlationId == exchange->correlationId
+               ? m_marks.putOn(exchange)
+               : exchange;
 }
 
 QVariant TrafficModel::data(const QModelIndex& index, int role) const {
@@ -572,7 +571,7 @@ QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int 
     const QStringList titles{tr("Time"),        tr("Conn."),     tr("Broker"),   tr("API"),      tr("Version"),
                              tr("Correlation"), tr("Request"),   tr("Response"), tr("Latency"),  tr("Throttle"),
                              tr("Error"),       tr("Client ID"), tr("Client"),   tr("Software"), tr("Info")};
-    return titles.value(section);
+    return section < ColumnCount ? titles.value(section) : m_fields.value(section - ColumnCount).section(u'.', -1);
 }
 
 }  // namespace brokerscope

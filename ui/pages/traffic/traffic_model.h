@@ -1,7 +1,6 @@
 #pragma once
 
 #include "core/exchange/exchange_store.h"
-#include "core/schema/schema_registry.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/traffic/cell_text_cache.h"
@@ -16,8 +15,6 @@
 #include <deque>
 #include <functional>
 #include <map>
-#include <memory>
-#include <string>
 #include <vector>
 
 namespace brokerscope {
@@ -72,6 +69,9 @@ public:
     // or the store changes before that.
     void whenFiltered(const std::function<void(bool)>& done);
     void setShowInternal(bool show);
+    void setFieldColumns(const QStringList& paths);  // of the filter language; they follow ColumnCount
+    const QStringList& fieldColumns() const { return m_fields; }
+    void sort(int column, Qt::SortOrder order) override;
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
     bool isGrouped() const { return m_isGrouped; }
     // Marks stay with their store as long as it is open; a recording brings its own. A note stands before the summary;
@@ -85,8 +85,9 @@ public:
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
     std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in store order
     std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
-    bool hasUnsavedMarks() const { return m_marks.isUnsaved; }                 // of the store that is shown
-    bool showsAllMarks() const;                                                // the filter hides no row with a note
+    bool hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const;
+    std::shared_ptr<const Exchange> withMarks(const std::shared_ptr<const Exchange>& exchange) const;
+    bool showsAllMarks() const;  // the filter hides no row with a note
     void setMarksSaved() { m_marks.isUnsaved = false; }
     QModelIndex indexOf(ExchangeId id) const;  // invalid where it is not shown
     std::uint64_t hiddenCount() const;         // kept and looked at, but not shown
@@ -102,7 +103,9 @@ Q_SIGNALS:
 
 private:
     using Row = std::shared_ptr<const Exchange>;
+    using SortKey = std::pair<double, QString>;
 
+    SortKey sortKey(const Exchange& exchange) const;
     void reload();
     void lookOn();
     void lookAtSome();
@@ -136,6 +139,10 @@ private:
     QTimer m_more;
     bool m_showInternal = true;
     bool m_isGrouped = false;
+    bool m_isDescending = false;
+    int m_sortColumn = TimeColumn;
+    mutable std::map<ExchangeId, SortKey> m_sortKeys;
+    QStringList m_fields;
     TrafficMarks m_marks;
     std::map<std::weak_ptr<const ExchangeStore>, TrafficMarks, std::owner_less<>> m_otherMarks;
 };

@@ -1,8 +1,10 @@
 #include "ui/pages/traffic/traffic_page.h"
 
 #include "core/exchange/recording_masking.h"
+#include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/message/open_document.h"
 #include "ui/pages/parts/cluster_names.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -86,7 +88,6 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(m_rows, 1);
     layout->addWidget(m_empty, 1);
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
-    m_sources->setBeforeClosing(std::bind_front(&TrafficPage::askAboutMarks, this));
     connect(m_sources, &TrafficSources::archiveDamaged, this, [this](const QString& message) {
         m_messages->showMessage(StatusKind::Error, message, tr("Exchanges after the damage are missing."));
     });
@@ -111,24 +112,6 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
 
 void TrafficPage::readAgain() {
     decodeChosen();
-}
-
-void TrafficPage::openCapture(const QStringList& paths) {
-    m_sources->openCapture(paths);
-    m_table->setFocus(Qt::OtherFocusReason);
-}
-
-void TrafficPage::askAboutMarks(const std::function<void()>& go) {
-    if (!m_model->hasUnsavedMarks()) {
-        go();
-        return;
-    }
-    m_messages->showMessage(
-        StatusKind::Warning, tr("%1 has unsaved pins and notes.").arg(m_sources->name()),
-        m_model->showsAllMarks() ? QString() : tr("Only shown exchanges are saved, and the filter hides some notes."));
-    connect(m_messages->addAction(tr("Save as recording…")), &QPushButton::clicked, this,
-            [this] { askForExport(ExchangeForm::Recording); });
-    connect(m_messages->addAction(tr("Discard")), &QPushButton::clicked, this, go);
 }
 
 void TrafficPage::showSource() {
@@ -167,9 +150,6 @@ QWidget* TrafficPage::makeBar() {
     m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
     layout->addWidget(m_tools);
     addCellFilter();
-    auto* open = new QPushButton(icon(QStringLiteral("open")), tr("Open…"), bar);
-    open->setToolTip(tr("Open a recording or a packet capture"));
-    connect(open, &QPushButton::clicked, this, &TrafficPage::askForFile);
     m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
     m_replay->setToolTip(tr("Resend the shown requests and compare the responses"));
     connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
@@ -177,7 +157,7 @@ QWidget* TrafficPage::makeBar() {
     m_findingsButton = new QPushButton(icon(QStringLiteral("warning")), tr("Findings"), bar);
     m_findingsButton->setToolTip(tr("Look for problems in the clients' traffic"));
     m_findingsButton->setCheckable(true);
-    for (QPushButton* button : {m_findingsButton, open, m_replay, m_export}) {
+    for (QPushButton* button : {m_findingsButton, m_replay, m_export}) {
         layout->addWidget(button);
     }
     return bar;
@@ -194,15 +174,40 @@ void TrafficPage::setUpFindings() {
         const std::size_t count = m_findings->findings().size();
         m_findingsButton->setText(count == 0 ? tr("Findings") : tr("Findings (%1)").arg(count));
     });
-    connect(m_findings, &FindingsPanel::evidenceChosen, this, [this](quint64 number) {
-        const ExchangeId id{number};
-        if (m_sources->store()->find(id) == nullptr) {
-            m_messages->showMessage(StatusKind::Info, tr("That exchange is no longer stored."));
-            return;
-        }
-        m_tools->setFollowing(false);
-        choose(id);
-    });
+    connect(m_findings, &FindingsPanel::evidenceChosen, this,
+            [this](quint64 number) { showEvidence(ExchangeId{number}); });
+}
+
+void TrafficPage::showEvidence(ExchangeId id) {
+    if (m_sources->store()->find(id) == nullptr) {
+        m_messages->showMessage(StatusKind::Info, tr("That exchange is no longer stored."));
+        return;
+    }
+    m_tools->setFollowing(false);
+    choose(id);
+}
+
+void TrafficPage::chooseAt(std::int64_t timeMs) {
+    if (const auto rows = m_model->shown(); !rows.empty()) {
+        showEvidence(
+            std::ranges::min(rows, {}, [timeMs](const auto& row) { return std::abs(row->times.wallMs - timeMs); })->id);
+    } else {
+        showExchange(nullptr);
+    }
+}
+
+void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
+    const QString path = filterPathOf(node, m_side->currentIndex() == 0);
+    const bool isUsable =
+        !path.isEmpty() && TrafficFilter::parse(m_context.registry(), path + QStringLiteral(":null")) &&
+        m_inspector->document()->partOf(node) == m_inspector->document()->partOf(NodeRef::root(m_inspector->tree()));
+    menu.addAction(icon(QStringLiteral("filter")), tr("Apply as filter"), this,
+                   [this, path, node] { setFilterText(narrowedToField(m_filter->text(), path, node)); })
+        ->setEnabled(isUsable);
+    menu.addAction(icon(QStringLiteral("table")), tr("Add as column"), this,
+                   [this, path] { m_tools->addFieldColumn(path); })
+        ->setEnabled(isUsable);
+    menu.addSeparator();
 }
 
 void TrafficPage::followSource() {
@@ -225,8 +230,6 @@ void TrafficPage::addCellFilter() {
     QMenu& menu = *m_tools->menu();
     auto* action = new QAction(icon(QStringLiteral("filter")), tr("Filter by this value"), &menu);
     menu.insertAction(menu.actions().constFirst(), action);
-    connect(&menu, &QMenu::aboutToShow, action,
-            [this, action] { action->setEnabled(!m_table->currentIndex().data().toString().isEmpty()); });
     connect(action, &QAction::triggered, this,
             [this] { setFilterText(narrowedToCell(m_filter->text(), *m_model, m_table->currentIndex())); });
 }
@@ -251,16 +254,6 @@ QPushButton* TrafficPage::makeExport(QWidget* bar) {
     m_withSecrets->setToolTip(tr("When off, each byte of a secret is masked with *"));
     button->setMenu(menu);
     return button;
-}
-
-void TrafficPage::askForFile() {
-    const QStringList paths = QFileDialog::getOpenFileNames(
-        this, tr("Open recording or captures"), {},
-        tr("Recordings and captures (*.bsrec *.pcap* *.cap* *.gz *.tgz *.zst *.lz4 *.xz *.bz2 *.zip *.tar *.txt);;"
-           "All files (*)"));
-    if (!paths.isEmpty()) {
-        openCapture(paths);
-    }
 }
 
 void TrafficPage::askForExport(ExchangeForm form) {
@@ -346,6 +339,7 @@ QWidget* TrafficPage::makeDetails() {
     m_inspector = new Inspector(m_context.registry(), details);
     connect(m_side, &SegmentedControl::currentIndexChanged, this, &TrafficPage::showTree);
     connect(m_compose, &QPushButton::clicked, this, &TrafficPage::openInCompose);
+    connect(&m_inspector->fieldTree(), &FieldTree::menuOpening, this, &TrafficPage::addFieldActions);
     connect(m_inspector, &Inspector::pathHovered, this, &TrafficPage::pathHovered);
     m_assumedBox = new AssumedRequestBox(m_context.registry(), details);
     m_assumedBox->hide();
@@ -414,7 +408,9 @@ void TrafficPage::updateCount() {
         text = m_filter->problem();
     }
     m_count->setText(nothing ? QString() : text);
-    m_nothing->setText(waiting > 0                   ? tr("Filtering exchanges…")
+    m_nothing->setText(m_sources->isCapture() && m_sources->paths().isEmpty()
+                           ? tr("This source has no capture or recording. File > Add files to source adds one.")
+                       : waiting > 0                 ? tr("Filtering exchanges…")
                        : m_model->hiddenCount() == 0 ? tr("No exchanges.")
                        : m_filter->text().isEmpty()  ? tr("Only background requests so far. Send a request in Compose.")
                                                      : tr("No exchanges match the filter."));

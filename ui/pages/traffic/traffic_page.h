@@ -50,18 +50,18 @@ public:
     void expectClients();
     void showFindings();
     void readAgain();  // what is shown, with the limits as they are now
-    void openCapture(const QString& path) { openCapture(QStringList{path}); }
-    void openCapture(const QStringList& paths);  // as one stream
     void focusFilter();
     void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
     void showWarnings();                      // filters for them, background requests included
     QCheckBox& background() const { return *m_internal; }
     FilterField& filter() const { return *m_filter; }
-    void choose(ExchangeId id);  // shows it at once, and selects its row as soon as the list has it
+    void choose(ExchangeId id);          // shows it at once, and selects its row as soon as the list has it
+    void showEvidence(ExchangeId id);    // the same, or says that it is gone
+    void chooseAt(std::int64_t timeMs);  // the row that is nearest in time
+    const std::shared_ptr<const Exchange>& chosen() const { return m_chosen; }
     // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
     std::shared_ptr<const Exchange> chosenAsShown() const;
     void openInCompose();  // the chosen exchange
-    void askForFile();     // a recording or capture
     // The exchanges that the list shows, to a file; what comes of it is said on the page. Secrets are masked unless
     // withSecrets() is checked.
     void exportShown(ExchangeForm form, const QString& path);
@@ -97,6 +97,7 @@ private:
     void setUpFindings();
     void followSource();
     void addCellFilter();
+    void addFieldActions(QMenu& menu, const NodeRef& node);
     void readFilter();
     void whenFiltered(const std::function<void()>& action);
     void afterLooking();
@@ -108,7 +109,6 @@ private:
     void decodeChosen();
     void showNothing();
     void showTree();
-    void askAboutMarks(const std::function<void()>& go);
     void showSource();
 
     ReadingContext m_context;

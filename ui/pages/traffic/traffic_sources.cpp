@@ -8,7 +8,6 @@
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_marker.h"
 
-#include <QComboBox>
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -33,56 +32,49 @@ TrafficSources::TrafficSources(const ReadingContext& context, std::shared_ptr<co
     , m_context(context)
     , m_live(std::move(live))
     , m_shown(m_live)
-    , m_chooser(new QComboBox(this))
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_progress(new QProgressBar(this))
-    , m_cancel(new QPushButton(tr("Cancel"), this))
-    , m_again(new QPushButton(tr("Reload"), this))
-    , m_close(new QPushButton(tr("Close"), this)) {
-    m_chooser->addItem(tr("This session"));
-    m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_chooser->setAccessibleName(tr("Traffic source"));
+    , m_cancel(new QPushButton(tr("Cancel"), this)) {
     followFontWidth(*m_progress, PageMetrics::kProgressWidth);
     m_progress->setAccessibleName(tr("Capture reading progress"));
     m_cancel->setToolTip(tr("Stop reading and keep the exchanges listed so far"));
-    m_close->setToolTip(tr("Close the capture"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Margin);
-    layout->addWidget(m_chooser);
     layout->addWidget(m_facts, 1);
     layout->addWidget(m_progress);
     layout->addWidget(m_cancel);
-    layout->addWidget(m_again);
-    layout->addWidget(m_close);
-    connect(m_chooser, &QComboBox::currentIndexChanged, this, &TrafficSources::showSource);
     new JobMarker(tr("reading the capture"), *m_progress, *m_cancel);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         if (Capture* capture = shownCapture()) {
             capture->reading.cancel();
         }
     });
-    connect(m_close, &QPushButton::clicked, this, [this] { m_beforeClosing([this] { closeShown(); }); });
-    connect(m_again, &QPushButton::clicked, this, [this] { m_beforeClosing([this] { readAgain(); }); });
     hide();
 }
 
 TrafficSources::~TrafficSources() = default;
 
-void TrafficSources::openCapture(const QStringList& paths) {
-    Q_EMIT opened(paths.front());
+void TrafficSources::openCapture(const QStringList& paths, int revision) {
+    std::erase_if(m_captures,
+                  [&](const auto& capture) { return capture->paths == paths && capture->revision != revision; });
     const auto open =
         std::ranges::find_if(m_captures, [&paths](const auto& capture) { return capture->paths == paths; });
     if (open != m_captures.end()) {
-        m_chooser->setCurrentIndex(static_cast<int>(open - m_captures.begin()) + 1);
+        showSource(open->get());
         return;
     }
     m_captures.push_back(std::make_unique<Capture>());
     Capture& capture = *m_captures.back();
     capture.paths = paths;
+    capture.revision = revision;
     std::vector<std::string> files;
     std::ranges::transform(paths, std::back_inserter(files), &QString::toStdString);
     capture.store = std::make_shared<ExchangeStore>(kCaptureLimits);
+    if (paths.isEmpty()) {
+        showSource(&capture);
+        return;
+    }
     capture.reading.start(
         this, readCaptures(std::move(files), m_context.registry(), capture.store, m_context.limits()),
         [this, &capture](const CapturePiece& piece) {
@@ -100,27 +92,43 @@ void TrafficSources::openCapture(const QStringList& paths) {
             }
             Q_EMIT grew();
         });
-    const QString first = QFileInfo(paths.front()).fileName();
-    m_chooser->addItem(paths.size() == 1 ? first : tr("%1 and %2 more").arg(first, QString::number(paths.size() - 1)));
-    m_chooser->setItemData(m_chooser->count() - 1, paths.join(u'\n'), Qt::ToolTipRole);
-    setVisible(true);
-    m_chooser->setCurrentIndex(m_chooser->count() - 1);
+    showSource(&capture);
 }
 
 void TrafficSources::showLive() {
-    m_chooser->setCurrentIndex(0);
+    showSource(nullptr);
 }
 
-void TrafficSources::showSource(int source) {
-    m_shown = source > 0 ? m_captures[static_cast<std::size_t>(source - 1)]->store
-                         : std::shared_ptr<const ExchangeStore>(m_live);
+void TrafficSources::showSource(const Capture* capture) {
+    const auto before = std::exchange(m_shown, capture != nullptr ? capture->store : m_live);
     showFacts();
-    Q_EMIT chosen();
+    if (before != m_shown) {
+        Q_EMIT chosen();
+    }
 }
 
 TrafficSources::Capture* TrafficSources::shownCapture() const {
-    const int source = m_chooser->currentIndex();
-    return source > 0 ? m_captures[static_cast<std::size_t>(source - 1)].get() : nullptr;
+    const auto shown =
+        std::ranges::find_if(m_captures, [this](const auto& capture) { return capture->store == m_shown; });
+    return shown != m_captures.end() ? shown->get() : nullptr;
+}
+
+std::shared_ptr<const ExchangeStore> TrafficSources::storeOf(const QStringList& paths) const {
+    const auto open = std::ranges::find(m_captures, paths, &Capture::paths);
+    return open != m_captures.end() ? (*open)->store : nullptr;
+}
+
+void TrafficSources::closeAllBut(const QList<QStringList>& open) {
+    std::erase_if(m_captures,
+                  [&open](const auto& capture) { return !capture->paths.isEmpty() && !open.contains(capture->paths); });
+    showSource(shownCapture());
+}
+
+QString TrafficSources::name() const {
+    const QString first = QFileInfo(path()).fileName();
+    return !isCapture()         ? tr("This session")
+           : paths().size() > 1 ? tr("%1 and %2 more").arg(first, QString::number(paths().size() - 1))
+                                : first;
 }
 
 bool TrafficSources::isCapture() const {
@@ -136,10 +144,6 @@ QStringList TrafficSources::paths() const {
     return isCapture() ? shownCapture()->paths : QStringList();
 }
 
-QString TrafficSources::name() const {
-    return m_chooser->currentText();
-}
-
 QString TrafficSources::facts() const {
     return m_facts->text();
 }
@@ -147,13 +151,14 @@ QString TrafficSources::facts() const {
 void TrafficSources::countProblems(Capture& capture) {
     for (const auto& exchange : capture.store->since(capture.counted)) {
         capture.counted = exchange->id;
+        capture.hasClients = capture.hasClients || (exchange->client != nullptr && !exchange->internal);
         capture.problems += hasProblem(*exchange) ? 1 : 0;
     }
 }
 
 QString TrafficSources::status() const {
     const Capture* capture = shownCapture();
-    if (capture == nullptr) {
+    if (paths().isEmpty()) {
         return {};
     }
     return tr("%1: %2").arg(name(), countText(capture->last.exchanges, tr("exchange"), tr("exchanges")));
@@ -164,7 +169,7 @@ std::uint64_t TrafficSources::warnings() const {
 }
 
 bool TrafficSources::hasClients() const {
-    return isCapture() && shownCapture()->last.packets > 0;
+    return isCapture() && shownCapture()->hasClients;
 }
 
 QString TrafficSources::factsOf(const Capture& capture) const {
@@ -202,30 +207,7 @@ void TrafficSources::showFacts() {
     m_progress->setValue(capture != nullptr && capture->last.progress.read > 0 ? capture->last.progress.percent() : 0);
     m_progress->setVisible(isReading());
     m_cancel->setVisible(isReading());
-    m_again->setVisible(capture != nullptr && !isReading());
-    m_close->setVisible(capture != nullptr);
-}
-
-void TrafficSources::closeShown() {
-    const int source = m_chooser->currentIndex();
-    if (source <= 0) {
-        return;
-    }
-    {
-        const QSignalBlocker quiet(m_chooser);
-        m_chooser->setCurrentIndex(0);
-        m_chooser->removeItem(source);
-    }
-    m_captures.erase(m_captures.begin() + (source - 1));
-    showSource(0);
-    setVisible(!m_captures.empty());
-}
-
-void TrafficSources::readAgain() {
-    if (const QStringList files = paths(); !files.isEmpty()) {
-        closeShown();
-        openCapture(files);
-    }
+    setVisible(!paths().isEmpty());
 }
 
 void TrafficSources::cancel() {

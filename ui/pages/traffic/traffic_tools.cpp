@@ -25,6 +25,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kLeastSummaryLetters = 26;
+constexpr int kFieldColumnLetters = 18;
 // Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
 constexpr std::array kUsualRow{"00:00:00.000",
                                "Connection",
@@ -34,7 +35,7 @@ constexpr std::array kUsualRow{"00:00:00.000",
                                "Correlation ID",
                                "999.9 MB",
                                "Response",
-                               "999.9 ms",
+                               "9999.9 ms ",
                                "Throttle",
                                "NOT_LEADER_OR_FOLLOWER",
                                "consumer-group-1",
@@ -125,9 +126,6 @@ void TrafficTools::setUpMenu() {
     all->addAction(tr("Colour rules…"), this, &TrafficTools::askForRules);
     all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Statistics…"), this, &TrafficTools::showStatistics);
     setMenu(all);
-    m_table.setContextMenuPolicy(Qt::CustomContextMenu);
-    connect(&m_table, &QWidget::customContextMenuRequested, this,
-            [this](QPoint at) { menu()->popup(m_table.viewport()->mapToGlobal(at)); });
 }
 
 void TrafficTools::setUpHeader() {
@@ -138,6 +136,13 @@ void TrafficTools::setUpHeader() {
     header->moveSection(TrafficModel::ClientIdColumn, 1);
     header->moveSection(TrafficModel::ClientColumn, 2);
     header->moveSection(TrafficModel::SoftwareColumn, 3);
+    header->setSortIndicator(TrafficModel::TimeColumn, Qt::AscendingOrder);
+    header->setSortIndicatorShown(true);
+    m_table.setSortingEnabled(true);
+    connect(header, &QHeaderView::sortIndicatorChanged, this, [this] {
+        setFollowing(false);
+        m_table.scrollToTop();
+    });
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header, &QWidget::customContextMenuRequested, this,
             [this, header](QPoint at) { m_columns->popup(header->mapToGlobal(at)); });
@@ -146,6 +151,28 @@ void TrafficTools::setUpHeader() {
             m_widths[column] = width;
         }
     });
+}
+
+void TrafficTools::addFieldColumn(const QString& path) {
+    changeView([&] { setFieldColumns(m_model.fieldColumns() + QStringList{path}); });
+}
+
+void TrafficTools::setFieldColumns(QStringList paths) {
+    QHeaderView* header = m_table.horizontalHeader();
+    paths.removeDuplicates();
+    if (paths == m_model.fieldColumns()) {
+        return;
+    }
+    if (header->sortIndicatorSection() >= TrafficModel::ColumnCount) {
+        // The reset clears the undo stack, whose command may be running.
+        QMetaObject::invokeMethod(
+            this, [this] { m_table.sortByColumn(TrafficModel::TimeColumn, Qt::AscendingOrder); }, Qt::QueuedConnection);
+    }
+    m_model.setFieldColumns(paths);
+    header->moveSection(header->visualIndex(TrafficModel::SummaryColumn), header->count() - 1);
+    for (int column = TrafficModel::ColumnCount; column < header->count(); ++column) {
+        m_table.setColumnWidth(column, kFieldColumnLetters * fontMetrics().averageCharWidth());
+    }
 }
 
 void TrafficTools::askForColumns() {
@@ -161,6 +188,13 @@ void TrafficTools::fillColumns(QMenu& menu) {
         action->setCheckable(true);
         action->setChecked(!m_table.isColumnHidden(column));
     }
+    for (const QString& path : m_model.fieldColumns()) {
+        QStringList others = m_model.fieldColumns();
+        others.removeAll(path);
+        QAction* action = menu.addAction(path, this, [this, others] { changeView([&] { setFieldColumns(others); }); });
+        action->setCheckable(true);
+        action->setChecked(true);
+    }
     menu.addSeparator();
     menu.addAction(tr("Reset columns"), this, &TrafficTools::resetColumns);
 }
@@ -168,6 +202,7 @@ void TrafficTools::fillColumns(QMenu& menu) {
 void TrafficTools::resetColumns() {
     changeView([this] {
         m_chosen.clear();
+        setFieldColumns({});
         m_widths.clear();
     });
 }
@@ -192,7 +227,8 @@ void TrafficTools::fitColumns() {
     const QScopedValueRollback fitting(m_isFitting, true);
     const QFontMetrics metrics = m_table.fontMetrics();
     std::array<int, TrafficColumns::kCount> wished{};
-    wished.back() = kLeastSummaryLetters * metrics.averageCharWidth();
+    wished.back() = (kLeastSummaryLetters + kFieldColumnLetters * static_cast<int>(m_model.fieldColumns().size())) *
+                    metrics.averageCharWidth();
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         const auto at = static_cast<std::size_t>(column);
         const int width = m_widths.contains(column)
@@ -279,6 +315,9 @@ QByteArray TrafficTools::state() const {
         rules.append(QJsonArray{rule.text, rule.tint});
     }
     all[u"rules"] = rules;
+    if (!m_model.fieldColumns().isEmpty()) {
+        all[u"fields"] = QJsonArray::fromStringList(m_model.fieldColumns());
+    }
     all[u"grouped"] = m_model.isGrouped();
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
 }
@@ -301,6 +340,7 @@ void TrafficTools::restoreState(const QByteArray& state) {
             rules.push_back(std::move(*rule));
         }
     }
+    setFieldColumns(all[u"fields"].toVariant().toStringList());
     m_delegate->setRules(rules);
     m_grouping->setChecked(all[u"grouped"].toBool());
     fitColumns();

@@ -35,6 +35,7 @@ public:
     QUndoStack& changes() const { return *m_changes; }  // of marks, rules and columns, until other rows are listed
     void askForRules();
     void askForColumns();
+    void addFieldColumn(const QString& path);
     QAction& following() const { return *m_following; }
     QAction& grouping() const { return *m_grouping; }
     void stepToProblem(bool backwards);
@@ -51,6 +52,7 @@ private:
     void setUpHeader();
     void fillColumns(QMenu& menu);
     void resetColumns();
+    void setFieldColumns(QStringList paths);
     void changeView(const std::function<void()>& change);  // as a step that can be undone
     void fitColumns();
 

@@ -112,7 +112,7 @@ TEST(GroupEventText, OtherFacts) {
     commit.memberId = "m";
     commit.errorCode = 22;
     commit.isTransactional = true;
-    EXPECT_EQ(wordsOf(CommitsMade{commit}), "transactional offsets not committed: t 0-2 by m (error 22)");
+    EXPECT_EQ(wordsOf(CommitsMade{commit}), "transactional offsets not committed: t 0-2 by m: ILLEGAL_GENERATION (22)");
     EXPECT_EQ(wordsOf(BlindPeriod{1796035267000, 1796035267204, "lost", true}),
               "no data from 10:41:07.000 to 10:41:07.204: lost");
     EXPECT_EQ(wordsOf(BlindPeriod{1796035267000, 1796035267204, "lost", false}),

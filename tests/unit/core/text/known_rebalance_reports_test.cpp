@@ -98,19 +98,16 @@ Rebalance 1: 03:01:43.000 to 03:01:43.010, generation 0 -> 1, eager, 10 ms
   orders-3: none -> h-consumer-A, unassigned for ?
   orders-4: none -> h-consumer-A, unassigned for ?
   orders-5: none -> h-consumer-A, unassigned for ?
-  phase notLogged: 10 ms (blind)
 Rebalance 2: 03:01:52.034 to 03:01:52.050, generation 1 -> 2, eager, 16 ms
   trigger: 03:01:52.050 joined: h-consumer-B joined [__consumer_offsets-18 @ 3]
   orders-3: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
   orders-4: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
   orders-5: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
-  phase notLogged: 16 ms (blind)
 Rebalance 3: 03:02:02.595 to 03:02:02.598, generation 2 -> 3, eager, 3 ms
   trigger: 03:02:02.598 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 4]
   orders-3: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
   orders-4: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
   orders-5: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
-  phase notLogged: 3 ms (blind)
 Rebalance 4: 03:02:10.001 to 03:02:10.001, generation 3 -> 4, eager, 0 ms
   trigger: 03:02:10.001 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 5]
   orders-0: h-consumer-A -> none, unassigned for ?
@@ -119,7 +116,6 @@ Rebalance 4: 03:02:10.001 to 03:02:10.001, generation 3 -> 4, eager, 0 ms
   orders-3: h-consumer-A -> none, unassigned for ?
   orders-4: h-consumer-A -> none, unassigned for ?
   orders-5: h-consumer-A -> none, unassigned for ?
-  phase notLogged: 0 ms (blind)
 
 Partitions temporarily unassigned: 0 of 6
   moves with unknown unassigned time: 6

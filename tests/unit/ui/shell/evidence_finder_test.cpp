@@ -65,7 +65,7 @@ TEST_F(EvidenceFinderTest, OnlyTheLatestIsTold) {
     ask(record(4));
     finder.find(exchange(7));
     settle();
-    EXPECT_THAT(titles, ::testing::ElementsAre("exchange 7 is no longer stored"));
+    EXPECT_THAT(titles, ::testing::ElementsAre("The exchange is no longer stored"));
 }
 
 TEST_F(EvidenceFinderTest, ARecordIsNeverToldUnderTheTitleOfAnother) {

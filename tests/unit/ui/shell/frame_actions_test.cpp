@@ -1,3 +1,4 @@
+#include "tests/support/open_source.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/file_groups_feed.h"
@@ -91,6 +92,7 @@ TEST_F(WindowFrame, AStoredShortcutWinsOverANewDefault) {
 
 TEST_F(WindowFrame, TheRestartSampleShowsItsGroups) {
     clickOnStartPage(m_window, "Rolling restart");
+    waitUntilOpened(m_window);
     EXPECT_EQ(m_window.page(), Page::Groups);
     EXPECT_TRUE(QTest::qWaitFor([this] { return m_window.groups().group() == u"fulfilment"; }, kFrameWaitMs));
     EXPECT_EQ(m_window.windowTitle(), QStringLiteral("rolling-restart.bsrec – Brokerscope"));
@@ -118,6 +120,7 @@ TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
 
 TEST_F(WindowFrame, PastedLogsAddUpAndTakeAZone) {
     const auto waitForLogs = [this](std::size_t count) {
+        waitUntilOpened(m_window);
         return QTest::qWaitFor(
             [&] {
                 return !m_window.groupsLink().file()->isReading() &&
@@ -172,8 +175,10 @@ TEST_F(WindowFrame, PasteWorksWhileAComboBoxHasTheFocus) {
 }
 
 TEST_F(WindowFrame, AMalformedRequestIsMarkedInTraffic) {
-    m_window.traffic().openCapture(
-        QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/faults/data/captures/apiversions-trailing-bytes-no-syn.pcap"));
+    openSource(
+        m_window,
+        {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/faults/data/captures/apiversions-trailing-bytes-no-syn.pcap")},
+        Page::Traffic);
     const auto& model = m_window.traffic().model();
     ASSERT_TRUE(QTest::qWaitFor([&] { return model.rowCount() == 2; }, kFrameWaitMs));
     EXPECT_EQ(model.index(1, TrafficModel::ErrorColumn).data().toString(), QStringLiteral("malformed request"));
@@ -191,8 +196,8 @@ TEST_F(WindowFrame, AnEmptyTopicsPageShowsWhyAFileWasRefused) {
 
 TEST_F(WindowFrame, ARecentFileIsOfferedInTheNextRun) {
     const QString path = QStringLiteral(BROKERSCOPE_SOURCE_DIR "/resources/samples/client-capture.pcap");
-    m_window.traffic().openCapture(path);
-    m_window.traffic().openCapture(path + QStringLiteral(".missing"));
+    openSource(m_window, {path}, Page::Traffic);
+    openSource(m_window, {path + QStringLiteral(".missing")}, Page::Traffic);
     EXPECT_EQ(m_window.settings().recentFiles, QStringList{path});
     MainWindow next(nullptr, m_window.settings());
     clickOnStartPage(next, "client-capture.pcap");

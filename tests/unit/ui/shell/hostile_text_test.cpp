@@ -1,5 +1,6 @@
 // One hostile string as every name that a peer chooses, through the window's views and exports.
 #include "core/base/output_file.h"
+#include "tests/support/open_source.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
@@ -112,7 +113,7 @@ TEST_F(HostileText, Traffic) {
 
 TEST_F(HostileText, GroupsAndSvg) {
     m_window.showPage(Page::Groups);
-    m_window.groupsLink().open({m_partition});
+    openSource(m_window, {m_partition}, Page::Groups);
     m_window.groups().chooseGroup(QString::fromStdString(kHostile));
     ASSERT_TRUE(QTest::qWaitFor([this] { return !m_window.groupsLink().file()->isReading(); }, kHostileWaitMs));
     m_window.groups().tables().setTable(GroupTables::Table::Members);
@@ -132,8 +133,8 @@ TEST_F(HostileText, GroupsAndSvg) {
 }
 
 TEST_F(HostileText, TopicsAndCsv) {
-    m_window.showPage(Page::Topics);
-    m_window.topics().showRecordsOf(QString::fromStdString(kHostile), m_partition);
+    openSource(m_window, {m_partition}, Page::Topics);
+    m_window.topics().showRecordsOf(QString::fromStdString(kHostile));
     ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().rows().model().rowCount() == 2; }, kHostileWaitMs));
     m_window.topics().rows().table().selectRow(0);
     EXPECT_GT(hoverAll(), 0);

@@ -332,7 +332,7 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     EXPECT_THAT(testing::modelText(moves), ::testing::StartsWith("orders-3 | h-consumer-A | h-consumer-B | 184 ms\n"));
     const auto at = static_cast<std::size_t>(joined - timeline->rebalances.begin());
     EXPECT_EQ(flagTexts(*timeline, at, at).front().toStdString(), "h-consumer-B joined · 3 moved · 6.6 s");
-    EXPECT_EQ(flagTexts(*timeline, at, at + 1).front().toStdString(), "1 joined, 1 gone · 3 moved");
+    EXPECT_EQ(flagTexts(*timeline, at, at + 1).front().toStdString(), "1 joined, 1 left or timed out · 3 moved");
 }
 
 TEST_F(GroupTablesTest, storySaysHowLongAtLeast) {

@@ -189,7 +189,6 @@ TEST_F(FilesPageTest, ChoosingAnotherCandidateSwitchesTheReading) {
 TEST_F(FilesPageTest, FilesStandInTheOrderInWhichTheyWereNamed) {
     const QString folder = QString::fromStdString(logs.path());
     const QString segment = QStringLiteral("/00000000000000000000.log");
-    QSignalSpy troubles(&page, &FilesPage::troublesFound);
     page.open({folder + QStringLiteral("/orders-1") + segment, folder + QStringLiteral("/nothing"),
                folder + QStringLiteral("/orders-0") + segment});
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isListing(); }));
@@ -200,7 +199,7 @@ TEST_F(FilesPageTest, FilesStandInTheOrderInWhichTheyWereNamed) {
     EXPECT_EQ(folderOf(0), QStringLiteral("orders-1"));
     EXPECT_EQ(folderOf(1), QStringLiteral("orders-0"));
     EXPECT_EQ(page.shownName(), QStringLiteral("orders-1") + segment) << "the first one is shown";
-    EXPECT_EQ(troubles.count(), 1);
+    EXPECT_TRUE(page.messages().cause().contains(u"/nothing"));
 }
 
 // The folder says whose records they are, as bscope has it.
@@ -234,44 +233,15 @@ QString captureData(const char* name) {
 }
 
 TEST_F(FilesPageTest, AnArchiveIsListedAndItsSegmentShown) {
-    QSignalSpy segments(&page, &FilesPage::segmentsListed);
     page.open({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/unit/ui/pages/files/logdir.tar.gz")});
     ASSERT_TRUE(QTest::qWaitFor([&] { return page.view().batches().rowCount() > 0; }));
     EXPECT_EQ(page.shownName(), QStringLiteral("__consumer_offsets-7/00000000000000000000.log"));
-    EXPECT_EQ(segments.count(), 1);
-}
-
-TEST_F(FilesPageTest, RotatedCapturesOpenTogetherAndOthersApart) {
-    QSignalSpy wanted(&page, &FilesPage::captureWanted);
-    const QStringList rotated{captureData("captures/rotated.pcap0"), captureData("captures/rotated.pcap1")};
-    page.open(rotated + QStringList{captureData("captures/snap96.pcap")});
-    ASSERT_TRUE(QTest::qWaitFor([&] { return wanted.count() > 0; }));
-    EXPECT_EQ(wanted.first().first().toStringList(), rotated);
-}
-
-// As happens when the list gets the focus from the empty page.
-TEST_F(FilesPageTest, SelectingTheFirstOfRotatedCapturesWhileListingOpensThemOnce) {
-    QSignalSpy wanted(&page, &FilesPage::captureWanted);
-    auto* list = &page.tree();
-    QObject::connect(&page, &FilesPage::opened, list, [list] {
-        list->expandAll();
-        QModelIndex row = list->model()->index(0, 0);
-        while (list->model()->rowCount(row) > 0) {
-            row = list->model()->index(0, 0, row);
-        }
-        list->setCurrentIndex(row);
-    });
-    const QStringList rotated{captureData("captures/rotated.pcap0"), captureData("captures/rotated.pcap1")};
-    page.open(rotated);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isListing(); }));
-    ASSERT_EQ(wanted.count(), 1);
-    EXPECT_EQ(wanted.first().first().toStringList(), rotated);
 }
 
 TEST_F(FilesPageTest, APastedConversationIsACapture) {
     QFile text(captureData("captures/tcpdump-X-conversation.txt"));
     ASSERT_TRUE(text.open(QIODevice::ReadOnly));
-    QSignalSpy wanted(&page, &FilesPage::captureWanted);
+    QSignalSpy wanted(&page, &FilesPage::filePasted);
     page.openText(QString::fromUtf8(text.readAll()));
     ASSERT_TRUE(QTest::qWaitFor([&] { return wanted.count() > 0; }));
     const auto store = std::make_shared<ExchangeStore>();

@@ -290,7 +290,7 @@ TEST_F(GroupsPageTest, exportsPicturesAndTexts) {
         EXPECT_TRUE(page.saveAs(kind, path)) << path.toStdString();
         return path;
     };
-    const int width = page.timeline().viewport()->width();
+    const int width = page.timeline().maximumViewportSize().width();
     const QImage png(save(TimelineBar::Export::Png));
     EXPECT_EQ(png.width(), 2 * width);
     EXPECT_TRUE(contentOf(save(TimelineBar::Export::Svg)).contains(QLatin1String(">orders-9</text>")));
@@ -465,9 +465,6 @@ TEST_F(GroupsOfFiles, aRecordingBesideThemTellsTheLag) {
     EXPECT_EQ(listing->lag, 15);
     page.setFeed(nullptr);
     QFile::remove(QString::fromStdString(path));
-    // Known without another look at the files.
-    std::filesystem::remove_all(logs.path());
-    EXPECT_EQ(feed.pathOfRecords().toStdString(), logs.path());
 }
 
 TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {

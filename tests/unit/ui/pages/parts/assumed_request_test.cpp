@@ -39,7 +39,7 @@ protected:
         const ByteBuffer bytes = fromHex(kMidway).value();
         std::ofstream(m_file, std::ios::binary) << asText(bytes);
         page.show();
-        page.openCapture(QString::fromStdString(m_file));
+        page.sources().openCapture({QString::fromStdString(m_file)});
         EXPECT_TRUE(QTest::qWaitFor([&] { return !page.sources().isReading() && page.model().rowCount() == 2; }));
     }
     ~AssumedRequestTest() override {

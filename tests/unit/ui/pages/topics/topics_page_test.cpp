@@ -285,7 +285,7 @@ TEST_F(TopicsPageTest, TheStateThatARecordLeft) {
     EXPECT_EQ(state.objects().index(0, StateObjectModel::ChangeColumn).data().toString(), QStringLiteral("changed"));
     EXPECT_THAT(fact(committed, StateFactModel::ValueColumn), HasSubstr("57"));
     EXPECT_THAT(fact(committed, StateFactModel::BeforeColumn), HasSubstr("42"));
-    EXPECT_EQ(fact(committed, StateFactModel::FromColumn), "18:2");
+    EXPECT_EQ(fact(committed, StateFactModel::FromColumn), "offset 2");
 
     state.moments().scrubber().setValue(0);
     ASSERT_TRUE(

@@ -35,7 +35,7 @@ TEST_F(TrafficSourcesTest, ACaptureIsASourceOfItsOwnUntilItIsClosed) {
     TrafficSources sources(testing::reading(), live);
     QSignalSpy chosen(&sources, &TrafficSources::chosen);
     EXPECT_TRUE(sources.isHidden());
-    sources.openCapture(kCapture);
+    sources.openCapture({kCapture});
     EXPECT_FALSE(sources.isHidden());
     EXPECT_TRUE(sources.isCapture());
     EXPECT_NE(sources.store(), live);
@@ -46,13 +46,9 @@ TEST_F(TrafficSourcesTest, ACaptureIsASourceOfItsOwnUntilItIsClosed) {
     const auto first = sources.store();
     sources.showLive();
     EXPECT_EQ(sources.store(), live);
-    sources.openCapture(kCapture);
+    sources.openCapture({kCapture});
     EXPECT_EQ(sources.store(), first);
-    for (QPushButton* button : sources.findChildren<QPushButton*>()) {
-        if (button->text() == QStringLiteral("Close")) {
-            button->click();
-        }
-    }
+    sources.closeAllBut({});
     EXPECT_FALSE(sources.isCapture());
     EXPECT_TRUE(sources.isHidden());
     EXPECT_EQ(chosen.count(), 4);
@@ -60,7 +56,7 @@ TEST_F(TrafficSourcesTest, ACaptureIsASourceOfItsOwnUntilItIsClosed) {
 
 TEST_F(TrafficSourcesTest, WhatIsNoCaptureIsSaid) {
     TrafficSources sources(testing::reading(), live);
-    sources.openCapture(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/LICENSE"));
+    sources.openCapture({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/LICENSE")});
     EXPECT_TRUE(QTest::qWaitFor([&] { return sources.facts().contains(QStringLiteral("LICENSE")); }));
     EXPECT_FALSE(sources.isReading());
 }
@@ -69,7 +65,7 @@ TEST_F(TrafficSourcesTest, ThePageShowsWhatIsChosenAndComesBack) {
     TrafficPage page(testing::reading(), live);
     QAbstractItemModelTester tester(&page.model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
     EXPECT_EQ(page.model().rowCount(), 1);
-    page.openCapture(kCapture);
+    page.sources().openCapture({kCapture});
     // What was read is told a little later.
     EXPECT_TRUE(QTest::qWaitFor([&] {
         return !page.sources().isReading() &&
@@ -93,7 +89,7 @@ TEST_F(TrafficSourcesTest, AnotherSourceLeavesNothingOfTheExchangeThatWasChosen)
     EXPECT_TRUE(page.compose().isEnabled());
     EXPECT_FALSE(title.heading().isEmpty());
     EXPECT_FALSE(title.status().isEmpty());
-    page.openCapture(kCapture);
+    page.sources().openCapture({kCapture});
     EXPECT_FALSE(page.compose().isEnabled());
     EXPECT_EQ(page.inspector().document(), nullptr);
     EXPECT_EQ(title.heading(), QString());

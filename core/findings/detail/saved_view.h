@@ -1,0 +1,41 @@
+#pragma once
+
+#include "core/base/byte_source.h"
+#include "core/findings/finding.h"
+#include "core/groups/detail/group_lag.h"
+#include "core/groups/timeline_snapshot.h"
+
+#include <functional>
+
+namespace brokerscope {
+
+// What the window showed when a workspace was saved. Timelines are stored rather than derived again: their exchanges
+// may have been evicted, and whole logs and segments must not be handed on.
+//
+// View block version 1 is the fields that saved_view.cpp lists, in that order:
+//   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
+//   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
+struct SavedView {
+    std::string origin;     // the name of the source
+    std::string selection;  // JSON, as the window writes it
+    std::int64_t nowMs = 0;
+    bool hasRecordContents = false;
+    std::vector<GroupListing> groups;
+    std::vector<SharedTimeline> timelines;
+    std::vector<GroupLag> lags;
+    std::vector<Finding> trafficFindings;
+    // Evidence that no exchange has.
+    std::map<RecordPlace, std::string> batches;                             // by their last offset
+    std::map<std::pair<std::string, std::uint64_t>, std::string> logLines;  // by file and number
+
+    std::shared_ptr<const ByteBuffer> batchOf(const RecordPlace& record) const;  // null: not among `batches`
+};
+
+// `rewrite` sees each evidence before it is written; it may be empty.
+ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(EventEvidence&)>& rewrite = {});
+// Null: the payload is invalid. Memory is proportional to its size.
+std::shared_ptr<const SavedView> readSavedView(ByteView payload);
+// Null: the file is no recording, or has no View. Errors: RecordingDamaged.
+Result<std::shared_ptr<const SavedView>> savedViewOf(std::shared_ptr<const ByteSource> file);
+
+}  // namespace brokerscope

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "core/findings/detail/saved_view.h"
+#include "core/workbench/groups/kept_groups.h"
+
+namespace brokerscope {
+
+// Where the evidence of a view is.
+struct ViewEvidence {
+    std::shared_ptr<const KeptGroups> files;  // may be null
+    std::uint64_t firstExchange = 1;          // the id of the first one that is saved; the file counts from 1
+    bool isLive = false;                      // the exchanges of `files` are not saved then
+    Limits limits = {};
+};
+
+// The View block, with the batches and log lines that its timelines cite. Reads files: work for the thread pool.
+ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence);
+
+}  // namespace brokerscope

@@ -1,0 +1,21 @@
+// The View block of a recording, through to its reports and findings.
+#include "core/findings/detail/saved_view.h"
+#include "core/findings/group_findings.h"
+#include "core/text/group_report.h"
+#include "core/text/group_report_json.h"
+
+using namespace brokerscope;
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    if (const auto view = readSavedView(ByteView(data, size))) {
+        for (const SharedTimeline& timeline : view->timelines) {
+            groupFindings(*timeline);
+            timelineReport(*timeline);
+            timelineJson(*timeline);
+        }
+        if (readSavedView(savedViewPayload(*view)) == nullptr) {
+            __builtin_trap();
+        }
+    }
+    return 0;
+}

@@ -1,0 +1,257 @@
+#include "core/base/output_file.h"
+#include "core/text/group_report_json.h"
+#include "tests/support/open_source.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
+#include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/html_report.h"
+#include "ui/pages/groups/log_excerpt_view.h"
+#include "ui/pages/groups/sequence_view.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/pages/parts/filter_field.h"
+#include "ui/pages/topics/topics_page.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_page.h"
+#include "ui/pages/traffic/traffic_sources.h"
+#include "ui/pages/traffic/traffic_tools.h"
+#include "ui/shell/groups_link.h"
+#include "ui/shell/save_dialog.h"
+#include "ui/timeline/timeline_view.h"
+#include "ui/widgets/title_bar.h"
+
+#include <QCheckBox>
+#include <QFile>
+#include <QIODevice>
+#include <QLabel>
+#include <QMenu>
+#include <QPointer>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+
+namespace {
+
+QString inProject(const char* path) {
+    return QStringLiteral(BROKERSCOPE_SOURCE_DIR "/") + QLatin1String(path);
+}
+
+bool eventually(const std::function<bool()>& condition) {
+    return QTest::qWaitFor(condition, 30'000);
+}
+
+QByteArray fileBytes(const QString& path) {
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+class OneWorkspace : public ::testing::Test {
+protected:
+    void SetUp() override { m_window.show(); }
+
+    static void openTimelines(MainWindow& window, const QStringList& paths) {
+        openSource(window, paths, Page::Groups);
+        EXPECT_TRUE(eventually([&] { return window.groupsLink().file()->isAnalysed(); }));
+    }
+    void openRestart() {
+        openTimelines(m_window, {m_restart});
+        m_workspace.go({Page::Groups, {QStringLiteral("payments")}});
+        EXPECT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
+    }
+    void openTraffic(const QString& path) {
+        openSource(m_window, {path}, Page::Traffic);
+        EXPECT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
+    }
+    QString save(const char* name, bool withRecords = false) {
+        m_window.findChild<Actions*>()->action(ActionId::SaveWorkspace)->trigger();
+        const QPointer dialog = m_window.findChild<SaveDialog*>();
+        EXPECT_TRUE(eventually([&] { return dialog->findChild<QLabel*>()->text().startsWith(u"The file will hold"); }));
+        dialog->findChild<QCheckBox*>()->setChecked(withRecords);
+        QString path = m_folder.filePath(QLatin1String(name));
+        dialog->saveTo(path);
+        EXPECT_TRUE(eventually([&] { return dialog.isNull(); }));
+        return path;
+    }
+    // Opens the saved file in a window of its own, and compares.
+    void expectSamePicture(MainWindow& other, const QString& path) {
+        other.show();
+        other.openFiles({path});
+        ASSERT_TRUE(eventually(
+            [&] { return other.groups().group() == m_groups.group() && other.groupsLink().file()->isAnalysed(); }));
+        EXPECT_EQ(other.page(), Page::Groups);
+        EXPECT_EQ(timelineJson(*other.groups().timeline().shown()), timelineJson(*m_groups.timeline().shown()));
+        EXPECT_EQ(other.groups().timeline().selection(), m_groups.timeline().selection());
+        EXPECT_TRUE(eventually([&] { return other.groups().findings().count() == m_groups.findings().count(); }));
+    }
+
+    QTemporaryDir m_folder;
+    QString m_restart = inProject("resources/samples/rolling-restart.bsrec");
+    QString m_capture = inProject("resources/samples/client-capture.pcap");
+    MainWindow m_window{nullptr, WindowSettings{}};
+    Workspace& m_workspace = m_window.workspace();
+    GroupsPage& m_groups = m_window.groups();
+    TrafficPage& m_traffic = m_window.traffic();
+};
+
+TEST_F(OneWorkspace, AllPagesFollowTheSource) {
+    openRestart();
+    const SourceId first = m_workspace.source().id;
+    openTraffic(m_capture);
+    m_window.showPage(Page::Groups);
+    EXPECT_EQ(m_window.groupsLink().file()->paths(), QStringList{m_capture});
+    m_workspace.select(first);
+    EXPECT_EQ(m_groups.group(), u"payments");
+    m_window.showPage(Page::Traffic);
+    EXPECT_EQ(m_traffic.sources().path(), m_restart);
+    m_workspace.close(first);
+    EXPECT_FALSE(m_traffic.sources().isCapture());
+    while (m_workspace.canGo(-1)) {
+        m_workspace.step(-1);
+        EXPECT_NE(m_workspace.source().id, first);
+    }
+}
+
+TEST_F(OneWorkspace, RotatedCapturesOpenTogetherAndOthersApart) {
+    const QStringList rotated{inProject("tests/faults/data/captures/rotated.pcap0"),
+                              inProject("tests/faults/data/captures/rotated.pcap1")};
+    openSource(m_window, rotated + QStringList{m_capture}, Page::Traffic);
+    EXPECT_EQ(m_workspace.source().captures, (QList<QStringList>{rotated, {m_capture}}));
+    EXPECT_EQ(m_traffic.sources().paths(), rotated);
+}
+
+TEST_F(OneWorkspace, AFindingLeadsToTimelineTrafficAndBytesAndBack) {
+    openTimelines(m_window, {inProject("tests/proxy/recordings/poll_timeout.bad.bsrec.xz")});
+    ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
+    FindingLinks& links = m_groups.findings().links();
+    const Finding finding = m_groups.findings().selected();
+    Q_EMIT links.clicked(FindingLinks::Link::Timeline);
+    EXPECT_EQ(m_workspace.location().object.member.toStdString(), finding.memberId);
+    Q_EMIT links.clicked(FindingLinks::Link::Traffic);
+    ASSERT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
+    EXPECT_EQ(clientIdText(*m_traffic.chosen()).toStdString(), finding.subject.clientId);
+    EXPECT_GT(m_traffic.model().hiddenCount(), 0U);
+    m_workspace.step(-1);
+    EXPECT_EQ(m_window.page(), Page::Groups);
+    EXPECT_EQ(m_groups.timeline().selection().timeMs, finding.timeMs);
+    Q_EMIT links.clicked(FindingLinks::Link::Evidence);
+    EXPECT_TRUE(eventually([this] { return m_groups.tables().inspector().document() != nullptr; }));
+    m_workspace.step(-1);
+    EXPECT_NE(m_groups.tables().table(), GroupTables::Table::Evidence);
+}
+
+TEST_F(OneWorkspace, ARebalanceIsASequenceWhoseArrowsLeadToBytes) {
+    openTimelines(m_window, {inProject("tests/kafka/data/groups/classic-range.pcap")});
+    m_groups.timeline().selectRebalance(2);
+    m_groups.tables().setTable(GroupTables::Table::Sequence);
+    SequenceView& view = m_groups.tables().sequence();
+    ASSERT_TRUE(eventually([&] { return !view.sequence().arrows.empty(); }));
+    const auto& arrows = view.sequence().arrows;
+    EXPECT_EQ(view.sequence().members.size(), 2);
+    EXPECT_EQ(std::ranges::count(arrows, QStringLiteral("SyncGroup"), &SequenceArrow::label), 2);
+    EXPECT_EQ(std::ranges::count(arrows, QStringLiteral("REBALANCE_IN_PROGRESS"), &SequenceArrow::label), 1);
+    Q_EMIT view.clicked(view.model()->index(0, 0));
+    EXPECT_TRUE(eventually(
+        [this] { return m_groups.tables().inspector().titleBar().heading().startsWith(u"JoinGroup request"); }));
+}
+
+TEST_F(OneWorkspace, ASavedRecordingShowsTheSamePicture) {
+    openRestart();
+    Q_EMIT m_groups.findings().links().clicked(FindingLinks::Link::Timeline);
+    MainWindow other(nullptr, {});
+    expectSamePicture(other, save("restart.bsrec"));
+    Q_EMIT other.groups().findings().links().clicked(FindingLinks::Link::Evidence);
+    EXPECT_TRUE(eventually([&] { return other.groups().tables().inspector().document() != nullptr; }));
+}
+
+TEST_F(OneWorkspace, SavedSegmentsKeepTheirEvidence) {
+    openTimelines(m_window, {inProject("resources/samples/__consumer_offsets-0")});
+    MainWindow other(nullptr, {});
+    expectSamePicture(other, save("segments.bsrec"));
+    other.groups().tables().setTable(GroupTables::Table::Evidence);
+    EXPECT_TRUE(eventually([&] { return other.groups().tables().inspector().document() != nullptr; }));
+}
+
+TEST_F(OneWorkspace, SavedLogsKeepOnlyTheLinesThatAreEvidence) {
+    const QString log = m_folder.filePath(QStringLiteral("app.log"));
+    ASSERT_TRUE(
+        saveFile(log.toStdString(),
+                 asBytes(fileBytes(inProject("resources/samples/consumer.log")).toStdString() + "password=hunter2\n")));
+    openTimelines(m_window, {inProject("resources/samples/broker.log"), log});
+    ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
+    const QString path = save("logs.bsrec");
+    EXPECT_FALSE(fileBytes(path).contains("hunter2"));
+    QFile::remove(log);
+    MainWindow other(nullptr, {});
+    expectSamePicture(other, path);
+    other.groups().tables().setTable(GroupTables::Table::Evidence);
+    EXPECT_TRUE(other.groups().findChild<LogExcerptView*>()->toPlainText().contains(u"MAXPOLL"));
+}
+
+TEST_F(OneWorkspace, AViewOfVersion1Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-1.bsrec")});
+    ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
+    EXPECT_THAT(m_groups.findings().selected().message,
+                ::testing::HasSubstr("did not poll in time, leaving 2 partitions"));
+    EXPECT_GT(m_groups.timeline().selection().timeMs, 0);
+}
+
+TEST_F(OneWorkspace, RecordContentsAreSavedOnlyOnRequest) {
+    openTraffic(m_capture);
+    const int rows = m_traffic.model().rowCount();
+    const std::uint64_t warnings = m_traffic.sources().warnings();
+    EXPECT_TRUE(fileBytes(save("with.bsrec", true)).contains("xxxxxxxx"));
+    const QString path = save("without.bsrec");
+    EXPECT_FALSE(fileBytes(path).contains("xxxxxxxx"));
+    openTraffic(path);
+    EXPECT_EQ(m_traffic.model().rowCount(), rows);
+    EXPECT_EQ(m_traffic.sources().warnings(), warnings);
+    EXPECT_FALSE(m_traffic.table().isColumnHidden(TrafficModel::ClientIdColumn));
+}
+
+TEST_F(OneWorkspace, AFieldBecomesAColumnThatSortsAndAFilter) {
+    openTraffic(m_capture);
+    TrafficModel& model = m_traffic.model();
+    const auto applyToField = [this](int action) {
+        ASSERT_TRUE(eventually([this] { return m_traffic.inspector().tree() != nullptr; }));
+        QMenu menu;
+        Q_EMIT m_traffic.inspector().fieldTree().menuOpening(
+            menu, NodeRef::root(m_traffic.inspector().tree()).find("header.correlationId").value_or(NodeRef()));
+        menu.actions().at(action)->trigger();
+    };
+    const auto values = [&model] {
+        EXPECT_TRUE(eventually([&] { return model.waitingCount() == 0; }));
+        std::vector<int> all(static_cast<std::size_t>(model.rowCount()));
+        std::ranges::generate(
+            all, [&, row = 0]() mutable { return model.index(row++, TrafficModel::ColumnCount).data().toInt(); });
+        return all;
+    };
+    applyToField(1);
+    m_traffic.table().sortByColumn(TrafficModel::ColumnCount, Qt::DescendingOrder);
+    EXPECT_TRUE(std::ranges::is_sorted(values(), std::greater()));
+    EXPECT_GT(values().at(0), 1);
+    applyToField(0);
+    EXPECT_EQ(m_traffic.filter().text(), u"header.correlationId:1");
+    EXPECT_EQ(values().at(0), 1);
+    EXPECT_EQ(MainWindow(nullptr, m_window.settings()).traffic().model().fieldColumns(), model.fieldColumns());
+}
+
+TEST_F(OneWorkspace, TheHtmlReportKeepsPeersTextAsText) {
+    openRestart();
+    TimelineSnapshot timeline = *m_groups.timeline().shown();
+    Finding finding = m_groups.findings().selected();
+    timeline.group = finding.message = timeline.lanes.members.change(0).clientId = "</title><script>";
+    const QByteArray html = htmlReport(timeline, {finding}, {});
+    EXPECT_FALSE(html.contains("<script"));
+    EXPECT_GT(html.count("&lt;script"), 3);
+    EXPECT_EQ(html.count("<h3>"), std::ssize(timeline.rebalances));
+}
+
+}  // namespace
+
+}  // namespace brokerscope

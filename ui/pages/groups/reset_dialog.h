@@ -1,0 +1,52 @@
+#pragma once
+
+#include "core/workbench/groups/detail/offset_reset.h"
+#include "ui/models/base/pool_work.h"
+
+#include <QDialog>
+
+class QComboBox;
+class QDateTimeEdit;
+class QLineEdit;
+
+namespace brokerscope {
+
+class MessageBar;
+class TextTable;
+
+// Previews and applies a reset of a group's offsets. The result and its Undo go to `outcome`. Deletes itself when
+// closed. Borrows its arguments. GUI thread.
+class ResetDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    ResetDialog(Workbench& workbench, const SchemaRegistry& registry, const QString& cluster, OffsetReset reset,
+                MessageBar& outcome);
+
+    void reject() override;  // not while it applies
+
+private:
+    QLayout* makeTarget();
+    void preview();
+    void showPlan(const Result<ResetPlan>& plan);
+    void updateApply();
+    void apply();
+    void offerUndo(const ResetPlan& applied);
+    ResetPlan checkedPlan() const;
+
+    Workbench& m_workbench;
+    const SchemaRegistry& m_registry;
+    OffsetReset m_reset;
+    MessageBar& m_outcome;
+    ResetPlan m_plan;
+    LatestWork m_work;
+    QComboBox* m_target;
+    QLineEdit* m_number;
+    QDateTimeEdit* m_time;
+    QLineEdit* m_topic;
+    TextTable* m_changes;
+    MessageBar* m_messages;
+    QPushButton* m_apply = nullptr;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,32 @@
+#include "ui/pages/parts/finding_links.h"
+
+#include <QWidget>
+
+namespace brokerscope {
+
+FindingLinks::FindingLinks(QWidget* parent) : QLabel(parent) {
+    setTextFormat(Qt::RichText);
+    setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    setAccessibleName(tr("Links of the finding"));
+    connect(this, &QLabel::linkActivated, this,
+            [this](const QString& link) { Q_EMIT clicked(static_cast<Link>(link.toInt())); });
+    hide();
+}
+
+void FindingLinks::setFinding(const Finding& finding) {
+    QStringList links;
+    const auto add = [&links](bool applies, Link link, const QString& text) {
+        if (applies) {
+            links.append(QStringLiteral("<a href=\"%1\">%2</a>").arg(static_cast<int>(link)).arg(text));
+        }
+    };
+    add(finding.subject.group.has_value(), Link::Timeline, tr("Timeline"));
+    add(finding.subject != FindingSubject() && (finding.lines.empty() || !finding.evidence.empty()), Link::Traffic,
+        tr("Traffic"));
+    add(finding.evidence.size() + finding.records.size() + finding.lines.size() > 0, Link::Evidence,
+        finding.lines.empty() ? tr("Bytes") : tr("Log line"));
+    setText(links.join(QStringLiteral(" · ")));
+    setVisible(!links.isEmpty());
+}
+
+}  // namespace brokerscope

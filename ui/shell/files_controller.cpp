@@ -1,0 +1,33 @@
+#include "ui/shell/files_controller.h"
+
+#include "ui/inspector/inspector.h"
+#include "ui/pages/files/file_view.h"
+
+#include <QAction>
+
+namespace brokerscope {
+
+FilesController::FilesController(PageContext& context)
+    : PageController(Page::Files, ActionId::ShowFiles, context)
+    , m_page(new FilesPage(context.reading, &context.window)) {
+    on(ActionId::PasteHex, [this] { m_page->paste(); });
+    connect(m_page, &FilesPage::pathHovered, &context.status, &StatusLine::setPath);
+    connect(m_page, &FilesPage::statusChanged, this, &PageController::statusChanged);
+    connect(m_page, &FilesPage::openRequested, context.actions.action(ActionId::OpenFiles), &QAction::trigger);
+    connect(m_page, &FilesPage::filePasted, this, [&context](const QString& path) { context.workspace.open({path}); });
+    connect(m_page, &FilesPage::captureActivated, this, [this](const QString& path) {
+        go({.page = Page::Traffic, .view = {{QStringLiteral("capture"), path}}});
+    });
+}
+
+void FilesController::show(const Location& location) {
+    if (location.view.contains(u"text")) {
+        m_page->openText(location.view[u"text"].toString());
+    }
+}
+
+Inspector* FilesController::inspector() const {
+    return &m_page->view().inspector();
+}
+
+}  // namespace brokerscope

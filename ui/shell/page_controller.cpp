@@ -1,0 +1,87 @@
+#include "ui/shell/page_controller.h"
+
+#include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
+#include "ui/models/message/open_document.h"
+#include "ui/shell/cluster_controller.h"
+#include "ui/shell/compose_controller.h"
+#include "ui/shell/files_controller.h"
+#include "ui/shell/groups_controller.h"
+#include "ui/shell/proxy_controller.h"
+#include "ui/shell/reference_controller.h"
+#include "ui/shell/topics_controller.h"
+#include "ui/shell/traffic_controller.h"
+#include "ui/widgets/title_bar.h"
+
+namespace brokerscope {
+
+PageController::PageController(Page id, ActionId showAction, PageContext& context)
+    : QObject(&context.window), m_id(id), m_context(context) {
+    on(showAction, [] {});
+}
+
+void PageController::enter(const Location& location) {
+    const Source& source = m_context.workspace.source();
+    Location target = location;
+    if (const std::pair now(source.id, source.revision); now != m_source && showsSource(m_id)) {
+        m_leftAt[std::exchange(m_source, now).first] = this->location();
+        for (const Location& saved :
+             parseLocations(QByteArray::fromStdString(source.saved ? source.saved->selection : ""))) {
+            if (saved.page == m_id) {
+                m_leftAt.try_emplace(source.id, saved);
+            }
+        }
+        setSource(source);
+        target = target.isPageOnly() && m_leftAt.contains(source.id) ? m_leftAt.at(source.id) : target;
+    }
+    show(target);
+}
+
+void PageController::on(ActionId action, std::function<void()> handler) {
+    m_context.actions.on(action, this, [this, handler = std::move(handler)] {
+        go({m_id});
+        handler();
+    });
+}
+
+void PageController::whenShown(ActionId action, std::function<void()> handler) {
+    m_context.actions.on(action, this, [this, handler = std::move(handler)] {
+        if (isShown()) {
+            handler();
+        }
+    });
+}
+
+Destination PageController::destination(const QString& name, const QString& detail, const Location& location) const {
+    return {name, detail, pageIcon(location.page), [this, location] { go(location); }};
+}
+
+MessageNavigator* PageController::navigator() const {
+    return inspector() != nullptr ? &inspector()->navigator() : nullptr;
+}
+
+ComparedMessage PageController::message() const {
+    const Inspector* shown = inspector();
+    return shown != nullptr ? ComparedMessage{shown->titleBar().heading(), shown->document()} : ComparedMessage();
+}
+
+void PageController::toggleSecrets() {
+    if (Inspector* shown = inspector()) {
+        shown->showSecrets(!shown->showsSecrets());
+    }
+}
+
+std::vector<std::unique_ptr<PageController>> makePageControllers(PageContext& context) {
+    std::vector<std::unique_ptr<PageController>> all;
+    all.push_back(std::make_unique<ClusterController>(context));
+    all.push_back(std::make_unique<ComposeController>(context));
+    all.push_back(std::make_unique<TrafficController>(context));
+    all.push_back(std::make_unique<GroupsController>(context));
+    all.push_back(std::make_unique<TopicsController>(context));
+    all.push_back(std::make_unique<FilesController>(context));
+    all.push_back(std::make_unique<ReferenceController>(context));
+    all.push_back(std::make_unique<ProxyController>(context));
+    return all;
+}
+
+}  // namespace brokerscope

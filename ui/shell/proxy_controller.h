@@ -1,0 +1,26 @@
+#pragma once
+
+#include "ui/pages/proxy/proxy_page.h"
+#include "ui/shell/page_controller.h"
+
+namespace brokerscope {
+
+// The Proxy page in the workspace. Paused requests and active fault rules show on every page.
+class ProxyController : public PageController {
+    Q_OBJECT
+
+public:
+    explicit ProxyController(PageContext& context);
+
+    QWidget& widget() const override { return *m_page; }
+    void restore(const WindowSettings& settings) override;
+    void store(WindowSettings& settings) const override;
+
+private:
+    void showActiveRules();
+
+    ProxyPage* m_page;
+    MessageBar* m_rulesBar;
+};
+
+}  // namespace brokerscope

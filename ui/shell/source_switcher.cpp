@@ -1,0 +1,145 @@
+#include "ui/shell/source_switcher.h"
+
+#include <QAction>
+#include <QFileDialog>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QToolButton>
+#include <QWidget>
+
+namespace brokerscope {
+
+SourceSwitcher::SourceSwitcher(PageContext& context, std::function<bool()> hasUnsaved)
+    : QWidget(&context.window)
+    , m_context(context)
+    , m_hasUnsaved(std::move(hasUnsaved))
+    , m_button(new QPushButton(this))
+    , m_messages(new MessageBar(&context.window)) {
+    Workspace* const workspace = &context.workspace;
+    auto* layout = new QHBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(2);
+    for (const ActionId id : {ActionId::GoBack, ActionId::GoForward}) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(context.actions.action(id));
+        button->setAutoRaise(true);
+        layout->addWidget(button);
+        context.actions.on(id, workspace, [workspace, id] { workspace->step(id == ActionId::GoBack ? -1 : 1); });
+    }
+    layout->addWidget(m_button);
+    context.notices.insertWidget(0, m_messages);
+    m_button->setAccessibleName(tr("Source"));
+    m_button->setMenu(new QMenu(m_button));
+    connect(m_button->menu(), &QMenu::aboutToShow, this, [this] { fillMenu(*m_button->menu()); });
+    connect(workspace, &Workspace::changed, this, &SourceSwitcher::showSource);
+    connect(workspace, &Workspace::logsJoined, this,
+            [this, workspace](const QStringList& before, const QStringList& added) {
+                m_messages->showMessage(StatusKind::Info,
+                                        tr("Added to the timelines of %1.").arg(nameOf(workspace->source())));
+                connect(m_messages->addAction(tr("Open separately")), &QPushButton::clicked, workspace,
+                        [workspace, before, added] {
+                            workspace->open(before, Page::Groups);
+                            workspace->open(added, Page::Groups);
+                            workspace->close(workspace->source().id);
+                        });
+            });
+    addSourceActions();
+}
+
+void SourceSwitcher::addSourceActions() {
+    Workspace* const workspace = &m_context.workspace;
+    const auto on = [this, workspace](ActionId id, std::function<void()> handler) {
+        m_context.actions.on(id, workspace, std::move(handler));
+    };
+    for (const auto& [id, page] : {std::pair{ActionId::OpenTraffic, Page::Traffic},
+                                   {ActionId::OpenGroupsFile, Page::Groups},
+                                   {ActionId::OpenTopicFile, Page::Topics}}) {
+        on(id, [this, workspace, page = page] {
+            workspace->open(QFileDialog::getOpenFileNames(this, tr("Open files")), page);
+        });
+    }
+    for (const ActionId id : {ActionId::OpenFolder, ActionId::OpenLogFolder}) {
+        on(id, [this, workspace, id] {
+            if (const QString folder = QFileDialog::getExistingDirectory(this, tr("Open folder")); !folder.isEmpty()) {
+                workspace->open({folder}, id == ActionId::OpenFolder ? std::nullopt : std::optional(Page::Topics));
+            }
+        });
+    }
+    const auto add = [this, workspace] {
+        if (workspace->source().saved) {
+            m_messages->showMessage(StatusKind::Info, tr("Saved timelines cannot be extended."),
+                                    tr("Open the files together to build new timelines from this file's exchanges."));
+        } else if (const QStringList paths = QFileDialog::getOpenFileNames(this, tr("Add files to the source"));
+                   !paths.isEmpty()) {
+            workspace->source().isLive() && m_context.session.address().isEmpty() ? workspace->open(paths)
+                                                                                  : workspace->add(paths);
+        }
+    };
+    on(ActionId::AddFiles, [this, add] { unlessUnsaved(add); });
+    on(ActionId::ReloadSource, [this, workspace] { unlessUnsaved([workspace] { workspace->reload(); }); });
+    on(ActionId::CloseSource,
+       [this, workspace] { unlessUnsaved([workspace] { workspace->close(workspace->source().id); }); });
+}
+
+void SourceSwitcher::unlessUnsaved(const std::function<void()>& action) {
+    if (!m_hasUnsaved()) {
+        action();
+        return;
+    }
+    m_messages->showMessage(StatusKind::Warning,
+                            tr("%1 has unsaved pins and notes.").arg(nameOf(m_context.workspace.source())));
+    connect(m_messages->addAction(tr("Save…")), &QPushButton::clicked, this, [this] {
+        m_messages->clear();
+        m_context.actions.action(ActionId::SaveWorkspace)->trigger();
+    });
+    connect(m_messages->addAction(tr("Discard")), &QPushButton::clicked, this, [this, action] {
+        m_messages->clear();
+        action();
+    });
+}
+
+QString SourceSwitcher::nameOf(const Source& source) const {
+    constexpr int kMaxLetters = 30;
+    const QString name = !source.isLive()         ? source.fileNames()
+                         : source.paths.isEmpty() ? tr("Live cluster")
+                                                  : tr("Live cluster + %1").arg(source.fileNames());
+    return fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxLetters * fontMetrics().averageCharWidth());
+}
+
+void SourceSwitcher::fillMenu(QMenu& menu) {
+    Workspace* const workspace = &m_context.workspace;
+    menu.clear();
+    menu.setToolTipsVisible(true);
+    for (const auto& [id, source] : workspace->sources()) {
+        QAction* action = menu.addAction(nameOf(source).replace(u'&', QStringLiteral("&&")), workspace,
+                                         [workspace, id = id] { workspace->select(id); });
+        action->setCheckable(true);
+        action->setChecked(id == workspace->source().id);
+        action->setToolTip(source.paths.join(u'\n'));
+    }
+    menu.addSeparator();
+    for (const ActionId id : {ActionId::OpenFiles, ActionId::OpenFolder, ActionId::AddFiles, ActionId::SaveWorkspace,
+                              ActionId::ReloadSource, ActionId::CloseSource}) {
+        menu.addAction(m_context.actions.action(id));
+    }
+}
+
+void SourceSwitcher::showSource() {
+    const Workspace& workspace = m_context.workspace;
+    const Source& source = workspace.source();
+    if (std::exchange(m_shown, source.id) != source.id) {
+        m_messages->clear();
+    }
+    const bool isLivePage = !source.isLive() && !showsSource(workspace.page()) && workspace.page() != Page::Reference;
+    m_button->setText(isLivePage ? tr("Live cluster (this page)") : nameOf(source).replace(u'&', QStringLiteral("&&")));
+    m_button->setIcon(icon(pageIcon(source.isLive() || isLivePage ? Page::Cluster : Page::Files)));
+    m_button->setToolTip(
+        (QStringList{tr("The source of Traffic, Groups, Topics and Files")} + source.paths).join(u'\n'));
+    m_context.actions.action(ActionId::GoBack)->setEnabled(workspace.canGo(-1));
+    m_context.actions.action(ActionId::GoForward)->setEnabled(workspace.canGo(1));
+    for (const ActionId id : {ActionId::ReloadSource, ActionId::CloseSource}) {
+        m_context.actions.action(id)->setEnabled(!source.paths.isEmpty());
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,30 @@
+#pragma once
+
+#include "ui/pages/topics/topics_page.h"
+#include "ui/shell/page_controller.h"
+
+namespace brokerscope {
+
+// The Topics page in the workspace. A location names a topic, partition or record, or a group for its offset history.
+class TopicsController : public PageController {
+    Q_OBJECT
+
+public:
+    explicit TopicsController(PageContext& context);
+
+    QWidget& widget() const override { return *m_page; }
+    Location location() const override;
+    Inspector* inspector() const override;
+    void beforeFind() override;
+
+protected:
+    void setSource(const Source& source) override;
+    void show(const Location& location) override;
+
+private:
+    Location selectedRecord() const;
+
+    TopicsPage* m_page;
+};
+
+}  // namespace brokerscope

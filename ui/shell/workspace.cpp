@@ -1,0 +1,139 @@
+#include "ui/shell/workspace.h"
+
+#include "ui/widgets/job_board.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace brokerscope {
+
+Workspace::Workspace(ReadingContext context, std::function<Location()> locate, QObject* parent)
+    : QObject(parent), m_context(std::move(context)), m_locate(std::move(locate)) {}
+
+Location Workspace::location() const {
+    Location here = m_locate();
+    here.source = m_current;
+    return here;
+}
+
+void Workspace::open(const QStringList& paths, std::optional<Page> page) {
+    if (!paths.isEmpty()) {
+        enqueue({paths, page, {}});
+    }
+}
+
+void Workspace::add(const QStringList& paths) {
+    enqueue({paths, {}, m_current});
+}
+
+void Workspace::enqueue(Request request) {
+    for (QString& path : request.paths) {
+        path = QFileInfo::exists(path) ? QDir::cleanPath(QFileInfo(path).absoluteFilePath()) : path;
+        Q_EMIT opened(path);
+    }
+    m_requests.push_back(std::move(request));
+    if (m_requests.size() == 1) {
+        inspectNext();
+    }
+}
+
+void Workspace::inspectNext() {
+    tellJob(*this, isOpening() ? tr("opening files") : QString(), [this] {
+        m_inspection.cancel();
+        m_requests.clear();
+        inspectNext();
+    });
+    if (!isOpening()) {
+        return;
+    }
+    const Request& next = m_requests.front();
+    const auto into = m_sources.find(next.into.value_or(SourceId::Current));
+    QStringList paths = (into != m_sources.end() ? into->second.paths : QStringList()) + next.paths;
+    paths.removeDuplicates();
+    m_inspection.start(
+        this,
+        [context = m_context.frozen(), paths](const CancelToken& cancel) {
+            return inspectSource(context, paths, cancel);
+        },
+        [this](const Source& found) {
+            adopt(m_requests.front(), found);
+            m_requests.pop_front();
+            inspectNext();
+        });
+}
+
+void Workspace::adopt(const Request& request, Source found) {
+    const auto known =
+        request.into ? m_sources.find(*request.into) : std::ranges::find_if(m_sources, [&found](const auto& one) {
+            return !one.second.isLive() && one.second.paths == found.paths;
+        });
+    if (known == m_sources.end() && request.into) {
+        return;
+    }
+    if (known == m_sources.end() && !request.page && found.hasLogs && m_current == m_openLogs &&
+        !source().paths.contains(found.paths.front())) {
+        Q_EMIT logsJoined(source().paths, found.paths);
+        add(found.paths);
+        return;
+    }
+    const bool isKnown = known != m_sources.end();
+    found.id = isKnown ? known->first : SourceId{++m_lastId};
+    found.revision =
+        isKnown ? known->second.revision + (request.into || known->second.hasProblems || found.saved ? 1 : 0) : 0;
+    found.saved = found.isLive() ? nullptr : found.saved;
+    m_openLogs = found.hasLogs && !request.page && !request.into ? found.id : m_openLogs;
+    const Page best = request.paths.isEmpty() ? m_page : found.isLive() ? Page::Groups : found.firstPage(m_page);
+    const Location first{.page = request.page.value_or(best), .source = found.id};
+    m_sources[first.source] = std::move(found);
+    go(first);
+}
+
+void Workspace::close(SourceId id) {
+    if (id == SourceId::Live) {
+        Source& live = m_sources.at(id);
+        const int revision = live.revision + (live.paths.isEmpty() ? 0 : 1);
+        live = {};
+        live.revision = revision;
+    } else {
+        m_sources.erase(id);
+        for (auto* history : {&m_back, &m_forward}) {
+            std::erase_if(*history, [id](const Location& one) { return one.source == id; });
+        }
+    }
+    show({.page = m_page, .source = id == m_current ? SourceId::Live : m_current});
+}
+
+void Workspace::select(SourceId id) {
+    go({.page = showsSource(m_page) || id == SourceId::Live ? m_page : m_sources.at(id).firstPage(m_page),
+        .source = id});
+}
+
+void Workspace::go(Location location) {
+    constexpr std::size_t kMaxHistory = 100;
+    location.source = m_sources.contains(location.source) ? location.source : m_current;
+    if (location.page != m_page || location.source != m_current || !location.isPageOnly()) {
+        m_back.push_back(this->location());
+        m_back.erase(m_back.begin(), m_back.begin() + (m_back.size() > kMaxHistory ? 1 : 0));
+        m_forward.clear();
+    }
+    show(location);
+}
+
+void Workspace::step(int direction) {
+    if (canGo(direction)) {
+        std::vector<Location>& from = direction < 0 ? m_back : m_forward;
+        const Location target = from.back();
+        from.pop_back();
+        (direction < 0 ? m_forward : m_back).push_back(location());
+        show(target);
+    }
+}
+
+void Workspace::show(const Location& location) {
+    m_current = location.source;
+    m_page = location.page;
+    Q_EMIT navigated(location);
+    Q_EMIT changed();
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "ui/models/base/pool_work.h"
+#include "ui/shell/source.h"
+
+#include <deque>
+
+namespace brokerscope {
+
+// The sources of a window, where the user is among them, and the way back. GUI thread.
+class Workspace : public QObject {
+    Q_OBJECT
+
+public:
+    // `locate` gives what the current page shows.
+    Workspace(ReadingContext context, std::function<Location()> locate, QObject* parent);
+
+    const std::map<SourceId, Source>& sources() const { return m_sources; }
+    const Source& source() const { return m_sources.at(m_current); }
+    Page page() const { return m_page; }
+    Location location() const;
+
+    // These three take effect in turn, once the files have been inspected. Files that are open already are selected.
+    // Without a page, text logs join those that are shown.
+    void open(const QStringList& paths, std::optional<Page> page = {});
+    void add(const QStringList& paths);  // to the current source
+    void reload() { add({}); }
+    bool isOpening() const { return !m_requests.empty(); }
+    void close(SourceId id);  // of the live cluster, the files that were added
+
+    void go(Location location);
+    void select(SourceId id);
+    bool canGo(int direction) const { return !(direction < 0 ? m_back : m_forward).empty(); }
+    void step(int direction);  // -1: back, 1: forward
+
+Q_SIGNALS:
+    void navigated(const brokerscope::Location& location);
+    void changed();  // the sources, the current one, or the history
+    void opened(const QString& path);
+    void logsJoined(const QStringList& before, const QStringList& added);
+
+private:
+    struct Request {
+        QStringList paths;
+        std::optional<Page> page;
+        std::optional<SourceId> into;
+    };
+
+    void enqueue(Request request);
+    void inspectNext();
+    void adopt(const Request& request, Source found);
+    void show(const Location& location);
+
+    ReadingContext m_context;
+    std::function<Location()> m_locate;
+    std::map<SourceId, Source> m_sources{{SourceId::Live, {}}};
+    SourceId m_current = SourceId::Live;
+    SourceId m_openLogs = SourceId::Current;  // the source that further logs join while it is shown
+    int m_lastId = 0;
+    Page m_page = Page::Cluster;
+    std::vector<Location> m_back;
+    std::vector<Location> m_forward;
+    std::deque<Request> m_requests;
+    LatestWork m_inspection;
+};
+
+}  // namespace brokerscope
