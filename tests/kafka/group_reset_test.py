@@ -51,7 +51,7 @@ class Reset(unittest.TestCase):
         self.assertRegex(result.stderr, pattern)
 
     def test_a_plan_changes_nothing(self):
-        for target, offset in [("earliest", 0), ("latest", 10), ("7", 7), ("+2", 6), ("-3", 1), ("-99", 0), ("@1", 0), (now(), 10)]:
+        for target, offset in {"earliest": 0, "latest": 10, "7": 7, "+2": 6, "-3": 1, "-99": 0, "@1": 0, now(): 10}.items():
             self.assertEqual(self.plan("--to", target), [(0, 4, offset)], target)
         self.plan("--to", "0", "--yes", "--read-only")
         self.assertEqual(self.committed(), [4, None])
@@ -67,7 +67,8 @@ class Reset(unittest.TestCase):
     def test_nothing_is_guessed(self):
         moment = now()
         self.plan("--to", "8", "--yes", status=0)
-        send("DeleteRecords", {"topics": [{"name": self.name, "partitions": [{"partitionIndex": 0, "offset": 6}]}], "timeoutMs": 30_000})
+        topic = {"name": self.name, "partitions": [{"partitionIndex": 0, "offset": 6}]}
+        send("DeleteRecords", {"topics": [topic], "timeoutMs": 30_000})
         self.refused("removed offset 4: the log starts at 6", "--as-of", moment)
         self.refused("beyond the log end, 10", "--to", "11")
         self.refused("no committed offsets at that time", "--as-of", "@1000")

@@ -48,6 +48,9 @@ TrafficController::TrafficController(PageContext& context)
         m_page->showWarnings();
     });
     connect(&context.workspace, &Workspace::changed, this, [this, &context] {
+        if (context.workspace.source().isLive() && !isShown()) {
+            enter({id()});  // the proxy's traffic is analysed while the page is hidden
+        }
         QList<QStringList> open;
         for (const auto& [key, source] : context.workspace.sources()) {
             open += source.captures;

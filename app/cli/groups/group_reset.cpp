@@ -114,11 +114,13 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     if (const auto applied = resetter.apply(*plan); !applied) {
         return fail(applied.error());
     }
+    const bool isSame =
+        std::ranges::all_of(plan->changes, [](const OffsetChange& one) { return one.from.offset == one.to.offset; });
     context.remark(
-        plan->isNewGroup
-            ? "bscope: group created"
-            : fmt::format("bscope: offsets reset. Until __consumer_offsets is compacted, undo it with --as-of @{}",
-                          utcTime(beforeMs)));
+        plan->isNewGroup ? "bscope: group created"
+        : isSame         ? "bscope: the offsets were there already"
+                 : fmt::format("bscope: offsets reset. Until __consumer_offsets is compacted, undo it with --as-of @{}",
+                               utcTime(beforeMs)));
     return kDone;
 }
 

@@ -23,7 +23,8 @@ FileProblemSinks printFileProblems(const CommandContext& context, int& status) {
                   diagnostic.span == ByteSpan() ? diagnostic.text() : diagnosticLine(diagnostic));
         },
         [print](const std::string& path, const CaptureDiagnostic& diagnostic) {
-            if (isLoss(diagnostic) || diagnostic.diagnostic.severity == Severity::Warning) {
+            if (isLoss(diagnostic) || diagnostic.diagnostic.severity == Severity::Warning ||
+                diagnostic.diagnostic.code() == "RECORDING_HAS_VIEW") {
                 print(isLoss(diagnostic), path, captureRemarkLine(diagnostic));
             }
         }};

@@ -43,7 +43,7 @@ namespace brokerscope {
 
 namespace {
 
-constexpr int kExplanationLines = 3;
+constexpr int kExplanationLines = 4;
 constexpr int kComposeShare = 4;  // of the width, the list of APIs one
 
 }  // namespace

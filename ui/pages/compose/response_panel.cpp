@@ -54,9 +54,10 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
 
     m_outcomeKind = outcomeKind(exchange);
     // The name of an error code is in the line below, and too long for the title.
-    m_status = exchange.failure || exchange.errors.count != 1 ? m_outcome
-               : hasRealErrors(exchange)                      ? tr("1 error")
-                                                              : QString();
+    m_status = exchange.failure             ? tr("failed")
+               : exchange.errors.count != 1 ? m_outcome
+               : hasRealErrors(exchange)    ? tr("1 error")
+                                            : QString();
     showTitle();
     m_inspector->titleBar().setFacts(facts);
     const QString info =

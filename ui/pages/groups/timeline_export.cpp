@@ -2,7 +2,6 @@
 
 #include "core/base/control_characters.h"
 #include "core/base/output_file.h"
-#include "core/groups/undated_time.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
@@ -60,10 +59,6 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline) {
     image.fill(Palette::of(view.palette()).surface);
     QPainter painter(&image);
     painter.setPen(Palette::of(view.palette()).text);
-    if (!isUndated(shown.scale().fromMs())) {
-        painter.drawText(title, Qt::AlignRight | Qt::AlignVCenter,
-                         QDateTime::fromMSecsSinceEpoch(shown.scale().fromMs()).toString(u"yyyy-MM-dd t"));
-    }
     painter.setFont(headingFont());
     painter.drawText(title, Qt::AlignVCenter, QString::fromStdString(escapedName(timeline.group)));
     if (!lag.isHidden()) {

@@ -1,5 +1,6 @@
 #include "ui/pages/parts/finding_links.h"
 
+#include <QEvent>
 #include <QWidget>
 
 namespace brokerscope {
@@ -11,6 +12,16 @@ FindingLinks::FindingLinks(QWidget* parent) : QLabel(parent) {
     connect(this, &QLabel::linkActivated, this,
             [this](const QString& link) { Q_EMIT clicked(static_cast<Link>(link.toInt())); });
     hide();
+}
+
+// Links get their colour when the text is parsed.
+void FindingLinks::changeEvent(QEvent* event) {
+    QLabel::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange) {
+        const QString links = text();
+        clear();
+        setText(links);
+    }
 }
 
 void FindingLinks::setFinding(const Finding& finding) {

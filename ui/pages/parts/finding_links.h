@@ -19,6 +19,9 @@ public:
 
 Q_SIGNALS:
     void clicked(brokerscope::FindingLinks::Link link);
+
+protected:
+    void changeEvent(QEvent* event) override;
 };
 
 }  // namespace brokerscope

@@ -243,6 +243,9 @@ TEST_F(OneWorkspace, AFieldBecomesAColumnThatSortsAndAFilter) {
 
 TEST_F(OneWorkspace, TheHtmlReportKeepsPeersTextAsText) {
     openRestart();
+    const QString path = m_folder.filePath(QStringLiteral("payments.html"));
+    ASSERT_TRUE(m_groups.saveAs(TimelineBar::Export::Html, path));
+    EXPECT_TRUE(fileBytes(path).contains("<p>Stable")) << "the file goes on after this group's last event";
     TimelineSnapshot timeline = *m_groups.timeline().shown();
     Finding finding = m_groups.findings().selected();
     timeline.group = finding.message = timeline.lanes.members.change(0).clientId = "</title><script>";
