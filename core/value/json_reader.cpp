@@ -6,6 +6,7 @@
 #include "core/value/json_reader_overrides.h"
 #include "core/value/json_reader_scalars.h"
 
+#include <algorithm>
 #include <limits>
 
 namespace brokerscope {

@@ -63,7 +63,7 @@ class CopiedFiles(unittest.TestCase):
     def test_group_events_show_the_date_where_it_changes(self):
         result = bscope("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")
         dates = [line for line in result.stdout.splitlines() if line.startswith("--")]
-        self.assertEqual(dates, ["-- 2023-11-17 (UTC)"])
+        self.assertEqual(dates, ["-- 2023-11-14 (UTC)", "-- 2023-11-17 (UTC)"])
 
     def test_commits_show_their_offsets(self):
         watch = ("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")

@@ -229,8 +229,10 @@ GroupReason departureReason(const IncidentList& incidents, MemberIndex member, s
 }
 
 int memberTint(const SharedList<MemberLane>& members, MemberIndex member) {
-    while (member != MemberIndex::None && static_cast<std::size_t>(member) < members.size() &&
-           members[static_cast<std::size_t>(member)].replaces != MemberIndex::None) {
+    // The lanes of a damaged file may replace each other in a circle.
+    for (std::size_t steps = 0; steps < members.size() && static_cast<std::size_t>(member) < members.size() &&
+                                members[static_cast<std::size_t>(member)].replaces != MemberIndex::None;
+         ++steps) {
         member = members[static_cast<std::size_t>(member)].replaces;
     }
     return static_cast<int>(member);

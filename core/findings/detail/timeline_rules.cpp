@@ -216,7 +216,8 @@ private:
             } else {
                 continue;
             }
-            for (std::uint32_t epoch = 0; epoch <= rebalance.foldedEpochs; ++epoch) {
+            constexpr std::uint32_t kMaxCountedEpochs = 10'000;  // a saved file may claim any number
+            for (std::uint32_t epoch = 0; epoch <= std::min(rebalance.foldedEpochs, kMaxCountedEpochs); ++epoch) {
                 m_tallies.hit(code, subject(),
                               occurrence(rebalance.span.fromMs, trigger.member,
                                          {trigger.evidence, stateEvidenceAt(rebalance.span.toMs)}, {}));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/internal_topics/record_place.h"
 #include "core/workbench/topics/topic_reading.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
@@ -9,7 +10,9 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 class QSplitter;
