@@ -12,6 +12,7 @@
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/reference/reference_page.h"
 #include "ui/pages/traffic/traffic_page.h"
+#include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pictures/cut_texts.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/quick_go.h"

@@ -2,6 +2,7 @@
 
 #include "core/topology/node_values.h"
 #include "core/workbench/recordings/exchange_export.h"
+#include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/groups/group_words.h"
 #include "ui/pages/parts/exchange_texts.h"

@@ -4,8 +4,8 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/exit_status.h"
 #include "app/cli/topics/fetch_from.h"
-#include "core/base/control_characters.h"
 #include "core/base/utc_time.h"
+#include "core/text/assignment_text.h"
 #include "core/text/json_object.h"
 #include "core/workbench/groups/detail/offset_reset.h"
 

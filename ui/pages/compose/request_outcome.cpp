@@ -1,6 +1,7 @@
 #include "ui/pages/compose/request_outcome.h"
 
 #include "core/topology/node_values.h"
+#include "ui/models/base/field_texts.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_batch_reader.h"
 #include "ui/pages/compose/request_objects.h"

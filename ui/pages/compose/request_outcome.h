@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/limits.h"
 #include "core/value/value_tree.h"
 #include "ui/models/base/entity_names.h"
 

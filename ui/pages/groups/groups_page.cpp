@@ -17,6 +17,7 @@
 #include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_source_bar.h"
+#include "ui/pages/groups/sequence_view.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/pages/groups/why_panel.h"
