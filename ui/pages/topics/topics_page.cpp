@@ -250,7 +250,7 @@ void TopicsPage::openNext() {
         std::exchange(m_whenOpened, {})();
     } else if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
         read();
-        m_wantedRecord = RecordPlace();
+        m_wantedRecord = WantedRecord();
     }
     updateShown();
 }
@@ -301,7 +301,7 @@ void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, 
         m_bar->setStart({partition >= 0 ? std::optional(partition) : std::nullopt,
                          isFromStart ? FetchFrom::Beginning : FetchFrom::Offset, isFromStart ? 0 : offset});
         read();
-        m_wantedRecord = RecordPlace{partition, offset};
+        m_wantedRecord = WantedRecord{partition, offset};
     }
 }
 
@@ -329,7 +329,7 @@ void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
     m_rows->setFilterText((QStringLiteral("group:") + quotedForFilter(group) + u' ' + filter).trimmed());
     read();
     if (!filter.isEmpty()) {
-        m_wantedRecord = RecordPlace();
+        m_wantedRecord = WantedRecord();
         m_detail->setView(TopicRecordPanel::View::History);
     }
     if (start.partition) {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "core/internal_topics/record_place.h"
 #include "core/workbench/topics/topic_reading.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
@@ -10,9 +9,7 @@
 
 #include <QWidget>
 
-#include <functional>
 #include <memory>
-#include <optional>
 #include <vector>
 
 class QSplitter;
@@ -117,7 +114,11 @@ private:
     QStringList m_unopened;
     bool m_isOpening = false;
     std::function<void()> m_whenOpened;
-    std::optional<RecordPlace> m_wantedRecord;            // offset -1: the first
+    struct WantedRecord {
+        int partition = -1;
+        qint64 offset = -1;  // -1: the first
+    };
+    std::optional<WantedRecord> m_wantedRecord;
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
     bool m_isOfCluster = false;                           // what is read
