@@ -163,7 +163,7 @@ void ClusterSession::showCluster(const ClusterView& view) {
         return;
     }
     const QString answering = view.snapshot ? QString::fromStdString(view.snapshot->answeredBy.toString()) : QString();
-    // It is the same cluster when another of its addresses answers a refresh: a watch and its recording go on.
+    // A refresh through another address of the same cluster keeps the watch and its recording.
     if (m_announcing || answering.isEmpty() || m_clusterName.isEmpty()) {
         m_clusterName = answering;
     }

@@ -33,7 +33,7 @@ struct KafkaObject {
 struct Location {
     Page page = Page::Cluster;
     KafkaObject object = {};
-    qint64 timeMs = -1;
+    qint64 timeMs = -1;     // since 1970; negative: none
     QJsonObject view = {};  // what else its page needs, such as a filter or zoom
     SourceId source = SourceId::Current;
 

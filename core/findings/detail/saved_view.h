@@ -16,9 +16,9 @@ namespace brokerscope {
 //   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
 //   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
 struct SavedView {
-    std::string origin;     // the name of the source
-    std::string selection;  // JSON, as the window writes it
-    std::int64_t nowMs = 0;
+    std::string origin;      // the name of the source
+    std::string selection;   // JSON, as the window writes it
+    std::int64_t nowMs = 0;  // since 1970
     bool hasRecordContents = false;
     std::vector<GroupListing> groups;
     std::vector<SharedTimeline> timelines;

@@ -49,7 +49,7 @@ struct ResetPlan {
 };
 
 // Plans and applies resets of a group's committed offsets. Both block the calling thread, which must not be the network
-// thread. Borrows its arguments.
+// thread. Borrows its arguments. Errors: Cancelled, those of sending a request, and Other with the reason.
 class OffsetResetter {
 public:
     OffsetResetter(Workbench& workbench, const SchemaRegistry& registry, CancelToken cancel = {})
