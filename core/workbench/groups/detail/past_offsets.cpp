@@ -2,6 +2,7 @@
 
 #include "core/internal_topics/group_state_replay.h"
 #include "core/internal_topics/topic_record_reader.h"
+#include "core/records/batch_crc.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/record_reader.h"
 #include "core/workbench/groups/group_location.h"
@@ -21,6 +22,8 @@ public:
     bool add(ByteView records) {
         BatchIterator entries(records);
         for (BatchEntry entry; entries.next(entry);) {
+            const auto crc = checkCrc(entry);
+            m_isDamaged = m_isDamaged || (crc && !crc->isGood());
             for (const bool isOpen = m_reader.open(entry); isOpen && m_reader.next();) {
                 const RecordView& record = m_reader.record();
                 m_hasGaps = m_hasGaps || record.offset > m_replay.counts().lastOffset + 1;
@@ -30,11 +33,18 @@ public:
                 m_replay.record(record, BatchContext::of(m_reader.header()));
             }
             m_replay.endBatch();
+            m_isDamaged =
+                m_isDamaged || (entry.kind != EntryKind::Partial &&
+                                std::ranges::count(m_reader.takeRemarks(), Severity::Error, &Diagnostic::severity) > 0);
         }
         return true;
     }
 
     Result<PastOffsets> offsetsOf(const std::string& group) const {
+        // Unlike a compacted one, the lost record may be the last commit.
+        if (m_isDamaged) {
+            return failure(MessageId::Other, {"a batch of __consumer_offsets before that time is corrupt"});
+        }
         PastOffsets past{{}, m_hasGaps};
         if (const GroupState* state = m_replay.find(group)) {
             if (!state->doubtful.empty()) {
@@ -53,6 +63,7 @@ private:
     RecordReader m_reader;
     std::int64_t m_timeMs;
     bool m_hasGaps = false;
+    bool m_isDamaged = false;
 };
 
 }  // namespace
