@@ -18,6 +18,7 @@
 #   groups  processor time and memory of an idle watch and of offsets --diff-broker with 20 000 groups; then those of a baseline.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
+#   avro     1 M Avro records from a broker to JSON, beside confluent-kafka with fastavro.
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
@@ -28,7 +29,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,25s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,26s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -458,8 +459,28 @@ bench_proxy() {
   scripts/bench_proxy.py build/release/app/cli/bscope "$(sed -n 's/^bootstrap=//p' <<<"$broker")" "$(sed -n 's/^data=//p' <<<"$broker")"
 }
 
+bench_avro() {
+  scripts/install.sh build kafka test >&2
+  cmake --preset release >/dev/null
+  cmake --build build/release --target bscope >&2
+  local broker python place peer all tenth
+  trap 'scripts/kafka.sh stop --name bench-avro >&2' EXIT
+  broker=$(scripts/kafka.sh start --name bench-avro --port 0 --registry --set num.partitions=1 --set auto.create.topics.enable=true)
+  python=$(scripts/kafka.sh serializers)
+  place=("$(sed -n 's/^bootstrap=//p' <<<"$broker")" "$(sed -n 's/^registry=//p' <<<"$broker")" orders "${records:=1000000}")
+  "$python" scripts/avro_orders.py write "${place[@]}"
+  # shellcheck disable=SC2034  # side_by_side reads them by name
+  peer=("$python" scripts/avro_orders.py read "${place[@]}")
+  all=(build/release/app/cli/bscope -b "${place[0]}" fetch orders --schema-registry "${place[1]}" --format json)
+  # shellcheck disable=SC2034
+  tenth=("${all[@]}" --max $((records / 10)))
+  [ "$("${all[@]}" | grep -c '"decoded":{"id"')" = "$records" ] || fail "bscope did not decode all records"
+  side_by_side "$records Avro records to JSON" $((records * 60 / 1000000)) peer all fastavro bscope
+  side_by_side "memory: all records, and a tenth" $((records * 60 / 1000000)) all tenth all tenth
+}
+
 case $what in
-  commits|bulk|startup|logdir|groups|diagnosis|logs) "bench_$what" ;;
+  avro|commits|bulk|startup|logdir|groups|diagnosis|logs) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

@@ -15,7 +15,7 @@ esac
 export BROKERSCOPE_CONDA_PREFIX=${BROKERSCOPE_CONDA_PREFIX:-$PWD/build/conda} CCACHE_DISABLE=1
 [ -x "$BROKERSCOPE_CONDA_PREFIX/bin/clang++" ] ||
   micromamba create --quiet --yes --prefix "$BROKERSCOPE_CONDA_PREFIX" --override-channels --channel conda-forge \
-    clangxx libcxx-devel qt6-main fmt nlohmann_json cli11 cpp-expected isa-l libarchive zstd lz4-c snappy zlib openssl
+    clangxx libcxx-devel qt6-main fmt nlohmann_json cli11 cpp-expected isa-l libarchive zstd lz4-c snappy zlib openssl libprotobuf
 
 if [ "$preset" = libcxx ]; then
   cmake --preset libcxx

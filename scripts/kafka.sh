@@ -16,6 +16,7 @@ Usage: scripts/kafka.sh COMMAND [options]
   members  runs one of the programs with members of groups (tests/kafka/members/README.md)
   write-state  lets a new broker write state of every kind into its internal topics (tests/kafka/state/README.md)
   jars     downloads the Kafka jars when missing and prints their folder
+  serializers  installs Python's Avro, Protobuf and Kafka libraries when missing, and prints their interpreter
   keylog-agent  downloads a Java agent that writes TLS key logs when missing, and prints its jar
 
 Options
@@ -29,6 +30,7 @@ Options
   --state-fast     start: what write-state wants: an authorizer; offsets, transactions and compaction that are looked at often
   --secure         start: more listeners with TLS and SASL, ACLs, a token endpoint and a KDC; prints clients=, a folder of
                    client files (docs/security.md); Kafka 4 only
+  --registry       start: also an Apicurio schema registry, in memory, which ends with the broker; prints registry=
   --feature F=N    feature level to format the storage with (may repeat)
   --timeout N      seconds to wait for the broker (default 60)
   --compact        write-state: the internal topics are compacted, too
@@ -56,10 +58,11 @@ readonly members_folder=$root/tests/kafka/members
 # The peer needs the share consumer, which the older client lacks; the newer client speaks to both brokers.
 readonly peer_version=4.4.0
 readonly librdkafka_version=2.16.1
+readonly apicurio=apicurio-registry-app apicurio_version=2.3.1.Final
 # shellcheck disable=SC2206  # several words, or none
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-})
 
-version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 compact=() client=java
+version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 registry=0 compact=() client=java
 settings=() features=() voters='' cluster_id='' client_java=(-Xmx256m)
 
 say() { echo "kafka.sh: $*" >&2; }
@@ -78,6 +81,7 @@ parse_options() {
       --keep-data) keep_data=1; shift ;;
       --groups-fast) groups_fast=1; shift ;;
       --secure) secure=1; shift ;;
+      --registry) registry=1; shift ;;
       --state-fast) state_fast=1; shift ;;
       --compact) compact=(--compact); shift ;;
       --all) all=1; shift ;;
@@ -503,6 +507,36 @@ start() {
   rm -f "$folder/starting"
   say "Kafka $version runs on $(fact "$folder" bootstrap), ready after $((SECONDS - began)) s"
   print_facts "$folder"
+  [ $registry = 0 ] || start_registry "$folder"
+}
+
+download_registry() {
+  [ ! -d "$1" ] || return 0
+  say "downloading Apicurio Registry $apicurio_version (101 MB, once)"
+  rm -rf "$1.partial"
+  mkdir -p "$1.partial"
+  (cd "$1.partial" && mvn -q -B dependency:copy -DoutputDirectory=. "-Dartifact=io.apicurio:$apicurio:$apicurio_version:tar.gz:all" &&
+    tar xzf ./*.tar.gz && rm ./*.tar.gz) >"$1.download.log" 2>&1 || fail "Apicurio could not be downloaded: see $1.download.log."
+  mv "$1.partial" "$1"
+}
+
+start_registry() {
+  local jars=$cache/apicurio-$apicurio_version log=$1/registry.log deadline url='' detach=nohup
+  ! command -v setsid >/dev/null || detach=setsid
+  with_lock "$jars.lock" download_registry "$jars"
+  if ! [ "$log" -nt "$1/pid" ]; then
+    : >"$log"
+    # shellcheck disable=SC2016  # the inner shell expands them
+    $detach bash -c '"$@" & while kill -0 "$0" && kill -0 $!; do sleep 0.5; done; kill -s KILL $!' "$(cat "$1/pid")" \
+      java "${quick_java[@]}" -Xmx400m -Dquarkus.http.host=127.0.0.1 -Dquarkus.http.port=0 \
+      -jar "$jars/$apicurio-$apicurio_version-runner.jar" >"$log" 2>&1 </dev/null 9>&- &
+  fi
+  deadline=$((SECONDS + timeout))
+  until url=$(grep -m 1 -o 'Listening on: http://127.0.0.1:[0-9]*' "$log"); do
+    [ $SECONDS -lt $deadline ] || fail "The registry was not ready after $timeout seconds: see $log."
+    sleep 0.1
+  done
+  echo "registry=${url#*: }/apis/ccompat/v6"
 }
 
 # No node is ready before a majority runs: all are launched before the first is waited for.
@@ -533,6 +567,7 @@ start_cluster() {
   done
   say "Kafka $version runs on $servers, ready after $((SECONDS - began)) s"
   printf 'bootstrap=%s\nname=%s\nnodes=%s\n' "$servers" "$cluster" "$names"
+  [ $registry = 0 ] || start_registry "${folders[0]}"
 }
 
 add_security() {
@@ -702,7 +737,7 @@ run_members() {
       run_java members org.brokerscope.members.Main \
         "$(jars_folder kafka $peer_version)/*:$(jars_folder streams $peer_version)/*" ;;
     librdkafka)
-      with_lock "$cache/librdkafka.lock" ensure_librdkafka
+      with_lock "$cache/librdkafka.lock" ensure_python "$(librdkafka_folder)" "confluent-kafka==$librdkafka_version"
       exec "$(librdkafka_folder)/bin/python" "$members_folder/librdkafka_members.py" --bootstrap "$bootstrap" ;;
     librdkafka-debian)
       /usr/bin/python3 -c 'import confluent_kafka' 2>/dev/null ||
@@ -724,19 +759,25 @@ run_state() {
 
 librdkafka_folder() { echo "$cache/librdkafka-$librdkafka_version"; }
 
-ensure_librdkafka() {
-  local folder
-  folder=$(librdkafka_folder)
+# ensure_python FOLDER REQUIREMENT...
+ensure_python() {
+  local folder=$1
+  shift
   [ ! -e "$folder/complete" ] || return 0
-  say "downloading confluent-kafka $librdkafka_version (4 MB, once)"
+  say "downloading $* (once)"
   rm -rf "$folder"
   # A virtual environment knows its own path: it cannot be renamed when it is complete.
-  python3 -m venv "$folder" >"$cache/librdkafka.download.log" 2>&1 ||
-    fail "Python makes no virtual environment: install python3-venv (words: $cache/librdkafka.download.log)."
-  "$folder/bin/pip" install --no-input --only-binary :all: "confluent-kafka==$librdkafka_version" \
-    >>"$cache/librdkafka.download.log" 2>&1 ||
-    fail "confluent-kafka could not be installed: check the network; pip's words are in $cache/librdkafka.download.log."
+  python3 -m venv "$folder" >"$folder.download.log" 2>&1 ||
+    fail "Python makes no virtual environment: install python3-venv (log: $folder.download.log)."
+  "$folder/bin/pip" install --no-input --no-compile --only-binary :all: "$@" >>"$folder.download.log" 2>&1 ||
+    fail "$1 could not be installed: check the network (log: $folder.download.log)."
   : >"$folder/complete"
+}
+
+serializers() {
+  local folder=$cache/serializers-$librdkafka_version
+  with_lock "$folder.lock" ensure_python "$folder" "confluent-kafka[avro,protobuf,json]==$librdkafka_version" 'avro==1.12.*' pytest
+  echo "$folder/bin/python"
 }
 
 main() {
@@ -744,7 +785,7 @@ main() {
   local command=$1
   shift
   case $command in
-    start|stop|status) parse_options "$@"; "$command" ;;
+    start|stop|status|serializers) parse_options "$@"; "$command" ;;
     seed) parse_options "$@"; run_peer --seed ;;
     workload) parse_options "$@"; run_workload ;;
     peer) parse_options "$@"; run_peer ;;

@@ -18,7 +18,7 @@ clean_up() {
 }
 trap clean_up EXIT
 
-broker=$("$scripts/kafka.sh" start --name "$name" --port 0 --timeout 200 --set offsets.topic.num.partitions=1)
+broker=$("$scripts/kafka.sh" start --name "$name" --port 0 --timeout 200 --registry --set offsets.topic.num.partitions=1)
 bootstrap=$(sed -n 's/^bootstrap=//p' <<<"$broker")
 data=$(sed -n 's/^data=//p' <<<"$broker")
 
@@ -113,4 +113,10 @@ mkdir -p "$samples/__consumer_offsets-0"
 install -m 644 "$work/rolling-restart.bsrec" "$work/client-capture.pcap" "$samples"
 install -m 644 "$data/__consumer_offsets-0/00000000000000000000.log" "$samples/__consumer_offsets-0"
 record_logs
+create_topic shop-orders 1
+create_topic _schemas 1
+"$("$scripts/kafka.sh" serializers)" "$scripts/avro_orders.py" write "$bootstrap" "$(sed -n 's/^registry=//p' <<<"$broker")" shop-orders 60
+for partition in shop-orders-0 _schemas-0; do
+  install -D -m 644 -t "$samples/$partition" "$data/$partition/00000000000000000000.log"
+done
 echo "The samples are in $samples."

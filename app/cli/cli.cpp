@@ -3,7 +3,9 @@
 #include "app/cli/command_table.h"
 #include "app/cli/help_command.h"
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/live/qt_application.h"
 #include "app/cli/support/command_context.h"
+#include "app/cli/support/payload_session.h"
 #include "core/base/nearest_name.h"
 
 #include <CLI/CLI.hpp>
@@ -262,6 +264,18 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
     return context.fail(kUsageError, sentenceOf(app, command, error, arguments) + " (see " + hint + ')');
 }
 
+int runWithPayloads(const CommandContext& context, const CommandAction& action) {
+    const auto timeout = parseDuration("--timeout", context.connection.timeout).value_or(std::chrono::milliseconds());
+    if (const auto prepared = context.payloads->prepare(context, timeout); !prepared) {
+        return context.fail(prepared.error());
+    }
+    const auto application = context.payloads->needsNetwork() ? qtApplicationUnlessPresent() : nullptr;
+    const int status = action();
+    context.streams.out.flush();
+    context.payloads->reportProblems(context);
+    return status;
+}
+
 }  // namespace
 
 void setUpCommandLine(CLI::App& app, CommandContext& context, CommandAction& action) {
@@ -323,8 +337,7 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     if (const auto checked = checkConnectionOptions(context); !checked && !app.got_subcommand("diagnose")) {
         return context.fail(checked.error());
     }
-    const int status = action();
-    streams.out.flush();
+    const int status = runWithPayloads(context, action);
     // Whoever reads it has not got all of it.
     return streams.out ? status : context.fail(kUsageError, "cannot write the output");
 }

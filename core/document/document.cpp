@@ -1,6 +1,9 @@
 #include "core/document/document.h"
 
+#include "core/document/detail/record_node.h"
 #include "core/document/records_remarks.h"
+#include "core/payloads/detail/payload_decoder.h"
+#include "core/payloads/detail/payload_tree.h"
 #include "core/records/control_record.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_trees.h"
@@ -21,11 +24,6 @@ std::int64_t numberOf(const NodeRef& node, std::string_view name) {
     return field ? field->node().integer : 0;
 }
 
-NullableBytes bytesOf(const NodeRef& record, std::string_view name) {
-    const auto field = record.findField(name);
-    return field && !field->isNull() ? NullableBytes{field->content(), false} : NullableBytes();
-}
-
 const SchemaRegistry& registryOf(const DocumentContext& context) {
     return context.registry != nullptr ? *context.registry : SchemaRegistry::embedded();
 }
@@ -35,6 +33,22 @@ std::unique_ptr<DocumentPart> partOf(PartKind kind, std::shared_ptr<const ValueT
     part->kind = kind;
     part->tree = std::move(tree);
     return part;
+}
+
+RecordSide sideOf(const NodeRef& node) {
+    return node.field()->spec->jsonName == "key" ? RecordSide::Key : RecordSide::Value;
+}
+
+// Empty: not known.
+std::string topicAround(const DocumentPart& inner, const DocumentContext& context) {
+    for (const DocumentPart* part = &inner; part != nullptr; part = part->parent) {
+        if (const auto named = part->kind == PartKind::RecordSet
+                                   ? toldTopicOf(registryOf(context), part->owner, context.topicName)
+                                   : std::nullopt) {
+            return named->name;
+        }
+    }
+    return context.topic;
 }
 
 // Remarks on key or value count from its first byte: from the buffer's then.
@@ -91,7 +105,7 @@ const DocumentPart* Document::open(const DocumentPart& part, const NodeRef& node
     }
     made->parent = &part;
     made->owner = node;
-    if (made->kind != PartKind::RecordSet && made->kind != PartKind::Records) {
+    if (made->kind != PartKind::RecordSet && made->kind != PartKind::Records && made->kind != PartKind::Payload) {
         made->buffer = part.buffer;
     }
     entry->second = made.get();
@@ -137,8 +151,13 @@ Document::Holding Document::holdingOf(const DocumentPart& part, const NodeRef& n
         if (batch.isValid() && (numberOf(batch, "attributes") & kControlBit) != 0) {
             return name == "value" ? Holding::ControlValue : Holding::Nothing;
         }
-        const bool isHeld = part.topic != nullptr && (name == "key" || name == "value");
-        return isHeld ? Holding::KeyOrValue : Holding::Nothing;
+        if (part.topic != nullptr || m_context.payloads == nullptr) {
+            return part.topic != nullptr ? Holding::KeyOrValue : Holding::Nothing;
+        }
+        const RecordView record = recordViewOf(parent);
+        const bool isHeld = !isSessionKey(record) &&
+                            mayHoldPayload(*m_context.payloads, topicAround(part, m_context), record, sideOf(node));
+        return isHeld ? Holding::Payload : Holding::Nothing;
     }
     if (node.kind() == NodeKind::Records) {
         return Holding::RecordSet;
@@ -160,6 +179,8 @@ Document::PartPointer Document::make(const DocumentPart& part, const NodeRef& no
             return openKeyOrValue(part, node);
         case Holding::Structure:
             return openStructure(part, node);
+        case Holding::Payload:
+            return openPayload(part, node);
         case Holding::Nothing:
             break;
     }
@@ -187,9 +208,9 @@ Document::PartPointer Document::openEntry(const DocumentPart& part, const NodeRe
 
 // Of a record of an internal topic.
 Document::PartPointer Document::openKeyOrValue(const DocumentPart& part, const NodeRef& node) const {
-    const NodeRef record = node.parent();
+    const RecordView record = recordViewOf(node.parent());
     const std::string& name = node.field()->spec->jsonName;
-    const TopicRecord read = m_reader.read(*part.topic, bytesOf(record, "key"), bytesOf(record, "value"));
+    const TopicRecord read = m_reader.read(*part.topic, record.key, record.value);
     const bool isKey = name == "key";
     const TopicRecordPart& half = isKey ? read.key : read.value;
     PartPointer made = partOf(isKey ? PartKind::RecordKey : PartKind::RecordValue);
@@ -206,11 +227,20 @@ Document::PartPointer Document::openKeyOrValue(const DocumentPart& part, const N
     return made;
 }
 
+Document::PartPointer Document::openPayload(const DocumentPart& part, const NodeRef& node) {
+    const auto payload = std::make_shared<Payload>();
+    PayloadDecoder decoder(m_context.payloads, topicAround(part, m_context), m_context.limits);
+    if (!decoder.decode(recordViewOf(node.parent()), sideOf(node), *payload)) {
+        return nullptr;
+    }
+    PartPointer made = partOf(PartKind::Payload, payloadTree(payload, node.tree().bytes, contentSpan(node).offset));
+    made->name = payload->title();
+    made->buffer = payload->inflated != nullptr ? addBuffer(payload->inflated) : part.buffer;
+    return made;
+}
+
 Document::PartPointer Document::openControl(const NodeRef& node) const {
-    const NodeRef record = node.parent();
-    RecordView view;
-    view.key = bytesOf(record, "key");
-    view.value = bytesOf(record, "value");
+    const RecordView view = recordViewOf(node.parent());
     PartPointer made = partOf(PartKind::ControlValue);
     const auto refuse = [&](const Error& error) {
         made->remarks.push_back({Severity::Note, error.id, error.arguments, contentSpan(node), node.path()});

@@ -12,6 +12,8 @@
 
 namespace brokerscope {
 
+struct PayloadSettings;
+
 // What is known beside the bytes of a document.
 struct DocumentContext {
     const SchemaRegistry* registry = nullptr;  // null: the embedded one; outlives the document
@@ -20,6 +22,7 @@ struct DocumentContext {
     NestedContext nested = {};
     std::string topic = {};  // whose records lie in it; empty: the message says it, or nobody knows
     NameTopicId topicName = {};
+    std::shared_ptr<const PayloadSettings> payloads = {};  // null: keys and values of ordinary topics stay bytes
 };
 
 // Records of an internal topic that lie in the bytes of a node.
@@ -57,13 +60,23 @@ private:
     using PartPointer = std::unique_ptr<DocumentPart>;
 
     // What bytes may hold, by where they stand.
-    enum class Holding : std::uint8_t { Nothing, RecordSet, Records, Messages, ControlValue, KeyOrValue, Structure };
+    enum class Holding : std::uint8_t {
+        Nothing,
+        RecordSet,
+        Records,
+        Messages,
+        ControlValue,
+        KeyOrValue,
+        Payload,
+        Structure
+    };
 
     Holding holdingOf(const DocumentPart& part, const NodeRef& node) const;
     PartPointer make(const DocumentPart& part, const NodeRef& node);
     PartPointer openRecordsField(const DocumentPart& part, const NodeRef& node);
     PartPointer openEntry(const DocumentPart& part, const NodeRef& entry, PartKind kind);
     PartPointer openKeyOrValue(const DocumentPart& part, const NodeRef& node) const;
+    PartPointer openPayload(const DocumentPart& part, const NodeRef& node);
     PartPointer openControl(const NodeRef& node) const;
     PartPointer openStructure(const DocumentPart& part, const NodeRef& node) const;
     BufferId addBuffer(std::shared_ptr<const ByteBuffer> bytes);

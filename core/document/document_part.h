@@ -14,7 +14,8 @@ enum class PartKind : std::uint8_t {
     Records,       // the records of a batch
     ControlValue,  // the value of a control record
     RecordKey,     // key and value of a record of an internal topic
-    RecordValue
+    RecordValue,
+    Payload  // key or value of any other record
 };
 
 // One tree of a document and how it hangs together with the others. Immutable.

@@ -11,6 +11,12 @@ std::pair<const RecordingKind, std::uint16_t> withVersion(RecordingKind kind) {
     return {kind, presentVersion(kind)};
 }
 
+std::optional<ByteBuffer> withoutSchemas(ByteView view) {
+    ByteBuffer longer(view.begin(), view.end());
+    longer.push_back(0);  // an empty text
+    return longer;
+}
+
 // The next version adds what a flag announces that was never set before.
 std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
     return ByteBuffer(payload.begin(), payload.end());
@@ -19,10 +25,12 @@ std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
 }  // namespace
 
 const RecordingMigrations& RecordingMigrations::own() {
-    static const RecordingMigrations migrations(
-        {withVersion(RecordingKind::RunHead), withVersion(RecordingKind::Exchange), withVersion(RecordingKind::Lost),
-         withVersion(RecordingKind::RunEnd), withVersion(RecordingKind::View)},
-        {{RecordingKind::Exchange, 1, keptAsItIs}, {RecordingKind::Exchange, 2, keptAsItIs}});
+    static const RecordingMigrations migrations({withVersion(RecordingKind::RunHead),
+                                                 withVersion(RecordingKind::Exchange), withVersion(RecordingKind::Lost),
+                                                 withVersion(RecordingKind::RunEnd), withVersion(RecordingKind::View)},
+                                                {{RecordingKind::Exchange, 1, keptAsItIs},
+                                                 {RecordingKind::Exchange, 2, keptAsItIs},
+                                                 {RecordingKind::View, 1, withoutSchemas}});
     return migrations;
 }
 

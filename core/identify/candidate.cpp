@@ -1,17 +1,30 @@
 #include "core/identify/candidate.h"
 
+#include "core/payloads/detail/payload.h"
+
 #include <array>
 #include <fmt/format.h>
 
 namespace brokerscope {
 
 std::string_view framingName(Framing framing) {
-    static constexpr std::array<std::string_view, 6> kNames{"frame",     "header",  "body",
-                                                            "versioned", "records", "packet"};
+    static constexpr std::array<std::string_view, 7> kNames{"frame",   "header", "body",   "versioned",
+                                                            "records", "packet", "payload"};
     return kNames.at(static_cast<std::size_t>(framing));
 }
 
 std::string Candidate::description() const {
+    if (framing == Framing::Payload) {
+        const auto kind = payload->framing.kind;
+        const std::string framed =
+            kind == PayloadFraming::Kind::None
+                ? ""
+                : fmt::format(" with {} framing",
+                              kind == PayloadFraming::Kind::Confluent ? "Schema Registry" : payload->framing.name());
+        return payload->json.empty() && framed.empty()
+                   ? "unknown bytes"
+                   : fmt::format("key or value{}: {}{}", framed, name, isComplete() ? "" : ", with errors");
+    }
     static constexpr std::array<std::string_view, 6> kFramings{
         "", ", without size prefix", ", body only", ", with its int16 prefix", "", ", in a TCP packet"};
     const std::string versions =

@@ -18,10 +18,13 @@ enum class Framing : std::uint8_t {
     Body,       // nothing
     Versioned,  // its int16 version (of a record key: its type)
     Records,    // a record set
-    Packet      // an IP packet or a link-layer frame around any of the above
+    Packet,     // an IP packet or a link-layer frame around any of the above
+    Payload     // a record's key or value
 };
 
 std::string_view framingName(Framing framing);  // "frame", "header", "body", "versioned", "records", "packet"
+
+struct Payload;
 
 // One possible reading of unknown bytes.
 struct Candidate {
@@ -34,6 +37,8 @@ struct Candidate {
     bool isGuess = true;      // else the bytes name it: a request header, a checksum, the request before a response
     std::size_t reading = 0;  // index of the notation reading that it decodes
     ByteSpan span = {};       // within that reading's bytes: one of several frames, a packet's payload, or all
+    std::shared_ptr<const Payload> payload = {};  // of Framing::Payload
+    std::string note = {};                        // how the bytes deviate from the definition
 
     bool isComplete() const { return !tree->hasErrors() && tree->unread == 0; }
     // "MetadataResponse v1-2, without size prefix (guess)"

@@ -5,8 +5,10 @@
 #include "core/capture/tcp_segment.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/identify/detail/payload_candidates.h"
 #include "core/identify/message_candidates.h"
 #include "core/identify/plausibility.h"
+#include "core/payloads/detail/payload.h"
 
 #include <algorithm>
 #include <array>
@@ -70,6 +72,7 @@ struct Outcome {
     std::vector<std::string> notes;
 
     bool isComplete() const { return !candidates.empty() && candidates.front().isComplete(); }
+    bool isPayload() const { return !candidates.empty() && candidates.front().framing == Framing::Payload; }
     // Bits that the leading candidates save over unstructured bytes.
     double saving(ByteView bytes) const {
         double saved = 0;
@@ -79,20 +82,6 @@ struct Outcome {
         return candidates.empty() && !notKafka ? -1e9 : saved;
     }
 };
-
-// By their size prefixes; the last one may be cut.
-std::vector<ByteView> splitFrames(ByteView bytes, std::uint64_t maxFrame) {
-    std::vector<ByteView> frames;
-    while (!bytes.empty()) {
-        const std::int64_t size = bytes.size() < kFrameSizeBytes ? 0 : readInteger(FieldType::Int32, bytes.data());
-        if (size < kLeastFrameSize || static_cast<std::uint64_t>(size) > maxFrame) {
-            return {};
-        }
-        frames.push_back(bytes.first(std::min(kFrameSizeBytes + static_cast<std::size_t>(size), bytes.size())));
-        bytes = bytes.subspan(frames.back().size());
-    }
-    return frames;
-}
 
 // The response to one of the earlier frames, by its correlation id.
 std::optional<Candidate> pairedResponse(const IdentifyContext& context, const std::vector<Candidate>& earlier,
@@ -149,11 +138,11 @@ Outcome identifyFrames(const IdentifyContext& context, ByteView bytes) {
     return outcome;
 }
 
-Outcome identifyStream(const IdentifyContext& context, ByteView bytes) {
+Outcome identifyStream(const IdentifyContext& context, ByteView bytes, bool isTruncated = false) {
     if (auto other = otherProtocol(bytes)) {
         return {{}, 1, std::move(other), {}};
     }
-    Outcome one{messageCandidates(context, copyOf(bytes)), 1, {}, {}};
+    Outcome one{messageCandidates(context, copyOf(bytes), {}, isTruncated), 1, {}, {}};
     Outcome several = identifyFrames(context, bytes);
     return several.saving(bytes) > one.saving(bytes) ? several : one;
 }
@@ -185,7 +174,57 @@ std::optional<Outcome> identifyPacket(const IdentifyContext& context, ByteView b
     return std::nullopt;
 }
 
+// Among guesses, of which there may be none.
+void rankPayload(std::vector<Candidate>& candidates, Candidate payload, ByteView bytes) {
+    if (!payload.isGuess) {
+        candidates = {std::move(payload)};
+        return;
+    }
+    // A frame has the first byte of an API key or a correlation id there.
+    if (payload.payload->schemaId() % 256 != 0) {
+        std::erase_if(candidates, [](const Candidate& each) {
+            return each.framing == Framing::Frame && !each.tree->diagnostics.empty();
+        });
+    }
+    const bool isBest =
+        candidates.empty() || (candidates[0].cost > payload.cost &&
+                               !(candidates[0].framing == Framing::Frame && candidates[0].tree->diagnostics.empty()));
+    if (isBest && (payload.payload->schema != nullptr || payload.cost < 1.25 * rawCost(bytes))) {
+        candidates.insert(candidates.begin(), std::move(payload));
+    }
+}
+
+Outcome identifyReading(const IdentifyContext& context, const NotationReading& reading,
+                        const std::shared_ptr<const PayloadSettings>& payloads) {
+    if (auto packet = identifyPacket(context, reading.bytes)) {
+        return std::move(*packet);
+    }
+    Outcome outcome = identifyStream(context, reading.bytes, reading.truncated);
+    std::vector<Candidate>& candidates = outcome.candidates;
+    const bool isNamed = outcome.notKafka || outcome.frames > 1 || (!candidates.empty() && !candidates.front().isGuess);
+    if (auto payload = isNamed ? std::nullopt : payloadCandidate(context.limits, payloads, reading.bytes)) {
+        rankPayload(candidates, std::move(*payload), reading.bytes);
+    }
+    if (!candidates.empty() && !candidates.front().note.empty()) {
+        outcome.notes.push_back(candidates.front().note);
+    }
+    return outcome;
+}
+
 }  // namespace
+
+std::vector<ByteView> splitFrames(ByteView bytes, std::uint64_t maxFrame) {
+    std::vector<ByteView> frames;
+    while (!bytes.empty()) {
+        const std::int64_t size = bytes.size() < kFrameSizeBytes ? 0 : readInteger(FieldType::Int32, bytes.data());
+        if (size < kLeastFrameSize || static_cast<std::uint64_t>(size) > maxFrame) {
+            return {};
+        }
+        frames.push_back(bytes.first(std::min(kFrameSizeBytes + static_cast<std::size_t>(size), bytes.size())));
+        bytes = bytes.subspan(frames.back().size());
+    }
+    return frames;
+}
 
 std::string Identification::describe(const Candidate& candidate) const {
     if (candidate.reading != 0) {
@@ -210,7 +249,7 @@ std::optional<std::string> otherProtocol(ByteView bytes) {
          {"AMQP", "an AMQP header"},
          {"PROXY ", "a PROXY protocol header"}}};
     for (const auto& [start, name] : kStarts) {
-        if (asText(bytes).starts_with(start)) {
+        if (asText(bytes).starts_with(start) || asText(bytes) == start.substr(0, kFrameSizeBytes)) {
             return std::string(name);
         }
     }
@@ -220,7 +259,8 @@ std::optional<std::string> otherProtocol(ByteView bytes) {
     return tlsRecordName(bytes);
 }
 
-Identification identify(const IdentifyContext& context, NotationReadings readings) {
+Identification identify(const IdentifyContext& context, NotationReadings readings,
+                        const std::shared_ptr<const PayloadSettings>& payloads) {
     // The usual reading gives way only to one that is clearly better.
     constexpr double kUnusualReadingCost = 12;
     std::vector<Outcome> outcomes;
@@ -230,9 +270,12 @@ Identification identify(const IdentifyContext& context, NotationReadings reading
                (outcomes[i].isComplete() ? 0 : 1e6);
     };
     for (std::size_t i = 0; i < readings.size(); ++i) {
-        auto packet = identifyPacket(context, readings[i].bytes);
-        outcomes.push_back(packet ? std::move(*packet) : identifyStream(context, readings[i].bytes));
-        best = !outcomes.front().notKafka && merit(i) > merit(best) ? i : best;
+        outcomes.push_back(identifyReading(context, readings[i], payloads));
+        // A list of numbers is JSON too.
+        best = !(readings[i].notation == Notation::Binary && outcomes[i].isPayload()) && !outcomes.front().notKafka &&
+                       merit(i) > merit(best)
+                   ? i
+                   : best;
     }
     std::swap(readings.front(), readings[best]);
     std::swap(outcomes.front(), outcomes[best]);

@@ -7,6 +7,8 @@
 
 namespace brokerscope {
 
+struct PayloadSettings;
+
 // The answer to "what are these bytes?".
 struct Identification {
     NotationReadings readings;  // that of the first candidate comes first
@@ -22,8 +24,12 @@ struct Identification {
 };
 
 // Identifies a message, several frames, a record set or a packet in any of the readings, of which there is at least
-// one. Any thread.
-Identification identify(const IdentifyContext& context, NotationReadings readings);
+// one, or a record's payload. Any thread; with `payloads` it may block for a schema.
+Identification identify(const IdentifyContext& context, NotationReadings readings,
+                        const std::shared_ptr<const PayloadSettings>& payloads = {});
+
+// By their size prefixes; the last one may be cut. Empty: one of the sizes is impossible.
+std::vector<ByteView> splitFrames(ByteView bytes, std::uint64_t maxFrame);
 
 // What the bytes are if they belong to another protocol: TLS, HTTP, SSH, a bare GSSAPI token.
 std::optional<std::string> otherProtocol(ByteView bytes);

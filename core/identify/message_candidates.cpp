@@ -1,13 +1,16 @@
 #include "core/identify/message_candidates.h"
 
+#include "core/base/text_scan.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/identify/plausibility.h"
 #include "core/records/batch_crc.h"
 #include "core/records/record_trees.h"
+#include "core/schema/api_keys.h"
 
 #include <algorithm>
 #include <cmath>
+#include <fmt/format.h>
 #include <set>
 
 namespace brokerscope {
@@ -19,10 +22,12 @@ using SharedTree = std::shared_ptr<const ValueTree>;
 constexpr std::size_t kPrefixBytes = 2;
 constexpr std::size_t kMaxCandidates = 10;
 constexpr std::size_t kMaxAccidentalFit = 32;  // bytes
+constexpr std::ptrdiff_t kMaxAccidentalLengths = 5;
 // Megabytes of zeros fit hundreds of definitions for most of their length: the search ends after so many bytes.
 constexpr std::uint64_t kMaxDecodedBytes = 268'435'456;
 // In bits, as all costs.
 constexpr double kMaxBehindBest = 40;
+constexpr double kErrorCost = 24;  // what treeCost() adds for one
 constexpr double kMissingFramingCost = 4;
 constexpr double kOlderVersionCost = 0.01;  // among equals, the newest version comes first
 
@@ -49,13 +54,48 @@ bool haveSameLayout(const Candidate& a, const Candidate& b) {
         return x.kind == y.kind && x.offset == y.offset && x.size == y.size &&
                (x.field == nullptr || y.field == nullptr || x.field->spec->name == y.field->spec->name);
     };
-    return a.name == b.name && a.framing == b.framing && std::ranges::equal(a.tree->nodes, b.tree->nodes, isSame);
+    return a.name == b.name && a.isComplete() == b.isComplete() && a.note == b.note && b.version + 1 >= a.minVersion &&
+           b.version <= a.version + 1 && a.framing == b.framing &&
+           std::ranges::equal(a.tree->nodes, b.tree->nodes, isSame);
+}
+
+// A legacy message without its end, whose size is the sum of its parts:
+//   offset(8) size(4) crc(4) magic attributes [timestamp(8)] key value
+bool isCutMessage(ByteView bytes, const BatchEntry& entry) {
+    std::uint64_t at = entry.magic == 0 ? 18 : 26;
+    for (int part = 0; part < 2; ++part) {
+        if (at + 4 > bytes.size()) {
+            return false;
+        }
+        at += 4 + static_cast<std::uint64_t>(std::max<std::int64_t>(readInteger(FieldType::Int32, &bytes[at]), 0));
+    }
+    return (entry.magic == 0 || entry.magic == 1) && at == entry.wholeSize && at > bytes.size();
+}
+
+// A fit with few lengths is explained as well by Avro or Protobuf if it has their lengths inside a string or their text
+// inside an id, or if it is short and saves nothing over raw bytes.
+bool looksLikePayload(const Candidate& candidate, double raw) {
+    const ValueTree& tree = *candidate.tree;
+    const auto isMisread = [&tree](const Node& node) {
+        const ByteView content =
+            node.kind == NodeKind::String || node.kind == NodeKind::Uuid ? tree.content(node) : ByteView();
+        return node.kind == NodeKind::String
+                   ? !isPlainText(content)
+                   : std::ranges::count_if(content, [](std::uint8_t byte) { return byte > 0 && byte < 0x80; }) > 12;
+    };
+    const bool isShort = tree.bytes->size() > 4 && tree.bytes->size() <= kMaxAccidentalFit;
+    return std::ranges::count_if(tree.nodes, &Node::prefixSize) <= kMaxAccidentalLengths &&
+           (std::ranges::any_of(tree.nodes, isMisread) || (isShort && candidate.cost > raw));
 }
 
 class CandidateSearch {
 public:
-    CandidateSearch(const IdentifyContext& context, SharedBytes bytes, std::string_view name)
-        : m_context(context), m_bytes(std::move(bytes)), m_name(name), m_rawCost(rawCost(*m_bytes)) {
+    CandidateSearch(const IdentifyContext& context, SharedBytes bytes, std::string_view name, bool isTruncated)
+        : m_context(context)
+        , m_bytes(std::move(bytes))
+        , m_name(name)
+        , m_rawCost(rawCost(*m_bytes))
+        , m_isTruncated(isTruncated) {
         const std::int64_t size =
             m_bytes->size() < kFrameSizeBytes ? 0 : readInteger(FieldType::Int32, m_bytes->data());
         m_isWholeFrame = size >= kLeastFrameSize && kFrameSizeBytes + static_cast<std::size_t>(size) == m_bytes->size();
@@ -78,6 +118,8 @@ public:
                 tryApi(api);
             }
             tryVersioned();
+            tryMirrorMaker();
+            tryApiVersionsWithTags();
         }
         return ranked();
     }
@@ -91,10 +133,11 @@ private:
     }
     ByteSpan all() const { return {BufferId::Main, 0, m_bytes->size()}; }
 
-    void add(SharedTree tree, Framing framing, double extraCost, bool isGuess = true) {
+    void add(SharedTree tree, Framing framing, double extraCost, bool isGuess = true, std::string note = {}) {
         const MessageLayout& layout = *tree->layouts.back();
         Candidate candidate{
-            layout.spec->name, layout.version, layout.version, framing, std::move(tree), 0, isGuess, 0, all()};
+            layout.spec->name, layout.version, layout.version, framing, std::move(tree), 0, isGuess, 0, all(), {},
+            std::move(note)};
         // Without a size prefix or a request header, any definition fits the first few bytes.
         const bool isAnchored = !isGuess || framing == Framing::Frame || framing == Framing::Header;
         const bool isHeaderOnly = layout.spec->type == MessageType::Header;
@@ -105,8 +148,12 @@ private:
                          definitionCost(m_context.registry, *layout.spec) - kOlderVersionCost * layout.version;
         const bool isNamedFrame = !isGuess && m_isWholeFrame;
         // An exact fit is rarely an accident where it spans a whole frame or many bytes, however odd the values are.
-        const bool isLongFit = framing == Framing::Frame || m_bytes->size() > kMaxAccidentalFit;
+        const bool isLongFit = (framing == Framing::Frame && m_isWholeFrame) || m_bytes->size() > kMaxAccidentalFit;
         const double allowance = !candidate.isComplete() ? 0 : isLongFit ? 2 * m_rawCost : 12;
+        if (isGuess && m_name.empty() && !(framing == Framing::Frame && m_isWholeFrame) &&
+            looksLikePayload(candidate, m_rawCost)) {
+            return;
+        }
         if (isNamedFrame || !m_name.empty() || candidate.cost < m_rawCost + allowance) {
             m_found.push_back(std::move(candidate));
         }
@@ -168,8 +215,79 @@ private:
         }
         for (const std::string& name : names) {
             if (auto candidate = mayTry(name) ? decodeVersioned(m_context, name, m_bytes) : failure(MessageId::Other)) {
+                if (name.starts_with("ConsumerProtocol") && !candidate->isComplete()) {
+                    tryOlderLayouts(name, candidate->version);
+                }
+                if (m_isTruncated) {
+                    addTruncated(*candidate);
+                }
                 add(charged(std::move(candidate->tree)), Framing::Versioned, kMissingFramingCost);
             }
+        }
+    }
+
+    // kafkajs states v1 and writes v0.
+    void tryOlderLayouts(const std::string& name, int stated) {
+        for (int version = 0; version < stated && m_name.empty(); ++version) {
+            if (const auto layout = m_context.registry.layout(name, version, m_context.choice)) {
+                add(decodeWithin(*layout, m_bytes, {BufferId::Main, kPrefixBytes, m_bytes->size() - kPrefixBytes},
+                                 m_context.limits),
+                    Framing::Versioned, kMissingFramingCost + 2, true,
+                    fmt::format("it states v{} and has the layout of v{}", stated, version));
+            }
+        }
+    }
+
+    // It fits if zeros in place of the missing end make it whole.
+    void addTruncated(Candidate candidate) {
+        constexpr std::size_t kPadding = 16'384;
+        ByteBuffer padded = *m_bytes;
+        padded.resize(padded.size() + kPadding);
+        const auto whole =
+            decodeVersioned(m_context, candidate.name, std::make_shared<const ByteBuffer>(std::move(padded)));
+        const auto isLeftOver = [](const NodeDiagnostic& each) { return each.diagnostic.id == MessageId::BytesLeft; };
+        if (whole && whole->tree->unread < kPadding && std::ranges::all_of(whole->tree->diagnostics, isLeftOver)) {
+            candidate.cost = treeCost(m_context.registry, candidate.tree) - kErrorCost +
+                             definitionCost(m_context.registry, *candidate.tree->layouts.back()->spec);
+            candidate.isGuess = true;
+            if (candidate.cost + kMissingFramingCost < m_rawCost) {
+                m_found.push_back(std::move(candidate));
+            }
+        }
+    }
+
+    void tryMirrorMaker() {
+        for (const char* name : {"MirrorCheckpointValue", "MirrorHeartbeatValue", "MirrorCheckpointKey"}) {
+            const bool hasVersion0 = m_bytes->size() > kPrefixBytes && int16At(*m_bytes, 0) == 0;
+            if (hasVersion0 == std::string_view(name).ends_with("Value") && mayTry(name)) {
+                if (const auto layout = m_context.registry.layout(name, 0)) {
+                    add(decodeMessage(*layout, m_bytes, m_context.limits), Framing::Body, kMissingFramingCost);
+                }
+            }
+        }
+    }
+
+    // The usual fault of a first broker: this response has header v0 in every version (KIP-511).
+    void tryApiVersionsWithTags() {
+        constexpr std::size_t kTagsAt = 2 * kFrameSizeBytes;
+        const auto layout = m_context.registry.response(api_key::kApiVersions, 3, m_context.choice);
+        if (!layout || !m_name.empty() || !m_isWholeFrame || m_bytes->size() <= kTagsAt || (*m_bytes)[kTagsAt] != 0) {
+            return;
+        }
+        const SharedTree body = decodeWithin(
+            *layout, m_bytes, {BufferId::Main, kTagsAt + 1, m_bytes->size() - kTagsAt - 1}, m_context.limits);
+        if (!body->hasErrors()) {
+            m_found.push_back({(*layout)->spec->name,
+                               3,
+                               3,
+                               Framing::Frame,
+                               decodeResponseFrame(m_context.registry, api_key::kApiVersions, 3, m_bytes),
+                               treeCost(m_context.registry, body) + kErrorCost / 2,
+                               true,
+                               0,
+                               all(),
+                               {},
+                               fmt::format("this header has no tagged fields: remove the 00 at byte {}", kTagsAt)});
         }
     }
 
@@ -182,8 +300,9 @@ private:
         }
         const auto crc = checkCrc(first);
         const bool isVerified = crc && crc->isGood();
-        const bool hasBatchHeader = first.magic == 2 && first.offset >= 0 && first.offset < (1LL << 48) &&
-                                    first.wholeSize >= kBatchHeaderBytes && first.wholeSize <= m_context.limits.frame;
+        const bool hasBatchHeader =
+            (first.magic == 2 || isCutMessage(*m_bytes, first)) && first.offset >= 0 && first.offset < (1LL << 48) &&
+            (first.magic < 2 || first.wholeSize >= kBatchHeaderBytes) && first.wholeSize <= m_context.limits.frame;
         if (isVerified || (hasBatchHeader && !m_isWholeFrame)) {
             const double cost = isVerified ? m_rawCost / 4 : m_rawCost - 16;
             m_found.push_back({"RecordSet", 0, 0, Framing::Records, openRecordSet(m_bytes, all(), m_context.limits),
@@ -214,6 +333,7 @@ private:
     SharedBytes m_bytes;
     std::string_view m_name;
     double m_rawCost;
+    bool m_isTruncated;
     std::uint64_t m_decodedBytes = 0;
     bool m_isWholeFrame = false;
     bool m_mayBeFrame = false;
@@ -223,8 +343,8 @@ private:
 }  // namespace
 
 std::vector<Candidate> messageCandidates(const IdentifyContext& context, const SharedBytes& bytes,
-                                         std::string_view name) {
-    return bytes->empty() ? std::vector<Candidate>() : CandidateSearch(context, bytes, name).run();
+                                         std::string_view name, bool isTruncated) {
+    return bytes->empty() ? std::vector<Candidate>() : CandidateSearch(context, bytes, name, isTruncated).run();
 }
 
 bool hasVersionPrefix(const MessageSpec& spec) {

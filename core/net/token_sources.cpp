@@ -1,5 +1,6 @@
 #include "core/net/token_sources.h"
 
+#include "core/net/detail/await_source.h"
 #include "core/net/detail/token_endpoint_trust.h"
 #include "core/security/config_text.h"
 #include "core/security/detail/redaction.h"
@@ -7,14 +8,11 @@
 #include "core/security/security_error.h"
 
 #include <QDateTime>
-#include <QDeadlineTimer>
-#include <QEventLoop>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QProcess>
-#include <QTimer>
 
 #include <fmt/format.h>
 
@@ -22,29 +20,7 @@ namespace brokerscope {
 namespace {
 
 constexpr qint64 kMaxTokenSourceBytes = 1 << 20;
-constexpr int kTokenPollMs = 10;
 constexpr qsizetype kQuotedErrorBytes = 300;
-
-// Runs this thread's events until `isDone`. Returns why it gave up; empty if it did not.
-std::string awaitSource(const QIODevice& source, const std::function<bool()>& isDone, const TokenWait& wait) {
-    const QDeadlineTimer deadline(wait.timeout);
-    QEventLoop loop;
-    QTimer poll;
-    std::string problem;
-    poll.callOnTimeout(&loop, [&] {
-        if (source.bytesAvailable() > kMaxTokenSourceBytes) {
-            problem = "it sent more than 1 MiB";
-        } else if (!isDone() && (deadline.hasExpired() || wait.cancel.isCancelled())) {
-            problem = fmt::format("it did not finish within {} ms", wait.timeout.count());
-        }
-        if (!problem.empty() || isDone()) {
-            loop.quit();
-        }
-    });
-    poll.start(kTokenPollMs);
-    loop.exec();
-    return problem;
-}
 
 // The command line may hold secrets, so messages name its key.
 Result<std::string> commandOutput(const std::string& command, const std::string& key, const TokenWait& wait,
@@ -61,7 +37,7 @@ Result<std::string> commandOutput(const std::string& command, const std::string&
     QObject::connect(&process, &QProcess::readyReadStandardError, &process,
                      [&] { errors = (errors + process.readAllStandardError()).left(kQuotedErrorBytes); });
     std::string problem = awaitSource(
-        process, [&process] { return process.state() == QProcess::NotRunning; }, wait);
+        process, [&process] { return process.state() == QProcess::NotRunning; }, wait, kMaxTokenSourceBytes);
     if (!problem.empty()) {
         process.kill();
         process.waitForFinished();
@@ -128,7 +104,7 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
     trust.watch(*reply);
     reply->setReadBufferSize(2 * kMaxTokenSourceBytes);
     std::string problem = awaitSource(
-        *reply, [reply] { return reply->isFinished(); }, wait);
+        *reply, [reply] { return reply->isFinished(); }, wait, kMaxTokenSourceBytes);
     if (!trust.rejection().empty()) {
         problem = trust.rejection();
     }

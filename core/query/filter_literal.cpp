@@ -139,6 +139,18 @@ bool numberCompares(const FilterValue& value, FilterOperator op, const FilterLit
     return textRelation(op, !value.label.empty() && equalIgnoringCase(value.label, literal.text));
 }
 
+// Payloads have times, decimals and 64-bit numbers as text.
+bool orderedTextCompares(std::string_view text, FilterOperator op, const FilterLiteral& literal) {
+    if (const auto time = literal.time ? readTime(text) : std::nullopt) {
+        return numberCompares({time->fromMs, {}}, op, literal);
+    }
+    if (const auto integer = integerOf(text)) {
+        return numberCompares({*integer, {}}, op, literal);
+    }
+    const auto decimal = decimalOf(text);
+    return decimal && numberCompares({*decimal, {}}, op, literal);
+}
+
 tl::unexpected<Error> invalid(std::string_view name, std::string_view text, std::string expected,
                               const std::string& nearest) {
     if (!nearest.empty()) {
@@ -225,6 +237,9 @@ bool compares(const FilterValue& value, FilterOperator op, const FilterLiteral& 
     if (const auto* text = std::get_if<std::string_view>(&value.value)) {
         if (op == FilterOperator::Contains) {
             return contains(*text, literal.text) || contains(value.label, literal.text);
+        }
+        if (op != FilterOperator::Equal && op != FilterOperator::NotEqual) {
+            return orderedTextCompares(*text, op, literal);
         }
         return textRelation(op, equalsText(*text, literal) ||
                                     (!value.label.empty() && equalIgnoringCase(value.label, literal.text)));

@@ -12,6 +12,7 @@ namespace brokerscope {
 
 namespace message {
 extern const MessageId kLz4LinkedBlocks;
+extern const MessageId kLz4SecondFrame;
 }  // namespace message
 
 namespace {
@@ -114,6 +115,9 @@ bool Lz4Codec::beginFrame(CodecRun& run) {
             run.trailing(m_at);
         }
         return false;
+    }
+    if (m_at > 0 && m_frame == 0 && isFrame(rest)) {
+        run.say(Severity::Warning, message::kLz4SecondFrame, {}, m_at, kLz4Magic.size());
     }
     LZ4F_resetDecompressionContext(m_context->lz4);
     m_isWithin = true;

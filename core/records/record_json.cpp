@@ -12,7 +12,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::array<std::string_view, 5> kFetchOnlyMembers{"topic", "partition", "offset", "sequence", "decoded"};
+constexpr std::array<std::string_view, 7> kFetchOnlyMembers{"topic",   "partition",  "offset",      "sequence",
+                                                            "decoded", "keyPayload", "valuePayload"};
 constexpr std::int64_t kMaxJsonTimestamp = INT64_MAX - 1;  // so that the difference from -1 fits
 
 tl::unexpected<Error> invalidMember(const std::string& path, const JsonMember& member, std::string expected) {

@@ -4,6 +4,7 @@
 #include "core/security/config_text.h"
 #include "core/security/detail/compound_settings.h"
 #include "core/security/detail/config_providers.h"
+#include "core/security/detail/registry_settings.h"
 #include "core/security/jaas.h"
 #include "core/security/properties.h"
 #include "core/security/security_error.h"
@@ -264,6 +265,9 @@ Result<ClientConfig> ClientConfig::resolved() const {
     }
     for (auto& [key, entry] : config.m_entries) {
         auto replacement = config.isUnresolved(key) ? resolvedEntry(config, key) : entry;
+        if (!replacement && isRegistryKey(key)) {
+            continue;
+        }
         if (!replacement) {
             return tl::unexpected(replacement.error());
         }

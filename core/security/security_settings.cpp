@@ -3,6 +3,7 @@
 #include "core/base/ascii.h"
 #include "core/security/client_config.h"
 #include "core/security/config_text.h"
+#include "core/security/detail/registry_settings.h"
 #include "core/security/detail/unsupported_keys.h"
 #include "core/security/scram.h"
 #include "core/security/security_error.h"
@@ -285,7 +286,7 @@ Result<SecuritySettings> securitySettings(const ClientConfig& config) {
         settings.sasl->provided = providedValues(config);
     }
     for (const auto& [key, entry] : config.entries()) {
-        if (!reader.error() && config.isUnresolved(key)) {
+        if (!reader.error() && config.isUnresolved(key) && !isRegistryKey(key)) {
             return securityError(message::kBadConfig, "Unresolved reference to config.providers in " + entry.origin,
                                  "Call ClientConfig::resolved() first.");
         }

@@ -97,7 +97,8 @@ private:
     }
 
     std::string value(const Annotation& annotation) const {
-        if (annotation.part == AnnotationPart::Value) {
+        if (annotation.part == AnnotationPart::Value &&
+            (annotation.node.tree().descriptions == nullptr || annotation.node.kind() == NodeKind::String)) {
             return readableValue(annotation.node, m_options.readable);
         }
         return annotation.part == AnnotationPart::Gap ? "not decoded" : annotation.valueJson();

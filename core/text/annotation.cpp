@@ -3,6 +3,8 @@
 #include "core/base/hex.h"
 #include "core/codec/byte_reader.h"
 #include "core/codec/wire_prefix.h"
+#include "core/value/detail/node_descriptions.h"
+#include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 #include "core/value/node_lookup.h"
 #include "core/value/overlay_values.h"
@@ -40,12 +42,23 @@ public:
         }
     }
 
+    // In a payload: the node's own bytes before that child, or after the last.
+    void between(const NodeRef& ref, std::size_t child) {
+        if (ref.tree().descriptions != nullptr && (ref.kind() == NodeKind::Struct || ref.kind() == NodeKind::Array)) {
+            const std::uint64_t from = (child == 0 ? ref.prefixSpan() : ref.child(child - 1).span()).end();
+            const std::uint64_t to = child < ref.childCount() ? ref.child(child).span().offset : ref.span().end();
+            emit(ref, AnnotationPart::Value, from, to - from);
+        }
+    }
+
 private:
     void children(const NodeRef& ref) {
         const std::size_t count = ref.childCount();
         for (std::size_t i = 0; i < count; ++i) {
+            between(ref, i);
             node(ref.child(i));
         }
+        between(ref, count);
     }
 
     void prefixes(const NodeRef& ref, const Node& self) {
@@ -53,7 +66,8 @@ private:
             emit(ref, AnnotationPart::Tag, self.offset, self.tagPrefixSize);
         }
         if (self.prefixSize > 0) {
-            emit(ref, prefixPartOf(self), std::uint64_t{self.offset} + self.tagPrefixSize, self.prefixSize);
+            emit(ref, ref.tree().descriptions != nullptr ? AnnotationPart::Length : prefixPartOf(self),
+                 std::uint64_t{self.offset} + self.tagPrefixSize, self.prefixSize);
         }
     }
 
@@ -86,6 +100,13 @@ AnnotationPart prefixPartOf(const Node& node) {
 std::string Annotation::valueJson() const {
     const Node self = node.node();
     const ByteView bytes = ByteView(*node.tree().bytes).subspan(offset, size);
+    if (const auto& described = node.tree().descriptions;
+        described != nullptr && part != AnnotationPart::Gap &&
+        (part != AnnotationPart::Value || self.kind != NodeKind::String)) {
+        std::string text;
+        appendJsonString(text, described->explanation(node.index(), {BufferId::Main, offset, size}));
+        return text;
+    }
     switch (part) {
         case AnnotationPart::Count:
         case AnnotationPart::Length:
@@ -124,11 +145,15 @@ void annotateParts(const NodeRef& node, const std::function<void(const Annotatio
 
 std::optional<Annotation> annotationAt(const NodeRef& root, std::uint64_t offset) {
     std::optional<Annotation> found;
-    annotateParts(deepestNodeAt(root, offset), [&](const Annotation& annotation) {
+    const std::function take = [&](const Annotation& annotation) {
         if (offset >= annotation.offset && offset < annotation.offset + annotation.size) {
             found = annotation;
         }
-    });
+    };
+    if (const NodeRef node = deepestNodeAt(root, offset); node.isValid()) {
+        Annotator(take).parts(node);
+        Annotator(take).between(node, firstChildEndingAfter(node, offset));
+    }
     return found;
 }
 

@@ -1,5 +1,6 @@
 #include "core/text/document_json.h"
 
+#include "core/text/indented_json.h"
 #include "core/text/nested_view.h"
 #include "core/value/overlay_values.h"
 
@@ -12,6 +13,9 @@ bool isList(const DocumentPart& part) {
 
 std::string partJson(const DocumentPart& part, const FindOpened& opened, const JsonOptions& options) {
     const NodeRef root = NodeRef::root(part.tree);
+    if (part.tree->descriptions != nullptr) {
+        return options.indent < 0 ? toJson(root) : indentedJson(toJson(root), options.indent);
+    }
     if (isList(part) && root.childCount() == 1) {
         return toOpenedJson(root.child(0), opened, options);
     }

@@ -1,6 +1,8 @@
 #include "core/text/document_secrets.h"
 
+#include "core/document/detail/record_node.h"
 #include "core/document/records_topic.h"
+#include "core/payloads/detail/payload_framing.h"
 #include "core/schema/field_meaning.h"
 #include "core/value/overlay_values.h"
 
@@ -9,11 +11,6 @@ namespace {
 
 bool isReadWhole(const DocumentPart* opened) {
     return opened != nullptr && opened->tree != nullptr && opened->tree->unread == 0 && !opened->tree->hasErrors();
-}
-
-NullableBytes fieldOf(const NodeRef& record, std::string_view name) {
-    const auto field = record.findField(name);
-    return field && !field->isNull() ? NullableBytes{field->content(), false} : NullableBytes();
 }
 
 }  // namespace
@@ -43,10 +40,7 @@ std::optional<MaskedRecord> DocumentSecrets::masked(const InternalTopicFacts& to
 }
 
 bool DocumentSecrets::hidesKeyOrValue(const InternalTopicFacts& topic, const NodeRef& node) const {
-    RecordView record;
-    record.key = fieldOf(node.parent(), "key");
-    record.value = fieldOf(node.parent(), "value");
-    const auto shown = masked(topic, record);
+    const auto shown = masked(topic, recordViewOf(node.parent()));
     return shown && !(node.field()->spec->jsonName == "key" ? shown->key : shown->value).empty();
 }
 

@@ -4,6 +4,7 @@
 #include "core/base/uuid.h"
 #include "core/codec/byte_reader.h"
 #include "core/text/hex_dump.h"
+#include "core/value/detail/node_descriptions.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -28,6 +29,12 @@ public:
             m_lines.push_back({{BufferId::Main, m_annotation.offset, m_bytes.size()},
                                "***",
                                fmt::format("{} bytes, masked", m_bytes.size())});
+            return std::move(m_lines);
+        }
+        if (const auto& described = m_annotation.node.tree().descriptions;
+            described != nullptr && m_annotation.part != AnnotationPart::Gap) {
+            add(m_bytes, described->explanation(m_annotation.node.index(),
+                                                {BufferId::Main, m_annotation.offset, m_annotation.size}));
             return std::move(m_lines);
         }
         switch (m_annotation.part) {

@@ -4,6 +4,7 @@
 #include "core/base/uuid.h"
 #include "core/schema/field_meaning.h"
 #include "core/text/hex_dump.h"
+#include "core/value/detail/node_descriptions.h"
 #include "core/value/json_text.h"
 #include "core/value/overlay_values.h"
 
@@ -175,6 +176,10 @@ std::string readableValue(const NodeRef& ref, const ReadableOptions& options) {
     }
     if (options.mask && isHidden(ref)) {
         return "***";
+    }
+    if (const auto& described = ref.tree().descriptions;
+        described != nullptr && (node.kind == NodeKind::String || !ref.text().empty())) {
+        return shortened(described->json(ref.index()), options.longest);
     }
     switch (node.kind) {
         case NodeKind::Scalar:

@@ -1,5 +1,8 @@
 #include "core/text/record_format.h"
 
+#include "core/payloads/detail/json_walker.h"
+#include "core/payloads/detail/payload_decoder.h"
+#include "core/query/filter_path.h"
 #include "core/text/assignment_text.h"
 
 #include <fmt/format.h>
@@ -30,6 +33,21 @@ void appendFormattedHeaders(std::string& out, const RecordView& record, bool isF
     }
 }
 
+// Several values are joined by commas. A key or value that is not decoded is its bytes.
+std::string payloadFieldText(PayloadDecoder* payloads, const RecordView& record, std::span<const PathStep> path) {
+    const bool isKey = path.front().name == "key";
+    std::string text;
+    std::string_view separator;
+    const auto add = [&](std::string_view json) {
+        text.append(std::exchange(separator, ",")) += unquotedJson(json);
+        return false;
+    };
+    const bool isDecoded =
+        payloads != nullptr &&
+        payloads->visitPath(record, isKey ? RecordSide::Key : RecordSide::Value, path.subspan(1), add);
+    return isDecoded || path.size() > 1 ? text : std::string(asText((isKey ? record.key : record.value).bytes));
+}
+
 std::int64_t sizeOrNull(const NullableBytes& bytes) {
     return bytes.isNull ? -1 : static_cast<std::int64_t>(bytes.bytes.size());
 }
@@ -52,6 +70,18 @@ Result<RecordFormat> RecordFormat::parse(std::string_view format) {
         } else if (const std::size_t escape = kFormatEscapes.find(letter);
                    mark == '\\' && escape != std::string_view::npos) {
             part.text += kFormatEscaped[escape];
+        } else if (mark == '%' && letter == '{') {
+            const std::size_t end = format.find('}', at);
+            const auto path = FilterPath::parse(format.substr(at + 1, end - at - 1));
+            if (end == std::string_view::npos || !path || path->scope != PathScope::Message ||
+                (path->steps.front().name != "key" && path->steps.front().name != "value")) {
+                return failure(MessageId::Other,
+                               {fmt::format("expected %{{key}}, %{{value}} or %{{value.PATH}} at column {}", at)});
+            }
+            part.token = letter;
+            part.path = path->steps;
+            parsed.m_parts.emplace_back();
+            at = end;
         } else if (mark == '%' && kFormatTokens.find(letter) != std::string_view::npos) {
             part.token = letter;
             parsed.m_parts.emplace_back();
@@ -65,7 +95,7 @@ Result<RecordFormat> RecordFormat::parse(std::string_view format) {
 }
 
 void RecordFormat::append(std::string& out, std::string_view topic, std::int32_t partition, const RecordView& record,
-                          bool isForTerminal) const {
+                          bool isForTerminal, PayloadDecoder* payloads) const {
     for (const Part& part : m_parts) {
         out += part.text;
         const NullableBytes& bytes = part.token == 'k' || part.token == 'K' ? record.key : record.value;
@@ -89,6 +119,9 @@ void RecordFormat::append(std::string& out, std::string_view topic, std::int32_t
             case 'K':
             case 'S':
                 out += fmt::format_int(sizeOrNull(bytes)).c_str();
+                break;
+            case '{':
+                appendFormatted(out, payloadFieldText(payloads, record, part.path), isForTerminal);
                 break;
             case 'h':
                 appendFormattedHeaders(out, record, isForTerminal);

@@ -1,6 +1,7 @@
 #include "core/text/record_secrets.h"
 
 #include "core/document/records_topic.h"
+#include "core/payloads/detail/payload_framing.h"
 #include "core/records/record_reader.h"
 
 #include <algorithm>
@@ -41,7 +42,7 @@ bool RecordSecrets::areIn(const InternalTopicFacts& topic, const BatchEntry& ent
 bool RecordSecrets::areIn(const NodeRef& records) const {
     const InternalTopicFacts* topic = topicOfRecords(m_registry, m_texts.reader(), records, {});
     if (topic == nullptr || !recordsMayHoldSecrets(m_registry, *topic)) {
-        return false;
+        return mayHoldSessionKey(records.content());
     }
     BatchIterator entries(records.content());
     for (BatchEntry entry; entries.next(entry);) {

@@ -143,7 +143,7 @@ private:
         if (layout.versionUnknown) {
             return text + fmt::format(", the {} common to all versions", sizeText(self.size));
         }
-        text += " v" + std::to_string(layout.version);
+        text += tree.descriptions != nullptr ? "" : " v" + std::to_string(layout.version);
         const bool hasBody = isHeader && layouts.size() > 1;
         const std::string_view reason =
             hasBody ? headerVersionReason(*layouts.back()->spec, layouts.back()->version) : std::string_view();

@@ -1,5 +1,6 @@
 #include "core/value/json_writer.h"
 
+#include "core/value/detail/node_descriptions.h"
 #include "core/value/exact_bytes.h"
 #include "core/value/json_builder.h"
 #include "core/value/json_reader_overrides.h"
@@ -241,6 +242,9 @@ private:
 std::string toJson(const NodeRef& node, const JsonOptions& options) {
     if (!node.isValid()) {
         return "null";
+    }
+    if (node.tree().descriptions != nullptr) {
+        return node.tree().descriptions->json(node.index());
     }
     Writer writer(options, !node.tree().diagnostics.empty());
     writer.value(node);

@@ -1,6 +1,7 @@
 #include "core/value/node_ref.h"
 
 #include "core/base/utf8.h"
+#include "core/value/detail/node_descriptions.h"
 
 #include <charconv>
 
@@ -207,6 +208,9 @@ std::string NodeRef::path() const {
 }
 
 std::string NodeRef::wireType() const {
+    if (m_tree->descriptions != nullptr) {
+        return m_tree->descriptions->type(m_index);
+    }
     const Node self = node();
     switch (self.kind) {
         case NodeKind::Size:
@@ -242,7 +246,7 @@ ByteView NodeRef::content() const {
 }
 
 std::string NodeRef::text() const {
-    return displayUtf8(content());
+    return m_tree->descriptions != nullptr ? m_tree->descriptions->text(m_index) : displayUtf8(content());
 }
 
 std::vector<const Diagnostic*> NodeRef::diagnostics() const {

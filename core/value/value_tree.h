@@ -59,6 +59,7 @@ struct NodeDiagnostic {
     Diagnostic diagnostic;
 };
 
+class NodeDescriptions;
 class ValueTree;
 
 // Every n-th element's offset of an array whose elements are made on demand.
@@ -95,6 +96,7 @@ public:
     bool mayHoldSecrets = false;                                // a body that no layout describes, by what the
                                                                 // newest definition says of it; or a later frame
     ChunkDecoder chunkDecoder = nullptr;                        // for `sparse`
+    std::shared_ptr<const NodeDescriptions> descriptions;       // of a payload; null: the layouts describe the nodes
 
     bool hasErrors() const;
     ByteView view(const Node& node) const;     // all bytes of a node

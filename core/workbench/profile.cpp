@@ -6,6 +6,7 @@
 #include "core/collections/commented_json.h"
 #include "core/collections/text_place.h"
 #include "core/security/client_config.h"
+#include "core/security/detail/registry_settings.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/detail/isolation_setting.h"
 
@@ -108,7 +109,8 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
             }
         }
         for (const QString& key : profile.properties.keys()) {
-            if (ClientConfig::isSecret(key.toStdString())) {
+            // Profiles of version 1 may have a registry's secrets here.
+            if (ClientConfig::isSecret(key.toStdString()) && !isRegistryKey(key.toStdString())) {
                 return refuse(path + ".properties",
                               fmt::format("has {}, which may be secret: move it to the file that \"config\" names",
                                           key.toStdString()));

@@ -8,7 +8,7 @@ GUI = {"QGuiApplication", "QPainter", "QPainterPath", "QColor", "QFont", "QFontM
        "QHelpEvent", "QContextMenuEvent", "QTransform", "QActionGroup", "QShortcutEvent", "QHoverEvent", "QPolygonF",
        "QDropEvent", "QDragEnterEvent", "QShowEvent", "QHideEvent", "QCloseEvent", "QSurfaceFormat", "QTextCursor"}
 NETWORK = {"QTcpSocket", "QTcpServer", "QAbstractSocket", "QHostAddress", "QHostInfo", "QSslSocket", "QNetworkProxy",
-           "QNetworkInterface", "QSslConfiguration", "QLocalSocket", "QNetworkAccessManager", "QNetworkReply"}
+           "QNetworkInterface", "QSslConfiguration", "QSslKey", "QLocalSocket", "QNetworkAccessManager", "QNetworkReply"}
 CORE = {"QObject", "QString", "QStringList", "QStringLiteral", "QByteArray", "QVariant", "QVector", "QList", "QHash", "QMap", "QSet",
         "QTimer", "QThread", "QThreadPool", "QRunnable", "QMutex", "QFuture", "QPromise", "QFutureWatcher", "QPointer",
         "QElapsedTimer", "QDateTime", "QTimeZone", "QLocale", "QUrl", "QFile", "QFileInfo", "QDir", "QSettings",

@@ -2,14 +2,14 @@
 
 OFFLINE = [
     "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
-    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs", "core/conversations",
+    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs", "core/conversations", "core/payloads",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
 UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
              "ui/inspector"]
 WIDGETS = ["QtCore", "QtGui", "QtWidgets", "QtSvg"]
 EXCHANGE = ["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics",
-            "core/document", "core/query", "core/topology"]
+            "core/payloads", "core/document", "core/query", "core/topology"]
 
 # folder -> (folders, libraries)
 MAY_INCLUDE = {
@@ -22,7 +22,8 @@ MAY_INCLUDE = {
     "core/codec": (["core/base", "core/schema", "core/value"], []),
     "core/records": (["core/base", "core/schema", "core/value", "core/codec"], ["zstd", "lz4", "snappy", "zlib", "isal"]),
     "core/internal_topics": (["core/base", "core/schema", "core/value", "core/codec", "core/records"], []),
-    "core/document": (["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics"], []),
+    "core/payloads": (["core/base", "core/input", "core/security", "core/schema", "core/value", "core/codec", "core/records"], ["nlohmann", "protobuf", "zlib"]),
+    "core/document": (["core/base", "core/payloads", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics"], []),
     "core/log_files": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], []),
     "core/topology": (["core/base", "core/schema", "core/value"], []),
     "core/query": (["core/base", "core/schema", "core/value"], []),
@@ -71,7 +72,7 @@ EVERYWHERE = ["fmt", "tl"]
 LIBRARY_OF = {
     "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
-    "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "isa-l": "isal",
+    "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "isa-l": "isal", "google": "protobuf",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
 }
 
@@ -79,7 +80,7 @@ LIBRARY_OF = {
 LIBRARY_OF_TARGET = {
     "fmt::fmt": ["fmt"], "tl::expected": ["tl"], "nlohmann_json::nlohmann_json": ["nlohmann"], "brokerscope::archive": ["archive"],
     "brokerscope::zstd": ["zstd"], "brokerscope::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "brokerscope::lz4": ["lz4"],
-    "brokerscope::isal": ["isal"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
+    "brokerscope::isal": ["isal"], "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
 }
@@ -88,7 +89,7 @@ OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "bro
 
 # The standard library, and what the systems offer for files and terminals. What is in no table is refused.
 STANDARD = set("""
-algorithm array atomic barrier bit bitset cassert cctype cerrno charconv chrono climits clocale cmath compare complex concepts
+algorithm array atomic barrier bit bitset cassert cctype cerrno cfloat charconv chrono climits clocale cmath compare complex concepts
 condition_variable csignal cstdarg cstddef cstdint cstdio cstdlib cstring ctime deque exception filesystem forward_list fstream
 functional future initializer_list iomanip ios iosfwd iostream istream iterator latch limits list locale map memory
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex

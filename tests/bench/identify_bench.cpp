@@ -1,15 +1,18 @@
 // Identification rates and time: identify_bench FILE…, captures (*.pcap*) or conformance vectors (*.zst).
 #include "core/base/hex.h"
 #include "core/capture/capture_reader.h"
+#include "core/codec/byte_writer.h"
 #include "core/identify/identification.h"
 #include "tests/conformance/vector_file.h"
 
+#include <bit>
 #include <chrono>
 #include <fmt/format.h>
 #include <fstream>
 #include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <random>
 
 namespace {
 
@@ -72,6 +75,70 @@ void measureVectors(std::map<std::string, Rate>& rates, const std::string& path)
     });
 }
 
+// Fields as an Avro or Protobuf serializer writes them.
+void putPayloadFields(ByteWriter& out, std::mt19937_64& random, bool hasTags) {
+    static constexpr std::array<std::string_view, 8> kWords{"",
+                                                            "EUR",
+                                                            "paid",
+                                                            "kettle",
+                                                            "order-1234",
+                                                            "ann@example.org",
+                                                            "ring twice, then wait",
+                                                            "3f2b8c1e-9d4a-4f6b-8a2c-7e5d1b0c9f3a"};
+    for (std::uint32_t field = 1, count = 2 + random() % 7; field <= count; ++field) {
+        const auto kind = random() % 8;
+        const std::string_view word = kWords.at(random() % kWords.size());
+        if (hasTags) {
+            out.putVarint(field << 3 | (kind < 3 ? 2 : kind == 3 ? 1 : 0));
+        }
+        if (kind < 3) {
+            out.putVarint(static_cast<std::uint32_t>(word.size() * (hasTags ? 1 : 2)));
+            out.putBytes(asBytes(word));
+        } else if (kind == 3) {
+            out.putBytes(std::bit_cast<std::array<std::uint8_t, 8>>(static_cast<double>(random() % 10'000) /
+                                                                    (random() % 2 == 0 ? 4 : 100)));
+        } else {
+            out.putZigzag(static_cast<std::int64_t>(kind == 4 ? 1'700'000'000'000 + random() % 100'000'000'000
+                                                              : random() % (kind == 5   ? 100'000
+                                                                            : kind == 6 ? 50
+                                                                                        : 2)));
+        }
+    }
+}
+
+// A guess is false if it calls them a Kafka message.
+void measureFalseGuesses(std::uint64_t seed) {
+    constexpr int kCount = 1000;
+    std::mt19937_64 random(seed);
+    for (const std::string_view kind :
+         {"framed Avro", "bare Avro", "framed Protobuf", "bare Protobuf", "random bytes"}) {
+        int wrong = 0;
+        for (int i = 0; i < kCount; ++i) {
+            ByteWriter out;
+            if (kind.starts_with("framed")) {
+                out.putByte(0);
+                out.putFixed(1 + random() % (i % 2 == 0 ? 20 : 5000) + (i % 5 == 0 ? 100'000 : 0), 4);
+            }
+            if (kind == "framed Protobuf") {
+                out.putByte(0);
+            }
+            for (auto size = kind == "random bytes" ? 4 + random() % 100 : 0; size > 0; --size) {
+                out.putByte(static_cast<std::uint8_t>(random()));
+            }
+            if (kind != "random bytes") {
+                putPayloadFields(out, random, kind.ends_with("Protobuf"));
+            }
+            const Identification found = identify({SchemaRegistry::embedded()}, {{Notation::Binary, out.finish()}});
+            if (!found.candidates.empty() && found.candidates.front().framing != Framing::Payload) {
+                ++wrong;
+                fmt::print(stderr, "{}: {} as {}\n", kind, toHex(found.reading().bytes),
+                           found.candidates.front().description());
+            }
+        }
+        fmt::print("{}: {}, false guesses {:.1f} %\n", kind, kCount, 100.0 * wrong / kCount);
+    }
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -83,5 +150,8 @@ int main(int argc, char** argv) {
         fmt::print("{}: {}, top-1 {:.1f} %, top-3 {:.1f} %, slowest {:.0f} ms\n", name, rate.count,
                    100.0 * rate.top1 / rate.count, 100.0 * rate.top3 / rate.count, rate.maxMs);
     }
+    const std::uint64_t seed = std::random_device()();
+    fmt::print("generated with seed {}:\n", seed);
+    measureFalseGuesses(seed);
     return 0;
 }

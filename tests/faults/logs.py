@@ -39,7 +39,8 @@ def heartbeat(correlation_id, trailer=b""):
 def batch(offset, key=None, value=b"v", epoch=0, timestamp=NOW, header=None):
     """One record."""
     field = lambda data: varint(-1) if data is None else varint(len(data)) + data  # noqa: E731
-    headers = varint(0) if header is None else varint(1) + field(header) + field(header)
+    name, content = header if isinstance(header, tuple) else (header, header)
+    headers = varint(0) if header is None else varint(1) + field(name) + field(content)
     record = bytes(3) + field(key) + field(value) + headers
     checked = struct.pack(">hiqqqhii", 0, 0, timestamp, timestamp, -1, -1, -1, 1) + field(record)
     return struct.pack(">qiibI", offset, 9 + len(checked), epoch, 2, crc32c(checked)) + checked

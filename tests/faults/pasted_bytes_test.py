@@ -126,12 +126,23 @@ class Hints(unittest.TestCase):
             (("OffsetCommitValue", "--version", 4), text("version-prefix-offset-value.hex"), "its int16 version"),
             (("HeartbeatResponse", "--frame", "--version", 4), "0000000b 00000001 00000000 001b 00", "insert 00 at byte 8"),
             (("--frame",), text("tls-alert.hex"), "TLS alert"),
-            (("--frame",), text("two-frames.hex"), "2 frames"),
         ):
             with self.subTest(hint):
                 result = bscope("decode", *arguments, data)
                 self.assertEqual(result.returncode, 1)
                 self.assertIn(hint, result.stderr)
+
+    def test_a_second_lz4_frame(self):
+        """Kafka 4.4.0 responds to this batch with INVALID_RECORD."""
+        header = "0000000000000000 00000067 00000000 02 8cb21172 0003 00000001" + "0000018bcfe56800" * 2 + "ff" * 14 + "00000002"
+        frames = "04224d186440a7080000800e0000000102760000000000f3c91196 04224d186440a7080000800e00000201027600000000006743cad1"
+        result = bscope("records", header + frames)
+        self.assertIn("at byte 88, records: a second LZ4 frame", result.stdout + result.stderr)
+
+    def test_two_frames_are_both_printed(self):
+        result = bscope("decode", "--frame", text("two-frames.hex"))
+        self.assertEqual(result.returncode, 0)
+        self.assertRegex(result.stdout, "(?s)ApiVersionsRequest.*HeartbeatRequest")
 
 
 class JsonBodies(unittest.TestCase):

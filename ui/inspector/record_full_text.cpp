@@ -1,6 +1,7 @@
 #include "ui/inspector/record_full_text.h"
 
 #include "core/internal_topics/record_phrase.h"
+#include "core/text/detail/payload_text.h"
 #include "core/text/indented_json.h"
 #include "core/text/topic_record_text.h"
 #include "ui/models/base/value_format.h"
@@ -73,12 +74,23 @@ QString headersInFull(const RecordView& record) {
     return text;
 }
 
-QString partsInFull(const RecordView& record, RecordText form) {
+QString sideInFull(const RecordView& record, RecordSide side, RecordText form, const RecordsOrigin& origin) {
+    const NullableBytes& content = side == RecordSide::Key ? record.key : record.value;
+    Payload payload;
+    const bool isDecoded =
+        form != RecordText::Hex && origin.payloads != nullptr && !origin.isDecoded() &&
+        content.bytes.size() <= kShownPart &&
+        PayloadDecoder(origin.payloads, origin.name, {}, withoutLookups()).decode(record, side, payload, false);
+    return isDecoded ? sizeOf(content.bytes.size()) + QStringLiteral(" · ") + utf8(asBytes(payloadInFull(payload)))
+                     : contentInFull(content, form, QLatin1Char('\n'));
+}
+
+QString partsInFull(const RecordView& record, RecordText form, const RecordsOrigin& origin) {
     const bool isTombstone =
         record.value.isNull && !record.value.isMissing && !record.key.isNull && !record.key.isMissing;
-    const QString value = contentInFull(record.value, form, QLatin1Char('\n'));
+    const QString value = sideInFull(record, RecordSide::Value, form, origin);
     return QStringList{
-        FullRecord::tr("key · %1").arg(contentInFull(record.key, form, QLatin1Char('\n'))),
+        FullRecord::tr("key · %1").arg(sideInFull(record, RecordSide::Key, form, origin)),
         FullRecord::tr("value · %1").arg(isTombstone ? FullRecord::tr("%1 (tombstone)").arg(value) : value),
         headersInFull(record)}
         .join(QStringLiteral("\n\n"));
@@ -118,7 +130,7 @@ QString recordFullText(const RecordView& record, const RecordView& shown, Record
                        const RecordsOrigin& origin) {
     const bool isDecoded = origin.isDecoded() && form != RecordText::Hex && record.value.bytes.size() <= kShownPart;
     const QString decoded = isDecoded ? decodedInFull(record, form, origin) : QString();
-    return decoded.isEmpty() ? partsInFull(shown, form) : decoded;
+    return decoded.isEmpty() ? partsInFull(shown, form, origin) : decoded;
 }
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "ui/inspector/records_pane.h"
 
+#include "core/document/detail/record_node.h"
 #include "ui/inspector/record_full_text.h"
 #include "ui/inspector/record_row_delegate.h"
 #include "ui/models/base/copied_text.h"
@@ -55,37 +56,9 @@ QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
     return table;
 }
 
-NullableBytes contentOf(const NodeRef& record, std::string_view name) {
-    const auto field = record.findField(name);
-    const bool isMissing = !field || field->isUnread();
-    return isMissing || field->isNull() ? NullableBytes{{}, true, isMissing} : NullableBytes{field->content(), false};
-}
-
-// As they lie there, one behind the other.
-void addHeaders(RecordView& view, const NodeRef& record) {
-    const auto headers = record.findField("headers");
-    const std::size_t count = headers && !headers->isUnread() ? headers->childCount() : 0;
-    if (count == 0) {
-        return;
-    }
-    const ValueTree& tree = headers->tree();
-    const ByteView first = tree.view(headers->child(0).node());
-    const ByteView last = tree.view(headers->child(count - 1).node());
-    view.headersCount = static_cast<std::int32_t>(count);
-    view.headers = ByteView(first.data(), static_cast<std::size_t>(last.data() + last.size() - first.data()));
-}
-
 QString controlSentence(const RecordList::Row& row) {
     const QStringList words{QString::fromStdString(row.name), QString::fromStdString(row.says)};
     return RecordsPane::tr("%1, never delivered to consumers").arg(words.join(QLatin1Char(' ')));
-}
-
-RecordView viewOf(const NodeRef& record) {
-    RecordView view;
-    view.key = contentOf(record, "key");
-    view.value = contentOf(record, "value");
-    addHeaders(view, record);
-    return view;
 }
 
 }  // namespace
@@ -344,7 +317,7 @@ void RecordsPane::showChosen() {
         m_text->clear();
         return;
     }
-    const RecordView record = viewOf(m_record);
+    const RecordView record = recordViewOf(m_record);
     const MaskRecord mask = maskOfSet();
     const auto masked = mask ? mask(record) : std::nullopt;
     const bool isControl = row != nullptr && row->kind == RecordList::Kind::Control;
@@ -358,13 +331,16 @@ QVariant RecordsPane::wholeContent(const QModelIndex& cell) const {
     const RecordList::Row& row = *m_model->row(cell);
     const bool isKey = cell.column() == RecordTableModel::KeyColumn;
     const bool isHex = static_cast<RecordText>(m_form->currentIndex()) == RecordText::Hex;
-    if (row.kind != RecordList::Kind::Record || (isKey && !isHex && !row.about.empty())) {
+    if (row.kind != RecordList::Kind::Record || (isKey && !isHex && !row.about.empty() && originOfSet().isDecoded())) {
         return {};  // the cell has its whole text
     }
     if (!m_record.isValid() || cell.row() != m_table->currentIndex().row()) {
         return QStringLiteral("");  // its batch is still being opened, and a part must not pass for the value
     }
-    const RecordView record = viewOf(m_record);
+    const RecordView record = recordViewOf(m_record);
+    if (!isHex && !originOfSet().isDecoded() && !(isKey ? row.about : row.deciphered).empty()) {
+        return copiedPayload(record, isKey, originOfSet(), m_document->context().limits);
+    }
     if (!isKey && !isHex && !row.deciphered.empty() && !record.value.isNull) {
         return copiedDecodedValue(record, originOfSet(), m_document->context().limits);
     }

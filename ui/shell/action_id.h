@@ -100,6 +100,7 @@ enum class ActionId : int {
     FilterRecords,
     GroupOfRecord,
     CompareWithBrokers,
+    DecodeAs,
     OpenLogFolder,
     OpenTopicFile,
     OpenFiles,

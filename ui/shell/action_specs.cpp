@@ -195,6 +195,7 @@ constexpr std::array kActionSpecs{
                "Group of the record"},
     ActionSpec{ActionId::CompareWithBrokers, &kToolsTopicsMenu, QT_TR_NOOP("Compare state with brokers…"), "compare",
                "", 0, "Compare the state with the brokers…"},
+    ActionSpec{ActionId::DecodeAs, &kToolsTopicsMenu, QT_TR_NOOP("Decode as…"), "", ""},
     ActionSpec{ActionId::ChooseForComparison, &kToolsMenu, QT_TR_NOOP("Select for comparison"), "", "Ctrl+M",
                kNewSection, "Choose for comparison"},
     ActionSpec{ActionId::CompareWithChosen, &kToolsMenu, QT_TR_NOOP("Compare with selected message"), "",

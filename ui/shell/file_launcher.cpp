@@ -39,6 +39,8 @@ void FileLauncher::offerSamples(QMenu& fileMenu, QMenu& recentMenu) {
                "__consumer_offsets-0/00000000000000000000.log", Page::Topics},
         Sample{QT_TR_NOOP("Broker and client logs"), QT_TR_NOOP("A consumer exceeds its poll interval"), "broker.log",
                Page::Groups, "consumer.log"},
+        Sample{QT_TR_NOOP("Avro records"), QT_TR_NOOP("Orders, with their schema in _schemas"),
+               "shop-orders-0/00000000000000000000.log", Page::Topics, "_schemas-0/00000000000000000000.log"},
     };
     auto* menu = new QMenu(tr("Open sample"), &fileMenu);
     const QList<QAction*> siblings = fileMenu.actions();
@@ -73,7 +75,8 @@ void FileLauncher::openSample(const Sample& sample) {
     if (sample.secondFile != nullptr) {
         paths.append(extract(QLatin1String(sample.secondFile)));
     }
-    m_context.workspace.open(paths, sample.page);
+    // A partition finds the schemas beside it.
+    m_context.workspace.open(sample.page == Page::Topics ? paths.first(1) : paths, sample.page);
 }
 
 bool FileLauncher::isSample(const QString& path) const {

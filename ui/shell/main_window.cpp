@@ -20,6 +20,7 @@
 #include "ui/shell/groups_link.h"
 #include "ui/shell/help_window.h"
 #include "ui/shell/message_actions.h"
+#include "ui/shell/payload_setup.h"
 #include "ui/shell/save_dialog.h"
 #include "ui/shell/settings_dialog.h"
 #include "ui/shell/source_switcher.h"
@@ -86,6 +87,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     auto* content = new QVBoxLayout;
     m_pageContext = std::make_unique<PageContext>(
         PageContext{*this, m_workbench, m_context, *m_actions, *m_workspace, *m_session, *m_status, *content});
+    m_pageContext->payloads = std::make_shared<PayloadSetup>(*m_pageContext, m_context, m_settings);
     setUpLayout(content);
     setUpPages();
     content->addWidget(m_pages, 1);

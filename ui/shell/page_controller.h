@@ -14,6 +14,7 @@ namespace brokerscope {
 
 class Inspector;
 class MessageNavigator;
+class PayloadSetup;
 struct SaveContent;
 
 // What a window shares with its pages.
@@ -27,6 +28,7 @@ struct PageContext {
     StatusLine& status;
     QBoxLayout& notices;                             // above every page
     std::function<ByteBuffer()> composedFrame = {};  // set by Compose; empty bytes: its input is invalid
+    std::shared_ptr<PayloadSetup> payloads = {};
 };
 
 // Connects one page to the workspace: it registers the page's actions, gives it the source, and translates between its

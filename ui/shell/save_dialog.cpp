@@ -1,9 +1,11 @@
 #include "ui/shell/save_dialog.h"
 
 #include "core/base/output_file.h"
+#include "core/workbench/recordings/detail/saved_schemas.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/traffic_exporter.h"
+#include "ui/shell/payload_setup.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/save_path.h"
@@ -25,7 +27,8 @@ SaveDialog::SaveDialog(PageContext& context, const std::vector<std::unique_ptr<P
     , m_context(context)
     , m_pages(pages)
     , m_summary(new QLabel(tr("Reading the source…"), this))
-    , m_withRecords(new QCheckBox(tr("Include record contents (keys, values and headers)"), this))
+    , m_withRecords(
+          new QCheckBox(tr("Include record contents, unmasked (keys, values, headers and their schemas)"), this))
     , m_messages(new MessageBar(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Save"));
@@ -127,7 +130,13 @@ void SaveDialog::saveTo(const QString& path) {
     exporter->start(
         {m_exchanges, ExchangeForm::Recording, &m_context.reading.registry(), m_context.reading.limits(), false,
          m_withRecords->isChecked(),
-         [view = m_content.view, evidence = m_content.evidence] { return viewPayloadWithEvidence(view, evidence); }},
+         [view = m_content.view, evidence = m_content.evidence, exchanges = m_exchanges,
+          reading = m_context.reading.frozen(), payloads = m_context.payloads->settingsOf(source)]() mutable {
+             view.schemas = view.hasRecordContents
+                                ? savedSchemasJson(reading.registry(), exchanges, payloads, reading.limits())
+                                : "";
+             return viewPayloadWithEvidence(view, evidence);
+         }},
         path);
 }
 

@@ -5,7 +5,9 @@
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
+#include "ui/shell/decode_as_dialog.h"
 #include "ui/shell/object_menu.h"
+#include "ui/shell/payload_setup.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QTableView>
@@ -20,6 +22,9 @@ TopicsController::TopicsController(PageContext& context)
     on(ActionId::CancelReading, [this] { m_page->cancel(); });
     on(ActionId::FilterRecords, [this] { m_page->focusFilter(); });
     on(ActionId::CompareWithBrokers, [this] { m_page->compareWithBrokers(); });
+    on(ActionId::DecodeAs, [this] { askForFormats(); });
+    connect(m_page, &TopicsPage::formatsRequested, this, &TopicsController::askForFormats);
+    connect(m_page, &TopicsPage::schemaReloadRequested, context.payloads.get(), &PayloadSetup::reload);
     whenShown(ActionId::GroupOfRecord, [this] { m_page->wantGroup(); });
     connect(&context.session, &ClusterSession::clusterChanged, m_page, &TopicsPage::setCluster);
     connect(m_page, &TopicsPage::connectWanted, this, &TopicsController::requestConnect);
@@ -33,6 +38,24 @@ TopicsController::TopicsController(PageContext& context)
         return Location{
             .object = {.topic = m_page->picker().chosen() != nullptr ? m_page->picker().chosen()->name : QString()}};
     });
+}
+
+void TopicsController::askForFormats() {
+    const QString topic = selectedRecord().object.topic;
+    if (topic.isEmpty()) {
+        return;
+    }
+    auto* dialog = new DecodeAsDialog(topic, context().reading.payloads()->choices(topic.toStdString()),
+                                      context().payloads->schemaLocation(), m_page);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, topic] {
+        const auto stored = context().payloads->choose(topic, dialog->choices(), dialog->location());
+        m_page->read();
+        if (!stored) {
+            m_page->messages().showMessage(StatusKind::Warning, QString::fromStdString(stored.error().text()),
+                                           tr("The choice holds until the window is closed."));
+        }
+    });
+    dialog->open();
 }
 
 void TopicsController::setSource(const Source& source) {

@@ -23,6 +23,7 @@ protected:
 
 private:
     Location selectedRecord() const;
+    void askForFormats();
 
     TopicsPage* m_page;
 };

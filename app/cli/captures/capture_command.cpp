@@ -3,6 +3,7 @@
 #include "app/cli/captures/capture_printer.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
+#include "app/cli/support/payload_session.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording_format.h"
 #include "core/input/file_signature.h"
@@ -201,6 +202,7 @@ void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     fields->excludes(summary);
     fields->excludes(verbose);
     summary->excludes(verbose);
+    context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runCapture(context, *options); }; });
 }

@@ -92,8 +92,11 @@ bool printCapturedJson(const CapturedMessages& messages) {
         JsonObject object(out);
         isWithinGood = addCapturedJson(object, readingOf(messages.context()), messages.captured(), messages.shown());
     }
+    const bool fits = addDecodedRecords(messages.context(), out,
+                                        {NodeRef::root(messages.request()), NodeRef::root(messages.response())},
+                                        messages.captured().exchange.topicNames.get());
     messages.context().line(out);
-    return isWithinGood;
+    return isWithinGood && fits;
 }
 
 std::string captureRemarkJson(const CaptureDiagnostic& remark) {

@@ -2,6 +2,7 @@
 
 #include "app/cli/files/file_dump.h"
 #include "app/cli/files/segment_listing.h"
+#include "app/cli/support/payload_session.h"
 #include "core/input/input_path.h"
 
 #include <CLI/CLI.hpp>
@@ -23,7 +24,8 @@ skipped, and a truncated last batch is marked. A file may grow or be truncated w
 memory. --from and --to select batches, records and index entries by offset.
 A file may be compressed, and a zip or tar archive is a folder: logs.tar.gz/orders-0 is a path.
 Records of internal topics are decoded; the topic comes from the folder name, a .checkpoint file's name, or --decode.
-See bscope help records for "decoded".
+See bscope help records for "decoded". Payloads are decoded as in fetch; schemas also come from a _schemas-0 folder
+beside the partition.
 
 Formats: text; json, one object per batch, or one per entry with "file", "kind", "entry" (its number) and
   index      "offset", "relativeOffset", "position"
@@ -50,6 +52,7 @@ Examples:
 struct DumpOptions {
     std::vector<std::string> files;
     SegmentOptions segment;
+    std::string filter;
 };
 
 class DumpRun {
@@ -108,6 +111,11 @@ int runDumpCommand(const CommandContext& context, const DumpOptions& options) {
     }
     SegmentOptions segment = options.segment;
     segment.isJson = *format == "json";
+    auto filter = parseRecordFilter(context, options.filter);
+    if (!filter) {
+        return context.fail(filter.error());
+    }
+    segment.filter = std::move(*filter);
     DumpRun dump(context, segment);
     for (const std::string& path : options.files) {
         if (options.files.size() > 1 && !segment.isJson) {
@@ -129,6 +137,8 @@ void addDumpCommand(CLI::App& app, CommandContext& context, CommandAction& actio
     command->add_option("FILE", options->files, "Files from a log directory, folders, or - for standard input")
         ->required();
     addSegmentOptions(*command, options->segment);
+    addRecordFilterOption(*command, options->filter);
+    context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runDumpCommand(context, *options); }; });
 }

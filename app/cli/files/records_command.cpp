@@ -4,6 +4,7 @@
 #include "app/cli/output/segment_printer.h"
 #include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
+#include "app/cli/support/payload_session.h"
 #include "core/base/hex.h"
 #include "core/input/input_path.h"
 #include "core/log_files/log_file.h"
@@ -137,6 +138,7 @@ void addRecordsCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     command->add_flag("--hex", options->hex,
                       "Treat the arguments as hex even if a file has that name; read a file as hex text");
     addSegmentOptions(*command, options->segment);
+    context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runRecords(context, *options); }; });
 }

@@ -5,7 +5,9 @@
 #include "app/cli/messages/message_decoding.h"
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/message_choice.h"
+#include "app/cli/support/payload_session.h"
 #include "core/identify/decode_hints.h"
+#include "core/identify/detail/payload_candidates.h"
 #include "core/identify/message_candidates.h"
 
 #include <CLI/CLI.hpp>
@@ -124,6 +126,36 @@ Attempt chooseAttempt(const CommandContext& context, const NotationReadings& rea
     return chosen;
 }
 
+// Nothing: the bytes are not several whole frames, of which the first decodes as asked. A later one that does not is
+// identified, as the response to the first would be.
+std::optional<int> printFrames(const CommandContext& context, const DecodeOrder& order, const ByteBuffer& bytes,
+                               const std::string& format) {
+    const std::vector<ByteView> frames = splitFrames(bytes, context.limits.frame);
+    if (frames.size() < 2) {
+        return std::nullopt;
+    }
+    const Identification found =
+        identify({context.registry(), context.choice(), context.limits}, {{Notation::Binary, bytes}});
+    std::optional<int> status;
+    for (const ByteView frame : frames) {
+        const auto at = static_cast<std::uint64_t>(frame.data() - bytes.data());
+        auto tree = decodeOrder(context.registry(), context.choice(), context.limits, order,
+                                std::make_shared<const ByteBuffer>(frame.begin(), frame.end()));
+        const auto named = std::ranges::find_if(
+            found.candidates, [at](const Candidate& each) { return each.span.offset == at && !each.isGuess; });
+        if (!tree || (at == 0 && (*tree)->hasErrors())) {
+            break;
+        }
+        context.streams.out.flush();
+        context.remark(fmt::format("{} frames; at byte {}:", frames.size(), at));
+        status = std::max(status.value_or(kDone),
+                          printDecoded(context,
+                                       (*tree)->hasErrors() && named != found.candidates.end() ? named->tree : *tree,
+                                       format));
+    }
+    return status;
+}
+
 int runNamedDecode(const CommandContext& context, const DecodeOptions& options, const std::string& format) {
     DecodeOrder order{{}, options.version, options.frame};
     const std::vector<std::string> words = options.words();
@@ -148,6 +180,10 @@ int runNamedDecode(const CommandContext& context, const DecodeOptions& options, 
     const Attempt attempt = chooseAttempt(context, *readings, order, isVersioned);
     if (!attempt.tree) {
         return context.fail(attempt.tree.error());
+    }
+    if (const auto status =
+            options.frame && !attempt.fits() ? printFrames(context, order, *attempt.bytes, format) : std::nullopt) {
+        return *status;
     }
     const int status = printDecoded(context, *attempt.tree, format);
     if (!attempt.fits() && !attempt.reading->truncated) {
@@ -180,8 +216,15 @@ int runDecode(const CommandContext& context, const DecodeOptions& options) {
     if (readings->front().bytes.empty()) {
         return context.fail(kUsageError, "nothing to decode; specify BYTES or --file (see bscope help decode)");
     }
-    return printIdentification(
-        context, identify({context.registry(), context.choice(), context.limits}, std::move(*readings)), *format);
+    const auto& payloads = context.payloads->settings();
+    Identification found =
+        identify({context.registry(), context.choice(), context.limits}, std::move(*readings), payloads);
+    // The format is for the records inside bytes that name themselves, and else for the bytes.
+    if (payloads->defaults != PayloadChoices() &&
+        (found.candidates.empty() || found.candidates[0].isGuess || found.candidates[0].payload != nullptr)) {
+        found = {found.readings, {*payloadCandidate(context.limits, payloads, found.reading().bytes)}, 1, {}, {}};
+    }
+    return printIdentification(context, found, *format);
 }
 
 }  // namespace
@@ -197,6 +240,7 @@ void addDecodeCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_flag("--frame", options->frame, "The bytes start with the size prefix and header");
     command->add_option("--file", options->file, "Read the bytes from a file, or - for standard input")->type_name("F");
     command->add_flag("--hex", options->hex, "Read the file as text, never as binary");
+    context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runDecode(context, *options); }; });
 }

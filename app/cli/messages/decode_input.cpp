@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 #include "core/capture/capture_paths.h"
 #include "core/capture/tcpdump_text.h"
+#include "core/identify/detail/payload_candidates.h"
 #include "core/notation/read_notation.h"
 
 #include <fmt/format.h>
@@ -18,6 +19,9 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
                        {words.empty() ? "no input; specify BYTES or --file" : "specify BYTES or --file, not both"});
     }
     if (file.empty()) {
+        if (auto size = sizeInErrorText(fmt::format("{}", fmt::join(words, " ")))) {
+            return NotationReadings{std::move(*size)};
+        }
         auto readings = readNotation(fmt::format("{}", fmt::join(words, " ")), context.limits);
         // Hex may be split between the two digits of a byte.
         auto digits = fromHex(fmt::format("{}", fmt::join(words, "")));
@@ -32,6 +36,9 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
             if (format != ExchangeFormat::None &&
                 (format != ExchangeFormat::TcpdumpText || countTcpdumpPackets(content) > 1)) {
                 return failure(MessageId::FileUnreadable, {file, messageText(MessageId::FileIsCapture, {})});
+            }
+            if (auto size = sizeInErrorText(content)) {
+                return NotationReadings{std::move(*size)};
             }
             return isText ? readNotation(content, context.limits) : readNotationOrBinary(content, context.limits);
         });

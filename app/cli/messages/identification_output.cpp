@@ -4,6 +4,8 @@
 #include "core/base/hex.h"
 #include "core/identify/decode_hints.h"
 #include "core/text/decode_answer.h"
+#include "core/text/detail/payload_text.h"
+#include "core/text/hex_dump.h"
 #include "core/text/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
@@ -26,6 +28,10 @@ void appendCandidate(std::string& out, const CommandContext& context, const Iden
     object.add("guess", candidate.isGuess);
     object.add("ok", candidate.isComplete());
     object.add("unread", candidate.tree->unread);
+    if (candidate.payload != nullptr) {
+        object.addKey("payload");
+        appendPayloadJson(out, *candidate.payload);
+    }
     const NodeRef root = NodeRef::root(candidate.tree);
     for (const auto& [key, node] : {std::pair{"header", headerNode(root)}, std::pair{"json", bodyNode(root)}}) {
         object.addJson(key, node.isValid() ? toJson(node, context.json()) : "null");
@@ -94,6 +100,10 @@ int printIdentification(const CommandContext& context, const Identification& fou
     if (leading == 0) {
         say(found.notKafka ? "Not Kafka: " + *found.notKafka
                            : "No Kafka message fits these bytes. To see where one fails, specify NAME and --version.");
+        constexpr std::size_t kMaxDumpBytes = 1024;
+        const ByteView bytes = found.reading().bytes;
+        std::string dump = hexDump(bytes.first(std::min(bytes.size(), kMaxDumpBytes)));
+        say(bytes.size() > kMaxDumpBytes ? dump + "…" : dump.substr(0, dump.size() - 1));
     }
     for (std::size_t i = 0; i < leading; ++i) {
         say("Identified: " + found.describe(found.candidates[i]));

@@ -36,6 +36,11 @@ private:
 bool printRecordSets(const CommandContext& context, const NodeRef& message, const TopicNames* names,
                      const NodeRef& request = {});
 
+// With a source of schemas or a format: adds "records" to a finished JSON object, each as fetch prints it, with the
+// "path" of its field. False: a payload does not fit.
+bool addDecodedRecords(const CommandContext& context, std::string& object, std::initializer_list<NodeRef> messages,
+                       const TopicNames* names);
+
 // What is to be said of the records below a message's tree, for formats that leave them as bytes (recordSetsRemarks).
 struct CheckedRecords {
     std::vector<Diagnostic> remarks;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/support/decode_option.h"
+#include "core/query/filter.h"
 
 #include <cstdint>
 #include <limits>
@@ -22,6 +23,7 @@ struct SegmentOptions {
     bool isJson = false;
     DecodeOption decode;
     bool mayBeCompacted = true;  // false for the batches of a Produce request
+    Filter filter = {};
 
     // Whether any of these offsets is asked for.
     bool wants(std::int64_t first, std::int64_t last) const { return last >= from && first <= to; }

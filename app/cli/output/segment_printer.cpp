@@ -39,15 +39,16 @@ void SegmentPrinter::begin(std::optional<std::string> file) {
     beginTexts(std::move(file), topic);
 }
 
-void SegmentPrinter::begin(const InternalTopicFacts* topic) {
+void SegmentPrinter::begin(const InternalTopicFacts* topic, const std::string& name) {
     const InternalTopicFacts* asked = decodedTopic(topicRecords(), m_options.decode, std::nullopt);
-    beginTexts(std::nullopt, m_options.decode.isAuto() ? topic : asked);
+    beginTexts(std::nullopt, m_options.decode.isAuto() ? topic : asked, name);
 }
 
-void SegmentPrinter::beginTexts(std::optional<std::string> file, const InternalTopicFacts* topic) {
+void SegmentPrinter::beginTexts(std::optional<std::string> file, const InternalTopicFacts* topic,
+                                const std::string& name) {
     writeAll();
     for (const auto& text : m_texts) {
-        text->begin(file, topic);
+        text->begin(file, topic, name);
     }
     m_file = std::move(file);
     m_topic = topic;

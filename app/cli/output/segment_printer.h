@@ -22,7 +22,7 @@ public:
     // Another file begins; nothing: bytes that have no name.
     void begin(std::optional<std::string> file);
     // A record set of that internal topic begins, where --decode leaves it to the data; null: another topic's.
-    void begin(const InternalTopicFacts* topic);
+    void begin(const InternalTopicFacts* topic, const std::string& name = {});
     const TopicRecordReader& topicRecords() const { return m_texts.front()->topicRecords(); }
     // False once as many as asked for are printed.
     bool print(const SegmentPart& part);
@@ -48,7 +48,7 @@ private:
         std::vector<Part> parts;
     };
 
-    void beginTexts(std::optional<std::string> file, const InternalTopicFacts* topic);
+    void beginTexts(std::optional<std::string> file, const InternalTopicFacts* topic, const std::string& name = {});
     std::optional<Diagnostic> discontinuity(const SegmentPart& part);
     bool isAborted(const SegmentPart& part);
     void keep(const SegmentPart& part, PartFinding finding);

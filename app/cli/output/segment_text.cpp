@@ -1,10 +1,13 @@
 #include "app/cli/output/segment_text.h"
 
+#include "app/cli/support/payload_session.h"
+#include "core/log_files/log_file_name.h"
 #include "core/records/offset_gaps.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <fmt/format.h>
 #include <utility>
 
@@ -16,11 +19,31 @@ SegmentText::SegmentText(const CommandContext& context, SegmentOptions options)
     , m_reader(context.limits)
     , m_topicRecords(context.registry(), context.choice(), context.limits, context.readable()) {}
 
-void SegmentText::begin(std::optional<std::string> file, const InternalTopicFacts* topic) {
+void SegmentText::begin(std::optional<std::string> file, const InternalTopicFacts* topic, const std::string& name) {
+    if (m_plain && file == m_file && topic == m_topic && name == m_name) {
+        return;
+    }
+    m_name = name;
     m_file = std::move(file);
     m_topic = topic;
+    std::error_code ignored;
+    const auto folder =
+        m_file && *m_file != "-"
+            ? readPartitionName(std::filesystem::absolute(*m_file, ignored).parent_path().filename().string())
+            : std::nullopt;
+    const auto payloads = folder ? m_context.payloads->settingsFor(*m_file) : m_context.payloads->settings();
+    m_partition = folder ? folder->partition : -1;
+    m_plain.emplace(m_context,
+                    TopicRowContext{&m_context.registry(),
+                                    folder ? folder->topic : name,
+                                    topic != nullptr ? topic->topic : "",
+                                    m_context.limits,
+                                    {},
+                                    {},
+                                    payloads},
+                    m_options.filter);
     // What is decoded has to be there as a whole.
-    m_reader.handOutLarge(topic == nullptr);
+    m_reader.handOutLarge(topic == nullptr && !decodesPayloads(*payloads));
 }
 
 void SegmentText::append(std::string& out, const SegmentPart& part, PartFinding finding, const Spill& spill) {
@@ -35,7 +58,7 @@ void SegmentText::append(std::string& out, const SegmentPart& part, PartFinding 
     if (part.entry.kind == EntryKind::Message && !facts.count && !m_options.batchesOnly) {
         completeWrapper(part.entry, facts);
     }
-    if (!isWanted(facts)) {
+    if (!isWanted(facts) || !(m_plain->beginEntry(m_partition, part.entry) || part.remark)) {
         return;
     }
     if (m_options.batchesOnly) {
@@ -80,7 +103,8 @@ void SegmentText::readRecords(const BatchEntry& entry, Take take) {
         if (gaps && !record.isOffsetMissing) {
             gaps->add(record.offset);
         }
-        if (!(record.isOffsetMissing || m_options.wants(record.offset, record.offset)) || isEnough()) {
+        if (!(record.isOffsetMissing || m_options.wants(record.offset, record.offset)) || isEnough() ||
+            !m_plain->admits(m_recordIndex)) {
             continue;
         }
         ++m_printed;
@@ -101,7 +125,7 @@ void SegmentText::appendRecordObject(const RecordView& record) {
         return;
     }
     if (!isDecoded(record)) {
-        appendRecordJson(*m_out, record, {}, false, *m_spill);
+        m_hasError = !m_plain->appendMembers(*m_out += '{', record, *m_spill) || m_hasError;
         return;
     }
     const TopicRecord read = m_topicRecords.reader().read(*m_topic, record.key, record.value);
@@ -130,8 +154,7 @@ void SegmentText::appendRecordText(const RecordView& record) {
         return;
     }
     if (!isDecoded(record)) {
-        appendRecordLine(*m_out, record, {}, *m_spill);
-        *m_out += '\n';
+        m_hasError = !m_plain->appendLines(*m_out, record, 4, *m_spill) || m_hasError;
         return;
     }
     m_hasError = !m_topicRecords.appendRecord(*m_out, *m_topic, record, 2) || m_hasError;

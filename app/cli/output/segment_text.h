@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/cli/output/plain_record_output.h"
 #include "app/cli/output/segment_options.h"
 #include "app/cli/support/command_context.h"
 #include "core/internal_topics/topic_record_reader.h"
@@ -33,8 +34,8 @@ public:
     SegmentText(const CommandContext& context, SegmentOptions options);
 
     // Parts of another file come; nothing: bytes that have no name. `topic` is the internal topic whose records they
-    // are; null: keys and values are bytes.
-    void begin(std::optional<std::string> file, const InternalTopicFacts* topic);
+    // are; null: an ordinary topic, which is `name` or that of the file.
+    void begin(std::optional<std::string> file, const InternalTopicFacts* topic, const std::string& name = {});
     const TopicRecordReader& topicRecords() const { return m_topicRecords.reader(); }
     void append(std::string& out, const SegmentPart& part, PartFinding finding, const Spill& spill);
     // As many as asked for are there.
@@ -65,6 +66,9 @@ private:
     RecordReader m_reader;
     TopicRecordText m_topicRecords;
     const InternalTopicFacts* m_topic = nullptr;
+    std::optional<PlainRecordOutput> m_plain;
+    std::string m_name;
+    std::int32_t m_partition = -1;
     std::vector<Diagnostic> m_decodeRemarks;  // of the entry's records
     std::optional<Diagnostic> m_gapRemark;    // of the entry
     std::int64_t m_recordIndex = -1;          // within the entry

@@ -62,12 +62,14 @@ bool printTree(const CommandContext& context, const NodeRef& root, const std::st
         writeTree(root, context.readable(), line, nested);
         return printRecordSets(context, root, nullptr) && areStructuresGood;
     }
-    const CheckedRecords records = checkRecordSets(context, root);
+    CheckedRecords records = checkRecordSets(context, root);
     if (format == "annotated") {
         printAnnotated(context, root, nested, records);
     } else if (format == "json") {
-        context.line(
-            decodeAnswer(root, {false, !context.global.unmask, nested, context.recordSecrets(), records.remarks}));
+        std::string json =
+            decodeAnswer(root, {false, !context.global.unmask, nested, context.recordSecrets(), records.remarks});
+        records.isGood = addDecodedRecords(context, json, {root}, nullptr) && records.isGood;
+        context.line(json);
     } else {
         context.line(toJson(bodyNode(root), context.json()));
         context.streams.out.flush();

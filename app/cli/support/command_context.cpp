@@ -1,5 +1,6 @@
 #include "app/cli/support/command_context.h"
 
+#include "app/cli/support/payload_session.h"
 #include "core/base/control_characters.h"
 #include "core/base/output_file.h"
 #include "core/schema/message_name.h"
@@ -36,11 +37,15 @@ Result<void> applyLimit(Limits& limits, const std::string& text) {
 
 }  // namespace
 
+CommandContext::CommandContext(const CliStreams& runStreams)
+    : streams(runStreams), payloads(std::make_shared<PayloadSession>()) {}
+
 CommandContext::CommandContext(const CommandContext& other, const CliStreams& otherStreams)
     : streams(otherStreams)
     , global(other.global)
     , connection(other.connection)
     , limits(other.limits)
+    , payloads(other.payloads)
     , m_registry(other.m_registry)
     , m_loaded(other.m_loaded)
     , m_recordSecrets(other.m_recordSecrets) {}

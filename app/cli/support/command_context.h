@@ -22,10 +22,12 @@ class App;
 
 namespace brokerscope {
 
+class PayloadSession;
+
 // What a command gets: its streams, the options that all commands share, and the definitions. One a run.
 class CommandContext {
 public:
-    explicit CommandContext(const CliStreams& runStreams) : streams(runStreams) {}
+    explicit CommandContext(const CliStreams& runStreams);
     // The same with other streams, for printing.
     CommandContext(const CommandContext& other, const CliStreams& otherStreams);
 
@@ -35,6 +37,7 @@ public:
     Limits limits;
     // Of the profile, --config and -X. An error ends only the commands that connect.
     Result<ClientConfig> clientConfig;
+    std::shared_ptr<PayloadSession> payloads;  // not null
 
     // Reads the limits and the definitions of --schemas, and checks --release. Errors: as those say.
     Result<void> prepare();

@@ -1,6 +1,7 @@
 #include "app/cli/topics/fetch_command.h"
 
 #include "app/cli/support/count_option.h"
+#include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
@@ -26,6 +27,10 @@ Records are in order within a partition; partitions are interleaved. Records of 
 --print takes kcat's tokens: %t topic, %p partition, %o offset, %T timestamp, %k key, %s value, %K and %S their sizes,
 %h headers, \n and \t. It prints the bytes as they are; only on a terminal are control characters escaped.
 
+Avro, Protobuf and JSON Schema payloads are decoded with the schemas of --schema-registry, of schema.registry.url, or of
+the topic _schemas. Text has them on a line below their record; JSON has "keyPayload" and "valuePayload". In --print
+they are %{key}, %{value} and %{value.PATH}, and in --filter key.PATH and value.PATH.
+
 By default, records of open and aborted transactions are printed too, with a warning. --isolation read_committed, or
 isolation.level=read_committed in the configuration, omits them and stops at the last stable offset. If that is before
 the end of the log, the offset is reported; a consumer cannot see which transaction is blocking it.
@@ -38,6 +43,7 @@ reported on stderr.
 Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders
   bscope --bootstrap 127.0.0.1:9092 fetch orders:0 --from 1200 --max 10
+  bscope --bootstrap 127.0.0.1:9092 fetch orders --filter value.status:FAILED --print '%o %{value.id}\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from -5 --print '%p:%o %k %s\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from @2026-11-30T12:00:00Z --format json
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from end --follow --isolation read_committed
@@ -53,6 +59,7 @@ struct FetchCommandOptions {
     std::optional<std::uint64_t> most;
     std::optional<std::string> print;
     bool follow = false;
+    std::string filter;
     DecodeOption decode;
 };
 
@@ -96,10 +103,16 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
         }
         printing.format = std::move(*parsed);
     }
+    auto filter = parseRecordFilter(context, options.filter);
+    if (!filter) {
+        return context.fail(filter.error());
+    }
+    printing.filter = std::move(*filter);
     LiveCluster cluster(kKept);
     if (const int status = cluster.connect(context); status != kDone) {
         return status;
     }
+    context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
     FetchPrinter printer(context, std::move(printing));
     const int status = runFetch(
         context, cluster, *fetch,
@@ -131,6 +144,8 @@ void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& acti
         ->check(CLI::IsMember({"read_uncommitted", "read_committed"}))
         ->type_name("LEVEL");
     addDecodeOption(*command, options->decode);
+    addRecordFilterOption(*command, options->filter);
+    context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runFetch(context, *options); }; });
 }

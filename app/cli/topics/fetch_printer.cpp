@@ -1,6 +1,7 @@
 #include "app/cli/topics/fetch_printer.h"
 
 #include "app/cli/support/counted.h"
+#include "app/cli/support/payload_session.h"
 #include "app/cli/support/text_stream.h"
 #include "app/cli/topics/fetch_run.h"
 #include "core/records/batch_crc.h"
@@ -30,6 +31,7 @@ void FetchPrinter::flush() {
     m_context.streams.out << m_out;
     m_context.streams.out.flush();
     m_out.clear();
+    m_context.payloads->reportProblems(m_context);
 }
 
 void FetchPrinter::spill() {
@@ -44,14 +46,24 @@ void FetchPrinter::worsen(int status) {
 }
 
 void FetchPrinter::beginPartition(const FetchPiece& piece) {
-    if (piece.topic != m_topic) {
+    if (piece.topic != m_topic || !m_plain) {
         m_topic = piece.topic;
         const TopicRecordReader& reader = m_topicRecords.reader();
         m_decodedTopic =
             m_options.decode.isAuto() ? reader.topic(m_topic) : decodedTopic(reader, m_options.decode, std::nullopt);
         m_partition = -1;
+        const auto& payloads = m_context.payloads->settings();
+        m_plain.emplace(m_context,
+                        TopicRowContext{&m_context.registry(),
+                                        m_topic,
+                                        m_decodedTopic != nullptr ? m_decodedTopic->topic : "",
+                                        m_context.limits,
+                                        {},
+                                        {},
+                                        payloads},
+                        m_options.filter);
         // What is decoded has to be there as a whole.
-        m_reader.handOutLarge(m_decodedTopic == nullptr && !m_options.format);
+        m_reader.handOutLarge(m_decodedTopic == nullptr && !m_options.format && !decodesPayloads(*payloads));
     }
     if (piece.partition == m_partition) {
         return;
@@ -109,10 +121,12 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
         }
     }
     bool goesOn = true;
+    std::int64_t number = 0;
+    m_plain->beginEntry(piece.partition, entry);
     for (m_reader.open(entry); goesOn && m_reader.next();) {
         const RecordView& record = m_reader.record();
         const bool isWanted = record.offset >= piece.firstOffset && record.offset < piece.endOffset;
-        if (!isWanted && !record.isOffsetMissing) {
+        if (!m_plain->admits(number++) || (!isWanted && !record.isOffsetMissing)) {
             continue;
         }
         if (m_options.warnsOfTransactions && entry.kind == EntryKind::Batch && m_reader.header().isTransactional()) {
@@ -148,14 +162,15 @@ void FetchPrinter::appendFormatted(const RecordView& record) {
         isDecoded(record)
             ? m_topicRecords.masked(m_topicRecords.reader().read(*m_decodedTopic, record.key, record.value), record)
             : std::nullopt;
-    m_options.format->append(m_out, m_topic, m_partition, masked ? masked->view : record,
-                             m_context.streams.outIsTerminal);
+    worsen(m_plain->appendFormatted(m_out, *m_options.format, m_partition, masked ? masked->view : record)
+               ? kDone
+               : kDataError);
 }
 
 // Of its object, behind where it is.
 void FetchPrinter::appendMembers(const RecordView& record) {
     if (!isDecoded(record)) {
-        appendRecordMembers(m_out, record, {}, false, m_spill);
+        worsen(m_plain->appendMembers(m_out, record, m_spill) ? kDone : kDataError);
         return;
     }
     const std::size_t first = m_decodeRemarks.size();
@@ -172,8 +187,7 @@ void FetchPrinter::appendMembers(const RecordView& record) {
 void FetchPrinter::appendText(const RecordView& record) {
     m_out += m_prefix;
     if (!isDecoded(record)) {
-        appendRecordLine(m_out, record, {}, m_spill);
-        m_out += '\n';
+        worsen(m_plain->appendLines(m_out, record, 2, m_spill) ? kDone : kDataError);
         return;
     }
     if (!m_topicRecords.appendRecord(m_out, *m_decodedTopic, record, 1)) {

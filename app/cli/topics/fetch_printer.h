@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/cli/output/plain_record_output.h"
 #include "app/cli/support/command_context.h"
 #include "app/cli/support/decode_option.h"
 #include "core/records/record_reader.h"
@@ -23,6 +24,7 @@ struct FetchPrinterOptions {
     DecodeOption decode;
     std::optional<RecordFormat> format = {};
     bool warnsOfTransactions = false;  // once, at the first transactional record
+    Filter filter = {};
 };
 
 // Prints the records of fetched pieces, one a line, and says on stderr what is wrong with them. Control records are no
@@ -67,6 +69,7 @@ private:
     RecordReader m_reader;
     TopicRecordText m_topicRecords;
     const InternalTopicFacts* m_decodedTopic = nullptr;  // null: keys and values stay bytes
+    std::optional<PlainRecordOutput> m_plain;            // of m_topic
     std::string m_topic;
     std::int32_t m_partition = -1;
     std::string m_prefix;  // of each record of the partition

@@ -2,6 +2,7 @@
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/support/counted.h"
+#include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/produce_input.h"
 #include "app/cli/topics/topic_lookup.h"
@@ -26,6 +27,10 @@ converted to UTF-8.
 --input json reads the objects that fetch --format json prints: key, value and header values are base64, and the
 timestamp is kept. Their topic and offset are ignored, and so is the partition without --keep-partitions.
 --input json-text reads {"key":"k","value":"paid","headers":{"h":"v"}}: each is text, null or {"base64":"AAE="}.
+
+--value-as and --key-as encode JSON with an existing schema: id:N, or latest for the subject TOPIC-value or TOPIC-key,
+in Confluent's framing; FILE.avsc and FILE.proto without a prefix. :MESSAGE selects a Protobuf message. No schema is
+registered.
 
 Writes are idempotent, and transient failures are retried for --timeout. Where --acks, ACLs or the broker rule out
 idempotence, a batch without a response is not sent again, and each possible duplicate is a warning. A batch that is too
@@ -136,7 +141,19 @@ bool isKeyMoved(const RecordLine& line, const TopicInfo& topic) {
 // Status 2 for an invalid line; the producer reports its own failures.
 int produceLines(const CommandContext& context, const ProduceArguments& arguments, const TopicInfo& topic,
                  const ProduceOptions& options, TopicProducer& producer) {
-    ProduceInput input(context, arguments.input, [&producer] { producer.flush(); });
+    ProduceInputOptions reading = arguments.input;
+    const PayloadSettings& payloads = *context.payloads->settings();
+    for (const RecordSide side : kRecordSides) {
+        if (const PayloadChoice& choice = payloads.defaults[static_cast<std::size_t>(side)];
+            choice != PayloadChoice()) {
+            const auto encoder = PayloadEncoder::create(*payloads.schemas, choice, topic.name, side, context.limits);
+            if (!encoder) {
+                return context.fail(kUsageError, fmt::format("--{}-as: {}", sideName(side), encoder.error().text()));
+            }
+            reading.encoders[side] = *encoder;
+        }
+    }
+    ProduceInput input(context, reading, [&producer] { producer.flush(); });
     bool warnsOfMovedKey = !arguments.keepsPartitions && !options.partition;
     while (auto next = input.next()) {
         if (const std::string problem = problemOfLine(*next, arguments, topic); !problem.empty()) {
@@ -172,6 +189,9 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
         return context.fail(kUsageError,
                             "--key-separator needs at least one character, and applies only to --input text");
     }
+    if (context.payloads->hasLocation() && context.payloads->settings()->defaults == PayloadChoices()) {
+        return context.fail(kUsageError, "--schema-registry needs --value-as or --key-as, such as --value-as latest");
+    }
     const std::string change = "produce writes records to " + escapedName(target.topic);
     if (context.connection.readOnly) {
         return context.fail(kUsageError, change + ": refused in read-only mode");
@@ -188,6 +208,7 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     if (static_cast<std::size_t>(target.partition.value_or(0)) >= topic->partitions.size()) {
         return context.fail(kDataError, missingPartition(*topic, target.partition.value_or(0)));
     }
+    context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
     std::uint64_t written = 0;
     ProduceOptions options = produceOptions(arguments, target.partition);
     options.versions = cluster.view().versions;
@@ -229,6 +250,7 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->type_name("FORMAT")
         ->capture_default_str();
     command->add_flag("--keep-partitions", arguments->keepsPartitions, "Write each JSON record to its \"partition\"");
+    context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, arguments] { action = [&context, arguments] { return runProduce(context, *arguments); }; });
 }

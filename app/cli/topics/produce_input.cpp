@@ -1,6 +1,8 @@
 #include "app/cli/topics/produce_input.h"
 
+#include "core/payloads/detail/json_walker.h"
 #include "core/text/diagnostic_json.h"
+#include "core/value/json_text.h"
 
 #include <fmt/format.h>
 #include <istream>
@@ -66,11 +68,48 @@ Result<RecordLine> ProduceInput::parse(std::string_view line) {
     if (m_lineNumber == 1 && m_decoder.encoding() == BomEncoding::None && line.find('\0') != std::string_view::npos) {
         warn("zero bytes are read as they are. If this is UTF-16 without a byte order mark, convert it to UTF-8");
     }
-    Result<RecordLine> parsed = m_options.format == "text" ? parseText(line) : parseJsonLine(line);
+    Result<RecordLine> parsed = m_options.format == "text"   ? parseText(line)
+                                : m_options.encoders.empty() ? parseJsonLine(line)
+                                                             : parseJsonLine(withPayloadsAsText(line));
+    if (const auto encoded = parsed ? encode(parsed->record) : Result<void>(); !encoded) {
+        return tl::unexpected(encoded.error());
+    }
     for (std::size_t i = 0; parsed && i < m_options.headers.size(); ++i) {
         parsed->record.headers.push_back(headerOfOption(m_options.headers[i]));
     }
     return parsed;
+}
+
+Result<void> ProduceInput::encode(NewRecord& record) const {
+    for (const auto& [side, encoder] : m_options.encoders) {
+        if (std::optional<ByteBuffer>& content = side == RecordSide::Key ? record.key : record.value) {
+            auto bytes = encoder.encode(asText(*content));
+            if (!bytes) {
+                return failure(MessageId::Other, {fmt::format("{}: {}", sideName(side), bytes.error().text())});
+            }
+            content = std::move(*bytes);
+        }
+    }
+    return {};
+}
+
+// What is to be encoded may be JSON itself, rather than a string that holds JSON.
+std::string ProduceInput::withPayloadsAsText(std::string_view line) const {
+    PayloadWalk walk;
+    walk.start(asBytes(line), 0, m_context.limits);
+    std::string out;
+    std::size_t copied = 0;
+    const bool isValid = walkJson(walk);
+    for (std::uint32_t i = 1; isValid && i < walk.nodes.size(); i = walk.nodes[i].end) {
+        const PayloadNode& node = walk.nodes[i];
+        const auto isItsEncoder = [&node](const auto& each) { return node.name == sideName(each.first); };
+        if (node.type != "string" && node.type != "null" && std::ranges::any_of(m_options.encoders, isItsEncoder)) {
+            out += line.substr(copied, node.offset + node.tagSize - copied);
+            appendJsonString(out, line.substr(node.offset + node.tagSize, node.size - node.tagSize));
+            copied = node.offset + node.size;
+        }
+    }
+    return out.append(line.substr(copied));
 }
 
 RecordLine ProduceInput::parseText(std::string_view line) const {

@@ -2,6 +2,7 @@
 
 #include "app/cli/messages/line_reader.h"
 #include "app/cli/support/command_context.h"
+#include "core/payloads/detail/payload_encoder.h"
 #include "core/records/record_json.h"
 #include "core/text/detail/bom_decoder.h"
 
@@ -11,6 +12,7 @@ struct ProduceInputOptions {
     std::string format = "text";  // or "json", "json-text"
     std::optional<std::string> keySeparator;
     std::vector<std::string> headers;  // KEY=VALUE or KEY, added to every record
+    std::map<RecordSide, PayloadEncoder> encoders = {};
 };
 
 // Reads the records of `produce` from standard input, and warns of lines that may be meant otherwise. Borrows the
@@ -29,6 +31,8 @@ public:
 
 private:
     Result<RecordLine> parse(std::string_view line);
+    Result<void> encode(NewRecord& record) const;
+    std::string withPayloadsAsText(std::string_view line) const;
     RecordLine parseText(std::string_view line) const;
     Result<RecordLine> parseJsonLine(std::string_view line);
 

@@ -3,6 +3,7 @@
 #include "core/codec/byte_reader.h"
 #include "core/codec/byte_writer.h"
 #include "core/exchange/recording_blocks.h"
+#include "core/exchange/recording_migrations.h"
 #include "core/records/batch_iterator.h"
 
 #include <typeindex>
@@ -101,7 +102,7 @@ auto storedFields(Is<Finding> auto& v) {
 }
 auto storedFields(Is<SavedView> auto& v) {
     return std::tie(v.origin, v.selection, v.nowMs, v.hasRecordContents, v.groups, v.timelines, v.lags,
-                    v.trafficFindings, v.batches, v.logLines);
+                    v.trafficFindings, v.batches, v.logLines, v.schemas);
 }
 
 constexpr std::tuple kLastStoredValues{EventSource::ClientLog,
@@ -311,10 +312,11 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
 Result<std::shared_ptr<const SavedView>> savedViewOf(std::shared_ptr<const ByteSource> file) {
     auto blocks = RecordingBlocks::open(std::move(file));
     const auto block = blocks && blocks->next() ? blocks->next() : std::nullopt;
-    if (!block || block->kind != RecordingKind::View || block->version != 1) {
+    if (!block || block->kind != RecordingKind::View ||
+        !RecordingMigrations::own().knows(block->kind, block->version)) {
         return nullptr;
     }
-    if (auto view = readSavedView(block->payload)) {
+    if (auto view = readSavedView(RecordingMigrations::own().toPresent(*block).value_or(RecordingBlock()).payload)) {
         return view;
     }
     return failure(MessageId::RecordingDamaged,

@@ -12,7 +12,7 @@ namespace brokerscope {
 // What the window showed when a workspace was saved. Timelines are stored rather than derived again: their exchanges
 // may have been evicted, and whole logs and segments must not be handed on.
 //
-// View block version 1 is the fields that saved_view.cpp lists, in that order:
+// View block version 2 is the fields that saved_view.cpp lists, in that order; version 1 lacks `schemas`:
 //   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
 //   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
 struct SavedView {
@@ -27,6 +27,7 @@ struct SavedView {
     // Evidence that no exchange has.
     std::map<RecordPlace, std::string> batches;                             // by their last offset
     std::map<std::pair<std::string, std::uint64_t>, std::string> logLines;  // by file and number
+    std::string schemas;                                                    // JSON, of savedSchemasJson(); may be empty
 
     std::shared_ptr<const ByteBuffer> batchOf(const RecordPlace& record) const;  // null: not among `batches`
 };

@@ -1,10 +1,12 @@
 #include "core/net/detail/token_endpoint_trust.h"
 
+#include "core/security/detail/registry_settings.h"
 #include "core/security/security_error.h"
 #include "core/security/tls_session.h"
 
 #include <QNetworkReply>
 #include <QSslConfiguration>
+#include <QSslKey>
 
 namespace brokerscope::detail {
 
@@ -21,13 +23,21 @@ Result<void> TokenEndpointTrust::prepare(QNetworkRequest& request, const OAuthSe
                              "Check the token endpoint's truststore: https.ca.location, or ssl.truststore.location "
                              "and ssl.truststore.password in sasl.jaas.config.");
     }
-    m_context = *context;
+    prepare(request, *context);
+    return {};
+}
+
+void TokenEndpointTrust::prepare(QNetworkRequest& request, std::shared_ptr<const TlsContext> context) {
+    m_context = std::move(context);
     QSslConfiguration tls = request.sslConfiguration();
     tls.setCaCertificates({});
+    if (const QByteArray pem = QByteArray::fromStdString(clientIdentityPem(*m_context)); !pem.isEmpty()) {
+        tls.setLocalCertificateChain(QSslCertificate::fromData(pem));
+        tls.setPrivateKey(QSslKey(pem, pem.contains("BEGIN EC") ? QSsl::Ec : QSsl::Rsa));
+    }
     request.setSslConfiguration(tls);
     // With HTTP/2, Qt 6.4 sends the request without waiting for the receivers of encrypted().
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
-    return {};
 }
 
 void TokenEndpointTrust::watch(QNetworkReply& reply) {

@@ -61,7 +61,9 @@ Result<ImportedProfile> importConfigText(Profile profile, const QString& text) {
     }
     for (const auto& [key, entry] : config->entries()) {
         if (ClientConfig::isSupported(key) && (key != "bootstrap.servers" || config->isUnresolved(key))) {
-            auto& values = ClientConfig::isSecret(key) ? imported->profile.secretValues : imported->profile.properties;
+            const bool hasLogin = key == "schema.registry.url" && entry.value.find('@') != std::string::npos;
+            auto& values =
+                ClientConfig::isSecret(key) || hasLogin ? imported->profile.secretValues : imported->profile.properties;
             values.insert(QString::fromStdString(key), QString::fromStdString(entry.value));
         }
     }

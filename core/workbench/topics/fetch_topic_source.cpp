@@ -21,6 +21,7 @@ bool isAbortedEntry(const BatchEntry& entry, CommittedView& committed, RecordRea
 TopicSource::Step FetchTopicSource::read(TopicRowBuilder& builder) {
     const auto piece = m_stream->next(kFetchPatience);
     if (!piece) {
+        release(builder);
         const auto end = m_stream->end();
         if (end && end->problem) {
             m_problem = end->problem->error;
@@ -41,9 +42,23 @@ TopicSource::Step FetchTopicSource::read(TopicRowBuilder& builder) {
         if (!piece->aborted.empty() && isAbortedEntry(entry, committed, markers)) {
             wanted.fromTimestamp = INT64_MAX;
         }
-        builder.add(piece->partition, entry, {piece->answer, nullptr, at + entry.position}, wanted);
+        std::int64_t& latest = m_latest[piece->partition];
+        latest =
+            entry.kind == EntryKind::Batch ? std::max(latest, BatchHeader::read(entry.bytes).maxTimestamp) : latest;
+        m_held.insert({latest, {piece->partition, entry, {piece->answer, nullptr, at + entry.position}, wanted}});
+    }
+    m_heldBytes += piece->records.size();
+    if (!m_mergesByTime || m_heldBytes > FetchStream::kMostUnread) {
+        release(builder);
     }
     return Step::Some;
+}
+
+void FetchTopicSource::release(TopicRowBuilder& builder) {
+    for (auto& [time, batch] : std::exchange(m_held, {})) {
+        builder.add(batch.partition, batch.entry, std::move(batch.place), batch.wanted);
+    }
+    m_heldBytes = 0;
 }
 
 void FetchTopicSource::note(const FetchPiece& piece) {

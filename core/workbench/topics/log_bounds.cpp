@@ -3,6 +3,7 @@
 #include "core/cluster/fetch_requests.h"
 #include "core/schema/api_keys.h"
 #include "core/text/json_object.h"
+#include "core/workbench/detail/await_result.h"
 
 #include <fmt/format.h>
 
@@ -55,6 +56,11 @@ void takeBounds(const ClusterSettings& settings, const Exchange& exchange, std::
 }  // namespace
 
 TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics) {
+    return readTopicBoundsWith(workbench, workbench.settings(), topics, {});
+}
+
+TopicBounds readTopicBoundsWith(Workbench& workbench, const ClusterSettings& settings,
+                                const std::vector<const TopicInfo*>& topics, const CancelToken& cancel) {
     std::map<std::int32_t, LedPartitions> byLeader;
     for (const TopicInfo* topic : topics) {
         for (const PartitionInfo& partition : topic->partitions) {
@@ -71,13 +77,13 @@ TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicI
     }
     TopicBounds result;
     for (const auto& [leader, timestamp, future] : sending) {
-        const Result<SendResult> sent = future.result();
+        const Result<SendResult> sent = awaitResult(future, cancel);
         if (!sent) {
             result.failedLeaders.emplace(leader, sent.error());
         } else if (const auto failed = failureOf(*sent->exchange, sent->response.get())) {
             result.failedLeaders.emplace(leader, failed->error);
         } else {
-            takeBounds(workbench.settings(), *sent->exchange, timestamp, result);
+            takeBounds(settings, *sent->exchange, timestamp, result);
         }
     }
     return result;

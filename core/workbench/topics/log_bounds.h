@@ -1,10 +1,13 @@
 #pragma once
 
+#include "core/base/cancel_token.h"
 #include "core/workbench/workbench.h"
 
 #include <map>
 
 namespace brokerscope {
+
+struct ClusterSettings;
 
 // The log start offset and the high watermark of a partition; nothing: not known.
 struct LogBounds {
@@ -21,5 +24,8 @@ struct TopicBounds {
 // Asks the leaders of the topics' partitions, all at once. Blocks the thread that owns the workbench, the only one that
 // may call it.
 TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics);
+// The same in any thread but the network's, with a copy of the workbench's settings.
+TopicBounds readTopicBoundsWith(Workbench& workbench, const ClusterSettings& settings,
+                                const std::vector<const TopicInfo*>& topics, const CancelToken& cancel);
 
 }  // namespace brokerscope

@@ -57,12 +57,7 @@ std::string recordPreview(const NullableBytes& content, std::size_t most) {
     if (content.isNull) {
         return "null";
     }
-    const auto schema = schemaIdOf(content.bytes);
-    if (!schema) {
-        return previewOf(content.bytes, most);
-    }
-    return fmt::format("0x{} [schema id {}] {}", toHex(content.bytes.first(kMarkerSize)), *schema,
-                       previewOf(content.bytes.subspan(kMarkerSize), most));
+    return previewOf(content.bytes, most);
 }
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 #include "core/base/output_file.h"
 #include "core/base/text_scan.h"
+#include "core/text/detail/payload_text.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/text/record_texts.h"
@@ -64,7 +65,8 @@ public:
         , m_out(out)
         , m_texts(*what.context.registry, {}, what.context.limits, readable(what))
         , m_topic(m_texts.reader().topic(what.context.decodedAs))
-        , m_cursor(what.context.limits) {}
+        , m_cursor(what.context.limits)
+        , m_payloads({what.context.payloads, what.context.topic, what.context.limits}) {}
 
     void writeHead() {
         if (m_what.form == TopicExportForm::Csv) {
@@ -79,7 +81,8 @@ public:
             return false;
         }
         const bool isCsv = m_what.form == TopicExportForm::Csv;
-        isCsv ? writeCsv(piece, row, *view) : writeJson(piece, row, *view);
+        isCsv ? writeCsv(piece, row, isSessionKey(*view) ? withMaskedValue(*view) : *view)
+              : writeJson(piece, row, *view);
         return true;
     }
 
@@ -99,7 +102,11 @@ private:
             appendJsonString(m_out, m_what.context.topic);
             m_out += fmt::format(",\"partition\":{}", batch.partition);
             const std::size_t brace = m_out.size();
-            appendRecordJson(m_out, view);
+            const bool isMasked = isSessionKey(view);
+            appendRecordJson(m_out, isMasked ? withMaskedValue(view) : view, {}, isMasked);
+            if (!isMasked && m_payloads.decode(view)) {
+                m_payloads.extendObject(m_out);
+            }
             m_out[brace] = ',';
         } else {
             writeObject(piece, row, view);
@@ -157,12 +164,23 @@ private:
         const bool isPlain = !isDecoded(batch);
         for (const std::string& text :
              {isPlain ? plainText(view.key) : std::string(), isPlain ? plainText(view.value) : std::string(),
-              isPlain ? std::string() : decodedText(view)}) {
+              batch.isControl ? std::string()
+              : isPlain       ? payloadsText(view)
+                              : decodedText(view)}) {
             m_out += ',';
             appendCsv(m_out, text);
         }
         m_out += batch.place.checkpoint >= 0 ? fmt::format(",{}\r\n", batch.place.checkpoint) : ",\r\n";
     }
+    std::string payloadsText(const RecordView& view) {
+        if (!m_payloads.decode(view)) {
+            return {};
+        }
+        std::string object = "{}";
+        m_payloads.extendObject(object);
+        return object.erase(1, 1);  // the first comma
+    }
+
     std::string decodedText(const RecordView& view) const {
         std::vector<Diagnostic> remarks;
         return m_texts.json(m_texts.reader().read(*m_topic, view.key, view.value), view, m_cursor.bytes(), remarks);
@@ -173,6 +191,7 @@ private:
     TopicRecordText m_texts;
     const InternalTopicFacts* m_topic;
     TopicRecordCursor m_cursor;
+    RecordPayloads m_payloads;
 };
 
 }  // namespace

@@ -59,6 +59,7 @@ void TopicReading::cancel() {
         m_isCancelled = true;
     }
     m_source->cancel();
+    m_builder.cancelLookups();
     m_changed.notify_all();
 }
 
@@ -94,6 +95,7 @@ TopicReadingStatus TopicReading::describe() const {
     status.records = m_builder.records();
     status.bytes = m_builder.bytes();
     status.faults = m_builder.faults();
+    status.schemaProblem = m_builder.schemaProblem();
     m_source->tell(status);
     for (TopicPartitionStatus& partition : status.partitions) {
         partition.open = m_builder.oldestOpen(partition.partition);

@@ -3,6 +3,7 @@
 #include "core/records/batch_crc.h"
 #include "core/records/control_record.h"
 #include "core/records/detail/masked_batch.h"
+#include "core/text/detail/payload_text.h"
 #include "core/text/value_summary.h"
 #include "core/workbench/tasks/offset_distance.h"
 #include "core/workbench/topics/record_preview.h"
@@ -55,7 +56,9 @@ TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions
     : m_options(std::move(options))
     , m_reader(registry, m_options.choice)
     , m_topic(m_reader.topic(m_options.decodedAs))
-    , m_entry(m_options.limits) {
+    , m_entry(m_options.limits)
+    , m_decoder(std::make_shared<PayloadDecoder>(m_options.payloads, m_options.topic, m_options.limits, m_lookups))
+    , m_payload(std::make_shared<Payload>()) {
     m_readable.registry = &registry;
     m_readable.mask = true;
     m_readable.longest = 40;
@@ -238,8 +241,21 @@ void TopicRowBuilder::describeInternal(TopicRow& row, const RecordView& record) 
 
 void TopicRowBuilder::describeOrdinary(TopicRow& row, const RecordView& record) {
     row.isTombstone = record.value.isNull && !record.key.isNull;
-    row.about = keep(recordPreview(record.key, kMostKey));
-    row.says = keep(recordPreview(record.value, kMostValue));
+    row.about = describeContent(row, record, true);
+    row.says = describeContent(row, isSessionKey(record) ? withMaskedValue(record) : record, false);
+}
+
+PieceText TopicRowBuilder::describeContent(TopicRow& row, const RecordView& record, bool isKey) {
+    if (!m_decoder->mayDecode(record) ||
+        !m_decoder->decode(record, isKey ? RecordSide::Key : RecordSide::Value, *m_payload, false)) {
+        return keep(recordPreview(isKey ? record.key : record.value, isKey ? kMostKey : kMostValue));
+    }
+    if (const Diagnostic* problem = schemaProblemOf(*m_payload);
+        problem != nullptr && !m_schemaProblem && !m_lookups.isCancelled()) {
+        m_schemaProblem = *problem;
+    }
+    row.isFaulty = row.isFaulty || m_payload->error() != nullptr;
+    return keep(payloadPreview(*m_payload, isKey ? kMostKey : kMostValue));
 }
 
 PieceText TopicRowBuilder::keep(std::string_view text) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/cancel_token.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/internal_topics/topic_record_reader.h"
 #include "core/records/record_reader.h"
@@ -15,6 +16,10 @@
 
 namespace brokerscope {
 
+class PayloadDecoder;
+struct Payload;
+struct PayloadSettings;
+
 // So many records of one batch become rows: what compresses well may claim millions in a few KiB.
 constexpr std::uint32_t kMostRowsOfBatch = 1'000'000;
 
@@ -25,6 +30,8 @@ struct TopicRowOptions {
     SchemaChoice choice = {};
     Limits limits = {};
     std::uint32_t mostRowsOfBatch = kMostRowsOfBatch;  // the batch is faulty beyond them
+    std::string topic = {};
+    std::shared_ptr<const PayloadSettings> payloads = {};  // null: no schemas
 };
 
 // Which rows of a batch are wanted: offsets in [first, end), records from that time on.
@@ -60,6 +67,11 @@ public:
     // The one with the lowest offset; nothing: none is open.
     std::optional<UndecidedTransaction> oldestOpen(std::int32_t partition) const;
 
+    // The first reason why a schema is missing; a note if there is no source of schemas.
+    const std::optional<Diagnostic>& schemaProblem() const { return m_schemaProblem; }
+    // From any thread: add() stops waiting for schemas.
+    void cancelLookups() { m_lookups.cancel(); }
+
 private:
     bool readRows(TopicBatch& batch, const BatchEntry& entry, const WantedRows& wanted);
     void keepBatch(TopicBatch batch, const BatchEntry& entry);
@@ -70,6 +82,7 @@ private:
     std::optional<UndecidedTransaction> ended(TopicBatch& batch, std::int16_t controlType);
     void describeInternal(TopicRow& row, const RecordView& record);
     void describeOrdinary(TopicRow& row, const RecordView& record);
+    PieceText describeContent(TopicRow& row, const RecordView& record, bool isKey);
     PieceText keep(std::string_view text);
     std::uint32_t keepType(std::string_view name);
 
@@ -78,6 +91,10 @@ private:
     TopicRecordReader m_reader;
     const InternalTopicFacts* m_topic;  // null: an ordinary topic
     RecordReader m_entry;
+    CancelToken m_lookups;
+    std::shared_ptr<PayloadDecoder> m_decoder;
+    std::shared_ptr<Payload> m_payload;
+    std::optional<Diagnostic> m_schemaProblem;
     std::shared_ptr<TopicPiece> m_piece = std::make_shared<TopicPiece>();
     std::map<std::string, std::uint32_t, std::less<>> m_types;                     // of the piece
     std::map<std::pair<std::int32_t, std::int64_t>, UndecidedTransaction> m_open;  // by partition and producer

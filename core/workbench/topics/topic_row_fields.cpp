@@ -1,12 +1,17 @@
 #include "core/workbench/topics/topic_row_fields.h"
 
 #include "core/base/nearest_name.h"
+#include "core/base/real_number.h"
+#include "core/base/text_scan.h"
 #include "core/base/utf8.h"
+#include "core/payloads/detail/json_walker.h"
+#include "core/payloads/detail/payload_decoder.h"
 #include "core/query/path_values.h"
 #include "core/records/record_trees.h"
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -21,8 +26,24 @@ struct RowColumn {
     void (*visit)(Fields, Visitor);
 };
 
-bool visitBytes(const NullableBytes& content, Visitor visit) {
+bool visitContent(Fields fields, bool isKey, const NullableBytes& content, Visitor visit) {
+    if (const auto decoded = isPlainText(content.bytes) ? std::nullopt : fields.visitPayload(isKey, {}, visit)) {
+        return *decoded;
+    }
     return content.isNull ? visit({nullptr, {}}) : visit({asText(content.bytes), {}});
+}
+
+bool visitJsonValue(std::string_view json, Visitor visit) {
+    if (json == "null" || json == "true" || json == "false") {
+        return json == "null" ? visit({nullptr, {}}) : visit({json == "true", {}});
+    }
+    std::int64_t integer = 0;
+    if (const auto [end, error] = std::from_chars(json.data(), json.data() + json.size(), integer);
+        error == std::errc() && end == json.data() + json.size()) {
+        return visit({integer, json});
+    }
+    const auto real = json.find_first_of("\"{[") == 0 ? std::nullopt : parseReal(json);
+    return real ? visit({*real, json}) : visit({std::string_view(unquotedJson(json)), {}});
 }
 
 void visitPieceText(Fields fields, PieceText text, Visitor visit) {
@@ -34,12 +55,12 @@ void visitPieceText(Fields fields, PieceText text, Visitor visit) {
 // True, here and below: the visitor has enough.
 bool visitKey(Fields fields, Visitor visit) {
     const RecordView* record = fields.record();
-    return record != nullptr && visitBytes(record->key, visit);
+    return record != nullptr && visitContent(fields, true, record->key, visit);
 }
 
 bool visitValue(Fields fields, Visitor visit) {
     const RecordView* record = fields.record();
-    return record != nullptr && visitBytes(record->value, visit);
+    return record != nullptr && !isSessionKey(*record) && visitContent(fields, false, record->value, visit);
 }
 
 bool visitHeaders(Fields fields, Visitor visit) {
@@ -157,14 +178,14 @@ bool isOfRecord(const FilterPath& path) {
 }
 
 // The first test of a path that no record can have.
-const FilterPath* wrongPath(const FilterNode& node, bool isInternal) {
+const FilterPath* wrongPath(const FilterNode& node) {
     for (const FilterNode& child : node.children) {
-        if (const FilterPath* wrong = wrongPath(child, isInternal)) {
+        if (const FilterPath* wrong = wrongPath(child)) {
             return wrong;
         }
     }
     const bool isPath = node.kind == FilterNode::Kind::Test && !node.test.column;
-    return isPath && !(isInternal && isOfRecord(node.test.path)) ? &node.test.path : nullptr;
+    return isPath && !isOfRecord(node.test.path) ? &node.test.path : nullptr;
 }
 
 }  // namespace
@@ -181,8 +202,7 @@ FilterVocabulary topicRowVocabulary(const ZoneOffset& zone) {
 
 Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& context) {
     auto filter = Filter::parse(text, topicRowVocabulary(context.zone));
-    const FilterPath* wrong =
-        filter && filter->root() != nullptr ? wrongPath(*filter->root(), !context.decodedAs.empty()) : nullptr;
+    const FilterPath* wrong = filter && filter->root() != nullptr ? wrongPath(*filter->root()) : nullptr;
     if (wrong == nullptr) {
         return filter;
     }
@@ -197,11 +217,36 @@ Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& cont
                                 {}});
 }
 
+std::string bareColumnOf(const Filter& filter) {
+    const FilterNode* root = filter.root();
+    if (root == nullptr) {
+        return {};
+    }
+    const bool isList = root->kind == FilterNode::Kind::And || root->kind == FilterNode::Kind::Or;
+    for (const FilterNode& node : isList ? std::span(root->children) : std::span(root, 1)) {
+        if (node.kind == FilterNode::Kind::Test && node.test.column && !node.test.op) {
+            return kRowColumns.at(*node.test.column).name;
+        }
+    }
+    return {};
+}
+
 TopicRowFields::TopicRowFields(TopicRowContext context)
     : m_context(std::move(context))
     , m_reader(*m_context.registry)
     , m_topic(m_reader.topic(m_context.decodedAs))
-    , m_cursor(m_context.limits) {}
+    , m_cursor(m_context.limits)
+    , m_payloads(std::make_shared<PayloadDecoder>(m_context.payloads, m_context.topic, m_context.limits)) {}
+
+std::optional<bool> TopicRowFields::visitPayload(bool isKey, std::span<const PathStep> steps,
+                                                 const FieldVisitor& visit) const {
+    const RecordView* view = m_topic == nullptr && !batchOf(*this).isControl ? record() : nullptr;
+    bool hasEnough = false;
+    const auto take = [&](std::string_view json) { return hasEnough = visitJsonValue(json, visit); };
+    const bool isDecoded = view != nullptr && !isSessionKey(*view) &&
+                           m_payloads->visitPath(*view, isKey ? RecordSide::Key : RecordSide::Value, steps, take);
+    return isDecoded ? std::optional(hasEnough) : std::nullopt;
+}
 
 void TopicRowFields::setRow(const TopicPiece& piece, const TopicRow& row) {
     m_piece = &piece;
@@ -244,6 +289,8 @@ void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit
         FilterPath inner = path;
         inner.steps.erase(inner.steps.begin());
         visitPathValues(fields, inner, m_context.registry, visit);
+    } else if (isOfRecord(path)) {
+        visitPayload(path.steps.front().name == "key", std::span(path.steps).subspan(1), visit);
     }
 }
 

@@ -15,24 +15,31 @@
 
 namespace brokerscope {
 
+class PayloadDecoder;
+struct PayloadSettings;
+
 // Whose rows a filter is asked of.
 struct TopicRowContext {
     const SchemaRegistry* registry = nullptr;  // outlives whatever uses it
     std::string topic;
     std::string decodedAs;  // the internal topic whose definitions fit; empty: an ordinary topic
     Limits limits = {};
-    ZoneOffset zone = {};     // that filters are written in; empty: UTC
-    TopicNameOf nameOf = {};  // any thread
+    ZoneOffset zone = {};                                  // that filters are written in; empty: UTC
+    TopicNameOf nameOf = {};                               // any thread
+    std::shared_ptr<const PayloadSettings> payloads = {};  // null: no schemas
 };
 
 // The columns of a record, as filters call them: partition, offset, time, type, group, topic, member, about, says,
-// tombstone, control, transactional, producer, faulty, size, key, value, header, text. Of records of internal topics
-// also the fields of key and value by their paths: key.topic:orders, value.members[].clientId~app.
+// tombstone, control, transactional, producer, faulty, size, key, value, header, text. Also
+// the fields of key and value by their paths: key.topic:orders, value.members[].clientId~app.
 FilterVocabulary topicRowVocabulary(const ZoneOffset& zone = {});
 
 // A filter over such columns. Errors: as Filter::parse, and UnknownField for a path that begins with neither key nor
-// value, or within an ordinary topic.
+// value.
 Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& context);
+
+// A word that stands alone in the filter and names a column, so that it is not searched for; empty: there is none.
+std::string bareColumnOf(const Filter& filter);
 
 // A row as a filter asks it. Columns come from the row but for key, value and text, which open its batch; paths decode
 // the record. Rows are best asked in their order. Not thread safe.
@@ -54,6 +61,10 @@ public:
     // Those that key and value of an internal topic's record name, by name or by a known id.
     void visitTopics(const FieldVisitor& visit) const;
 
+    // The values at a path in the payload of the key or value; without steps, all of it as text. True: the visitor has
+    // enough. Nothing: it is plain bytes.
+    std::optional<bool> visitPayload(bool isKey, std::span<const PathStep> steps, const FieldVisitor& visit) const;
+
 private:
     NodeRef fieldsOf(bool isKey) const;  // invalid: it has none
     TopicRowContext m_context;
@@ -62,6 +73,7 @@ private:
     const TopicPiece* m_piece = nullptr;
     const TopicRow* m_row = nullptr;
     mutable TopicRecordCursor m_cursor;
+    std::shared_ptr<PayloadDecoder> m_payloads;
 };
 
 // The rows of a piece that the filter lets through, by their numbers; where it is cancelled those found so far.

@@ -46,7 +46,8 @@ struct TopicReadingStatus {
     bool isPaused = false;
     bool isOver = false;  // nothing more comes
     bool isCancelled = false;
-    std::optional<Error> problem;  // why it is over, or why nothing was read
+    std::optional<Error> problem;                  // why it is over, or why nothing was read
+    std::optional<Diagnostic> schemaProblem = {};  // see TopicRowBuilder
 
     int percent() const { return wanted == 0 ? 0 : static_cast<int>(std::min(done, wanted) * 100 / wanted); }
     bool isCaughtUp() const { return wanted > 0 && done >= wanted; }

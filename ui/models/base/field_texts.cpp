@@ -19,6 +19,9 @@ constexpr std::size_t kReadText = 4096;  // bytes; a cell shows fewer
 // What a cell has room for: a text may be as long as the message, and cells are painted often.
 QString beginningOf(const NodeRef& node) {
     const ByteView content = node.content();
+    if (node.tree().descriptions != nullptr) {
+        return QString::fromStdString(node.text().substr(0, kReadText));
+    }
     if (content.size() <= kReadText) {
         return QString::fromStdString(node.text());
     }
@@ -123,7 +126,7 @@ TopicLookup topicLookup(const EntityNames& names) {
 
 QString FieldTexts::label(const NodeRef& element) const {
     constexpr qsizetype kMaxLetters = 28;
-    const QString text = element.isValid() && element.elementIndex() >= 0
+    const QString text = element.isValid() && element.elementIndex() >= 0 && element.tree().descriptions == nullptr
                              ? shownText(QString::fromStdString(elementLabel(element, topicLookup(m_names))))
                              : QString();
     return text.size() <= kMaxLetters && text != u"\"\"" ? text : QString();
@@ -132,7 +135,9 @@ QString FieldTexts::label(const NodeRef& element) const {
 QString FieldTexts::help(const NodeRef& node) const {
     const NodeRef named = node.elementIndex() >= 0 ? node.parent() : node;
     const MessageLayout* layout = layoutOf(node);
-    return named.field() != nullptr && layout != nullptr ? help(*layout->spec, *named.field()->spec) : QString();
+    return named.field() != nullptr && layout != nullptr && node.tree().descriptions == nullptr
+               ? help(*layout->spec, *named.field()->spec)
+               : QString();
 }
 
 QString FieldTexts::help(const MessageSpec& message, const FieldSpec& field) {
@@ -220,6 +225,9 @@ QString FieldTexts::structure(const NodeRef& node) const {
                    ? version
                    : QString::fromStdString(layout->spec->name) + QLatin1Char(' ') + version;
     }
+    if (node.tree().descriptions != nullptr && !node.text().empty()) {
+        return shownText(beginningOf(node));
+    }
     if (node.elementIndex() < 0) {
         return {};
     }
@@ -272,6 +280,9 @@ QString FieldTexts::rawValue(const NodeRef& node) const {
 
 QString FieldTexts::type(const NodeRef& node) const {
     const Node self = node.node();
+    if (node.tree().descriptions != nullptr) {
+        return QString::fromStdString(node.wireType());
+    }
     if (self.kind == NodeKind::Struct) {
         const bool named = self.field != nullptr && self.field->structure != nullptr;
         return named ? QString::fromStdString(self.field->structure->spec->name) : QString();

@@ -1,6 +1,7 @@
 #include "ui/models/message/copied_values.h"
 
 #include "core/document/nested_opener.h"
+#include "core/payloads/detail/payload_decoder.h"
 #include "core/text/value_summary.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/message/hidden_bytes.h"
@@ -28,6 +29,15 @@ std::optional<ByteSpan> hexSpan(const OpenDocument& document, const NodeRef& nod
     ByteSpan span = contentSpan(node);
     span.buffer = part->buffer;
     return span;
+}
+
+QString copiedPayload(const RecordView& record, bool isKey, const RecordsOrigin& origin, const Limits& limits) {
+    const RecordView shown = origin.masksSecrets && isSessionKey(record) ? withMaskedValue(record) : record;
+    Payload payload;
+    PayloadDecoder(origin.payloads, origin.name, limits, withoutLookups())
+        .decode(shown, isKey ? RecordSide::Key : RecordSide::Value, payload, false);
+    return !payload.json.empty() && payload.error() == nullptr ? QString::fromStdString(payload.json)
+                                                               : copiedContent((isKey ? shown.key : shown.value).bytes);
 }
 
 QString copiedDecodedValue(const RecordView& record, const RecordsOrigin& origin, const Limits& limits) {

@@ -17,4 +17,7 @@ std::optional<ByteSpan> hexSpan(const OpenDocument& document, const NodeRef& nod
 // The decoded fields of the value of an internal topic's record. Empty: there are none to show.
 QString copiedDecodedValue(const RecordView& record, const RecordsOrigin& origin, const Limits& limits);
 
+// The whole JSON of a decoded key or value, by the schemas that are cached; else its bytes.
+QString copiedPayload(const RecordView& record, bool isKey, const RecordsOrigin& origin, const Limits& limits);
+
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #include "ui/models/message/open_document.h"
 
+#include "core/document/detail/record_node.h"
+#include "core/payloads/detail/payload_framing.h"
 #include "core/value/node_lookup.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/message/record_sets.h"
@@ -9,6 +11,21 @@
 
 namespace brokerscope {
 namespace {
+
+std::optional<MaskedRecord> maskSessionKey(const RecordView& record) {
+    std::optional<MaskedRecord> masked;
+    if (isSessionKey(record)) {
+        masked.emplace().view = withMaskedValue(record);
+    }
+    return masked;
+}
+
+// Records that have it are hidden until they are opened.
+bool showsSessionKey(const NodeRef& node, bool isOpened) {
+    return node.kind() == NodeKind::Records ? !isOpened && mayHoldSessionKey(node.content())
+                                            : node.field() != nullptr && node.field()->spec->jsonName == "value" &&
+                                                  isSessionKey(recordViewOf(node.parent()));
+}
 
 NodeRef rootOf(NodeRef node) {
     for (NodeRef above = node.parent(); above.isValid(); above = node.parent()) {
@@ -171,12 +188,18 @@ DocumentSecrets& OpenDocument::secrets() const {
     return *m_secrets;
 }
 
+bool OpenDocument::hasSessionKey(const DocumentPart& part) const {
+    const auto [known, isNew] = m_hasSessionKey.try_emplace(part.buffer);
+    known->second = isNew ? part.tree->bytes != nullptr && mayHoldSessionKey(*part.tree->bytes) : known->second;
+    return known->second;
+}
+
 bool OpenDocument::mayHide(const DocumentPart& part) const {
     if (m_showsSecrets || part.tree == nullptr) {
         return false;
     }
-    return !m_alsoHidden.empty() || (part.kind == PartKind::Message && mayHoldRecords(*part.tree)) ||
-           secrets().mayHide(part);
+    return !m_alsoHidden.empty() || hasSessionKey(part) ||
+           (part.kind == PartKind::Message && mayHoldRecords(*part.tree)) || secrets().mayHide(part);
 }
 
 bool OpenDocument::hides(const NodeRef& node) const {
@@ -191,6 +214,9 @@ bool OpenDocument::hides(const NodeRef& node) const {
         return true;
     }
     const bool isClosed = node.kind() == NodeKind::Bytes || node.kind() == NodeKind::Records;
+    if (isClosed && hasSessionKey(*part) && showsSessionKey(node, openedAt(node) != nullptr)) {
+        return true;
+    }
     return secrets().hides(*part, node, isClosed ? openedAt(node) : nullptr,
                            isClosed ? m_shared->document.recordsWithin(*part, node) : RecordsWithin());
 }
@@ -200,9 +226,11 @@ RecordsOrigin OpenDocument::recordsOrigin(const NodeRef& set) const {
     if (part == nullptr) {
         return {};
     }
+    const auto named =
+        set.kind() == NodeKind::Records ? toldTopicOf(m_shared->registry(), set, context().topicName) : std::nullopt;
     return {&m_shared->registry(),
             set.kind() == NodeKind::Records ? m_shared->document.recordsWithin(*part, set).topic : part->topic,
-            !m_showsSecrets};
+            !m_showsSecrets, named ? named->name : context().topic, context().payloads};
 }
 
 // The partition is the first number beside the records, in every message that has some.
@@ -222,7 +250,7 @@ std::string OpenDocument::recordsName(const NodeRef& set) const {
 MaskRecord OpenDocument::recordMask(const NodeRef& set) const {
     const InternalTopicFacts* topic = m_showsSecrets ? nullptr : recordsOrigin(set).topic;
     if (!secrets().mayHold(topic)) {
-        return {};
+        return m_showsSecrets ? MaskRecord() : maskSessionKey;
     }
     return [secrets = std::shared_ptr<const DocumentSecrets>(m_shared->makeSecrets()),
             topic](const RecordView& record) { return secrets->masked(*topic, record); };

@@ -2,6 +2,7 @@
 
 #include "core/internal_topics/record_phrase.h"
 #include "core/records/record_reader.h"
+#include "core/text/detail/payload_text.h"
 #include "core/text/hex_dump.h"
 #include "core/text/value_summary.h"
 
@@ -76,7 +77,10 @@ class ListReader {
 public:
     ListReader(const MaskRecord& mask, std::vector<AbortedTransaction> aborted, const RecordsOrigin& origin,
                const Limits& limits)
-        : m_mask(mask), m_committed(std::move(aborted)), m_reader(limits) {
+        : m_mask(mask)
+        , m_committed(std::move(aborted))
+        , m_reader(limits)
+        , m_payloads({origin.payloads, origin.name, limits}) {
         if (origin.isDecoded()) {
             m_topicRecords.emplace(origin, limits);
         }
@@ -152,6 +156,12 @@ private:
         row.value = cellOf(shown.value);
         if (m_topicRecords && !isControl && !record.isBroken) {
             m_topicRecords->describe(row, record);
+        } else if (!m_topicRecords && !isControl && m_payloads.decode(shown)) {
+            const auto previewOf = [](const Payload* payload) {
+                return payload != nullptr ? payloadPreview(*payload, kMostSummary) : "";
+            };
+            row.about = previewOf(m_payloads.payload(RecordSide::Key));
+            row.deciphered = previewOf(m_payloads.payload(RecordSide::Value));
         }
     }
 
@@ -168,6 +178,7 @@ private:
     const MaskRecord& m_mask;
     CommittedView m_committed;
     RecordReader m_reader;
+    RecordPayloads m_payloads;
     std::optional<TopicRecords> m_topicRecords;
     RecordList m_list;
     std::uint32_t m_entry = 0;

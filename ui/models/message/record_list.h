@@ -43,6 +43,7 @@ struct RecordList {
         std::string name;                                // of a control record: "COMMIT"
         std::string says;                                // what a control record or a remark says
         // Of an internal topic's record: "OffsetCommit: offset payments/orders/0", and its value or that it is deleted.
+        // Of another record: the start of its payloads.
         std::string about;
         std::string deciphered;
         Cell key;
@@ -53,11 +54,15 @@ struct RecordList {
     bool isCut = false;  // there are more than kMost
 };
 
+struct PayloadSettings;
+
 // Whose records a set holds. Borrows both.
 struct RecordsOrigin {
     const SchemaRegistry* registry = nullptr;
     const InternalTopicFacts* topic = nullptr;  // null: no internal topic's, or not known
     bool masksSecrets = true;
+    std::string name = {};  // of the topic; empty: not known
+    std::shared_ptr<const PayloadSettings> payloads = {};
 
     bool isDecoded() const { return registry != nullptr && topic != nullptr; }
 };

@@ -100,6 +100,8 @@ QString ValueTreeModel::valueText(const Row& row) const {
     }
     const QString size = countText(row.node.content().size(), tr("byte"), tr("bytes"));
     switch (row.opened->kind) {
+        case PartKind::Payload:
+            return withMeaning(QString::fromStdString(row.opened->name), size);
         case PartKind::RecordSet:
             return withMeaning(countText(row.count, tr("batch"), tr("batches")), size);
         case PartKind::Records:

@@ -364,6 +364,9 @@ void FilesPage::showPasted(const Result<Identification>& pasted) {
     m_messages->clear();
     m_tree->setCurrentIndex({});
     showIdentified(tr("Pasted bytes"), *pasted);
+    if (const Candidate& best = pasted->candidates.front(); best.payload != nullptr && !best.note.empty()) {
+        m_messages->showMessage(StatusKind::Warning, QString::fromStdString(best.note));
+    }
 }
 
 // A file of no known type may hold a message, as text or as it is.

@@ -1,15 +1,14 @@
 #include "ui/pages/files/pasted_bytes.h"
 
+#include "core/identify/detail/payload_candidates.h"
 #include "core/input/input_path.h"
 #include "core/notation/read_notation.h"
-#include "core/text/hex_dump.h"
 
 #include <QCoreApplication>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kShownBytes = 16;
 constexpr std::uint64_t kMaxMessageFile = 1'048'576;
 
 struct Pasted {
@@ -19,23 +18,24 @@ struct Pasted {
 }  // namespace
 
 Result<Identification> readPasted(const ReadingContext& context, const QString& text) {
-    auto readings = readNotation(text.toStdString(), context.limits());
+    const auto size = sizeInErrorText(text.toStdString());
+    auto readings = size ? NotationReadings{*size} : readNotation(text.toStdString(), context.limits());
     if (!readings) {
         return tl::unexpected<Error>(readings.error());
     }
-    Identification found = identify({context.registry(), {}, context.limits()}, std::move(*readings));
+    Identification found =
+        identify({context.registry(), {}, context.limits()}, std::move(*readings), context.payloads());
     if (!found.candidates.empty()) {
         return found;
     }
     const ByteView bytes = found.reading().bytes;
-    const QString why =
-        bytes.empty() ? Pasted::tr("The clipboard contains no bytes.")
-        : found.notKafka
-            ? Pasted::tr("Not Kafka: %1.").arg(QString::fromStdString(*found.notKafka))
-            : Pasted::tr("No Kafka message fits these bytes: %1, starting with %2.")
-                  .arg(QString::fromStdString(found.reading().description()),
-                       QString::fromStdString(spacedHex(bytes.first(std::min(bytes.size(), kShownBytes)))));
-    return failure(MessageId::Other, {why.toStdString()});
+    if (bytes.empty()) {
+        return failure(MessageId::Other, {Pasted::tr("The clipboard contains no bytes.").toStdString()});
+    }
+    found.candidates.push_back(unknownBytes(bytes));
+    found.candidates[0].note =
+        found.notKafka ? "Not Kafka: " + *found.notKafka + '.' : "No Kafka message fits these bytes.";
+    return found;
 }
 
 std::optional<Result<Identification>> readMessageFile(const ReadingContext& context, const std::string& path) {
@@ -45,11 +45,13 @@ std::optional<Result<Identification>> readMessageFile(const ReadingContext& cont
     if (!content || content->empty() || content->size() > kMaxMessageFile) {
         return std::nullopt;
     }
-    auto readings = readNotationOrBinary(asText(*content), context.limits());
+    const auto size = sizeInErrorText(asText(*content));
+    auto readings = size ? NotationReadings{*size} : readNotationOrBinary(asText(*content), context.limits());
     if (!readings) {
         return tl::unexpected<Error>(readings.error());
     }
-    Identification found = identify({context.registry(), {}, context.limits()}, std::move(*readings));
+    Identification found =
+        identify({context.registry(), {}, context.limits()}, std::move(*readings), context.payloads());
     if (found.candidates.empty() && found.notKafka) {
         return failure(MessageId::Other, {"Not Kafka: " + *found.notKafka + '.'});
     }

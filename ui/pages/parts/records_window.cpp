@@ -6,8 +6,11 @@
 #include "ui/inspector/node_link.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/models/draft/draft_record_table_model.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/parts/encode_dialog.h"
 #include "ui/pages/parts/titled_panel.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/first_size.h"
@@ -19,6 +22,7 @@
 #include <QPushButton>
 #include <QScopedValueRollback>
 #include <QSplitter>
+#include <QTableView>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -91,6 +95,13 @@ void RecordsWindow::setUpLayout() {
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
     buttons->button(QDialogButtonBox::Close)->setToolTip(tr("Changes are already applied to the request"));
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    for (const bool isKey : {true, false}) {
+        QPushButton* button =
+            buttons->addButton(isKey ? tr("Encode key…") : tr("Encode value…"), QDialogButtonBox::ActionRole);
+        button->setAutoDefault(false);
+        button->setToolTip(tr("Write JSON into the selected record as Avro, Protobuf or another format"));
+        connect(button, &QPushButton::clicked, this, [this, isKey] { encode(isKey); });
+    }
     layout->addWidget(buttons);
     resize(firstSize(kFirstSize, *this));
 }
@@ -199,6 +210,29 @@ void RecordsWindow::showRemarks() {
         found.append({StatusKind::Ok, tr("Checksums, lengths and counts are valid."), {}});
     }
     m_problems->setProblems(found);
+}
+
+void RecordsWindow::encode(bool isKey) {
+    const QPersistentModelIndex cell =
+        m_composer->recordModel().index(std::max(m_composer->records().currentIndex().row(), 0),
+                                        isKey ? DraftRecordTableModel::KeyColumn : DraftRecordTableModel::ValueColumn);
+    if (!cell.isValid() || !m_composer->isEnabled() || m_context.payloads() == nullptr) {
+        m_problems->setProblems({{StatusKind::Warning, tr("Add a batch with a record first."), {}}});
+        return;
+    }
+    const auto shownName = [this](const char* field) {
+        return m_draft.indexOfPath(m_path.section(u'.', 0, 0) + QLatin1String(field))
+            .siblingAtColumn(TreeColumn::Value);
+    };
+    const bool hasId = shownName(".topicId").data().toString().contains(QChar(kMeaningSeparator)) &&
+                       shownName(".topicId").flags().testFlag(Qt::ItemIsEditable);
+    const QString topic = hasId ? shownName(".topicId").data().toString().section(QChar(kMeaningSeparator), 0, 0)
+                                : shownName(".name").data(Qt::EditRole).toString();
+    auto* dialog = new EncodeDialog(m_context.ofCluster(), topic, isKey ? RecordSide::Key : RecordSide::Value,
+                                    cell.data(Qt::EditRole).toByteArray(), this);
+    connect(dialog, &EncodeDialog::encoded, this,
+            [this, cell](const QByteArray& bytes) { m_composer->recordModel().setData(cell, bytes); });
+    dialog->open();
 }
 
 void RecordsWindow::selectNode(const NodeRef& node) {

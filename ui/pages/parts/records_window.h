@@ -40,6 +40,7 @@ private:
     void write(const QString& step);
     void showBatch(int batch);
     void showRemarks();
+    void encode(bool isKey);
     void selectNode(const NodeRef& node);
 
     ReadingContext m_context;

@@ -27,6 +27,9 @@ QVariant copiedRecordPart(const TopicPiece& piece, const TopicRow& row, CopiedPa
             return decoded;
         }
     }
+    if (!isInternal) {
+        return copiedPayload(*record, isKey, {.name = context.topic, .payloads = context.payloads}, context.limits);
+    }
     return copiedContent((isKey ? record->key : record->value).bytes);
 }
 

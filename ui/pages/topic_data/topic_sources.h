@@ -3,6 +3,7 @@
 #include "core/internal_topics/record_phrase.h"
 #include "core/topology/cluster_snapshot.h"
 #include "core/workbench/topics/reading_start.h"
+#include "core/workbench/topics/topic_reading.h"
 #include "core/workbench/topics/topic_source.h"
 #include "ui/models/base/reading_context.h"
 
@@ -25,5 +26,10 @@ TopicNameOf topicNamesOf(std::shared_ptr<const ClusterSnapshot> snapshot);
 // has of it. Workbench and registry must outlive it.
 std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
                                          const ReadingStart& start);
+
+// The newest records, except that the state of an internal topic needs all of them.
+FetchFrom firstStartOf(const ListedTopic& topic);
+// Between the log start offsets and the high watermarks.
+std::uint64_t offsetsInLog(const TopicReadingStatus& status);
 
 }  // namespace brokerscope

@@ -73,7 +73,7 @@ void TopicReadingBar::addChoices() {
     m_partition->setMinimumWidth(PageMetrics::kProgressWidth / 2);
     m_from = new QComboBox(this);
     m_from->setAccessibleName(tr("Start position"));
-    m_from->addItems({tr("From beginning"), tr("From end"), tr("From offset"), tr("From time")});
+    m_from->addItems({tr("From beginning"), tr("From end"), tr("From offset"), tr("From time"), tr("Newest")});
     m_value = new QLineEdit(this);
     followFontWidth(*m_value, kValueWidth);
     m_follow = new QCheckBox(tr("Follow"), this);
@@ -131,8 +131,11 @@ void TopicReadingBar::setTopic(const ListedTopic* topic) {
     showSize(topic);
     if (auto* places = qobject_cast<QStandardItemModel*>(m_from->model())) {
         places->item(static_cast<int>(FetchFrom::End))->setEnabled(m_isLive);
+        places->item(static_cast<int>(FetchFrom::BeforeEnd))
+            ->setEnabled(m_isLive && topic->name != u"__cluster_metadata");
     }
-    if (!m_isLive && static_cast<FetchFrom>(m_from->currentIndex()) == FetchFrom::End) {
+    if (const auto from = static_cast<FetchFrom>(m_from->currentIndex());
+        from == FetchFrom::BeforeEnd || (!m_isLive && from == FetchFrom::End)) {
         m_from->setCurrentIndex(static_cast<int>(FetchFrom::Beginning));
     }
     setEnabled(topic != nullptr);

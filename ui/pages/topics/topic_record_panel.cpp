@@ -67,6 +67,7 @@ QWidget* TopicRecordPanel::makeTextSide() {
     m_text->setAccessibleName(tr("Selected record"));
     m_text->setPlaceholderText(tr("Select a record to see its key, value and headers."));
     connect(m_writing, &SegmentedControl::currentIndexChanged, this, &TopicRecordPanel::showText);
+    connect(m_writing, &SegmentedControl::currentIndexChanged, this, [this] { m_isWritingChosen = true; });
     connect(m_toGroup, &QPushButton::clicked, this, [this] { Q_EMIT groupWanted(m_group); });
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -83,7 +84,10 @@ void TopicRecordPanel::addView(View view, QWidget* widget, TitleBar& bar) {
     choice->setAccessibleName(tr("Record view"));
     choice->setCurrentIndex(static_cast<int>(view));
     bar.addBefore(choice);
-    connect(choice, &SegmentedControl::currentIndexChanged, this, [this](int chosen) { setView(View(chosen)); });
+    connect(choice, &SegmentedControl::currentIndexChanged, this, [this](int chosen) {
+        m_isViewChosen = true;
+        setView(View(chosen));
+    });
     m_choices[static_cast<std::size_t>(view)] = choice;
     m_stack->addWidget(widget);
 }
@@ -134,6 +138,8 @@ void TopicRecordPanel::show(const TopicRowsModel::Place& place, const TopicRowCo
                             const std::deque<SharedTopicPiece>& pieces) {
     m_work.cancel();
     const bool isOtherKind = context.decodedAs.empty() != m_context.decodedAs.empty();
+    m_isViewChosen = m_isViewChosen && context.topic == m_context.topic;
+    m_isWritingChosen = m_isWritingChosen && context.topic == m_context.topic;
     m_place = place;
     m_context = context;
     m_reading = {};
@@ -173,6 +179,13 @@ void TopicRecordPanel::show(const TopicRowsModel::Place& place, const TopicRowCo
 
 void TopicRecordPanel::showReading(const TopicRecordReading& reading) {
     m_reading = reading;
+    if (!m_isWritingChosen) {
+        const QSignalBlocker detected(m_writing);
+        m_writing->setCurrentIndex(static_cast<int>(reading.isJson ? RecordWriting::Json : RecordWriting::Text));
+    }
+    if (reading.hasSchema && !std::exchange(m_isViewChosen, true)) {
+        setView(View::Bytes);
+    }
     showText();
     openBytes();
 }
@@ -189,7 +202,8 @@ void TopicRecordPanel::openBytes() {
         return;
     }
     DocumentContext context{.registry = &m_registry, .limits = m_context.limits};
-    context.topic = m_context.decodedAs;
+    context.topic = m_context.decodedAs.empty() ? m_context.topic : m_context.decodedAs;
+    context.payloads = m_context.payloads;
     m_document = std::make_shared<OpenDocument>(m_reading.batch, context);
     m_isSelected = false;
     m_inspector->setDocument(m_document);
@@ -216,13 +230,16 @@ void TopicRecordPanel::selectRecord() {
         }
     }
     m_inspector->link()->select(m_document->linkedTo(shown), this);
-    if (!m_context.decodedAs.empty()) {
+    if (m_document->mayOpen(shown)) {
         FieldTree& tree = m_inspector->fieldTree();
         tree.expand(tree.currentIndex().siblingAtColumn(0));
         // Once the value's rows are laid out.
-        QTimer::singleShot(0, &tree, [&tree] {
-            tree.scrollTo(tree.indexAbove(tree.currentIndex().siblingAtColumn(0)), QAbstractItemView::PositionAtTop);
-        });
+        const auto scroll = [&tree, value = QPersistentModelIndex(tree.currentIndex().siblingAtColumn(0))] {
+            if (value.isValid() && value == tree.currentIndex().siblingAtColumn(0)) {
+                tree.scrollTo(tree.indexAbove(value), QAbstractItemView::PositionAtTop);
+            }
+        };
+        connect(m_document.get(), &OpenDocument::opened, &tree, scroll, Qt::QueuedConnection);
     }
 }
 

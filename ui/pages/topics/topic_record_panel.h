@@ -75,6 +75,8 @@ private:
     LatestWork m_work;
     QString m_group;
     std::shared_ptr<OpenDocument> m_document;
+    bool m_isViewChosen = false;  // by the user, or by the first record of the topic
+    bool m_isWritingChosen = false;
     bool m_isSelected = true;  // in the inspector
     QStackedWidget* m_stack = nullptr;
     TitleBar* m_bar = nullptr;

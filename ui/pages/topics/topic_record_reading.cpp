@@ -1,6 +1,7 @@
 #include "ui/pages/topics/topic_record_reading.h"
 
 #include "core/records/record_trees.h"
+#include "core/text/detail/payload_text.h"
 #include "core/text/hex_dump.h"
 #include "core/text/indented_json.h"
 #include "core/text/record_texts.h"
@@ -20,7 +21,6 @@ namespace {
 
 constexpr std::size_t kMostShown = 262'144;  // bytes of a key or value
 constexpr std::size_t kMostHex = 16'384;
-constexpr std::size_t kMarkerBytes = 5;
 constexpr int kMostHeaders = 1000;
 constexpr qsizetype kMostCharacters = 1'000'000;  // of a text: a view that is given more stands still
 
@@ -71,19 +71,15 @@ QString plainOf(ByteView bytes, RecordWriting writing) {
     return fromBytes(shown) + cutRemark(shown.size(), bytes.size());
 }
 
-// "value · 28 B · schema id 7", and below it what it says.
-QString partText(const QString& name, const NullableBytes& content, RecordWriting writing) {
+// "value · 28 B · Avro shop.Order, schema ID 7", and below it what it says.
+QString partText(const QString& name, const NullableBytes& content, RecordWriting writing, const Payload* payload) {
     if (content.isNull) {
         return RecordWords::tr("%1 · null").arg(name);
     }
-    QString heading = QStringLiteral("%1 · %2").arg(name, bytesCountText(content.bytes.size()));
-    ByteView shown = content.bytes;
-    const auto schema = schemaIdOf(content.bytes);
-    if (schema) {
-        heading += RecordWords::tr(" · possible Schema Registry framing: magic byte 0, schema ID %1").arg(*schema);
-        shown = writing == RecordWriting::Hex ? shown : shown.subspan(kMarkerBytes);
-    }
-    return heading + QLatin1Char('\n') + plainOf(shown, writing);
+    const QString heading = QStringLiteral("%1 · %2").arg(name, bytesCountText(content.bytes.size()));
+    return payload != nullptr && writing != RecordWriting::Hex
+               ? heading + QStringLiteral(" · ") + fromBytes(asBytes(payloadInFull(*payload))).trimmed()
+               : heading + QLatin1Char('\n') + plainOf(content.bytes, writing);
 }
 
 QString headersText(const RecordView& record) {
@@ -106,9 +102,12 @@ QString headersText(const RecordView& record) {
     return text;
 }
 
-QString ordinaryText(const RecordView& record, RecordWriting writing) {
-    return QStringList{partText(RecordWords::tr("key"), record.key, writing),
-                       partText(RecordWords::tr("value"), record.value, writing), headersText(record)}
+QString ordinaryText(const RecordView& record, RecordWriting writing, const Payload* key = nullptr,
+                     const Payload* value = nullptr) {
+    return QStringList{
+        partText(RecordWords::tr("key"), record.key,
+                 writing == RecordWriting::Json && !isJson(record.key.bytes) ? RecordWriting::Text : writing, key),
+        partText(RecordWords::tr("value"), record.value, writing, value), headersText(record)}
         .join(QStringLiteral("\n\n"));
 }
 
@@ -150,9 +149,15 @@ void writeDecoded(TopicRecordReading& reading, const TopicRowContext& context, c
 }
 
 void writeTexts(TopicRecordReading& reading, const TopicRowsModel::Place& place, const TopicRowContext& context,
-                const RecordView& record, ByteView bytes) {
+                const RecordView& record, ByteView bytes, const CancelToken& cancel) {
+    RecordPayloads payloads({context.payloads, context.topic, context.limits, cancel});
+    const bool isDecoded = context.decodedAs.empty() && !place.batch().isControl && payloads.decode(record);
+    const Payload* key = isDecoded ? payloads.payload(RecordSide::Key) : nullptr;
+    const Payload* value = isDecoded ? payloads.payload(RecordSide::Value) : nullptr;
+    reading.hasSchema = value != nullptr && value->schema != nullptr;
+    reading.isJson = asText(record.value.bytes).find_first_of("{[") == 0 && isJson(record.value.bytes);
     for (const RecordWriting writing : {RecordWriting::Text, RecordWriting::Json, RecordWriting::Hex}) {
-        reading.texts[static_cast<std::size_t>(writing)] = ordinaryText(record, writing);
+        reading.texts[static_cast<std::size_t>(writing)] = ordinaryText(record, writing, key, value);
     }
     if (place.batch().isControl) {
         const ControlText control = controlText(*context.registry, record, context.limits);
@@ -181,7 +186,8 @@ TopicRecordReading readTopicRecord(const TopicRowsModel::Place& place, const Top
     reading.batch = openRecordSet(shared, {BufferId::Main, 0, shared->size()}, context.limits);
     TopicRecordCursor cursor(context.limits);
     if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
-        writeTexts(reading, place, context, *record, cursor.bytes());
+        writeTexts(reading, place, context, isSessionKey(*record) ? withMaskedValue(*record) : *record, cursor.bytes(),
+                   cancel);
     } else {
         reading.failure = RecordWords::tr("The record is no longer readable: its batch is corrupt or missing.");
     }

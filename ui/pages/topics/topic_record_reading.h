@@ -18,6 +18,8 @@ struct TopicRecordReading {
     std::shared_ptr<const ValueTree> batch;  // a record set of one; null: `failure` says why
     std::array<QString, 3> texts;            // by RecordWriting
     QString failure;
+    bool hasSchema = false;  // its value was decoded with one
+    bool isJson = false;     // its value is JSON text
 };
 
 // Work for a thread of the pool; secrets are masked in the texts. Cancelled: as far as it got.

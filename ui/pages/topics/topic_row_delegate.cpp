@@ -4,6 +4,9 @@
 #include "ui/pages/topics/fate_colour.h"
 #include "ui/style/palette.h"
 
+#include <QApplication>
+#include <QPainter>
+
 namespace brokerscope {
 namespace {
 
@@ -24,7 +27,59 @@ QColor rowColour(const Palette& palette, const QModelIndex& index) {
     return isSecondRank ? palette.muted : palette.text;
 }
 
+// `side`: "key" or "value".
+void addMatchPatterns(const FilterNode& node, const std::string& side, QStringList& patterns) {
+    for (const FilterNode& child : node.kind == FilterNode::Kind::Not ? std::span<const FilterNode>() : node.children) {
+        addMatchPatterns(child, side, patterns);
+    }
+    const FilterTest& test = node.test;
+    const QString literal = QRegularExpression::escape(
+        QString::fromStdString(test.literal.text).section(u'*', 0, 0, QString::SectionSkipEmpty));
+    const bool isPositive = test.op == FilterOperator::Equal || test.op == FilterOperator::Contains;
+    const std::string column = test.column ? topicRowVocabulary().columns.at(*test.column).name : "";
+    if (node.kind == FilterNode::Kind::AnyText || (isPositive && (column == side || column == "text"))) {
+        patterns.append(literal);
+    } else if (const auto& steps = test.path.steps; !steps.empty() && steps.front().name == side) {
+        const QString name = QString::fromStdString(steps[steps.size() - (steps.back().isElement ? 2 : 1)].name);
+        patterns.append(QStringLiteral(R"("%1":\s*(\[[^\]]*\]|"[^"]*"|[^,}]*))").arg(name));
+    }
+}
+
 }  // namespace
+
+void TopicRowDelegate::highlight(const Filter& filter) {
+    m_matches.clear();
+    for (const int column : {TopicRowsModel::AboutColumn, TopicRowsModel::SaysColumn}) {
+        QStringList patterns;
+        if (filter.root() != nullptr) {
+            addMatchPatterns(*filter.root(), column == TopicRowsModel::AboutColumn ? "key" : "value", patterns);
+        }
+        if (!patterns.isEmpty()) {
+            m_matches[column] = QRegularExpression(patterns.join(u'|'), QRegularExpression::CaseInsensitiveOption);
+        }
+    }
+}
+
+void TopicRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    constexpr int kMarkAlpha = 70;
+    LineDelegate::paint(painter, option, index);
+    if (!m_matches.contains(index.column())) {
+        return;
+    }
+    QStyleOptionViewItem cell = option;
+    initStyleOption(&cell, index);
+    const QStyle& style = *QApplication::style();
+    const int left = style.subElementRect(QStyle::SE_ItemViewItemText, &cell, cell.widget).left() +
+                     style.pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
+    QColor mark = Palette::of(option.palette).warning;
+    mark.setAlpha(kMarkAlpha);
+    for (const QRegularExpressionMatch& match : m_matches.at(index.column()).globalMatch(cell.text)) {
+        const QRect box(left + cell.fontMetrics.horizontalAdvance(cell.text.left(match.capturedStart())),
+                        cell.rect.top() + 2, cell.fontMetrics.horizontalAdvance(match.captured()),
+                        cell.rect.height() - 4);
+        painter->fillRect(box & cell.rect, mark);
+    }
+}
 
 void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     QStyledItemDelegate::initStyleOption(option, index);

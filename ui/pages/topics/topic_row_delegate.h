@@ -1,6 +1,11 @@
 #pragma once
 
+#include "core/query/filter.h"
 #include "ui/widgets/line_delegate.h"
+
+#include <QRegularExpression>
+
+#include <map>
 
 namespace brokerscope {
 
@@ -12,8 +17,15 @@ class TopicRowDelegate : public LineDelegate {
 public:
     using LineDelegate::LineDelegate;
 
+    // Marks in keys and values what the filter looks for.
+    void highlight(const Filter& filter);
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
+
+private:
+    std::map<int, QRegularExpression> m_matches;  // by column
 };
 
 }  // namespace brokerscope

@@ -13,6 +13,8 @@
 #include "ui/widgets/plain_table.h"
 
 #include <QHeaderView>
+#include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -51,7 +53,7 @@ QString requiredGroup(const FilterNode* node) {
 TopicRowsView::TopicRowsView(QWidget* parent)
     : QWidget(parent)
     , m_model(new TopicRowsModel(this))
-    , m_filter(new FilterField(tr("Filter: group:payments type:OffsetCommit, any text…"), topicRowVocabulary(), this))
+    , m_filter(new FilterField(tr("Filter records"), topicRowVocabulary(), this))
     , m_count(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_stability(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_ruler(new BatchRuler(this))
@@ -61,6 +63,9 @@ TopicRowsView::TopicRowsView(QWidget* parent)
     auto* bar = new QHBoxLayout;
     bar->setSpacing(Metrics::Margin);
     bar->addWidget(m_filter);
+    m_offer = new QPushButton(this);
+    connect(m_offer, &QPushButton::clicked, this, &TopicRowsView::takeOffer);
+    bar->addWidget(m_offer);
     bar->addWidget(m_count, 2);
     bar->addWidget(m_stability, 3);
     auto* layout = new QVBoxLayout(this);
@@ -124,6 +129,16 @@ void TopicRowsView::begin(TopicRowContext context, bool isFollowing) {
     m_follower->setEnabled(isFollowing);
     context.zone = localZone();
     m_table->setColumnHidden(TopicRowsModel::TypeColumn, context.decodedAs.empty());
+    m_table->horizontalHeader()->setSectionResizeMode(
+        TopicRowsModel::AboutColumn, context.decodedAs.empty() ? QHeaderView::Interactive : QHeaderView::Stretch);
+    if (context.decodedAs.empty()) {
+        m_table->setColumnWidth(TopicRowsModel::AboutColumn,
+                                m_table->fontMetrics().horizontalAdvance(QStringLiteral("customer-000000")) +
+                                    Metrics::CellRoom);
+    }
+    m_filter->setPlaceholderText(context.decodedAs.empty() ? tr("Filter: value.status:FAILED key~17, any text…")
+                                                           : tr("Filter: group:payments type:OffsetCommit, any text…"));
+    m_isPartial = false;
     m_model->begin(std::move(context));
     Q_EMIT placeChosen({});
     readFilter();
@@ -148,7 +163,9 @@ void TopicRowsView::readFilter() {
     const TopicRowContext& context = m_model->context();
     auto filter = parseRowFilter(m_filter->text().toStdString(), context);
     m_filter->setProblem(filter ? nullptr : &filter.error());
+    m_bareColumn = filter ? QString::fromStdString(bareColumnOf(*filter)) : QString();
     if (filter) {
+        static_cast<TopicRowDelegate*>(m_table->itemDelegate())->highlight(*filter);
         const QString group = requiredGroup(filter->root());
         m_model->setFilter(std::move(*filter));
         if (group != std::exchange(m_group, group) && !group.isEmpty()) {
@@ -162,7 +179,26 @@ QString TopicRowsView::countText() const {
     return m_count->text();
 }
 
+void TopicRowsView::setPartial(bool isPartial) {
+    m_isPartial = isPartial;
+    showCount();
+}
+
+void TopicRowsView::takeOffer() {
+    if (m_bareColumn.isEmpty()) {
+        Q_EMIT wholeTopicRequested();
+        return;
+    }
+    const QRegularExpression word(QStringLiteral(R"((?<!\S)(%1)(?!\S))").arg(m_bareColumn),
+                                  QRegularExpression::CaseInsensitiveOption);
+    setFilterText(m_filter->text().replace(word, QStringLiteral("text~\\1")));
+}
+
 void TopicRowsView::showCount() {
+    const bool hasOffer = !m_bareColumn.isEmpty() || (m_isPartial && !m_filter->text().isEmpty());
+    m_offer->setVisible(hasOffer);
+    m_offer->setText(m_bareColumn.isEmpty() ? tr("Search the whole topic") : tr("Search as text"));
+    m_stability->setVisible(!hasOffer);
     if (!m_filter->problem().isEmpty()) {
         m_count->setText(m_filter->problem());
         return;
@@ -170,6 +206,12 @@ void TopicRowsView::showCount() {
     const auto shown = static_cast<std::uint64_t>(m_model->rowCount());
     const std::uint64_t waiting = m_model->waitingCount();
     QString text = brokerscope::countText(shown, tr("record"), tr("records"));
+    if (!m_bareColumn.isEmpty()) {
+        text += tr(" · \"%1\" is a column's name").arg(m_bareColumn);
+    }
+    if (m_isPartial) {
+        text += tr(" · newest only");
+    }
     if (m_model->keptCount() > shown + waiting) {
         text += tr(" · %1 hidden by the filter")
                     .arg(grouped(static_cast<std::int64_t>(m_model->keptCount() - shown - waiting)));

@@ -5,6 +5,7 @@
 #include <QTimer>
 #include <QWidget>
 
+class QPushButton;
 class QTableView;
 
 namespace brokerscope {
@@ -26,6 +27,8 @@ public:
     void append(const std::vector<SharedTopicPiece>& pieces);
     void setFilterText(const QString& text);
     void focusFilter();
+    // Only the newest records are loaded, which a filter must not hide.
+    void setPartial(bool isPartial);
     // False: it was not read. Nothing happens where the filter hides it.
     bool chooseRecord(int partition, qint64 offset);
     // What stands beside the count: why committed readers get no further.
@@ -39,6 +42,7 @@ public:
     const QString& stability() const;
 
 Q_SIGNALS:
+    void wholeTopicRequested();
     void groupFiltered(const QString& group);  // the filter now admits the records of this group only
     void placeChosen(const brokerscope::TopicRowsModel::Place& place);  // invalid: none
 
@@ -47,6 +51,7 @@ private:
     void fitColumns();
     void readFilter();
     void showCount();
+    void takeOffer();
     void drawRulerSoon();
     void showBatches();
     void chooseRow(const SharedTopicPiece& piece, quint32 row);
@@ -61,6 +66,9 @@ private:
     QTimer m_rulerDue;
     EndFollower* m_follower = nullptr;
     QString m_group;
+    QString m_bareColumn;  // of the filter
+    bool m_isPartial = false;
+    QPushButton* m_offer = nullptr;  // a search that may be meant instead
 };
 
 }  // namespace brokerscope

@@ -17,11 +17,11 @@
 #include "ui/pages/topics/topic_reading_bar.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topic_tabs.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QFileInfo>
@@ -40,6 +40,9 @@ namespace {
 constexpr int kPickerWidth = 315;
 constexpr int kRecordsWidth = 950;
 constexpr std::chrono::seconds kSizesInterval{30};
+
+// Stepping through the list reads nothing.
+constexpr std::chrono::milliseconds kSettleTime{200};
 
 }  // namespace
 
@@ -63,6 +66,7 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->addWidget(m_columns, 1);
     layout->addWidget(m_empty, 1);
+    connectTabs();
     connectParts();
     auto* sizes = new QTimer(this);
     sizes->callOnTimeout(this, [this] {
@@ -80,7 +84,10 @@ TopicsPage::~TopicsPage() = default;
 QWidget* TopicsPage::makeRecordSide() {
     auto* side = new QWidget(this);
     m_bar = new TopicReadingBar(side);
-    m_messages = new MessageBar(side);
+    m_tabs = new TopicTabs(m_workbench, m_context, side);
+    m_messages = new TopicMessageBar(side);
+    connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::schemaReloadRequested);
+    connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::read);
     m_rows = new TopicRowsView(side);
     m_nothingRead = new EmptyPage(QStringLiteral("topics"), {}, {}, {}, side);
     m_detail = new TopicRecordPanel(m_context.registry(), side);
@@ -99,10 +106,27 @@ QWidget* TopicsPage::makeRecordSide() {
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_bar);
+    layout->addWidget(m_tabs);
     layout->addWidget(m_messages);
     layout->addWidget(m_parts, 1);
     layout->addWidget(m_nothingRead, 1);
+    for (TopicOverview* overview : m_tabs->overviews()) {
+        layout->addWidget(overview, 1);
+    }
     return side;
+}
+
+void TopicsPage::connectTabs() {
+    m_settled = new QTimer(this);
+    m_settled->setSingleShot(true);
+    m_settled->callOnTimeout(this, &TopicsPage::readNewest);
+    connect(m_tabs, &TopicTabs::currentChanged, this, &TopicsPage::showTab);
+    connect(m_tabs, &TopicTabs::formatsRequested, this, &TopicsPage::formatsRequested);
+    connect(m_tabs, &TopicTabs::groupActivated, this, &TopicsPage::groupWanted);
+    connect(m_tabs, &TopicTabs::partitionActivated, this, [this](const QString& partition) {
+        m_bar->setStart({partition.toInt(), firstStartOf(*m_picker->chosen())});
+        read();
+    });
 }
 
 void TopicsPage::setUpEmpty() {
@@ -124,6 +148,10 @@ void TopicsPage::connectParts() {
         const TopicRowsModel& model = m_rows->model();
         m_detail->show(place, model.context(), place.isValid() ? model.state(place.batch()) : TransactionState::None,
                        model.pieces());
+    });
+    connect(m_rows, &TopicRowsView::wholeTopicRequested, this, [this] {
+        m_bar->from().setCurrentIndex(static_cast<int>(FetchFrom::Beginning));
+        read();
     });
     connect(m_rows, &TopicRowsView::groupFiltered, this, &TopicsPage::followGroupFilter, Qt::QueuedConnection);
     connect(m_detail, &TopicRecordPanel::groupWanted, this, &TopicsPage::groupWanted);
@@ -167,6 +195,7 @@ void TopicsPage::connectParts() {
 
 void TopicsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
+    m_settled->start(kSettleTime);
     m_directory->askSizes();
 }
 
@@ -214,23 +243,7 @@ void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& pie
     m_picker->addCaptured(piece.topics);
     m_unopened = isCancelled ? QStringList() : m_unopened;
     openNext();
-    const QString name = QFileInfo(path).fileName();
-    if (piece.progress.failure) {
-        m_messages->showMessage(StatusKind::Error, QString::fromStdString(piece.progress.failure->text()),
-                                piece.topics.empty() ? tr("Open a packet capture or a recording.")
-                                                     : tr("Topics found before the error are listed."));
-    } else if (piece.topics.empty()) {
-        m_messages->showMessage(StatusKind::Warning, tr("%1 contains no records.").arg(name),
-                                tr("Only Fetch, ShareFetch and Produce carry records. See Traffic for the file's %1.")
-                                    .arg(countText(piece.exchanges, tr("exchange"), tr("exchanges"))));
-    } else if (isCancelled || piece.dropped > 0) {
-        m_messages->showMessage(StatusKind::Warning,
-                                isCancelled ? tr("Read %1 % of %2.").arg(piece.progress.percent()).arg(name)
-                                            : tr("%1 exceeds the record limit: records from %2 were skipped.")
-                                                  .arg(name, countText(piece.dropped, tr("exchange"), tr("exchanges"))),
-                                isCancelled ? tr("Open it again to read all of it.")
-                                            : tr("Capture for a shorter time."));
-    }
+    m_messages->showCapture(path, piece, isCancelled);
     updateShown();
 }
 
@@ -291,6 +304,9 @@ void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, 
         m_messages->showMessage(StatusKind::Info, tr("This source has no records of %1.").arg(topic));
         updateShown();
         return;
+    }
+    if (offset >= 0) {
+        m_tabs->showRecords();
     }
     if (filter != m_rows->filter().text()) {
         m_rows->setFilterText(filter);
@@ -384,7 +400,34 @@ void TopicsPage::showTopic() {
     m_rows->setStability({});
     m_bar->setTopic(m_picker->chosen());
     m_bar->showStatus(nullptr);
+    showTab();
+}
+
+void TopicsPage::showTab() {
+    for (TopicOverview* overview : m_tabs->overviews()) {
+        overview->load(nullptr, nullptr);
+    }
+    m_settled->start(kSettleTime);
     updateShown();
+}
+
+void TopicsPage::readNewest() {
+    constexpr std::int64_t kMaxUnaskedBytes = 64 << 20;
+    const ListedTopic* topic = m_picker->chosen();
+    if (topic == nullptr || !isVisible()) {
+        return;
+    }
+    const auto start = m_bar->start();
+    const bool isLargeState =
+        topic->isOfCluster() && topic->isInternal && (topic->bytes < 0 || topic->bytes > kMaxUnaskedBytes);
+    if (TopicOverview* overview = m_tabs->current()) {
+        overview->load(topic, m_snapshot);
+    } else if (m_reading == nullptr && !isLargeState &&
+               (m_messages->cause().isEmpty() || m_picker->table().hasFocus())) {
+        m_bar->setStart({{}, firstStartOf(*topic), 0, start && start->follow});
+        read();
+        m_showsNewest = true;
+    }
 }
 
 void TopicsPage::read() {
@@ -401,6 +444,8 @@ void TopicsPage::read() {
     m_isOfCluster = m_picker->chosen()->isOfCluster();
     m_detail->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
     begin(topicSource(m_workbench, m_context, *m_picker->chosen(), *start), start->follow);
+    m_showsNewest = m_isNewest = start->from == FetchFrom::BeforeEnd;
+    m_tabs->showRecords();
 }
 
 void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
@@ -413,24 +458,33 @@ void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
     options.nameOf = m_directory->topicNames();
     m_detail->setTopicNames(options.nameOf);
     options.limits = m_context.limits();
+    options.topic = topic;
+    options.payloads = m_context.payloads();
     if (!options.decodedAs.empty() && options.decodedAs != topic) {
         m_messages->showMessage(
             StatusKind::Info,
             tr("Decoded as a copy of %1, based on its name.").arg(QString::fromStdString(options.decodedAs)));
     }
-    m_rows->begin({&m_context.registry(), topic, options.decodedAs, options.limits, {}, options.nameOf}, isFollowing);
+    m_rows->begin(
+        {&m_context.registry(), topic, options.decodedAs, options.limits, {}, options.nameOf, options.payloads},
+        isFollowing);
     m_reading = std::make_unique<TopicReading>(m_context.registry(), std::move(source), std::move(options));
     // Queued calls of a page that is gone are dropped; the reading goes before the page.
     m_reading->setNotice([this] { QMetaObject::invokeMethod(this, &TopicsPage::take, Qt::QueuedConnection); });
     m_reading->start();
-    m_toldProblems.clear();
+    m_messages->forgetProblems();
     showStatus();
     updateShown();
 }
 
 void TopicsPage::take() {
     if (m_reading != nullptr) {
+        const bool isOver = m_reading->status().isOver;
         m_rows->append(m_reading->take());
+        if (isOver && std::exchange(m_showsNewest, false) && !m_rows->table().currentIndex().isValid()) {
+            m_rows->table().selectRow(m_rows->model().rowCount() - 1);
+            m_rows->table().scrollToBottom();
+        }
         m_detail->setRecords(m_rows->model().context(), m_rows->model().pieces(), m_reading->status().isOver);
         showStatus();
         if (m_wantedRecord && m_wantedRecord->offset < 0 && m_rows->model().rowCount() > 0) {
@@ -454,19 +508,8 @@ void TopicsPage::showStatus() {
     const bool canAsk = m_isOfCluster && heldBack != status.partitions.end() && heldBack->open;
     m_rows->setStability(
         stabilityText(status, canAsk ? m_directory->transactionalId(heldBack->open->producerId) : QString()));
-    // Said once, so that it can be dismissed, and other news are not lost to it.
-    const QString problems = problemsText(status);
-    const QString shown = std::exchange(m_toldProblems, problems);
-    if (shown != problems && !problems.isEmpty()) {
-        const bool isFinal = status.problem || std::ranges::any_of(status.partitions, [](const auto& partition) {
-                                 return partition.problem && partition.problem->isFinal;
-                             });
-        m_messages->showMessage(isFinal ? StatusKind::Error : StatusKind::Warning, problems,
-                                isFinal ? tr("Loaded records are retained. Fix the cause, then consume again.")
-                                        : tr("Reading continues where possible."));
-    } else if (problems.isEmpty() && !shown.isEmpty() && m_messages->cause() == shown) {
-        m_messages->clear();
-    }
+    m_rows->setPartial(m_isNewest && status.wanted < offsetsInLog(status));
+    m_messages->showProblems(status);
 }
 
 void TopicsPage::compareWithBrokers() {
@@ -542,8 +585,9 @@ void TopicsPage::updateShown() {
             : tr("%1 has no segments, captures or recordings.").arg(m_files));
     m_columns->setVisible(isAny);
     const bool isRead = m_reading != nullptr;
-    m_parts->setVisible(isRead);
-    m_nothingRead->setVisible(!isRead);
+    m_parts->setVisible(isRead && m_tabs->current() == nullptr);
+    m_nothingRead->setVisible(!isRead && m_tabs->current() == nullptr);
+    m_tabs->setTopic(m_picker->chosen());
     const bool isChosen = m_picker->chosen() != nullptr;
     m_nothingRead->setNextStep(isChosen ? tr("Select a start position, then consume this topic's records.")
                                         : tr("Select a topic to see its records."));

@@ -6,6 +6,7 @@
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/topic_data/topic_list_model.h"
 #include "ui/pages/topic_data/topic_rows_model.h"
+#include "ui/pages/topics/topic_message_bar.h"
 
 #include <QWidget>
 
@@ -13,12 +14,13 @@
 #include <vector>
 
 class QSplitter;
+class QTimer;
 
 namespace brokerscope {
 
+class TopicTabs;
 struct CapturedTopicsPiece;
 class EmptyPage;
-class MessageBar;
 class TopicRecordPanel;
 class TopicDirectory;
 class TopicExporter;
@@ -70,6 +72,8 @@ public:
 Q_SIGNALS:
     void groupWanted(const QString& group);
     void connectWanted();
+    void formatsRequested();
+    void schemaReloadRequested();
     void pathHovered(const QString& text);
     void saved(bool isGood);
 
@@ -82,6 +86,9 @@ private:
     void connectParts();
     void followConnection();
     void showTopic();
+    void readNewest();
+    void showTab();
+    void connectTabs();
     void openNext();
     bool defers(std::function<void()> action);
     void followGroupFilter(const QString& group);
@@ -102,7 +109,9 @@ private:
     TopicExporter* m_exporter = nullptr;
     TopicPicker* m_picker = nullptr;
     TopicReadingBar* m_bar = nullptr;
-    MessageBar* m_messages = nullptr;
+    TopicTabs* m_tabs = nullptr;
+    QTimer* m_settled = nullptr;  // the selection of a topic
+    TopicMessageBar* m_messages = nullptr;
     TopicRowsView* m_rows = nullptr;
     TopicRecordPanel* m_detail = nullptr;
     EmptyPage* m_nothingRead = nullptr;  // in place of the records
@@ -122,7 +131,8 @@ private:
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
     bool m_isOfCluster = false;                           // what is read
-    QString m_toldProblems;                               // of the reading
+    bool m_showsNewest = false;                           // the last record is selected when the read ends
+    bool m_isNewest = false;
 };
 
 }  // namespace brokerscope

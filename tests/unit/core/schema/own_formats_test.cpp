@@ -9,15 +9,16 @@ namespace {
 
 TEST(OwnFormats, AllTextsLoadInAllTheirVersions) {
     const OwnFormats& formats = OwnFormats::embedded();
-    EXPECT_THAT(
-        formats.names(),
-        ::testing::ElementsAre("ConnectAssignment", "ConnectSubscription", "CooperativeStickyAssignorUserData",
-                               "GroupMetadataValueWithMemberVersions", "Message", "OffsetIndex", "ProducerSnapshotFile",
-                               "ReadShareGroupStateSummaryResponseKafka40", "RecordBatch", "RecordBatchHeader",
-                               "RecordSet", "ShareGroupMetadataValueKafka40", "ShareGroupPartitionMetadataValueKafka40",
-                               "ShareGroupStatePartitionMetadataValueKafka40", "ShareSnapshotValueWithoutTimestamps",
-                               "ShareUpdateValueKafka40", "StickyAssignorUserData", "StreamsAssignmentInfo",
-                               "TimeIndex", "TransactionIndex"));
+    EXPECT_THAT(formats.names(),
+                ::testing::ElementsAre(
+                    "ConnectAssignment", "ConnectSubscription", "CooperativeStickyAssignorUserData",
+                    "GroupMetadataValueWithMemberVersions", "Message", "MirrorCheckpointKey", "MirrorCheckpointValue",
+                    "MirrorHeartbeatKey", "MirrorHeartbeatValue", "MirrorOffsetSyncKey", "MirrorOffsetSyncValue",
+                    "OffsetIndex", "ProducerSnapshotFile", "ReadShareGroupStateSummaryResponseKafka40", "RecordBatch",
+                    "RecordBatchHeader", "RecordSet", "ShareGroupMetadataValueKafka40",
+                    "ShareGroupPartitionMetadataValueKafka40", "ShareGroupStatePartitionMetadataValueKafka40",
+                    "ShareSnapshotValueWithoutTimestamps", "ShareUpdateValueKafka40", "StickyAssignorUserData",
+                    "StreamsAssignmentInfo", "TimeIndex", "TransactionIndex"));
     for (const std::string& name : formats.names()) {
         const VersionRange versions = formats.versionsOf(name);
         ASSERT_FALSE(versions.isEmpty()) << name;

@@ -294,7 +294,7 @@ TEST(RecordPreview, SaysWhatBytesAre) {
     EXPECT_EQ(preview({0x01, 0xff}), "0x01ff");
     EXPECT_EQ(preview(textBytes("0123456789"), 4), "0123 \u2026");
     EXPECT_EQ(preview(textBytes("aaa\u00e9"), 4), "aaa \u2026") << "not within a character";
-    EXPECT_EQ(preview({0, 0, 0, 0, 7, 'h', 'i'}), "0x0000000007 [schema id 7] hi");
+    EXPECT_EQ(preview({0, 0, 0, 0, 7, 'h', 'i'}), "0x00000000076869");
     EXPECT_EQ(preview({0, 0, 0, 0, 7, 0, 0, 1}), "0x0000000007000001") << "a number of 8 bytes";
     EXPECT_EQ(preview({0, 0, 0, 0, 0, 1}), "0x000000000001") << "no schema has the id 0";
     EXPECT_EQ(schemaIdOf(ByteBuffer{0, 0, 0, 1, 2}), 258U);

@@ -111,7 +111,7 @@ TEST(TopicRowFields, WrongNamesAreSaid) {
     EXPECT_THAT(wrong.error().text(), HasSubstr("group"));
     EXPECT_EQ(wrong.error().where->offset, 8U);
     EXPECT_TRUE(parseRowFilter("key.group:b", kOffsets));
-    EXPECT_FALSE(parseRowFilter("key.group:b", kOrders)) << "nothing is decoded there";
+    EXPECT_TRUE(parseRowFilter("key.group:b", kOrders)) << "a field of a payload";
     EXPECT_FALSE(parseRowFilter("offset>", kOrders));
 }
 

@@ -128,7 +128,11 @@ TEST_F(HiddenBytesTest, CompressedRecordsStayHiddenSinceOthersShowWhatTheyBecame
 TEST_F(HiddenBytesTest, OtherTopicsAreShownAsTheyAre) {
     show(fetched("orders", credentialsBatch()));
     EXPECT_FALSE(document->hides(at(kRecordsPath)));
-    EXPECT_FALSE(document->recordMask(at(kRecordsPath)));
+    RecordView record;
+    record.value = {asBytes(R"({"key":"c2VjcmV0","algorithm":"HmacSHA256"})"), false};
+    EXPECT_FALSE(document->recordMask(at(kRecordsPath))(record));
+    record.key = {asBytes("session-key"), false};
+    EXPECT_TRUE(document->recordMask(at(kRecordsPath))(record)) << "but for Connect's secret";
     EXPECT_TRUE(hiddenBytes(*document, BufferId::Main, 0, document->message()->bytes->size()).empty());
 }
 

@@ -295,8 +295,9 @@ TEST(PastedBytes, AreReadWithinTheLimits) {
 
 TEST(PastedBytes, SayWhatTheyAreNot) {
     const auto unknown = readPasted(testing::reading(), QStringLiteral("de ad be ef"));
-    ASSERT_FALSE(unknown);
-    EXPECT_THAT(unknown.error().text(), ::testing::HasSubstr("de ad be ef"));
+    ASSERT_TRUE(unknown);
+    EXPECT_EQ(unknown->candidates.at(0).note, "No Kafka message fits these bytes.");
+    EXPECT_EQ(*unknown->candidates.at(0).tree->bytes, (ByteBuffer{0xde, 0xad, 0xbe, 0xef}));
     EXPECT_FALSE(readPasted(testing::reading(), QStringLiteral("no hex")));
     const auto nothing = readPasted(testing::reading(), QString());
     ASSERT_FALSE(nothing);

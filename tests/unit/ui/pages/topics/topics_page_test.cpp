@@ -168,8 +168,10 @@ TEST_F(TopicsPageTest, OrdinaryRecordsAreTextJsonOrHex) {
     openLogs();
     readTopic(QStringLiteral("orders"));
     EXPECT_TRUE(page.rows().table().isColumnHidden(TopicRowsModel::TypeColumn));
-    EXPECT_EQ(cell(1, TopicRowsModel::SaysColumn), QStringLiteral("0x0000000009 [schema id 9] avro"));
+    EXPECT_EQ(cell(1, TopicRowsModel::SaysColumn), QStringLiteral("schema ID 9 (guess) · 0x00000000096176726f"));
     chooseRow(0);
+    EXPECT_EQ(page.detail().writing().currentIndex(), 1) << "JSON is detected";
+    page.detail().writing().setCurrentIndex(0);
     EXPECT_THAT(page.detail().text().toStdString(), HasSubstr(R"({"state":"paid"})"));
     page.detail().writing().setCurrentIndex(1);
     EXPECT_THAT(page.detail().text().toStdString(), HasSubstr(R"("state": "paid")"));

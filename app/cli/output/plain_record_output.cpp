@@ -1,0 +1,97 @@
+#include "app/cli/output/plain_record_output.h"
+
+#include "app/cli/support/payload_session.h"
+#include "core/text/diagnostic_json.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+
+PlainRecordOutput::PlainRecordOutput(const CommandContext& context, const TopicRowContext& topic, const Filter& filter)
+    : m_context(context), m_topic(topic.topic), m_payloads({topic.payloads, topic.topic, topic.limits}) {
+    if (!filter.isEmpty()) {
+        m_filter.emplace(filter, topic);
+    }
+}
+
+bool PlainRecordOutput::beginEntry(std::int32_t partition, const BatchEntry& entry) {
+    if (!m_filter) {
+        return true;
+    }
+    const std::uint64_t faults = m_filter->faults();
+    m_admitted = m_filter->matches(partition, entry);
+    if (m_filter->schemaProblem()) {
+        noteMissingSchema(*m_filter->schemaProblem());
+    }
+    if (faults == 0 && m_filter->faults() > 0) {
+        m_context.payloads->addProblem("warning: some records are malformed, and a filter sees only what was read of "
+                                       "them. --filter faulty lists them");
+    }
+    return !m_admitted.empty();
+}
+
+void PlainRecordOutput::noteMissingSchema(const Diagnostic& problem) {
+    constexpr std::size_t kMaxNoted = 16;
+    if (m_missing.size() < kMaxNoted && m_missing.insert(problem.arguments).second) {
+        m_context.payloads->addProblem(
+            problem.severity == Severity::Note
+                ? "some records seem to have a schema ID. To decode them, pass --schema-registry"
+                : "warning: " + problem.text());
+    }
+}
+
+bool PlainRecordOutput::noteProblems() {
+    bool fits = true;
+    for (const RecordSide side : kRecordSides) {
+        if (const Payload* payload = m_payloads.payload(side); payload != nullptr && !payload->diagnostics.empty()) {
+            fits = fits && payload->error() == nullptr;
+            if (const Diagnostic* problem = schemaProblemOf(*payload)) {
+                noteMissingSchema(*problem);
+            }
+        }
+    }
+    return fits;
+}
+
+bool PlainRecordOutput::appendMembers(std::string& out, const RecordView& record, const TakeText& take) {
+    if (isMasked(record)) {
+        appendRecordMembers(out, withMaskedValue(record), {}, true, take);
+        return true;
+    }
+    appendRecordMembers(out, record, {}, false, take);
+    if (!m_payloads.decode(record)) {
+        return true;
+    }
+    m_payloads.extendObject(out);
+    return noteProblems();
+}
+
+bool PlainRecordOutput::appendLines(std::string& out, const RecordView& record, std::size_t indent,
+                                    const TakeText& take) {
+    isMasked(record) ? appendRecordLine(out, withMaskedValue(record)) : appendRecordLine(out, record, {}, take);
+    out += '\n';
+    if (isMasked(record) || !m_payloads.decode(record)) {
+        return true;
+    }
+    m_payloads.appendLines(out, indent);
+    return noteProblems();
+}
+
+bool PlainRecordOutput::appendFormatted(std::string& out, const RecordFormat& format, std::int32_t partition,
+                                        const RecordView& record) {
+    format.append(out, m_topic, partition, isMasked(record) ? withMaskedValue(record) : record,
+                  m_context.streams.outIsTerminal, &m_payloads.decoder());
+    // The format has no place for diagnostics.
+    if (!m_payloads.decoder().takeHadDiagnostics() || !m_payloads.decode(record) || noteProblems()) {
+        return true;
+    }
+    for (const RecordSide side : kRecordSides) {
+        if (const Payload* payload = m_payloads.payload(side); payload != nullptr && payload->error() != nullptr) {
+            m_context.payloads->addProblem(fmt::format("{}-{} @ {}, {}: {}", m_topic, partition, record.offset,
+                                                       sideName(side), diagnosticLine(*payload->error())));
+        }
+    }
+    return false;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "app/cli/support/command_context.h"
+#include "core/text/detail/payload_text.h"
+#include "core/text/record_format.h"
+#include "core/text/record_texts.h"
+#include "core/workbench/topics/detail/record_filter.h"
+
+#include <algorithm>
+#include <set>
+
+namespace brokerscope {
+
+// Filters the records of one topic, and writes those of an ordinary topic with their payloads. Problems go to the
+// context's PayloadSession. Not thread safe.
+class PlainRecordOutput {
+public:
+    PlainRecordOutput(const CommandContext& context, const TopicRowContext& topic, const Filter& filter);
+
+    // Before the records of each entry. False: the filter admits none of them.
+    bool beginEntry(std::int32_t partition, const BatchEntry& entry);
+    bool admits(std::int64_t number) const { return !m_filter || std::ranges::binary_search(m_admitted, number); }
+
+    // As appendRecordMembers() and appendRecordLine(). False: a payload does not fit.
+    bool appendMembers(std::string& out, const RecordView& record, const TakeText& take);
+    bool appendLines(std::string& out, const RecordView& record, std::size_t indent, const TakeText& take);
+    bool appendFormatted(std::string& out, const RecordFormat& format, std::int32_t partition,
+                         const RecordView& record);
+
+private:
+    bool isMasked(const RecordView& record) const { return isSessionKey(record) && !m_context.global.unmask; }
+    bool noteProblems();
+    void noteMissingSchema(const Diagnostic& problem);
+
+    const CommandContext& m_context;
+    std::string m_topic;
+    RecordPayloads m_payloads;
+    std::optional<RecordFilter> m_filter;
+    std::vector<std::uint32_t> m_admitted;
+    std::set<std::vector<std::string>> m_missing;
+};
+
+}  // namespace brokerscope

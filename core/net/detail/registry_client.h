@@ -1,0 +1,24 @@
+#pragma once
+
+#include "core/base/limits.h"
+#include "core/payloads/detail/schema_text.h"
+#include "core/security/detail/registry_settings.h"
+#include "core/topology/socks5_proxy.h"
+
+#include <chrono>
+
+namespace brokerscope {
+
+struct RegistryAccess {
+    ClientConfig config;    // resolved
+    std::string urls = {};  // in place of schema.registry.url. Credentials are not sent to another host than its.
+    std::chrono::milliseconds timeout{5000};
+    std::optional<Socks5Proxy> socks5 = {};
+    Limits limits = {};
+};
+
+// Reads schemas over Confluent's REST API, and Apicurio's for global ids. It only sends GET, follows no redirect, and
+// leaves a URL alone for a minute once that has failed to respond. Needs a QCoreApplication.
+SchemaSource registrySource(const RegistryAccess& access);
+
+}  // namespace brokerscope

@@ -1,0 +1,287 @@
+#include "core/payloads/detail/payload_decoder.h"
+
+#include "core/base/hex.h"
+#include "core/base/text_scan.h"
+#include "core/base/uuid.h"
+#include "core/codec/decoder.h"
+#include "core/payloads/detail/avro_walker.h"
+#include "core/payloads/detail/json_walker.h"
+#include "core/payloads/detail/message_selection.h"
+#include "core/payloads/detail/protobuf_json.h"
+#include "core/payloads/detail/schema_store.h"
+#include "core/schema/own_formats.h"
+#include "core/value/json_text.h"
+#include "core/value/json_writer.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+
+namespace {
+
+// Data that only looks framed must not flood the registry.
+constexpr int kMaxSchemaMisses = 64;
+
+void resetPayload(Payload& payload, ByteView bytes, PayloadFraming framing) {
+    payload.format = PayloadFormat::Unknown;
+    payload.framing = std::move(framing);
+    payload.schema = nullptr;
+    payload.typeName = {};
+    payload.isGuess = payload.isOverridden = false;
+    payload.messageIndexes.clear();
+    payload.bodyAt = payload.framing.size;
+    payload.json.clear();
+    payload.diagnostics.clear();
+    payload.walk.start(bytes, payload.bodyAt, {});
+    payload.inflated = nullptr;
+    payload.layout = nullptr;
+}
+
+bool startsLikeJson(ByteView bytes) {
+    const std::size_t first = asText(bytes).find_first_not_of(" \t\r\n");
+    return first != std::string_view::npos && (bytes[first] == '{' || bytes[first] == '[');
+}
+
+// As Kafka's own serializers write them; a UUID is their text, or 16 bytes.
+void walkPrimitive(PayloadWalk& walk, PayloadFormat format) {
+    const bool isNumber = format >= PayloadFormat::Int32 && format <= PayloadFormat::Double;
+    const bool isText =
+        format == PayloadFormat::Text || (format == PayloadFormat::Uuid && Uuid::fromString(asText(walk.bytes)));
+    const std::size_t size = isText || format == PayloadFormat::Hex ? walk.limit
+                             : format == PayloadFormat::Int32       ? 4
+                             : isNumber                             ? 8
+                                                                    : 16;
+    ByteView bytes;
+    if (!walk.open({}, 0) || !walk.readBytes(size, bytes)) {
+        return;
+    }
+    walk.top().type = payloadFormatName(format);
+    walk.top().wire = isNumber ? PayloadWire::BigEndian : isText ? PayloadWire::Text : PayloadWire::Bytes;
+    if (isText) {
+        walk.appendText(bytes);
+    } else if (format == PayloadFormat::Double) {
+        appendJsonNumber(walk.text, readFloat64(bytes.data()));
+    } else if (isNumber) {
+        walk.text += std::to_string(readInteger(size == 4 ? FieldType::Int32 : FieldType::Int64, bytes.data()));
+    } else {
+        appendJsonString(walk.text,
+                         format == PayloadFormat::Hex ? toHex(bytes) : Uuid::fromBytes(bytes).toHyphenated());
+    }
+    walk.close();
+}
+
+bool decodeMirrorMaker(const std::string& definition, ByteView bytes, Payload& payload) {
+    const auto layout = OwnFormats::embedded().layout(definition, 0);
+    const auto tree = decodeMessage(layout, std::make_shared<const ByteBuffer>(bytes.begin(), bytes.end()));
+    if (tree->hasErrors()) {
+        return false;
+    }
+    resetPayload(payload, bytes, {});
+    payload.format = PayloadFormat::MirrorMaker;
+    payload.layout = layout;
+    payload.typeName = std::string_view(layout->spec->name).substr(std::string_view("Mirror").size());
+    payload.json = toJson(NodeRef::root(tree));
+    return true;
+}
+
+void addLookupFailure(Payload& payload, Severity severity, const Error& error) {
+    const std::size_t id = std::min(payload.framing.size, payload.bodyAt);  // its end
+
+    payload.diagnostics.push_back(
+        {severity, error.id, error.arguments, {BufferId::Main, id == 0 ? 0U : 1U, id == 0 ? 0 : id - 1}, {}});
+}
+
+}  // namespace
+
+bool mayHoldPayload(const PayloadSettings& settings, std::string_view topic, const RecordView& record,
+                    RecordSide side) {
+    return settings.choices(topic)[static_cast<std::size_t>(side)].format != PayloadFormat::Auto ||
+           framingOf(record, side).kind != PayloadFraming::Kind::None ||
+           !mirrorMakerDefinition(topic, record, side).empty() ||
+           startsLikeJson((side == RecordSide::Key ? record.key : record.value).bytes);
+}
+
+PayloadDecoder::PayloadDecoder(std::shared_ptr<const PayloadSettings> settings, std::string topic, const Limits& limits,
+                               CancelToken cancel)
+    : m_settings(settings != nullptr ? std::move(settings)
+                                     : std::make_shared<const PayloadSettings>(PayloadSettings{
+                                           std::make_shared<SchemaStore>(std::vector<SchemaSource>(), limits)}))
+    , m_topic(std::move(topic))
+    , m_choices(m_settings->choices(m_topic))
+    , m_hasChoice(m_choices != PayloadChoices())
+    , m_limits(limits)
+    , m_cancel(std::move(cancel))
+    , m_skipped(failure(message::kSchemaUnavailable, {"schema not looked up", "too many unknown IDs"})) {}
+
+const PayloadDecoder::Lookup& PayloadDecoder::schemaOf(const SchemaKey& key, RecordSide side, bool isPlausible) {
+    const auto found = m_schemas.find(key);
+    if (found != m_schemas.end() && found->second) {
+        return found->second;
+    }
+    if (const auto now = std::chrono::steady_clock::now(); now >= m_retryAt) {
+        m_schemas.clear();
+        m_misses.clear();
+        m_retryAt = now + SchemaStore::kRetryAfter;
+    } else if (found != m_schemas.end()) {
+        return found->second;
+    }
+    int& misses = m_misses[{side, isPlausible}];
+    if (misses >= kMaxSchemaMisses && !m_settings->schemas->cached(key)) {
+        return m_skipped;
+    }
+    const Lookup& schema = m_schemas[key] = m_settings->schemas->find(key, m_cancel);
+    misses += schema ? 0 : 1;
+    return schema;
+}
+
+// Reads the body of a payload that was reset. False: it does not fit.
+bool PayloadDecoder::read(Payload& payload, PayloadFormat format, const std::string& message) const {
+    PayloadWalk& walk = payload.walk;
+    payload.format = format;
+    auto body =
+        payload.framing.isCompressed ? inflatePayload(walk.bytes.subspan(payload.bodyAt), m_limits) : ByteBuffer();
+    if (payload.framing.isCompressed && body) {
+        payload.inflated = std::make_shared<const ByteBuffer>(std::move(*body));
+        payload.bodyAt = 0;
+        walk.bytes = *payload.inflated;
+    }
+    walk.start(walk.bytes, payload.bodyAt, m_limits);
+    const ProtobufMessage* chosen =
+        message.empty() || format != PayloadFormat::Protobuf ? nullptr : payload.schema->protobuf.message(message);
+    if (!body || (chosen == nullptr && !message.empty())) {
+        walk.fail(body ? "the schema has no message " + message : body.error().text(), walk.at);
+    } else if (format == PayloadFormat::Avro) {
+        const PayloadFraming::Kind kind = payload.framing.kind;
+        payload.typeName = payload.schema->avro.root().name;
+        walkAvro(walk, payload.schema->avro.root(),
+                 kind == PayloadFraming::Kind::Confluent || kind == PayloadFraming::Kind::ConfluentHeader);
+    } else if (format == PayloadFormat::Protobuf) {
+        walkFramedProtobuf(payload, chosen, m_limits);
+    } else if (format == PayloadFormat::Json) {
+        walkJson(walk);
+    } else {
+        walkPrimitive(walk, format);
+    }
+    const bool fits = walk.finish();
+    payload.appendJson(payload.json, 0);
+    for (const auto* diagnostic : {&walk.warning, &walk.error}) {
+        if (*diagnostic) {
+            payload.diagnostics.push_back(**diagnostic);
+        }
+    }
+    return fits;
+}
+
+bool PayloadDecoder::decodeFramed(RecordSide side, Payload& payload) {
+    const PayloadFraming& framing = payload.framing;
+    const ByteView bytes = payload.walk.bytes;
+    const Lookup& schema = schemaOf(framing.key, side, framing.isPlausible);
+    if (schema) {
+        payload.schema = *schema;
+        const bool fits = read(payload, payload.schema->source.format);
+        payload.isGuess = payload.isGuess || (!fits && !framing.isHeader());
+        return fits || framing.isHeader() || bytes.size() != sizeof(std::int64_t);
+    }
+    if (!framing.isPlausible) {
+        return false;
+    }
+    // JSON needs no schema, and Protobuf has field numbers. Avro often fits one short field by chance.
+    const ByteView body = bytes.subspan(framing.size);
+    const bool isJson = framing.isCompressed || startsLikeJson(body);
+    const bool mayBeProtobuf =
+        framing.isHeader() ? !framing.inHeader.empty()
+                           : body.size() > 3 && body[0] <= 2 && framing.kind != PayloadFraming::Kind::SingleObject;
+    if ((isJson || mayBeProtobuf) && !read(payload, isJson ? PayloadFormat::Json : PayloadFormat::Protobuf)) {
+        resetPayload(payload, bytes, framing);
+    }
+    payload.isGuess = !framing.isHeader();
+    addLookupFailure(payload, m_settings->schemas->hasSources() ? Severity::Warning : Severity::Note, schema.error());
+    return true;
+}
+
+bool PayloadDecoder::decodeChosen(const RecordView& record, RecordSide side, Payload& payload) {
+    const PayloadChoice& choice = m_choices[static_cast<std::size_t>(side)];
+    const ByteView bytes = (side == RecordSide::Key ? record.key : record.value).bytes;
+    const Lookup schema =
+        choice.format == PayloadFormat::Unknown ? schemaOf(choice.schemaFor(m_topic, side), side, true) : Lookup();
+    if (!schema) {
+        resetPayload(payload, bytes, {});
+        addLookupFailure(payload, Severity::Warning, schema.error());
+        return true;
+    }
+    const PayloadFormat format = *schema != nullptr ? (*schema)->source.format : choice.format;
+    const auto fits = [&](const PayloadFraming& framing) {
+        resetPayload(payload, bytes, framing);
+        payload.schema = *schema;
+        payload.isOverridden =
+            *schema != nullptr && framing.key != SchemaKey{SchemaKey::Kind::Id, (*schema)->source.id};
+        return read(payload, format, choice.message);
+    };
+    const PayloadFraming framing =
+        format >= PayloadFormat::Protobuf || format == PayloadFormat::Json ? framingOf(record, side) : PayloadFraming();
+    // The bytes may or may not have a prefix. If neither fits, the error is that of the likelier reading.
+    if ((framing.isHeader() || !fits({})) && framing.kind != PayloadFraming::Kind::None && !fits(framing) &&
+        !framing.isPlausible) {
+        fits({});
+    }
+    return true;
+}
+
+bool PayloadDecoder::decode(const RecordView& record, RecordSide side, Payload& payload, bool detectsJson) {
+    const NullableBytes& content = side == RecordSide::Key ? record.key : record.value;
+    if (content.isNull || content.isMissing || record.large != nullptr) {
+        return false;
+    }
+    if (m_choices[static_cast<std::size_t>(side)].format != PayloadFormat::Auto) {
+        return decodeChosen(record, side, payload);
+    }
+    PayloadFraming framing = framingOf(record, side);
+    const std::string mirror = framing.isHeader() ? std::string() : mirrorMakerDefinition(m_topic, record, side);
+    if (!mirror.empty() && decodeMirrorMaker(mirror, content.bytes, payload)) {
+        payload.isGuess = !m_topic.ends_with("internal") && !m_topic.ends_with("heartbeats");
+        return true;
+    }
+    if (framing.kind != PayloadFraming::Kind::None && (framing.isPlausible || m_settings->schemas->hasSources())) {
+        resetPayload(payload, content.bytes, std::move(framing));
+        return decodeFramed(side, payload);
+    }
+    if (!detectsJson || !startsLikeJson(content.bytes)) {
+        return false;
+    }
+    resetPayload(payload, content.bytes, {});
+    payload.isGuess = !read(payload, PayloadFormat::Json);
+    return !payload.isGuess || asText(content.bytes).starts_with("{\"");
+}
+
+bool PayloadDecoder::visitPath(const RecordView& record, RecordSide side, std::span<const PathStep> steps,
+                               const std::function<bool(std::string_view)>& visit) {
+    const bool isDecoded = decode(record, side, m_payload, !steps.empty());
+    m_hadDiagnostics = m_hadDiagnostics || (isDecoded && !m_payload.diagnostics.empty());
+    if (!isDecoded || m_payload.json.empty()) {
+        return false;
+    }
+    if (steps.empty()) {
+        visit(m_payload.json);
+        return true;
+    }
+    // Paths are those of the JSON, which for these formats is not the order of the wire.
+    const bool isWalkedAgain = m_payload.format == PayloadFormat::Protobuf || m_payload.layout != nullptr;
+    if (isWalkedAgain) {
+        if (m_payload.layout == nullptr) {
+            m_payload.json.clear();
+            appendProtobufJson(m_payload.json, m_payload.walk, 0, m_payload.error() == nullptr);
+        }
+        m_json.start(asBytes(m_payload.json), 0, m_limits);
+        walkJson(m_json);
+        m_json.finish();
+    }
+    const PayloadWalk& walk = isWalkedAgain ? m_json : m_payload.walk;
+    visitPayloadPath(walk, 0, steps, [&](std::uint32_t node) {
+        std::string json;
+        walk.appendJson(json, node);
+        return visit(json);
+    });
+    return true;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,116 @@
+#include "core/payloads/detail/payload_encoder.h"
+
+#include "core/base/hex.h"
+#include "core/base/real_number.h"
+#include "core/base/uuid.h"
+#include "core/codec/byte_writer.h"
+#include "core/payloads/detail/avro_encoder.h"
+#include "core/payloads/detail/json_schema_check.h"
+
+#include <bit>
+#include <charconv>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace brokerscope {
+
+namespace {
+
+Result<ByteBuffer> encodePrimitive(PayloadFormat format, std::string_view text) {
+    ByteWriter out(text.size() + 1);
+    std::int64_t number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    const bool isInteger = error == std::errc() && end == text.data() + text.size();
+    if (isInteger &&
+        (format == PayloadFormat::Int64 || (format == PayloadFormat::Int32 && std::in_range<std::int32_t>(number)))) {
+        out.putFixed(static_cast<std::uint64_t>(number), format == PayloadFormat::Int64 ? 8 : 4);
+    } else if (format == PayloadFormat::Double && parseReal(text)) {
+        out.putFixed(std::bit_cast<std::uint64_t>(*parseReal(text)), 8);
+    } else if (format == PayloadFormat::Uuid && Uuid::fromString(text)) {
+        out.putBytes(asBytes(Uuid::fromString(text)->toHyphenated()));
+    } else if (format <= PayloadFormat::Text) {
+        out.putBytes(asBytes(text));
+    } else {
+        return format == PayloadFormat::Hex
+                   ? fromHex(text)
+                   : failure(MessageId::Other,
+                             {fmt::format("expected {}, found \"{}\"", payloadFormatName(format), text.substr(0, 60))});
+    }
+    return out.finish();
+}
+
+}  // namespace
+
+Result<PayloadEncoder> PayloadEncoder::create(SchemaStore& schemas, const PayloadChoice& choice, std::string_view topic,
+                                              RecordSide side, const Limits& limits, const CancelToken& cancel) {
+    PayloadEncoder encoder;
+    encoder.m_format = choice.format;
+    encoder.m_limits = limits;
+    if (choice.format == PayloadFormat::Protobuf) {
+        return failure(MessageId::Other, {"encoding Protobuf needs a schema: FILE.proto:MESSAGE, id:N or latest"});
+    }
+    if (choice.format != PayloadFormat::Unknown) {
+        return encoder;
+    }
+    const SchemaLookup found = schemas.find(choice.schemaFor(topic, side), cancel);
+    const auto jsonSchema = found.and_then([&](const auto& each) {
+        return each->source.format == PayloadFormat::Json ? parseJson(each->source.text, limits) : JsonValue();
+    });
+    if (!jsonSchema) {
+        return tl::unexpected(jsonSchema.error());
+    }
+    const PayloadSchema& schema = **found;
+    encoder.m_schema = *found;
+    encoder.m_format = schema.source.format;
+    encoder.m_jsonSchema = *jsonSchema;
+    ByteWriter prefix;
+    prefix.putByte(0);
+    prefix.putFixed(
+        static_cast<std::uint64_t>(choice.schema.kind == SchemaKey::Kind::Id ? choice.schema.number : schema.source.id),
+        4);
+    if (encoder.m_format == PayloadFormat::Protobuf) {
+        const std::vector<std::int64_t> first{0};
+        encoder.m_message =
+            choice.message.empty() ? schema.protobuf.message(first, false) : schema.protobuf.message(choice.message);
+        const auto indexes =
+            encoder.m_message != nullptr ? schema.protobuf.indexesOf(*encoder.m_message) : std::vector<std::int64_t>();
+        if (indexes.empty()) {
+            return failure(MessageId::Other, {fmt::format("no message \"{}\"; the schema has: {}", choice.message,
+                                                          fmt::join(schema.protobuf.messageNames(), ", "))});
+        }
+        if (indexes != first) {
+            prefix.putZigzag(std::ssize(indexes));
+        }
+        std::ranges::for_each(indexes, [&prefix](std::int64_t index) { prefix.putZigzag(index); });
+    } else if (!choice.message.empty()) {
+        return failure(MessageId::Other, {"only a Protobuf schema has messages to select"});
+    }
+    encoder.m_prefix = choice.schema.kind == SchemaKey::Kind::File ? ByteBuffer() : prefix.finish();
+    return encoder;
+}
+
+Result<ByteBuffer> PayloadEncoder::body(std::string_view text) const {
+    if (m_schema == nullptr && m_format != PayloadFormat::Json) {
+        return encodePrimitive(m_format, text);
+    }
+    const bool isBareString =
+        m_format == PayloadFormat::Avro && m_schema->avro.root().kind == AvroKind::String && !text.starts_with('"');
+    const Result<JsonValue> value = isBareString ? JsonValue{std::string(text)} : parseJson(text, m_limits);
+    if (!value) {
+        return failure(MessageId::Other, {value.error().text()});
+    }
+    if (m_format == PayloadFormat::Json) {
+        return checkJsonSchema(m_jsonSchema, *value).map([text] { return ByteBuffer(text.begin(), text.end()); });
+    }
+    return m_message != nullptr ? m_schema->protobuf.encode(*m_message, text)
+                                : encodeAvro(m_schema->avro.root(), *value, !m_prefix.empty());
+}
+
+Result<ByteBuffer> PayloadEncoder::encode(std::string_view text) const {
+    return body(text).map([this](ByteBuffer bytes) {
+        bytes.insert(bytes.begin(), m_prefix.begin(), m_prefix.end());
+        return bytes;
+    });
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,88 @@
+#include "core/security/detail/registry_settings.h"
+
+#include "core/base/ascii.h"
+#include "core/security/config_text.h"
+#include "core/security/openssl_handle.h"
+#include "core/security/security_error.h"
+#include "core/security/tls_context.h"
+
+#include <openssl/pem.h>
+#include <openssl/ssl.h>
+
+namespace brokerscope {
+
+namespace {
+
+Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& settings) {
+    const std::string basic = asciiLowered(config.text("basic.auth.credentials.source", "USER_INFO"));
+    const std::string bearer = asciiLowered(
+        config.text("bearer.auth.credentials.source", config.text("bearer.auth.token").empty() ? "" : "STATIC_TOKEN"));
+    if (basic != "url" && basic != "user_info" && basic != "sasl_inherit" && !basic.empty()) {
+        return securityError(message::kBadConfig,
+                             config.find("basic.auth.credentials.source")->origin + " is not supported",
+                             "Use URL, USER_INFO or SASL_INHERIT.");
+    }
+    settings.userInfo = basic == "sasl_inherit" ? config.text("sasl.username") + ':' + config.text("sasl.password")
+                        : basic == "url"        ? ""
+                                                : config.text("basic.auth.user.info");
+    if (bearer.empty()) {
+        return {};
+    }
+    const auto text = [&](const std::string& own, const std::string& ofSasl) {
+        return config.text("bearer.auth." + own,
+                           bearer == "sasl_oauthbearer_inherit" ? config.text("sasl.oauthbearer." + ofSasl) : "");
+    };
+    OAuthSettings& oauth = settings.bearer.emplace().oauth;
+    oauth.token = bearer == "oauthbearer" ? "" : text("token", "token");
+    oauth.endpoint = text("issuer.endpoint.url", "token.endpoint.url");
+    oauth.clientId = text("client.id", "client.id");
+    oauth.clientSecret = text("client.secret", "client.secret");
+    oauth.scope = text("scope", "scope");
+    oauth.endpointCaFile = config.text("https.ca.location");
+    oauth.endpointCaPem = config.text("https.ca.pem");
+    oauth.endpointCaPassword = config.text("https.ca.password");
+    if (oauth.token.empty() && oauth.endpoint.empty()) {
+        return securityError(message::kBadConfig, "The schema registry's bearer token has no source",
+                             "Set bearer.auth.token or bearer.auth.issuer.endpoint.url.");
+    }
+    settings.headers = {{"target-sr-cluster", config.text("bearer.auth.logical.cluster")},
+                        {"Confluent-Identity-Pool-Id", config.text("bearer.auth.identity.pool.id")}};
+    return {};
+}
+
+}  // namespace
+
+Result<RegistrySettings> registrySettings(const ClientConfig& config) {
+    for (const auto& [key, entry] : config.entries()) {
+        if (isRegistryKey(key) && config.isUnresolved(key)) {
+            return securityError(message::kBadConfig, entry.origin + " refers to a value that cannot be read",
+                                 "Check its file or environment variable.");
+        }
+    }
+    const auto ssl = [&config](const std::string& key, const char* fallback = "") {
+        return config.text("schema.registry.ssl." + key, fallback);
+    };
+    RegistrySettings settings;
+    settings.urls = splitList(config.text("schema.registry.url"), ", ");
+    settings.tls.trust = {ssl("truststore.location"), ssl("truststore.certificates"), ssl("truststore.password")};
+    settings.tls.identity = {ssl("keystore.location"), ssl("keystore.certificate.chain"), ssl("keystore.password")};
+    settings.tls.key = {ssl("key.location"), ssl("keystore.key"), ssl("key.password")};
+    const std::string check = asciiLowered(ssl("endpoint.identification.algorithm", "https"));
+    settings.tls.verifyHostName = !check.empty() && check != "none";
+    return readRegistryLogin(config, settings).map([&settings] { return settings; });
+}
+
+std::string clientIdentityPem(const TlsContext& context) {
+    if (context.clientChain().empty()) {
+        return {};
+    }
+    const BioHandle out(BIO_new(BIO_s_mem()));
+    PEM_write_bio_PrivateKey_traditional(out.get(), SSL_CTX_get0_privatekey(context.get()), nullptr, nullptr, 0,
+                                         nullptr, nullptr);
+    for (const Certificate& certificate : context.clientChain()) {
+        PEM_write_bio_X509(out.get(), certificate.get());
+    }
+    return std::string(asText(drainBio(out.get())));
+}
+
+}  // namespace brokerscope

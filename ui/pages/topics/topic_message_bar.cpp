@@ -1,0 +1,69 @@
+#include "ui/pages/topics/topic_message_bar.h"
+
+#include "core/workbench/topics/captured_topics.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/topic_data/topic_words.h"
+
+#include <QFileInfo>
+#include <QPushButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+
+void TopicMessageBar::showCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled) {
+    const QString name = QFileInfo(path).fileName();
+    if (piece.progress.failure) {
+        showMessage(StatusKind::Error, QString::fromStdString(piece.progress.failure->text()),
+                    piece.topics.empty() ? tr("Open a packet capture or a recording.")
+                                         : tr("Topics found before the error are listed."));
+    } else if (piece.topics.empty()) {
+        showMessage(StatusKind::Warning, tr("%1 contains no records.").arg(name),
+                    tr("Only Fetch, ShareFetch and Produce carry records. See Traffic for the file's %1.")
+                        .arg(countText(piece.exchanges, tr("exchange"), tr("exchanges"))));
+    } else if (isCancelled || piece.dropped > 0) {
+        showMessage(StatusKind::Warning,
+                    isCancelled ? tr("Read %1 % of %2.").arg(piece.progress.percent()).arg(name)
+                                : tr("%1 exceeds the record limit: records from %2 were skipped.")
+                                      .arg(name, countText(piece.dropped, tr("exchange"), tr("exchanges"))),
+                    isCancelled ? tr("Open it again to read all of it.") : tr("Capture for a shorter time."));
+    }
+}
+
+void TopicMessageBar::showProblems(const TopicReadingStatus& status) {
+    if (status.schemaProblem && !std::exchange(m_hasSchemaProblem, true)) {
+        showSchemaProblem(*status.schemaProblem);
+    }
+    const QString problems = problemsText(status);
+    const QString shown = std::exchange(m_shownProblems, problems);
+    if (shown != problems && !problems.isEmpty()) {
+        const bool isFinal = status.problem || std::ranges::any_of(status.partitions, [](const auto& partition) {
+                                 return partition.problem && partition.problem->isFinal;
+                             });
+        showMessage(isFinal ? StatusKind::Error : StatusKind::Warning, problems,
+                    isFinal ? tr("Loaded records are retained. Fix the cause, then consume again.")
+                            : tr("Reading continues where possible."));
+    } else if (problems.isEmpty() && !shown.isEmpty() && cause() == shown) {
+        clear();
+    }
+}
+
+void TopicMessageBar::forgetProblems() {
+    m_shownProblems.clear();
+    m_hasSchemaProblem = false;
+}
+
+void TopicMessageBar::showSchemaProblem(const Diagnostic& problem) {
+    if (problem.severity == Severity::Note) {
+        showMessage(StatusKind::Info, tr("Some records seem to have a schema ID."),
+                    tr("To decode them, enter a registry under Decode as, or set schema.registry.url in the profile."));
+        return;
+    }
+    showMessage(StatusKind::Warning, QString::fromStdString(problem.text()),
+                tr("Records that need this schema are shown as bytes."));
+    connect(addAction(tr("Retry")), &QPushButton::clicked, this, &TopicMessageBar::schemaRetryRequested,
+            Qt::QueuedConnection);
+}
+
+}  // namespace brokerscope

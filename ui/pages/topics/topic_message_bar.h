@@ -1,0 +1,32 @@
+#pragma once
+
+#include "core/workbench/topics/topic_reading.h"
+#include "ui/widgets/message_bar.h"
+
+namespace brokerscope {
+
+struct CapturedTopicsPiece;
+
+// The messages of the Topics page: what went wrong while a topic or a capture was read.
+class TopicMessageBar : public MessageBar {
+    Q_OBJECT
+
+public:
+    using MessageBar::MessageBar;
+
+    void showCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled);
+    // Each problem is shown once until forgetProblems(), so that it can be dismissed.
+    void showProblems(const TopicReadingStatus& status);
+    void forgetProblems();
+
+Q_SIGNALS:
+    void schemaRetryRequested();
+
+private:
+    void showSchemaProblem(const Diagnostic& problem);
+
+    bool m_hasSchemaProblem = false;
+    QString m_shownProblems;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/reading_context.h"
+#include "ui/pages/topic_data/topic_list_model.h"
+
+#include <QWidget>
+
+namespace brokerscope {
+
+class ElidedLabel;
+class TextTable;
+class Workbench;
+
+// A tab beside a topic's records: its partitions, or the groups that consume it. GUI thread; the workbench outlives
+// the work of the pool.
+class TopicOverview : public QWidget {
+    Q_OBJECT
+public:
+    enum class Kind : std::uint8_t { Partitions, Groups };
+
+    TopicOverview(Kind kind, Workbench& workbench, ReadingContext context, QWidget* parent);
+
+    // Asks the cluster, if it is one of its topics. Null: it is cleared.
+    void load(const ListedTopic* topic, const std::shared_ptr<const ClusterSnapshot>& snapshot);
+    TextTable& table() const { return *m_table; }
+
+Q_SIGNALS:
+    void activated(const QString& name);  // a partition's number, or a group
+
+private:
+    Kind m_kind;
+    Workbench& m_workbench;
+    ReadingContext m_context;
+    TextTable* m_table;
+    ElidedLabel* m_status;
+    LatestWork m_work;
+};
+
+}  // namespace brokerscope
