@@ -264,6 +264,16 @@ int failParsing(const CLI::App& app, const CommandContext& context, const CLI::P
     return context.fail(kUsageError, sentenceOf(app, command, error, arguments) + " (see " + hint + ')');
 }
 
+// The `--` of `proxy`, whose words CLI11 would split at commas and brackets; else the end.
+auto findChildCommand(const CLI::App& app, const std::vector<std::string>& arguments) {
+    auto word = arguments.begin();
+    while (arguments.end() - word > 1 && word->starts_with('-')) {
+        const CLI::Option* option = app.get_option_no_throw(*word);
+        word += option != nullptr && option->get_items_expected_min() > 0 ? 2 : 1;
+    }
+    return word != arguments.end() && *word == "proxy" ? std::find(word, arguments.end(), "--") : arguments.end();
+}
+
 int runWithPayloads(const CommandContext& context, const CommandAction& action) {
     const auto timeout = parseDuration("--timeout", context.connection.timeout).value_or(std::chrono::milliseconds());
     if (const auto prepared = context.payloads->prepare(context, timeout); !prepared) {
@@ -311,13 +321,15 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     CommandContext context(streams);
     CommandAction action;
     setUpCommandLine(app, context, action);
+    const auto separator = findChildCommand(app, arguments);
+    context.childCommand.assign(separator + (separator != arguments.end() ? 1 : 0), arguments.end());
     try {
         // CLI11 takes the arguments in reverse order.
-        app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
+        app.parse(std::vector<std::string>(std::make_reverse_iterator(separator), arguments.rend()));
     } catch (const CLI::Success& success) {
         return app.exit(success, streams.out, streams.err);
     } catch (const CLI::ParseError& error) {
-        return failParsing(app, context, error, arguments);
+        return failParsing(app, context, error, {arguments.begin(), separator});
     }
     if (const CLI::App* command = commandBesideVersion(app)) {
         return context.fail(kUsageError, sentenceOfVersion(*command));

@@ -2,11 +2,15 @@
 
 #include "core/capture/exchange_columns.h"
 #include "core/capture/wire_size.h"
+#include "core/exchange/detail/message_entities.h"
 #include "core/exchange/exchange_info.h"
 #include "core/query/path_values.h"
+#include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 
+#include <algorithm>
 #include <array>
+#include <set>
 #include <span>
 
 namespace brokerscope {
@@ -99,7 +103,7 @@ constexpr std::array kColumns{
                       visit({c.exchange.times.wallMs, {}});
                   }
               }},
-    ColumnRow{"topic", Text, "topics in the request", nullptr},
+    ColumnRow{"topic", Text, "topics in the request or its fetch session", nullptr},
     ColumnRow{"latency", Duration, "time from the request to the last byte of the response", visitLatency},
     ColumnRow{"throttle", Duration, "throttle time in the response", visitOptional<&Exchange::throttleMs>},
     ColumnRow{"correlationId", Integer, "correlation id", visitOptional<&Exchange::correlationId>},
@@ -138,7 +142,32 @@ constexpr std::array kColumns{
                       visitText(visit, *c.exchange.clientSoftware);
                   }
               }},
-    ColumnRow{"info", Text, "what the exchange means, in one line", nullptr}};
+    ColumnRow{"info", Text, "what the exchange means, in one line", nullptr},
+    ColumnRow{"group", Text, "groups in the request", nullptr},
+    ColumnRow{"partition", Integer, "partitions in the request or its fetch session", nullptr},
+    ColumnRow{"brokerId", Integer, "broker ID, where it is known", [](Captured c, Registry, Visitor visit) {
+                  if (c.exchange.brokerId >= 0) {
+                      visit({std::int64_t{c.exchange.brokerId}, {}});
+                  }
+              }}};
+
+// An incremental fetch names only the partitions that changed.
+FetchPositions sessionPartitions(const Exchange& exchange) {
+    const auto& session = exchange.fetchSession;
+    return session != nullptr && session->kind == FetchKind::Incremental ? session->positions() : FetchPositions();
+}
+
+std::vector<std::string> requestedGroups(const Exchange& exchange, const NodeRef& body) {
+    if (exchange.apiKey != api_key::kFindCoordinator || !body.isValid()) {
+        return messageEntities(body, {}).groups;
+    }
+    std::vector<std::string> keys;
+    std::ranges::transform(elementsField(body, "coordinatorKeys"), std::back_inserter(keys), &NodeRef::text);
+    if (const auto key = textField(body, "key")) {
+        keys.push_back(*key);
+    }
+    return integerField(body, "keyType", 0) == 0 ? keys : std::vector<std::string>();
+}
 
 }  // namespace
 
@@ -184,9 +213,42 @@ void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
         return;
     }
     bool isEnough = false;
-    visitRequestTopics(m_registry, m_captured.exchange, m_schemas, m_limits, [&](std::string_view topic) {
-        isEnough = isEnough || visit({topic, {}});
+    const auto take = [&](auto value) { isEnough = isEnough || visit({value, {}}); };
+    const Exchange& exchange = m_captured.exchange;
+    if (!exchange.apiKey || exchange.request == nullptr) {
+        return;
+    }
+    if (std::string_view(row.name) == "group") {
+        for (const std::string& group : requestedGroups(exchange, bodyOf(request()))) {
+            take(std::string_view(group));
+        }
+        return;
+    }
+    const FetchPositions session = sessionPartitions(exchange);
+    if (std::string_view(row.name) == "partition") {
+        for (const auto& [partition, position] : session) {
+            take(std::int64_t{partition.partition});
+        }
+        for (const PartitionEntry& entry :
+             messageEntities(session.empty() ? bodyOf(request()) : NodeRef(), {}).partitions) {
+            take(std::int64_t{entry.partition});
+        }
+        return;
+    }
+    std::set<std::string, std::less<>> unnamed;
+    for (const auto& [partition, position] : session) {
+        const auto name = exchange.topicNames != nullptr ? exchange.topicNames->name(partition.topicId) : std::nullopt;
+        unnamed.insert(partition.topicId.isZero() ? partition.topic : name.value_or(partition.topicId.toString()));
+    }
+    visitRequestTopics(m_registry, exchange, m_schemas, m_limits, [&](std::string_view topic) {
+        if (const auto named = unnamed.find(topic); named != unnamed.end()) {
+            unnamed.erase(named);
+        }
+        take(topic);
     });
+    for (const std::string& topic : unnamed) {
+        take(std::string_view(topic));
+    }
 }
 
 void ExchangeFields::visitPath(const FilterPath& path, const FieldVisitor& visit) const {

@@ -12,7 +12,8 @@
 namespace brokerscope {
 
 // The columns of an exchange, as filters call them: api, version, error, topic, latency, throttle, correlationId,
-// clientId, client, broker, connection, frame, bytes, requestBytes, responseBytes, answered, mechanism, note, software.
+// clientId, client, broker, connection, frame, bytes, requestBytes, responseBytes, answered, mechanism, note, software,
+// info, group, partition, brokerId.
 // A column that does not apply to an exchange (latency without a response) has no value; `error` of a response without
 // one is NONE.
 FilterVocabulary exchangeVocabulary(const SchemaRegistry& registry);

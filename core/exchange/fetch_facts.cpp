@@ -53,6 +53,9 @@ using Leaf = const LeafValue&;
 constexpr std::array kRequestFields{
     FactField<RequestReading>{"sessionId", [](Request r, Leaf v) { r.sessionId = int32Of(v); }},
     FactField<RequestReading>{"sessionEpoch", [](Request r, Leaf v) { r.epoch = int32Of(v); }},
+    FactField<RequestReading>{"shareSessionEpoch", [](Request r, Leaf v) { r.epoch = int32Of(v); }},
+    FactField<RequestReading>{"topics[].partitions[].partitionIndex",
+                              [](Request r, Leaf v) { addPartition(r.at, r.named, v); }},
     FactField<RequestReading>{"topics[].topic", [](Request r, Leaf v) { setName(r.at, v); }},
     FactField<RequestReading>{"topics[].topicId", [](Request r, Leaf v) { setId(r.at, v); }},
     FactField<RequestReading>{"topics[].partitions[].partition",

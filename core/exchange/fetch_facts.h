@@ -15,7 +15,7 @@ namespace brokerscope {
 // A partition that a Fetch names, with its fetchOffset, or its highWatermark in an answer; -1: it says none.
 using FetchNumbers = std::vector<std::pair<FetchedPartition, std::int64_t>>;
 
-// What a Fetch request says of its session (KIP-227). Versions below 7 have no sessions.
+// What a Fetch or ShareFetch request says of its session (KIP-227). Versions below 7 have no sessions.
 struct FetchRequestFacts {
     std::int32_t sessionId = 0;
     std::int32_t epoch = -1;

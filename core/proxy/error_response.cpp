@@ -11,6 +11,9 @@
 namespace brokerscope {
 namespace {
 
+// Fetch and share session not found, invalid epoch, topic ID error and session limit.
+constexpr std::array<std::int16_t, 6> kSessionErrors{70, 71, 106, 122, 123, 133};
+
 bool hasErrorCode(const StructLayout& layout) {
     return std::ranges::any_of(layout.fields, [](const FieldLayout& field) {
         return isErrorCode(field) || (field.structure != nullptr && hasErrorCode(*field.structure));
@@ -88,6 +91,12 @@ public:
                 hasCode = true;
             } else if (field.type == FieldType::Records) {
                 response.fields[field.spec->index] = ByteBuffer();  // librdkafka rejects null
+            } else if (field.spec->jsonName == "currentLeader" && field.structure != nullptr && !field.spec->tag) {
+                // The share APIs' default would name broker 0 as the new leader.
+                auto leader = std::make_unique<DraftStruct>(makeStruct(*field.structure->spec));
+                setField(*leader, "LeaderId", std::int64_t{-1});
+                setField(*leader, "LeaderEpoch", std::int64_t{-1});
+                response.fields[field.spec->index] = std::move(leader);
             }
         }
         return hasCode;
@@ -141,8 +150,10 @@ FrameBytes errorResponse(const SchemaRegistry& registry, const SchemaChoice& cho
     setField(header.root, "CorrelationId", std::int64_t{*facts.correlationId});
     ValueDraft body = ValueDraft::fromDefaults((*layout)->spec);
     // The top-level code of these is about the fetch session or the connection, not about the entries.
-    const bool prefersEntries = facts.apiKey == api_key::kFetch || facts.apiKey == api_key::kMetadata;
-    const RequestPart whole{nullptr, nullptr, request.layouts.back()->root, &draft->body.root};
+    const bool isFetch = facts.apiKey == api_key::kFetch || facts.apiKey == api_key::kShareFetch;
+    const bool prefersEntries = isFetch || facts.apiKey == api_key::kMetadata;
+    const bool isOfSession = isFetch && std::ranges::count(kSessionErrors, errorCode) > 0;
+    const RequestPart whole{nullptr, nullptr, isOfSession ? nullptr : request.layouts.back()->root, &draft->body.root};
     return ErrorFiller(errorCode, prefersEntries).fill(whole, *(*layout)->root, body.root)
                ? encodeFrame(*headerLayout, header, *layout, body)->bytes
                : nullptr;

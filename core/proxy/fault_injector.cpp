@@ -4,12 +4,27 @@
 
 namespace brokerscope {
 
-bool FaultInjector::ActiveRule::isUsedUp(std::int64_t nowNs) const {
-    return (rule.count && hits >= *rule.count) ||
-           (rule.durationMs && hits > 0 && static_cast<double>(nowNs - firstHitNs) >= *rule.durationMs * 1e6);
+bool FaultInjector::ActiveRule::isExpired(std::int64_t nowNs) const {
+    return rule.durationMs && hits > 0 && static_cast<double>(nowNs - firstHitNs) >= *rule.durationMs * 1e6;
 }
 
-void FaultInjector::setRules(std::vector<FaultRule> rules) {
+bool FaultInjector::ActiveRule::isActive(std::int64_t nowNs) const {
+    // A frame may have been read just before its rule was added.
+    const bool hasStarted = rule.afterMs == 0 || static_cast<double>(nowNs - addedNs) >= rule.afterMs * 1e6;
+    return hasStarted && hits < rule.count.value_or(UINT64_MAX) && !isExpired(nowNs);
+}
+
+// The standard distributions give other numbers with each library.
+double FaultInjector::ActiveRule::draw() {
+    return static_cast<double>(random()) * 0x1p-32;
+}
+
+bool FaultInjector::isInForce(const std::string& text, std::int64_t nowNs) const {
+    return std::ranges::any_of(
+        m_rules, [&](const ActiveRule& active) { return active.rule.text == text && !active.isExpired(nowNs); });
+}
+
+void FaultInjector::setRules(std::vector<FaultRule> rules, std::int64_t nowNs) {
     std::vector<ActiveRule> before = std::exchange(m_rules, {});
     for (FaultRule& rule : rules) {
         ActiveRule active;
@@ -18,6 +33,12 @@ void FaultInjector::setRules(std::vector<FaultRule> rules) {
         if (same != before.end()) {
             active = std::move(*same);
             before.erase(same);
+        } else {
+            const std::string text = std::to_string(m_seed) + ' ' + rule.text;
+            const ByteView bytes = asBytes(text);
+            std::seed_seq seed(bytes.begin(), bytes.end());
+            active.random.seed(seed);
+            active.addedNs = nowNs;
         }
         active.rule = std::move(rule);
         m_rules.push_back(std::move(active));
@@ -25,17 +46,20 @@ void FaultInjector::setRules(std::vector<FaultRule> rules) {
 }
 
 bool FaultInjector::hasRules(bool isOnResponse) const {
-    return std::ranges::any_of(m_rules,
-                               [=](const ActiveRule& active) { return active.rule.isOnResponse == isOnResponse; });
+    return std::ranges::any_of(m_rules, [=](const ActiveRule& active) { return active.rule.appliesTo(isOnResponse); });
 }
 
 void FaultInjector::match(bool isOnResponse, const FieldSource& exchange, std::int64_t nowNs,
                           const std::function<bool(const FaultRule&)>& apply) {
     for (ActiveRule& active : m_rules) {
         const FaultRule& rule = active.rule;
-        if (rule.isOnResponse == isOnResponse && !active.isUsedUp(nowNs) &&
-            std::ranges::all_of(rule.filters, [&](const Filter& filter) { return filter.matches(exchange); }) &&
-            std::bernoulli_distribution(rule.probability)(m_random) && apply(rule)) {
+        if (!rule.appliesTo(isOnResponse) || !active.isActive(nowNs) ||
+            !std::ranges::all_of(rule.filters, [&](const Filter& filter) { return filter.matches(exchange); }) ||
+            ++active.matches <= rule.skip || active.draw() >= rule.probability) {
+            continue;
+        }
+        m_jitter = 2 * active.draw() - 1;
+        if (apply(rule)) {
             active.firstHitNs = active.hits++ == 0 ? nowNs : active.firstHitNs;
             return;
         }

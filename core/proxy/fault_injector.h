@@ -11,7 +11,13 @@ namespace brokerscope {
 class FaultInjector {
 public:
     // A rule whose text was there before keeps its hits.
-    void setRules(std::vector<FaultRule> rules);
+    void setRules(std::vector<FaultRule> rules, std::int64_t nowNs = 0);
+    // For rules that are set later. Each draws its own numbers, so that one rule does not change another's.
+    void setSeed(std::uint64_t seed) { m_seed = seed; }
+    // False once the rule with this text is removed, or its duration is over.
+    bool isInForce(const std::string& text, std::int64_t nowNs) const;
+    // From -1 to 1, for the rule that match() is offering.
+    double jitter() const { return m_jitter; }
     bool hasRules(bool isOnResponse) const;
     // Offers the exchange to the matching rules of that side, in their order, until `apply` returns true: one hit.
     void match(bool isOnResponse, const FieldSource& exchange, std::int64_t nowNs,
@@ -24,12 +30,18 @@ private:
         FaultRule rule;
         std::uint64_t hits = 0;
         std::int64_t firstHitNs = 0;
+        std::int64_t addedNs = 0;
+        std::uint64_t matches = 0;
+        std::mt19937 random;
 
-        bool isUsedUp(std::int64_t nowNs) const;
+        bool isExpired(std::int64_t nowNs) const;
+        bool isActive(std::int64_t nowNs) const;
+        double draw();  // from 0 up to 1
     };
 
     std::vector<ActiveRule> m_rules;
-    std::mt19937 m_random{std::random_device()()};
+    std::uint64_t m_seed = std::random_device()();
+    double m_jitter = 0;
 };
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/proxy/fault_rule.h"
 
 #include "core/capture/exchange_fields.h"
+#include "core/schema/release_history.h"
 
 #include <algorithm>
 #include <array>
@@ -10,20 +11,26 @@ namespace brokerscope {
 namespace {
 
 constexpr std::array kFaultPresets{
-    FaultPreset{"leader-moved", "Leader moved", "api:Produce or api:Fetch => error NOT_LEADER_OR_FOLLOWER count=3"},
+    FaultPreset{"leader-moved", "Leader moved",
+                "api:Produce or api:Fetch or api:ShareFetch => error NOT_LEADER_OR_FOLLOWER count=3"},
     FaultPreset{"coordinator-lost", "Coordinator lost",
-                "api:Heartbeat or api:ConsumerGroupHeartbeat or api:OffsetCommit => error NOT_COORDINATOR count=3"},
-    FaultPreset{"heartbeats-dropped", "Heartbeats dropped",
                 "api:Heartbeat or api:ConsumerGroupHeartbeat or api:ShareGroupHeartbeat or api:StreamsGroupHeartbeat "
-                "=> drop"},
+                "or api:OffsetCommit => error NOT_COORDINATOR count=3"},
+    FaultPreset{"heartbeats-dropped", "Heartbeats dropped",
+                "api:Heartbeat or (request.memberEpoch>0 (api:ConsumerGroupHeartbeat or api:ShareGroupHeartbeat or "
+                "api:StreamsGroupHeartbeat)) => drop"},
     FaultPreset{"response-lost", "Response lost after the write", "api:Produce => drop response count=1"},
-    FaultPreset{"throttled", "Throttled", "api:Produce or api:Fetch => set response.throttleTimeMs=500"},
-    FaultPreset{"old-broker", "Old broker (Kafka 2.3)",
-                "=> cap Produce=7,Fetch=11,ListOffsets=5,Metadata=8,OffsetCommit=7,OffsetFetch=5,FindCoordinator=2,"
-                "JoinGroup=5,Heartbeat=3,LeaveGroup=2,SyncGroup=3"}};
+    FaultPreset{"throttled", "Throttled",
+                "api:Produce or api:Fetch or api:ShareFetch => set response.throttleTimeMs=500"},
+    FaultPreset{"old-broker", "Old broker (Kafka 2.3)", "=> cap kafka=2.3"}};
 
-constexpr std::array<std::string_view, 7> kActionNames{"delay", "drop", "close", "error", "set", "cap", "pause"};
+constexpr std::array<std::string_view, 8> kActionNames{"delay", "drop", "close", "error",
+                                                       "set",   "cap",  "pause", "bandwidth"};
 constexpr std::array<std::string_view, 5> kResponseColumns{"error", "latency", "throttle", "responseBytes", "answered"};
+constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kUnusableColumns{
+    {{"frame", "only captures have packet numbers"},
+     {"mechanism", "rules do not apply to raw SASL tokens"},
+     {"note", "diagnostics are added after forwarding"}}};
 constexpr double kMaxRuleMs = 86'400'000;
 constexpr std::string_view kRuleBlanks = " \t";
 
@@ -34,6 +41,21 @@ bool testsResponse(const FilterNode& node, const FilterVocabulary& vocabulary) {
     }
     return std::ranges::any_of(node.children,
                                [&](const FilterNode& child) { return testsResponse(child, vocabulary); });
+}
+
+std::string filterWarning(const FilterNode& node, const FilterVocabulary& vocabulary) {
+    for (const auto& [column, reason] : kUnusableColumns) {
+        if (node.kind == FilterNode::Kind::Test && node.test.column &&
+            vocabulary.columns[*node.test.column].name == column) {
+            return fmt::format("{} does not work in a rule: {}", column, reason);
+        }
+    }
+    for (const FilterNode& child : node.children) {
+        if (std::string warning = filterWarning(child, vocabulary); !warning.empty()) {
+            return warning;
+        }
+    }
+    return {};
 }
 
 // The first position of `what` outside double quotes.
@@ -73,6 +95,7 @@ public:
         if (!m_rule.isOnResponse && filter->root() != nullptr && testsResponse(*filter->root(), m_vocabulary)) {
             return invalid(m_line, "the filter tests the response, but the action applies to the request");
         }
+        m_rule.warning = filter->root() != nullptr ? filterWarning(*filter->root(), m_vocabulary) : std::string();
         m_rule.filters.push_back(std::move(*filter));
         m_rule.text = m_line;
         m_rule.line = m_number;
@@ -116,18 +139,21 @@ private:
         }
         const auto name = std::ranges::find(kActionNames, word);
         if (name == kActionNames.end()) {
-            return invalid(word, "expected an action: delay, drop, close, error, set, cap, pause or preset");
+            return invalid(word, "expected an action: delay, bandwidth, drop, close, error, set, cap, pause or preset");
         }
         m_rule.action = static_cast<FaultAction>(name - kActionNames.begin());
-        if (m_rule.action <= FaultAction::Close) {
+        if (m_rule.action <= FaultAction::Close || m_rule.action == FaultAction::Bandwidth) {
             const std::string_view before = m_rest;
             const std::string_view side = takeWord();
             m_rule.isOnResponse = side == "response";
             m_rest = m_rule.isOnResponse || side == "request" ? m_rest : before;
+            m_rule.isOnBothSides = m_rule.action == FaultAction::Bandwidth && m_rest == before;
         }
         switch (m_rule.action) {
             case FaultAction::Delay:
                 return readDuration(takeWord()).map([this](double ms) { m_rule.delayMs = ms; });
+            case FaultAction::Bandwidth:
+                return readRate(takeWord());
             case FaultAction::Error:
                 return readCode(takeWord(), FilterKind::ErrorCode, "error").map([this](std::int16_t code) {
                     m_rule.errorCode = code;
@@ -139,6 +165,35 @@ private:
             default:
                 return {};
         }
+    }
+
+    Result<void> readRate(std::string_view word) {
+        const FilterLiteral size = FilterLiteral::make(word.substr(0, word.rfind('/')), false);
+        if (!word.ends_with("/s") || size.unit != FilterLiteral::Unit::Size || *size.number < 1) {
+            return invalid(word, "expected a rate of at least 1B/s, such as 100kB/s or 2MiB/s");
+        }
+        m_rule.bytesPerSecond = *size.number;
+        return {};
+    }
+
+    // "2.3" means the last 2.3.x.
+    Result<void> readRelease(std::string_view name) {
+        const std::vector<std::string>& releases = kafkaReleases();
+        const auto release = std::find_if(releases.rbegin(), releases.rend(), [name](const std::string& known) {
+            return (known + '.').starts_with(std::string(name) + '.');
+        });
+        if (release == releases.rend()) {
+            return invalid(name,
+                           fmt::format("expected a Kafka release from {} to {}", releases.front(), releases.back()));
+        }
+        m_rule.caps[kOtherApis] = kHiddenApi;
+        for (const ApiInfo& api : m_vocabulary.registry->apis()) {
+            const auto [versions, isLatestUnstable] = versionsInRelease(api.key, *release);
+            if (!versions.isEmpty()) {
+                m_rule.caps[api.key] = static_cast<std::int16_t>(versions.max - (isLatestUnstable ? 1 : 0));
+            }
+        }
+        return {};
     }
 
     Result<void> readPreset() {
@@ -177,6 +232,9 @@ private:
 
     Result<void> readCaps(std::string_view list) {
         m_rule.isOnResponse = true;
+        if (list.starts_with("kafka=")) {
+            return readRelease(list.substr(list.find('=') + 1));
+        }
         do {
             const std::string_view item = list.substr(0, list.find(','));
             list.remove_prefix(std::min(list.size(), item.size() + 1));
@@ -206,10 +264,19 @@ private:
                 m_rule.count = static_cast<std::uint64_t>(*literal.integer);
             } else if (word.starts_with("probability=") && number >= 0 && number <= 1) {
                 m_rule.probability = number;
-            } else if (!word.starts_with("for=")) {
-                return invalid(word, "expected count=N (1 or more), probability=P (0 to 1) or for=DURATION");
+            } else if (word.starts_with("skip=") && number >= 0 && literal.integer) {
+                m_rule.skip = static_cast<std::uint64_t>(*literal.integer);
+            } else if (!word.starts_with("for=") && !word.starts_with("after=") && !word.starts_with("jitter=")) {
+                return invalid(word, "expected count=N (1 or more), probability=P (0 to 1), skip=N, or for=, after= or "
+                                     "jitter= with a duration");
+            } else if (word.starts_with("jitter=") && m_rule.action != FaultAction::Delay &&
+                       m_rule.action != FaultAction::Bandwidth) {
+                return invalid(word, "jitter needs the action delay or bandwidth");
             } else if (const auto ms = readDuration(value)) {
-                m_rule.durationMs = *ms;
+                double& option = word.starts_with("for=")     ? m_rule.durationMs.emplace()
+                                 : word.starts_with("after=") ? m_rule.afterMs
+                                                              : m_rule.jitterMs;
+                option = *ms;
             } else {
                 return tl::unexpected(ms.error());
             }

@@ -10,7 +10,7 @@
 
 namespace brokerscope {
 
-enum class FaultAction : std::uint8_t { Delay, Drop, Close, Error, Set, Cap, Pause };
+enum class FaultAction : std::uint8_t { Delay, Drop, Close, Error, Set, Cap, Pause, Bandwidth };
 
 // One line of a rule file (docs/proxy.md has the grammar):
 //   api:Produce topic:orders => error NOT_LEADER_OR_FOLLOWER count=3
@@ -29,7 +29,15 @@ struct FaultRule {
 
     std::optional<std::uint64_t> count;  // applies at most so often
     double probability = 1;
-    std::optional<double> durationMs;  // applies for so long after its first match
+    std::optional<double> durationMs;  // applies for so long after its first hit
+    double afterMs = 0;                // starts so long after it was put in force
+    std::uint64_t skip = 0;            // matches that pass first
+    double jitterMs = 0;
+    double bytesPerSecond = 0;
+    bool isOnBothSides = false;
+    std::string warning = {};  // about a test that cannot work in a rule
+
+    bool appliesTo(bool isResponse) const { return isOnBothSides || isOnResponse == isResponse; }
 };
 
 struct FaultPreset {

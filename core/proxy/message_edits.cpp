@@ -69,6 +69,20 @@ std::int64_t draftInteger(const DraftStruct& structure, std::string_view name) {
     return value != nullptr ? *value : 0;
 }
 
+void hideApis(DraftStruct& apiVersions, bool hidesFeatures) {
+    for (const FieldSpec& field : apiVersions.spec->fields) {
+        DraftValue& value = apiVersions.fields[field.index];
+        auto* list = std::get_if<std::unique_ptr<DraftArray>>(&value);
+        if (list != nullptr && field.jsonName == "apiKeys") {
+            std::erase_if((*list)->elements, [](const DraftValue& entry) {
+                return draftInteger(*std::get<std::unique_ptr<DraftStruct>>(entry), "maxVersion") == kHiddenApi;
+            });
+        } else if (hidesFeatures && field.jsonName.find("Features") != std::string::npos) {
+            value = DraftValue();
+        }
+    }
+}
+
 }  // namespace
 
 FrameBytes editFrame(const ValueTree& frame, const std::function<bool(DraftStruct& body)>& edit) {
@@ -130,7 +144,8 @@ FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,
         bool isCapped = false;
         visitDraftValues(body, kEntries.steps, [&](DraftValue& value, const FieldSpec&) {
             DraftStruct& entry = *std::get<std::unique_ptr<DraftStruct>>(value);
-            const auto cap = caps.find(static_cast<std::int16_t>(draftInteger(entry, "apiKey")));
+            const auto key = static_cast<std::int16_t>(draftInteger(entry, "apiKey"));
+            const auto cap = caps.find(caps.contains(key) ? key : kOtherApis);
             const std::int64_t listed = draftInteger(entry, "maxVersion");
             if (cap == caps.end() || listed <= cap->second) {
                 return;
@@ -139,9 +154,10 @@ FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,
             setField(entry, "MinVersion", std::min<std::int64_t>(cap->second, draftInteger(entry, "minVersion")));
             isCapped = true;
             if (onCap) {
-                onCap(cap->first, listed);
+                onCap(key, listed);
             }
         });
+        hideApis(body, caps.contains(kOtherApis));
         return isCapped;
     });
 }

@@ -18,6 +18,9 @@ using FrameBytes = std::shared_ptr<const ByteBuffer>;
 
 // The highest version allowed, by API key.
 using VersionCaps = std::map<std::int16_t, std::int16_t>;
+// As a version: the API is not listed. As a key: every API without an entry; the broker's features are hidden too.
+inline constexpr std::int16_t kHiddenApi = -1;
+inline constexpr std::int16_t kOtherApis = -1;
 
 // Encodes the frame again after `edit` has changed its body; all other bytes stay. Null where the frame is malformed,
 // or `edit` returns false.

@@ -17,7 +17,7 @@ class ProxyServer;
 
 // A proxy between clients and a cluster, running until it is destroyed. One thread forwards; another summarizes the
 // exchanges and appends them to the store, each with its client's address. Needs a QCoreApplication, but no event loop
-// in the caller's thread. The functions wait for the forwarding thread. Not thread safe.
+// in the caller's thread. The functions wait for the forwarding thread, and may be called from any other.
 class Proxy {
 public:
     // Errors: kProxyCannotListen; those of the upstream's key stores.

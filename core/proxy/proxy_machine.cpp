@@ -18,6 +18,7 @@ using Outcome = ProxiedExchange::Outcome;
 constexpr std::uint64_t kMaxQueuedBytes = 1'048'576;
 constexpr std::uint64_t kMaxPendingBytes = 67'108'864;
 constexpr std::size_t kMaxPendingRequests = 10'000;
+constexpr std::int64_t kDropCheckNs = 50'000'000;
 constexpr std::uint8_t kTlsHandshakeRecord = 0x16;
 constexpr std::size_t kResponseHeadBytes = 8;  // size, correlation id
 
@@ -28,6 +29,14 @@ bool isRawHandshake(const Exchange& exchange) {
 bool startsWithNoError(const ByteBuffer& response) {
     return response.size() >= kResponseHeadBytes + 2 &&
            readInteger(FieldType::Int16, response.data() + kResponseHeadBytes) == 0;
+}
+
+std::int64_t dueTime(const ProxiedExchange& proxied, std::int64_t nowNs, std::int64_t& sentNs) {
+    if (!proxied.isTransferDelay) {
+        return nowNs + proxied.delayNs;
+    }
+    sentNs = std::max(sentNs, nowNs) + proxied.delayNs;
+    return sentNs;
 }
 
 ByteBuffer joined(const ByteBuffer& first, ByteView second) {
@@ -45,7 +54,8 @@ ProxyMachine::ProxyMachine(ProxyPolicy& policy, ProxyRoute route, std::function<
     , m_publish(std::move(publish))
     , m_requests(policy.options().limits.frame)
     , m_responses(policy.options().limits.frame)
-    , m_sasl(policy.registry()) {}
+    , m_sasl(policy.registry())
+    , m_state(policy) {}
 
 bool ProxyMachine::acceptsRequests() const {
     return m_queuedBytes < kMaxQueuedBytes && m_pendingBytes < kMaxPendingBytes &&
@@ -125,15 +135,23 @@ void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
         exchange.noResponseByDesign = hasNoResponse(m_policy.registry(), *exchange.request);
         m_hasOpenHandshake = m_hasOpenHandshake || isRawHandshake(exchange);
     }
+    if (m_drop && m_drop->isSingle) {
+        entry->outcome = Outcome::Close;
+        exchange.notes.push_back(
+            {Severity::Warning, message::kProxyAltered, {"closed the connection after " + m_drop->rule}, {}, {}});
+        enqueue(entry);
+        return;
+    }
     if (m_dropsRequests) {
         finish(*entry, "it follows a dropped request on its connection");
         return;
     }
     entry->forwarded = exchange.request;
     if (!exchange.saslMechanism) {
+        m_state.noteRequest(*entry);
         m_policy.applyToRequest(*entry, now.steadyNs);
     }
-    entry->dueNs = now.steadyNs + entry->delayNs;
+    entry->dueNs = dueTime(*entry, now.steadyNs, m_requestsSentNs);
     enqueue(entry);
 }
 
@@ -181,6 +199,7 @@ void ProxyMachine::settleUnforwarded(Entry& entry) {
         finish(entry, {});
     } else {
         m_dropsRequests = m_dropsRequests || entry.outcome != Outcome::Pass;
+        m_drop = m_drop ? m_drop : entry.drop;
     }
 }
 
@@ -287,8 +306,10 @@ void ProxyMachine::takeResponse(const TimedFrame& frame) {
     if (entry.exchange.apiKey == api_key::kApiVersions && startsWithNoError(*frame.bytes)) {
         m_negotiation.emplace(entry.exchange).response = frame.bytes;
     }
+    m_state.noteResponse(entry);
     m_policy.applyToResponse(entry, frame.last.steadyNs);
-    entry.dueNs = frame.last.steadyNs + entry.delayNs;
+    entry.dueNs = dueTime(entry, frame.last.steadyNs, m_responsesSentNs);
+    m_drop = m_drop ? m_drop : entry.drop;
 }
 
 ProxyMachine::Entry& ProxyMachine::takeUnpairedResponse(FrameBytes bytes, StreamTime now) {
@@ -339,11 +360,13 @@ FrameBytes ProxyMachine::takeForClient(StreamTime now) {
             return entry->reply;
         }
     }
+    m_shouldClose =
+        m_shouldClose || (m_drop && m_dropsResponses && !m_policy.faults().isInForce(m_drop->rule, now.steadyNs));
     return nullptr;
 }
 
 std::optional<std::int64_t> ProxyMachine::nextDueNs(StreamTime now) const {
-    std::optional<std::int64_t> due;
+    auto due = m_drop ? std::optional(now.steadyNs + kDropCheckNs) : std::nullopt;
     for (const auto* queue : {&m_toBroker, &m_pending}) {
         if (!queue->empty() && queue->front()->dueNs > now.steadyNs) {
             due = std::min(due.value_or(INT64_MAX), queue->front()->dueNs);

@@ -3,6 +3,7 @@
 #include "core/exchange/exchange_summarizer.h"
 #include "core/exchange/frame_splitter.h"
 #include "core/exchange/sasl_stage.h"
+#include "core/proxy/detail/client_state.h"
 #include "core/proxy/proxy_policy.h"
 
 #include <deque>
@@ -22,8 +23,8 @@ struct ProxyRoute {
 // no clock.
 //
 // Both directions keep their order, so a delayed or paused frame holds up those behind it. After a dropped frame that
-// direction stays silent: clients treat a response out of order as fatal. A stream that is not framed like Kafka's
-// passes unread from there on. Not thread safe.
+// direction stays silent, since clients treat a response out of order as fatal; the connection closes when the fault is
+// over. A stream that is not framed like Kafka's passes unread from there on. Not thread safe.
 class ProxyMachine {
 public:
     // `publish` gets each exchange without its summary, and after an altered one what the broker saw of it.
@@ -89,6 +90,10 @@ private:
     FrameSplitter m_requests;
     FrameSplitter m_responses;
     SaslStage m_sasl;
+    ClientState m_state;
+    std::optional<ProxiedExchange::Drop> m_drop;  // that silenced the connection
+    std::int64_t m_requestsSentNs = 0;            // when each direction is free again under a bandwidth limit
+    std::int64_t m_responsesSentNs = 0;
     std::optional<Exchange> m_negotiation;
     std::deque<SharedEntry> m_toBroker;
     std::deque<SharedEntry> m_pending;  // those that end towards the client, in the order of their requests

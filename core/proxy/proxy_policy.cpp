@@ -5,6 +5,7 @@
 #include "core/codec/decoder.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/topic_names.h"
+#include "core/proxy/detail/client_state.h"
 #include "core/proxy/detail/metadata_edits.h"
 #include "core/proxy/error_response.h"
 #include "core/schema/api_keys.h"
@@ -29,6 +30,14 @@ bool replaceFrame(FrameBytes& frame, FrameBytes edited) {
     }
     frame = std::move(edited);
     return true;
+}
+
+std::int64_t delayNsOf(const FaultRule& rule, const ProxiedExchange& proxied, double jitter) {
+    constexpr double kMaxDelayMs = 86'400'000;
+    const auto bytes =
+        static_cast<double>((proxied.received != nullptr ? proxied.received : proxied.exchange.request)->size());
+    const double ms = rule.action == FaultAction::Bandwidth ? 1e3 * bytes / rule.bytesPerSecond : rule.delayMs;
+    return static_cast<std::int64_t>(std::clamp(ms + jitter * rule.jitterMs, 0.0, kMaxDelayMs) * 1e6);
 }
 
 // Clients treat the code of the resource as final, and retry others.
@@ -78,6 +87,7 @@ void ProxyPolicy::applyToResponse(ProxiedExchange& proxied, std::int64_t nowNs) 
     Exchange& exchange = proxied.exchange;
     proxied.reply = exchange.response = proxied.received;
     proxied.delayNs = 0;
+    proxied.isTransferDelay = false;
     if (!exchange.apiKey) {
         return;
     }
@@ -97,6 +107,7 @@ void ProxyPolicy::applyRules(ProxiedExchange& proxied, bool isOnResponse, std::i
         return;
     }
     CapturedExchange seen{proxied.exchange, *proxied.exchange.client, {}, {}};
+    seen.exchange.fetchSession = proxied.session;
     if (const NodeRef body = isOnResponse ? bodyOf(decodeResponse(seen.exchange)) : NodeRef(); body.isValid()) {
         seen.exchange.errors = summarizeErrors(body);
         seen.exchange.throttleMs = static_cast<std::int32_t>(integerField(body, "throttleTimeMs", 0));
@@ -104,7 +115,9 @@ void ProxyPolicy::applyRules(ProxiedExchange& proxied, bool isOnResponse, std::i
     const ExchangeFields fields(m_registry, seen, m_options.schemas, m_options.limits);
     m_faults.match(isOnResponse, fields, nowNs, [&](const FaultRule& rule) {
         const bool isApplied = applyRule(rule, proxied);
-        if (isApplied) {
+        const bool isMarked = rule.isOnBothSides && std::ranges::count(proxied.exchange.notes, std::vector{rule.text},
+                                                                       &Diagnostic::arguments) > 0;
+        if (isApplied && !isMarked) {
             markAltered(proxied, rule.text);
         }
         return isApplied;
@@ -115,9 +128,13 @@ bool ProxyPolicy::applyRule(const FaultRule& rule, ProxiedExchange& proxied) con
     Exchange& exchange = proxied.exchange;
     switch (rule.action) {
         case FaultAction::Delay:
-            proxied.delayNs = static_cast<std::int64_t>(rule.delayMs * 1e6);
+        case FaultAction::Bandwidth:
+            proxied.isTransferDelay = rule.action == FaultAction::Bandwidth;
+            proxied.delayNs = delayNsOf(rule, proxied, m_faults.jitter());
             return true;
         case FaultAction::Drop:
+            proxied.drop = ProxiedExchange::Drop{rule.text, rule.count || rule.probability < 1};
+            [[fallthrough]];
         case FaultAction::Close:
             proxied.outcome =
                 rule.action == FaultAction::Drop ? ProxiedExchange::Outcome::Drop : ProxiedExchange::Outcome::Close;
@@ -142,10 +159,14 @@ bool ProxyPolicy::applyRule(const FaultRule& rule, ProxiedExchange& proxied) con
 
 bool ProxyPolicy::respondWithError(ProxiedExchange& proxied, std::int16_t code) const {
     Exchange& exchange = proxied.exchange;
+    FrameBytes request = exchange.request;
+    if (proxied.session != nullptr && proxied.session->kind == FetchKind::Incremental) {
+        replaceFrame(request, withSessionPartitions(*decodeRequest(request), proxied.session->positions()));
+    }
     if (exchange.noResponseByDesign) {
         proxied.outcome = ProxiedExchange::Outcome::Close;  // as a broker does
     } else if (!replaceFrame(exchange.response,
-                             errorResponse(m_registry, m_options.schemas, *decodeRequest(exchange.request), code))) {
+                             errorResponse(m_registry, m_options.schemas, *decodeRequest(request), code))) {
         return false;
     }
     proxied.reply = exchange.response;

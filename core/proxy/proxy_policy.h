@@ -27,6 +27,13 @@ struct ProxiedExchange {
     bool isPaused = false;
     // Of a Metadata request that was forwarded as one for all topics: those that the client asked for.
     std::vector<std::string> requestedTopics = {};
+    std::shared_ptr<const FetchSessionState> session = {};  // of a Fetch or ShareFetch
+    bool isTransferDelay = false;                           // delayNs starts when the frames before it have passed
+    struct Drop {
+        std::string rule;
+        bool isSingle = false;  // the rule picks single frames, by count or probability
+    };
+    std::optional<Drop> drop = {};
 };
 
 // What the proxy does to requests and responses: read-only mode, fault rules, version caps and addresses. Shared by all

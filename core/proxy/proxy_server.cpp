@@ -1,7 +1,9 @@
 #include "core/proxy/proxy_server.h"
 
 #include "core/base/open_file_limit.h"
+#include "core/net/connection.h"
 #include "core/net/connection_ids.h"
+#include "core/proxy/detail/broker_discovery.h"
 #include "core/topology/detail/cluster_identity.h"
 #include "core/topology/version_fallbacks.h"
 
@@ -18,6 +20,8 @@ constexpr std::size_t kSpareFiles = 1024;  // for the rest of the program
 constexpr int kListenBacklog = 1024;
 constexpr std::size_t kMaxNotices = 100;
 constexpr std::uint32_t kMaxPortAttempts = 100;
+constexpr std::uint32_t kPortStep = 100;
+constexpr std::int32_t kPortIds = 1000;  // generated broker IDs start at 1001
 constexpr std::chrono::seconds kAcceptPause{1};
 
 QHostAddress addressOfHost(const std::string& host) {
@@ -54,7 +58,15 @@ ProxyServer::ProxyServer(const SchemaRegistry& registry, ProxySettings settings,
                                   failed = broker;
                                   m_status.outage = failure;
                               }
-                          }}) {}
+                          }}) {
+    if (m_settings.seed) {
+        m_policy.faults().setSeed(*m_settings.seed);
+    }
+}
+
+void ProxyServer::setRules(std::vector<FaultRule> rules) {
+    m_policy.faults().setRules(std::move(rules), currentTime().steadyNs);
+}
 
 // Connections use the members, which are destroyed before the children.
 ProxyServer::~ProxyServer() {
@@ -111,9 +123,41 @@ Result<void> ProxyServer::listen() {
         accept(*listener, std::nullopt);
         m_status.bootstrap = {m_settings.advertisedHost.empty() ? m_settings.listen.host : m_settings.advertisedHost,
                               listener->serverPort()};
-        m_nextPort = listener->serverPort() + 1U;
+        if (m_settings.opensPortsAtStart) {
+            new BrokerDiscovery(
+                m_settings, [this](const Result<ClusterView>& view) { takeCluster(view); }, this);
+        }
         return {};
     });
+}
+
+void ProxyServer::takeCluster(const Result<ClusterView>& view) {
+    if (!view) {
+        m_status.startFailure = view.error();
+        notify(view.error().text());
+        return;
+    }
+    m_status.isReady = true;
+    m_status.startFailure.reset();
+    if (const auto& snapshot = view->snapshot) {
+        m_settings.upstream.identity->learn(*snapshot, snapshot->answeredBy);
+        for (const BrokerInfo& broker : snapshot->brokers) {
+            portFor(broker.endpoint, broker.id);
+        }
+        for (const TopicInfo& topic : snapshot->topics) {
+            topicNames()->learn(topic.id, topic.name);
+        }
+    }
+}
+
+ProxyRoute ProxyServer::routeFor(const QTcpSocket& client, std::optional<std::size_t> port) const {
+    const std::vector<Endpoint>& bootstrap = m_settings.upstream.bootstrap;
+    const Endpoint& broker = port ? m_status.ports[*port].broker : bootstrap[m_bootstrapIndex % bootstrap.size()];
+    const auto known = std::ranges::find(m_status.ports, broker, &ProxyPort::broker);
+    return {nextConnectionId(),
+            {client.peerAddress().toString().toStdString(), client.peerPort()},
+            broker,
+            known != m_status.ports.end() ? known->brokerId : -1};
 }
 
 Endpoint ProxyServer::portFor(const Endpoint& broker, std::int32_t brokerId) {
@@ -124,10 +168,12 @@ Endpoint ProxyServer::portFor(const Endpoint& broker, std::int32_t brokerId) {
     }
     auto listener = makeListener(this);
     m_status.ports.push_back({m_status.bootstrap, broker, brokerId});
-    for (std::uint32_t port = m_nextPort; port < m_nextPort + kMaxPortAttempts && port <= UINT16_MAX; ++port) {
-        const auto wanted = static_cast<std::uint16_t>(m_settings.listen.port == 0 ? 0 : port);
+    // Steps leave the neighbouring IDs their ports, whichever broker is seen first.
+    for (std::uint32_t attempt = 0; attempt < kMaxPortAttempts; ++attempt) {
+        const std::uint32_t port =
+            m_settings.listen.port + static_cast<std::uint32_t>(std::max(brokerId, 0) % kPortIds) + attempt * kPortStep;
+        const auto wanted = static_cast<std::uint16_t>(m_settings.listen.port == 0 || port > UINT16_MAX ? 0 : port);
         if (m_status.ports.size() <= kMaxProxyPorts && !isUpstreamPort(wanted) && listener->listen(m_address, wanted)) {
-            m_nextPort = port + 1;
             m_status.ports.back().advertised.port = listener->serverPort();
             accept(*listener.release(), m_status.ports.size() - 1);
             return m_status.ports.back().advertised;
@@ -151,11 +197,7 @@ void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) 
                 delete socket;
                 continue;
             }
-            const std::vector<Endpoint>& bootstrap = m_settings.upstream.bootstrap;
-            const ProxyRoute route{nextConnectionId(),
-                                   {socket->peerAddress().toString().toStdString(), socket->peerPort()},
-                                   port ? m_status.ports[*port].broker : bootstrap[m_bootstrapIndex % bootstrap.size()],
-                                   port ? m_status.ports[*port].brokerId : -1};
+            const ProxyRoute route = routeFor(*socket, port);
             auto* connection = new ProxyConnection(socket, route, m_settings, m_policy, [this](Exchange exchange) {
                 ++m_status.exchanges;
                 m_status.skipped += m_publish(std::move(exchange)) ? 0 : 1;

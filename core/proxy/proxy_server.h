@@ -10,6 +10,8 @@
 
 namespace brokerscope {
 
+struct ClusterView;
+
 // The ports of a proxy and its connections. Made, used and destroyed in the proxy's thread.
 class ProxyServer : public QObject {
 public:
@@ -19,7 +21,7 @@ public:
 
     // Opens the bootstrap port. Errors: kProxyCannotListen.
     Result<void> listen();
-    void setRules(std::vector<FaultRule> rules) { m_policy.faults().setRules(std::move(rules)); }
+    void setRules(std::vector<FaultRule> rules);
     void setReadOnly(bool readOnly) { m_policy.setReadOnly(readOnly); }
     void resume(const Exchange& paused, const FrameBytes& edited);
     ProxyStatus status();
@@ -27,6 +29,8 @@ public:
 
 private:
     Result<void> chooseAddress();
+    void takeCluster(const Result<ClusterView>& view);
+    ProxyRoute routeFor(const QTcpSocket& client, std::optional<std::size_t> port) const;
     bool isUpstreamPort(std::uint16_t port) const;
     Endpoint portFor(const Endpoint& broker, std::int32_t brokerId);
     void accept(QTcpServer& listener, std::optional<std::size_t> port);
@@ -37,7 +41,6 @@ private:
     ProxyPolicy m_policy;
     ProxyStatus m_status;
     QHostAddress m_address;
-    std::uint32_t m_nextPort = 0;
     std::size_t m_bootstrapIndex = 0;                        // of the server to try next
     std::map<ConnectionId, ProxyConnection*> m_connections;  // children
 };

@@ -25,6 +25,8 @@ struct ProxyStatus {
     std::vector<std::uint64_t> ruleHits;
     std::vector<Exchange> paused;  // requests that a pause rule holds, at most one a connection
     std::string outage = {};       // why a broker could not be reached; empty again once it was
+    bool isReady = false;          // with opensPortsAtStart: the cluster has responded, and its brokers' ports listen
+    std::optional<Error> startFailure = {};  // why not yet
 };
 
 }  // namespace brokerscope

@@ -92,3 +92,9 @@ class Proxy(Follower):
         super().__init__("proxy", "--listen", "0", *arguments, *(word for rule in rules for word in ("--rule", rule)))
         self.wait_for_message("bootstrap.servers=")
         self.address = next(line for line in self.messages if "bootstrap.servers=" in line).split("=")[1].strip()
+
+    def change_rules(self, path, text, acknowledgement="reloaded"):
+        seen = len(self.messages)
+        path.with_suffix(".new").write_text(text)
+        path.with_suffix(".new").replace(path)
+        self.wait_until(lambda: any(acknowledgement in line for line in self.messages[seen:]), acknowledgement)

@@ -5,7 +5,7 @@
 #include "app/cli/live/qt_application.h"
 #include "app/cli/proxy/finding_expectations.h"
 #include "app/cli/proxy/proxy_output.h"
-#include "app/cli/support/input_text.h"
+#include "app/cli/proxy/proxy_supervisor.h"
 #include "app/cli/support/interruption.h"
 #include "core/capture/exchange_fields.h"
 #include "core/proxy/proxy.h"
@@ -19,21 +19,26 @@ namespace brokerscope {
 namespace {
 
 constexpr const char* kProxyFooter =
-    R"(Point a client's bootstrap.servers at --listen. Each broker gets a port above it, and addresses in responses are rewritten,
+    R"(Point a client's bootstrap.servers at --listen. A broker gets that port plus its ID, and addresses in responses are rewritten,
 so that all the client's traffic passes through. Prints one line per exchange, as capture does. The connection options
 apply to the brokers' side: clients connect without credentials, and the proxy logs in for them.
 
-A rule is FILTER => ACTION [count=N] [probability=P] [for=DURATION]. Actions: delay [response] DURATION, drop [response],
-close [response], error CODE, set request.PATH=VALUE, set response.PATH=VALUE, cap API=VERSION, or preset NAME:
+A rule is FILTER => ACTION [OPTION...]. Options: count=N, skip=N, probability=P, after=DURATION, for=DURATION,
+jitter=DURATION. Actions: delay [response] DURATION, bandwidth [request|response] 100kB/s, drop [response], close [response],
+error CODE, set request.PATH=VALUE, set response.PATH=VALUE, cap API=VERSION, cap kafka=RELEASE, or preset NAME:
 leader-moved, coordinator-lost, heartbeats-dropped, response-lost, throttled, old-broker.
 
 Formats: text; json (one object per exchange or finding).
 Ctrl+C or --for ends it with status 0. With --ignore or --expect, the status is that of bscope findings.
 
+With -- COMMAND [ARG...] it runs the command with BROKERSCOPE_BOOTSTRAP set, and ends with it. The status is the command's;
+if that is 0, it is 1 for findings as above or for a rule without a hit.
+
 Examples:
   bscope proxy -b kafka-1:9092 --listen 127.0.0.1:19092
   bscope proxy --profile staging --filter 'error!=NONE' --record run.bsrec
-  bscope proxy -b kafka-1:9092 --findings --rule 'clientId:billing-2 => preset heartbeats-dropped')";
+  bscope proxy -b kafka-1:9092 --findings --rule 'clientId:billing-2 => preset heartbeats-dropped'
+  bscope proxy -b kafka-1:9092 --listen 0 --findings --rule '=> preset leader-moved' -- pytest)";
 
 constexpr ExchangeStoreLimits kProxyStoreLimits{20'000, 67'108'864};
 constexpr std::chrono::milliseconds kProxyIdlePause{20};
@@ -53,36 +58,9 @@ struct ProxyCommandOptions {
     bool findings = false;
     FindingExpectations expectations;
     std::string duration;
+    std::string readyFile;
+    std::optional<std::uint64_t> seed;
 };
-
-Result<std::vector<FaultRule>> readRules(const CommandContext& context, const ProxyCommandOptions& options) {
-    std::vector<std::pair<std::string, std::string>> sources;  // name, text
-    if (!options.rulesFile.empty()) {
-        auto text = readInput(options.rulesFile, context.streams.in, messageInput(context.limits));
-        if (!text) {
-            return tl::unexpected(std::move(text.error()));
-        }
-        sources.emplace_back(options.rulesFile, std::move(*text));
-    }
-    for (const std::string& rule : options.rules) {
-        sources.emplace_back("--rule '" + rule + "'", rule);
-    }
-    std::vector<FaultRule> rules;
-    for (const auto& [name, text] : sources) {
-        auto parsed = parseFaultRules(text, context.registry());
-        if (!parsed) {
-            return failure(MessageId::Other, {name + ": " + parsed.error().text()});
-        }
-        for (FaultRule& rule : *parsed) {
-            if (rule.action == FaultAction::Pause) {
-                return failure(MessageId::Other, {name + ": line " + std::to_string(rule.line) +
-                                                  ": pause needs the window's Proxy page"});
-            }
-            rules.push_back(std::move(rule));
-        }
-    }
-    return rules;
-}
 
 Result<ProxySettings> readProxySettings(const CommandContext& context, const ProxyCommandOptions& options) {
     auto upstream = clusterSettings(context);
@@ -92,6 +70,8 @@ Result<ProxySettings> readProxySettings(const CommandContext& context, const Pro
     }
     ProxySettings settings{std::move(*upstream), *listen, options.advertise, options.allowsRemote,
                            options.passesSasl,   {}};
+    settings.opensPortsAtStart = true;
+    settings.seed = options.seed;
     Result<std::shared_ptr<const TlsContext>> tls;
     if (!options.certificate.empty()) {
         const char* password = std::getenv("BROKERSCOPE_TLS_PASSWORD");
@@ -116,22 +96,37 @@ Result<CapturePrinting> readProxyPrinting(const CommandContext& context, const P
     });
 }
 
-// Until Ctrl+C or the end of `duration`; returns the last status.
-ProxyStatus followProxy(const Proxy& proxy, ProxyOutput& output, std::chrono::milliseconds duration,
-                        const Interruption& interruption) {
+// Until Ctrl+C, the end of `duration` or that of the command.
+void followProxy(const CommandContext& context, const Proxy& proxy, ProxySupervisor& supervisor, ProxyOutput& output,
+                 std::chrono::milliseconds duration, const Interruption& interruption) {
     using Clock = std::chrono::steady_clock;
     const Clock::time_point began = Clock::now();
     Clock::time_point reported;
-    while (!interruption.isAsked() && (duration.count() == 0 || Clock::now() - began < duration)) {
+    while (!interruption.isAsked() && !supervisor.isFinished() &&
+           (duration.count() == 0 || Clock::now() - began < duration)) {
         if (Clock::now() - reported >= kProxyStatusInterval) {
             output.printStatus(proxy.status());
             reported = Clock::now();
         }
+        supervisor.printMessages(context);
         if (!output.printExchanges()) {
             std::this_thread::sleep_for(kProxyIdlePause);
         }
     }
-    return proxy.status();
+}
+
+int proxyExitStatus(const CommandContext& context, const ProxyCommandOptions& options,
+                    const ProxySupervisor::Outcome& outcome, const ProxyOutput& output) {
+    if (outcome.status != kDone) {
+        return outcome.status;
+    }
+    int status = options.expectations.isEmpty() ? kDone : options.expectations.statusOf(context, output.findings());
+    for (std::size_t i = 0; i < outcome.rules.size() && !context.childCommand.empty(); ++i) {
+        if (outcome.hits[i] == 0) {
+            status = context.fail(kDataError, "this rule had no hit: " + outcome.rules[i].text);
+        }
+    }
+    return status;
 }
 
 int runProxy(const CommandContext& context, const ProxyCommandOptions& options) {
@@ -140,7 +135,8 @@ int runProxy(const CommandContext& context, const ProxyCommandOptions& options) 
     const auto duration = printing.and_then([&](const auto&) {
         return options.duration.empty() ? std::chrono::milliseconds(0) : parseDuration("--for", options.duration);
     });
-    const auto rules = duration.and_then([&](const auto&) { return readRules(context, options); });
+    RuleSource source(context, options.rulesFile, options.rules);
+    const auto rules = duration.and_then([&](const auto&) { return source.read(); });
     const auto settings = rules.and_then([&](const auto&) { return readProxySettings(context, options); });
     const auto store = std::make_shared<ExchangeStore>(kProxyStoreLimits);
     auto recording = settings.and_then([&](const auto&) -> Result<std::unique_ptr<RunRecording>> {
@@ -148,22 +144,36 @@ int runProxy(const CommandContext& context, const ProxyCommandOptions& options) 
         return path ? RunRecording::begin(*path, store, settings->upstream, context.global.unmask) : nullptr;
     });
     auto proxy = recording.and_then([&](const auto&) { return Proxy::start(*settings, store, *rules); });
-    if (!proxy) {
-        return context.fail(proxy.error());
+    // Only with the port: a second proxy must leave the first one's file.
+    const auto started = proxy
+                             .and_then([&](const auto&) {
+                                 return options.readyFile.empty()
+                                            ? Result<void>()
+                                            : context.checkOutput(options.readyFile, options.rulesFile);
+                             })
+                             .and_then([&] { return removeReadyFile(options.readyFile); });
+    if (!started) {
+        return context.fail(started.error());
     }
     const Interruption interruption;
     warnOfUnverifiedTls(context, settings->upstream);
     context.remark("listening; set bootstrap.servers=" + (*proxy)->status().bootstrap.toString());
     ProxyOutput output(context, *store, std::move(*printing), options.findings);
-    const ProxyStatus status = followProxy(**proxy, output, *duration, interruption);
+    ProxySupervisor supervisor(**proxy, source, *rules,
+                               {options.readyFile, context.childCommand, settings->upstream.timeout});
+    followProxy(context, **proxy, supervisor, output, *duration, interruption);
+    const ProxySupervisor::Outcome& outcome = supervisor.stop();
+    ProxyStatus status = (*proxy)->status();
+    status.ruleHits = outcome.hits;
     proxy->reset();
     while (output.printExchanges()) {
     }
-    output.finish(status, *rules);
+    supervisor.printMessages(context);
+    output.finish(status, outcome.rules);
     if (*recording != nullptr) {
         finishRecording(context, **recording);
     }
-    return options.expectations.isEmpty() ? kDone : options.expectations.statusOf(context, output.findings());
+    return proxyExitStatus(context, options, outcome, output);
 }
 
 }  // namespace
@@ -191,7 +201,9 @@ void addProxyCommand(CLI::App& app, CommandContext& context, CommandAction& acti
         ->type_name("FILE")
         ->excludes(certificate->type_name("FILE"));
     auto* filter = command->add_option("--filter", options->filter, "Show only exchanges that match the filter");
-    command->add_option("--rules", options->rulesFile, "Inject the faults in this file")->type_name("FILE");
+    command
+        ->add_option("--rules", options->rulesFile, "Inject the faults in this file; it is read again when it changes")
+        ->type_name("FILE");
     command->add_option("--rule", options->rules, "Inject this fault (repeatable)")
         ->type_name("RULE")
         ->allow_extra_args(false);
@@ -199,6 +211,9 @@ void addProxyCommand(CLI::App& app, CommandContext& context, CommandAction& acti
                                 ->excludes(filter->type_name("FILTER"));
     options->expectations.addOptions(*command, findings);
     command->add_option("--for", options->duration, "Stop after this time")->type_name("DURATION");
+    command->add_option("--ready-file", options->readyFile, "Write the ports to FILE as JSON once clients can connect")
+        ->type_name("FILE");
+    command->add_option("--seed", options->seed, "Make probability and jitter repeatable")->type_name("N");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runProxy(context, *options); }; });
 }

@@ -38,6 +38,7 @@ public:
     // Of the profile, --config and -X. An error ends only the commands that connect.
     Result<ClientConfig> clientConfig;
     std::shared_ptr<PayloadSession> payloads;  // not null
+    std::vector<std::string> childCommand;     // what follows `proxy --`
 
     // Reads the limits and the definitions of --schemas, and checks --release. Errors: as those say.
     Result<void> prepare();

@@ -2,13 +2,45 @@
 
 #include <csignal>
 
+#ifndef _WIN32
+#include <cerrno>
+#include <fcntl.h>
+#include <initializer_list>
+#include <poll.h>
+#include <unistd.h>
+#endif
+
 namespace brokerscope {
 namespace {
 
 volatile std::sig_atomic_t g_asked = 0;
 
-void noteSignal(int) {
+#ifndef _WIN32
+// The write that this signal interrupts starts again, on the null device.
+void discardUnreadOutput(int) {
+    constexpr int kPatienceMs = 2000;
+    const int savedError = errno;
+    for (const int stream : {STDOUT_FILENO, STDERR_FILENO}) {
+        pollfd writable{stream, POLLOUT, 0};
+        if (::poll(&writable, 1, kPatienceMs) == 0) {
+            const int null = ::open("/dev/null", O_WRONLY);
+            ::dup2(null, stream);
+            ::close(null);
+        }
+    }
+    ::alarm(1);
+    errno = savedError;
+}
+#endif
+
+void noteSignal([[maybe_unused]] int number) {
     g_asked = 1;
+#ifndef _WIN32
+    if (number == SIGTERM) {
+        std::signal(SIGALRM, discardUnreadOutput);
+        ::alarm(1);
+    }
+#endif
 }
 
 }  // namespace

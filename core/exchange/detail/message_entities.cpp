@@ -76,6 +76,7 @@ public:
                 }
             } else if (entity == "groupId" || entity == "transactionalId" || entity == "topicName") {
                 add(entity == "topicName" ? found.topics : found.subjects, child.text());
+                add(found.groups, entity == "groupId" ? child.text() : std::string());
             } else if (child.childCount() > 0 && child.name() != "ForgottenTopicsData" &&
                        !child.name().ends_with("Cursor")) {
                 visit(child, current);
@@ -87,7 +88,11 @@ public:
 
 private:
     void add(std::vector<std::string>& names, const std::string& name) {
-        if (!name.empty() && m_seen.insert((&names == &found.topics ? 't' : 's') + name).second) {
+        if (!name.empty() && m_seen.insert((&names == &found.topics   ? 't'
+                                            : &names == &found.groups ? 'g'
+                                                                      : 's') +
+                                           name)
+                                 .second) {
             names.push_back(name);
         }
     }

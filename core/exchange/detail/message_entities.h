@@ -35,6 +35,7 @@ struct MessageEntities {
     std::vector<PartitionEntry> partitions;  // in wire order
     std::vector<std::string> topics;         // these two have each name once
     std::vector<std::string> subjects;       // groups and transactional ids
+    std::vector<std::string> groups;
     bool isComplete = true;
 };
 // `body` may be invalid.

@@ -146,6 +146,10 @@ void FaultRulesPanel::readRules() {
         auto rules = parseFaultRules(std::string(static_cast<std::size_t>(row), '\n') +
                                          item.text().replace(u'\n', u' ').remove(u'\r').toStdString(),
                                      m_registry);
+        if (rules && !rules->empty() && !rules->front().warning.empty() && m_messages->cause().isEmpty()) {
+            m_messages->showMessage(StatusKind::Warning,
+                                    tr("Line %1: %2").arg(row + 1).arg(QString::fromStdString(rules->front().warning)));
+        }
         if (!rules) {
             m_messages->showMessage(StatusKind::Error, QString::fromStdString(rules.error().text()),
                                     tr("This rule is not applied."));

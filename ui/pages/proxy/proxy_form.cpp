@@ -27,7 +27,7 @@ ProxyForm::ProxyForm(QWidget* parent)
     , m_tls(new QComboBox(this))
     , m_passesSasl(new QCheckBox(tr("Pass SASL through"), this))
     , m_allowsRemote(new QCheckBox(tr("Allow remote"), this)) {
-    m_listen->setToolTip(tr("The port for bootstrap; brokers get the ports above it"));
+    m_listen->setToolTip(tr("The port for bootstrap; a broker gets this port plus its ID"));
     m_advertised->setPlaceholderText(tr("same host"));
     m_advertised->setToolTip(tr("The host name that clients are given, such as host.docker.internal"));
     m_tls->addItems({tr("Off"), tr("New certificate"), tr("Key store")});

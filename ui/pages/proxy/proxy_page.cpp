@@ -115,6 +115,7 @@ void ProxyPage::start() {
     }
     m_messages->clear();
     auto proxy = m_form->settings(m_workbench.settings()).and_then([this](ProxySettings settings) {
+        settings.opensPortsAtStart = true;
         return Proxy::start(std::move(settings), m_workbench.exchanges(), m_rules->enabledRules());
     });
     if (!proxy) {

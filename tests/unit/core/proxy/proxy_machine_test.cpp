@@ -50,7 +50,9 @@ constexpr std::string_view kProduceBody =
 
 class ProxiedConnection : public ::testing::Test {
 protected:
-    void useRules(std::string_view text) { m_policy.faults().setRules(parseFaultRules(text, schemas()).value()); }
+    void useRules(std::string_view text) {
+        m_policy.faults().setRules(parseFaultRules(text, schemas()).value(), m_now.steadyNs);
+    }
 
     Frames fromClient(const Frames& frames) {
         for (const ByteBuffer& frame : frames) {
@@ -170,6 +172,104 @@ TEST_F(ProxiedConnection, NothingFollowsADroppedFrame) {
     EXPECT_THAT(fromBroker({responseOf(kHeartbeat, 4, 1), responseOf(kHeartbeat, 4, 2)}), IsEmpty());
     EXPECT_FALSE(m_machine.shouldClose());
     EXPECT_EQ(std::ranges::count(m_published, true, &Exchange::internal), 2) << "the broker's side has the responses";
+}
+
+TEST_F(ProxiedConnection, ACountedDropEndsAtTheNextRequest) {
+    useRules("=> drop response count=1");
+    EXPECT_THAT(roundTrip(kHeartbeat, 4, "{}"), IsEmpty());
+    EXPECT_FALSE(m_machine.shouldClose());
+    EXPECT_THAT(fromClient({requestOf(kHeartbeat, 4, 2)}), IsEmpty());
+    fromBroker({});
+    EXPECT_TRUE(m_machine.shouldClose());
+}
+
+TEST_F(ProxiedConnection, ATimedDropEndsWithoutTraffic) {
+    useRules("=> drop for=1s");
+    fromClient({requestOf(kHeartbeat, 4, 1), requestOf(kHeartbeat, 4, 2)});
+    for (fromBroker({}); !m_machine.shouldClose() && m_now.steadyNs < 9'000'000'000; fromBroker({})) {
+        m_now.steadyNs = m_machine.nextDueNs(m_now).value();
+    }
+    EXPECT_EQ(m_now.steadyNs, 2'000'000'000);
+}
+
+TEST_F(ProxiedConnection, SkippingStartsAfterTheWait) {
+    useRules("=> error 16 after=1s skip=2 count=1");
+    std::vector<std::size_t> forwarded;
+    for (int id = 0; id < 6; ++id, m_now.steadyNs += 500'000'000) {
+        forwarded.push_back(fromClient({requestOf(kHeartbeat, 4, id)}).size());
+    }
+    EXPECT_THAT(forwarded, ElementsAre(1, 1, 1, 1, 0, 1));
+}
+
+TEST_F(ProxiedConnection, BandwidthQueuesFramesInBothDirections) {
+    useRules("=> bandwidth 1kB/s");
+    const ByteBuffer request = requestOf(kHeartbeat, 4, 1);
+    const ByteBuffer response = responseOf(kHeartbeat, 4, 1);
+    const auto waitMs = [this] {
+        const std::int64_t before = std::exchange(m_now.steadyNs, m_machine.nextDueNs(m_now).value());
+        return static_cast<std::size_t>((m_now.steadyNs - before) / 1'000'000);
+    };
+    EXPECT_THAT(fromClient({request, request}), IsEmpty());
+    for (int each = 0; each < 2; ++each) {
+        EXPECT_EQ(waitMs(), request.size());
+        EXPECT_THAT(fromClient({}), ElementsAre(request));
+    }
+    EXPECT_THAT(fromBroker({response}), IsEmpty());
+    EXPECT_EQ(waitMs(), response.size());
+}
+
+TEST_F(ProxiedConnection, ASeedRepeatsTheJitter) {
+    const auto delays = [this](std::uint64_t seed) {
+        useRules("");
+        m_policy.faults().setSeed(seed);
+        useRules("=> delay 100ms jitter=50ms");
+        std::vector<std::int64_t> ms;
+        for (int id = 0; id < 50; ++id) {
+            fromClient({requestOf(kHeartbeat, 4, id)});
+            ms.push_back((m_machine.nextDueNs(m_now).value() - m_now.steadyNs) / 1'000'000);
+            m_machine.end({});
+        }
+        return ms;
+    };
+    EXPECT_EQ(delays(1), delays(1));
+    EXPECT_NE(delays(1), delays(2));
+    EXPECT_EQ(std::ranges::min(delays(1)) / 10, 5);
+    EXPECT_EQ(std::ranges::max(delays(1)) / 10, 14);
+}
+
+TEST_F(ProxiedConnection, RulesSeeThePartitionsOfAFetchSession) {
+    fromClient(
+        {requestOf(kFetch, 12, 1, R"({"sessionEpoch":0,"topics":[{"topic":"t","partitions":[{"partition":4}]}]})")});
+    fromBroker({responseOf(kFetch, 12, 1, R"({"sessionId":9})")});
+    const ByteBuffer unchanged = requestOf(kFetch, 12, 2, R"({"sessionId":9,"sessionEpoch":1})");
+    useRules("topic:u or partition:5 => close\ntopic:t partition:4 => preset leader-moved count=1\n=> error 70");
+    fromClient({unchanged, unchanged});
+    EXPECT_THAT(
+        fromBroker({}),
+        ElementsAre(
+            responseOf(
+                kFetch, 12, 2,
+                R"({"responses":[{"topic":"t","partitions":[{"partitionIndex":4,"errorCode":6,"records":""}]}]})"),
+            responseOf(kFetch, 12, 2, R"({"errorCode":70})")));
+}
+
+TEST_F(ProxiedConnection, RulesSeeTheSoftwareAndTheGroup) {
+    fromClient({requestOf(kApiVersions, 3, 1, R"({"clientSoftwareName":"librdkafka"})")});
+    useRules("software~rdkafka group:g => error 16");
+    EXPECT_THAT(fromClient({requestOf(kHeartbeat, 4, 2, R"({"groupId":"g"})"),
+                            requestOf(kFindCoordinator, 4, 3, R"({"coordinatorKeys":["g"]})")}),
+                IsEmpty());
+    const Frames others{requestOf(kHeartbeat, 4, 4, R"({"groupId":"h"})"),
+                        requestOf(kFindCoordinator, 2, 5, R"({"key":"g","keyType":1})"),
+                        requestOf(kProduce, 9, 6, R"({"transactionalId":"g"})")};
+    EXPECT_EQ(fromClient(others), others);
+}
+
+TEST_F(ProxiedConnection, AnOldBrokerLacksNewApisAndFeatures) {
+    useRules("=> preset old-broker");
+    EXPECT_THAT(roundTrip(kApiVersions, 3, R"({"apiKeys":[{"apiKey":1,"maxVersion":17},{"apiKey":68},{"apiKey":10000}],
+    "finalizedFeaturesEpoch":5,"finalizedFeatures":[{"name":"transaction.version"}]})"),
+                ElementsAre(responseOf(kApiVersions, 3, 1, R"({"apiKeys":[{"apiKey":1,"maxVersion":11}]})")));
 }
 
 TEST_F(ProxiedConnection, ASetFieldKeepsTheOriginalBytes) {

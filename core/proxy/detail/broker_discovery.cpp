@@ -1,0 +1,65 @@
+#include "core/proxy/detail/broker_discovery.h"
+
+#include "core/net/connection_security.h"
+#include "core/security/security_error.h"
+
+#include <QTimer>
+
+#include <algorithm>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr std::chrono::milliseconds kMaxRetryPause{1000};
+constexpr std::chrono::milliseconds kMaxRefreshPause{30'000};
+
+bool lacksReplicaBroker(const ClusterSnapshot& snapshot) {
+    const auto isMissing = [&](std::int32_t id) { return snapshot.broker(id) == nullptr; };
+    for (const TopicInfo& topic : snapshot.topics) {
+        for (const PartitionInfo& partition : topic.partitions) {
+            if (std::ranges::any_of(partition.replicas, isMissing)) {
+                return true;
+            }
+        }
+    }
+    return snapshot.brokers.empty();
+}
+
+}  // namespace
+
+BrokerDiscovery::BrokerDiscovery(const ProxySettings& settings, std::function<void(const Result<ClusterView>&)> report,
+                                 QObject* parent)
+    : QObject(parent)
+    , m_upstream(settings.upstream)
+    , m_passesSaslThrough(settings.passesSaslThrough)
+    , m_report(std::move(report))
+    , m_workbench(std::make_shared<ExchangeStore>(ExchangeStoreLimits{1, 1})) {
+    m_upstream.onStep = {};
+    m_upstream.onUnusableBroker = {};
+    if (m_passesSaslThrough && m_upstream.security != nullptr) {
+        SecuritySettings security = m_upstream.security->settings();
+        security.sasl.reset();
+        m_upstream.security = std::make_shared<ConnectionSecurity>(std::move(security));
+    }
+    connect(&m_result, &QFutureWatcherBase::resultReadyAt, this, &BrokerDiscovery::takeResult);
+    request();
+}
+
+void BrokerDiscovery::request() {
+    m_result.setFuture(m_passesSaslThrough ? m_workbench.reachCluster(m_upstream)
+                                           : m_workbench.connectToCluster(m_upstream));
+}
+
+void BrokerDiscovery::takeResult() {
+    const Result<ClusterView> view = m_result.result();
+    m_report(view);
+    if (view ? view->snapshot != nullptr && lacksReplicaBroker(*view->snapshot) : !isSecurityError(view.error().id)) {
+        QTimer::singleShot(m_pause, this, &BrokerDiscovery::request);
+        m_pause = std::min(2 * m_pause, view ? kMaxRefreshPause : kMaxRetryPause);
+    } else {
+        deleteLater();
+    }
+}
+
+}  // namespace brokerscope
