@@ -323,6 +323,9 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     setUpCommandLine(app, context, action);
     const auto separator = findChildCommand(app, arguments);
     context.childCommand.assign(separator + (separator != arguments.end() ? 1 : 0), arguments.end());
+    if (separator != arguments.end() && context.childCommand.empty()) {
+        return context.fail(kUsageError, "-- needs a command (see bscope help proxy)");
+    }
     try {
         // CLI11 takes the arguments in reverse order.
         app.parse(std::vector<std::string>(std::make_reverse_iterator(separator), arguments.rend()));

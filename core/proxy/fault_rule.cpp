@@ -169,8 +169,8 @@ private:
 
     Result<void> readRate(std::string_view word) {
         const FilterLiteral size = FilterLiteral::make(word.substr(0, word.rfind('/')), false);
-        if (!word.ends_with("/s") || size.unit != FilterLiteral::Unit::Size || *size.number < 1) {
-            return invalid(word, "expected a rate of at least 1B/s, such as 100kB/s or 2MiB/s");
+        if (!word.ends_with("B/s") || size.unit != FilterLiteral::Unit::Size || *size.number < 1) {
+            return invalid(word, "expected bytes per second (1 or more), such as 100kB/s or 2MiB/s");
         }
         m_rule.bytesPerSecond = *size.number;
         return {};

@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import re
+import signal
 import socket
 import struct
 import subprocess
@@ -85,12 +86,13 @@ class Scripting(unittest.TestCase):
         with Proxy(*UPSTREAM, "--rules", rules) as proxy, connect(proxy.address) as connection:
             for text, acknowledgement, code in (
                 ("=> error 42", "1 rule in force", 42),
+                ("=> error 42", "1 rule in force", 42),
                 ("\n=> eror 43", "line 2, column 4", 42),
                 ("frame>1 => close", "frame does not work in a rule", 0),
             ):
                 proxy.change_rules(rules, text, acknowledgement)
                 self.assertEqual(error_code(connection), code)
-        self.assertIn("2 hits: => error 42\n", proxy.messages)
+        self.assertIn("3 hits: => error 42\n", proxy.messages)
 
     def test_the_status_with_a_command(self):
         client = ("sh", "-c", '"$BSCOPE" -b "$BROKERSCOPE_BOOTSTRAP" send Metadata')
@@ -100,10 +102,20 @@ class Scripting(unittest.TestCase):
             (7, ("--rule", "api:Produce => delay 1ms", "--", "sh", "-c", "exit 7")),
             (137, ("--", "sh", "-c", "kill -9 $$")),
             (2, ("--", self.folder / "missing")),
+            (2, ("--",)),
+            (2, ("--rule", "=> bandwidth 1Mb/s", "--", "true")),
         ):
             with self.subTest(arguments):
                 self.assertEqual(bscope(*UPSTREAM, *PROXY, *arguments).returncode, status)
         self.assertEqual(bscope(*PROXY, *UPSTREAM, "--", "echo", "[a,b]", "--", "--help").stdout, "[a,b] -- --help\n")
+
+    def test_the_command_cleans_up_after_ctrl_c(self):
+        script = "trap 'sleep 0.5; exit 5' INT; echo ready; while :; do sleep 0.1; done"
+        arguments = command(*PROXY, *UPSTREAM, "--quiet", "--", "sh", "-c", script)
+        with subprocess.Popen(arguments, stdout=subprocess.PIPE, start_new_session=True) as process:
+            process.stdout.readline()
+            os.killpg(process.pid, signal.SIGINT)
+            self.assertEqual(process.wait(), 5)
 
     def test_the_command_needs_a_cluster(self):
         with socket.create_server(("127.0.0.1", 0)) as silent:

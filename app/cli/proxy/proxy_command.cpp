@@ -32,7 +32,7 @@ Formats: text; json (one object per exchange or finding).
 Ctrl+C or --for ends it with status 0. With --ignore or --expect, the status is that of bscope findings.
 
 With -- COMMAND [ARG...] it runs the command with BROKERSCOPE_BOOTSTRAP set, and ends with it. The status is the command's;
-if that is 0, it is 1 for findings as above or for a rule without a hit.
+if that is 0, it is 1 for findings as above or for a rule without a hit. SIGTERM and --for send it SIGTERM, and kill it 5s later.
 
 Examples:
   bscope proxy -b kafka-1:9092 --listen 127.0.0.1:19092
@@ -162,6 +162,9 @@ int runProxy(const CommandContext& context, const ProxyCommandOptions& options) 
     ProxySupervisor supervisor(**proxy, source, *rules,
                                {options.readyFile, context.childCommand, settings->upstream.timeout});
     followProxy(context, **proxy, supervisor, output, *duration, interruption);
+    if (interruption.isCtrlC()) {
+        supervisor.awaitCommand();
+    }
     const ProxySupervisor::Outcome& outcome = supervisor.stop();
     ProxyStatus status = (*proxy)->status();
     status.ruleHits = outcome.hits;

@@ -20,6 +20,7 @@ namespace {
 
 constexpr int kSupervisorPollMs = 50;
 constexpr int kTerminateGraceMs = 5000;
+constexpr int kCleanUpMs = 10'000;
 constexpr int kSignalStatusBase = 128;  // as in shells
 
 std::string readyFileText(const ProxyStatus& status) {
@@ -58,6 +59,12 @@ ProxySupervisor::ProxySupervisor(Proxy& proxy, RuleSource& source, std::vector<F
 
 ProxySupervisor::~ProxySupervisor() {
     stop();
+}
+
+void ProxySupervisor::awaitCommand() {
+    if (m_hasStartedCommand) {
+        m_thread->wait(QDeadlineTimer(kCleanUpMs));
+    }
 }
 
 const ProxySupervisor::Outcome& ProxySupervisor::stop() {
@@ -118,6 +125,7 @@ void ProxySupervisor::runCommand() {
     process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::ForwardedChannels);
     process.setInputChannelMode(QProcess::ForwardedInputChannel);
+    m_hasStartedCommand = true;
     process.start(words.front(), words.mid(1));
     if (!process.waitForStarted(-1)) {
         fail(kUsageError,
@@ -127,7 +135,10 @@ void ProxySupervisor::runCommand() {
     while (!m_isStopping && !process.waitForFinished(kSupervisorPollMs) && process.state() != QProcess::NotRunning) {
         reloadRules();
     }
-    process.terminate();
+    if (process.state() != QProcess::NotRunning) {
+        post({"ending the command, which is still running"});
+        process.terminate();
+    }
     if (!process.waitForFinished(kTerminateGraceMs)) {
         process.kill();
         process.waitForFinished();

@@ -31,6 +31,8 @@ public:
 
     bool isFinished() const { return m_thread->isFinished(); }
     void printMessages(const CommandContext& context);
+    // After Ctrl+C, which the terminal also sent to the command: gives it time to clean up.
+    void awaitCommand();
     // Ends the command if it still runs, and removes the ready file.
     const Outcome& stop();
 
@@ -54,6 +56,7 @@ private:
     const Options m_options;
     Outcome m_outcome;
     std::atomic<bool> m_isStopping = false;
+    std::atomic<bool> m_hasStartedCommand = false;
     std::mutex m_mutex;  // guards m_messages
     std::vector<Message> m_messages;
     std::unique_ptr<QThread> m_thread;

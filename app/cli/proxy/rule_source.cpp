@@ -21,6 +21,7 @@ RuleSource::Content RuleSource::readFile() const {
 }
 
 Result<std::vector<FaultRule>> RuleSource::read() {
+    m_written = QFileInfo(QString::fromStdString(m_file)).lastModified();
     m_content = m_lastSeen = m_file.empty() ? Content() : readFile();
     return parse();
 }
@@ -29,11 +30,13 @@ std::optional<Result<std::vector<FaultRule>>> RuleSource::readIfChanged() {
     if (!m_isWatched) {
         return std::nullopt;
     }
+    const QDateTime written = QFileInfo(QString::fromStdString(m_file)).lastModified();
     const Content before = std::exchange(m_lastSeen, readFile());
-    if (before != m_lastSeen || before == m_content) {
+    if (before != m_lastSeen || (before == m_content && written == m_written)) {
         return std::nullopt;
     }
     m_content = before;
+    m_written = written;
     return parse();
 }
 

@@ -3,6 +3,8 @@
 #include "app/cli/support/command_context.h"
 #include "core/proxy/fault_rule.h"
 
+#include <QDateTime>
+
 namespace brokerscope {
 
 // The rules of --rules and --rule. Borrows the context.
@@ -27,6 +29,7 @@ private:
     bool m_isWatched;  // a pipe can be read only once
     Content m_content;
     Content m_lastSeen;
+    QDateTime m_written;  // of m_content: writing the same rules again is acknowledged too
 };
 
 }  // namespace brokerscope

@@ -33,8 +33,8 @@ void discardUnreadOutput(int) {
 }
 #endif
 
-void noteSignal([[maybe_unused]] int number) {
-    g_asked = 1;
+void noteSignal(int number) {
+    g_asked = number;
 #ifndef _WIN32
     if (number == SIGTERM) {
         std::signal(SIGALRM, discardUnreadOutput);
@@ -54,6 +54,10 @@ Interruption::Interruption() {
 Interruption::~Interruption() {
     std::signal(SIGINT, m_interrupt);
     std::signal(SIGTERM, m_terminate);
+}
+
+bool Interruption::isCtrlC() const {
+    return g_asked == SIGINT;
 }
 
 bool Interruption::isAsked() const {

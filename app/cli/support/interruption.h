@@ -13,6 +13,7 @@ public:
     Interruption& operator=(const Interruption&) = delete;
 
     bool isAsked() const;
+    bool isCtrlC() const;
 
 private:
     void (*m_interrupt)(int);
