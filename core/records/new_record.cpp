@@ -1,30 +1,33 @@
 #include "core/records/new_record.h"
 
-#include "core/records/batch_composer.h"
-#include "core/records/record_formats.h"
+#include "core/codec/byte_writer.h"
+#include "core/records/batch_header.h"
+#include "core/records/compressor.h"
+#include "core/records/crc.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace brokerscope {
 namespace {
 
-DraftValue& draftField(DraftStruct& structure, std::string_view name) {
-    return structure.fields[structure.spec->find(name)->index];
+void putRecordField(ByteWriter& out, std::optional<ByteView> bytes) {
+    out.putZigzag(bytes ? std::ssize(*bytes) : -1);
+    out.putBytes(bytes.value_or(ByteView()));
 }
 
-DraftStruct& appendDraftElement(DraftStruct& structure, std::string_view name) {
-    DraftValue& field = draftField(structure, name);
-    if (std::holds_alternative<std::monostate>(field)) {
-        field = std::make_unique<DraftArray>();
+// All but its length.
+void putRecordBody(ByteWriter& out, const NewRecord& record, std::int64_t timestampDelta, std::int64_t offsetDelta) {
+    out.putByte(0);  // attributes
+    out.putZigzag(timestampDelta);
+    out.putZigzag(offsetDelta);
+    putRecordField(out, record.key);
+    putRecordField(out, record.value);
+    out.putZigzag(std::ssize(record.headers));
+    for (const NewRecord::Header& header : record.headers) {
+        putRecordField(out, asBytes(header.key));
+        putRecordField(out, header.value);
     }
-    auto element = std::make_unique<DraftStruct>(makeStruct(*structure.spec->find(name)->structure));
-    DraftStruct& appended = *element;
-    std::get<std::unique_ptr<DraftArray>>(field)->elements.emplace_back(std::move(element));
-    return appended;
-}
-
-DraftValue bytesOrNull(const std::optional<ByteBuffer>& bytes) {
-    return bytes ? DraftValue(*bytes) : DraftValue(DraftNull{});
 }
 
 std::uint32_t littleEndianWord(ByteView bytes) {
@@ -51,29 +54,44 @@ ByteBuffer batchOfRecords(std::span<const NewRecord> records, CompressionType co
     return sequencedBatch(records, compression, {});
 }
 
+// composeBatch() gives the same bytes, but its drafts and spans cost more than all the rest of a producer.
 ByteBuffer sequencedBatch(std::span<const NewRecord> records, CompressionType compression,
                           const BatchSequence& sequence) {
     using namespace std::chrono;
     const std::int64_t nowMs = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
     const std::int64_t baseMs = records.front().timestampMs.value_or(nowMs);
-    ValueDraft batch = ValueDraft::fromDefaults(RecordFormats::embedded().batch()->spec);
-    draftField(batch.root, "attributes") = static_cast<std::int64_t>(compression);
-    draftField(batch.root, "baseTimestamp") = baseMs;
-    draftField(batch.root, "producerId") = std::int64_t{sequence.producerId};
-    draftField(batch.root, "producerEpoch") = std::int64_t{sequence.producerEpoch};
-    draftField(batch.root, "baseSequence") = std::int64_t{sequence.baseSequence};
+    std::int64_t maxMs = baseMs;
+    std::int64_t count = 0;
+    ByteWriter all;
+    ByteWriter one;
     for (const NewRecord& record : records) {
-        DraftStruct& element = appendDraftElement(batch.root, "records");
-        draftField(element, "timestampDelta") = record.timestampMs.value_or(nowMs) - baseMs;
-        draftField(element, "key") = bytesOrNull(record.key);
-        draftField(element, "value") = bytesOrNull(record.value);
-        for (const NewRecord::Header& header : record.headers) {
-            DraftStruct& written = appendDraftElement(element, "headers");
-            draftField(written, "key") = DraftText{header.key};
-            draftField(written, "value") = bytesOrNull(header.value);
-        }
+        const std::int64_t ms = record.timestampMs.value_or(nowMs);
+        maxMs = std::max(maxMs, ms);
+        one.rewind(0);
+        putRecordBody(one, record, ms - baseMs, count++);
+        putRecordField(all, one.written());
     }
-    return *composeBatch(batch)->bytes;
+    const ByteBuffer content =
+        compression == CompressionType::None ? all.finish() : compressBytes(compression, all.written());
+    ByteWriter out(BatchHeader::kSize + content.size());
+    const auto put = [&out](auto value, std::uint32_t size) { out.putFixed(static_cast<std::uint64_t>(value), size); };
+    put(0, 8);  // base offset
+    put(BatchHeader::kSize - BatchHeader::kLengthEnd + content.size(), 4);
+    put(-1, 4);  // partition leader epoch
+    put(2, 1);   // magic
+    put(0, 4);   // CRC
+    put(compression, 2);
+    put(count - 1, 4);
+    put(baseMs, 8);
+    put(maxMs, 8);
+    put(sequence.producerId, 8);
+    put(sequence.producerEpoch, 2);
+    put(sequence.baseSequence, 4);
+    put(count, 4);
+    out.putBytes(content);
+    out.patchInt32(BatchHeader::kCrcAt,
+                   static_cast<std::int32_t>(crc32c(out.written().subspan(BatchHeader::kAttributesAt))));
+    return out.finish();
 }
 
 std::int32_t partitionOfKey(ByteView key, std::int32_t partitions) {

@@ -263,21 +263,26 @@ Result<DraftWithRemarks> SendJob::makeBody(const MessageLayout& layout, const Br
         return made;
     };
     return std::visit(
-        Overloaded{
-            [&](const MinimalBody&) {
-                const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
-                // Only brokers serve Produce.
-                const bool onController = snapshot != nullptr ? snapshot->fromController
-                                                              : versions != nullptr && !versions->apis.empty() &&
-                                                                    versions->api(api_key::kProduce) == nullptr;
-                return fromJson(minimalSpec, minimalBodyText(MinimalRequests::embedded().find(
-                                                                 m_request.apiKey, layout.version, onController),
-                                                             requestVariables(snapshot)));
-            },
-            [&](const JsonBody& json) { return fromJson(layout.spec, json.text).map(withTopicIds).map(withProblems); },
-            [&](const ValueDraft& draft) -> Result<DraftWithRemarks> {
-                return withProblems({draft.clone(), {}});
-            }},
+        Overloaded{[&](const MinimalBody&) {
+                       const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
+                       // Only brokers serve Produce.
+                       const bool onController = snapshot != nullptr ? snapshot->fromController
+                                                                     : versions != nullptr && !versions->apis.empty() &&
+                                                                           versions->api(api_key::kProduce) == nullptr;
+                       return fromJson(minimalSpec, minimalBodyText(MinimalRequests::embedded().find(
+                                                                        m_request.apiKey, layout.version, onController),
+                                                                    requestVariables(snapshot)));
+                   },
+                   [&](const JsonBody& json) {
+                       auto made = fromJson(layout.spec, json.text);
+                       if (made && json.complete) {
+                           json.complete(made->draft.root);
+                       }
+                       return std::move(made).map(withTopicIds).map(withProblems);
+                   },
+                   [&](const ValueDraft& draft) -> Result<DraftWithRemarks> {
+                       return withProblems({draft.clone(), {}});
+                   }},
         m_request.body);
 }
 

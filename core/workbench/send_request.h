@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,6 +21,8 @@ struct MinimalBody {};
 // A body in the JSON form; read with the definition that the chosen version has.
 struct JsonBody {
     std::string text;
+    // Adds what is too costly as JSON, such as records. Called in the network thread; may be empty.
+    std::function<void(DraftStruct&)> complete = {};
 };
 
 // One request to be sent. Movable only, since drafts are.

@@ -120,12 +120,14 @@ std::string missingPartition(const TopicInfo& topic, std::int32_t partition) {
 }
 
 // Why the line cannot be written; empty: it can.
-std::string problemOfLine(const Result<RecordLine>& line, const ProduceArguments& arguments, const TopicInfo& topic) {
-    if (!line) {
-        return errorLine(line.error());
+std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArguments& arguments, const TopicInfo& topic) {
+    if (!read) {
+        return errorLine(read.error());
     }
+    const RecordLine* line = *read;
     if (!arguments.keepsPartitions) {
-        return line->partition && arguments.input.format == "json-text" ? "\"partition\" needs --keep-partitions" : "";
+        return line->partition && arguments.input.format == "json-text" ? "\"partition\" needs --keep-partitions"
+                                                                        : std::string();
     }
     if (!line->partition) {
         return "--keep-partitions needs a \"partition\" of 0 or more";
@@ -155,8 +157,12 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
     }
     ProduceInput input(context, reading, [&producer] { producer.flush(); });
     bool warnsOfMovedKey = !arguments.keepsPartitions && !options.partition;
-    while (auto next = input.next()) {
-        if (const std::string problem = problemOfLine(*next, arguments, topic); !problem.empty()) {
+    for (;;) {
+        const auto next = input.next();
+        if (next && *next == nullptr) {
+            break;
+        }
+        if (const std::string problem = problemOfLine(next, arguments, topic); !problem.empty()) {
             return context.fail(kUsageError, fmt::format("line {}: {}", input.lineNumber(), problem));
         }
         RecordLine& line = **next;

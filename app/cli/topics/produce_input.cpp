@@ -27,15 +27,19 @@ NewRecord::Header headerOfOption(std::string_view option) {
 ProduceInput::ProduceInput(const CommandContext& context, ProduceInputOptions options, std::function<void()> onIdle)
     : m_context(context)
     , m_options(std::move(options))
+    , m_isText(m_options.format == "text")
     , m_lines(context.streams.in, context.limits.frame, [&in = context.streams.in, onIdle = std::move(onIdle)] {
         if (in.rdbuf()->in_avail() <= 0) {
             onIdle();
         }
     }) {
+    if (m_options.keySeparator == "\\t") {
+        m_options.keySeparator = "\t";
+    }
     m_lines.setDecoder([this](std::string_view chunk) { return m_decoder.decode(chunk); });
 }
 
-std::optional<Result<RecordLine>> ProduceInput::next() {
+Result<RecordLine*> ProduceInput::next() {
     for (std::string_view line;;) {
         const bool hasLine = m_lines.next(line);
         ++m_lineNumber;
@@ -43,12 +47,12 @@ std::optional<Result<RecordLine>> ProduceInput::next() {
             return failure(MessageId::FileUnreadable, {"standard input", "read error"});
         }
         if (!hasLine) {
-            return std::nullopt;
+            return nullptr;
         }
         if (m_lines.isTooLong()) {
             return failure(MessageId::Other, {fmt::format("longer than the limit frame={}", m_context.limits.frame)});
         }
-        if (m_options.format == "text" || line.find_first_not_of(" \t") != std::string_view::npos) {
+        if (m_isText || line.find_first_not_of(" \t") != std::string_view::npos) {
             return parse(line);
         }
     }
@@ -58,7 +62,7 @@ void ProduceInput::warn(std::string_view text) const {
     m_context.streams.err << fmt::format("bscope: warning: line {}: {}\n", m_lineNumber, text);
 }
 
-Result<RecordLine> ProduceInput::parse(std::string_view line) {
+Result<RecordLine*> ProduceInput::parse(std::string_view line) {
     if (m_decoder.encoding() == BomEncoding::Utf32) {
         return failure(MessageId::Other, {"UTF-32 is not supported. Convert the input to UTF-8"});
     }
@@ -68,16 +72,21 @@ Result<RecordLine> ProduceInput::parse(std::string_view line) {
     if (m_lineNumber == 1 && m_decoder.encoding() == BomEncoding::None && line.find('\0') != std::string_view::npos) {
         warn("zero bytes are read as they are. If this is UTF-16 without a byte order mark, convert it to UTF-8");
     }
-    Result<RecordLine> parsed = m_options.format == "text"   ? parseText(line)
-                                : m_options.encoders.empty() ? parseJsonLine(line)
-                                                             : parseJsonLine(withPayloadsAsText(line));
-    if (const auto encoded = parsed ? encode(parsed->record) : Result<void>(); !encoded) {
-        return tl::unexpected(encoded.error());
+    if (m_isText) {
+        parseText(line);
+    } else if (auto parsed =
+                   m_options.encoders.empty() ? parseJsonLine(line) : parseJsonLine(withPayloadsAsText(line))) {
+        m_line = std::move(*parsed);
+    } else {
+        return tl::unexpected(std::move(parsed.error()));
     }
-    for (std::size_t i = 0; parsed && i < m_options.headers.size(); ++i) {
-        parsed->record.headers.push_back(headerOfOption(m_options.headers[i]));
+    for (const std::string& header : m_options.headers) {
+        m_line.record.headers.push_back(headerOfOption(header));
     }
-    return parsed;
+    if (m_options.encoders.empty()) {
+        return &m_line;
+    }
+    return encode(m_line.record).map([this] { return &m_line; });
 }
 
 Result<void> ProduceInput::encode(NewRecord& record) const {
@@ -112,15 +121,18 @@ std::string ProduceInput::withPayloadsAsText(std::string_view line) const {
     return out.append(line.substr(copied));
 }
 
-RecordLine ProduceInput::parseText(std::string_view line) const {
-    RecordLine parsed;
-    const std::string separator = m_options.keySeparator == "\\t" ? "\t" : m_options.keySeparator.value_or("");
-    if (const std::size_t at = line.find(separator); !separator.empty() && at != std::string_view::npos) {
-        parsed.record.key = bufferOfText(line.substr(0, at));
-        line.remove_prefix(at + separator.size());
+void ProduceInput::parseText(std::string_view line) {
+    NewRecord& record = m_line.record;
+    record.key.reset();
+    record.headers.clear();
+    const auto& separator = m_options.keySeparator;
+    if (const std::size_t at = separator ? line.find(*separator) : std::string_view::npos;
+        at != std::string_view::npos) {
+        record.key = bufferOfText(line.substr(0, at));
+        line.remove_prefix(at + separator->size());
     }
-    parsed.record.value = bufferOfText(line);
-    return parsed;
+    const ByteView value = asBytes(line);
+    record.value.emplace(value.begin(), value.end());
 }
 
 Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) {

@@ -24,20 +24,22 @@ public:
     ProduceInput(const ProduceInput&) = delete;
     ProduceInput& operator=(const ProduceInput&) = delete;
 
-    // The next record, or why its line is invalid. Nothing: the end of the input.
-    std::optional<Result<RecordLine>> next();
+    // The next record, valid until the next call, or why its line is invalid. Null: the end of the input.
+    Result<RecordLine*> next();
     std::uint64_t lineNumber() const { return m_lineNumber; }  // of that record, from 1
     void warn(std::string_view text) const;                    // about that line, also with --quiet
 
 private:
-    Result<RecordLine> parse(std::string_view line);
+    Result<RecordLine*> parse(std::string_view line);
     Result<void> encode(NewRecord& record) const;
     std::string withPayloadsAsText(std::string_view line) const;
-    RecordLine parseText(std::string_view line) const;
+    void parseText(std::string_view line);
     Result<RecordLine> parseJsonLine(std::string_view line);
 
     const CommandContext& m_context;
     ProduceInputOptions m_options;
+    bool m_isText;
+    RecordLine m_line;
     BomDecoder m_decoder;
     LineReader m_lines;
     std::uint64_t m_lineNumber = 0;

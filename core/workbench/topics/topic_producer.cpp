@@ -45,13 +45,17 @@ bool TopicProducer::add(NewRecord record) {
 }
 
 bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line) {
-    if (m_hasFailed || (m_pendingBytes + record.maxSize() > kMaxUnsentBytes && !flush())) {
+    const std::size_t size = record.maxSize();
+    if (!m_hasFailed && m_pendingBytes + size > kMaxUnsentBytes && finishSending()) {
+        release();
+    }
+    if (m_hasFailed) {
         return false;
     }
     if (m_identity == nullptr) {
         start();
     }
-    m_pendingBytes += record.maxSize();
+    m_pendingBytes += size;
     const std::int32_t byKey = record.key ? partitionOfKey(*record.key, m_partitionCount) : m_stickyPartition;
     const std::int32_t index = partition.value_or(m_options.partition.value_or(byKey));
     auto& queue = m_queues[index];
@@ -63,22 +67,37 @@ bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partit
 }
 
 bool TopicProducer::flush() {
+    finishSending();
+    release();
+    return finishSending();
+}
+
+void TopicProducer::release() {
     m_stickyPartition = (m_stickyPartition + (m_pendingBytes == 0 ? 0 : 1)) % m_partitionCount;
-    while (sendPending()) {
-    }
     m_pendingBytes = 0;
+    for (const auto& [partition, queue] : m_queues) {
+        queue->release();
+    }
+    sendPending();
+}
+
+bool TopicProducer::finishSending() {
+    takeResults();
+    while (std::ranges::any_of(m_queues, [](const auto& entry) { return !entry.second->isEmpty(); })) {
+        sendPending();
+        takeResults();
+    }
     return !m_hasFailed;
 }
 
-bool TopicProducer::sendPending() {
-    std::map<std::int32_t, QFuture<Result<SendResult>>> sending;
+void TopicProducer::sendPending() {
     for (const auto& [partition, queue] : m_queues) {
         if (queue->isEmpty()) {
             continue;
         }
         const ByteBuffer bytes = queue->batch(m_options.compression);
         if (bytes.size() <= m_maxBatchBytes) {
-            sending.emplace(partition, sendProduce(m_workbench, m_options, m_topic, partition, bytes));
+            m_sending.emplace(partition, sendProduce(m_workbench, m_options, m_topic, partition, bytes));
             continue;
         }
         // The broker would close the connection without a response, and drop the batches behind this one too.
@@ -89,8 +108,11 @@ bool TopicProducer::sendPending() {
             m_onBatch(refused);
         }
     }
+}
+
+void TopicProducer::takeResults() {
     bool needsBackoff = false;
-    for (const auto& [partition, future] : sending) {
+    for (const auto& [partition, future] : std::exchange(m_sending, {})) {
         PartitionQueue& queue = *m_queues.at(partition);
         const Result<SendResult> sent = future.result();
         ProducedBatch batch = produceResult(sent, partition);
@@ -109,7 +131,6 @@ bool TopicProducer::sendPending() {
     if (needsBackoff) {
         backOffAndRefresh(m_workbench);
     }
-    return std::ranges::any_of(m_queues, [](const auto& entry) { return !entry.second->isEmpty(); });
 }
 
 }  // namespace brokerscope

@@ -53,8 +53,13 @@ public:
 
 private:
     void start();
-    // One batch of each partition. False: no more are pending.
-    bool sendPending();
+    // Starts to send what was added. The next records are collected meanwhile.
+    void release();
+    // One batch of each partition.
+    void sendPending();
+    void takeResults();
+    // Until all that was released is written or has failed. False: a batch has failed.
+    bool finishSending();
 
     Workbench& m_workbench;
     std::string m_topic;
@@ -64,6 +69,7 @@ private:
     std::shared_ptr<const ProducerIdentity> m_identity;  // null before the first record
     std::size_t m_maxBatchBytes = SIZE_MAX;
     std::map<std::int32_t, std::shared_ptr<PartitionQueue>> m_queues;
+    std::map<std::int32_t, QFuture<Result<SendResult>>> m_sending;
     std::size_t m_pendingBytes = 0;
     std::int32_t m_stickyPartition;
     bool m_hasFailed = false;

@@ -56,9 +56,19 @@ PartitionQueue::PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBy
                                std::chrono::milliseconds retryTimeout)
     : m_identity(std::move(identity)), m_maxBatchBytes(maxBatchBytes), m_retryTimeout(retryTimeout) {}
 
-void PartitionQueue::add(NewRecord record, std::uint64_t line) {
-    m_records.push_back(std::move(record));
-    m_lines.push_back(line);
+void PartitionQueue::add(NewRecord&& record, std::uint64_t line) {
+    m_addedRecords.push_back(std::move(record));
+    m_addedLines.push_back(line);
+}
+
+void PartitionQueue::release() {
+    m_records.swap(m_addedRecords);
+    m_lines.swap(m_addedLines);
+    // A topic may have thousands of idle queues.
+    if (m_addedRecords.capacity() > 4 * m_records.size()) {
+        m_addedRecords.shrink_to_fit();
+        m_addedLines.shrink_to_fit();
+    }
 }
 
 void PartitionQueue::setIdentity(ProducerIdentity identity) {
@@ -130,10 +140,10 @@ void PartitionQueue::finish(ProducedBatch& result) {
     const auto done = static_cast<std::ptrdiff_t>(result.count + result.abandoned);
     m_records.erase(m_records.begin(), m_records.begin() + done);
     m_lines.erase(m_lines.begin(), m_lines.begin() + done);
-    if (m_records.empty()) {
-        // A topic may have thousands of idle queues.
-        m_records.shrink_to_fit();
-        m_lines.shrink_to_fit();
+    if (!result.isWritten()) {
+        result.abandoned += m_addedRecords.size();
+        m_addedRecords.clear();
+        m_addedLines.clear();
     }
     if (m_identity.isIdempotent()) {
         sequence.baseSequence =

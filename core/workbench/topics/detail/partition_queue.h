@@ -20,8 +20,9 @@ public:
     // A batch is retried for `retryTimeout` from its first failure.
     PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBytes, std::chrono::milliseconds retryTimeout);
 
-    // Not between two attempts of a batch.
-    void add(NewRecord record, std::uint64_t line);
+    // Added records wait for release(), so that they do not change a batch between two attempts.
+    void add(NewRecord&& record, std::uint64_t line);
+    void release();  // only while it is empty
     bool isEmpty() const { return m_records.empty(); }
     void setIdentity(ProducerIdentity identity);
     void stopRetrying() { m_retryDeadline.emplace(0); }  // the present batch
@@ -41,6 +42,8 @@ private:
     std::optional<QDeadlineTimer> m_retryDeadline;
     std::vector<NewRecord> m_records;
     std::vector<std::uint64_t> m_lines;
+    std::vector<NewRecord> m_addedRecords;
+    std::vector<std::uint64_t> m_addedLines;
     std::size_t m_batchCount = 0;
     std::size_t m_batchBytes = 0;  // an upper bound, before compression
     // The first records may be in the log already: how many, why, and under which producer id.

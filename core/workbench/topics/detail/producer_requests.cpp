@@ -1,6 +1,6 @@
 #include "core/workbench/topics/detail/producer_requests.h"
 
-#include "core/base/base64.h"
+#include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_text.h"
@@ -27,6 +27,11 @@ QFuture<Result<SendResult>> sendJsonBody(Workbench& workbench, std::int16_t apiK
     request.apiKey = apiKey;
     request.body = JsonBody{std::move(body)};
     return workbench.send(std::move(request));
+}
+
+DraftStruct& firstElement(DraftStruct& parent, std::string_view array) {
+    auto& elements = std::get<std::unique_ptr<DraftArray>>(parent.fields[parent.spec->find(array)->index])->elements;
+    return *std::get<std::unique_ptr<DraftStruct>>(elements.front());
 }
 
 std::string topicAsJson(const std::string& topic) {
@@ -112,10 +117,15 @@ std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const Pr
 QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptions& options, const std::string& topic,
                                         std::int32_t partition, ByteView batch) {
     std::string body = fmt::format(
-        R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{},"partitionData":[{{"index":{},"records":"{}"}}]}}]}})",
-        options.acks, std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), topicAsJson(topic),
-        partition, toBase64(batch));
-    return sendJsonBody(workbench, api_key::kProduce, std::move(body));
+        R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{},"partitionData":[{{"index":{}}}]}}]}})", options.acks,
+        std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), topicAsJson(topic), partition);
+    SendRequest request;
+    request.apiKey = api_key::kProduce;
+    request.body =
+        JsonBody{std::move(body), [records = ByteBuffer(batch.begin(), batch.end())](DraftStruct& root) {
+                     setField(firstElement(firstElement(root, "topicData"), "partitionData"), "Records", records);
+                 }};
+    return workbench.send(std::move(request));
 }
 
 ProducedBatch produceResult(const Result<SendResult>& sent, std::int32_t partition) {
