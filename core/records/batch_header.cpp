@@ -1,20 +1,21 @@
 #include "core/records/batch_header.h"
 
-#include "core/value/value_tree.h"
-
 namespace brokerscope {
 std::string_view timestampTypeName(TimestampType type) {
     return type == TimestampType::CreateTime ? "CreateTime" : "LogAppendTime";
 }
 
 BatchHeader BatchHeader::read(ByteView batch) {
-    const auto int64 = [&](std::size_t at) { return readInteger(FieldType::Int64, batch.data() + at); };
-    const auto int32 = [&](std::size_t at) {
-        return static_cast<std::int32_t>(readInteger(FieldType::Int32, batch.data() + at));
+    // Not readInteger(): with small batches its calls are a tenth of the time.
+    const auto word = [&](std::size_t at) {
+        const std::uint8_t* bytes = batch.data() + at;
+        return std::uint32_t{bytes[0]} << 24 | std::uint32_t{bytes[1]} << 16 | std::uint32_t{bytes[2]} << 8 | bytes[3];
     };
-    const auto int16 = [&](std::size_t at) {
-        return static_cast<std::int16_t>(readInteger(FieldType::Int16, batch.data() + at));
+    const auto int64 = [&](std::size_t at) {
+        return static_cast<std::int64_t>(std::uint64_t{word(at)} << 32 | word(at + 4));
     };
+    const auto int32 = [&](std::size_t at) { return static_cast<std::int32_t>(word(at)); };
+    const auto int16 = [&](std::size_t at) { return static_cast<std::int16_t>(batch[at] << 8 | batch[at + 1]); };
     BatchHeader header;
     header.baseOffset = int64(0);
     header.batchLength = int32(8);

@@ -41,9 +41,11 @@ void OffsetsText::forEachRecord(const TopicEntry& entry, Take take) {
 std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std::uint64_t decided, std::string& told,
                                   const Spill& spill) {
     m_out = &out;
+    if (m_partition != entry.partition || m_checkpoint != entry.checkpoint) {
+        m_jsonPlace.clear();
+    }
     m_partition = entry.partition;
     m_checkpoint = entry.checkpoint;
-    m_jsonPlace.clear();
     m_filter.open(entry.partition, entry.entry);
     std::uint64_t printed = 0;
     forEachRecord(entry, [&](const RecordView& record) {
@@ -61,7 +63,9 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
 std::uint64_t OffsetsText::countPrinted(const TopicEntry& entry) {
     std::uint64_t count = 0;
     forEachRecord(entry, [&](const RecordView& record) {
-        if (m_printing.isChoosing()) {
+        if (m_printing.isChoosing() && m_flat.read(record)) {
+            count += isWanted(m_flat.record(), m_flat.phrase()) ? 1 : 0;
+        } else if (m_printing.isChoosing()) {
             const TopicRecord read = m_texts.reader().read(m_topic, record.key, record.value);
             count += isWanted(read, phraseOf(read, record, m_nameOf, m_context.limits)) ? 1 : 0;
         } else {
@@ -114,9 +118,18 @@ void OffsetsText::appendPlace() const {
     *m_out += ':';
 }
 
+void OffsetsText::appendHeading(const RecordView& record, std::string_view heading) {
+    if (m_reader.header().isTransactional()) {
+        heading = m_heading.assign(heading)
+                      .append(", pending until the marker of producer ")
+                      .append(fmt::format_int(m_reader.header().producerId).c_str());
+    }
+    appendRecordLine(*m_out, record, heading);
+}
+
 // False: it is none of those that are wanted.
 bool OffsetsText::appendData(const RecordView& record) {
-    if (!m_reader.header().isTransactional() && m_flat.read(record)) {
+    if (m_flat.read(record)) {
         return appendFlat(record);
     }
     const TopicRecord read = m_texts.reader().read(m_topic, record.key, record.value);
@@ -144,21 +157,32 @@ bool OffsetsText::appendFlat(const RecordView& record) {
         appendFlatObject(record);
     } else {
         appendPlace();
-        appendRecordLine(*m_out, record, m_flat.heading());
+        appendHeading(record, m_flat.heading());
         *m_out += '\n';
         m_flat.appendTrees(*m_out);
     }
     return true;
 }
 
-// As appendObject() outside a transaction. Escaping each key again would take a third of the time.
+void OffsetsText::appendNumber(std::string_view before, std::int64_t number) const {
+    const fmt::format_int digits(number);
+    m_out->append(before).append(digits.data(), digits.size());
+}
+
+void OffsetsText::beginFlatObject(const RecordView& record) {
+    if (m_jsonPlace.empty()) {
+        JsonObject object(m_jsonPlace);
+        addPartition(object);
+        object.addKey("offset");
+    }
+    appendNumber(std::string_view(m_jsonPlace).substr(0, m_jsonPlace.size() - 1), record.offset);
+    appendNumber(R"(,"timestamp":)", record.timestamp);
+}
+
+// As appendObject(). Escaping each key again would take a third of the time.
 void OffsetsText::appendFlatObject(const RecordView& record) {
     using namespace std::string_view_literals;
     std::string& out = *m_out;
-    const auto addNumber = [&out](std::string_view before, std::int64_t number) {
-        const fmt::format_int digits(number);
-        out.append(before).append(digits.data(), digits.size());
-    };
     const auto addText = [&out](std::string_view before, const std::string* text) {
         out += before;
         if (text == nullptr) {
@@ -167,18 +191,17 @@ void OffsetsText::appendFlatObject(const RecordView& record) {
             appendJsonString(out, *text);
         }
     };
-    if (m_jsonPlace.empty()) {
-        JsonObject object(m_jsonPlace);
-        addPartition(object);
-        object.addKey("offset");
-    }
-    addNumber(std::string_view(m_jsonPlace).substr(0, m_jsonPlace.size() - 1), record.offset);
-    addNumber(R"(,"timestamp":)"sv, record.timestamp);
+    beginFlatObject(record);
     m_flat.appendMembers(out);
     const RecordPhrase& subject = m_flat.phrase();
     addText(R"(,"group":)"sv, subject.group());
     addText(R"(,"about":)"sv, subject.text.empty() ? nullptr : &subject.text);
-    out += ",\"deletes\":null,\"transactional\":false,\"diagnostics\":[]}\n"sv;
+    if (m_reader.header().isTransactional()) {
+        appendNumber(R"(,"deletes":null,"transactional":true,"producerId":)"sv, m_reader.header().producerId);
+        out += ",\"pending\":true,\"diagnostics\":[]}\n"sv;
+    } else {
+        out += ",\"deletes\":null,\"transactional\":false,\"diagnostics\":[]}\n"sv;
+    }
 }
 
 void OffsetsText::appendLines(const TopicRecord& read, const TopicRecordTrees& trees, const RecordPhrase& subject,
@@ -187,10 +210,7 @@ void OffsetsText::appendLines(const TopicRecord& read, const TopicRecordTrees& t
     std::string says = TopicRecordText::heading(read, subject.text);
     const std::string current = read.topic->topic == kOffsetsTopic ? m_current.of(record, m_nameOf) : std::string();
     says += current.empty() ? "" : ": " + escapedControls(current, LineBreaks::Escaped);
-    if (m_reader.header().isTransactional()) {
-        says += fmt::format(", pending until the marker of producer {}", m_reader.header().producerId);
-    }
-    appendRecordLine(*m_out, record, says);
+    appendHeading(record, says);
     *m_out += '\n';
     if (const std::string meaning = tombstoneMeaning(read, subject); !meaning.empty()) {
         *m_out += "  " + escapedControls(meaning, LineBreaks::Escaped) + '\n';
@@ -241,6 +261,24 @@ void OffsetsText::appendObject(const TopicRecord& read, const RecordPhrase& subj
     }
 }
 
+// A partition's markers differ only in their type and coordinator epoch.
+const ControlText& OffsetsText::controlOf(const RecordView& record) {
+    constexpr std::size_t kMaxControls = 64;
+    const auto isPlain = [](const NullableBytes& field) { return !field.bytes.empty() && !field.isMissing; };
+    const bool isCached = m_reader.header().isTransactional() && isPlain(record.key) && isPlain(record.value);
+    const auto copied = [isCached](const NullableBytes& field) {
+        return isCached ? std::string(asText(field.bytes)) : std::string();
+    };
+    if (m_controls.size() >= kMaxControls || !isCached) {
+        m_controls.clear();
+    }
+    const auto [entry, isNew] = m_controls.try_emplace({copied(record.key), copied(record.value)});
+    if (isNew) {
+        entry->second = controlText(m_context.registry(), record, m_context.limits);
+    }
+    return entry->second;
+}
+
 // A marker decides commits that were printed: what was not asked for is not decided here.
 void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) {
     const bool isFound = !m_filter.isEmpty() && m_filter.matches(record.offset);
@@ -248,7 +286,7 @@ void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) 
         return;
     }
     ++m_printed;
-    const ControlText control = controlText(m_context.registry(), record, m_context.limits);
+    const ControlText& control = controlOf(record);
     const std::int64_t producer = m_reader.header().producerId;
     if (!m_printing.isJson) {
         appendPlace();
@@ -260,20 +298,13 @@ void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) 
         *m_out += '\n';
         return;
     }
-    {
-        JsonObject object(*m_out);
-        addPlace(object, record);
-        object.addNull("type");
-        object.addNull("typeId");
-        object.addJson("control", control.json);
-        object.add("decides", decided);
-        object.add("tombstone", false);
-        object.addNull("deletes");
-        object.add("transactional", m_reader.header().isTransactional());
-        object.add("producerId", producer);
-        object.addJson("diagnostics", "[]");
-    }
-    *m_out += '\n';
+    beginFlatObject(record);
+    m_out->append(R"(,"type":null,"typeId":null,"control":)").append(control.json);
+    appendNumber(R"(,"decides":)", static_cast<std::int64_t>(decided));
+    m_out->append(R"(,"tombstone":false,"deletes":null,"transactional":)")
+        .append(m_reader.header().isTransactional() ? "true" : "false");
+    appendNumber(R"(,"producerId":)", producer);
+    *m_out += ",\"diagnostics\":[]}\n";
 }
 
 void OffsetsText::tell(std::string& told, std::int64_t offset) {

@@ -5,12 +5,15 @@
 #include "core/internal_topics/record_phrase.h"
 #include "core/records/record_reader.h"
 #include "core/text/flat_record_text.h"
+#include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
 #include "core/workbench/state/topic_state_fold.h"
 #include "core/workbench/topics/entry_filter.h"
 
+#include <array>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -77,7 +80,11 @@ private:
     bool appendData(const RecordView& record);
     bool isWanted(const TopicRecord& read, const RecordPhrase& subject) const;
     void appendPlace() const;
+    void appendHeading(const RecordView& record, std::string_view heading);
+    const ControlText& controlOf(const RecordView& record);
     bool appendFlat(const RecordView& record);
+    void appendNumber(std::string_view before, std::int64_t number) const;
+    void beginFlatObject(const RecordView& record);
     void appendFlatObject(const RecordView& record);
     void appendLines(const TopicRecord& read, const TopicRecordTrees& trees, const RecordPhrase& subject,
                      const RecordView& record);
@@ -95,8 +102,10 @@ private:
     FlatRecordText m_flat;
     RecordReader m_reader;
     EntryFilter m_filter;
-    std::string* m_out = nullptr;  // of the entry under way
-    std::string m_jsonPlace;       // of that entry, as an object that ends after the key "offset"; empty: not made yet
+    std::map<std::array<std::string, 2>, ControlText> m_controls;  // by key and value
+    std::string* m_out = nullptr;                                  // of the entry under way
+    std::string m_jsonPlace;  // of that entry, as an object that ends after the key "offset"; empty: not made yet
+    std::string m_heading;    // a buffer
     std::int32_t m_partition = -1;
     std::int64_t m_checkpoint = -1;
     std::uint64_t m_printed = 0;
