@@ -13,8 +13,21 @@
 #include <chrono>
 #include <thread>
 
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
 namespace brokerscope {
 namespace {
+
+// glibc returns each large frame's memory to the system, and faulting it in again is a sixth of the time.
+void keepFreedMemory() {
+#ifdef __GLIBC__
+    constexpr int kKeptBytes = 16 << 20;
+    mallopt(M_MMAP_THRESHOLD, kKeptBytes);
+    mallopt(M_TRIM_THRESHOLD, 2 * kKeptBytes);
+#endif
+}
 
 constexpr const char* kCaptureFooter =
     R"(Reads pcap and pcapng files, or standard input (-) so that a live capture can be piped in. Kafka traffic is detected on
@@ -153,6 +166,7 @@ bool readAll(const CaptureCommandOptions& options, bool isLive, CaptureFiles& fi
 }
 
 int runCapture(const CommandContext& context, const CaptureCommandOptions& options) {
+    keepFreedMemory();
     auto printing = readPrinting(context, options);
     if (!printing) {
         return context.fail(printing.error());
