@@ -115,7 +115,8 @@ def proto_text():
     types += [f"google.protobuf.{name}" for name in WELL_KNOWN]
     lines = [f'syntax = "{syntax}"; package p; enum E {{ ZERO = 0; ONE = 1; BELOW = -5; }}']
     lines += [
-        f'import "google/protobuf/{name}.proto";' for name in "any duration empty field_mask struct timestamp wrappers".split()
+        f'import "google/protobuf/{name}.proto";'
+        for name in ["any", "duration", "empty", "field_mask", "struct", "timestamp", "wrappers"]
     ]
     for message in range(2):
         lines.append(f"message M{message} {{")
