@@ -12,10 +12,12 @@
 #   offsets N offset commits (10000000) replayed to the state of their groups, indexed, and jumped to; from segment files; and from a
 #           local broker, beside a plain fetch.
 #   commits N offset commits (2000000) printed: from a segment beside DumpLogSegments, from a local broker beside the console consumer.
+#   transactions 2 M offset commits, 4 to a batch, printed: in transactions with their markers, beside the same without.
+#   produce N short lines (5000000) to a local broker, beside kcat.
 #   bulk    as capture, but of real traffic: 330 MB of large Produce and Fetch frames from Kafka's perf tools and kcat.
 #   startup bscope decode of one frame, the whole process, beside kcat -V.
 #   logdir  dump of a running broker's log directory with 5 000 partitions, beside cat of the used bytes.
-#   groups  processor time and memory of an idle watch and of offsets --diff-broker with 20 000 groups; then those of a baseline.
+#   groups  processor time and memory of a watch of 1 000 active and of 20 000 idle groups, and of offsets --diff-broker; also of a baseline.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   avro     1 M Avro records from a broker to JSON, beside confluent-kafka with fastavro.
@@ -29,7 +31,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,26s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,28s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -400,6 +402,35 @@ bench_commits() {
   side_by_side "from a local broker, text" "$megabytes" consumer live "console consumer" bscope
 }
 
+# shellcheck disable=SC2034  # the commands are used by name
+bench_transactions() {
+  build_targets bscope
+  local format plain transactional
+  PYTHONPATH=tests/faults python3 tests/bench/make_commits.py build/bench
+  for format in text json; do
+    plain=(build/release/app/cli/bscope offsets --format "$format" --file build/bench/plain)
+    transactional=("${plain[@]:0:5}" build/bench/transactional)
+    side_by_side "$format" "$(du -sm build/bench/plain | cut -f1)" transactional plain transactional plain
+  done
+}
+
+# shellcheck disable=SC2034  # the commands are used by name
+bench_produce() {
+  build_targets bscope
+  local lines=build/bench/lines.txt bscope=build/release/app/cli/bscope
+  mkdir -p build/bench
+  seq -f 'order %.0f paid' "${records:=5000000}" >$lines
+  head -n $((records / 10)) $lines >$lines.tenth
+  start_broker
+  kafka_tool TopicCommand --bootstrap-server "$bootstrap" --create --topic bench --partitions 1
+  local produce="exec $bscope -b $bootstrap produce bench --yes --quiet"
+  local kcat=(sh -c "exec kcat -b $bootstrap -P -t bench <$lines") all=(sh -c "$produce <$lines") tenth=(sh -c "$produce <$lines.tenth")
+  "${all[@]}"
+  kcat -b "$bootstrap" -C -t bench -e -q | cmp - $lines || fail "the topic differs from the input"
+  side_by_side "$records lines" "$(du -m $lines | cut -f1)" kcat all kcat bscope
+  side_by_side "memory: all lines, and a tenth" "$(du -m $lines | cut -f1)" all tenth all tenth
+}
+
 bench_startup() {
   build_targets bscope
   local bscope=build/release/app/cli/bscope frame round kcat ours
@@ -437,7 +468,7 @@ bench_logdir() {
 
 bench_groups() {
   build_targets bscope
-  start_broker
+  start_broker --set group.coordinator.append.linger.ms=0 --set group.consumer.session.timeout.ms=60000
   scripts/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
 }
 
@@ -480,7 +511,7 @@ bench_avro() {
 }
 
 case $what in
-  avro|commits|bulk|startup|logdir|groups|diagnosis|logs) "bench_$what" ;;
+  avro|commits|transactions|produce|bulk|startup|logdir|groups|diagnosis|logs) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

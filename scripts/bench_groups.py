@@ -1,16 +1,23 @@
 #!/usr/bin/env python3
-"""What 20,000 idle groups cost: bench_groups.py BOOTSTRAP BSCOPE... scripts/bench.sh groups runs it."""
+"""What 1,000 active and 20,000 idle groups cost: bench_groups.py BOOTSTRAP BSCOPE... scripts/bench.sh groups runs it."""
 
+import json
 import os
 import socket
 import struct
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
+from bench_members import Member, heartbeat
+
 BOOTSTRAP, *PROGRAMS = sys.argv[1:]
 GROUPS = 20_000
+ACTIVE_GROUPS = [f"active-{number}" for number in range(1000)]
+MEMBERS = 5
+HEARTBEAT_SECONDS = 6  # one group rebalances in each interval: 1 % a minute
 PARTITIONS = 10
 TOPIC = "bench-groups"
 IN_FLIGHT = 500
@@ -31,14 +38,21 @@ def commit_frame(number: int) -> bytes:
     return struct.pack(">i", len(frame)) + frame
 
 
-def create_groups() -> None:
+def create_topics() -> None:
     topic = f'{{"topics":[{{"name":"{TOPIC}","numPartitions":{PARTITIONS},"replicationFactor":1}}],"timeoutMs":9000}}'
     for request in (["CreateTopics", "--body", topic], ["FindCoordinator", "--body", '{"coordinatorKeys":["g"]}']):
         subprocess.run([PROGRAMS[0], "-b", BOOTSTRAP, "--yes", "send", *request], capture_output=True, check=False)
+
+
+def connect() -> socket.socket:
     host, port = BOOTSTRAP.rsplit(":", 1)
+    return socket.create_connection((host, int(port)))
+
+
+def create_groups() -> None:
     missing = list(range(GROUPS))
     deadline = time.monotonic() + 600
-    with socket.create_connection((host, int(port))) as connection, connection.makefile("rb") as responses:
+    with connect() as connection, connection.makefile("rb") as responses:
         while missing:
             if time.monotonic() > deadline:
                 sys.exit(f"{len(missing)} groups could not be created")
@@ -68,6 +82,42 @@ def idle_watch(program: str) -> tuple[float, float]:
     return measured
 
 
+def active_watch(program: str, connection: socket.socket) -> tuple[float, float, int, int]:
+    """As idle_watch(), then how many joins and departures it reported, and how many there were."""
+    members = [Member(group, f"{group}-{number}", TOPIC) for group in ACTIVE_GROUPS for number in range(MEMBERS)]
+    while any(member.assignment == b"\1" for member in members):
+        heartbeat(connection, members)
+
+    def interval() -> None:
+        end = time.monotonic() + HEARTBEAT_SECONDS
+        heartbeat(connection, members)
+        time.sleep(max(0, end - time.monotonic()))
+
+    expected = set()
+    command = [program, "-b", BOOTSTRAP, "groups", "watch", "--format", "json"]
+    with tempfile.TemporaryFile() as output:
+        with subprocess.Popen(command, stdout=output) as watch:
+            try:
+                for _ in range(WARM_UP_SECONDS // HEARTBEAT_SECONDS + 1):
+                    interval()
+                before, start = cpu_seconds(watch.pid), time.monotonic()
+                for at in range(0, len(members), len(members) * HEARTBEAT_SECONDS // MEASURED_SECONDS):
+                    old = members[at]
+                    heartbeat(connection, [Member(old.group, old.id, TOPIC, -1)])
+                    members[at] = Member(old.group, f"{old.id}-new", TOPIC)
+                    expected |= {("memberLeft", old.id), ("memberJoined", members[at].id)}
+                    interval()
+                measured = 100 * (cpu_seconds(watch.pid) - before) / (time.monotonic() - start), peak_megabytes(watch.pid)
+            finally:
+                watch.terminate()
+        output.seek(0)
+        seen = {(event["event"], event.get("member")) for event in map(json.loads, output)}
+    heartbeat(connection, [Member(member.group, member.id, TOPIC, -1) for member in members])
+    delete = ["--yes", "send", "DeleteGroups", "--body", json.dumps({"groupsNames": ACTIVE_GROUPS})]
+    subprocess.run([program, "-b", BOOTSTRAP, *delete], stdout=subprocess.DEVNULL, check=True)
+    return *measured, len(expected & seen), len(expected)
+
+
 def diff_broker(program: str) -> tuple[float, float]:
     """Seconds, and the peak memory in MB."""
     command: list[str | Path] = [Path(__file__).with_name("bench_run.py"), program, "-b", BOOTSTRAP, "offsets", "--diff-broker"]
@@ -75,6 +125,16 @@ def diff_broker(program: str) -> tuple[float, float]:
     return float(seconds), float(mebibytes) * 2**20 / 1e6
 
 
+create_topics()
+for bscope in PROGRAMS:
+    with connect() as coordinator:
+        print(bscope)
+        print(
+            "  active watch            {:5.1f} % of a core {:5.0f} MB, {} of {} changes".format(
+                *active_watch(bscope, coordinator)
+            ),
+            flush=True,
+        )
 create_groups()
 for bscope in PROGRAMS:
     print(bscope)

@@ -1,0 +1,44 @@
+"""Consumer group members (KIP-848) that heartbeat on one connection, for bench_groups.py."""
+
+import socket
+import struct
+from dataclasses import dataclass
+
+IN_FLIGHT = 250
+
+
+def compact(text: str) -> bytes:
+    return bytes([len(text) + 1]) + text.encode()
+
+
+@dataclass
+class Member:
+    group: str
+    id: str
+    topic: str
+    epoch: int = 0  # -1: it leaves
+    assignment: bytes = b"\1"  # as in the response; an empty array at first
+
+    def request(self) -> bytes:
+        """ConsumerGroupHeartbeat v1."""
+        frame = struct.pack(">hhih", 68, 1, 0, -1) + b"\0" + compact(self.group) + compact(self.id)
+        frame += struct.pack(">ixxi", self.epoch, 300_000) + b"\2" + compact(self.topic) + b"\0\0" + self.assignment + b"\0"
+        return struct.pack(">i", len(frame)) + frame
+
+    def take(self, response: bytes) -> None:
+        error, _, id_size = struct.unpack_from(">hBB", response, 9)
+        if error == 0:
+            rest = response[13 + max(id_size - 1, 0) :]
+            self.epoch, _, has_assignment = struct.unpack_from(">iib", rest)
+            self.assignment = rest[9:-2] if has_assignment == 1 else self.assignment
+        elif self.epoch > 0:  # the coordinator loads at first
+            raise RuntimeError(f"the heartbeat of {self.id} failed with error {error}")
+
+
+def heartbeat(connection: socket.socket, members: list[Member]) -> None:
+    with connection.makefile("rb") as responses:
+        for start in range(0, len(members), IN_FLIGHT):
+            some = members[start : start + IN_FLIGHT]
+            connection.sendall(b"".join(member.request() for member in some))
+            for member in some:
+                member.take(responses.read(int.from_bytes(responses.read(4))))
