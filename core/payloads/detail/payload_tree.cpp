@@ -203,7 +203,10 @@ std::shared_ptr<const ValueTree> payloadTree(const std::shared_ptr<const Payload
     }
     const auto tree = std::make_shared<ValueTree>();
     offset = payload->inflated != nullptr ? 0 : offset;
-    tree->bytes = payload->inflated != nullptr ? payload->inflated : std::move(bytes);
+    tree->bytes = std::move(bytes);
+    if (payload->inflated != nullptr) {
+        tree->bytes = payload->inflated;
+    }
     const auto spec = std::make_shared<MessageSpec>();
     spec->name = payload->title();
     tree->layouts = {MessageLayout::make(spec, 0)};

@@ -12,6 +12,7 @@
 #include <charconv>
 #include <filesystem>
 #include <fmt/format.h>
+#include <ranges>
 
 namespace brokerscope {
 
@@ -162,17 +163,17 @@ Result<SchemaText> SchemaCatalog::find(const SchemaKey& key) const {
     if (const auto found = m_schemas.find(wanted); found != m_schemas.end()) {
         return *found->second;
     }
-    for (auto at = m_schemas.rbegin(); at != m_schemas.rend(); ++at) {
-        const SchemaKey& known = at->first;
+    for (const auto& entry : std::views::reverse(m_schemas)) {
+        const SchemaKey& known = entry.first;
         if (key == SchemaKey{known.kind, SchemaKey::kLatest, known.text} && key.kind == SchemaKind::Subject &&
             !m_deleted.contains(known)) {
-            return *at->second;
+            return *entry.second;
         }
         if (key.kind == SchemaKind::Fingerprint && known.kind != SchemaKind::Subject &&
-            at->second->format == PayloadFormat::Avro) {
-            if (AvroSchema avro;
-                avro.add(at->second->text, m_limits) && avro.fingerprint() == static_cast<std::uint64_t>(key.number)) {
-                return *at->second;
+            entry.second->format == PayloadFormat::Avro) {
+            if (AvroSchema avro; avro.add(entry.second->text, m_limits) &&
+                                 avro.fingerprint() == static_cast<std::uint64_t>(key.number)) {
+                return *entry.second;
             }
         }
     }
