@@ -5,15 +5,27 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 usage() {
   cat <<'TEXT'
-Usage: scripts/package.sh linux | windows
+Usage: scripts/package.sh linux | deb | tarball | windows
 
-  linux     a .deb, and a tarball with its own Qt
+  linux     the next two
+  deb       a package for Debian 12
+  tarball   with its own Qt and libraries, for glibc 2.28 and later; needs micromamba
   windows   an installer and a zip, cross-built with mingw-w64; the first run builds Qt and the other libraries
 TEXT
 }
 
 case ${1:-} in
   linux)
+    scripts/package.sh deb
+    exec scripts/package.sh tarball
+    ;;
+  tarball)
+    bash scripts/install.sh build package
+    BROKERSCOPE_PORTABLE_PREFIX=$(bash packaging/linux/build_dependencies.sh)
+    export BROKERSCOPE_PORTABLE_PREFIX
+    preset=portable
+    ;;
+  deb)
     bash scripts/install.sh build package
     desktop-file-validate packaging/linux/*.desktop
     appstreamcli validate --no-net packaging/linux/*.metainfo.xml
@@ -29,8 +41,8 @@ case ${1:-} in
   *) usage >&2; exit 2 ;;
 esac
 
-cmake --preset $preset
-cmake --build --preset $preset --target bscope brokerscope
-cpack --config build/$preset/CPackConfig.cmake -B build/packages
+cmake --preset "$preset"
+cmake --build --preset "$preset" --target bscope brokerscope
+cpack --config "build/$preset/CPackConfig.cmake" -B build/packages
 rm -rf build/packages/_CPack_Packages
 ls -lh build/packages

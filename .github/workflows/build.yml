@@ -3,6 +3,7 @@ name: Build, test and package
 on:
   push:
     branches: [main]
+    tags: ['v*']
   pull_request:
 
 permissions:
@@ -16,6 +17,9 @@ jobs:
       - run: apt-get update && apt-get install -y git ca-certificates
       - uses: actions/checkout@v4
       - run: .ci/run
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: scripts/package.sh linux
       - uses: actions/upload-artifact@v4
         with:
@@ -61,3 +65,18 @@ jobs:
         with:
           name: ${{ matrix.name }}
           path: build/packages/brokerscope-*
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [linux, native]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - run: sha256sum --check ./*.sha256
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag --notes 'See CHANGELOG.md.' ./*
+        env:
+          GH_TOKEN: ${{ github.token }}

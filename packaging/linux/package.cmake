@@ -18,30 +18,24 @@ install(FILES linux/org.brokerscope.Brokerscope.desktop DESTINATION ${share}/app
 install(FILES linux/org.brokerscope.Brokerscope.metainfo.xml DESTINATION ${share}/metainfo)
 install(FILES linux/brokerscope-mime.xml DESTINATION ${share}/mime/packages RENAME brokerscope.xml)
 install(FILES ../resources/brokerscope.svg DESTINATION ${share}/icons/hicolor/scalable/apps)
-# Header-only libraries are part of the programs in every package.
-foreach(package nlohmann-json3-dev libexpected-dev libcli11-dev)
+
+if(BROKERSCOPE_PORTABLE_PREFIX)
+  install(CODE "execute_process(COMMAND python3 \"${CMAKE_CURRENT_LIST_DIR}/bundle_libraries.py\" \"${BROKERSCOPE_PORTABLE_PREFIX}\"
+    \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}\" \"${doc_dir}\" COMMAND_ERROR_IS_FATAL ANY)" COMPONENT bundled EXCLUDE_FROM_ALL)
+  install(DIRECTORY /usr/share/common-licenses DESTINATION ${licenses_dir} COMPONENT bundled EXCLUDE_FROM_ALL)
+  set(CPACK_GENERATOR TXZ)
+  set(CPACK_PACKAGE_FILE_NAME brokerscope-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR})
+  return()
+endif()
+
+# These are compiled into the programs. The package's Depends field has the others.
+foreach(package nlohmann-json3-dev libexpected-dev libcli11-dev libprotobuf-dev)
   install(FILES /usr/share/doc/${package}/copyright DESTINATION ${licenses_dir} RENAME ${package}.txt OPTIONAL)
+  execute_process(COMMAND dpkg-query -W -f [[${Package} ${Version}\n]] ${package} OUTPUT_VARIABLE line ERROR_QUIET)
+  string(APPEND library_versions "${line}")
 endforeach()
 
-# The old kind of search path (DT_RPATH) also applies to the libraries' own dependencies and to Qt's plugins.
-set(private_dir lib/brokerscope)
-foreach(program bscope brokerscope)
-  set_target_properties(${program} PROPERTIES INSTALL_RPATH $ORIGIN/../${private_dir})
-  target_link_options(${program} PRIVATE LINKER:--disable-new-dtags)
-endforeach()
-set(plugin_dir ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_PLUGINS})
-set(plugins platforms/libqxcb.so platforms/libqoffscreen.so platformthemes/libqxdgdesktopportal.so tls/libqopensslbackend.so
-            platforminputcontexts/libcomposeplatforminputcontextplugin.so platforminputcontexts/libibusplatforminputcontextplugin.so)
-list(TRANSFORM plugins PREPEND ${plugin_dir}/)
-install(CODE "set(programs \"$<TARGET_FILE:bscope>\" \"$<TARGET_FILE:brokerscope>\")
-  set(plugins \"${plugins}\")
-  set(private_dir ${private_dir})
-  set(licenses_dir \"${licenses_dir}\")
-  include(\"${CMAKE_CURRENT_LIST_DIR}/bundle_libraries.cmake\")" COMPONENT bundled EXCLUDE_FROM_ALL)
-install(DIRECTORY /usr/share/common-licenses DESTINATION ${licenses_dir} COMPONENT bundled EXCLUDE_FROM_ALL)
-
-set(CPACK_GENERATOR DEB TXZ)
-set(CPACK_PACKAGE_FILE_NAME brokerscope-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR})
+set(CPACK_GENERATOR DEB)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 set(CPACK_DEBIAN_PACKAGE_MAINTAINER "Brokerscope contributors")

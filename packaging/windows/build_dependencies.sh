@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the libraries for Windows from Debian's source packages, and prints the folder that they are installed in.
+# Builds the libraries for Windows from Debian 13's source packages (Qt: the system's), and prints the folder that they are installed in.
 # They are cached in ~/.cache/brokerscope/mingw; delete that folder to pick up Debian's updates.
 set -euo pipefail
 
@@ -8,16 +8,8 @@ cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope/mingw
 export BROKERSCOPE_MINGW_PREFIX=$cache/prefix CCACHE_DISABLE=1
 prefix=$BROKERSCOPE_MINGW_PREFIX
 cross=x86_64-w64-mingw32
-apt_options=(-qq -o "Dir::Etc::SourceList=$cache/apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$cache/apt/lists"
-  -o "Dir::Cache=$cache/apt" -o APT::Sandbox::User=root)
-
-# The system's Debian archives as sources, without changing its configuration.
-update_sources() {
-  mkdir -p "$cache/apt/lists/partial"
-  # shellcheck disable=SC2016 # apt's own variables
-  apt-get indextargets --format 'deb-src $(REPO_URI) $(RELEASE) main' 'Identifier: Packages' 'Origin: Debian' | sort -u >"$cache/apt/sources.list"
-  apt-get "${apt_options[@]}" update
-}
+# shellcheck source=packaging/debian_sources.sh
+source "$here/../debian_sources.sh"
 
 with_cmake() {
   local source=$1
@@ -43,7 +35,10 @@ build_xz_utils() {
   make -C src/liblzma -j"$(nproc)" install
 }
 build_libzstd() { with_cmake build/cmake -DZSTD_BUILD_{PROGRAMS,SHARED}=OFF -DZSTD_LEGACY_SUPPORT=OFF; }
-build_lz4() { with_cmake build/cmake -DLZ4_BUILD_{CLI,LEGACY_LZ4C}=OFF; }
+build_lz4() {
+  patch -R -p1 <debian/patches/use-system-xxhash.patch
+  with_cmake build/cmake -DLZ4_BUILD_{CLI,LEGACY_LZ4C}=OFF
+}
 # Debian's patch adds the static library beside the shared one.
 build_snappy() {
   with_cmake . -DBUILD_SHARED_LIBS=ON -DSNAPPY_BUILD_{TESTS,BENCHMARKS}=OFF
@@ -51,17 +46,16 @@ build_snappy() {
 }
 # The result of one check is given, since its program cannot be run here.
 build_libarchive() {
-  with_cmake . -DENABLE_{OPENSSL,LIBB2,LIBXML2,EXPAT,PCREPOSIX,ICONV,CNG,TAR,CPIO,CAT,ACL,XATTR,TEST,WERROR}=OFF \
+  with_cmake . -DENABLE_{OPENSSL,LIBB2,LIBXML2,EXPAT,PCREPOSIX,ICONV,CNG,TAR,CPIO,CAT,UNZIP,PCRE2POSIX,ACL,XATTR,TEST,WERROR}=OFF \
     -DZLIB_WINAPI_EXITCODE=1 -DZLIB_WINAPI_EXITCODE__TRYRUN_OUTPUT= "-DCMAKE_C_FLAGS=-DLZMA_API_STATIC -DUSE_BZIP2_STATIC"
-  rm "$prefix"/{bin/libarchive.dll,lib/libarchive.dll.a}
-  mv "$prefix"/lib/libarchive{_static,}.a
 }
 build_openssl() {
   ./Configure mingw64 "--cross-compile-prefix=$cross-" CC=gcc-posix "--prefix=$prefix" --libdir=lib --openssldir='C:/Program Files/Common Files/SSL' \
-    no-shared no-module no-tests no-engine
+    no-shared no-module no-tests no-engine no-apps no-docs no-quic
   make -j"$(nproc)" build_libs
   make install_dev
 }
+build_protobuf() { with_cmake . -Dprotobuf_BUILD_{TESTS,PROTOC_BINARIES}=OFF -Dprotobuf_WITH_ZLIB=OFF; }
 build_fmtlib() { with_cmake . -DFMT_{TEST,DOC}=OFF; }
 build_googletest() { with_cmake .; }
 # Qt stays shared, so that users can replace it (LGPL). Debian's source lacks the header that tablet events need.
@@ -74,32 +68,11 @@ build_qt6_base() {
     -DFEATURE_system_{zlib,png,freetype,harfbuzz,pcre2,doubleconversion,textmarkdownreader}=OFF
 }
 build_qt6_svg() { with_cmake . -DBUILD_SHARED_LIBS=ON -DQT_BUILD_{EXAMPLES,TESTS}=OFF; }
-build_qcustomplot() { install -Dt "$prefix/src/qcustomplot" qcustomplot.{h,cpp}; }
-
-# A mirror may list a security update without carrying its source.
-download() {
-  apt-get "${apt_options[@]}" source --download-only --only-source "$1" && return
-  echo "package: warning: the source of $1 is missing; trying the version without Debian's security updates" >&3
-  grep -v -e -security "$cache/apt/sources.list" >"$cache/apt/main.list"
-  apt-get "${apt_options[@]}" -o "Dir::Etc::SourceList=$cache/apt/main.list" source --download-only --only-source "$1"
-}
-
-build_package() {
-  local package=$1 work=$cache/work-$1
-  rm -rf "$work"
-  mkdir -p "$work"
-  cd "$work"
-  download "$package"
-  dpkg-source -x ./*.dsc source
-  cd source
-  "build_${package//-/_}"
-  install -D -m 644 debian/copyright "$prefix/licenses/$package.txt"
-  rm -rf "$work"
-}
 
 # Header-only libraries are the same on every system, so the installed packages serve.
 copy_headers() {
   dpkg -L "$1" | sed -nE 's#^/usr/((include|share/cmake|lib/cmake)/.*\..*)#\1#p' | (cd /usr && xargs cp --parents -t "$prefix")
+  dpkg-query -W "$1" | sed -E 's/(:[a-z0-9]+)?\t/ /' >"$prefix/$1.version"
   install -D -m 644 "/usr/share/doc/$1/copyright" "$prefix/licenses/$1.txt"
 }
 
@@ -108,9 +81,9 @@ if [ $# = 1 ]; then
   exit
 fi
 is_updated=0
-# A licence file marks its package as built.
-for package in zlib bzip2 xz-utils libzstd lz4 snappy libarchive fmtlib qcustomplot qt6-base qt6-svg openssl googletest; do
-  [ ! -f "$prefix/licenses/$package.txt" ] || continue
+# A version file marks its package as built.
+for package in zlib bzip2 xz-utils libzstd lz4 snappy libarchive protobuf fmtlib qcustomplot qt6-base qt6-svg openssl googletest; do
+  [ ! -f "$prefix/$package.version" ] || continue
   [ $is_updated = 1 ] || update_sources >&2
   is_updated=1
   echo "package: building $package for Windows" >&2
