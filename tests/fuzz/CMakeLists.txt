@@ -20,7 +20,11 @@ function(brokerscope_fuzz)
   add_test(NAME ${preset}/fuzz:${arg_NAME}
            COMMAND ${target} $<IF:$<BOOL:${BROKERSCOPE_FUZZ_COVERAGE}>,-max_total_time=4,-runs=0> -timeout=10 -rss_limit_mb=2048
                    -max_len=65536 -print_final_stats=1 ${found})
-  set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 300)
+  set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 120)
+  # The slowest corpus needs a core to itself.
+  if(arg_NAME STREQUAL "topic_rows")
+    set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES PROCESSORS 3)
+  endif()
 endfunction()
 
 brokerscope_fuzz(NAME message LINKS core_text)
