@@ -10,7 +10,7 @@ namespace brokerscope {
 // The rules of a proxy, and how much of each count and duration is used up. Not thread safe.
 class FaultInjector {
 public:
-    // A rule whose text was there before keeps its hits.
+    // A rule whose text was there before keeps its hits. Times are steady ns; after= counts from `nowNs`.
     void setRules(std::vector<FaultRule> rules, std::int64_t nowNs = 0);
     // For rules that are set later. Each draws its own numbers, so that one rule does not change another's.
     void setSeed(std::uint64_t seed) { m_seed = seed; }

@@ -7,7 +7,7 @@
 
 namespace brokerscope {
 
-// The rules of --rules and --rule. Borrows the context.
+// The rules of --rules and --rule. Borrows the context. Not thread safe. Errors: Other, with the file and line.
 class RuleSource {
 public:
     RuleSource(const CommandContext& context, std::string file, std::vector<std::string> lines);

@@ -9,7 +9,8 @@ namespace brokerscope {
 
 // Looks up the brokers of a proxy's cluster, for clients that remember their ports from before a restart. Tries until
 // every broker with replicas is known; a failed login or TLS handshake is not repeated. With SASL passed through it
-// cannot ask for Metadata, and reports a view without a snapshot.
+// cannot ask for Metadata, and reports a view without a snapshot. Lives and reports in its parent's thread, and
+// deletes itself when it is done.
 class BrokerDiscovery : public QObject {
 public:
     BrokerDiscovery(const ProxySettings& settings, std::function<void(const Result<ClusterView>&)> report,

@@ -6,7 +6,7 @@
 namespace brokerscope {
 
 // What rules need from a connection's earlier requests: the client's software and its fetch sessions. Followed without
-// rules too, since they may be added at any time. Borrows the policy.
+// rules too, since they may be added at any time. Borrows the policy. Not thread safe.
 class ClientState {
 public:
     explicit ClientState(const ProxyPolicy& policy);

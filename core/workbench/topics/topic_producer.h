@@ -45,7 +45,8 @@ public:
     TopicProducer(Workbench& workbench, const TopicInfo& topic, ProduceOptions options,
                   std::function<void(const ProducedBatch&)> onBatch);
 
-    // All return false once a batch has failed; no record is accepted after that.
+    // All return false once a batch has failed; no record is accepted after that. Batches stay in flight between
+    // calls, so only flush() reports the last ones.
     bool add(NewRecord record);
     // `partition` exists and overrides the options. `line` identifies the record in ProducedBatch.
     bool addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line);
