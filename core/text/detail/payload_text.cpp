@@ -8,6 +8,7 @@
 #include "core/text/indented_json.h"
 #include "core/value/json_text.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -6,6 +6,7 @@
 #include "core/topology/node_values.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/detail/cluster_warnings.h"
+#include "core/workbench/detail/await_result.h"
 #include "core/workbench/workbench.h"
 
 #include <QElapsedTimer>
@@ -56,14 +57,6 @@ private:
     qint64 m_lastNs = 0;
     std::vector<DiagnosisStep> m_steps;
 };
-
-template <typename Value>
-Result<Value> awaitResult(const QFuture<Result<Value>>& future, const CancelToken& cancel) {
-    while (!future.isFinished() && !cancel.isCancelled()) {
-        QThread::msleep(2);
-    }
-    return future.resultCount() > 0 ? future.result() : failure(MessageId::Cancelled);
-}
 
 ConnectionStep stepAfter(ConnectionStep last, const SecuritySettings& security, const FailureCause& cause) {
     if (last == ConnectionStep::Dns) {
