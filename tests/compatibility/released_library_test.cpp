@@ -1,4 +1,8 @@
 // Written as a program against commit b457a55a would be: the headers of core/workbench have their old paths.
+#include "core/identify/identification.h"
+#include "core/identify/message_candidates.h"
+#include "core/proxy/fault_injector.h"
+#include "core/text/record_format.h"
 #include "core/workbench/answer_collector.h"
 #include "core/workbench/file_task.h"
 
@@ -14,6 +18,15 @@ std::vector<std::string> releasedList(const std::string& name, const std::string
     std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/" + release + '/' + name);
     return {std::istream_iterator<std::string>(file), {}};
 }
+
+// A default argument keeps calls working, but not pointers: these signatures of 10f86e45 stay as overloads.
+[[maybe_unused]] constexpr Identification (*kIdentify)(const IdentifyContext&, NotationReadings) = identify;
+[[maybe_unused]] constexpr std::vector<Candidate> (*kCandidates)(const IdentifyContext&,
+                                                                 const std::shared_ptr<const ByteBuffer>&,
+                                                                 std::string_view) = messageCandidates;
+[[maybe_unused]] constexpr void (FaultInjector::*kSetRules)(std::vector<FaultRule>) = &FaultInjector::setRules;
+[[maybe_unused]] constexpr void (RecordFormat::*kAppend)(std::string&, std::string_view, std::int32_t,
+                                                         const RecordView&, bool) const = &RecordFormat::append;
 
 TEST(ReleasedLibrary, EveryIncludePathResolves) {
     auto headers = releasedList("headers.txt");
