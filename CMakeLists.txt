@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 14.4 CACHE STRING "The oldest macOS to run on; Qt 6.12 needs 14.4")
-project(brokerscope VERSION 0.1.0 LANGUAGES C CXX)
+project(brokerscope VERSION 0.2.0 LANGUAGES C CXX)
 
 option(BROKERSCOPE_QT "Build the live half and the window (needs Qt 6); off builds the offline half alone" ON)
 option(BROKERSCOPE_GUI "Build the window; off builds everything that needs no Qt Gui" ON)
