@@ -15,11 +15,13 @@ EndFollower::EndFollower(QTableView& table) : QObject(&table), m_table(table) {
             scroll->setValue(most);
         }
     });
-    connect(table.model(), &QAbstractItemModel::modelAboutToBeReset, this, [this] { m_wasAtEnd = false; });
+    connect(table.model(), &QAbstractItemModel::modelAboutToBeReset, this, [this] { m_wasAtEnd = m_isHeld = false; });
+    connect(&table, &QTableView::pressed, this, [this] { m_isHeld = true; });
+    connect(scroll, &QScrollBar::valueChanged, this, [this] { m_isHeld = false; });
     // Where the view stands is known only before the rows come.
     connect(table.model(), &QAbstractItemModel::rowsAboutToBeInserted, this, [this] {
         const QScrollBar* bar = m_table.verticalScrollBar();
-        m_wasAtEnd = bar->value() == bar->maximum();
+        m_wasAtEnd = bar->value() == bar->maximum() && !m_isHeld;
     });
     connect(table.model(), &QAbstractItemModel::rowsInserted, this, [this] {
         if (m_isEnabled && m_wasAtEnd) {

@@ -28,7 +28,7 @@ void LineDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, 
     painter->save();
     painter->setClipRect(option.rect, Qt::IntersectClip);
     painter->setPen(cell.palette.color(isSelected ? QPalette::HighlightedText : QPalette::Text));
-    const QString shown = fits ? text : cell.fontMetrics.elidedText(text, Qt::ElideRight, area.width());
+    const QString shown = fits ? text : cell.fontMetrics.elidedText(text, cell.textElideMode, area.width());
     // Rounded as the style does, which may paint its neighbours.
     const QSize size(area.width(), qCeil(QFontMetricsF(cell.fontMetrics).height()));
     const QRect line = QStyle::alignedRect(Qt::LeftToRight, Qt::AlignVCenter, size, area);

@@ -89,6 +89,11 @@ void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     if (index.data(TopicRowsModel::TombstoneRole).toBool() && index.column() == TopicRowsModel::AboutColumn) {
         option->font.setStrikeOut(true);
     }
+    // A decoded key repeats its type at the start, and differs at the end. Highlights are measured from the start.
+    if (index.column() == TopicRowsModel::AboutColumn && !m_matches.contains(index.column()) &&
+        !index.siblingAtColumn(TopicRowsModel::TypeColumn).data().toString().isEmpty()) {
+        option->textElideMode = Qt::ElideLeft;
+    }
 }
 
 }  // namespace brokerscope

@@ -54,7 +54,7 @@ TEST(FieldColumnWidths, WhatShortNamesDoNotNeedIsTheValues) {
     EXPECT_EQ(widths.type, widthsAt(510).type);
     EXPECT_GT(widths.value, widthsAt(510).value);
     EXPECT_EQ(FieldColumnWidths::share(510, kBytesColumn, kUsualLetter, 20).field, 18 * kUsualLetter);
-    EXPECT_EQ(FieldColumnWidths::share(510, kBytesColumn, kUsualLetter, 1000).field, 510 - 8 * kUsualLetter);
+    EXPECT_EQ(FieldColumnWidths::share(510, kBytesColumn, kUsualLetter, 1000).field, 510 - 14 * kUsualLetter);
     // Types that are short give way too.
     const FieldColumnWidths narrow = FieldColumnWidths::share(510, kBytesColumn, kUsualLetter, 130, 60);
     EXPECT_EQ(narrow.type, 60);

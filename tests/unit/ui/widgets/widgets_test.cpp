@@ -386,6 +386,23 @@ TEST(FontFollowers, AChildWithAFontOfItsOwnGrowsWithTheApplications) {
     applyStyle(*qApp, Theme::Light);
 }
 
+TEST(EndFollowers, StopAtAClickedRowUntilTheEndIsShownAgain) {
+    QStandardItemModel model(0, 1);
+    QTableView table;
+    table.setModel(&model);
+    const EndFollower follower(table);
+    table.show();
+    model.insertRows(0, 100);
+    const QRect clicked = table.visualRect(model.index(98, 0));
+    QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, clicked.center());
+    model.insertRows(100, 50);
+    model.insertRows(150, 50);
+    EXPECT_EQ(table.visualRect(model.index(98, 0)), clicked);
+    table.scrollToBottom();
+    model.insertRows(200, 50);
+    EXPECT_TRUE(table.viewport()->rect().contains(table.visualRect(model.index(249, 0)).center()));
+}
+
 TEST(EndFollowers, GoOnWhenTheTableIsMadeLower) {
     QStandardItemModel model(0, 1);
     QTableView table;
