@@ -393,11 +393,11 @@ TEST(EndFollowers, StopAtAClickedRowUntilTheEndIsShownAgain) {
     const EndFollower follower(table);
     table.show();
     model.insertRows(0, 100);
-    const QRect clicked = table.visualRect(model.index(98, 0));
-    QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, clicked.center());
+    const int position = table.verticalScrollBar()->value();
+    QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, table.visualRect(model.index(98, 0)).center());
     model.insertRows(100, 50);
     model.insertRows(150, 50);
-    EXPECT_EQ(table.visualRect(model.index(98, 0)), clicked);
+    EXPECT_EQ(table.verticalScrollBar()->value(), position);
     table.scrollToBottom();
     model.insertRows(200, 50);
     EXPECT_TRUE(table.viewport()->rect().contains(table.visualRect(model.index(249, 0)).center()));
