@@ -15,9 +15,10 @@
 #   transactions 2 M offset commits, 4 to a batch, printed: in transactions with their markers, beside the same without.
 #   produce N short lines (5000000) to a local broker, beside kcat.
 #   bulk    as capture, but of real traffic: 330 MB of large Produce and Fetch frames from Kafka's perf tools and kcat.
-#   startup bscope decode of one frame, the whole process, beside kcat -V.
+#   startup bscope decode of one frame, the whole process, beside kcat -V; also at a wrong version, with the search for hints.
 #   logdir  dump of a running broker's log directory with 5 000 partitions, beside cat of the used bytes.
 #   groups  processor time and memory of a watch of 1 000 active and of 20 000 idle groups, and of offsets --diff-broker; also of a baseline.
+#   memory  the window's memory while it watches rebalances and commits far beyond the limits of Traffic and of a timeline.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   avro     1 M Avro records from a broker to JSON, beside confluent-kafka with fastavro.
@@ -31,7 +32,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,28s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,29s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -433,15 +434,19 @@ bench_produce() {
 
 bench_startup() {
   build_targets bscope
-  local bscope=build/release/app/cli/bscope frame round kcat ours
+  local bscope=build/release/app/cli/bscope frame body round kcat ours failing
   frame=$($bscope encode Metadata --version 12 --frame --body '{"topics":[{"name":"orders"}]}')
+  body=$($bscope encode Metadata --version 12 --body '{"topics":[{"name":"orders"}]}')
+  decode_as_v1() { $bscope decode MetadataRequest --version 1 "$body" 2>&1 || [ $? = 1 ]; }
   repeat() { for _ in {1..100}; do "$@"; done; }
   for round in 1 2 3 4 5; do
     kcat=$(seconds_of repeat kcat -V)
     ours=$(seconds_of repeat $bscope decode "$frame")
-    echo "$kcat $ours"
-  done | awk '{ if (!k || $1 < k) k = $1; if (!b || $2 < b) b = $2 }
-    END { printf "kcat -V %.1f ms   bscope decode %.1f ms   %.1f times as long\n", 10 * k, 10 * b, b / k }'
+    failing=$(seconds_of repeat decode_as_v1)
+    echo "$kcat $ours $failing"
+  done | awk '{ if (!k || $1 < k) k = $1; if (!b || $2 < b) b = $2; if (!f || $3 < f) f = $3 }
+    END { printf "kcat -V %.1f ms   bscope decode %.1f ms   %.1f times as long\n", 10 * k, 10 * b, b / k
+          printf "a failing decode %.1f ms   %.1f times as long\n", 10 * f, f / k }'
 }
 
 # shellcheck disable=SC2034  # the commands are used by name
@@ -470,6 +475,12 @@ bench_groups() {
   build_targets bscope
   start_broker --set group.coordinator.append.linger.ms=0 --set group.consumer.session.timeout.ms=60000
   scripts/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
+}
+
+bench_memory() {
+  build_targets bscope brokerscope
+  start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=1 --set group.consumer.assignment.interval.ms=0
+  scripts/bench_memory.py "$bootstrap" build/release/app/cli/bscope build/release/app/gui/brokerscope
 }
 
 bench_identify() {
@@ -511,7 +522,7 @@ bench_avro() {
 }
 
 case $what in
-  avro|commits|transactions|produce|bulk|startup|logdir|groups|diagnosis|logs) "bench_$what" ;;
+  avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|logs) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

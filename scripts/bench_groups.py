@@ -4,60 +4,33 @@
 import json
 import os
 import socket
-import struct
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
-from bench_members import Member, heartbeat
+from bench_members import TOPIC, Member, commit_frame, connect, create_topics, heartbeat
 
 BOOTSTRAP, *PROGRAMS = sys.argv[1:]
 GROUPS = 20_000
 ACTIVE_GROUPS = [f"active-{number}" for number in range(1000)]
 MEMBERS = 5
 HEARTBEAT_SECONDS = 6  # one group rebalances in each interval: 1 % a minute
-PARTITIONS = 10
-TOPIC = "bench-groups"
 IN_FLIGHT = 500
 WARM_UP_SECONDS = 20
 MEASURED_SECONDS = 80  # every group is described once
 
 
-def string(text: str) -> bytes:
-    return struct.pack(">h", len(text)) + text.encode()
-
-
-def commit_frame(number: int) -> bytes:
-    """OffsetCommit v2 of a group without members."""
-    offsets = b"".join(struct.pack(">iq", partition, number) + string("") for partition in range(PARTITIONS))
-    group = string(f"payments-consumer-{number:05}") + struct.pack(">i", -1) + string("") + struct.pack(">q", -1)
-    topics = struct.pack(">i", 1) + string(TOPIC) + struct.pack(">i", PARTITIONS) + offsets
-    frame = struct.pack(">hhi", 8, 2, number) + string("bench") + group + topics
-    return struct.pack(">i", len(frame)) + frame
-
-
-def create_topics() -> None:
-    topic = f'{{"topics":[{{"name":"{TOPIC}","numPartitions":{PARTITIONS},"replicationFactor":1}}],"timeoutMs":9000}}'
-    for request in (["CreateTopics", "--body", topic], ["FindCoordinator", "--body", '{"coordinatorKeys":["g"]}']):
-        subprocess.run([PROGRAMS[0], "-b", BOOTSTRAP, "--yes", "send", *request], capture_output=True, check=False)
-
-
-def connect() -> socket.socket:
-    host, port = BOOTSTRAP.rsplit(":", 1)
-    return socket.create_connection((host, int(port)))
-
-
 def create_groups() -> None:
     missing = list(range(GROUPS))
     deadline = time.monotonic() + 600
-    with connect() as connection, connection.makefile("rb") as responses:
+    with connect(BOOTSTRAP) as connection, connection.makefile("rb") as responses:
         while missing:
             if time.monotonic() > deadline:
                 sys.exit(f"{len(missing)} groups could not be created")
             sent, missing = missing[:IN_FLIGHT], missing[IN_FLIGHT:]
-            connection.sendall(b"".join(map(commit_frame, sent)))
+            connection.sendall(b"".join(commit_frame(f"payments-consumer-{number:05}", number) for number in sent))
             # The last two bytes are an error code: the coordinator loads at first.
             missing += [number for number in sent if responses.read(int.from_bytes(responses.read(4)))[-2:] != b"\0\0"]
 
@@ -125,9 +98,9 @@ def diff_broker(program: str) -> tuple[float, float]:
     return float(seconds), float(mebibytes) * 2**20 / 1e6
 
 
-create_topics()
+create_topics(PROGRAMS[0], BOOTSTRAP)
 for bscope in PROGRAMS:
-    with connect() as coordinator:
+    with connect(BOOTSTRAP) as coordinator:
         print(bscope)
         print(
             "  active watch            {:5.1f} % of a core {:5.0f} MB, {} of {} changes".format(

@@ -1,10 +1,37 @@
-"""Consumer group members (KIP-848) that heartbeat on one connection, for bench_groups.py."""
+"""Consumer group members (KIP-848) and offset commits on one connection, for the benchmarks."""
 
 import socket
 import struct
+import subprocess
 from dataclasses import dataclass
 
 IN_FLIGHT = 250
+PARTITIONS = 10
+TOPIC = "bench-groups"
+
+
+def create_topics(bscope: str, bootstrap: str) -> None:
+    topic = f'{{"topics":[{{"name":"{TOPIC}","numPartitions":{PARTITIONS},"replicationFactor":1}}],"timeoutMs":9000}}'
+    for request in (["CreateTopics", "--body", topic], ["FindCoordinator", "--body", '{"coordinatorKeys":["g"]}']):
+        subprocess.run([bscope, "-b", bootstrap, "--yes", "send", *request], capture_output=True, check=False)
+
+
+def connect(bootstrap: str) -> socket.socket:
+    host, port = bootstrap.rsplit(":", 1)
+    return socket.create_connection((host, int(port)))
+
+
+def string(text: str) -> bytes:
+    return struct.pack(">h", len(text)) + text.encode()
+
+
+def commit_frame(group: str, offset: int, metadata: str = "") -> bytes:
+    """OffsetCommit v2 of a group without members."""
+    offsets = b"".join(struct.pack(">iq", partition, offset) + string(metadata) for partition in range(PARTITIONS))
+    committer = string(group) + struct.pack(">i", -1) + string("") + struct.pack(">q", -1)
+    topics = struct.pack(">i", 1) + string(TOPIC) + struct.pack(">i", PARTITIONS) + offsets
+    frame = struct.pack(">hhi", 8, 2, offset) + string("bench") + committer + topics
+    return struct.pack(">i", len(frame)) + frame
 
 
 def compact(text: str) -> bytes:
