@@ -92,6 +92,7 @@ def unit_of(tree: Tree, path: Path) -> Path:
 def clang_tidy(tree: Tree) -> bool:
     """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per folder."""
     os.nice(19)
+    os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"  # huge pages make it faster
     files = tree.new_files("c++")
     units: dict[Path, list[Path]] = defaultdict(list)
     for path in files:
@@ -104,6 +105,7 @@ def clang_tidy(tree: Tree) -> bool:
     sources = [output / ("_".join(unit.parts) + ".cpp") for unit in units]
     for source, members in zip(sources, units.values(), strict=True):
         source.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n' for path in members))
+    sources.sort(key=lambda source: -source.stat().st_size)  # so that no large unit runs alone at the end
     only_new = "/(" + "|".join(re.escape(path.as_posix()) for path in files) + ")$"
     command: list[str | Path] = ["clang-tidy-22", "--quiet", f"--config-file={PROJECT / '.clang-tidy'}"]
     command += [f"-p={output}", f"--header-filter={only_new}"]

@@ -125,9 +125,12 @@ if [ $full = 1 ] && ! command -v micromamba >/dev/null; then
   lacking "micromamba is missing: the builds with the newest compiler and libraries need it."
   left_out+='|conda'
 fi
+# The downloads run beside the first build. The second calls find them cached, or report what failed.
+(fetch_kafka; fetch_linters) >/dev/null 2>&1 &
+build_extra
+wait
 fetch_kafka
 fetch_linters
-build_extra
 # The default run has the core's tests once, under the sanitizers.
 core_tests=1
 [ -z "$extra" ] || [ $full${#filter[@]} != 00 ] || core_tests=0

@@ -32,7 +32,8 @@ inline void putZigzag(ByteBuffer& out, std::int64_t value) {
 inline void putText(ByteBuffer& out, const std::optional<std::string>& text) {
     putZigzag(out, text ? static_cast<std::int64_t>(text->size()) : -1);
     if (text) {
-        out.insert(out.end(), text->begin(), text->end());
+        const ByteView bytes = asBytes(*text);
+        out.insert(out.end(), bytes.begin(), bytes.end());
     }
 }
 
@@ -73,11 +74,14 @@ inline ByteBuffer batchAround(ByteView payload, CompressionType codec, std::size
     return batch;
 }
 
+inline ByteBuffer compressedBatch(const ByteBuffer& plain, std::size_t count, CompressionType codec,
+                                  const CompressionForm& form) {
+    return batchAround(codec == CompressionType::None ? plain : compressBytes(codec, plain, form), codec, count);
+}
+
 inline ByteBuffer batchOf(const std::vector<PlannedRecord>& records, CompressionType codec,
                           const CompressionForm& form = {}) {
-    const ByteBuffer plain = recordsBytes(records);
-    return batchAround(codec == CompressionType::None ? plain : compressBytes(codec, plain, form), codec,
-                       records.size());
+    return compressedBatch(recordsBytes(records), records.size(), codec, form);
 }
 
 // Text with characters of one to four bytes, which stand at any place of a piece.

@@ -154,16 +154,16 @@ TEST(LargeRecords, WhatIsDamagedIsToldTheSameEitherWay) {
             SCOPED_TRACE(at);
             ByteBuffer wrong = plain;
             wrong[at] = static_cast<std::uint8_t>(wrong[at] + 2);
-            expectTheSameEitherWay(batchAround(
-                codec == CompressionType::None ? wrong : compressBytes(codec, wrong, form), codec, records.size()));
+            expectTheSameEitherWay(compressedBatch(wrong, records.size(), codec, form));
         }
     }
 }
 
 TEST(LargeRecords, ManySmallOnesAreNeverHeldAtOnce) {
     const std::vector<PlannedRecord> records(100'000, {"key", std::string(100, 'x')});
+    const ByteBuffer plain = recordsBytes(records);
     for (const auto& [codec, form] : kForms) {
-        const ReadInPieces read = readInPieces(batchOf(records, codec, form), true);
+        const ReadInPieces read = readInPieces(compressedBatch(plain, records.size(), codec, form), true);
         EXPECT_THAT(read.records, SizeIs(records.size()));
         EXPECT_THAT(read.remarks, IsEmpty());
         EXPECT_LE(read.mostHeld, 1'200'000U) << compressionName(codec);
@@ -183,7 +183,7 @@ TEST(LargeRecords, LimitsCountWhatIsNoLongerHeld) {
         if (codec == CompressionType::None) {
             continue;
         }
-        const ReadInPieces read = readInPieces(batchOf(records, codec, form), true, limits);
+        const ReadInPieces read = readInPieces(compressedBatch(plain, records.size(), codec, form), true, limits);
         const Diagnostic* limit = remarkOf(read.remarks, MessageId::LimitExceeded);
         ASSERT_NE(limit, nullptr) << compressionName(codec);
         EXPECT_EQ(limit->arguments.at(0), "decompressed");
