@@ -95,6 +95,8 @@ target_compile_definitions(
                                   QT_DISABLE_DEPRECATED_BEFORE=0x060400)
 
 find_package(Threads REQUIRED)
+# Before glibc 2.34 this may add -pthread, which a precompiled header and its users must agree on.
+target_link_libraries(brokerscope_config INTERFACE Threads::Threads)
 find_package(fmt REQUIRED)
 find_package(tl-expected REQUIRED)
 find_package(nlohmann_json REQUIRED)
