@@ -17,6 +17,7 @@ from logs import heartbeat, sized, string
 
 MIB = 1 << 20
 TIMEOUT_SECONDS = 120
+UNSUPPORTED_VERSION = 35
 
 
 def cap_memory(process, max_mib=256):
@@ -25,6 +26,10 @@ def cap_memory(process, max_mib=256):
 
 def response(correlation_id, body=bytes(2)):
     return sized(struct.pack(">i", correlation_id) + body)
+
+
+def broker_entry(node, port):
+    return struct.pack(">i", node) + string("127.0.0.1") + struct.pack(">i", port)
 
 
 def receive(peer, size):
@@ -69,8 +74,18 @@ class ProxyLimits(unittest.TestCase):
 
     def start(self, *arguments, max_mib=256):
         proxy = self.enterContext(Proxy("-b", self.upstream, *arguments))
+        self.serve_discovery()
         cap_memory(proxy.process, max_mib)
         return proxy
+
+    def serve_discovery(self):
+        """The proxy's first connection is its own: it asks for the brokers, and closes."""
+        node = broker_entry(0, self.listener.getsockname()[1])
+        with self.listener.accept()[0] as peer:
+            while size := receive(peer, 4):
+                api_key, version, correlation_id = struct.unpack_from(">hhi", receive(peer, int.from_bytes(size)))
+                versions = struct.pack(">hi6h", UNSUPPORTED_VERSION if version else 0, 2, 3, 0, 0, 18, 0, 0)
+                peer.sendall(response(correlation_id, {18: versions, 3: struct.pack(">i", 1) + node + bytes(4)}[api_key]))
 
     def dial(self, address):
         host, port = address.split(":")
@@ -121,6 +136,7 @@ class ProxyLimits(unittest.TestCase):
         process = self.enterContext(subprocess.Popen(arguments, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
         self.addCleanup(process.kill)
         address = next(line for line in process.stderr if "bootstrap.servers=" in line).split("=")[1].strip()
+        self.serve_discovery()
         cap_memory(process, 512)
         client, broker = self.connect(address)
         requests, responses = b"".join(map(heartbeat, range(1000))), b"".join(map(response, range(1000)))
@@ -151,20 +167,16 @@ class ProxyLimits(unittest.TestCase):
         client, broker = self.connect(proxy.address)
         request = sized(struct.pack(">hhi", 3, 0, 1) + string("c") + bytes(4))
         client.sendall(request)
-        # The proxy looks for a cluster id first. A broker that has only Metadata v0 has none.
-        api_key, _, correlation_id = struct.unpack_from(">hhi", receive(broker, int.from_bytes(receive(broker, 4))))
-        self.assertEqual(api_key, 18)
-        broker.sendall(response(correlation_id, struct.pack(">hihhh", 0, 1, 3, 0, 0)))
         self.assertEqual(receive(broker, len(request)), request)
         # Nobody connects to their ports of the proxy, so these addresses are never dialled.
-        brokers = [struct.pack(">i", node) + string("127.0.0.1") + struct.pack(">i", node) for node in range(1, 1002)]
+        brokers = [broker_entry(0, self.listener.getsockname()[1]), *(broker_entry(node, node) for node in range(1, 1001))]
         metadata = response(1, struct.pack(">i", len(brokers)) + b"".join(brokers) + bytes(4))
         broker.sendall(metadata)
         rewritten = receive(client, len(metadata))
         ports = [port for _, _, port in struct.iter_unpack(">i11si", rewritten[12:-4])]
         self.assertEqual(len(set(ports)), 1001)
         self.assertEqual(f"127.0.0.1:{ports[-1]}", proxy.address)
-        proxy.wait_for_message("there is no free port for 127.0.0.1:1001")
+        proxy.wait_for_message("there is no free port for 127.0.0.1:1000")
 
     def start_from_a_shell(self, *arguments):
         """With the soft limit that a Linux shell has."""
