@@ -91,7 +91,7 @@ def unit_of(tree: Tree, path: Path) -> Path:
 
 def clang_tidy(tree: Tree) -> bool:
     """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per folder."""
-    os.nice(19)
+    os.nice(10)
     os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"  # huge pages make it faster
     files = tree.new_files("c++")
     units: dict[Path, list[Path]] = defaultdict(list)

@@ -19,4 +19,4 @@ add_test(NAME ${preset}/faults:failover-of-one COMMAND ${Python3_EXECUTABLE} ${C
 set_tests_properties(${preset}/faults:failover-of-one PROPERTIES LABELS kafka PROCESSORS 2 TIMEOUT 900
                                                                  ENVIRONMENT "${environment};FAILING_NODES=1")
 # They move gigabytes, and need a system that enforces RLIMIT_DATA.
-set_tests_properties(${preset}/faults:limits ${preset}/faults:proxy_limits PROPERTIES LABELS full)
+set_tests_properties(${preset}/faults:limits ${preset}/faults:proxy_limits PROPERTIES LABELS full PROCESSORS 2)

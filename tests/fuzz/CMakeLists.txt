@@ -21,8 +21,8 @@ function(brokerscope_fuzz)
            COMMAND ${target} $<IF:$<BOOL:${BROKERSCOPE_FUZZ_COVERAGE}>,-max_total_time=4,-runs=0> -timeout=10 -rss_limit_mb=2048
                    -max_len=65536 -print_final_stats=1 ${found})
   set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 120)
-  # The slowest corpus needs a core to itself.
-  if(arg_NAME STREQUAL "topic_rows")
+  # The slowest corpora need a core to themselves, and coverage slows them all.
+  if(arg_NAME STREQUAL "topic_rows" OR (BROKERSCOPE_FUZZ_COVERAGE AND arg_NAME MATCHES "^(group_events|proxy|text_log|topic_state)$"))
     set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES PROCESSORS 3)
   endif()
 endfunction()

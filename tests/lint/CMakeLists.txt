@@ -14,7 +14,7 @@ endforeach()
 set_tests_properties(${preset}/lint:install PROPERTIES LABELS python-lint FIXTURES_SETUP python-linters)
 set_tests_properties(${preset}/lint:planted-faults ${preset}/lint:ruff ${preset}/lint:mypy PROPERTIES LABELS python-lint
                                                                                                      FIXTURES_REQUIRED python-linters)
-# clang-tidy runs at the lowest priority beside the other tests, in the time that they wait for brokers. CTest starts the test with the
+# clang-tidy runs at a low priority beside the other tests, in the time that they wait for brokers. CTest starts the test with the
 # longest chain of dependent tests first, hence this chain.
 set_tests_properties(${preset}/lint:clang-tidy PROPERTIES TIMEOUT 3600)
 set(previous clang-tidy)
