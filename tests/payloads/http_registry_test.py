@@ -90,6 +90,12 @@ class Registry(PayloadTest):
         self.assertEqual(len(redirecting.requests), 1)
         self.assertNotIn("s3cret", self.result.stdout + self.result.stderr)
 
+    def test_an_invalid_tunnel_is_not_bypassed(self):
+        server = self.serve()
+        self.decode([VALUE], "--schema-registry", server.url, "--socks5", "127.0.0.1:port")
+        self.assertEqual((server.requests, self.result.returncode), ([], 2))
+        self.assertIn("--socks5", self.result.stderr)
+
     def test_a_silent_server_is_waited_for_once(self):
         silent = self.serve(lambda _: None)
         found = self.decode([framed(i, b"x") for i in range(1, 9)], "--schema-registry", silent.url, "--timeout", "200ms")

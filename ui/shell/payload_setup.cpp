@@ -66,13 +66,20 @@ std::vector<SchemaSource> PayloadSetup::schemaSources(const Source& source) cons
     for (const QString& path : source.isLive() ? QStringList() : source.segmentPaths) {
         access.urls = access.urls.empty() ? schemasBeside(path.toStdString(), access.limits) : access.urls;
     }
+    SchemaSource refusal;
     if (m_settings.bootstrap == m_settings.profile.bootstrap) {
         access.config = m_settings.profile.clientConfig().and_then(&ClientConfig::resolved).value_or(ClientConfig());
-        m_settings.profile.clusterSettings().map(
-            [&access](const ClusterSettings& cluster) { access.socks5 = cluster.socks5; });
+        if (const auto cluster = m_settings.profile.clusterSettings()) {
+            access.socks5 = cluster->socks5;
+        } else if (!m_settings.profile.socks5.isEmpty() && (access.urls.empty() || isRegistryUrl(access.urls))) {
+            // Without the tunnel, the same URL may be another registry.
+            refusal = [reason = cluster.error().text()](const SchemaKey& key, const CancelToken&) {
+                return failure(message::kSchemaUnavailable, {key.toString(), reason});
+            };
+        }
     }
     if (!access.urls.empty() || (!access.config.text("schema.registry.url").empty() && source.saved == nullptr)) {
-        return {schemaSourceAt(access)};
+        return {refusal ? refusal : schemaSourceAt(access)};
     }
     return source.isLive() && m_hasSchemasTopic ? std::vector{clusterSchemaSource(m_context.workbench, m_connection)}
                                                 : std::vector<SchemaSource>();

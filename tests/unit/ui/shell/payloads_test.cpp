@@ -18,6 +18,7 @@
 #include <QPointer>
 #include <QPushButton>
 #include <QTableView>
+#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -32,8 +33,7 @@ protected:
     static bool soon(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, 30'000); }
 
     // In a new window with the same data folder.
-    void open(const QString& path) {
-        WindowSettings settings;
+    void open(const QString& path, WindowSettings settings = {}) {
         settings.dataFolder = m_folder.path();
         m_window.reset();
         m_window = std::make_unique<MainWindow>(nullptr, settings);
@@ -107,6 +107,22 @@ TEST_F(PayloadsInTheWindow, SchemasAreRememberedAndSaved) {
         open(saved);
         EXPECT_TRUE(showsValue(R"({"id":1000,)"));
     }
+}
+
+TEST_F(PayloadsInTheWindow, AnInvalidProfileDoesNotBypassItsTunnel) {
+    QTcpServer registry;
+    ASSERT_TRUE(registry.listen(QHostAddress::LocalHost));
+    WindowSettings settings;
+    settings.profile.socks5 = QStringLiteral("127.0.0.1:port");
+    settings.profile.properties = {
+        {QStringLiteral("schema.registry.url"), QStringLiteral("http://127.0.0.1:%1").arg(registry.serverPort())},
+        {QStringLiteral("bootstrap.servers"), QStringLiteral("127.0.0.1:%1").arg(registry.serverPort())}};
+    open(m_recording, settings);
+    EXPECT_TRUE(soon([this] {
+        return std::ranges::any_of(m_window->topics().findChildren<QLabel*>(),
+                                   [](const QLabel* label) { return label->text().contains(u"SOCKS5 proxy"); });
+    }));
+    EXPECT_FALSE(registry.hasPendingConnections());
 }
 
 TEST_F(PayloadsInTheWindow, FormatsOfVersion1Apply) {
