@@ -7,17 +7,31 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 preset=${1:-}
 case $preset in
-  latest|libcxx) ;;
+  latest) folder=conda packages=(qt6-main libprotobuf) ;;
+  libcxx) folder=conda-libcxx packages=(libcxx-devel) ;;
   *) sed -n '2,4s/^# //p' scripts/check_toolchain.sh; [[ $preset == -h || $preset == --help ]] || exit 2; exit 0 ;;
 esac
 
 # Remove this folder to get newer versions.
-export BROKERSCOPE_CONDA_PREFIX=${BROKERSCOPE_CONDA_PREFIX:-$PWD/build/conda} CCACHE_DISABLE=1
+export BROKERSCOPE_CONDA_PREFIX=${BROKERSCOPE_CONDA_PREFIX:-$PWD/build/$folder} CCACHE_DISABLE=1
 [ -x "$BROKERSCOPE_CONDA_PREFIX/bin/clang++" ] ||
   micromamba create --quiet --yes --prefix "$BROKERSCOPE_CONDA_PREFIX" --override-channels --channel conda-forge \
-    clangxx libcxx-devel qt6-main fmt nlohmann_json cli11 cpp-expected isa-l libarchive zstd lz4-c snappy zlib openssl libprotobuf
+    clangxx fmt nlohmann_json cli11 cpp-expected isa-l libarchive zstd lz4-c snappy zlib openssl "${packages[@]}"
+
+# conda-forge's is built for libstdc++.
+build_protobuf() {
+  cmake -S . -B ../build -G Ninja "-DCMAKE_INSTALL_PREFIX=$prefix" "-DCMAKE_C_COMPILER=$prefix/bin/clang" \
+    "-DCMAKE_CXX_COMPILER=$prefix/bin/clang++" "-DCMAKE_CXX_FLAGS=-w $BROKERSCOPE_LIBCXX_FLAGS" \
+    -Dprotobuf_BUILD_{TESTS,PROTOC_BINARIES}=OFF -Dprotobuf_WITH_ZLIB=OFF
+  cmake --build ../build --target install
+}
 
 if [ "$preset" = libcxx ]; then
+  export BROKERSCOPE_LIBCXX_FLAGS="-stdlib=libc++ -D_LIBCPP_ABI_USE_WRAP_ITER_IN_STD_ARRAY -D_LIBCPP_ABI_USE_WRAP_ITER_IN_STD_STRING_VIEW"
+  prefix=$BROKERSCOPE_CONDA_PREFIX cache=$BROKERSCOPE_CONDA_PREFIX/src
+  # shellcheck source=packaging/debian_sources.sh
+  source packaging/debian_sources.sh
+  [ -f "$prefix/protobuf.version" ] || (update_sources; build_package protobuf) 3>&2
   cmake --preset libcxx
   cmake --build build/libcxx
   exec ctest --test-dir build/libcxx --output-on-failure --no-tests=error -j "$(nproc)" -E architecture

@@ -82,7 +82,9 @@ void ProxySupervisor::run() {
             QThread::msleep(kSupervisorPollMs);
             reloadRules();
         }
-        removeReadyFile(m_options.readyFile).or_else([this](const Error& error) { post({error.text()}); });
+        if (const auto removed = removeReadyFile(m_options.readyFile); !removed) {
+            post({removed.error().text()});
+        }
     }
     std::ranges::copy(m_rules, std::back_inserter(m_outcome.rules));
     std::ranges::copy(m_proxy.status().ruleHits, std::back_inserter(m_outcome.hits));

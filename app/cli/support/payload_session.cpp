@@ -56,9 +56,9 @@ Result<void> PayloadSession::prepare(const CommandContext& context, std::chrono:
     if (m_needsNetwork) {
         access.timeout = std::min(access.timeout * 2, timeout);
         access.limits = m_limits;
-        Socks5Proxy::parse({}, context.connection.socks5).map([&access](const Socks5Proxy& proxy) {
-            access.socks5 = proxy;
-        });
+        if (const auto proxy = Socks5Proxy::parse({}, context.connection.socks5)) {
+            access.socks5 = *proxy;
+        }
         sources.push_back(registrySource(access));
     } else if (!m_location.empty()) {
         auto catalog = readSchemaPath(m_location, m_limits);

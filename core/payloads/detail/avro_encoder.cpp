@@ -9,9 +9,9 @@
 
 #include <algorithm>
 #include <bit>
-#include <cfloat>
 #include <cmath>
 #include <fmt/format.h>
+#include <limits>
 
 namespace brokerscope {
 
@@ -52,7 +52,8 @@ std::optional<double> avroReal(const JsonValue& value) {
 std::optional<ByteBuffer> avroDecimal(const AvroType& type, const JsonValue& value) {
     const std::string text = jsonScalarText(value);
     // A JSON number with more digits was rounded when it was parsed.
-    if (text.size() > (value.as<double>() != nullptr ? DBL_DIG + 1 : 2 * kMaxDecimalBytes)) {
+    if (text.size() >
+        (value.as<double>() != nullptr ? std::numeric_limits<double>::digits10 + 1 : 2 * kMaxDecimalBytes)) {
         return std::nullopt;
     }
     if (type.logical == AvroLogical::Decimal) {
