@@ -39,6 +39,7 @@
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QTableView>
@@ -480,6 +481,8 @@ void PictureTour::next() {
     const QString file = m_steps[m_step].file;
     QWidget* shown = m_steps[m_step].shown != nullptr ? m_steps[m_step].shown : &m_window;
     QTimer::singleShot(file.isEmpty() ? kPause : kRepaint, this, [this, file, shown] {
+        // The status bar's counters may have just grown.
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         if (!file.isEmpty() && !savePicture(shown->grab(), file)) {
             fail(tr("The picture %1 could not be saved.").arg(file));
             return;
