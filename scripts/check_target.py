@@ -47,7 +47,8 @@ def compiler(target: str) -> list[str]:
     subprocess.run([python, "-m", "pip", "install", "--quiet", ZIG], check=True)
     # As in Microsoft's library, these iterators are no pointers.
     wrapped = [f"-D_LIBCPP_ABI_USE_WRAP_ITER_IN_STD_{name}" for name in ("ARRAY", "STRING_VIEW")]
-    return [str(python), "-m", "ziglang", "c++", "-target", "aarch64-macos.14.4", *wrapped, "-O0", "-g0", "-c", "-o", os.devnull]
+    options = ["-target", "aarch64-macos.14.4", "-O0", "-g0", "-fno-sanitize=undefined", "-c"]
+    return [str(python), "-m", "ziglang", "c++", *options, *wrapped]
 
 
 def units() -> list[Path]:
@@ -64,6 +65,18 @@ def units() -> list[Path]:
     return sorted(files, key=lambda file: -len(files[file]))
 
 
+def compile_all(command: list[str], files: list[Path]) -> bool:
+    """The objects, if the command writes any, go to OUTPUT."""
+
+    def compiles(file: Path) -> bool:
+        return subprocess.run([*command, file, "-o", f"{file.stem}.o"], cwd=OUTPUT, check=False).returncode == 0
+
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        count = sum(pool.map(compiles, files))
+    print(f"{count} of {len(files)} units compile")
+    return count == len(files)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("target", choices=("macos", "mingw"))
@@ -71,10 +84,7 @@ def main() -> int:
     options = parser.parse_args()
     command = [*compiler(options.target), *library_flags(), *FLAGS]
     files = [file for file in units() if not options.units or file.stem in options.units]
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        statuses = list(pool.map(lambda file: subprocess.run([*command, file], cwd=OUTPUT, check=False).returncode, files))
-    print(f"{statuses.count(0)} of {len(files)} units compile")
-    return 1 if any(statuses) else 0
+    return 0 if compile_all(command, files) else 1
 
 
 if __name__ == "__main__":

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Installs a cross compiler and the macOS libraries for scripts/link_macos.py, and prints their folder. The argument is Qt's minor release.
+# Installs a cross compiler and the macOS libraries for scripts/link_macos.py, and prints their folder. The argument is zig's pip requirement.
 # They are cached in ~/.cache/brokerscope/macos.
 set -euo pipefail
 
-qt_release=${1:?Usage: link_dependencies.sh QT_RELEASE}
+zig=${1:?Usage: link_dependencies.sh ziglang==VERSION}
+qt_release=6.12
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope/macos
 prefix=$cache/qt-$qt_release
 # shellcheck source=packaging/debian_sources.sh
@@ -13,10 +14,10 @@ install_binaries() {
   local wheels=(python3 -m pip install --quiet --no-deps --no-compile --only-binary :all: --target "$prefix/wheels") compiler
   rm -rf "$prefix"
   CONDA_OVERRIDE_OSX=14.4 micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge \
-    --platform osx-arm64 libcxx fmt libarchive zstd lz4-c zlib openssl
+    --platform osx-arm64 libcxx libarchive zstd lz4-c zlib openssl
   python3 -m venv "$cache/venv"
   PATH=$cache/venv/bin:$PATH
-  "${wheels[@]}" ziglang==0.17.1
+  "${wheels[@]}" "$zig"
   "${wheels[@]}" --platform macosx_15_0_universal2 "PySide6-Essentials==$qt_release.*"
   for compiler in cc c++; do
     printf '#!/bin/bash\nexec %q %s -target aarch64-macos.14.4 -O0 -g0 -fno-sanitize=undefined "$@"\n' \
@@ -33,21 +34,20 @@ configure() {
 }
 build_snappy() {
   dpkg-source --after-build --unapply-patches .  # they add a second library of the same name
-  configure -DSNAPPY_BUILD_{TESTS,BENCHMARKS}=OFF
+  configure -DSNAPPY_BUILD_{TESTS,BENCHMARKS}=OFF -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-frtti  # as in vcpkg.json
   cmake --build ../build --target snappy
   install -t "$prefix/lib" ../build/libsnappy.a
-  install -t "$prefix/include" snappy*.h ../build/snappy-stubs-public.h
 }
 build_protobuf() {
   configure -Dprotobuf_BUILD_{TESTS,PROTOC_BINARIES}=OFF -Dprotobuf_WITH_ZLIB=OFF
   cmake --build ../build --target libprotobuf
   install -t "$prefix/lib" ../build/libprotobuf.a
-  cp -r src/google "$prefix/include"
 }
+build_fmtlib() { "$prefix/bin/c++" -std=c++20 -w -Iinclude -c src/format.cc -o "$prefix/lib/fmt.o"; }
 
 {
   [ -f "$prefix/lib/libSystem.tbd" ] || install_binaries
-  for package in snappy protobuf; do
+  for package in snappy protobuf fmtlib qcustomplot; do
     [ ! -f "$prefix/$package.version" ] || continue
     update_sources
     (build_package $package)
