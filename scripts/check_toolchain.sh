@@ -38,8 +38,9 @@ if [ "$preset" = libcxx ]; then
 fi
 
 # conda-forge has no QCustomPlot, no QtKeychain for Qt 6 and no OpenGL headers. Debian's come last, and need its C library.
+# With RPATH instead of RUNPATH they too load the newest Qt.
 gcc_folders=("$BROKERSCOPE_CONDA_PREFIX"/lib/gcc/*/*)
 cmake --preset latest -DCMAKE_SYSROOT=/ "-DCMAKE_LIBRARY_ARCHITECTURE=$(gcc -print-multiarch)" \
-  "-DCMAKE_CXX_FLAGS=--gcc-install-dir=${gcc_folders[0]}"
+  "-DCMAKE_CXX_FLAGS=--gcc-install-dir=${gcc_folders[0]}" -DCMAKE_EXE_LINKER_FLAGS=-Wl,--disable-new-dtags
 cmake --build build/latest
 python3 tests/compatibility/cli_output_test.py build/latest/app/cli/bscope
