@@ -1,6 +1,7 @@
 #include "core/base/open_file_limit.h"
 
 #include <algorithm>
+#include <cstdint>
 
 #ifndef _WIN32
 #include <sys/resource.h>
@@ -20,6 +21,15 @@ void raiseOpenFileLimit([[maybe_unused]] std::size_t wanted) {
         raised.rlim_cur /= 2;
     }
 #endif
+}
+
+std::size_t openFileLimit() {
+#ifndef _WIN32
+    if (rlimit current{}; getrlimit(RLIMIT_NOFILE, &current) == 0 && current.rlim_cur != RLIM_INFINITY) {
+        return current.rlim_cur;
+    }
+#endif
+    return SIZE_MAX;
 }
 
 }  // namespace brokerscope

@@ -16,6 +16,7 @@ namespace {
 constexpr std::size_t kMaxProxyPorts = 1000;
 constexpr std::size_t kMaxProxyConnections = 10'000;
 constexpr std::size_t kSpareFiles = 1024;  // for the rest of the program
+constexpr std::size_t kWantedFiles = 2 * kMaxProxyConnections + kMaxProxyPorts + kSpareFiles;
 // With the default of 50, clients that start together wait a second for their SYN to be resent.
 constexpr int kListenBacklog = 1024;
 constexpr std::size_t kMaxNotices = 100;
@@ -23,6 +24,22 @@ constexpr std::uint32_t kMaxPortAttempts = 100;
 constexpr std::uint32_t kPortStep = 100;
 constexpr std::int32_t kPortIds = 1000;  // generated broker IDs start at 1001
 constexpr std::chrono::seconds kAcceptPause{1};
+
+// Clients must not take the last file: Qt aborts when a new thread, such as that of a host lookup, cannot open one.
+constexpr std::size_t maxConnections(std::size_t fileLimit, std::size_t ports) {
+    const std::size_t reserved = std::min(kSpareFiles, fileLimit / 4) + ports;
+    return std::min(kMaxProxyConnections, (fileLimit - std::min(fileLimit, reserved)) / 2);
+}
+static_assert(maxConnections(kWantedFiles, kMaxProxyPorts) == kMaxProxyConnections);
+static_assert(maxConnections(SIZE_MAX, 0) == kMaxProxyConnections);
+
+std::string connectionLimitNotice(std::size_t max, std::size_t fileLimit) {
+    std::string notice = fmt::format("more than {} connections are open; new ones are closed", max);
+    if (max < kMaxProxyConnections) {
+        notice += fmt::format(". To allow more, raise the limit of {} open files (ulimit -Hn)", fileLimit);
+    }
+    return notice;
+}
 
 QHostAddress addressOfHost(const std::string& host) {
     return host == "localhost" ? QHostAddress(QHostAddress::LocalHost) : QHostAddress(QString::fromStdString(host));
@@ -113,7 +130,7 @@ bool ProxyServer::isUpstreamPort(std::uint16_t port) const {
 }
 
 Result<void> ProxyServer::listen() {
-    raiseOpenFileLimit(2 * kMaxProxyConnections + kMaxProxyPorts + kSpareFiles);
+    raiseOpenFileLimit(kWantedFiles);
     return chooseAddress().and_then([this]() -> Result<void> {
         QTcpServer* listener = makeListener(this).release();
         if (!listener->listen(m_address, m_settings.listen.port)) {
@@ -191,9 +208,11 @@ void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) 
         QTimer::singleShot(kAcceptPause, &listener, &QTcpServer::resumeAccepting);
     });
     connect(&listener, &QTcpServer::newConnection, this, [this, &listener, port] {
+        const std::size_t fileLimit = openFileLimit();
+        const std::size_t max = maxConnections(fileLimit, m_status.ports.size());
         while (QTcpSocket* socket = listener.nextPendingConnection()) {
-            if (m_connections.size() >= kMaxProxyConnections) {
-                notify(fmt::format("more than {} connections are open; new ones are closed", kMaxProxyConnections));
+            if (m_connections.size() >= max) {
+                notify(connectionLimitNotice(max, fileLimit));
                 delete socket;
                 continue;
             }

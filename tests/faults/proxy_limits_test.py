@@ -191,14 +191,32 @@ class ProxyLimits(unittest.TestCase):
         for _ in range(600):
             self.assert_forwards(*self.connect(proxy.address))
 
+    def test_a_low_limit_on_open_files(self):
+        proxy = self.start()
+        proxy.wait_for_message("forwards to broker 0")
+        resource.prlimit(proxy.process.pid, resource.RLIMIT_NOFILE, (128, 128))
+        clients = [self.dial(proxy.address) for _ in range(128)]
+        proxy.wait_for_message("more than 47 connections are open")
+        proxy.wait_for_message("raise the limit of 128 open files")
+        self.assertEqual({client.recv(1) for client in clients[47:]}, {b""})
+        for client in clients[:47]:
+            client.sendall(heartbeat(7))
+        for _ in range(47):
+            broker = self.enterContext(self.listener.accept()[0])
+            self.assertEqual(receive(broker, len(heartbeat(7))), heartbeat(7))
+        self.assertEqual(sum("warning" in message for message in proxy.messages), 1, proxy.messages)
+
     def test_connections(self):
-        """Each takes two sockets, so with a hard limit of 20,000 the system refuses just before the proxy does."""
+        """Each takes two files, beside the spare ones and that of the broker port."""
+        hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        expected = min(10_000, (hard - 1024 - 1) // 2)
         proxy = self.start_from_a_shell("--timeout", "10m")
+        proxy.wait_for_message("forwards to broker 0")
         first = self.connect(proxy.address)
         for _ in range(10_000):
             self.dial(proxy.address)
         wait_until(lambda: any("warning" in message for message in proxy.messages), "a warning")
-        self.assertRegex("".join(proxy.messages), "more than 10000 connections are open|[Tt]oo many open files")
+        self.assertIn(f"more than {expected} connections are open", "".join(proxy.messages))
         self.assert_forwards(*first)
 
 
