@@ -342,6 +342,8 @@ TEST_P(OffsetsOfBroker, QuestionsOfAnOperator) {
 // KIP-664: it is open for the leader of its partition, and nobody will ever end it. A broker that does not verify takes
 // the records of whoever comes.
 TEST_P(OffsetsOfBroker, ATransactionThatNoCoordinatorKnowsHangs) {
+    // The broker creates __transaction_state for its first transaction.
+    m_members.obey({{"do", "produce"}, {"topic", m_topic}, {"partition", 0}, {"transactionalId", unique("tx")}});
     const auto setVerification = [this](const char* value) {
         send("IncrementalAlterConfigs",
              fmt::format(R"({{"resources":[{{"resourceType":4,"resourceName":"","configs":[{{"name":
