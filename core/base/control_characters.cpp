@@ -1,6 +1,7 @@
 #include "core/base/control_characters.h"
 
 #include "core/base/bytes.h"
+#include "core/base/detail/layout_control.h"
 #include "core/base/utf8.h"
 
 #include <algorithm>
@@ -41,6 +42,9 @@ std::string escapedControls(std::string_view text, LineBreaks breaks) {
             ++i;
         } else if ((byte < kFirstPrintable && !isBreak) || byte == kDelete) {
             escaped += fmt::format("\\x{:02x}", byte);
+        } else if (const auto control = layoutControlAt(std::string_view(shown).substr(i))) {
+            escaped += fmt::format("\\u{:04x}", control->codePoint);
+            i += control->size - 1;
         } else {
             escaped += shown[i];
         }

@@ -73,14 +73,14 @@ std::string diagnosticLine(const Diagnostic& diagnostic) {
     if (!diagnostic.path.empty()) {
         line += ", " + diagnostic.path;
     }
-    // Sentences quote what foreign bytes say.
-    return line + ": " + escapedName(diagnostic.text());
+    // Sentences quote what foreign bytes say, and a path has the keys of a payload's maps.
+    return escapedName(line + ": " + diagnostic.text());
 }
 
 std::string problemLine(const Diagnostic& problem) {
     std::string line(severityName(problem.severity));
     line += ": ";
-    return line + withPath(problem.path, escapedName(problem.text()));
+    return line + escapedName(withPath(problem.path, problem.text()));
 }
 
 std::string errorLine(const Error& error) {
@@ -88,7 +88,7 @@ std::string errorLine(const Error& error) {
     if (error.where) {
         line += "byte " + std::to_string(error.where->offset) + ": ";
     }
-    return line + withPath(error.path, escapedName(error.text()));
+    return line + escapedName(withPath(error.path, error.text()));
 }
 
 }  // namespace brokerscope

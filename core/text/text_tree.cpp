@@ -2,6 +2,7 @@
 
 #include "core/schema/header_versions.h"
 #include "core/text/assignment_text.h"
+#include "core/text/diagnostic_json.h"
 #include "core/text/hex_dump.h"
 #include "core/value/overlay_values.h"
 
@@ -193,10 +194,11 @@ private:
         }
         for (const Diagnostic* diagnostic : ref.diagnostics()) {
             // A field that could not be begun has no line of its own to stand under.
-            const bool isElsewhere = !diagnostic->path.empty() && diagnostic->path != ref.path();
-            line(depth,
-                 fmt::format("! {} at byte {}{}: {}", severityName(diagnostic->severity), diagnostic->span.offset,
-                             isElsewhere ? ", " + diagnostic->path : std::string(), escapedName(diagnostic->text())));
+            Diagnostic shown = *diagnostic;
+            if (shown.path == ref.path()) {
+                shown.path.clear();
+            }
+            line(depth, "! " + diagnosticLine(shown));
         }
     }
 

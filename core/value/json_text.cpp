@@ -1,5 +1,6 @@
 #include "core/value/json_text.h"
 
+#include "core/base/detail/layout_control.h"
 #include "core/base/utf8.h"
 
 #include <algorithm>
@@ -29,7 +30,9 @@ bool areEightPlain(const char* text) {
     std::uint64_t word = 0;
     std::memcpy(&word, text, sizeof(word));
     return !hasBelow(word, 0x20) && !hasBelow(word ^ kOnes * '"', 1) && !hasBelow(word ^ kOnes * '\\', 1) &&
-           !hasBelow(word ^ kOnes * kDeleteByte, 1) && !hasBelow(word ^ kOnes * kC1LeadByte, 1);
+           !hasBelow(word ^ kOnes * kDeleteByte, 1) && !hasBelow(word ^ kOnes * kC1LeadByte, 1) &&
+           !hasBelow(word ^ kOnes * LayoutControl::kArabicLead, 1) &&
+           !hasBelow(word ^ kOnes * LayoutControl::kPunctuationLead, 1);
 }
 
 bool isAscii(std::string_view text) {
@@ -74,6 +77,13 @@ void appendJsonString(std::string& out, std::string_view text) {
     for (std::size_t i = 0; i < text.size(); ++i) {
         while (text.size() - i > 8 && areEightPlain(text.data() + i)) {
             i += 8;
+        }
+        if (const auto control = layoutControlAt(text.substr(i))) {
+            out.append(text, plain, i - plain);
+            fmt::format_to(std::back_inserter(out), "\\u{:04x}", control->codePoint);
+            plain = i + control->size;
+            i = plain - 1;
+            continue;
         }
         const char c = text[i];
         const auto byte = static_cast<unsigned char>(c);
