@@ -166,6 +166,14 @@ Result<void> RecordingFile::append(ByteView block) {
     return {};
 }
 
+Result<void> RecordingFile::truncate(std::uint64_t size) {
+    if (!cutFile(m_file, size)) {
+        return refused(std::strerror(errno));
+    }
+    m_size = size;
+    return {};
+}
+
 Result<void> RecordingFile::close() {
     const int file = std::exchange(m_file, -1);
     if (file < 0) {

@@ -21,6 +21,8 @@ public:
     // In one write, which leaves the bytes to the operating system: a crash of this program does not lose them. Where
     // it fails the file is as it was before. Errors: FileUnwritable with the reason.
     Result<void> append(ByteView block);
+    // Removes the blocks from `size` on, which is where one starts. Errors: FileUnwritable.
+    Result<void> truncate(std::uint64_t size);
     // Waits until everything is on the disk, and closes. Errors: FileUnwritable.
     Result<void> close();
 

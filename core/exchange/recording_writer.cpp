@@ -8,6 +8,8 @@ namespace {
 
 // Of a block, for all that is not its frames.
 constexpr std::uint64_t kRoomForFacts = 16'777'216;
+// Enough blocks to make room for one that reports a failure.
+constexpr std::size_t kMaxCheckpoints = 8;
 
 std::uint64_t bytesOf(const Exchange& exchange) {
     return exchange.requestBytes() + exchange.responseBytes();
@@ -72,6 +74,7 @@ void RecordingWriter::end() {
     writeLoss();
     const RecordingStatus told = status();
     if (told.error) {
+        writeFailure();  // again, with the final count
         return;
     }
     if (const auto ended = append(RecordingKind::RunEnd, runEndPayload({told.written, told.lost})); !ended) {
@@ -82,7 +85,8 @@ void RecordingWriter::end() {
 }
 
 void RecordingWriter::write(const Exchange& exchange) {
-    bool isWritten = !status().error && bytesOf(exchange) < kLargestBlock - kRoomForFacts;
+    const bool hadFailed = status().error.has_value();
+    bool isWritten = !hadFailed && bytesOf(exchange) < kLargestBlock - kRoomForFacts;
     if (isWritten) {
         const RecordedExchange recorded = m_run.keepsSecrets
                                               ? RecordedExchange{exchange, false, false}
@@ -92,9 +96,15 @@ void RecordingWriter::write(const Exchange& exchange) {
             isWritten = false;
         }
     }
-    const std::lock_guard lock(m_mutex);
-    ++(isWritten ? m_status.written : m_status.lost);
-    m_untold += isWritten ? 0 : 1;
+    {
+        const std::lock_guard lock(m_mutex);
+        ++(isWritten ? m_status.written : m_status.lost);
+        m_untold += isWritten ? 0 : 1;
+    }
+    // At once, since the program may be killed before it closes the recording.
+    if (!hadFailed && status().error) {
+        writeFailure();
+    }
 }
 
 void RecordingWriter::writeLoss() {
@@ -108,14 +118,43 @@ void RecordingWriter::writeLoss() {
     }
     if (const auto appended =
             append(RecordingKind::Lost,
-                   lossPayload({untold, "they arrived faster than they could be written, or were too large"}));
+                   lossPayload({untold, "they arrived faster than they could be written, or were too large"}), untold);
         !appended) {
         failed(appended.error());
     }
 }
 
-Result<void> RecordingWriter::append(RecordingKind kind, ByteView payload) {
+// The file cannot grow, so its last blocks give way where the report of the failure does not fit behind them.
+void RecordingWriter::writeFailure() {
+    for (; !m_checkpoints.empty() && m_file.truncate(m_checkpoints.back().size); m_checkpoints.pop_back()) {
+        const Checkpoint& last = m_checkpoints.back();
+        RecordingLoss loss;
+        {
+            const std::lock_guard lock(m_mutex);
+            m_status.lost += std::exchange(m_status.written, last.written) - last.written;
+            loss = {m_status.lost - last.lost, "the run is incomplete, because the file could not grow"};
+        }
+        const RecordingKind kind = RecordingKind::Lost;
+        const auto appended = m_file.append(makeBlock(m_file.marker(), kind, presentVersion(kind), lossPayload(loss)));
+        const std::lock_guard lock(m_mutex);
+        m_status.bytes = m_file.size();
+        if (appended) {
+            return;
+        }
+    }
+}
+
+Result<void> RecordingWriter::append(RecordingKind kind, ByteView payload, std::uint64_t lost) {
     const auto appended = m_file.append(makeBlock(m_file.marker(), kind, presentVersion(kind), payload));
+    if (appended) {
+        const Checkpoint before = m_checkpoints.empty() ? Checkpoint() : m_checkpoints.back();
+        m_checkpoints.push_back({.size = m_file.size(),
+                                 .written = before.written + (kind == RecordingKind::Exchange ? 1 : 0),
+                                 .lost = before.lost + lost});
+        if (m_checkpoints.size() > kMaxCheckpoints) {
+            m_checkpoints.pop_front();
+        }
+    }
     const std::lock_guard lock(m_mutex);
     m_status.bytes = m_file.size();
     return appended;

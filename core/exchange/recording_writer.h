@@ -5,6 +5,7 @@
 #include "core/exchange/recording_file.h"
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -21,7 +22,8 @@ struct RecordingStatus {
 
 // Adds one run to a recording, exchange by exchange, in a thread of its own: whoever hands one over waits neither for
 // the disk nor for masking. Each block is one write. The operating system decides when it reaches the disk; close()
-// waits for that. A disk that is full ends the recording and nothing else. All functions may be called from any thread.
+// waits for that. A disk that is full ends the recording, with a block that says so, and nothing else.
+// All functions may be called from any thread.
 class RecordingWriter {
 public:
     // Makes the file, or adds to one that is a recording. Secrets are masked unless run.keepsSecrets; `registry` tells
@@ -46,13 +48,21 @@ private:
     void write(const Exchange& exchange);
     void end();
     void writeLoss();
-    Result<void> append(RecordingKind kind, ByteView payload);
+    // `lost`: the exchanges that the block reports as lost.
+    Result<void> append(RecordingKind kind, ByteView payload, std::uint64_t lost = 0);
     void failed(const Error& error);
+    void writeFailure();
 
     const SchemaRegistry& m_registry;
     const RecordingRun m_run;
     const Limits m_limits;
     RecordingFile m_file;  // of the queue's thread, until that ends
+    struct Checkpoint {
+        std::uint64_t size = 0;  // of the file
+        std::uint64_t written = 0;
+        std::uint64_t lost = 0;  // that the file reports
+    };
+    std::deque<Checkpoint> m_checkpoints;  // behind the last few blocks; of the queue's thread too
 
     mutable std::mutex m_mutex;
     std::uint64_t m_untold = 0;  // lost, and not in the file yet

@@ -190,7 +190,8 @@ bool hasDataError(const CapturedExchange& captured) {
 }
 
 bool isLoss(const CaptureDiagnostic& remark) {
-    constexpr std::array kLosses{MessageId::StreamGap, MessageId::StreamStrays, MessageId::PacketUnreadable};
+    constexpr std::array kLosses{MessageId::StreamGap, MessageId::StreamStrays, MessageId::PacketUnreadable,
+                                 MessageId::RecordingLost};
     return remark.diagnostic.severity == Severity::Error ||
            std::find(kLosses.begin(), kLosses.end(), remark.diagnostic.id) != kLosses.end();
 }

@@ -237,7 +237,8 @@ TEST_F(RecordingWriting, AFullDiskEndsTheRecordingAndKeepsItWhole) {
     EXPECT_EQ(status.bytes, std::filesystem::file_size(m_path));
     const ReadRecording read = readRecording(bytes());
     EXPECT_EQ(read.statistics.exchanges, status.written);
-    EXPECT_TRUE(read.remarks.empty()) << read.remarks.front();
+    EXPECT_EQ(read.statistics.lost, status.lost);
+    EXPECT_EQ(read.remarks.size(), 1u);
 }
 #endif
 
