@@ -13,7 +13,7 @@
 #           local broker, beside a plain fetch.
 #   commits N offset commits (2000000) printed: from a segment beside DumpLogSegments, from a local broker beside the console consumer.
 #   transactions 2 M offset commits, 4 to a batch, printed: in transactions with their markers, beside the same without.
-#   produce N short lines (5000000) to a local broker, beside kcat.
+#   produce N short lines (5000000) to one partition of a local broker, and 200 000 keyed lines to 600 and 3 000, beside kcat.
 #   bulk    as capture, but of real traffic: 330 MB of large Produce and Fetch frames from Kafka's perf tools and kcat.
 #   startup bscope decode of one frame, the whole process, beside kcat -V; also at a wrong version, with the search for hints.
 #   logdir  dump of a running broker's log directory with 5 000 partitions, beside cat of the used bytes.
@@ -430,6 +430,19 @@ bench_produce() {
   kcat -b "$bootstrap" -C -t bench -e -q | cmp - $lines || fail "the topic differs from the input"
   side_by_side "$records lines" "$(du -m $lines | cut -f1)" kcat all kcat bscope
   side_by_side "memory: all lines, and a tenth" "$(du -m $lines | cut -f1)" all tenth all tenth
+
+  local partitions topic keyed=build/bench/keyed.txt
+  seq 200000 | awk '{ print "customer-" $1 ":order " $1 " paid" }' >$keyed
+  for partitions in 600 3000; do
+    topic=keyed-$partitions
+    kafka_tool TopicCommand --bootstrap-server "$bootstrap" --create --topic $topic --partitions $partitions
+    kcat=(sh -c "exec kcat -b $bootstrap -P -t $topic -K : -X partitioner=murmur2 <$keyed")
+    all=(sh -c "exec $bscope -b $bootstrap --timeout 5m produce $topic --key-separator : --yes --quiet <$keyed")
+    # The first run also waits until the broker has created every log.
+    "${all[@]}"
+    kcat -b "$bootstrap" -C -t $topic -K : -e -q | sort | cmp - <(sort $keyed) || fail "$topic differs from the input"
+    side_by_side "200000 keyed lines, $partitions partitions" "$(du -m $keyed | cut -f1)" kcat all kcat bscope
+  done
 }
 
 bench_startup() {

@@ -14,6 +14,7 @@ constexpr auto kConfigKeys = std::to_array<ConfigKey>({
     {"bootstrap.servers", kTextKey, "metadata.broker.list"},
     {"client.id"},
     {"isolation.level"},
+    {"metadata.max.age.ms"},
     {"security.protocol"},
     {"ssl.truststore.location", kPathKey, "ssl.ca.location"},
     {"ssl.truststore.certificates", kTextKey, "ssl.ca.pem"},

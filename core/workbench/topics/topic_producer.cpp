@@ -1,7 +1,7 @@
 #include "core/workbench/topics/topic_producer.h"
 
-#include "core/topology/detail/cluster_identity.h"
-#include "core/workbench/topics/detail/partition_queue.h"
+#include "core/workbench/detail/await_result.h"
+#include "core/workbench/topics/detail/produce_sender.h"
 
 #include <QRandomGenerator>
 
@@ -9,35 +9,34 @@ namespace brokerscope {
 namespace {
 
 // Half of the brokers' default max.message.bytes. A larger record gets a batch of its own.
-constexpr std::size_t kMaxUnsentBytes = 524'288;
-constexpr std::int16_t kMessageTooLarge = 10;
-
-bool mayFailOver(Workbench& workbench) {
-    const auto& cluster = workbench.settings().identity;
-    if (cluster == nullptr || cluster->problems().empty()) {
-        return true;
-    }
-    workbench.brokerVersions();  // tries the other addresses, for the next call
-    return !cluster->isEveryBrokerUnusable();
-}
+constexpr std::size_t kMaxWaitingBytes = 524'288;
+// A broker's work grows with the number of batches, so thousands of partitions need room to fill theirs. Half of it is
+// in flight while the other half is collected.
+constexpr std::size_t kMaxBufferedBytes = 8'388'608;
+// How long a record waits for the partition count that its key is hashed with.
+constexpr std::chrono::milliseconds kMaxMetadataWait{2000};
+// The pause between two polls grows with the time already waited.
+constexpr std::chrono::microseconds kMinPollPause{100};
+constexpr std::chrono::microseconds kMaxPollPause{5000};
+constexpr int kWaitedPerPause = 16;
 
 }  // namespace
 
 TopicProducer::TopicProducer(Workbench& workbench, const TopicInfo& topic, ProduceOptions options,
                              std::function<void(const ProducedBatch&)> onBatch)
-    : m_workbench(workbench)
-    , m_topic(topic.name)
-    , m_partitionCount(static_cast<std::int32_t>(topic.partitions.size()))
-    , m_options(std::move(options))
-    , m_onBatch(std::move(onBatch))
-    , m_stickyPartition(QRandomGenerator::global()->bounded(m_partitionCount)) {}
+    : m_options(std::move(options))
+    , m_sender(std::make_shared<ProduceSender>(workbench, topic, m_options, std::move(onBatch)))
+    , m_stickyPartition(QRandomGenerator::global()->bounded(partitionCount())) {}
 
-void TopicProducer::start() {
-    m_identity = std::make_shared<const ProducerIdentity>(requestProducerId(m_workbench, m_options));
-    // Without responses, a batch that is too large would be lost unnoticed.
-    if (m_options.acks == 0) {
-        m_maxBatchBytes = requestMaxMessageBytes(m_workbench, m_options, m_topic).value_or(m_maxBatchBytes);
+std::int32_t TopicProducer::partitionCount() const {
+    return m_sender->partitionCount();
+}
+
+bool TopicProducer::hasPartition(std::int32_t partition) {
+    if (partition >= partitionCount()) {
+        m_sender->refreshMetadata(kMaxMetadataWait);
     }
+    return partition >= 0 && partition < partitionCount();
 }
 
 bool TopicProducer::add(NewRecord record) {
@@ -45,91 +44,77 @@ bool TopicProducer::add(NewRecord record) {
 }
 
 bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line) {
-    const std::size_t size = record.maxSize();
-    if (!m_hasFailed && m_pendingBytes + size > kMaxUnsentBytes && finishSending()) {
-        release();
+    // The clock is read once per poll, not once per record.
+    if (m_bytesSincePoll == 0 && m_sender->isMetadataStale()) {
+        m_sender->refreshMetadata(kMaxMetadataWait);
     }
-    if (m_hasFailed) {
+    if (!partition) {
+        partition = m_options.partition;
+    }
+    const std::size_t size = record.maxSize();
+    std::int32_t index = partition ? *partition : choosePartition(record);
+    const auto isRefused = [this] { return m_sender->hasFailed() || m_options.cancel.isCancelled(); };
+    const auto hasRoom = [&] {
+        const auto fits = [size](std::size_t used, std::size_t max) { return used == 0 || used + size <= max; };
+        return fits(m_sender->waitingBytes(index), kMaxWaitingBytes) &&
+               fits(m_sender->bufferedBytes(), kMaxBufferedBytes);
+    };
+    if (!hasRoom() || m_bytesSincePoll >= kMaxBufferedBytes / 2) {
+        pollUntil([&] { return isRefused() || hasRoom(); });
+        if (!partition && !record.key) {
+            index = choosePartition(record);
+        }
+    }
+    if (isRefused()) {
         return false;
     }
-    if (m_identity == nullptr) {
-        start();
-    }
-    m_pendingBytes += size;
-    const std::int32_t byKey = record.key ? partitionOfKey(*record.key, m_partitionCount) : m_stickyPartition;
-    const std::int32_t index = partition.value_or(m_options.partition.value_or(byKey));
-    auto& queue = m_queues[index];
-    if (queue == nullptr) {
-        queue = std::make_shared<PartitionQueue>(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout);
-    }
-    queue->add(std::move(record), line);
+    m_bytesSincePoll += size;
+    m_sender->add(std::move(record), index, line);
     return true;
 }
 
+std::int32_t TopicProducer::choosePartition(const NewRecord& record) {
+    const std::int32_t count = partitionCount();
+    if (record.key) {
+        return partitionOfKey(*record.key, count);
+    }
+    if (m_sender->waitingBytes(m_stickyPartition) > 0 && m_sender->isAvailable(m_stickyPartition)) {
+        return m_stickyPartition;
+    }
+    // Without an available partition it stays, and the records wait for a leader.
+    for (std::int32_t step = 1; step <= count; ++step) {
+        if (const std::int32_t next = (m_stickyPartition + step) % count; m_sender->isAvailable(next)) {
+            m_stickyPartition = next;
+            break;
+        }
+    }
+    return m_stickyPartition;
+}
+
 bool TopicProducer::flush() {
-    finishSending();
-    release();
-    return finishSending();
+    return flushUntil([] { return false; });
 }
 
-void TopicProducer::release() {
-    m_stickyPartition = (m_stickyPartition + (m_pendingBytes == 0 ? 0 : 1)) % m_partitionCount;
-    m_pendingBytes = 0;
-    for (const auto& [partition, queue] : m_queues) {
-        queue->release();
-    }
-    sendPending();
+bool TopicProducer::flushUntil(const std::function<bool()>& hasInput) {
+    pollUntil([&] { return m_sender->bufferedBytes() == 0 || (!m_options.cancel.isCancelled() && hasInput()); });
+    return !m_sender->hasFailed();
 }
 
-bool TopicProducer::finishSending() {
-    takeResults();
-    while (std::ranges::any_of(m_queues, [](const auto& entry) { return !entry.second->isEmpty(); })) {
-        sendPending();
-        takeResults();
-    }
-    return !m_hasFailed;
-}
-
-void TopicProducer::sendPending() {
-    for (const auto& [partition, queue] : m_queues) {
-        if (queue->isEmpty()) {
-            continue;
+void TopicProducer::pollUntil(const std::function<bool()>& isDone) {
+    using Clock = std::chrono::steady_clock;
+    m_bytesSincePoll = 0;
+    const Clock::time_point began = Clock::now();
+    std::optional<QDeadlineTimer> grace;
+    for (m_sender->poll(); !isDone(); m_sender->poll()) {
+        if (m_options.cancel.isCancelled() && !grace) {
+            grace.emplace(kWriteGracePeriod);
         }
-        const ByteBuffer bytes = queue->batch(m_options.compression);
-        if (bytes.size() <= m_maxBatchBytes) {
-            m_sending.emplace(partition, sendProduce(m_workbench, m_options, m_topic, partition, bytes));
-            continue;
+        if (grace && grace->hasExpired()) {
+            m_sender->abandon({MessageId::Cancelled, {}, std::nullopt, {}});
+            return;
         }
-        // The broker would close the connection without a response, and drop the batches behind this one too.
-        ProducedBatch refused{.partition = partition, .errorCode = kMessageTooLarge};
-        refused.errorMessage = "not sent, since max.message.bytes is " + std::to_string(m_maxBatchBytes);
-        if (queue->complete(refused, false) == ProduceStep::Report) {
-            m_hasFailed = true;
-            m_onBatch(refused);
-        }
-    }
-}
-
-void TopicProducer::takeResults() {
-    bool needsBackoff = false;
-    for (const auto& [partition, future] : std::exchange(m_sending, {})) {
-        PartitionQueue& queue = *m_queues.at(partition);
-        const Result<SendResult> sent = future.result();
-        ProducedBatch batch = produceResult(sent, partition);
-        if (!sent && !mayFailOver(m_workbench)) {
-            queue.stopRetrying();
-        }
-        const ProduceStep step = queue.complete(batch, sent.has_value());
-        if (step == ProduceStep::Report) {
-            m_hasFailed = m_hasFailed || !batch.isWritten();
-            m_onBatch(batch);
-        } else if (step == ProduceStep::RenewProducerId) {
-            queue.setIdentity(requestProducerId(m_workbench, m_options));
-        }
-        needsBackoff = needsBackoff || step == ProduceStep::Retry || step == ProduceStep::RenewProducerId;
-    }
-    if (needsBackoff) {
-        backOffAndRefresh(m_workbench);
+        const auto waited = std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began);
+        QThread::usleep(std::clamp(waited / kWaitedPerPause, kMinPollPause, kMaxPollPause).count());
     }
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/cancel_token.h"
 #include "core/records/new_record.h"
 #include "core/workbench/workbench.h"
 
@@ -9,11 +10,15 @@
 namespace brokerscope {
 
 struct ProduceOptions {
-    // Absent: by key; records without one share a partition until the next flush.
+    // Absent: by key; records without one share a partition that has a leader, until its batch is sent.
     std::optional<std::int32_t> partition;
     CompressionType compression = CompressionType::None;
     std::int16_t acks = -1;  // as in Produce: -1 all in-sync replicas, 1 the leader, 0 no response
     std::shared_ptr<const BrokerVersions> versions = {};  // APIs that it lacks are not tried; null: all are
+    // A record is partitioned with metadata of at most this age, so that added partitions are used.
+    std::chrono::milliseconds metadataMaxAge = std::chrono::minutes(1);
+    // No record is accepted after it. Those before get a few seconds, and are then reported as failed with Cancelled.
+    CancelToken cancel = {};
 };
 
 // What became of one batch.
@@ -29,16 +34,19 @@ struct ProducedBatch {
     std::size_t abandoned = 0;    // later records of the partition, which are not sent because this batch failed
     std::uint64_t firstLine = 0;  // of its first and last record, as given to addLine()
     std::uint64_t lastLine = 0;
+    // The broker returned OUT_OF_ORDER_SEQUENCE_NUMBER: it has lost records that it acknowledged before this batch.
+    bool followsLoss = false;
 
     bool isWritten() const { return errorCode == 0 && !failure; }
 };
 
 class PartitionQueue;
+class ProduceSender;
 struct ProducerIdentity;
 
 // Writes records to one topic, in order within each partition, and idempotently if acks is -1 and the cluster grants a
 // producer id. Transient failures are retried for the workbench's timeout, and a batch that is too large is split.
-// Blocks the workbench's own thread, the only one that may call it.
+// It buffers at most 8 MiB of records. Blocks the workbench's own thread, the only one that may call it.
 class TopicProducer {
 public:
     // Borrows the workbench. `topic` has partitions, and that of the options among them.
@@ -51,29 +59,22 @@ public:
     // `partition` exists and overrides the options. `line` identifies the record in ProducedBatch.
     bool addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line);
     bool flush();
+    // As flush(), but returns as soon as `hasInput` is true: for a caller that waits for its next record.
+    bool flushUntil(const std::function<bool()>& hasInput);
+
+    std::int32_t partitionCount() const;
+    // Requests the metadata again before it returns false.
+    bool hasPartition(std::int32_t partition);
 
 private:
-    void start();
-    // Starts to send what was added. The next records are collected meanwhile.
-    void release();
-    // One batch of each partition.
-    void sendPending();
-    void takeResults();
-    // Until all that was released is written or has failed. False: a batch has failed.
-    bool finishSending();
+    std::int32_t choosePartition(const NewRecord& record);
+    // Polls at least once.
+    void pollUntil(const std::function<bool()>& isDone);
 
-    Workbench& m_workbench;
-    std::string m_topic;
-    std::int32_t m_partitionCount;
     ProduceOptions m_options;
-    std::function<void(const ProducedBatch&)> m_onBatch;
-    std::shared_ptr<const ProducerIdentity> m_identity;  // null before the first record
-    std::size_t m_maxBatchBytes = SIZE_MAX;
-    std::map<std::int32_t, std::shared_ptr<PartitionQueue>> m_queues;
-    std::map<std::int32_t, QFuture<Result<SendResult>>> m_sending;
-    std::size_t m_pendingBytes = 0;
+    std::shared_ptr<ProduceSender> m_sender;
+    std::size_t m_bytesSincePoll = 0;
     std::int32_t m_stickyPartition;
-    bool m_hasFailed = false;
 };
 
 }  // namespace brokerscope

@@ -20,19 +20,24 @@ public:
     // A batch is retried for `retryTimeout` from its first failure.
     PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBytes, std::chrono::milliseconds retryTimeout);
 
-    // Added records wait for release(), so that they do not change a batch between two attempts.
-    void add(NewRecord&& record, std::uint64_t line);
+    // Added records wait for release(), so that they do not change a batch between two attempts. Returns the
+    // record's maxSize(), the unit of all sizes here.
+    std::size_t add(NewRecord&& record, std::uint64_t line);
     void release();  // only while it is empty
-    bool isEmpty() const { return m_records.empty(); }
+    bool isEmpty() const { return m_records.empty(); }  // of released records
+    std::size_t addedBytes() const { return m_addedBytes; }
+    std::size_t bytes() const { return m_releasedBytes + m_addedBytes; }
+    bool isRetrying() const { return m_retryDeadline.has_value(); }
     void setIdentity(ProducerIdentity identity);
     void stopRetrying() { m_retryDeadline.emplace(0); }  // the present batch
 
     // The next attempt: as many records as fit, and at least one. The queue is not empty.
     ByteBuffer batch(CompressionType compression);
-    // Takes that attempt's result, and fills it in for Report. A failure empties the queue.
+    // Takes the result of that attempt, or why none was made, and fills it in for Report. A failure empties the queue.
     ProduceStep complete(ProducedBatch& result, bool wasSent);
 
 private:
+    void chooseBatch();
     bool mayRetry();
     void finish(ProducedBatch& result);
 
@@ -44,12 +49,15 @@ private:
     std::vector<std::uint64_t> m_lines;
     std::vector<NewRecord> m_addedRecords;
     std::vector<std::uint64_t> m_addedLines;
-    std::size_t m_batchCount = 0;
+    std::size_t m_releasedBytes = 0;
+    std::size_t m_addedBytes = 0;
+    std::size_t m_batchCount = 0;  // 0: not chosen yet
     std::size_t m_batchBytes = 0;  // an upper bound, before compression
     // The first records may be in the log already: how many, why, and under which producer id.
     std::size_t m_uncertainCount = 0;
     std::string m_uncertainCause;
     std::int64_t m_uncertainProducerId = -1;
+    bool m_followsLoss = false;
 };
 
 }  // namespace brokerscope

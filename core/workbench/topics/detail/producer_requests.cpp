@@ -1,32 +1,34 @@
 #include "core/workbench/topics/detail/producer_requests.h"
 
+#include "core/cluster/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_text.h"
+#include "core/workbench/detail/await_result.h"
+#include "core/workbench/detail/transient_failure.h"
 
 #include <QDeadlineTimer>
 
 #include <algorithm>
-#include <array>
 #include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::int16_t kInitProducerIdApiKey = 22;
-constexpr unsigned long kProducerBackoffMs = 200;
 constexpr unsigned long kProducerIdBackoffMs = 50;
 
 bool mayUseApi(const ProduceOptions& options, std::int16_t apiKey) {
     return options.versions == nullptr || options.versions->api(apiKey) != nullptr;
 }
 
-QFuture<Result<SendResult>> sendJsonBody(Workbench& workbench, std::int16_t apiKey, std::string body) {
+Result<SendResult> sendJsonBody(Workbench& workbench, const ProduceOptions& options, std::int16_t apiKey,
+                                std::string body) {
     SendRequest request;
     request.apiKey = apiKey;
     request.body = JsonBody{std::move(body)};
-    return workbench.send(std::move(request));
+    return awaitResult(workbench.send(std::move(request)), options.cancel);
 }
 
 DraftStruct& firstElement(DraftStruct& parent, std::string_view array) {
@@ -50,18 +52,6 @@ std::optional<Error> sendFailure(const Result<SendResult>& sent) {
 
 }  // namespace
 
-bool isTransientFailure(const Error& failure) {
-    // HostUnknown: the name of a container does not resolve while it restarts.
-    static constexpr std::array kTransient{MessageId::ConnectRefused, MessageId::ConnectionClosed,
-                                           MessageId::HostUnknown, MessageId::NoBroker, MessageId::TimedOut};
-    return std::ranges::count(kTransient, failure.id) > 0;
-}
-
-void backOffAndRefresh(Workbench& workbench) {
-    QThread::msleep(kProducerBackoffMs);
-    workbench.refresh().waitForFinished();
-}
-
 ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& options) {
     if (options.acks != -1) {
         return {.obstacle = fmt::format("acks={}", options.acks)};
@@ -71,14 +61,14 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
     }
     const SchemaRegistry& registry = SchemaRegistry::embedded();
     for (const QDeadlineTimer deadline(workbench.settings().timeout / 2);;) {
-        const auto sent =
-            sendJsonBody(workbench, kInitProducerIdApiKey, R"({"transactionalId":null,"transactionTimeoutMs":60000})")
-                .result();
+        const auto sent = sendJsonBody(workbench, options, kInitProducerIdApiKey,
+                                       R"({"transactionalId":null,"transactionTimeoutMs":60000})");
         if (const auto failed = sendFailure(sent)) {
             if (!isTransientFailure(*failed) || deadline.hasExpired()) {
                 return {.obstacle = "InitProducerId failed: " + failed->text()};
             }
-            backOffAndRefresh(workbench);
+            QThread::msleep(kProducerBackoff.count());
+            std::ignore = awaitResult(workbench.refresh(), options.cancel);
             continue;
         }
         const NodeRef body = bodyOf(sent->response);
@@ -87,7 +77,7 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
             return {{id, static_cast<std::int16_t>(integerField(body, "producerEpoch", 0)), 0}};
         }
         const ErrorCodeInfo* error = registry.errorCode(code);
-        if (error == nullptr || !error->retriable || deadline.hasExpired()) {
+        if (error == nullptr || !error->retriable || deadline.hasExpired() || options.cancel.isCancelled()) {
             return {.obstacle = "InitProducerId returned " + (code == 0 ? "no id" : registry.errorName(code))};
         }
         QThread::msleep(kProducerIdBackoffMs);
@@ -102,7 +92,7 @@ std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const Pr
     const std::string body = fmt::format(
         R"({{"resources":[{{"resourceType":2,"resourceName":{},"configurationKeys":["max.message.bytes"]}}]}})",
         topicAsJson(topic));
-    const auto sent = sendJsonBody(workbench, api_key::kDescribeConfigs, body).result();
+    const auto sent = sendJsonBody(workbench, options, api_key::kDescribeConfigs, body);
     if (sendFailure(sent)) {
         return std::nullopt;
     }
@@ -115,33 +105,50 @@ std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const Pr
 }
 
 QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptions& options, const std::string& topic,
-                                        std::int32_t partition, ByteView batch) {
-    std::string body = fmt::format(
-        R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{},"partitionData":[{{"index":{}}}]}}]}})", options.acks,
-        std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), topicAsJson(topic), partition);
+                                        std::int32_t broker, std::vector<PartitionBatch> batches) {
+    std::string body =
+        fmt::format(R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{}}}]}})", options.acks,
+                    std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), topicAsJson(topic));
+    auto addBatches = [batches = std::move(batches)](DraftStruct& root) {
+        DraftStruct& topicData = firstElement(root, "topicData");
+        std::vector<DraftStruct> partitions;
+        for (const PartitionBatch& batch : batches) {
+            DraftStruct& partition = partitions.emplace_back(newElement(topicData, "PartitionData"));
+            setField(partition, "Index", std::int64_t{batch.partition});
+            setField(partition, "Records", batch.bytes);
+        }
+        setField(topicData, "PartitionData", arrayOf(std::move(partitions)));
+    };
     SendRequest request;
     request.apiKey = api_key::kProduce;
-    request.body =
-        JsonBody{std::move(body), [records = ByteBuffer(batch.begin(), batch.end())](DraftStruct& root) {
-                     setField(firstElement(firstElement(root, "topicData"), "partitionData"), "Records", records);
-                 }};
+    request.target.kind = TargetKind::Broker;
+    request.target.brokerId = broker;
+    request.body = JsonBody{std::move(body), std::move(addBatches)};
     return workbench.send(std::move(request));
 }
 
-ProducedBatch produceResult(const Result<SendResult>& sent, std::int32_t partition) {
-    ProducedBatch batch{.partition = partition, .failure = sendFailure(sent)};
-    if (batch.failure || sent->exchange->noResponseByDesign) {
-        return batch;
+std::vector<ProducedBatch> produceResults(const Result<SendResult>& sent, const std::vector<std::int32_t>& partitions) {
+    const std::optional<Error> requestFailure = sendFailure(sent);
+    const bool hasResponse = !requestFailure && !sent->exchange->noResponseByDesign;
+    std::map<std::int64_t, NodeRef> responses;
+    for (const NodeRef& topic :
+         hasResponse ? elementsField(bodyOf(sent->response), "responses") : std::vector<NodeRef>()) {
+        for (const NodeRef& response : elementsField(topic, "partitionResponses")) {
+            responses.emplace(integerField(response, "index", -1), response);
+        }
     }
-    const auto response = bodyOf(sent->response).find("responses[0].partitionResponses[0]");
-    if (!response) {
-        batch.failure = {MessageId::Other, {"the Produce response does not list the partition"}, std::nullopt, {}};
-        return batch;
+    std::vector<ProducedBatch> results;
+    for (const std::int32_t partition : partitions) {
+        ProducedBatch& result = results.emplace_back(ProducedBatch{.partition = partition, .failure = requestFailure});
+        if (const auto response = responses.find(partition); response != responses.end()) {
+            result.errorCode = static_cast<std::int16_t>(integerField(response->second, "errorCode", 0));
+            result.errorMessage = textField(response->second, "errorMessage").value_or("");
+            result.baseOffset = integerField(response->second, "baseOffset", -1);
+        } else if (hasResponse) {
+            result.failure = {message::kPartitionNotListed, {"Produce"}, std::nullopt, {}};
+        }
     }
-    batch.errorCode = static_cast<std::int16_t>(integerField(*response, "errorCode", 0));
-    batch.errorMessage = textField(*response, "errorMessage").value_or("");
-    batch.baseOffset = integerField(*response, "baseOffset", -1);
-    return batch;
+    return results;
 }
 
 }  // namespace brokerscope

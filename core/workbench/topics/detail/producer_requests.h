@@ -13,9 +13,12 @@ struct ProducerIdentity {
     bool isIdempotent() const { return sequence.producerId >= 0; }
 };
 
-// Whether a restart or a change of leader explains the failure.
-bool isTransientFailure(const Error& failure);
-void backOffAndRefresh(Workbench& workbench);
+struct PartitionBatch {
+    std::int32_t partition = 0;
+    ByteBuffer bytes;
+};
+
+inline constexpr std::chrono::milliseconds kProducerBackoff{200};
 
 // InitProducerId, retried for half of the workbench's timeout.
 ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& options);
@@ -23,9 +26,10 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
 std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const ProduceOptions& options,
                                                   const std::string& topic);
 
+// One request with all the batches, which are of different partitions.
 QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptions& options, const std::string& topic,
-                                        std::int32_t partition, ByteView batch);
-// With the offset, the error or the failure of this attempt alone.
-ProducedBatch produceResult(const Result<SendResult>& sent, std::int32_t partition);
+                                        std::int32_t broker, std::vector<PartitionBatch> batches);
+// For each partition of that request: the offset, the error or the failure of this attempt alone.
+std::vector<ProducedBatch> produceResults(const Result<SendResult>& sent, const std::vector<std::int32_t>& partitions);
 
 }  // namespace brokerscope

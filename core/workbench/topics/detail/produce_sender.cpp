@@ -1,0 +1,261 @@
+#include "core/workbench/topics/detail/produce_sender.h"
+
+#include "core/schema/error_codes.h"
+#include "core/topology/detail/cluster_identity.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+// The default max.request.size of Kafka's producer, which hosted services also accept.
+constexpr std::size_t kMaxProduceRequestBytes = 1'048'576;
+constexpr std::int16_t kMessageTooLarge = 10;
+
+bool mayFailOver(Workbench& workbench) {
+    const auto& cluster = workbench.settings().identity;
+    if (cluster == nullptr || cluster->problems().empty()) {
+        return true;
+    }
+    workbench.brokerVersions();  // tries the other addresses, for the next call
+    return !cluster->isEveryBrokerUnusable();
+}
+
+}  // namespace
+
+ProduceSender::ProduceSender(Workbench& workbench, TopicInfo topic, ProduceOptions options,
+                             std::function<void(const ProducedBatch&)> onBatch)
+    : m_workbench(workbench)
+    , m_topic(topic.name)
+    , m_options(std::move(options))
+    , m_onBatch(std::move(onBatch))
+    , m_metadataExpiry(m_options.metadataMaxAge) {
+    adopt(&topic);
+}
+
+bool ProduceSender::isAvailable(std::int32_t partition) const {
+    const Partition& one = m_partitions[partition];
+    return one.leader >= 0 && !(one.queue && one.queue->isRetrying());
+}
+
+std::size_t ProduceSender::waitingBytes(std::int32_t partition) const {
+    const auto& queue = m_partitions[partition].queue;
+    return queue ? queue->addedBytes() : 0;
+}
+
+void ProduceSender::start() {
+    m_identity = requestProducerId(m_workbench, m_options);
+    // Without responses, a batch that is too large would be lost unnoticed.
+    if (m_options.acks == 0) {
+        m_maxBatchBytes = requestMaxMessageBytes(m_workbench, m_options, m_topic).value_or(m_maxBatchBytes);
+    }
+}
+
+void ProduceSender::add(NewRecord&& record, std::int32_t partition, std::uint64_t line) {
+    if (!m_identity) {
+        start();
+    }
+    auto& queue = m_partitions[partition].queue;
+    if (!queue) {
+        queue.emplace(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout);
+    }
+    m_bufferedBytes += queue->add(std::move(record), line);
+    m_mayHaveReady = true;
+}
+
+void ProduceSender::poll() {
+    takeResponses();
+    takeRefresh();
+    // Only metadata that was requested after a failure can name the new leader.
+    if (m_backoff && m_backoff->hasExpired() && !m_refresh) {
+        m_backoff.reset();
+        for (Partition& partition : m_partitions) {
+            if (partition.state == State::BackingOff) {
+                partition.state = State::AwaitingMetadata;
+            }
+        }
+        startRefresh();
+    }
+    if (std::exchange(m_mayHaveReady, false)) {
+        sendReady();
+    }
+}
+
+void ProduceSender::abandon(const Error& reason) {
+    takeResponses();
+    for (Request& request : std::exchange(m_requests, {})) {
+        request.result.cancel();
+    }
+    for (std::int32_t index = 0; index < partitionCount(); ++index) {
+        Partition& partition = m_partitions[index];
+        if (!partition.queue || partition.queue->bytes() == 0) {
+            continue;
+        }
+        if (partition.queue->isEmpty()) {
+            partition.queue->release();
+        }
+        partition.queue->stopRetrying();
+        complete({.partition = index, .failure = reason}, partition.state == State::InFlight);
+    }
+}
+
+// A broker that lags may list fewer partitions than another did. A topic never loses any, so the count stays.
+void ProduceSender::adopt(const TopicInfo* topic) {
+    m_isTopicListed = topic != nullptr && !topic->partitions.empty();
+    for (Partition& partition : m_partitions) {
+        partition.leader = -1;
+    }
+    if (!m_isTopicListed) {
+        return;
+    }
+    m_partitions.resize(std::max(m_partitions.size(), topic->partitions.size()));
+    for (const PartitionInfo& partition : topic->partitions) {
+        if (partition.index >= 0 && partition.index < partitionCount()) {
+            m_partitions[partition.index].leader = partition.leader;
+        }
+    }
+}
+
+void ProduceSender::startRefresh() {
+    m_refresh = m_workbench.refresh();
+    m_metadataExpiry.setRemainingTime(m_options.metadataMaxAge);
+}
+
+void ProduceSender::refreshMetadata(std::chrono::milliseconds maxWait) {
+    if (!m_refresh) {
+        startRefresh();
+    }
+    const QDeadlineTimer deadline(maxWait);
+    while (!m_refresh->isFinished() && !deadline.hasExpired() && !m_options.cancel.isCancelled()) {
+        QThread::msleep(1);
+    }
+    takeRefresh();
+}
+
+void ProduceSender::takeRefresh() {
+    if (!m_refresh || !m_refresh->isFinished()) {
+        return;
+    }
+    // If no broker responded, the leaders that are known are tried again.
+    if (m_refresh->resultCount() > 0) {
+        if (const Result<ClusterView> view = m_refresh->result(); view && view->snapshot != nullptr) {
+            adopt(view->snapshot->topic(m_topic));
+        }
+    }
+    m_refresh.reset();
+    for (Partition& partition : m_partitions) {
+        if (partition.state == State::AwaitingMetadata) {
+            partition.state = State::Ready;
+        }
+    }
+    m_mayHaveReady = true;
+}
+
+void ProduceSender::takeResponses() {
+    for (Request& request : std::exchange(m_requests, {})) {
+        if (request.result.isFinished()) {
+            takeResponse(request);
+        } else {
+            m_requests.push_back(std::move(request));
+        }
+    }
+}
+
+void ProduceSender::takeResponse(const Request& request) {
+    const Result<SendResult> sent = request.result.result();
+    const bool isFinal = !sent && !mayFailOver(m_workbench);
+    std::optional<ProducerIdentity> renewed;
+    for (ProducedBatch& result : produceResults(sent, request.partitions)) {
+        PartitionQueue& queue = *m_partitions[result.partition].queue;
+        if (isFinal) {
+            queue.stopRetrying();
+        }
+        if (complete(std::move(result), sent.has_value()) == ProduceStep::RenewProducerId) {
+            if (!renewed) {
+                renewed = requestProducerId(m_workbench, m_options);
+            }
+            queue.setIdentity(*renewed);
+        }
+    }
+}
+
+void ProduceSender::sendReady() {
+    std::map<std::int32_t, std::vector<std::int32_t>> byLeader;
+    for (std::int32_t index = 0; index < partitionCount(); ++index) {
+        Partition& partition = m_partitions[index];
+        if (partition.state != State::Ready || !partition.queue || partition.queue->bytes() == 0) {
+            continue;
+        }
+        if (std::ranges::count(m_requests, partition.leader, &Request::broker) > 0) {
+            continue;
+        }
+        if (partition.queue->isEmpty()) {
+            partition.queue->release();
+        }
+        if (partition.leader >= 0) {
+            byLeader[partition.leader].push_back(index);
+        } else if (m_isTopicListed) {
+            refuse(index, error_code::kLeaderNotAvailable, "the partition has no leader");
+        } else {
+            refuse(index, error_code::kUnknownTopicOrPartition, "the metadata no longer lists the topic");
+        }
+    }
+    for (const auto& [broker, partitions] : byLeader) {
+        sendTo(broker, partitions);
+    }
+}
+
+void ProduceSender::sendTo(std::int32_t broker, const std::vector<std::int32_t>& partitions) {
+    std::vector<PartitionBatch> batches;
+    std::size_t requestBytes = 0;
+    const auto send = [&] {
+        std::vector<std::int32_t> indexes;
+        std::ranges::transform(batches, std::back_inserter(indexes), &PartitionBatch::partition);
+        m_requests.push_back({broker, std::move(indexes),
+                              sendProduce(m_workbench, m_options, m_topic, broker, std::exchange(batches, {}))});
+        requestBytes = 0;
+    };
+    for (const std::int32_t index : partitions) {
+        ByteBuffer bytes = m_partitions[index].queue->batch(m_options.compression);
+        // The broker would close the connection without a response, and drop the batches behind this one too.
+        if (bytes.size() > m_maxBatchBytes) {
+            refuse(index, kMessageTooLarge, fmt::format("max.message.bytes is {}", m_maxBatchBytes));
+            continue;
+        }
+        if (!batches.empty() && requestBytes + bytes.size() > kMaxProduceRequestBytes) {
+            send();
+        }
+        requestBytes += bytes.size();
+        batches.push_back({index, std::move(bytes)});
+        m_partitions[index].state = State::InFlight;
+    }
+    if (!batches.empty()) {
+        send();
+    }
+}
+
+// Treats the batch as the broker would, without sending it.
+void ProduceSender::refuse(std::int32_t partition, std::int16_t errorCode, const std::string& reason) {
+    complete({.partition = partition, .errorCode = errorCode, .errorMessage = "not sent, since " + reason}, false);
+}
+
+ProduceStep ProduceSender::complete(ProducedBatch result, bool wasSent) {
+    Partition& partition = m_partitions[result.partition];
+    const std::size_t bytesBefore = partition.queue->bytes();
+    const ProduceStep step = partition.queue->complete(result, wasSent);
+    m_bufferedBytes -= bytesBefore - partition.queue->bytes();
+    m_mayHaveReady = true;
+    partition.state = State::Ready;
+    if (step == ProduceStep::Report) {
+        m_hasFailed = m_hasFailed || !result.isWritten();
+        m_onBatch(result);
+    } else if (step != ProduceStep::Resend) {
+        partition.state = State::BackingOff;
+        if (!m_backoff) {
+            m_backoff.emplace(kProducerBackoff);
+        }
+    }
+    return step;
+}
+
+}  // namespace brokerscope
