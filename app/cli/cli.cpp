@@ -10,6 +10,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <iterator>
 #include <ostream>
@@ -274,6 +275,20 @@ auto findChildCommand(const CLI::App& app, const std::vector<std::string>& argum
     return word != arguments.end() && *word == "proxy" ? std::find(word, arguments.end(), "--") : arguments.end();
 }
 
+// Before parsing, whose errors quote arguments too. The value of a filter or a body is no address.
+void hidePasswords(CommandContext& context, const std::vector<std::string>& arguments) {
+    constexpr auto kTextOptions = std::to_array<std::string_view>({"--filter", "--body", "--header", "--rule"});
+    std::string_view option;
+    for (const std::string& argument : arguments) {
+        if (argument.starts_with('-')) {
+            option = std::string_view(argument).substr(0, argument.find('='));
+        }
+        if (std::ranges::count(kTextOptions, option) == 0) {
+            context.hidePasswordOf(argument);
+        }
+    }
+}
+
 int runWithPayloads(const CommandContext& context, const CommandAction& action) {
     const auto timeout = parseDuration("--timeout", context.connection.timeout).value_or(std::chrono::milliseconds());
     if (const auto prepared = context.payloads->prepare(context, timeout); !prepared) {
@@ -283,7 +298,7 @@ int runWithPayloads(const CommandContext& context, const CommandAction& action) 
     const int status = action();
     context.streams.out.flush();
     context.payloads->reportProblems(context);
-    return status;
+    return context.finalStatus(status);
 }
 
 }  // namespace
@@ -319,6 +334,7 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     CLI::App app;
     app.allow_windows_style_options(false);  // a value may start with a slash
     CommandContext context(streams);
+    hidePasswords(context, arguments);
     CommandAction action;
     setUpCommandLine(app, context, action);
     const auto separator = findChildCommand(app, arguments);

@@ -2,8 +2,10 @@
 #include "app/cli/support/console.h"
 #include "app/cli/support/exit_status.h"
 #include "app/cli/support/input_buffer.h"
+#include "app/cli/support/interruption.h"
 #include "app/cli/support/standard_output.h"
 
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <iostream>
@@ -37,6 +39,8 @@ int main(int argc, char** argv) {
     std::istream& in = std::cin;
     std::ostream& out = std::cout;
 #else
+    // A file that may not grow is an error of that write, not the end of the program.
+    std::signal(SIGXFSZ, SIG_IGN);
     brokerscope::InputBuffer input(static_cast<int>(StandardStream::Input));
     std::istream in(&input);
     brokerscope::PipeBuffer buffer(static_cast<int>(StandardStream::Output), brokerscope::endByClosedPipe);
@@ -52,5 +56,7 @@ int main(int argc, char** argv) {
                                           wantsNoColor() || !hasColours,
                                           isTerminal(StandardStream::Error),
                                           stderr};
-    return brokerscope::runCli({argv + 1, argv + argc}, streams);
+    const int status = brokerscope::runCli({argv + 1, argv + argc}, streams);
+    brokerscope::endByDeferredSignal();
+    return status;
 }

@@ -12,8 +12,8 @@ import logs
 from bscope import bscope
 from fake_cluster import OFFSETS, FakeCluster, Partition
 
-HOSTILE = "=evil\x1b]0;T\x07\x1b[31m\u009b\x7f\rFORGED<img src='x'>&\nFORGED"
-CONTROLS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]|^FORGED", re.MULTILINE)
+HOSTILE = "=evil\x1b]0;T\x07\x1b[31m\u009b\u202e\x7f\rFORGED<img src='x'>&\nFORGED"
+CONTROLS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202e]|^FORGED", re.MULTILINE)
 
 
 class HostileText(unittest.TestCase):
@@ -58,6 +58,28 @@ class HostileText(unittest.TestCase):
         self.expect_text("dump", self.log("t"), formats=["text"])
         for option in ([], ["--state"], ["--answers"], ["--history", HOSTILE]):
             self.expect_text("offsets", "--file", offsets, *option)
+
+    def test_a_map_key_in_the_path_of_an_error(self):
+        (self.folder / "schemas").mkdir()
+        (self.folder / "schemas" / "5.avsc").write_text('{"type":"map","values":"string"}')
+        key = HOSTILE.encode()
+        truncated = b"\0\0\0\0\5\2" + bytes([2 * len(key)]) + key + b"\x28ab"
+        (self.folder / "map-0").mkdir()
+        self.log("map").write_bytes(logs.batch(0, None, truncated))
+        self.expect_text("dump", self.log("map"), "--schema-registry", self.folder / "schemas")
+        self.expect_text("decode", truncated.hex(), "--value-as", "auto", "--schema-registry", self.folder / "schemas")
+
+    def test_the_password_of_a_mistyped_address_is_masked(self):
+        address = "ada:s3c@ret@" + self.cluster.address
+        for arguments in (
+            ["-b", self.cluster.address, "fetch", "t", "--schema-registry", address],
+            ["-b", self.cluster.address, "fetch", "t", "--schema-registry=ftp://" + address],
+            ["-b", self.cluster.address, "fetch", "t", address],
+            ["-b", self.cluster.address, "send", "Metadata", "--target", address + "x"],
+        ):
+            result = bscope(*arguments)
+            self.assertNotRegex(result.stdout + result.stderr, "s3c|ret@")
+        self.assertIn('unexpected argument "ada:***@127', bscope("apis", address).stderr)
 
     def test_cluster_and_recording(self):
         recording = self.folder / "all.bsrec"

@@ -2,14 +2,19 @@
 """produce against a broker that fails before and after the append."""
 
 import base64
+import collections
+import signal
 import struct
 import subprocess
+import tempfile
 import unittest
+from pathlib import Path
 
 from bscope import bscope, command, objects, wait_until
 from fake_cluster import FakeCluster, Partition
 
 NOT_LEADER, TIMED_OUT, TOO_LARGE, LOADING, DENIED, OUT_OF_ORDER, DUPLICATE, UNKNOWN_PRODUCER = 6, 7, 10, 14, 31, 45, 46, 59
+CORRUPT, REPLICA_NOT_AVAILABLE, FENCED_EPOCH, INVALID_RECORD, THROTTLED = 2, 9, 74, 87, 89
 CLOSE = "close"
 LINES = [f"k{n}:value" for n in range(40)]
 
@@ -47,6 +52,110 @@ class Leader(FakeCluster):
         return 0
 
 
+class Leaders(FakeCluster):
+    """Brokers that count the records of each partition."""
+
+    def __init__(self, leaders):
+        super().__init__(brokers=max(leaders))
+        self.apis |= {"Produce": (0, 3, 9), "InitProducerId": (22, 0, 4)}
+        self.topics["t"] = [Partition(leader) for leader in leaders]
+        self.counts, self.silent, self.errors = collections.Counter(), set(), []
+
+    def InitProducerId(self, request):
+        return {"producerId": self.count("InitProducerId")}
+
+    def Produce(self, request):
+        error = self.errors.pop(0) if self.errors else 0
+        responses = []
+        for one in request.body["topicData"][0]["partitionData"]:
+            code = error if self.topics["t"][one["index"]].leader == request.node else NOT_LEADER
+            if code == 0:
+                self.counts[one["index"]] += struct.unpack_from(">i", base64.b64decode(one["records"]), 57)[0]
+            responses.append({"index": one["index"], "errorCode": code})
+        return None if request.node in self.silent else {"responses": [{"name": "t", "partitionResponses": responses}]}
+
+
+class ManyPartitions(unittest.TestCase):
+    def start(self, leaders, *options, stdin=subprocess.PIPE):
+        self.cluster = self.enterContext(Leaders(leaders))
+        arguments = command("-b", self.cluster.address, "produce", "t", "--yes", "--key-separator", ":", *options)
+        self.process = subprocess.Popen(arguments, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        self.addCleanup(self.process.communicate)
+        self.addCleanup(self.process.kill)
+
+    def start_with_file(self, leaders, lines, *options):
+        file = self.enterContext(tempfile.TemporaryFile("w+"))
+        file.writelines(lines)
+        file.seek(0)
+        self.start(leaders, *options, stdin=file)
+
+    def write(self, text, total):
+        self.process.stdin.write(text)
+        self.process.stdin.flush()
+        wait_until(lambda: self.cluster.counts.total() == total, f"{total} records")
+
+    def end(self, status):
+        """The last message."""
+        self.messages = self.process.stderr.read()
+        self.assertEqual(self.process.wait(), status, self.messages)
+        return self.messages.splitlines()[-1]
+
+    def test_a_broker_gets_one_request_for_all_its_partitions(self):
+        self.start_with_file([1, 2, 3] * 100, (f"k{n}:v\n" for n in range(10_000)))
+        self.assertEqual(self.end(0), "wrote 10000 records to t")
+        self.assertEqual([self.cluster.count("Produce", node) for node in (1, 2, 3)], [1, 1, 1])
+        self.assertEqual((len(self.cluster.counts), self.cluster.counts.total()), (300, 10_000))
+
+    def test_records_without_a_key_avoid_a_partition_without_a_leader(self):
+        self.start_with_file([1, -1, 1], (f"{n}\n" for n in range(60_000)))
+        self.assertEqual(self.end(0), "wrote 60000 records to t")
+        self.assertEqual(set(self.cluster.counts), {0, 2})
+
+    def test_a_key_without_a_leader_is_not_written_and_stops_no_other(self):
+        self.start_with_file([1, -1], ["k1:x\n", "a:x\n"], "--timeout", "2s")
+        self.assertEqual(self.end(1), "bscope: wrote 1 record to t; 1 not written")
+        self.assertIn("t-1: 1 record rejected: LEADER_NOT_AVAILABLE (5): not sent", self.messages)
+
+    def test_added_partitions_are_used(self):
+        self.start([1, 1], "-X", "metadata.max.age.ms=0")
+        self.write("k1:x\n", 1)
+        self.cluster.topics["t"] += [Partition(), Partition(), Partition()]
+        self.write("k1:x\n", 2)
+        self.assertEqual(self.cluster.counts, {1: 1, 2: 1})
+
+    def test_a_gap_in_the_sequence_is_retried_and_reported(self):
+        self.start([1])
+        self.write("first\n", 1)
+        self.cluster.errors = [OUT_OF_ORDER]
+        self.write("second\n", 2)
+        self.assertRegex(self.process.communicate()[1], "(?s)records before line 2 may be lost.*wrote 2 records")
+
+    def test_a_closed_pipe_does_not_stop_the_writes(self):
+        self.start([1], "--format", "json")
+        self.process.stdout.close()
+        self.write("first\n", 1)
+        self.write("second\n", 2)
+        self.process.stdin.close()
+        self.process.stdin = self.process.stdout = None
+        self.assertEqual(self.end(0), "wrote 2 records to t")
+
+    def test_an_interrupt_reports_the_lines_and_drops_a_partial_one(self):
+        for number in (signal.SIGINT, signal.SIGTERM):
+            self.start([1], "--quiet")
+            self.write("first\nsecond\nthi", 2)
+            self.process.send_signal(number)
+            self.assertEqual(self.end(-number), "bscope: interrupted: wrote 2 records to t; stopped before line 3")
+            self.assertEqual(self.cluster.counts.total(), 2)
+
+    def test_a_silent_broker_delays_no_other_and_leaves_its_records_unknown(self):
+        self.start([1, 2], "--timeout", "10m")
+        self.cluster.silent = {2}
+        self.write("k1:x\n", 1)
+        self.write("k1:y\na:x\n", 2)
+        self.process.send_signal(signal.SIGINT)
+        self.assertRegex(self.end(-signal.SIGINT), "wrote 1 record to t; 1 may have been written; 1 not written; stopped before line 4")
+
+
 class Produce(unittest.TestCase):
     def setUp(self):
         self.broker = self.enterContext(Leader())
@@ -72,7 +181,14 @@ class Produce(unittest.TestCase):
 
     def test_a_retry_after_the_append_is_written_once(self):
         self.broker.init_errors = [LOADING]
-        for errors in ([NOT_LEADER, TIMED_OUT, CLOSE], [CLOSE, DUPLICATE], [UNKNOWN_PRODUCER], [DENIED]):
+        for errors in (
+            [NOT_LEADER, TIMED_OUT, CLOSE],
+            [CLOSE, DUPLICATE],
+            [UNKNOWN_PRODUCER],
+            [DENIED],
+            [OUT_OF_ORDER],
+            [CORRUPT, REPLICA_NOT_AVAILABLE, FENCED_EPOCH, THROTTLED],
+        ):
             self.assertEqual(self.produce(errors=errors).stderr, "wrote 40 records to t\n")
             self.assertEqual(self.written(), LINES)
 
@@ -90,7 +206,7 @@ class Produce(unittest.TestCase):
             self.assertEqual(self.written(), LINES)
 
     def test_other_failures_are_not_retried(self):
-        self.assertNotIn("may have been written", self.produce(errors=[OUT_OF_ORDER], status=1).stderr)
+        self.assertNotIn("may have been written", self.produce(errors=[INVALID_RECORD], status=1).stderr)
         self.broker.trailer = lambda request: b"x" if request.api == "Produce" else b""
         self.produce(status=3)
         self.assertEqual(self.broker.count("Produce"), 2)
@@ -101,6 +217,33 @@ class Produce(unittest.TestCase):
         result = self.produce(given=given, errors=[0, 0, 0, NOT_LEADER, 0, CLOSE], status=1)
         self.assertRegex(result.stderr, "MESSAGE_TOO_LARGE.*line 41; 1 later record")
         self.assertEqual(self.written(), LINES)
+
+    def test_a_recording_that_cannot_grow_fails_and_shows_its_loss(self):
+        path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "run.bsrec"
+        self.command = ["sh", "-c", 'ulimit -f 16; exec "$@"', "sh", *self.command]
+        result = self.produce("--record", path, "--quiet", given=b"x" * 20_000, status=2)
+        self.assertRegex(result.stderr, "(?s)File too large.*recording is incomplete: 1 exchange")
+        listing = bscope("recording", path)
+        self.assertIn("1 exchange not recorded: the run is incomplete", listing.stderr)
+        self.assertEqual(listing.returncode, 1)
+
+    def test_a_duration_has_several_units_and_a_maximum(self):
+        for duration in ("1d", "1h30m", "23h59m60s", "1s500ms", "90"):
+            self.produce("--timeout", duration, given=b"")
+        for duration in ("48h", "2d", "1d1ms", "9" * 30):
+            self.assertIn("maximum of 24h", self.produce("--timeout", duration, status=2).stderr)
+        for duration in ("30m1h", "1h1h", "1h30", "h", "0", "-1s", "1.5s"):
+            self.assertIn("not a duration", self.produce("--timeout=" + duration, status=2).stderr)
+
+    def test_an_interrupted_send_names_its_write(self):
+        self.broker.Produce = lambda request: None
+        body = '{"acks":1,"topicData":[{"name":"t","partitionData":[{"index":0,"records":[{"value":"v"}]}]}]}'
+        arguments = command("-b", self.broker.address, "send", "Produce", "--body", body, "--yes")
+        with subprocess.Popen(arguments, stderr=subprocess.PIPE, text=True) as process:
+            wait_until(lambda: self.broker.count("Produce"), "the request")
+            process.terminate()
+            self.assertEqual(process.stderr.read(), "bscope: interrupted: Produce may have been sent and applied\n")
+        self.assertEqual(process.returncode, -signal.SIGTERM)
 
     def test_a_byte_order_mark_selects_the_encoding(self):
         for encoding in ("utf-8", "utf-16-le", "utf-16-be"):

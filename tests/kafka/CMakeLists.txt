@@ -129,8 +129,9 @@ set_tests_properties(${preset}/kafka:workload ${preset}/kafka:start-workload ${p
 kafka_fixture(everyday 4.4.0 GROUPS_FAST)
 add_test(NAME ${preset}/kafka:everyday-commands COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/everyday_commands_test.py everyday)
 add_test(NAME ${preset}/kafka:group-reset COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/group_reset_test.py everyday)
-set_tests_properties(${preset}/kafka:everyday-commands ${preset}/kafka:group-reset PROPERTIES TIMEOUT 600 LABELS kafka
-                     RESOURCE_LOCK everyday FIXTURES_REQUIRED everyday ENVIRONMENT "${environment}")
+add_test(NAME ${preset}/kafka:write-outcomes COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/write_outcomes_test.py everyday)
+set_tests_properties(${preset}/kafka:everyday-commands ${preset}/kafka:group-reset ${preset}/kafka:write-outcomes
+                     PROPERTIES TIMEOUT 600 LABELS kafka RESOURCE_LOCK everyday FIXTURES_REQUIRED everyday ENVIRONMENT "${environment}")
 
 # The program against Kafka's own classes: what is stored and how it is laid out, and fresh random messages both ways. The seed is in
 # the output. They need no broker, but the jars, which scripts/test.sh fetches beforehand.

@@ -100,7 +100,8 @@ class Wrappers(StoredLogs):
     def test_the_zone_is_stated_and_can_be_set(self):
         local = self.rewrite(BROKER, lambda time, text: kafka(time + HOUR, text))
         self.assertIn("times read as UTC", self.run_watch([local]).stderr)
-        for zone in ("+01:00", "Europe/Berlin"):
+        self.assertEqual(self.run_watch([local], "--log-zone", "utc").stdout, self.run_watch([local]).stdout)
+        for zone in ("+01:00", "+1", "Europe/Berlin"):
             self.assertEqual(story(objects(self.run_watch([local], "java-eager", "--log-zone", zone))), self.story(BROKER))
         self.assertEqual(self.run_watch([local], "--log-zone", "Mars/Tharsis").returncode, 2)
 

@@ -3,9 +3,11 @@
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/exit_status.h"
+#include "app/cli/support/interruption.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/base/utc_time.h"
 #include "core/text/assignment_text.h"
+#include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/workbench/groups/detail/offset_reset.h"
 
@@ -27,6 +29,10 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
         reset.partitions.emplace(named.topic, named.partition.value_or(-1));
     }
     const std::string& to = arguments.to;
+    if (const std::string doubt = doubtAboutTime(to.empty() ? "--as-of" : "--to", to + arguments.asOf);
+        !doubt.empty()) {
+        return failure(MessageId::Other, {doubt});
+    }
     const bool isShift = to.starts_with('+') || to.starts_with('-');
     FetchOptions position;
     const bool isRead = readFetchFrom(to.empty() ? arguments.asOf : to.substr(isShift ? 1 : 0), position).has_value();
@@ -46,7 +52,22 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
     return reset;
 }
 
-std::string changeLine(const OffsetChange& change, bool isJson) {
+bool hasTime(const OffsetReset& reset) {
+    return reset.target == ResetTarget::Time || reset.target == ResetTarget::AsOf;
+}
+
+// A time without a zone is read as UTC, which the local time makes plain.
+std::string timeAsRead(const OffsetReset& reset) {
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(reset.value);
+    std::string text = fmt::format("{} is read as {} (UTC", reset.target == ResetTarget::AsOf ? "--as-of" : "--to",
+                                   utcTime(reset.value));
+    if (local.offsetFromUtc() != 0) {
+        text += "; local time " + local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODate).toStdString();
+    }
+    return text + ')';
+}
+
+std::string changeLine(const OffsetChange& change, const OffsetReset& reset, bool isJson) {
     const auto text = [isJson](std::int64_t offset) {
         return offset >= 0 ? std::to_string(offset) : isJson ? "null" : "none";
     };
@@ -62,11 +83,51 @@ std::string changeLine(const OffsetChange& change, bool isJson) {
         line.addJson("partition", text(change.partition));
         line.addJson("from", text(change.from.offset));
         line.addJson("to", text(change.to.offset));
+        if (hasTime(reset)) {
+            line.add("time", utcTime(reset.value));
+        }
         if (!change.note.empty()) {
             line.add(change.isImpossible ? "error" : "note", change.note);
         }
     }
     return json;
+}
+
+// Empty: no partition had another offset.
+std::string undoHint(const ResetPlan& plan, const ResetOutcome& outcome) {
+    const auto restorable = std::ranges::find_if(
+        plan.changes, [](const OffsetChange& change) { return change.from.offset >= 0 && change.from != change.to; });
+    const bool isSame = std::ranges::all_of(plan.changes, [](const OffsetChange& one) { return one.from == one.to; });
+    if (outcome.undoTimeMs && !isSame) {
+        return fmt::format("Until __consumer_offsets is compacted, undo it with --as-of @{}",
+                           utcTime(*outcome.undoTimeMs));
+    }
+    if (restorable == plan.changes.end()) {
+        return {};
+    }
+    return fmt::format("The plan has the old offsets; undo each as with --topic {}:{} --to {}", restorable->topic,
+                       restorable->partition, restorable->from.offset);
+}
+
+int reportReset(const CommandContext& context, const ResetPlan& plan, const ResetOutcome& outcome) {
+    std::string text = outcome.summary();
+    if (outcome.error) {
+        const bool isInterrupted = outcome.error->id == MessageId::Cancelled;
+        text = isInterrupted ? "interrupted: " + text : text + ": " + errorLine(*outcome.error);
+    } else if (plan.isNewGroup) {
+        text += "; group created";
+    }
+    if (const std::string hint = undoHint(plan, outcome); outcome.mayHaveChanged() && !hint.empty()) {
+        text.erase(text.find_last_not_of('.') + 1);
+        text += ". " + hint;
+    }
+    text = escapedName(fmt::format("group {}: {}", plan.group, text));
+    if (!outcome.error) {
+        context.remark("bscope: " + text);
+        return kDone;
+    }
+    const int status = statusOfError(*outcome.error);
+    return context.fail(status == kUsageError ? kDataError : status, text);
 }
 
 }  // namespace
@@ -76,6 +137,7 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     if (!reset) {
         return context.fail(reset.error());
     }
+    WriteInterruption interruption("nothing was reset");
     LiveCluster cluster;
     if (const int status = cluster.connect(context); status != kDone) {
         return status;
@@ -86,13 +148,16 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     const auto fail = [&](const Error& error) {
         return error.id == MessageId::Other ? refuse(error.text()) : cluster.fail(context, error);
     };
-    const OffsetResetter resetter(cluster.workbench(), context.registry());
+    const OffsetResetter resetter(cluster.workbench(), context.registry(), interruption.token());
     const auto plan = resetter.plan(*reset);
     if (!plan) {
         return fail(plan.error());
     }
+    if (hasTime(*reset)) {
+        context.remark("bscope: " + timeAsRead(*reset));
+    }
     for (const OffsetChange& change : plan->changes) {
-        context.line(changeLine(change, isJson));
+        context.line(changeLine(change, *reset, isJson));
     }
     context.streams.out.flush();
     if (!plan->refusal.empty()) {
@@ -110,18 +175,13 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     if (!mayChangeCluster(context, effect + escapedName(group))) {
         return kUsageError;
     }
-    const std::int64_t beforeMs = QDateTime::currentMSecsSinceEpoch() - 1;
-    if (const auto applied = resetter.apply(*plan); !applied) {
-        return fail(applied.error());
+    interruption.defer();
+    const ResetOutcome outcome = resetter.apply(*plan, cluster.workbench().settings().timeout);
+    // With --quiet too, the outcome must not be silent when the status will be that of a signal.
+    if (interruption.token().isCancelled() && !outcome.error && context.global.quiet) {
+        return context.fail(kDone, "interrupted: " + outcome.summary());
     }
-    const bool isSame =
-        std::ranges::all_of(plan->changes, [](const OffsetChange& one) { return one.from.offset == one.to.offset; });
-    context.remark(
-        plan->isNewGroup ? "bscope: group created"
-        : isSame         ? "bscope: the offsets were there already"
-                 : fmt::format("bscope: offsets reset. Until __consumer_offsets is compacted, undo it with --as-of @{}",
-                               utcTime(beforeMs)));
-    return kDone;
+    return reportReset(context, *plan, outcome);
 }
 
 }  // namespace brokerscope

@@ -26,6 +26,7 @@ public:
 
     // 0: may be sent at these versions. 2: refused, by read-only mode too, or the body is no valid one; said on stderr.
     int check(const std::vector<std::int16_t>& versions);
+    bool isGiven() const { return m_given; }  // a change was found and allowed
 
 private:
     // A sentence about the change; nothing where there is none.

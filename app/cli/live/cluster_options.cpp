@@ -1,6 +1,7 @@
 #include "app/cli/live/cluster_options.h"
 
 #include "app/cli/live/profile_secrets.h"
+#include "app/cli/support/standard_output.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/profile.h"
@@ -69,6 +70,9 @@ Result<void> applyProfile(CommandContext& context) {
         context.clientConfig = tl::unexpected(proxy.error());
     }
     if (context.clientConfig) {
+        for (const char* key : {"bootstrap.servers", "schema.registry.url"}) {
+            context.hidePasswordOf(context.clientConfig->text(key));
+        }
         for (const std::string& warning : context.clientConfig->warnings()) {
             context.remark("warning: " + warning);
         }
@@ -92,20 +96,37 @@ Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::st
         std::string_view name;
         std::int64_t milliseconds;
     };
-    static constexpr std::array kUnits{Unit{"ms", 1}, Unit{"s", 1000}, Unit{"m", 60000}, Unit{"h", 3600000},
-                                       Unit{"", 1000}};
-    constexpr std::int64_t kLongest = 86'400'000;
-    std::int64_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto [at, error] = std::from_chars(text.data(), end, number);
-    const std::string_view unitName(at, static_cast<std::size_t>(end - at));
-    for (const Unit& unit : kUnits) {
-        if (error == std::errc() && unit.name == unitName && number > 0 && number <= kLongest / unit.milliseconds) {
-            return std::chrono::milliseconds(number * unit.milliseconds);
+    constexpr std::int64_t kMaxMs = 86'400'000;
+    static constexpr std::array kUnits{Unit{"d", kMaxMs}, Unit{"h", 3'600'000}, Unit{"m", 60'000}, Unit{"s", 1000},
+                                       Unit{"ms", 1}};
+    constexpr std::string_view kDigits = "0123456789";
+    const auto refuse = [&](const char* expected) {
+        return failure(MessageId::InvalidValue, {std::string(option), std::string(text), expected});
+    };
+    constexpr const char* kForm = "a duration such as 500ms, 30s, 2m or 1h30m";
+    const bool isSeconds = text.find_first_not_of(kDigits) == std::string_view::npos;
+    std::int64_t totalMs = 0;
+    auto unit = kUnits.begin();  // each comes once, the largest first
+    for (std::string_view rest = text; !rest.empty(); ++unit) {
+        const std::string_view digits = rest.substr(0, rest.find_first_not_of(kDigits));
+        rest.remove_prefix(digits.size());
+        const std::string_view name = rest.substr(0, rest.find_first_of(kDigits));
+        rest.remove_prefix(name.size());
+        unit = std::ranges::find(unit, kUnits.end(), isSeconds ? "s" : name, &Unit::name);
+        if (digits.empty() || unit == kUnits.end()) {
+            return refuse(kForm);
         }
+        std::int64_t number = 0;
+        const bool fits = std::from_chars(digits.data(), digits.data() + digits.size(), number).ec == std::errc();
+        if (!fits || number > (kMaxMs - totalMs) / unit->milliseconds) {
+            return refuse("within the maximum of 24h");
+        }
+        totalMs += number * unit->milliseconds;
     }
-    return failure(MessageId::InvalidValue,
-                   {std::string(option), std::string(text), "a duration such as 500ms, 30s or 2m"});
+    if (totalMs == 0) {
+        return refuse(kForm);
+    }
+    return std::chrono::milliseconds(totalMs);
 }
 
 namespace {
@@ -175,6 +196,7 @@ Result<ClusterSettings> clusterSettings(const CommandContext& context) {
 }
 
 bool mayChangeCluster(const CommandContext& context, const std::string& sentence) {
+    continueWithoutReader();
     if (context.connection.yes) {
         return true;
     }

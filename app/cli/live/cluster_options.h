@@ -20,7 +20,7 @@ Result<ClusterSettings> clusterSettings(const CommandContext& context);
 // Errors: InvalidValue naming the option.
 Result<void> checkConnectionOptions(const CommandContext& context);
 
-// "500ms", "30s", "2m", "30" (seconds); above zero. Errors: InvalidValue.
+// "500ms", "30s", "1h30m", "1d", "30" (seconds); above zero, and 24h at most. Errors: InvalidValue.
 Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::string_view text);
 
 // Whether what may change the cluster may be sent: yes with --yes, by asking on a terminal otherwise, and no without

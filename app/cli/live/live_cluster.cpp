@@ -120,10 +120,11 @@ void LiveCluster::endRecording() {
 void finishRecording(const CommandContext& context, RunRecording& recording) {
     const RecordingStatus status = recording.stop();
     if (status.error) {
-        context.fail(*status.error);
+        context.failAfterCommand(kUsageError, errorLine(*status.error));
     }
     if (status.lost > 0) {
-        context.remark("bscope: " + counted(status.lost, "exchange", "exchanges") + " not recorded");
+        context.failAfterCommand(kDataError, "the recording is incomplete: " +
+                                                 counted(status.lost, "exchange", "exchanges") + " not recorded");
     }
 }
 

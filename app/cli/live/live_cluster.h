@@ -76,7 +76,7 @@ private:
     const CommandContext* m_context = nullptr;  // null: nothing was connected
 };
 
-// Waits for the file, and reports on stderr what it lacks.
+// Waits for the file, and reports on stderr and in the exit status what it lacks.
 void finishRecording(const CommandContext& context, RunRecording& recording);
 void warnOfUnverifiedTls(const CommandContext& context, const ClusterSettings& settings);
 

@@ -102,7 +102,7 @@ int runEncode(const CommandContext& context, const EncodeOptions& options) {
     context.streams.out.flush();
     for (const Diagnostic& problem : encoded->diagnostics) {
         if (problem.severity == Severity::Error || !context.global.quiet) {
-            context.streams.err << "bscope: " << problemLine(problem) << '\n';
+            context.fail(kDone, problemLine(problem));
         }
     }
     return isRefused(encoded->diagnostics) ? kDataError : kDone;

@@ -26,6 +26,11 @@ std::string nextInputChunk(std::istream& in) {
 
 }  // namespace
 
+// A single byte is not enough: nextInputChunk() would wait for the one behind it.
+bool hasInput(std::istream& in) {
+    return in.rdbuf()->in_avail() > 1;
+}
+
 LineReader::LineReader(std::istream& in, std::uint64_t limit, std::function<void()> beforeWaiting)
     : m_in(in), m_limit(limit), m_beforeWaiting(std::move(beforeWaiting)) {}
 

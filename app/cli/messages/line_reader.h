@@ -8,6 +8,9 @@
 
 namespace brokerscope {
 
+// Whether a LineReader can read on without waiting.
+bool hasInput(std::istream& in);
+
 // Hands out the lines of a stream as they arrive. Before it has to wait for more input it calls `beforeWaiting`, so
 // that answers to what was already asked are not held back from someone who waits for them.
 class LineReader {

@@ -29,7 +29,7 @@ void tellRemarks(const CommandContext& context, const NodeRef& root, const Neste
                  const std::vector<Diagnostic>& ofRecords) {
     const auto tell = [&context](const Diagnostic& remark) {
         if (isFault(remark) || !context.global.quiet) {
-            context.streams.err << "bscope: " << diagnosticLine(remark) << '\n';
+            context.fail(kDone, diagnosticLine(remark));
         }
     };
     const auto tellOf = [&tell](const ValueTree& tree, const std::string& within) {

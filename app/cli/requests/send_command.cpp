@@ -7,6 +7,7 @@
 #include "app/cli/support/data_fault.h"
 #include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
+#include "app/cli/support/interruption.h"
 #include "app/cli/support/message_choice.h"
 #include "core/schema/definition_choice.h"
 #include "core/text/diagnostic_json.h"
@@ -362,6 +363,10 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (const int status = consent.check(*first); status != kDone) {
         return status;
     }
+    std::optional<WriteInterruption> interruption;
+    if (consent.isGiven()) {
+        interruption.emplace(plan->apiName + " was not sent");
+    }
     if (const int status = cluster.connect(context); status != kDone) {
         return status;
     }
@@ -372,6 +377,9 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (const int status = consent.check(versionsAfterConnecting(context, *plan, cluster.view(), versions));
         status != kDone) {
         return status;
+    }
+    if (consent.isGiven()) {
+        interruption.emplace(plan->apiName + " may have been sent and applied");
     }
     return sendAll(*plan, options, versions, context, cluster);
 }

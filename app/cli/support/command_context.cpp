@@ -46,6 +46,7 @@ CommandContext::CommandContext(const CommandContext& other, const CliStreams& ot
     , connection(other.connection)
     , limits(other.limits)
     , payloads(other.payloads)
+    , m_passwords(other.m_passwords)
     , m_registry(other.m_registry)
     , m_loaded(other.m_loaded)
     , m_recordSecrets(other.m_recordSecrets) {}
@@ -126,16 +127,49 @@ void CommandContext::line(std::string_view text) const {
     streams.out << escapedControls(text, LineBreaks::Kept) << '\n';
 }
 
+void CommandContext::hidePasswordOf(std::string_view address) {
+    // In a list, each address ends at the first comma behind an @. A password may contain both.
+    while (!address.empty()) {
+        const std::string_view one = address.substr(0, address.find(',', address.find('@')));
+        address.remove_prefix(std::min(address.size(), one.size() + 1));
+        const std::size_t at = one.rfind('@');
+        const std::size_t scheme = one.substr(0, at).rfind("://");
+        const std::size_t colon = one.find(':', scheme == std::string_view::npos ? 0 : scheme + 1);
+        if (at != std::string_view::npos && colon < at && colon + 1 < at) {
+            m_passwords.push_back(escapedControls(one.substr(colon, at + 1 - colon), LineBreaks::Escaped));
+        }
+    }
+}
+
+void CommandContext::printMessage(std::string_view text) const {
+    constexpr std::string_view kMask = ":***@";
+    std::string shown = escapedControls(text, LineBreaks::Kept);
+    for (const std::string& password : m_passwords) {
+        for (std::size_t at = shown.find(password); at != std::string::npos;
+             at = shown.find(password, at + kMask.size())) {
+            shown.replace(at, password.size(), kMask);
+        }
+    }
+    streams.err << shown + '\n';
+}
+
 void CommandContext::remark(std::string_view text) const {
     if (!global.quiet) {
-        streams.err << escapedControls(text, LineBreaks::Kept) << '\n';
+        printMessage(text);
     }
 }
 
 int CommandContext::fail(int status, std::string_view sentence) const {
     streams.out.flush();
-    streams.err << "bscope: " << escapedControls(sentence, LineBreaks::Kept) << '\n';
+    printMessage("bscope: " + std::string(sentence));
     return status;
+}
+
+void CommandContext::failAfterCommand(int status, std::string_view sentence) const {
+    fail(status, sentence);
+    if (m_laterStatus == kDone) {
+        m_laterStatus = status;
+    }
 }
 
 int CommandContext::fail(const Error& error) const {

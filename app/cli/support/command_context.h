@@ -65,8 +65,19 @@ public:
     // Says "bscope: …" on stderr and returns `status`.
     int fail(int status, std::string_view sentence) const;
     int fail(const Error& error) const;  // status 2
+    // As fail(), for work that ends after the command has chosen its status. The first one replaces a status of 0.
+    void failAfterCommand(int status, std::string_view sentence) const;
+    int finalStatus(int commandStatus) const { return commandStatus != kDone ? commandStatus : m_laterStatus; }
+
+    // Messages show "user:***@host" for the password of this address, even if it is mistyped.
+    void hidePasswordOf(std::string_view address);
 
 private:
+    // The one way of a message to stderr.
+    void printMessage(std::string_view text) const;
+
+    std::vector<std::string> m_passwords;  // each as ":password@"
+    mutable int m_laterStatus = kDone;
     const SchemaRegistry* m_registry = nullptr;
     std::shared_ptr<const SchemaRegistry> m_loaded;
     std::shared_ptr<const RecordSecrets> m_recordSecrets;

@@ -1,8 +1,14 @@
 #include "app/cli/support/interruption.h"
 
-#include <csignal>
+#include "app/cli/support/standard_output.h"
 
-#ifndef _WIN32
+#include <atomic>
+#include <csignal>
+#include <tuple>
+
+#ifdef _WIN32
+#include <io.h>
+#else
 #include <cerrno>
 #include <fcntl.h>
 #include <initializer_list>
@@ -14,6 +20,24 @@ namespace brokerscope {
 namespace {
 
 volatile std::sig_atomic_t g_asked = 0;
+bool g_isActive = false;
+int g_deferredSignal = 0;
+std::atomic<const std::string*> g_notice = nullptr;
+std::atomic<CancelToken*> g_token = nullptr;
+
+void endBySignal(int number) {
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+}
+
+void writeNotice(const std::string& notice) {
+    constexpr int kStandardError = 2;
+#ifdef _WIN32
+    _write(kStandardError, notice.data(), static_cast<unsigned>(notice.size()));
+#else
+    std::ignore = ::write(kStandardError, notice.data(), notice.size());
+#endif
+}
 
 #ifndef _WIN32
 // The write that this signal interrupts starts again, on the null device.
@@ -35,6 +59,13 @@ void discardUnreadOutput(int) {
 
 void noteSignal(int number) {
     g_asked = number;
+    if (CancelToken* token = g_token) {
+        token->cancel();
+    }
+    if (const std::string* notice = g_notice) {
+        writeNotice(*notice);
+        endBySignal(number);
+    }
 #ifndef _WIN32
     if (number == SIGTERM) {
         std::signal(SIGALRM, discardUnreadOutput);
@@ -47,6 +78,7 @@ void noteSignal(int number) {
 
 Interruption::Interruption() {
     g_asked = 0;
+    g_isActive = true;
     m_interrupt = std::signal(SIGINT, noteSignal);
     m_terminate = std::signal(SIGTERM, noteSignal);
 }
@@ -54,6 +86,7 @@ Interruption::Interruption() {
 Interruption::~Interruption() {
     std::signal(SIGINT, m_interrupt);
     std::signal(SIGTERM, m_terminate);
+    g_isActive = false;
 }
 
 bool Interruption::isCtrlC() const {
@@ -62,6 +95,44 @@ bool Interruption::isCtrlC() const {
 
 bool Interruption::isAsked() const {
     return g_asked != 0;
+}
+
+bool Interruption::isActive() {
+    return g_isActive;
+}
+
+bool Interruption::isActiveAndAsked() {
+    return g_isActive && g_asked != 0;
+}
+
+WriteInterruption::WriteInterruption(const std::string& outcome) {
+    continueWithoutReader();
+    g_token = &m_token;
+    endAtOnce(outcome);
+    // A signal may have come since the handler was installed.
+    if (m_interruption.isAsked()) {
+        noteSignal(g_asked);
+    }
+}
+
+WriteInterruption::~WriteInterruption() {
+    g_notice = nullptr;
+    g_token = nullptr;
+    g_deferredSignal = g_asked;
+}
+
+void WriteInterruption::endAtOnce(const std::string& outcome) {
+    g_notice = &m_notices.emplace_back("bscope: interrupted: " + outcome + '\n');
+}
+
+void WriteInterruption::defer() {
+    g_notice = nullptr;
+}
+
+void endByDeferredSignal() {
+    if (g_deferredSignal != 0) {
+        endBySignal(g_deferredSignal);
+    }
 }
 
 }  // namespace brokerscope

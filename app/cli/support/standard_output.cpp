@@ -7,6 +7,11 @@
 #include <utility>
 
 namespace brokerscope {
+namespace {
+
+bool g_continuesWithoutReader = false;
+
+}  // namespace
 
 PipeBuffer::PipeBuffer(int descriptor, std::function<void()> readerGone)
     : m_descriptor(descriptor), m_readerGone(std::move(readerGone)) {
@@ -45,6 +50,8 @@ bool PipeBuffer::write(const char* text, std::size_t size) {
         if (taken >= 0) {
             text += taken;
             size -= static_cast<std::size_t>(taken);
+        } else if (errno == EPIPE && m_descriptor == STDOUT_FILENO && g_continuesWithoutReader) {
+            return true;
         } else if (errno != EINTR) {
             m_isOpen = false;
             if (errno == EPIPE) {
@@ -61,5 +68,13 @@ void endByClosedPipe() {
     std::raise(SIGPIPE);
 }
 
+void continueWithoutReader() {
+    g_continuesWithoutReader = true;
+    std::signal(SIGPIPE, SIG_IGN);
+}
+
 }  // namespace brokerscope
+#else
+// Windows has no signal for it: the write fails, and the command goes on.
+void brokerscope::continueWithoutReader() {}
 #endif

@@ -33,4 +33,8 @@ private:
 // Ends the program as a closed pipe ends any other: without a word, by SIGPIPE.
 void endByClosedPipe();
 
+// For a command that changes the cluster: from now on, output that has lost its reader is discarded, so that the
+// command runs to its end and its exit status is its outcome.
+void continueWithoutReader();
+
 }  // namespace brokerscope

@@ -71,6 +71,7 @@ Result<FetchOptions> readFetchOptions(const CommandContext& context, const Fetch
     if (const auto read = readFetchFromOrTail(options.from, fetch); !read) {
         return tl::unexpected<Error>(read.error());
     }
+    warnOfDoubtfulTime(context, "--from", options.from);
     fetch.follow = options.follow;
     fetch.isolation =
         options.isolation == "read_committed" ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;

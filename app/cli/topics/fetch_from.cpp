@@ -1,8 +1,10 @@
 #include "app/cli/topics/fetch_from.h"
 
+#include "core/base/utc_time.h"
 #include "core/base/written_time.h"
 
 #include <charconv>
+#include <fmt/format.h>
 #include <optional>
 
 namespace brokerscope {
@@ -15,7 +17,49 @@ std::optional<std::int64_t> wholeNumber(std::string_view text) {
     return isNumber && number >= 0 ? std::optional(number) : std::nullopt;
 }
 
+bool isPlausibleTime(std::int64_t ms) {
+    constexpr std::int64_t kYear2001Ms = 978'307'200'000;
+    constexpr std::int64_t kYear2100Ms = 4'102'444'800'000;
+    return ms >= kYear2001Ms && ms < kYear2100Ms;
+}
+
+std::string adviceForNumber(std::string_view digits, std::int64_t number) {
+    constexpr std::size_t kDateDigits = 8;
+    constexpr std::int64_t kThousand = 1000;
+    if (digits.size() == kDateDigits) {
+        const std::string date = fmt::format("{}-{}-{}", digits.substr(0, 4), digits.substr(4, 2), digits.substr(6));
+        if (readTime(date)) {
+            return "If it is a date, write @" + date;
+        }
+    }
+    const std::int64_t fromSeconds = number < INT64_MAX / kThousand ? number * kThousand : 0;
+    for (const auto& [unit, ms] : {std::pair{"seconds", fromSeconds},
+                                   {"microseconds", number / kThousand},
+                                   {"nanoseconds", number / kThousand / kThousand}}) {
+        if (isPlausibleTime(ms)) {
+            return fmt::format("If it is in {}, write @{} or @{}", unit, ms, utcTime(ms));
+        }
+    }
+    return "Write a time such as @2026-11-30T12:00:00Z";
+}
+
 }  // namespace
+
+std::string doubtAboutTime(std::string_view option, std::string_view text) {
+    const auto number = text.starts_with('@') ? wholeNumber(text.substr(1)) : std::nullopt;
+    if (!number || *number == 0 || isPlausibleTime(*number)) {
+        return {};
+    }
+    const std::string time = utcTime(*number);
+    return fmt::format("{} {} is read as milliseconds since 1970, which is {}. {}", option, text,
+                       time.empty() ? "after the year 9999" : time, adviceForNumber(text.substr(1), *number));
+}
+
+void warnOfDoubtfulTime(const CommandContext& context, std::string_view option, std::string_view text) {
+    if (const std::string doubt = doubtAboutTime(option, text); !doubt.empty()) {
+        context.remark("bscope: warning: " + doubt);
+    }
+}
 
 Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
     if (text == "beginning" || text == "end") {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/cli/support/command_context.h"
 #include "core/base/error.h"
 #include "core/workbench/workbench.h"
 
@@ -13,6 +14,11 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options);
 
 // The same, and -N for N offsets before the end.
 Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options);
+
+// For an @NUMBER that is probably not in milliseconds: the time that it is read as, and what may have been meant.
+// Empty for any other text.
+std::string doubtAboutTime(std::string_view option, std::string_view text);
+void warnOfDoubtfulTime(const CommandContext& context, std::string_view option, std::string_view text);
 
 // TOPIC or TOPIC:PARTITION. Errors: InvalidValue.
 Result<void> readFetchTopic(std::string_view text, FetchOptions& options);

@@ -231,8 +231,8 @@ void FetchPrinter::tellLarge(const FetchPiece& piece) {
     const auto remark = firstBatchRemark(piece.records, piece.maxBytes);
     if (remark) {
         flush();
-        m_context.streams.err << fmt::format("bscope: {}-{}, from offset {}: {}\n", piece.topic, piece.partition,
-                                             piece.firstOffset, diagnosticLine(*remark));
+        m_context.fail(kDone, fmt::format("{}-{}, from offset {}: {}", piece.topic, piece.partition, piece.firstOffset,
+                                          diagnosticLine(*remark)));
     }
 }
 
@@ -241,9 +241,9 @@ void FetchPrinter::tellRemark(const FetchPiece& piece, const BatchEntry& entry, 
         return;
     }
     flush();
-    m_context.streams.err << fmt::format("bscope: {}-{}, batch at offset {}: {}{}\n", piece.topic, piece.partition,
-                                         entry.offset, remark.span.buffer == BufferId::Main ? "" : "decompressed, ",
-                                         diagnosticLine(remark));
+    m_context.fail(kDone,
+                   fmt::format("{}-{}, batch at offset {}: {}{}", piece.topic, piece.partition, entry.offset,
+                               remark.span.buffer == BufferId::Main ? "" : "decompressed, ", diagnosticLine(remark)));
     if (remark.severity == Severity::Error) {
         worsen(kDataError);
     }

@@ -70,8 +70,8 @@ int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOpt
 
 int tellFetchProblem(const CommandContext& context, const FetchPiece& piece) {
     const FetchProblem& problem = *piece.problem;
-    context.streams.err << fmt::format("bscope: {}-{}: {}{}\n", piece.topic, piece.partition, errorLine(problem.error),
-                                       problem.isFinal || problem.isGap ? "" : " (retrying)");
+    context.fail(kDone, fmt::format("{}-{}: {}{}", piece.topic, piece.partition, errorLine(problem.error),
+                                    problem.isFinal || problem.isGap ? "" : " (retrying)"));
     if (!problem.isFinal) {
         return kDone;
     }

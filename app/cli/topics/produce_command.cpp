@@ -1,14 +1,14 @@
 #include "app/cli/topics/produce_command.h"
 
 #include "app/cli/live/cluster_options.h"
-#include "app/cli/support/counted.h"
+#include "app/cli/support/interruption.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/produce_input.h"
+#include "app/cli/topics/produce_report.h"
 #include "app/cli/topics/topic_lookup.h"
 #include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
 #include "core/workbench/topics/topic_producer.h"
 
 #include <CLI/CLI.hpp>
@@ -20,9 +20,9 @@ namespace {
 constexpr const char* kProduceFooter =
     R"(Writes one record per line of standard input. It needs confirmation on a terminal, and --yes elsewhere. The topic must
 exist. Keys go to the partition that Kafka's default partitioner (murmur2) gives them; records without a key change
-partition with each batch. A line without the --key-separator has no key. A carriage return at the end of a line is
-dropped, and an empty line is a record with an empty value. A byte order mark is removed, and UTF-16 that has one is
-converted to UTF-8.
+partition with each batch, among those that have a leader. A line without the --key-separator has no key. A carriage
+return at the end of a line is dropped, and an empty line is a record with an empty value. A byte order mark is removed,
+and UTF-16 that has one is converted to UTF-8.
 
 --input json reads the objects that fetch --format json prints: key, value and header values are base64, and the
 timestamp is kept. Their topic and offset are ignored, and so is the partition without --keep-partitions.
@@ -40,7 +40,8 @@ JSON output has one object per batch written: {"topic":"orders","partition":0,"b
 "possibleDuplicate":true after such a warning.
 
 The exit status is 1 if a broker rejects a batch, 2 if a line is invalid, and 3 if there is no response. The lines before
-an invalid one are written.
+an invalid one are written. The last message counts the records that were written, may have been written, and were not,
+also after Ctrl+C or SIGTERM.
 
 Examples:
   echo hello | bscope --bootstrap 127.0.0.1:9092 produce orders --yes
@@ -65,62 +66,26 @@ ProduceOptions produceOptions(const ProduceArguments& arguments, std::optional<s
     return options;
 }
 
-std::string placeOfBatch(const ProducedBatch& batch) {
-    const std::string lines = batch.count == 1 ? fmt::format("line {}", batch.firstLine)
-                                               : fmt::format("from lines {} to {}", batch.firstLine, batch.lastLine);
-    return batch.isWritten() && batch.baseOffset >= 0 ? fmt::format("{}, at offset {}", lines, batch.baseOffset)
-                                                      : lines;
+Result<std::chrono::milliseconds> metadataMaxAge(const CommandContext& context) {
+    constexpr const char* kKey = "metadata.max.age.ms";
+    if (!context.clientConfig || context.clientConfig->find(kKey) == nullptr) {
+        return ProduceOptions().metadataMaxAge;
+    }
+    const std::string text = context.clientConfig->text(kKey);
+    bool isNumber = false;
+    const uint ms = QString::fromStdString(text).toUInt(&isNumber);
+    if (!isNumber) {
+        return failure(MessageId::InvalidValue, {kKey, text, "a number of milliseconds"});
+    }
+    return std::chrono::milliseconds(ms);
 }
 
-std::string failureOfBatch(const CommandContext& context, const ProducedBatch& batch) {
-    std::string text = batch.failure ? "not acknowledged: " + errorLine(*batch.failure)
-                                     : "rejected: " + context.registry().errorName(batch.errorCode);
-    text += batch.errorMessage.empty() ? "" : ": " + escapedName(batch.errorMessage);
-    text.erase(text.find_last_not_of('.') + 1);
-    text += "; " + placeOfBatch(batch);
-    text += batch.uncertainty.empty() ? "" : fmt::format("; may have been written ({})", batch.uncertainty);
-    if (batch.abandoned > 0) {
-        text +=
-            fmt::format("; {} of this partition not sent", counted(batch.abandoned, "later record", "later records"));
-    }
-    return text;
-}
-
-// Prints the batch, or why it failed. Returns the exit status that it means.
-int reportBatch(const CommandContext& context, const std::string& topic, const ProducedBatch& batch) {
-    const std::string subject =
-        fmt::format("{}-{}: {}", escapedName(topic), batch.partition, counted(batch.count, "record", "records"));
-    if (!batch.isWritten()) {
-        return context.fail(batch.failure ? kNoAnswer : kDataError, subject + ' ' + failureOfBatch(context, batch));
-    }
-    if (!batch.uncertainty.empty()) {
-        context.fail(kDone, fmt::format("warning: possible duplicate in {} ({}): {}", subject, placeOfBatch(batch),
-                                        batch.uncertainty));
-    }
-    if (context.global.format == "json") {
-        std::string line;
-        {
-            JsonObject object(line);
-            object.add("topic", shownName(topic));
-            object.add("partition", int{batch.partition});
-            object.add("baseOffset", batch.baseOffset >= 0 ? std::optional(batch.baseOffset) : std::nullopt);
-            object.add("count", std::uint64_t{batch.count});
-            if (!batch.uncertainty.empty()) {
-                object.add("possibleDuplicate", true);
-            }
-        }
-        context.streams.out << line << std::endl;
-    }
-    return kDone;
-}
-
-std::string missingPartition(const TopicInfo& topic, std::int32_t partition) {
-    return fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic.name), partition,
-                       topic.partitions.size());
+std::string missingPartition(const std::string& topic, std::int32_t partition, std::size_t count) {
+    return fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic), partition, count);
 }
 
 // Why the line cannot be written; empty: it can.
-std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArguments& arguments, const TopicInfo& topic) {
+std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArguments& arguments, TopicProducer& producer) {
     if (!read) {
         return errorLine(read.error());
     }
@@ -132,17 +97,19 @@ std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArgument
     if (!line->partition) {
         return "--keep-partitions needs a \"partition\" of 0 or more";
     }
-    return *line->partition < std::ssize(topic.partitions) ? "" : missingPartition(topic, *line->partition);
+    if (!producer.hasPartition(*line->partition)) {
+        return missingPartition(arguments.topic, *line->partition, producer.partitionCount());
+    }
+    return {};
 }
 
-bool isKeyMoved(const RecordLine& line, const TopicInfo& topic) {
-    return line.partition && line.record.key &&
-           partitionOfKey(*line.record.key, static_cast<std::int32_t>(topic.partitions.size())) != *line.partition;
+bool isKeyMoved(const RecordLine& line, std::int32_t partitionCount) {
+    return line.partition && line.record.key && partitionOfKey(*line.record.key, partitionCount) != *line.partition;
 }
 
 // Status 2 for an invalid line; the producer reports its own failures.
 int produceLines(const CommandContext& context, const ProduceArguments& arguments, const TopicInfo& topic,
-                 const ProduceOptions& options, TopicProducer& producer) {
+                 const ProduceOptions& options, TopicProducer& producer, ProduceReport& report) {
     ProduceInputOptions reading = arguments.input;
     const PayloadSettings& payloads = *context.payloads->settings();
     for (const RecordSide side : kRecordSides) {
@@ -155,28 +122,61 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
             reading.encoders[side] = *encoder;
         }
     }
-    ProduceInput input(context, reading, [&producer] { producer.flush(); });
+    ProduceInput input(context, reading,
+                       [&] { producer.flushUntil([&context] { return hasInput(context.streams.in); }); });
     bool warnsOfMovedKey = !arguments.keepsPartitions && !options.partition;
     for (;;) {
         const auto next = input.next();
+        // The line may be cut short: the program that wrote it was probably interrupted too.
+        if (options.cancel.isCancelled()) {
+            report.stopBefore(input.lineNumber());
+            break;
+        }
         if (next && *next == nullptr) {
             break;
         }
-        if (const std::string problem = problemOfLine(next, arguments, topic); !problem.empty()) {
+        if (const std::string problem = problemOfLine(next, arguments, producer); !problem.empty()) {
+            report.stopBefore(input.lineNumber());
             return context.fail(kUsageError, fmt::format("line {}: {}", input.lineNumber(), problem));
         }
         RecordLine& line = **next;
-        if (warnsOfMovedKey && isKeyMoved(line, topic)) {
+        if (warnsOfMovedKey && isKeyMoved(line, producer.partitionCount())) {
             warnsOfMovedKey = false;
             input.warn("this key moves to another partition. Pass --keep-partitions to prevent that");
         }
         if (!producer.addLine(std::move(line.record), arguments.keepsPartitions ? line.partition : std::nullopt,
                               input.lineNumber())) {
-            context.remark(fmt::format("bscope: stopped before line {}", input.lineNumber()));
+            report.stopBefore(input.lineNumber());
             break;
         }
     }
     return kDone;
+}
+
+int produceToTopic(const CommandContext& context, const ProduceArguments& arguments, const FetchOptions& target,
+                   std::chrono::milliseconds maxAge) {
+    WriteInterruption interruption("wrote 0 records to " + escapedName(target.topic));
+    LiveCluster cluster({100, 16 * 1024 * 1024});
+    const int status = connectWithMetadata(context, cluster);
+    const TopicInfo* topic = status == kDone ? lookUpTopic(context, *cluster.view().snapshot, target.topic) : nullptr;
+    if (topic == nullptr) {
+        return std::max<int>(status, kDataError);
+    }
+    if (const std::int32_t partition = target.partition.value_or(0); partition >= std::ssize(topic->partitions)) {
+        return context.fail(kDataError, missingPartition(topic->name, partition, topic->partitions.size()));
+    }
+    context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
+    ProduceOptions options = produceOptions(arguments, target.partition);
+    options.versions = cluster.view().versions;
+    options.metadataMaxAge = maxAge;
+    options.cancel = interruption.token();
+    ProduceReport report(context, topic->name, options.acks);
+    TopicProducer producer(cluster.workbench(), *topic, options,
+                           [&report](const ProducedBatch& batch) { report.add(batch); });
+    interruption.defer();
+    const int inputStatus = produceLines(context, arguments, *topic, options, producer, report);
+    producer.flush();
+    return std::max(report.finish(options.cancel.isCancelled()), inputStatus);
 }
 
 int runProduce(const CommandContext& context, const ProduceArguments& arguments) {
@@ -198,6 +198,10 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     if (context.payloads->hasLocation() && context.payloads->settings()->defaults == PayloadChoices()) {
         return context.fail(kUsageError, "--schema-registry needs --value-as or --key-as, such as --value-as latest");
     }
+    const auto maxAge = metadataMaxAge(context);
+    if (!maxAge) {
+        return context.fail(maxAge.error());
+    }
     const std::string change = "produce writes records to " + escapedName(target.topic);
     if (context.connection.readOnly) {
         return context.fail(kUsageError, change + ": refused in read-only mode");
@@ -205,28 +209,7 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     if (!mayChangeCluster(context, change)) {
         return kUsageError;
     }
-    LiveCluster cluster({100, 16 * 1024 * 1024});
-    int status = connectWithMetadata(context, cluster);
-    const TopicInfo* topic = status == kDone ? lookUpTopic(context, *cluster.view().snapshot, target.topic) : nullptr;
-    if (topic == nullptr) {
-        return std::max<int>(status, kDataError);
-    }
-    if (static_cast<std::size_t>(target.partition.value_or(0)) >= topic->partitions.size()) {
-        return context.fail(kDataError, missingPartition(*topic, target.partition.value_or(0)));
-    }
-    context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
-    std::uint64_t written = 0;
-    ProduceOptions options = produceOptions(arguments, target.partition);
-    options.versions = cluster.view().versions;
-    TopicProducer producer(cluster.workbench(), *topic, options, [&](const ProducedBatch& batch) {
-        written += batch.isWritten() ? batch.count : 0;
-        status = std::max(status, reportBatch(context, topic->name, batch));
-    });
-    const int inputStatus = produceLines(context, arguments, *topic, options, producer);
-    producer.flush();
-    context.remark(fmt::format("{} {} to {}", options.acks == 0 ? "sent" : "wrote",
-                               counted(written, "record", "records"), escapedName(topic->name)));
-    return std::max(status, inputStatus);
+    return produceToTopic(context, arguments, target, *maxAge);
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ ProduceInput::ProduceInput(const CommandContext& context, ProduceInputOptions op
     , m_options(std::move(options))
     , m_isText(m_options.format == "text")
     , m_lines(context.streams.in, context.limits.frame, [&in = context.streams.in, onIdle = std::move(onIdle)] {
-        if (in.rdbuf()->in_avail() <= 0) {
+        if (!hasInput(in)) {
             onIdle();
         }
     }) {

@@ -25,9 +25,8 @@ int tellWrongChecksum(const CommandContext& context, const std::string& topic, s
     if (!remark) {
         return kDone;
     }
-    context.streams.err << fmt::format("bscope: {}-{}, batch at offset {}: {}\n", topic, partition, entry.offset,
-                                       diagnosticLine(*remark));
-    return kDataError;
+    return context.fail(kDataError, fmt::format("{}-{}, batch at offset {}: {}", topic, partition, entry.offset,
+                                                diagnosticLine(*remark)));
 }
 
 }  // namespace

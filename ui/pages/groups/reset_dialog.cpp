@@ -14,9 +14,11 @@
 #include <QLabel>
 #include <QLayout>
 #include <QLineEdit>
+#include <QPointer>
 #include <QPushButton>
 #include <QStandardItem>
 #include <QTableView>
+#include <QTimeZone>
 #include <QVBoxLayout>
 #include <QWidget>
 #include <QWidgetList>
@@ -28,6 +30,32 @@ namespace {
 QString resetSentence(const std::string& text) {
     const QString plain = QString::fromStdString(text);
     return plain.left(1).toUpper() + plain.mid(1) + u'.';
+}
+
+// Green only if all is applied; an unknown outcome is a warning.
+void showResetOutcome(MessageBar& bar, const QString& group, const ResetOutcome& outcome) {
+    if (!outcome.error) {
+        const QString count =
+            countText(outcome.applied.size(), ResetDialog::tr("partition"), ResetDialog::tr("partitions"));
+        bar.showMessage(StatusKind::Ok, ResetDialog::tr("Reset %1 of %2.").arg(count, group));
+        return;
+    }
+    bar.showMessage(outcome.mayHaveChanged() ? StatusKind::Warning : StatusKind::Error,
+                    resetSentence(outcome.summary() + ": " + outcome.error->text()),
+                    outcome.mayHaveChanged()
+                        ? ResetDialog::tr("Check the offsets of %1 before its consumers start.").arg(group)
+                        : QString());
+}
+
+void showUndoOutcome(MessageBar& bar, const QString& group, const ResetOutcome& outcome) {
+    if (!outcome.error) {
+        bar.showMessage(StatusKind::Ok, ResetDialog::tr("Restored the offsets of %1.").arg(group));
+        return;
+    }
+    // The message stays, so that Undo can be pressed again.
+    const QString reason = QString::fromStdString(outcome.error->text());
+    bar.setNextStep(outcome.mayHaveChanged() ? ResetDialog::tr("The undo may have been applied: %1.").arg(reason)
+                                             : ResetDialog::tr("Not undone: %1.").arg(reason));
 }
 
 }  // namespace
@@ -42,6 +70,7 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     , m_target(new QComboBox(this))
     , m_number(new QLineEdit(this))
     , m_time(new QDateTimeEdit(this))
+    , m_zone(new QLabel(this))
     , m_topic(new QLineEdit(this))
     , m_changes(new TextTable({tr("Partition"), tr("Current"), tr("New"), tr("Change"), tr("Note")}, 1, 4, this))
     , m_messages(new MessageBar(this)) {
@@ -56,6 +85,7 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     connect(m_changes, &TextTable::itemChanged, this, &ResetDialog::updateApply);
     connect(&workbench, &Workbench::aboutToLeaveCluster, this, [this] {
         m_work.cancel();
+        m_applying.cancel();
         QDialog::reject();
     });
     m_messages->hideCloseButton();
@@ -94,7 +124,7 @@ QLayout* ResetDialog::makeTarget() {
     connect(m_number, &QLineEdit::textChanged, this, &ResetDialog::preview);
     connect(m_topic, &QLineEdit::textChanged, this, &ResetDialog::preview);
     auto* row = new QHBoxLayout;
-    for (QWidget* part : QWidgetList{new QLabel(tr("Reset to"), this), m_target, m_number, m_time,
+    for (QWidget* part : QWidgetList{new QLabel(tr("Reset to"), this), m_target, m_number, m_time, m_zone,
                                      new QLabel(tr("Topic"), this), m_topic}) {
         row->addWidget(part);
     }
@@ -106,6 +136,8 @@ void ResetDialog::preview() {
     const bool takesNumber = reset.target == ResetTarget::Offset || reset.target == ResetTarget::Shift;
     m_number->setVisible(takesNumber);
     m_time->setVisible(reset.target >= ResetTarget::Time);
+    m_zone->setVisible(reset.target >= ResetTarget::Time);
+    m_zone->setText(QTimeZone::systemTimeZone().displayName(m_time->dateTime(), QTimeZone::OffsetName));
     bool isValid = true;
     reset.value = takesNumber ? m_number->text().toLongLong(&isValid) : reset.value;
     if (const QString topic = m_topic->text().trimmed(); !topic.isEmpty()) {
@@ -167,7 +199,7 @@ void ResetDialog::showPlan(const Result<ResetPlan>& plan) {
 ResetPlan ResetDialog::checkedPlan() const {
     ResetPlan checked{m_plan.group, m_plan.clusterId};
     for (int row = 0; const OffsetChange& change : m_plan.changes) {
-        if (m_changes->item(row++)->checkState() == Qt::Checked && change.from.offset != change.to.offset) {
+        if (m_changes->item(row++)->checkState() == Qt::Checked && change.needsWrite()) {
             checked.changes.push_back(change);
         }
     }
@@ -189,28 +221,35 @@ void ResetDialog::reject() {
 void ResetDialog::apply() {
     const ResetPlan plan = checkedPlan();
     setEnabled(false);
-    m_work.start(
-        this,
-        [&workbench = m_workbench, &registry = m_registry, plan](const CancelToken& cancel) {
-            return OffsetResetter(workbench, registry, cancel).apply(plan);
-        },
-        [this, plan](const Result<void>& applied) {
-            setEnabled(true);
-            if (applied) {
-                offerUndo(plan);
-                accept();
-            } else {
-                m_messages->showMessage(StatusKind::Error, resetSentence(applied.error().text()),
-                                        tr("Refresh to see the current offsets."));
-            }
-        });
+    const OffsetResetter resetter(m_workbench, m_registry, m_applying);
+    const auto timeout = m_workbench.settings().timeout;
+    // The page's bar is the context: leaving the cluster closes this dialog, and the outcome must still be shown.
+    whenDone(onPool([resetter, plan, timeout] { return resetter.apply(plan, timeout); }), &m_outcome,
+             [dialog = QPointer(this), &bar = m_outcome, plan, cancel = m_applying](const ResetOutcome& outcome) {
+                 if (dialog != nullptr && !cancel.isCancelled()) {
+                     dialog->finish(plan, outcome);
+                 } else {
+                     showResetOutcome(bar, QString::fromStdString(plan.group), outcome);
+                 }
+             });
 }
 
-void ResetDialog::offerUndo(const ResetPlan& applied) {
-    const QString group = QString::fromStdString(applied.group);
-    m_outcome.showMessage(
-        StatusKind::Ok,
-        tr("Reset %1 of %2.").arg(countText(applied.changes.size(), tr("partition"), tr("partitions")), group));
+void ResetDialog::finish(const ResetPlan& plan, const ResetOutcome& outcome) {
+    const QString group = QString::fromStdString(plan.group);
+    setEnabled(true);
+    if (outcome.error && !outcome.mayHaveChanged()) {
+        showResetOutcome(*m_messages, group, outcome);
+        m_messages->setNextStep(tr("Refresh to see the current offsets."));
+        return;
+    }
+    showResetOutcome(m_outcome, group, outcome);
+    ResetPlan changed{plan.group, plan.clusterId, outcome.applied};
+    std::ranges::copy(outcome.unknown, std::back_inserter(changed.changes));
+    offerUndo(changed.reversed());
+    accept();
+}
+
+void ResetDialog::offerUndo(const ResetPlan& plan) {
     // A plain button: Ctrl+Z must not write to a cluster.
     QPushButton* undo = m_outcome.addAction(tr("Undo"));
     CancelToken cancel;
@@ -219,13 +258,11 @@ void ResetDialog::offerUndo(const ResetPlan& applied) {
         undo->setEnabled(false);
     });
     connect(undo, &QPushButton::clicked, undo,
-            [&bar = m_outcome, resetter = OffsetResetter(m_workbench, m_registry, cancel), plan = applied.reversed(),
-             group] {
-                whenDone(onPool([resetter, plan] { return resetter.apply(plan); }), &bar,
-                         [&bar, group](const Result<void>& undone) {
-                             undone ? bar.showMessage(StatusKind::Ok, tr("Restored the offsets of %1.").arg(group))
-                                    : bar.setNextStep(
-                                          tr("Not undone: %1.").arg(QString::fromStdString(undone.error().text())));
+            [&bar = m_outcome, resetter = OffsetResetter(m_workbench, m_registry, cancel), plan,
+             timeout = m_workbench.settings().timeout] {
+                whenDone(onPool([resetter, plan, timeout] { return resetter.apply(plan, timeout); }), &bar,
+                         [&bar, group = QString::fromStdString(plan.group)](const ResetOutcome& outcome) {
+                             showUndoOutcome(bar, group, outcome);
                          });
             });
 }

@@ -7,6 +7,7 @@
 
 class QComboBox;
 class QDateTimeEdit;
+class QLabel;
 class QLineEdit;
 
 namespace brokerscope {
@@ -22,6 +23,7 @@ class ResetDialog : public QDialog {
 public:
     ResetDialog(Workbench& workbench, const SchemaRegistry& registry, const QString& cluster, OffsetReset reset,
                 MessageBar& outcome);
+    ~ResetDialog() override { m_applying.cancel(); }
 
     void reject() override;  // not while it applies
 
@@ -31,7 +33,8 @@ private:
     void showPlan(const Result<ResetPlan>& plan);
     void updateApply();
     void apply();
-    void offerUndo(const ResetPlan& applied);
+    void finish(const ResetPlan& plan, const ResetOutcome& outcome);
+    void offerUndo(const ResetPlan& plan);
     ResetPlan checkedPlan() const;
 
     Workbench& m_workbench;
@@ -40,9 +43,11 @@ private:
     MessageBar& m_outcome;
     ResetPlan m_plan;
     LatestWork m_work;
+    CancelToken m_applying;
     QComboBox* m_target;
     QLineEdit* m_number;
     QDateTimeEdit* m_time;
+    QLabel* m_zone;
     QLineEdit* m_topic;
     TextTable* m_changes;
     MessageBar* m_messages;

@@ -84,10 +84,15 @@ LogInputs findTextLogs(const std::vector<std::string>& paths, const Limits& limi
 }
 
 Result<TextLogOptions> logOptionsForZone(const std::string& zone) {
-    if (zone.empty() || zone == "UTC") {
+    if (zone.empty() || QString::fromStdString(zone).compare(u"UTC", Qt::CaseInsensitive) == 0) {
         return TextLogOptions();
     }
-    if (const auto time = zone.find_first_of("+-Z") == 0 ? readTime("1970-01-01T00:00" + zone) : std::nullopt) {
+    // ISO 8601 wants two digits for the hour.
+    std::string offset = zone;
+    if (zone.size() == 2 || zone.find(':') == 2) {
+        offset.insert(1, "0");
+    }
+    if (const auto time = zone.find_first_of("+-Z") == 0 ? readTime("1970-01-01T00:00" + offset) : std::nullopt) {
         return TextLogOptions{[offsetMs = -time->fromMs](std::int64_t) { return offsetMs; }, zone};
     }
     const QByteArray id = QByteArray::fromStdString(zone);

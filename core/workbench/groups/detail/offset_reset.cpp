@@ -3,44 +3,26 @@
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
-#include "core/value/json_text.h"
+#include "core/workbench/detail/await_result.h"
 #include "core/workbench/groups/detail/past_offsets.h"
+#include "core/workbench/groups/detail/reset_writes.h"
 #include "core/workbench/groups/group_survey.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 namespace brokerscope {
 
 namespace {
 
-constexpr std::int16_t kOffsetDeleteKey = 47;
 constexpr std::int64_t kLogEndTimestamp = -1;
 constexpr std::int64_t kLogStartTimestamp = -2;
+constexpr std::int64_t kMaxTimestamp = -3;
+constexpr std::int16_t kMaxTimestampSince = 7;  // of ListOffsets (KIP-734)
 
-std::string jsonLiteral(std::string_view text) {
-    std::string literal;
-    appendJsonString(literal, text);
-    return literal;
-}
-
-// The topics of a request. `fieldsOf` gives a partition's fields after its index; nothing: it is left out.
-std::string topicsJson(const std::vector<OffsetChange>& changes, bool withIds,
-                       const std::function<std::optional<std::string>(const OffsetChange&)>& fieldsOf) {
-    std::map<std::string, std::vector<std::string>> partitions;
-    for (const OffsetChange& change : changes) {
-        if (const auto fields = fieldsOf(change)) {
-            const std::string id = withIds ? R"(,"topicId":)" + jsonLiteral(change.topicId.toString()) : "";
-            partitions[jsonLiteral(change.topic) + id].push_back(
-                fmt::format(R"({{"partitionIndex":{}{}}})", change.partition, *fields));
-        }
-    }
-    std::string json;
-    for (const auto& [topic, entries] : partitions) {
-        json += fmt::format(R"({}{{"name":{},"partitions":[{}]}})", json.empty() ? "" : ",", topic,
-                            fmt::join(entries, ","));
-    }
-    return json;
+std::string listOffsetsJson(const std::vector<OffsetChange>& partitions, std::int64_t timestamp) {
+    const auto fields = [timestamp](const OffsetChange&) { return fmt::format(R"(,"timestamp":{})", timestamp); };
+    return fmt::format(R"({{"replicaId":-1,"timeoutMs":30000,"topics":[{}]}})",
+                       resetTopicsJson(partitions, false, fields));
 }
 
 std::string resetRefusal(const SurveyedGroup& group) {
@@ -108,6 +90,10 @@ void chooseResetOffset(OffsetChange& change, const OffsetReset& reset, const Lis
                                            log.start));
     } else if (to > log.end) {
         markImpossible(change, fmt::format("offset {} is beyond the log end, {}", to, log.end));
+    } else if (to == change.from.offset && reset.target != ResetTarget::AsOf) {
+        change.to.metadata = change.from.metadata;  // it still describes this offset
+    } else if (to == change.from.offset && change.to != change.from) {
+        change.note = "its metadata is restored";
     }
 }
 
@@ -122,6 +108,33 @@ struct OffsetResetter::Current {
     ResetPlan plan;  // without changes
     std::map<Partition, OffsetChange::Commit> committed = {};
     std::map<Partition, Leadership> partitions = {};
+    std::int32_t coordinator = -1;
+
+    // Why the plan no longer fits; empty: it does.
+    std::string objectionTo(const ResetPlan& planned) const {
+        if (plan.clusterId != planned.clusterId) {
+            return "the plan is for another cluster";
+        }
+        if (!plan.refusal.empty()) {
+            return plan.refusal;
+        }
+        for (const OffsetChange& change : planned.changes) {
+            const OffsetChange present = changeOf({change.topic, change.partition});
+            const auto objection = [&change](std::string_view reason) {
+                return fmt::format("{}-{}: {}", change.topic, change.partition, reason);
+            };
+            // The new offset is there already after an attempt with an unknown outcome.
+            const bool isExpected =
+                present.from.offset == change.from.offset || present.from.offset == change.to.offset;
+            if (change.isImpossible) {
+                return objection(change.note);
+            }
+            if (!isExpected || present.topicId != change.topicId) {
+                return objection(present.isImpossible ? present.note : "its offset or topic has changed meanwhile");
+            }
+        }
+        return {};
+    }
 
     OffsetChange changeOf(const Partition& partition) const {
         OffsetChange change{partition.first, partition.second};
@@ -164,36 +177,25 @@ struct OffsetResetter::Current {
     }
 };
 
-ResetPlan ResetPlan::reversed() const {
-    ResetPlan undo{group, clusterId, changes};
-    for (OffsetChange& change : undo.changes) {
-        std::swap(change.from, change.to);
-        change.note.clear();
+Result<SendResult> OffsetResetter::ask(std::int16_t apiKey, const std::string& body) const {
+    if (m_cancel.isCancelled()) {
+        return failure(MessageId::Cancelled);
     }
-    return undo;
-}
-
-Result<NodeRef> OffsetResetter::ask(std::int16_t apiKey, const std::string& body, bool isWrite) const {
     SendRequest request;
     request.apiKey = apiKey;
     request.body = JsonBody{body};
-    request.mayChange = isWrite;
-    request.isInternal = !isWrite;
-    auto sending = m_cancel.isCancelled() ? QFuture<Result<SendResult>>() : m_workbench.send(std::move(request));
-    sending.waitForFinished();
-    if (sending.resultCount() == 0) {
-        return failure(MessageId::Cancelled, {});
+    request.mayChange = false;
+    request.isInternal = true;
+    auto sent = awaitResult(m_workbench.send(std::move(request)), m_cancel);
+    if (const auto failed = sent ? failureOf(*sent->exchange) : std::nullopt) {
+        return tl::unexpected<Error>(failed->error);
     }
-    return sending.result().and_then([](const SendResult& result) -> Result<NodeRef> {
-        if (const auto failed = failureOf(*result.exchange)) {
-            return tl::unexpected<Error>(failed->error);
-        }
-        return bodyOf(result.response);
-    });
+    return sent;
 }
 
 Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group) const {
-    const auto metadata = ask(api_key::kMetadata, R"({"topics":null})");
+    const auto metadata =
+        ask(api_key::kMetadata, R"({"topics":null})").map([](const SendResult& sent) { return bodyOf(sent.response); });
     if (!metadata) {
         return tl::unexpected<Error>(metadata.error());
     }
@@ -204,6 +206,9 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
     if (found.problem || found.groups.empty()) {
         return tl::unexpected<Error>(found.problem.value_or(failure(MessageId::Cancelled, {}).value()));
     }
+    if (m_cancel.isCancelled()) {
+        return failure(MessageId::Cancelled);
+    }
     const SurveyedGroup& described = found.groups.front();
     Current now{{group,
                  textField(*metadata, "clusterId").value_or(""),
@@ -213,6 +218,7 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
     if (described.outcome != SurveyOutcome::Told && !now.plan.isNewGroup) {
         return failure(MessageId::Other, {described.problem});
     }
+    now.coordinator = described.coordinator;
     for (const NodeRef& topic : elementsField(*metadata, "topics")) {
         for (const NodeRef& partition : elementsField(topic, "partitions")) {
             now.partitions[{textField(topic, "name").value_or(""), integerField(partition, "partitionIndex", -1)}] = {
@@ -222,9 +228,7 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
     if (now.plan.isNewGroup || described.type == GroupType::Share) {
         return now;
     }
-    auto asking = m_workbench.groupOffsets({{group}, {}, {}});
-    asking.waitForFinished();
-    const auto offsets = asking.resultCount() > 0 ? asking.result() : failure(MessageId::Cancelled, {});
+    const auto offsets = awaitResult(m_workbench.groupOffsets({{group}, {}, {}}), m_cancel);
     if (!offsets) {
         return tl::unexpected<Error>(offsets.error());
     }
@@ -253,14 +257,11 @@ OffsetResetter::listOffsets(const Current& now, const std::vector<OffsetChange>&
     }
     std::vector<NodeRef> topics;
     for (const auto& [leader, led] : byLeader) {
-        const auto fields = [timestamp](const OffsetChange&) { return fmt::format(R"(,"timestamp":{})", timestamp); };
-        const auto response =
-            ask(api_key::kListOffsets,
-                fmt::format(R"({{"replicaId":-1,"timeoutMs":30000,"topics":[{}]}})", topicsJson(led, false, fields)));
+        const auto response = ask(api_key::kListOffsets, listOffsetsJson(led, timestamp));
         if (!response) {
             return tl::unexpected<Error>(response.error());
         }
-        std::ranges::copy(elementsField(*response, "topics"), std::back_inserter(topics));
+        std::ranges::copy(elementsField(bodyOf(response->response), "topics"), std::back_inserter(topics));
     }
     std::map<Partition, std::int64_t> offsets;
     for (const NodeRef& topic : topics) {
@@ -315,66 +316,44 @@ Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
     return plan;
 }
 
-Result<void> OffsetResetter::write(const ResetPlan& plan, bool deletes) const {
-    const std::string topics =
-        topicsJson(plan.changes, !deletes, [deletes](const OffsetChange& change) -> std::optional<std::string> {
-            if (change.from.offset == change.to.offset || deletes != (change.to.offset < 0)) {
-                return std::nullopt;
-            }
-            return deletes ? ""
-                           : fmt::format(R"(,"committedOffset":{},"committedMetadata":{})", change.to.offset,
-                                         jsonLiteral(change.to.metadata));
-        });
-    if (topics.empty()) {
-        return {};
-    }
-    const auto response = ask(deletes ? kOffsetDeleteKey : api_key::kOffsetCommit,
-                              fmt::format(R"({{"groupId":{},"topics":[{}]}})", jsonLiteral(plan.group), topics), true);
-    if (!response) {
-        return tl::unexpected<Error>(response.error());
-    }
-    std::vector<std::string> rejected;
-    const auto check = [&](const NodeRef& node, const std::string& name) {
-        if (const auto code = static_cast<std::int16_t>(integerField(node, "errorCode", 0)); code != 0) {
-            rejected.push_back(fmt::format("{} ({})", name, m_registry.errorName(code)));
-        }
-    };
-    check(*response, "the deletion of offsets");
-    for (const NodeRef& topic : elementsField(*response, "topics")) {
-        const auto byId = std::ranges::find(plan.changes, uuidField(topic, "topicId"), &OffsetChange::topicId);
-        const std::string name = textField(topic, "name").value_or(byId != plan.changes.end() ? byId->topic : "?");
-        for (const NodeRef& one : elementsField(topic, "partitions")) {
-            check(one, fmt::format("{}-{}", name, integerField(one, "partitionIndex", -1)));
+// The newest timestamp in the partitions of __consumer_offsets that the coordinator leads. The group's records are in
+// one of them, whichever hash the broker uses. Our own clock would be off by the skew between the two machines.
+std::optional<std::int64_t> OffsetResetter::coordinatorTime(const Current& now) const {
+    std::vector<OffsetChange> led;
+    for (const auto& [partition, leadership] : now.partitions) {
+        if (partition.first == kOffsetsTopic && leadership.leader == now.coordinator) {
+            led.push_back({partition.first, partition.second});
         }
     }
-    if (!rejected.empty()) {
-        return failure(MessageId::Other,
-                       {fmt::format("the coordinator rejected {}; other partitions of the plan may have been reset",
-                                    fmt::join(rejected, ", "))});
+    if (led.empty() || now.committed.empty()) {
+        return std::nullopt;
     }
-    return {};
+    const auto response = ask(api_key::kListOffsets, listOffsetsJson(led, kMaxTimestamp));
+    if (!response || response->exchange->apiVersion < kMaxTimestampSince || !response->exchange->errors.isEmpty()) {
+        return std::nullopt;
+    }
+    std::int64_t newest = -1;
+    for (const NodeRef& topic : elementsField(bodyOf(response->response), "topics")) {
+        for (const NodeRef& partition : elementsField(topic, "partitions")) {
+            newest = std::max(newest, integerField(partition, "timestamp", -1));
+        }
+    }
+    return newest > 0 ? std::optional(newest) : std::nullopt;
 }
 
-Result<void> OffsetResetter::apply(const ResetPlan& plan) const {
+ResetOutcome OffsetResetter::apply(const ResetPlan& plan, std::chrono::milliseconds retryTimeout) const {
     const auto now = current(plan.group);
     if (!now) {
-        return tl::unexpected<Error>(now.error());
+        return {.notApplied = plan.changes, .error = now.error()};
     }
-    std::string refusal = now->plan.clusterId != plan.clusterId ? "the plan is for another cluster" : now->plan.refusal;
-    for (const OffsetChange& change : plan.changes) {
-        const OffsetChange present = now->changeOf({change.topic, change.partition});
-        if (refusal.empty() &&
-            (change.isImpossible || present.from.offset != change.from.offset || present.topicId != change.topicId)) {
-            refusal = fmt::format("{}-{}: {}", change.topic, change.partition,
-                                  change.isImpossible    ? change.note
-                                  : present.isImpossible ? present.note
-                                                         : "its offset or topic has changed meanwhile");
-        }
+    if (const std::string objection = now->objectionTo(plan); !objection.empty()) {
+        return {.notApplied = plan.changes, .error = failure(MessageId::Other, {objection}).value()};
     }
-    if (!refusal.empty()) {
-        return failure(MessageId::Other, {"nothing was reset: " + refusal});
-    }
-    return write(plan, false).and_then([&] { return write(plan, true); });
+    const auto undoTimeMs = coordinatorTime(*now);
+    QThread::msleep(2);  // so that the commit is stamped with a later millisecond
+    ResetOutcome outcome = writeReset(m_workbench, m_registry, plan, retryTimeout, m_cancel);
+    outcome.undoTimeMs = undoTimeMs;
+    return outcome;
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/workbench/groups/detail/reset_plan.h"
 #include "core/workbench/workbench.h"
 
 #include <set>
@@ -24,30 +25,6 @@ struct OffsetReset {
     std::set<std::pair<std::string, std::int32_t>> partitions = {};
 };
 
-struct OffsetChange {
-    struct Commit {
-        std::int64_t offset = -1;  // -1: none
-        std::string metadata = {};
-    };
-    std::string topic;
-    std::int32_t partition = -1;
-    Commit from = {};
-    Commit to = {};
-    std::string note = {};
-    bool isImpossible = false;  // the note says why
-    Uuid topicId = {};
-};
-
-struct ResetPlan {
-    std::string group;
-    std::string clusterId = {};
-    std::vector<OffsetChange> changes = {};
-    std::string refusal = {};  // why the group cannot be reset now; empty: it can
-    bool isNewGroup = false;
-
-    ResetPlan reversed() const;  // undoes it
-};
-
 // Plans and applies resets of a group's committed offsets. Both block the calling thread, which must not be the network
 // thread. Borrows its arguments. Errors: Cancelled, those of sending a request, and Other with the reason.
 class OffsetResetter {
@@ -57,19 +34,19 @@ public:
 
     // Changes nothing in the cluster.
     Result<ResetPlan> plan(const OffsetReset& reset) const;
-    // Refuses unless cluster, topics and old offsets are still those of the plan, and the group has no members. If the
-    // coordinator rejects some partitions, the error names them.
-    Result<void> apply(const ResetPlan& plan) const;
+    // Refuses unless cluster and topics are still those of the plan, each offset is its old or its new one, and the
+    // group has no members. A coordinator that is loading or has moved is retried for `retryTimeout`.
+    ResetOutcome apply(const ResetPlan& plan, std::chrono::milliseconds retryTimeout) const;
 
 private:
     using Partition = std::pair<std::string, std::int32_t>;
     struct Current;
 
-    Result<NodeRef> ask(std::int16_t apiKey, const std::string& body, bool isWrite = false) const;
+    Result<SendResult> ask(std::int16_t apiKey, const std::string& body) const;
     Result<Current> current(const std::string& group) const;
     Result<std::map<Partition, std::int64_t>> listOffsets(const Current& now, const std::vector<OffsetChange>& changes,
                                                           std::int64_t timestamp) const;
-    Result<void> write(const ResetPlan& plan, bool deletes) const;
+    std::optional<std::int64_t> coordinatorTime(const Current& now) const;
 
     Workbench& m_workbench;
     const SchemaRegistry& m_registry;

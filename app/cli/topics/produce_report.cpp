@@ -1,0 +1,111 @@
+#include "app/cli/topics/produce_report.h"
+
+#include "app/cli/support/counted.h"
+#include "core/text/assignment_text.h"
+#include "core/text/diagnostic_json.h"
+#include "core/text/json_object.h"
+
+#include <fmt/format.h>
+#include <ostream>
+
+namespace brokerscope {
+namespace {
+
+std::string placeOfBatch(const ProducedBatch& batch) {
+    const std::string lines = batch.count == 1 ? fmt::format("line {}", batch.firstLine)
+                                               : fmt::format("from lines {} to {}", batch.firstLine, batch.lastLine);
+    return batch.isWritten() && batch.baseOffset >= 0 ? fmt::format("{}, at offset {}", lines, batch.baseOffset)
+                                                      : lines;
+}
+
+std::string failureOfBatch(const CommandContext& context, const ProducedBatch& batch) {
+    std::string text = "rejected: " + context.registry().errorName(batch.errorCode);
+    if (batch.failure) {
+        text = (batch.uncertainty.empty() ? "not written: " : "not acknowledged: ") + errorLine(*batch.failure);
+    }
+    if (!batch.errorMessage.empty()) {
+        text += ": " + escapedName(batch.errorMessage);
+    }
+    text.erase(text.find_last_not_of('.') + 1);
+    text += "; " + placeOfBatch(batch);
+    if (!batch.uncertainty.empty()) {
+        text += fmt::format("; may have been written ({})", batch.uncertainty);
+    }
+    if (batch.abandoned > 0) {
+        text +=
+            fmt::format("; {} of this partition not sent", counted(batch.abandoned, "later record", "later records"));
+    }
+    return text;
+}
+
+}  // namespace
+
+ProduceReport::ProduceReport(const CommandContext& context, std::string topic, std::int16_t acks)
+    : m_context(context), m_topic(std::move(topic)), m_isAcknowledged(acks != 0) {}
+
+void ProduceReport::add(const ProducedBatch& batch) {
+    const auto partition = [&] { return partitionLabel(m_topic, batch.partition); };
+    const auto subject = [&] { return fmt::format("{}: {}", partition(), counted(batch.count, "record", "records")); };
+    if (batch.followsLoss) {
+        m_context.fail(kDone, fmt::format("warning: {}: records before line {} may be lost, although they were "
+                                          "acknowledged: the broker returned OUT_OF_ORDER_SEQUENCE_NUMBER",
+                                          partition(), batch.firstLine));
+    }
+    if (!batch.isWritten()) {
+        (batch.uncertainty.empty() ? m_notWritten : m_unknown) += batch.count;
+        m_notWritten += batch.abandoned;
+        const int status = batch.failure ? kNoAnswer : kDataError;
+        m_status = std::max(m_status, m_context.fail(status, subject() + ' ' + failureOfBatch(m_context, batch)));
+        return;
+    }
+    m_written += batch.count;
+    if (!batch.uncertainty.empty()) {
+        m_context.fail(kDone, fmt::format("warning: possible duplicate in {} ({}): {}", subject(), placeOfBatch(batch),
+                                          batch.uncertainty));
+    }
+    if (m_context.global.format == "json") {
+        printJson(batch);
+    }
+}
+
+void ProduceReport::printJson(const ProducedBatch& batch) const {
+    std::string line;
+    {
+        JsonObject object(line);
+        object.add("topic", shownName(m_topic));
+        object.add("partition", int{batch.partition});
+        object.add("baseOffset", batch.baseOffset >= 0 ? std::optional(batch.baseOffset) : std::nullopt);
+        object.add("count", std::uint64_t{batch.count});
+        if (!batch.uncertainty.empty()) {
+            object.add("possibleDuplicate", true);
+        }
+    }
+    m_context.streams.out << line << std::endl;
+}
+
+int ProduceReport::finish(bool isInterrupted) const {
+    std::string summary = fmt::format("{} {} to {}", m_isAcknowledged ? "wrote" : "sent",
+                                      counted(m_written, "record", "records"), escapedName(m_topic));
+    if (!m_isAcknowledged) {
+        summary += " (acks=0: whether they were written is unknown)";
+    }
+    if (m_unknown > 0) {
+        summary += fmt::format("; {} may have been written", m_unknown);
+    }
+    if (m_notWritten > 0) {
+        summary += fmt::format("; {} not written", m_notWritten);
+    }
+    if (m_firstUnreadLine) {
+        summary += fmt::format("; stopped before line {}", *m_firstUnreadLine);
+    }
+    if (isInterrupted) {
+        return m_context.fail(kNoAnswer, "interrupted: " + summary);
+    }
+    if (m_status != kDone || m_firstUnreadLine) {
+        return m_context.fail(m_status, summary);
+    }
+    m_context.remark(summary);
+    return kDone;
+}
+
+}  // namespace brokerscope

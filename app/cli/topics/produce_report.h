@@ -1,0 +1,33 @@
+#pragma once
+
+#include "app/cli/support/command_context.h"
+#include "core/workbench/topics/topic_producer.h"
+
+namespace brokerscope {
+
+// Prints what became of the records of `produce`: each batch, and a summary that accounts for every accepted line.
+// Borrows the context.
+class ProduceReport {
+public:
+    ProduceReport(const CommandContext& context, std::string topic, std::int16_t acks);
+
+    void add(const ProducedBatch& batch);
+    // This line and those behind it were not accepted.
+    void stopBefore(std::uint64_t line) { m_firstUnreadLine = line; }
+    // Prints the summary, with --quiet only if something is missing. Returns the exit status.
+    int finish(bool isInterrupted) const;
+
+private:
+    void printJson(const ProducedBatch& batch) const;
+
+    const CommandContext& m_context;
+    std::string m_topic;
+    bool m_isAcknowledged;
+    std::uint64_t m_written = 0;
+    std::uint64_t m_unknown = 0;
+    std::uint64_t m_notWritten = 0;
+    std::optional<std::uint64_t> m_firstUnreadLine;
+    int m_status = kDone;
+};
+
+}  // namespace brokerscope
