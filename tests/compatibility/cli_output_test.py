@@ -6,12 +6,19 @@ import json
 import re
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-RELEASES = ["b457a55a", "10f86e45"]
+RELEASES = ["b457a55a", "10f86e45", "4e3b6fce"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
+PAYLOADS = "../../payloads/data"
+REGISTRY = f"--schema-registry {PAYLOADS}/schemas"
+SEGMENT = "00000000000000000000.log"
+TEXT_LOGS = "../4e3b6fce/text_logs"
+SCENARIOS = "../../proxy/scenarios"
+FINDING_CODES = ",".join((HERE / "4e3b6fce/finding_codes.txt").read_text().split())
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
 BATCH_INPUT = f"""\
 {{"op":"encode","name":"MetadataRequest","version":12,"json":{{"topics":null}},"frame":true}}
@@ -19,7 +26,13 @@ BATCH_INPUT = f"""\
 {{"op":"decode","name":"MetadataResponse","version":1,"hex":"000000010000"}}
 not JSON
 """
-# Arguments by the name of the stored output. They run in the folder INPUTS, with --format json.
+# Standard input by the name of the stored output. The other commands get BATCH_INPUT.
+STANDARD_INPUT = {
+    "produce-json": '{"partition":0,"key":"k","value":{"base64":"AAE="},"headers":{"h":"v"}}\n',
+    "produce-avro": '{"city":"Oslo","dock":4}\n',
+    "produce-invalid": '{"city":"Oslo","dock":"four"}\n',
+}
+# Arguments by the name of the stored output. They run in the folder INPUTS, with --format json. TEMP is an empty folder.
 OFFLINE = {
     "apis": "apis --release 3.9.2",
     "schema": "schema FetchRequest --version 13 --release 3.9.2",
@@ -49,6 +62,25 @@ OFFLINE = {
     "recording-proxy": "recording ../10f86e45/proxy.bsrec",
     "recording-history": "recording ../10f86e45/data/history.bsrec",
     "diagnose-config": "diagnose -b 127.0.0.1:1 -X security.protocol=TLS",
+    "payloads-avro": f"dump {PAYLOADS}/avro-0/{SEGMENT} {REGISTRY}",
+    "payloads-protobuf": f"dump {PAYLOADS}/protobuf-0/{SEGMENT} {REGISTRY}",
+    "payloads-json": f"dump {PAYLOADS}/json-0/{SEGMENT} {REGISTRY}",
+    "payloads-no-schema": f"dump {PAYLOADS}/protobuf-0/{SEGMENT} --max 2",
+    "payloads-mismatch": f"dump {PAYLOADS}/json-0/{SEGMENT} --max 1 --key-as text --value-as {PAYLOADS}/schemas/1.avsc",
+    "payloads-schemas-topic": f"dump {PAYLOADS}/registry-logdir/parcels-0/{SEGMENT}",
+    "payloads-mirrormaker": f"dump {PAYLOADS}/mirror/east.checkpoints.internal-0/{SEGMENT}",
+    "payloads-identify": f"decode 0000000001084f736c6f08 {REGISTRY}",
+    "payloads-recording": f"recording ../4e3b6fce/run.bsrec --filter api:Fetch {REGISTRY}",
+    "groups-watch-logs": f"groups watch --file {TEXT_LOGS}/broker.log --file {TEXT_LOGS}/consumer.log --log-zone UTC --report",
+    "findings-logs": f"findings {TEXT_LOGS}/broker.log {TEXT_LOGS}/consumer.log",
+    "findings-segments": f"findings {SCENARIOS}/offsets-run-a.tar.xz --group java-coop",
+    "findings-ignore": f"findings {SCENARIOS}/problem-records-skipped.bsrec.zst --ignore {FINDING_CODES}",
+    "findings-expect": f"findings {SCENARIOS}/problem-killed-member.bsrec.zst --expect SESSION_TIMEOUT",
+    "findings-expect-missing": "findings ../../proxy/recordings/acks_zero.healthy.bsrec.xz --expect POLL_TIMEOUT",
+    "recording-columns": "recording ../4e3b6fce/run.bsrec --fields group,partition,brokerId,info",
+    "recording-client": "recording ../4e3b6fce/run.bsrec --filter api:SyncGroup",
+    "recording-history-block-3": "recording ../4e3b6fce/data/history.bsrec",
+    "recording-workspace": "recording ../4e3b6fce/workspace.bsrec --fields api,error",
 }
 # These need a Kafka 4.4.0 that `scripts/kafka.sh seed` has filled.
 LIVE = {
@@ -64,10 +96,22 @@ LIVE = {
     "diagnose": "diagnose",
     "topics": "topics customers",
     "groups-lag": "groups list --lag",
-    "produce": "produce customers:0 --yes",  # last: it changes the offsets
+    "findings-live": "findings --group billing",
+    "proxy-ready-file": "proxy --listen 0 --ready-file TEMP/ready.json -- cat TEMP/ready.json",
+    "proxy-rule-without-hit": "proxy --listen 0 --seed 1 --rules ../4e3b6fce/faults.rules -- true",
+    "groups-reset-plan": "groups reset billing --topic orders:0 --to @2020-01-01T00:00:00Z",
+    "groups-reset-outside-log": "groups reset billing --topic orders:0 --to 100000 --yes",
+    # The rest changes offsets, so the order matters.
+    "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
+    "produce": "produce customers:0 --yes",
+    "produce-json": "produce customers --input json-text --keep-partitions --yes",
+    "produce-avro": f"produce customers:0 --value-as id:1 {REGISTRY} --yes",
+    "produce-invalid": f"produce customers:0 --value-as id:1 {REGISTRY} --yes",
+    "fetch-payloads": f"fetch customers:0 --from -2 {REGISTRY}",
+    "fetch-filter": f"fetch customers:0 --filter value.city:Oslo {REGISTRY}",
 }
 # Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
-SENTENCE_KEYS = {"advice", "cause", "help", "hiddenBecause", "message", "next", "note", "why", "words"}
+SENTENCE_KEYS = {"advice", "cause", "error", "help", "hiddenBecause", "info", "message", "next", "note", "why", "words"}
 VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
 VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs", "ms", "address", "bootstrap", "brokers"}
 
@@ -95,13 +139,15 @@ def differences(stored, present, volatile, path="", key=""):
         yield f"{path}: {stored!r} became {present!r}"
 
 
-def run(command):
-    return subprocess.run(command, cwd=INPUTS, input=BATCH_INPUT, capture_output=True, encoding="utf-8", check=False)
+def run(command, text=""):
+    return subprocess.run(command, cwd=INPUTS, input=text, capture_output=True, encoding="utf-8", check=False)
 
 
-def output_of(command):
+def output_of(program, name, arguments):
     """The exit status, then each line of standard output."""
-    result = run([*command, "--format", "json"])
+    with tempfile.TemporaryDirectory() as folder:
+        words = [word.replace("TEMP/", f"{folder}/") for word in arguments.split()]
+        result = run([*program, "--format", "json", *words], STANDARD_INPUT.get(name, BATCH_INPUT))
     return [{"status": result.returncode}, *map(json.loads, result.stdout.splitlines())]
 
 
@@ -133,7 +179,7 @@ def main():
     check_the_comparison()
     program = [options.bscope, *(["--bootstrap", bootstrap_of(options.broker)] if options.broker else [])]
     cases, volatile = (LIVE, VOLATILE) if options.broker else (OFFLINE, ())
-    outputs = {name: output_of([*program, *arguments.split()]) for name, arguments in cases.items()}
+    outputs = {name: output_of(program, name, arguments) for name, arguments in cases.items()}
     if not options.broker:
         outputs["flags"] = flags_of(options.bscope)
     problems = []

@@ -1,8 +1,4 @@
 // Written as a program against commit b457a55a would be: the headers of core/workbench have their old paths.
-#include "core/identify/identification.h"
-#include "core/identify/message_candidates.h"
-#include "core/proxy/fault_injector.h"
-#include "core/text/record_format.h"
 #include "core/workbench/answer_collector.h"
 #include "core/workbench/file_task.h"
 
@@ -19,18 +15,11 @@ std::vector<std::string> releasedList(const std::string& name, const std::string
     return {std::istream_iterator<std::string>(file), {}};
 }
 
-// A default argument keeps calls working, but not pointers: these signatures of 10f86e45 stay as overloads.
-[[maybe_unused]] constexpr Identification (*kIdentify)(const IdentifyContext&, NotationReadings) = identify;
-[[maybe_unused]] constexpr std::vector<Candidate> (*kCandidates)(const IdentifyContext&,
-                                                                 const std::shared_ptr<const ByteBuffer>&,
-                                                                 std::string_view) = messageCandidates;
-[[maybe_unused]] constexpr void (FaultInjector::*kSetRules)(std::vector<FaultRule>) = &FaultInjector::setRules;
-[[maybe_unused]] constexpr void (RecordFormat::*kAppend)(std::string&, std::string_view, std::int32_t,
-                                                         const RecordView&, bool) const = &RecordFormat::append;
-
 TEST(ReleasedLibrary, EveryIncludePathResolves) {
     auto headers = releasedList("headers.txt");
     std::ranges::copy(releasedList("headers.txt", "10f86e45"), std::back_inserter(headers));
+    std::ranges::copy(releasedList("headers.txt", "4e3b6fce"), std::back_inserter(headers));
+    ASSERT_THAT(headers, ::testing::Contains("core/text_logs/text_logs.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/proxy/proxy.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/workbench/hanging_producers.h"));
     for (const std::string& header : headers) {
@@ -52,7 +41,9 @@ TEST(ReleasedLibrary, EveryDiagnosticCodeHasItsEnumerator) {
 }
 
 TEST(ReleasedLibrary, EveryLaterDiagnosticCodeHasItsMessage) {
-    const auto codes = releasedList("diagnostic_codes.txt", "10f86e45");
+    auto codes = releasedList("diagnostic_codes.txt", "10f86e45");
+    std::ranges::copy(releasedList("diagnostic_codes.txt", "4e3b6fce"), std::back_inserter(codes));
+    ASSERT_THAT(codes, ::testing::Contains("SCHEMA_NOT_FOUND"));
     ASSERT_THAT(codes, ::testing::Contains("PROXY_NO_RESPONSE"));
     for (const std::string& code : codes) {
         EXPECT_EQ(messageCode(messageIdOf(code)), code);

@@ -1,17 +1,28 @@
 // What the released windows stored opens whole. cli_output_test.py covers recordings, and runs the collection.
 #include "app/gui/stored_settings.h"
+#include "core/base/file_byte_source.h"
+#include "core/base/output_file.h"
 #include "core/collections/collection.h"
 #include "core/collections/draft_file.h"
 #include "core/exchange/exchange_history.h"
+#include "core/findings/detail/saved_view.h"
 #include "core/proxy/fault_rule.h"
 #include "core/security/client_config.h"
 #include "core/value/draft_json.h"
 #include "core/workbench/client_settings.h"
+#include "tests/support/open_source.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/groups_page.h"
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/proxy/proxy_page.h"
+#include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topics_page.h"
+#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_page.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
+#include "ui/timeline/timeline_view.h"
 
 #include <QAction>
 #include <QFile>
@@ -24,6 +35,21 @@
 
 namespace brokerscope {
 namespace {
+
+QByteArray contentOf(const QString& path) {
+    QFile file(path);
+    EXPECT_TRUE(file.open(QIODevice::ReadOnly)) << path.toStdString();
+    return file.readAll();
+}
+
+void expectSecretKeys(std::initializer_list<const char*> keys) {
+    for (const char* key : keys) {
+        Profile profile;
+        profile.secretValues.insert(QLatin1String(key), QStringLiteral("made-up"));
+        EXPECT_EQ(profile.clientConfig().value().text(key), "made-up");
+        EXPECT_TRUE(ClientConfig::isSupported(key) && ClientConfig::isSecret(key)) << key;
+    }
+}
 
 // On a copy, because opening a history writes to it.
 class ReleasedFiles : public ::testing::Test {
@@ -119,11 +145,12 @@ TEST_F(ReleasedFiles, Settings) {
 }
 
 TEST_F(ReleasedFiles, EveryKeyOfAStoredShortcutStillNamesAnAction) {
-    QFile file(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/released_shortcut_keys.txt"));
-    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QByteArray lines =
+        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/released_shortcut_keys.txt")) +
+        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/4e3b6fce/shortcut_keys.txt"));
     QWidget window;
     const std::vector<Shortcut> shortcuts = Actions(window).shortcuts();
-    const QStringList keys = QString::fromUtf8(file.readAll()).split(u'\n', Qt::SkipEmptyParts);
+    const QStringList keys = QString::fromUtf8(lines).split(u'\n', Qt::SkipEmptyParts);
     ASSERT_GT(keys.size(), 100);
     for (const QString& key : keys) {
         EXPECT_EQ(std::ranges::count(shortcuts, key, &Shortcut::id), 1) << key.toStdString();
@@ -167,19 +194,13 @@ TEST_F(FilesOf10f86e45, Profiles) {
 }
 
 TEST_F(FilesOf10f86e45, TheKeysOfKeychainEntriesKeepTheirMeaning) {
-    for (const char* key : {"ssl.truststore.password", "ssl.keystore.password", "ssl.keystore.key", "ssl.key.password",
-                            "sasl.password", "sasl.oauthbearer.token", "sasl.oauthbearer.client.secret"}) {
-        Profile profile;
-        profile.secretValues.insert(QLatin1String(key), QStringLiteral("made-up"));
-        EXPECT_EQ(profile.clientConfig().value().text(key), "made-up");
-        EXPECT_TRUE(ClientConfig::isSupported(key) && ClientConfig::isSecret(key)) << key;
-    }
+    expectSecretKeys({"ssl.truststore.password", "ssl.keystore.password", "ssl.keystore.key", "ssl.key.password",
+                      "sasl.password", "sasl.oauthbearer.token", "sasl.oauthbearer.client.secret"});
 }
 
 TEST_F(FilesOf10f86e45, FaultRules) {
-    QFile file(path("faults.rules"));
-    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-    const auto rules = parseFaultRules(file.readAll().toStdString(), SchemaRegistry::embedded()).value();
+    const auto rules =
+        parseFaultRules(contentOf(path("faults.rules")).toStdString(), SchemaRegistry::embedded()).value();
     ASSERT_EQ(rules.size(), 12U);
     EXPECT_EQ(std::tuple(rules[0].action, rules[0].errorCode, rules[0].count), std::tuple(FaultAction::Error, 6, 3U));
     EXPECT_EQ(std::tuple(rules[1].isOnResponse, rules[1].delayMs, rules[1].probability, rules[1].durationMs),
@@ -195,6 +216,113 @@ TEST_F(FilesOf10f86e45, TheWindowStartsFromThem) {
     ComposePage& compose = window.compose();
     ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 60 && compose.history().file(); }, 30'000));
     EXPECT_EQ(compose.history().file()->list()->size(), 1U);
+}
+
+class FilesOf4e3b6fce : public ReleasedFiles {
+protected:
+    FilesOf4e3b6fce() : ReleasedFiles("4e3b6fce") {}
+
+    // The formats of decoding.json show the key as hex, and the value by its schema.
+    static void expectDecodedRecords(MainWindow& window) {
+        const QAbstractItemModel& rows = window.topics().rows().model();
+        const auto cell = [&rows](int column) { return rows.index(1, column).data().toString().toStdString(); };
+        EXPECT_TRUE(QTest::qWaitFor([&] { return cell(TopicRowsModel::SaysColumn).starts_with('{'); }, 30'000));
+        EXPECT_EQ(cell(TopicRowsModel::AboutColumn), R"("62")");
+        EXPECT_EQ(cell(TopicRowsModel::SaysColumn), R"({"city":"Lyon","dock":7})");
+    }
+};
+
+TEST_F(FilesOf4e3b6fce, Profiles) {
+    QList<Profile> profiles = loadProfiles(path("config/brokerscope/profiles.json")).value();
+    ASSERT_EQ(profiles.size(), 1);
+    Profile& tunnel = profiles[0];
+    EXPECT_TRUE(tunnel.unknownKeys.isEmpty());
+    for (const QString& key : tunnel.secrets) {
+        tunnel.secretValues.insert(key, QStringLiteral("ops:example"));
+    }
+    const ClusterSettings settings = tunnel.clusterSettings().value();
+    const Socks5Proxy proxy = settings.socks5.value_or(Socks5Proxy());
+    EXPECT_EQ(proxy.toString(), "ops@127.0.0.1:1080");
+    EXPECT_EQ(proxy.password, "ops:example");
+    EXPECT_EQ(settings.isolation, IsolationLevel::ReadCommitted);
+    EXPECT_EQ(tunnel.resolve, QStringList{QStringLiteral("*:9092=*:29092")});
+    EXPECT_EQ(tunnel.clientConfig()->text("schema.registry.url"), "http://127.0.0.1:8081");
+    EXPECT_EQ(tunnel.clientConfig()->text("basic.auth.user.info"), "ops:example");
+}
+
+TEST_F(FilesOf4e3b6fce, TheKeysOfKeychainEntriesKeepTheirMeaning) {
+    expectSecretKeys({"https.ca.password", "basic.auth.user.info", "bearer.auth.token", "bearer.auth.client.secret",
+                      "schema.registry.ssl.truststore.password", "schema.registry.ssl.keystore.password",
+                      "schema.registry.ssl.keystore.key", "schema.registry.ssl.key.password"});
+}
+
+TEST_F(FilesOf4e3b6fce, FaultRules) {
+    const auto rules =
+        parseFaultRules(contentOf(path("faults.rules")).toStdString(), SchemaRegistry::embedded()).value();
+    ASSERT_EQ(rules.size(), 5U);
+    EXPECT_EQ(std::tuple(rules[0].action, rules[0].bytesPerSecond, rules[0].isOnBothSides),
+              std::tuple(FaultAction::Bandwidth, 100'000.0, true));
+    EXPECT_EQ(std::tuple(rules[1].bytesPerSecond, rules[1].isOnBothSides, rules[1].jitterMs),
+              std::tuple(2'000'000.0, false, 50.0));
+    EXPECT_EQ(std::tuple(rules[2].afterMs, rules[2].skip, rules[2].warning), std::tuple(10'000.0, 5U, ""));
+    EXPECT_THAT(rules[4].caps, ::testing::Contains(::testing::Pair(1, 11))) << "Fetch of Kafka 2.3";
+}
+
+TEST_F(FilesOf4e3b6fce, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    EXPECT_EQ(settings.recentFiles.value(2), QStringLiteral("/srv/kafka/run.bsrec"));
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    EXPECT_EQ(window.traffic().model().fieldColumns(), QStringList{QStringLiteral("response.nodeId")});
+    ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 10 && compose.history().file(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->list()->size(), 1U);
+}
+
+TEST_F(FilesOf4e3b6fce, Drafts) {
+    const LoadedDrafts loaded = loadDrafts(path("data/drafts.jsonl").toStdString(), SchemaRegistry::embedded());
+    EXPECT_THAT(loaded.problems, ::testing::IsEmpty());
+    ASSERT_EQ(loaded.drafts.size(), 1U);
+    EXPECT_EQ(draftToJson(loaded.drafts[0].header.value(), -1).text, R"({"clientId":"router"})");
+    EXPECT_EQ(draftToJson(loaded.drafts[0].body.value(), -1).text, R"({"key":"routing","keyType":0})");
+}
+
+TEST_F(FilesOf4e3b6fce, TheFormatsOfTopicsApply) {
+    // The file names its source and its schemas by their absolute paths.
+    const QByteArray moved = contentOf(path("data/decoding.json")).replace("/srv/kafka/", path("").toUtf8() + '/');
+    ASSERT_TRUE(saveFile(path("data/decoding.json").toStdString(), asBytes(moved.toStdString())));
+    WindowSettings settings;
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    window.show();
+    openSource(window, {path("run.bsrec")}, Page::Topics);
+    expectDecodedRecords(window);
+}
+
+TEST_F(FilesOf4e3b6fce, ASavedWorkspaceHasItsTimelinesAndLogLines) {
+    const auto view = savedViewOf(FileByteSource::open(path("workspace.bsrec").toStdString()).value()).value();
+    ASSERT_NE(view, nullptr);
+    EXPECT_EQ(view->origin, "run.bsrec + broker.log + consumer.log");
+    std::map<std::string, std::size_t> rebalances;
+    for (const SharedTimeline& timeline : view->timelines) {
+        rebalances[timeline->group] = timeline->rebalances.size();
+    }
+    EXPECT_THAT(rebalances, ::testing::ElementsAre(::testing::Pair("routing", 2), ::testing::Pair("shipping", 5)));
+    EXPECT_THAT(view->logLines.at({"/srv/kafka/consumer.log", 73}), ::testing::HasSubstr("|MAXPOLL|label-printer"));
+}
+
+TEST_F(FilesOf4e3b6fce, ASavedWorkspaceOpensWithItsSelectionAndSchemas) {
+    MainWindow window(nullptr, {});
+    window.show();
+    window.openFiles({path("workspace.bsrec")});
+    GroupsPage& groups = window.groups();
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return groups.group() == u"shipping" && groups.findings().count() > 0; }, 30'000));
+    EXPECT_EQ(window.page(), Page::Groups);
+    EXPECT_EQ(groups.findings().selected().code, "POLL_TIMEOUT");
+    EXPECT_EQ(groups.timeline().selection().rebalance, 4U);
+    window.showPage(Page::Topics);
+    expectDecodedRecords(window);
 }
 
 }  // namespace
