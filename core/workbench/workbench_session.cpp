@@ -122,14 +122,14 @@ void WorkbenchSession::use(const ClusterSettings& settings) {
 ConnectionPool* WorkbenchSession::newPool(bool mayNegotiate) {
     ClusterSettings settings = m_settings;
     settings.negotiate = settings.negotiate && mayNegotiate;
-    return newPool(std::move(settings), this);
+    return createPool(std::move(settings), this);
 }
 
 ConnectionPool* WorkbenchSession::newUnverifiedPool(bool mayNegotiate) {
     ClusterSettings settings = m_settings;
     settings.negotiate = settings.negotiate && mayNegotiate;
     settings.identity = nullptr;
-    return newPool(std::move(settings), this);
+    return createPool(std::move(settings), this);
 }
 
 ConnectionPool* WorkbenchSession::poolForAddress(const Endpoint& address) {
@@ -141,12 +141,12 @@ ConnectionPool* WorkbenchSession::poolForAddress(const Endpoint& address) {
         // Look-ups that start there stay within the cluster that it belongs to.
         ClusterSettings settings = m_settings;
         settings.identity = std::make_shared<ClusterIdentity>(std::vector{address}, settings.resolve);
-        pool = newPool(std::move(settings), m_pool.get());
+        pool = createPool(std::move(settings), m_pool.get());
     }
     return pool;
 }
 
-ConnectionPool* WorkbenchSession::newPool(ClusterSettings settings, QObject* parent) {
+ConnectionPool* WorkbenchSession::createPool(ClusterSettings settings, QObject* parent) {
     auto* const pool = new ConnectionPool(registry(), std::move(settings), m_store, parent);
     connect(pool, &ConnectionPool::stored, this, &WorkbenchSession::noteExchange);
     if (m_view.snapshot != nullptr) {

@@ -77,7 +77,7 @@ private:
     // Calls `found` when it is done; the job is the looking.
     std::shared_ptr<Job> lookUp(const Found& found);
     void tryAddress(std::size_t index, std::vector<AddressFailure> failures, const Found& found);
-    ConnectionPool* newPool(ClusterSettings settings, QObject* parent);
+    ConnectionPool* createPool(ClusterSettings settings, QObject* parent);
     void noteExchange(quint64 id);
     void adopt(const ClusterView& view);
 
