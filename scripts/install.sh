@@ -3,7 +3,7 @@
 set -euo pipefail
 
 case ${1:---help} in
-  -h|--help) echo "Usage: scripts/install.sh GROUP... (build, kafka, secure, test, pictures, package, windows, macos)"; exit 0 ;;
+  -h|--help) echo "Usage: scripts/install.sh GROUP... (build, kafka, secure, test, full, pictures, package, windows, macos)"; exit 0 ;;
 esac
 
 list=$(dirname "${BASH_SOURCE[0]}")/packages.txt

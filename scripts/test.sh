@@ -10,7 +10,7 @@ Usage: scripts/test.sh [--quick | --full] [--filter REGEX]
   --quick         the dev build alone, without sanitizers and fuzz corpora
   --full          also fuzzing, the core's tests without sanitizers, Kafka 3.9.2 and every variant of the broker tests,
                   the default compiler, the build without Qt, the compile checks for macOS and mingw,
-                  and the newest toolchain (needs micromamba)
+                  the comparison with the released headers, and the newest toolchain (needs micromamba)
   --filter REGEX  only the test cases whose name matches; PROGRAM:all names a whole test program
 
 With CI=true in the environment a test that cannot run, for want of Kafka, a compiler or a font, is a failure.
@@ -120,7 +120,7 @@ fi
 # Unity builds rarely hit the compiler cache, which costs time to fill.
 export CCACHE_DISABLE=1
 bash scripts/install.sh build kafka secure test
-[ $full = 0 ] || bash scripts/install.sh windows
+[ $full = 0 ] || bash scripts/install.sh full windows
 if [ $full = 1 ] && ! command -v micromamba >/dev/null; then
   lacking "micromamba is missing: the builds with the newest compiler and libraries need it."
   left_out+='|conda'

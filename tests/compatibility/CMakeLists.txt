@@ -4,6 +4,12 @@ if(TARGET bscope AND NOT BROKERSCOPE_SANITIZE)
   get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
   add_test(NAME ${preset}/compatibility:cli-output
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli_output_test.py $<TARGET_FILE:bscope>)
+  # Only Debian's own Python finds the bindings of libclang.
+  add_test(NAME ${preset}/compatibility:headers
+           COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/scripts/check_released_headers.py --build ${CMAKE_BINARY_DIR})
+  add_test(NAME ${preset}/compatibility:headers-planted-changes
+           COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/released_headers_test.py)
+  set_tests_properties(${preset}/compatibility:headers ${preset}/compatibility:headers-planted-changes PROPERTIES LABELS full)
 endif()
 
 brokerscope_widget_test(FOLDER compatibility LINKS ui_shell)
