@@ -95,6 +95,6 @@ functional future initializer_list iomanip ios iosfwd iostream istream iterator 
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex
 source_location span sstream stack stdexcept streambuf string string_view system_error thread tuple type_traits typeindex
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
-SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/resource.h", "sys/stat.h", "sys/ioctl.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
+SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/resource.h", "sys/stat.h", "sys/ioctl.h", "sys/select.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
           "arm_acle.h", "intrin.h", "malloc.h", "poll.h", "nmmintrin.h", "sys/auxv.h"}
 SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/records", "core/security", "core/workbench"}

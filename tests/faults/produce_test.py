@@ -153,7 +153,8 @@ class ManyPartitions(unittest.TestCase):
         self.write("k1:x\n", 1)
         self.write("k1:y\na:x\n", 2)
         self.process.send_signal(signal.SIGINT)
-        self.assertRegex(self.end(-signal.SIGINT), "wrote 1 record to t; 1 may have been written; 1 not written; stopped before line 4")
+        summary = "wrote 1 record to t; 1 may have been written; 1 not written; stopped before line 4"
+        self.assertEqual(self.end(-signal.SIGINT), "bscope: interrupted: " + summary)
 
 
 class Produce(unittest.TestCase):

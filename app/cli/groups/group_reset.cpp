@@ -145,13 +145,13 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     const auto refuse = [&](const std::string& reason) {
         return context.fail(kDataError, escapedName(fmt::format("group {}: {}", group, reason)));
     };
-    const auto fail = [&](const Error& error) {
-        return error.id == MessageId::Other ? refuse(error.text()) : cluster.fail(context, error);
-    };
     const OffsetResetter resetter(cluster.workbench(), context.registry(), interruption.token());
     const auto plan = resetter.plan(*reset);
+    if (!plan && plan.error().id == MessageId::Other) {
+        return refuse(plan.error().text());
+    }
     if (!plan) {
-        return fail(plan.error());
+        return context.fail(cluster.fail(context, plan.error()), "nothing was reset");
     }
     if (hasTime(*reset)) {
         context.remark("bscope: " + timeAsRead(*reset));

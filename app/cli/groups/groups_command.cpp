@@ -37,7 +37,9 @@ watch     events in the named groups (default: all), one per line, until Ctrl+C 
           joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
           unassigned, commits, and observation gaps. Times are UTC
 reset     the committed offsets of a GROUP without members. It prints old and new offsets, and applies them with --yes
-          or after confirmation. If one partition's new offset is unknown or outside its log, nothing is applied
+          or after confirmation. If one partition's new offset is unknown or outside its log, nothing is applied.
+          @TIME is epoch milliseconds or ISO 8601, in UTC unless it has a zone. The last message says whether the reset
+          was applied, was not, or may have been, and how to undo it
 
 watch polls the coordinators (describe) and reads __consumer_offsets (offsets); --source selects one of the two. Without
 permission to read the topic, it prints a warning and continues with describe; once access is granted, it catches up on

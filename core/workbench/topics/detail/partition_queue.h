@@ -23,7 +23,7 @@ public:
     // Added records wait for release(), so that they do not change a batch between two attempts. Returns the
     // record's maxSize(), the unit of all sizes here.
     std::size_t add(NewRecord&& record, std::uint64_t line);
-    void release();  // only while it is empty
+    void release();                                     // only while it is empty
     bool isEmpty() const { return m_records.empty(); }  // of released records
     std::size_t addedBytes() const { return m_addedBytes; }
     std::size_t bytes() const { return m_releasedBytes + m_addedBytes; }
