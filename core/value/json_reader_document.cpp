@@ -2,7 +2,9 @@
 
 #include "core/base/json_fault.h"
 #include "core/base/utf8.h"
+#include "core/value/detail/exact_json.h"
 
+#include <algorithm>
 #include <array>
 #include <limits>
 #include <nlohmann/json.hpp>
@@ -14,11 +16,15 @@ namespace {
 // Builds a JsonValue from the events of the parser, within the limits.
 class DocumentBuilder : public nlohmann::json_sax<nlohmann::json> {
 public:
-    DocumentBuilder(std::string_view text, const Limits& limits) : m_text(text), m_limits(limits) {}
+    DocumentBuilder(std::string_view text, const Limits& limits, bool isExact)
+        : m_text(text), m_limits(limits), m_isExact(isExact) {}
 
     bool null() override { return add({}); }
     bool boolean(bool value) override { return add({value}); }
-    bool number_integer(number_integer_t value) override { return add({std::int64_t{value}}); }
+    bool number_integer(number_integer_t value) override {
+        // The parser calls this only after a minus.
+        return m_isExact && value == 0 ? add({JsonNumberText{"-0"}}) : add({std::int64_t{value}});
+    }
     bool number_unsigned(number_unsigned_t value) override {
         if (value <= static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max())) {
             return add({static_cast<std::int64_t>(value)});
@@ -26,8 +32,13 @@ public:
         return add({JsonBigInteger{std::to_string(value)}});
     }
     bool number_float(number_float_t value, const string_t& digits) override {
-        if (digits.find_first_of(".eE") == string_t::npos) {
-            return add({JsonBigInteger{digits}});
+        // The parser has put the locale's decimal point into the digits.
+        std::string written = digits;
+        if (const std::size_t point = written.find_first_not_of("0123456789+-eE"); point != string_t::npos) {
+            written[point] = '.';
+        }
+        if (m_isExact || written.find_first_of(".eE") == string_t::npos) {
+            return add({JsonBigInteger{std::move(written)}});
         }
         return add({double{value}});
     }
@@ -106,12 +117,26 @@ private:
 
     std::string_view m_text;
     const Limits& m_limits;
+    bool m_isExact;
     JsonValue m_root;
     std::vector<JsonValue*> m_open;  // containers on the way to where the parser is
     std::string m_name;
     std::uint64_t m_count = 0;
     std::optional<Error> m_error;
 };
+
+Result<JsonValue> parseDocument(std::string_view text, const Limits& limits, bool isExact, JsonComments comments) {
+    if (text.size() > limits.jsonInput) {
+        return failure(MessageId::LimitExceeded, {"jsonInput", "JSON of " + std::to_string(text.size()) + " bytes",
+                                                  std::to_string(limits.jsonInput)});
+    }
+    DocumentBuilder builder(text, limits, isExact);
+    const bool isParsed = nlohmann::json::sax_parse(text.begin(), text.end(), &builder, nlohmann::json::input_format_t::json, true, comments == JsonComments::Ignored);
+    if (const std::size_t zero = text.find('\0'); isParsed && zero != std::string_view::npos) {
+        builder.syntaxError(zero, kJsonZeroByteReason);
+    }
+    return builder.take();
+}
 
 }  // namespace
 
@@ -123,16 +148,11 @@ std::string_view JsonValue::kindName() const {
 }
 
 Result<JsonValue> parseJson(std::string_view text, const Limits& limits) {
-    if (text.size() > limits.jsonInput) {
-        return failure(MessageId::LimitExceeded, {"jsonInput", "JSON of " + std::to_string(text.size()) + " bytes",
-                                                  std::to_string(limits.jsonInput)});
-    }
-    DocumentBuilder builder(text, limits);
-    const bool isParsed = nlohmann::json::sax_parse(text.begin(), text.end(), &builder);
-    if (const std::size_t zero = text.find('\0'); isParsed && zero != std::string_view::npos) {
-        builder.syntaxError(zero, kJsonZeroByteReason);
-    }
-    return builder.take();
+    return parseDocument(text, limits, false, JsonComments::Invalid);
+}
+
+Result<JsonValue> parseExactJson(std::string_view text, const Limits& limits, JsonComments comments) {
+    return parseDocument(text, limits, true, comments);
 }
 
 }  // namespace brokerscope

@@ -52,10 +52,19 @@ Result<RecordLine*> ProduceInput::next() {
         if (m_lines.isTooLong()) {
             return failure(MessageId::Other, {fmt::format("longer than the limit frame={}", m_context.limits.frame)});
         }
-        if (m_isText || line.find_first_not_of(" \t") != std::string_view::npos) {
+        if (!isSkipped(line)) {
             return parse(line);
         }
     }
+}
+
+// A blank line is a record only where it is a valid value.
+bool ProduceInput::isSkipped(std::string_view line) const {
+    if (line.find_first_not_of(" \t") != std::string_view::npos) {
+        return false;
+    }
+    const auto encoder = m_options.encoders.find(RecordSide::Value);
+    return !m_isText || (encoder != m_options.encoders.end() && !encoder->second.encode(line));
 }
 
 void ProduceInput::warn(std::string_view text) const {

@@ -30,6 +30,7 @@ public:
     void warn(std::string_view text) const;                    // about that line, also with --quiet
 
 private:
+    bool isSkipped(std::string_view line) const;
     Result<RecordLine*> parse(std::string_view line);
     Result<void> encode(NewRecord& record) const;
     std::string withPayloadsAsText(std::string_view line) const;

@@ -1,84 +1,88 @@
 #include "core/payloads/detail/avro_encoder.h"
 
 #include "core/base/base64.h"
-#include "core/base/real_number.h"
 #include "core/base/uuid.h"
 #include "core/codec/byte_writer.h"
+#include "core/payloads/detail/exact_number.h"
 #include "core/payloads/detail/json_access.h"
 #include "core/payloads/detail/logical_text.h"
 
 #include <algorithm>
-#include <bit>
-#include <cmath>
 #include <fmt/format.h>
-#include <limits>
+#include <set>
 
 namespace brokerscope {
 
 namespace {
 
-std::string jsonScalarText(const JsonValue& value) {
-    return value.as<std::string>() != nullptr      ? *value.as<std::string>()
-           : value.as<std::int64_t>() != nullptr   ? std::to_string(*value.as<std::int64_t>())
-           : value.as<double>() != nullptr         ? fmt::format("{}", *value.as<double>())
-           : value.as<JsonBigInteger>() != nullptr ? value.as<JsonBigInteger>()->digits
-                                                   : std::string(value.kindName());
+std::optional<std::int64_t> wholeNumber(const JsonValue& value) {
+    if (const auto* integer = value.as<std::int64_t>()) {
+        return *integer;
+    }
+    const auto number = ExactNumber::parse(numberText(value));
+    return number ? number->toInt64() : std::nullopt;
 }
 
 std::optional<std::int64_t> avroInteger(const AvroType& type, const JsonValue& value) {
     const auto* text = value.as<std::string>();
     if (text != nullptr && type.logical != AvroLogical::None) {
-        return type.logical == AvroLogical::Date   ? parseDate(*text)
-               : type.logical == AvroLogical::Time ? parseTimeOfDay(*text, type.digits)
-                                                   : parseTimestamp(*text, type.digits);
+        return type.logical == AvroLogical::Date ? parseDate(*text)
+               : type.logical == AvroLogical::Time
+                   ? parseTimeOfDay(*text, type.digits)
+                   : parseTimestamp(*text, type.digits, type.logical == AvroLogical::LocalTimestamp);
     }
-    const auto* number = value.as<std::int64_t>();
-    return number != nullptr && (type.kind == AvroKind::Long || (*number >= INT32_MIN && *number <= INT32_MAX))
-               ? std::optional(*number)
-               : std::nullopt;
-}
-
-std::optional<double> avroReal(const JsonValue& value) {
-    if (const auto* text = value.as<std::string>()) {
-        const double infinity = std::numeric_limits<double>::infinity();
-        return *text == "NaN"         ? std::nan("")
-               : *text == "Infinity"  ? infinity
-               : *text == "-Infinity" ? std::optional(-infinity)
-                                      : std::nullopt;
-    }
-    return value.as<double>() != nullptr ? *value.as<double>() : parseReal(jsonScalarText(value));
+    const auto number = wholeNumber(value);
+    return number && (type.kind == AvroKind::Long || std::in_range<std::int32_t>(*number)) ? number : std::nullopt;
 }
 
 std::optional<ByteBuffer> avroDecimal(const AvroType& type, const JsonValue& value) {
-    const std::string text = jsonScalarText(value);
-    // A JSON number with more digits was rounded when it was parsed.
-    if (text.size() >
-        (value.as<double>() != nullptr ? std::numeric_limits<double>::digits10 + 1 : 2 * kMaxDecimalBytes)) {
-        return std::nullopt;
-    }
-    if (type.logical == AvroLogical::Decimal) {
-        auto number = parseDecimal(text, type.digits, type.precision);
-        if (number && number->size() < type.size && type.size <= kMaxDecimalBytes) {
-            number->insert(number->begin(), type.size - number->size(), number->front() >= 0x80 ? 0xff : 0);
-        }
-        return number;
-    }
-    const auto scale = static_cast<int>(text.find('.') == std::string::npos ? 0 : text.size() - text.find('.') - 1);
-    const auto number = parseDecimal(text, scale, INT32_MAX);
+    const auto number =
+        ExactNumber::parse(value.as<std::string>() != nullptr ? *value.as<std::string>() : numberText(value));
     if (!number) {
         return std::nullopt;
     }
+    if (type.logical == AvroLogical::Decimal) {
+        auto bytes = decimalBytes(*number, type.digits, static_cast<std::size_t>(type.precision));
+        if (bytes && bytes->size() < type.size && type.size <= kMaxDecimalBytes) {
+            bytes->insert(bytes->begin(), type.size - bytes->size(), bytes->front() >= 0x80 ? 0xff : 0);
+        }
+        return bytes;
+    }
+    const auto bytes = decimalBytes(*number, number->scale(), 2 * kMaxDecimalBytes);
+    if (!bytes || !std::in_range<std::int32_t>(number->scale())) {
+        return std::nullopt;
+    }
     ByteWriter out;
-    out.putZigzag(std::ssize(*number));
-    out.putBytes(*number);
-    out.putZigzag(scale);
+    out.putZigzag(std::ssize(*bytes));
+    out.putBytes(*bytes);
+    out.putZigzag(number->scale());
     return out.finish();
 }
 
+std::optional<ByteBuffer> avroDuration(const JsonValue& value) {
+    constexpr std::array kParts{"months", "days", "milliseconds"};
+    ByteBuffer bytes;
+    for (const char* name : kParts) {
+        const JsonValue* member = findMember(value, name);
+        const auto number = member != nullptr ? wholeNumber(*member) : std::nullopt;
+        if (!number || !std::in_range<std::uint32_t>(*number) || value.as<JsonValue::Object>()->size() != kParts.size()) {
+            return std::nullopt;
+        }
+        for (int shift = 0; shift < 32; shift += 8) {
+            bytes.push_back(static_cast<std::uint8_t>(*number >> shift));
+        }
+    }
+    return bytes;
+}
+
 // A default has one code point, U+0000 to U+00FF, per byte.
-ByteBuffer bytesOfDefault(std::string_view text) {
+std::optional<ByteBuffer> bytesOfDefault(std::string_view text) {
+    constexpr std::uint8_t kLeadOfU00FF = 0xc3;
     ByteBuffer bytes;
     for (const std::uint8_t byte : asBytes(text)) {
+        if (byte > kLeadOfU00FF) {
+            return std::nullopt;
+        }
         if ((byte & 0xc0) == 0x80 && !bytes.empty()) {
             bytes.back() = static_cast<std::uint8_t>(bytes.back() << 6 | (byte & 0x3f));
         } else {
@@ -93,15 +97,7 @@ std::optional<ByteBuffer> avroBytes(const AvroType& type, const JsonValue& value
         return avroDecimal(type, value);
     }
     if (type.logical == AvroLogical::Duration) {
-        ByteBuffer bytes;
-        for (const char* name : {"months", "days", "milliseconds"}) {
-            const JsonValue* member = findMember(value, name);
-            const auto* number = member != nullptr ? member->as<std::int64_t>() : nullptr;
-            for (int shift = 0; number != nullptr && *number >> 32 == 0 && shift < 32; shift += 8) {
-                bytes.push_back(static_cast<std::uint8_t>(*number >> shift));
-            }
-        }
-        return bytes;
+        return avroDuration(value);
     }
     const auto* text = value.as<std::string>();
     const auto uuid = text != nullptr && type.logical == AvroLogical::Uuid ? Uuid::fromString(*text) : std::nullopt;
@@ -114,8 +110,11 @@ std::optional<ByteBuffer> avroBytes(const AvroType& type, const JsonValue& value
                                          : fromBase64(*text);
 }
 
-// Branches are tried in this order: "abcd" is text rather than base64, and 0.1 keeps its digits.
-int branchRank(const AvroType* type) {
+// Branches are tried in this order: "abcd" is text rather than base64, 0.1 keeps its digits, and 1.0 is no integer.
+int branchRank(const AvroType* type, const JsonValue& value) {
+    if ((type->kind == AvroKind::Int || type->kind == AvroKind::Long) && value.as<JsonNumberText>() != nullptr) {
+        return 3;
+    }
     const bool isBase64 =
         (type->kind == AvroKind::Bytes || type->kind == AvroKind::Fixed) && type->logical == AvroLogical::None;
     return isBase64 || type->kind == AvroKind::Float                       ? 2
@@ -125,6 +124,9 @@ int branchRank(const AvroType* type) {
 
 class AvroEncoder {
 public:
+    // `isDefault`: all of the value is written as the default of a field is.
+    explicit AvroEncoder(bool isDefault) : m_isDefault(isDefault) {}
+
     bool write(const AvroType& type, const JsonValue& value, const std::string& path) {
         // Unions of records backtrack, and a default may contain itself.
         constexpr int kMaxSteps = 4'000'000;
@@ -148,6 +150,8 @@ public:
     std::string reason;
 
 private:
+    static constexpr std::size_t kMaxExpectation = 200;
+
     bool refuse(const std::string& path, std::string why) {
         failedPath = path;
         reason = std::move(why);
@@ -156,8 +160,11 @@ private:
 
     static std::string expectation(const AvroType& type) {
         std::string text;
-        for (const std::string& symbol : type.symbols) {
-            text += (text.empty() ? "" : ", ") + symbol;
+        for (std::size_t i = 0; i < type.symbols.size() && text.size() < kMaxExpectation; ++i) {
+            text += (i == 0 ? "" : ", ") + type.symbols[i];
+        }
+        if (type.logical == AvroLogical::LocalTimestamp) {
+            return type.label + " without a zone";
         }
         for (std::size_t i = 0; type.kind == AvroKind::Union && i < type.items.size(); ++i) {
             text += (i == 0 ? "" : " or ") + expectation(*type.items[i]);
@@ -169,23 +176,17 @@ private:
     }
 
     bool mismatch(const AvroType& type, const JsonValue& value, const std::string& path) {
-        const char* quote = value.as<std::string>() != nullptr ? "\"" : "";
-        return refuse(path, fmt::format("expected {:.200}, found {}{:.60}{}", expectation(type), quote,
-                                        jsonScalarText(value), quote));
+        return refuse(path, fmt::format("expected {:.{}}, found {}", expectation(type), kMaxExpectation, describeJson(value)));
     }
 
-    bool real(bool isDouble, std::optional<double> number) {
-        // The shortest digits of FLT_MAX are slightly above it.
-        constexpr double kMaxFloat = 3.4028235e38;
-        if (!number || (!isDouble && std::isfinite(*number) && std::abs(*number) > kMaxFloat)) {
-            return false;
+    bool real(std::size_t size, const JsonValue& value) {
+        const auto* text = value.as<std::string>();
+        const bool isNamed = text != nullptr && (*text == "NaN" || text->ends_with("Infinity"));
+        const auto bits = realBits(isNamed ? *text : numberText(value), size);
+        for (std::size_t i = 0; bits && i < size; ++i) {
+            out.putByte(static_cast<std::uint8_t>(*bits >> (8 * i)));
         }
-        const std::uint64_t raw = isDouble ? std::bit_cast<std::uint64_t>(*number)
-                                           : std::bit_cast<std::uint32_t>(static_cast<float>(*number));
-        for (int shift = 0; shift < (isDouble ? 64 : 32); shift += 8) {
-            out.putByte(static_cast<std::uint8_t>(raw >> shift));
-        }
-        return true;
+        return bits.has_value();
     }
 
     bool scalar(const AvroType& type, const JsonValue& value) {
@@ -204,11 +205,14 @@ private:
             }
             case AvroKind::Float:
             case AvroKind::Double:
-                return real(type.kind == AvroKind::Double, avroReal(value));
+                return real(type.kind == AvroKind::Double ? sizeof(double) : sizeof(float), value);
             case AvroKind::Enum: {
-                const auto symbol = text != nullptr ? std::ranges::find(type.symbols, *text) : type.symbols.end();
-                out.putZigzag(symbol - type.symbols.begin());
-                return symbol != type.symbols.end();
+                const auto symbol = text != nullptr ? type.positions.find(*text) : type.positions.end();
+                if (symbol == type.positions.end()) {
+                    return false;
+                }
+                out.putZigzag(static_cast<std::int64_t>(symbol->second));
+                return true;
             }
             default:
                 break;
@@ -229,16 +233,19 @@ private:
         if (value.as<JsonValue::Object>() == nullptr) {
             return mismatch(type, value, path);
         }
+        std::vector<const JsonValue*> values(type.fields.size());
         for (const JsonMember& member : *value.as<JsonValue::Object>()) {
-            if (std::ranges::find(type.fields, member.name, &AvroType::Field::name) == type.fields.end()) {
+            const auto position = type.positions.find(member.name);
+            if (position == type.positions.end()) {
                 return refuse(path + '.' + member.name, "no such field in " + type.name);
             }
-            if (findMember(value, member.name) != &member.value) {
+            if (std::exchange(values[position->second], &member.value) != nullptr) {
                 return refuse(path + '.' + member.name, "specified twice");
             }
         }
+        auto next = values.begin();
         return std::ranges::all_of(type.fields, [&](const AvroType::Field& field) {
-            const JsonValue* given = findMember(value, field.name);
+            const JsonValue* given = *next++;
             if (given == nullptr && field.fallback == nullptr) {
                 return refuse(path + '.' + field.name, "missing, and it has no default");
             }
@@ -259,8 +266,12 @@ private:
         if (count > 0) {
             out.putZigzag(static_cast<std::int64_t>(count));
         }
+        std::set<std::string_view> keys;
         for (std::size_t i = 0; i < count; ++i) {
             if (entries != nullptr) {
+                if (!keys.insert((*entries)[i].name).second) {
+                    return refuse(path + '.' + (*entries)[i].name, "specified twice");
+                }
                 out.putZigzag(std::ssize((*entries)[i].name));
                 out.putBytes(asBytes((*entries)[i].name));
             }
@@ -292,7 +303,7 @@ private:
             attempts.emplace_back(item, &value);
         }
         std::ranges::stable_sort(attempts, {},
-                                 [this](const auto& each) { return m_isDefault ? 0 : branchRank(each.first); });
+                                 [&](const auto& each) { return m_isDefault ? 0 : branchRank(each.first, value); });
         for (const AvroType* item : type.items) {
             if (wrapper != nullptr && wrapper->size() == 1 && wrapper->front().name == item->name) {
                 attempts.emplace(attempts.begin(), item, &wrapper->front().value);
@@ -313,7 +324,7 @@ private:
         return inner ? refuse(inner->first, inner->second) : mismatch(type, value, path);
     }
 
-    bool m_isDefault = false;
+    bool m_isDefault;
     int m_steps = 0;
     int m_depth = 0;
 };
@@ -321,15 +332,19 @@ private:
 }  // namespace
 
 Result<ByteBuffer> encodeAvro(const AvroType& type, const JsonValue& value, bool isRegistryFramed) {
-    AvroEncoder encoder;
+    AvroEncoder encoder(false);
     if (!encoder.write(type, value, {})) {
-        const std::string& path = encoder.failedPath;
-        return failure(MessageId::Other,
-                       {path.empty()
-                            ? encoder.reason
-                            : fmt::format("field {}: {}", path.substr(path[0] == '.' ? 1 : 0), encoder.reason)});
+        return failure(MessageId::Other, {fieldProblem(encoder.failedPath, encoder.reason)});
     }
     return isRegistryFramed && type.kind == AvroKind::Bytes ? *avroBytes(type, value) : encoder.out.finish();
+}
+
+Result<ByteBuffer> encodeAvroJson(const AvroType& type, const JsonValue& value) {
+    AvroEncoder encoder(true);
+    if (!encoder.write(type, value, {})) {
+        return failure(MessageId::Other, {fieldProblem(encoder.failedPath, encoder.reason)});
+    }
+    return encoder.out.finish();
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/payloads/detail/avro_schema.h"
 
 #include "core/payloads/detail/json_access.h"
+#include "core/value/detail/exact_json.h"
 
 #include <algorithm>
 #include <array>
@@ -117,7 +118,7 @@ Result<void> AvroSchema::add(std::string_view text, const Limits& limits) {
     // A record in a union in a field is four levels of JSON.
     Limits deeper = limits;
     deeper.depth = 4 * std::min(limits.depth, Limits().depth);
-    return parseJson(text, deeper)
+    return parseExactJson(text, deeper, JsonComments::Ignored)
         .and_then([this](JsonValue json) { return parse(m_texts.emplace_back(std::move(json)), {}); })
         .map([this](const AvroType* type) { m_root = type; });
 }
@@ -199,6 +200,7 @@ Result<void> AvroSchema::define(AvroType& type, const JsonValue& json, std::stri
             if (entry.as<std::string>() == nullptr) {
                 return failure(MessageId::Other, {fmt::format("a symbol of {} is not a string", type.name)});
             }
+            type.positions.emplace(*entry.as<std::string>(), type.symbols.size());
             type.symbols.push_back(*entry.as<std::string>());
             continue;
         }
@@ -209,6 +211,7 @@ Result<void> AvroSchema::define(AvroType& type, const JsonValue& json, std::stri
             return failure(MessageId::Other,
                            {fmt::format("{}.{}: {}", name, field, item ? "a field has no name" : item.error().text())});
         }
+        type.positions.emplace(field, type.fields.size());
         type.fields.push_back({field, *item, findMember(entry, "default")});
     }
     return {};

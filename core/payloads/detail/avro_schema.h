@@ -40,7 +40,7 @@ struct AvroType {
     struct Field {
         std::string name;
         const AvroType* type = nullptr;
-        const JsonValue* fallback = nullptr;  // its default; null: it has none
+        const JsonValue* fallback = nullptr;  // its default, of parseExactJson(); null: it has none
     };
 
     AvroKind kind = AvroKind::Null;
@@ -49,6 +49,7 @@ struct AvroType {
     std::vector<Field> fields;
     std::vector<const AvroType*> items;  // one of an array or map; the branches of a union
     std::vector<std::string> symbols;
+    std::map<std::string, std::size_t> positions;  // of the fields or symbols, by name
     std::uint64_t size = 0;  // of a fixed
     AvroLogical logical = AvroLogical::None;
     int digits = 0;  // the scale of a decimal, the resolution of a time
@@ -62,7 +63,8 @@ public:
     AvroSchema(const AvroSchema&) = delete;
     AvroSchema& operator=(const AvroSchema&) = delete;
 
-    // The text may use the named types of earlier ones, and becomes the root. Errors: those of parseJson(); Other.
+    // The text may have comments and use the named types of earlier ones, and becomes the root.
+    // Errors: those of parseJson(); Other.
     Result<void> add(std::string_view text, const Limits& limits);
     const AvroType& root() const { return *m_root; }
     // CRC-64-AVRO of the Parsing Canonical Form.

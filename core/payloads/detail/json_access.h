@@ -24,4 +24,9 @@ const T& memberAs(const JsonValue& object, std::string_view name) {
     return member != nullptr && member->as<T>() != nullptr ? *member->as<T>() : kEmpty;
 }
 
+// "field a.b[2]: REASON" for the path ".a.b[2]"; the reason alone for an empty one.
+inline std::string fieldProblem(const std::string& path, const std::string& reason) {
+    return path.empty() ? reason : "field " + path.substr(path[0] == '.' ? 1 : 0) + ": " + reason;
+}
+
 }  // namespace brokerscope

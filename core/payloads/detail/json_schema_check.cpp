@@ -1,13 +1,14 @@
 #include "core/payloads/detail/json_schema_check.h"
 
+#include "core/payloads/detail/exact_number.h"
 #include "core/payloads/detail/json_access.h"
 #include "core/security/config_text.h"
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <map>
 
 namespace brokerscope {
 
@@ -29,39 +30,52 @@ std::vector<std::string> keywordStrings(const JsonValue& schema, std::string_vie
 struct JsonSchemaCheck {
     const JsonValue& root;
     int steps = 0;
+    std::map<const JsonValue*, std::map<std::string_view, const JsonValue*>> indexes = {};  // of large objects
 
-    static std::string problem(const std::string& path, const std::string& reason) {
-        return path.empty() ? reason : fmt::format("field {}: {}", path.substr(path[0] == '.' ? 1 : 0), reason);
+    const JsonValue* memberOf(const JsonValue& object, std::string_view name) {
+        constexpr std::size_t kMaxUnindexed = 32;
+        const auto* members = object.as<JsonValue::Object>();
+        if (members == nullptr || members->size() <= kMaxUnindexed) {
+            return findMember(object, name);
+        }
+        auto& index = indexes[&object];
+        if (index.empty()) {
+            for (const JsonMember& member : *members) {
+                index.emplace(member.name, &member.value);
+            }
+        }
+        const auto found = index.find(name);
+        return found != index.end() ? found->second : nullptr;
     }
 
-    static std::string own(const JsonValue& schema, const JsonValue& value, const std::string& path) {
-        static constexpr std::array kTypes{"null",    "boolean", "integer", "number",
-                                           "integer", "string",  "array",   "object"};
-        const bool isWhole = value.as<double>() != nullptr && std::trunc(*value.as<double>()) == *value.as<double>();
+    std::string own(const JsonValue& schema, const JsonValue& value, const std::string& path) {
+        static constexpr std::array kTypes{"null", "boolean", "integer", "number", "number", "string", "array", "object"};
+        const auto number = ExactNumber::parse(numberText(value));
+        const bool isWhole = number && number->isWhole();
         const std::string_view type = isWhole ? "integer" : kTypes.at(value.data.index());
         const auto types = keywordStrings(schema, "type");
         if (!types.empty() && std::ranges::none_of(types, [type](const auto& each) {
                 return each == type || (each == "number" && type == "integer");
             })) {
-            return problem(path, fmt::format("expected {}, found {}", fmt::join(types, " or "), value.kindName()));
+            return fieldProblem(path, fmt::format("expected {}, found {}", fmt::join(types, " or "), value.kindName()));
         }
         const auto symbols = keywordStrings(schema, "enum");
         if (type == "string" && !symbols.empty() && std::ranges::count(symbols, *value.as<std::string>()) == 0) {
-            return problem(path, fmt::format("expected one of {}", fmt::join(symbols, ", ")));
+            return fieldProblem(path, fmt::format("expected one of {}", fmt::join(symbols, ", ")));
         }
         for (const std::string& name : keywordStrings(schema, "required")) {
-            if (type == "object" && findMember(value, name) == nullptr) {
-                return problem(path + '.' + name, "missing");
+            if (type == "object" && memberOf(value, name) == nullptr) {
+                return fieldProblem(path + '.' + name, "missing");
             }
         }
-        return schema.as<bool>() != nullptr && !*schema.as<bool>() ? problem(path, "not allowed by the schema") : "";
+        return schema.as<bool>() != nullptr && !*schema.as<bool>() ? fieldProblem(path, "not allowed by the schema") : "";
     }
 
-    const JsonValue* referred(const JsonValue& schema) const {
+    const JsonValue* referred(const JsonValue& schema) {
         const std::string pointer = memberAs<std::string>(schema, "$ref");
         const JsonValue* target = pointer.starts_with('#') ? &root : nullptr;
         for (const std::string& name : splitList(pointer, "#/")) {
-            target = target != nullptr ? findMember(*target, name) : nullptr;
+            target = target != nullptr ? memberOf(*target, name) : nullptr;
         }
         return target;
     }
@@ -94,7 +108,7 @@ struct JsonSchemaCheck {
                                           ? findMember(schema, "additionalProperties")
                                           : nullptr;
             for (const JsonMember& member : *members) {
-                const JsonValue* declared = properties != nullptr ? findMember(*properties, member.name) : nullptr;
+                const JsonValue* declared = properties != nullptr ? memberOf(*properties, member.name) : nullptr;
                 also(declared != nullptr ? declared : others, member.value, '.' + member.name);
             }
         }

@@ -3,6 +3,7 @@
 #include "core/base/base64.h"
 #include "core/base/utc_time.h"
 #include "core/base/written_time.h"
+#include "core/payloads/detail/exact_number.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>
@@ -44,18 +45,14 @@ bool fitFraction(std::string& fraction, int digits) {
     return fits;
 }
 
-std::optional<std::int64_t> parseTicks(std::string text, int digits, bool isTimeOfDay) {
-    std::string fraction;
-    if (const std::size_t point = text.find_first_of(".,"); point != std::string::npos && readTime(text)) {
-        fraction = text.substr(point + 1, text.find_first_not_of(kDecimalDigits, point + 1) - point - 1);
-        text.erase(point, fraction.size() + 1);
-    }
-    const auto time = readTime(text);
-    if (!time || time->isOfAnyDay != isTimeOfDay || !fitFraction(fraction, digits) ||
-        std::abs(time->fromMs / 1000) >= INT64_MAX / ticksPerSecond(digits)) {
-        return std::nullopt;
-    }
-    return time->fromMs / 1000 * ticksPerSecond(digits) + std::stoll('0' + fraction);
+std::optional<std::int64_t> ticksOf(const ExactTime& time, int digits) {
+    const std::int64_t perSecond = ticksPerSecond(digits);
+    // Both parts get the same sign, so that the first and the last second of the range do not overflow early.
+    const std::int64_t seconds = time.seconds < 0 ? time.seconds + 1 : time.seconds;
+    const std::int64_t fraction = time.seconds < 0 ? time.fraction - perSecond : time.fraction;
+    const bool fits = fraction < 0 ? seconds >= (INT64_MIN - fraction) / perSecond
+                                   : seconds <= (INT64_MAX - fraction) / perSecond;
+    return fits ? std::optional(seconds * perSecond + fraction) : std::nullopt;
 }
 
 }  // namespace
@@ -112,41 +109,52 @@ bool appendDecimal(std::string& out, ByteView unscaled, int scale) {
     return true;
 }
 
+std::optional<ExactTime> parseExactTime(std::string text, int digits) {
+    std::string fraction;
+    if (const std::size_t point = text.find_first_of(".,"); point != std::string::npos && readTime(text)) {
+        fraction = text.substr(point + 1, text.find_first_not_of(kDecimalDigits, point + 1) - point - 1);
+        text.erase(point, fraction.size() + 1);
+    }
+    const auto time = readTime(text);
+    // A leap second would become the first second of the next minute.
+    if (!time || !fitFraction(fraction, digits) || text.find(":60") != std::string::npos) {
+        return std::nullopt;
+    }
+    return ExactTime{.seconds = time->fromMs / 1000,
+                     .fraction = std::stoll('0' + fraction),
+                     .hasDate = !time->isOfAnyDay,
+                     .hasZone = text.find_first_of("+-ZzU", kDateLength) != std::string::npos};
+}
+
 std::optional<std::int64_t> parseDate(std::string_view text) {
-    const auto seconds = text.size() == kDateLength ? parseTimestamp(text, 0) : std::nullopt;
+    const auto seconds = text.size() == kDateLength ? parseTimestamp(text, 0, true) : std::nullopt;
     return seconds ? std::optional(*seconds / kDaySeconds) : std::nullopt;
 }
 
 std::optional<std::int64_t> parseTimeOfDay(std::string_view text, int digits) {
-    return parseTicks(std::string(text), digits, true);
+    const auto time = parseExactTime(std::string(text), digits);
+    return time && !time->hasDate ? ticksOf(*time, digits) : std::nullopt;
 }
 
-std::optional<std::int64_t> parseTimestamp(std::string_view text, int digits) {
-    return parseTicks(std::string(text), digits, false);
+std::optional<std::int64_t> parseTimestamp(std::string_view text, int digits, bool isLocal) {
+    const auto time = parseExactTime(std::string(text), digits);
+    return time && time->hasDate && !(isLocal && time->hasZone) ? ticksOf(*time, digits) : std::nullopt;
 }
 
-std::optional<ByteBuffer> parseDecimal(std::string_view text, int scale, int precision) {
-    const bool isNegative = text.starts_with('-');
-    text.remove_prefix(isNegative ? 1 : 0);
-    std::string digits(text.substr(0, text.find('.')));
-    std::string fraction(text.substr(std::min(digits.size() + 1, text.size())));
-    if (digits.empty() || !fitFraction(fraction, scale)) {
+std::optional<ByteBuffer> decimalBytes(const ExactNumber& value, std::int64_t scale, std::size_t precision) {
+    const auto digits = value.unscaled(scale, precision);
+    if (!digits) {
         return std::nullopt;
     }
-    digits += fraction;
-    digits.erase(0, digits.find_first_not_of('0'));
-    if (std::ssize(digits) > precision || digits.find_first_not_of(kDecimalDigits) != std::string::npos) {
-        return std::nullopt;
-    }
-    ByteBuffer number(digits.size() / 2 + 2);
-    for (const char digit : digits) {
+    ByteBuffer number(digits->size() / 2 + 2);
+    for (const char digit : *digits) {
         auto carry = static_cast<unsigned>(digit - '0');
         for (std::size_t i = number.size(); i-- > 0; carry >>= 8) {
             carry += number[i] * 10U;
             number[i] = static_cast<std::uint8_t>(carry);
         }
     }
-    if (isNegative) {
+    if (value.isNegative()) {
         negate(number);
     }
     while (number.size() > 1 && number[0] == (number[1] >= 0x80 ? 0xff : 0)) {

@@ -1,14 +1,14 @@
 #include "core/payloads/detail/payload_encoder.h"
 
 #include "core/base/hex.h"
-#include "core/base/real_number.h"
+#include "core/base/utf8.h"
 #include "core/base/uuid.h"
 #include "core/codec/byte_writer.h"
 #include "core/payloads/detail/avro_encoder.h"
+#include "core/payloads/detail/exact_number.h"
 #include "core/payloads/detail/json_schema_check.h"
+#include "core/payloads/detail/protobuf_encoder.h"
 
-#include <bit>
-#include <charconv>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -18,14 +18,14 @@ namespace {
 
 Result<ByteBuffer> encodePrimitive(PayloadFormat format, std::string_view text) {
     ByteWriter out(text.size() + 1);
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool isInteger = error == std::errc() && end == text.data() + text.size();
-    if (isInteger &&
-        (format == PayloadFormat::Int64 || (format == PayloadFormat::Int32 && std::in_range<std::int32_t>(number)))) {
-        out.putFixed(static_cast<std::uint64_t>(number), format == PayloadFormat::Int64 ? 8 : 4);
-    } else if (format == PayloadFormat::Double && parseReal(text)) {
-        out.putFixed(std::bit_cast<std::uint64_t>(*parseReal(text)), 8);
+    const bool isInteger = format == PayloadFormat::Int32 || format == PayloadFormat::Int64;
+    const auto exact = isInteger ? ExactNumber::parse(text) : std::nullopt;
+    const auto number = exact ? exact->toInt64() : std::nullopt;
+    const auto bits = format == PayloadFormat::Double ? realBits(text, sizeof(double)) : std::nullopt;
+    if (number && (format == PayloadFormat::Int64 || std::in_range<std::int32_t>(*number))) {
+        out.putFixed(static_cast<std::uint64_t>(*number), format == PayloadFormat::Int64 ? 8 : 4);
+    } else if (bits) {
+        out.putFixed(*bits, sizeof(double));
     } else if (format == PayloadFormat::Uuid && Uuid::fromString(text)) {
         out.putBytes(asBytes(Uuid::fromString(text)->toHyphenated()));
     } else if (format <= PayloadFormat::Text) {
@@ -95,14 +95,17 @@ Result<ByteBuffer> PayloadEncoder::body(std::string_view text) const {
     }
     const bool isBareString =
         m_format == PayloadFormat::Avro && m_schema->avro.root().kind == AvroKind::String && !text.starts_with('"');
-    const Result<JsonValue> value = isBareString ? JsonValue{std::string(text)} : parseJson(text, m_limits);
+    if (isBareString && firstInvalidUtf8(asBytes(text))) {
+        return failure(MessageId::Other, {"invalid UTF-8"});
+    }
+    const Result<JsonValue> value = isBareString ? JsonValue{std::string(text)} : parseExactJson(text, m_limits);
     if (!value) {
         return failure(MessageId::Other, {value.error().text()});
     }
     if (m_format == PayloadFormat::Json) {
         return checkJsonSchema(m_jsonSchema, *value).map([text] { return ByteBuffer(text.begin(), text.end()); });
     }
-    return m_message != nullptr ? m_schema->protobuf.encode(*m_message, text)
+    return m_message != nullptr ? encodeProtobuf(*m_message, *value)
                                 : encodeAvro(m_schema->avro.root(), *value, !m_prefix.empty());
 }
 

@@ -2,7 +2,7 @@
 
 #include "core/payloads/detail/json_walker.h"
 #include "core/payloads/detail/logical_text.h"
-#include "core/payloads/detail/protobuf_schema.h"
+#include "core/payloads/detail/protobuf_scalars.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>
@@ -143,13 +143,8 @@ private:
         }
     }
 
-    static bool hasOwnForm(const ProtobufMessage* type) {
-        return type != nullptr && type->well_known_type() != ProtobufMessage::WELLKNOWNTYPE_UNSPECIFIED &&
-               type->field_count() > 0;
-    }
-
     void message(const ProtobufMessage* type, const Members& members) {
-        if (!hasOwnForm(type) || !wellKnown(*type, members)) {
+        if (!hasOwnJsonForm(type) || !wellKnown(*type, members)) {
             m_out += '{';
             fields(members);
             for (int i = 0;
@@ -233,7 +228,7 @@ private:
         value(url);
         const auto* type =
             content.empty() ? nullptr : static_cast<const ProtobufMessage*>(m_walk.nodes[content.back()].message);
-        if (type != nullptr && !hasOwnForm(type)) {
+        if (type != nullptr && !hasOwnJsonForm(type)) {
             fields(membersOf({content.back()}));
         } else if (!content.empty()) {
             key("value");

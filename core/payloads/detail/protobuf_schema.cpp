@@ -9,17 +9,14 @@
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/duration.pb.h>
-#include <google/protobuf/dynamic_message.h>
 #include <google/protobuf/empty.pb.h>
 #include <google/protobuf/field_mask.pb.h>
 #include <google/protobuf/io/tokenizer.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 #include <google/protobuf/struct.pb.h>
 #include <google/protobuf/timestamp.pb.h>
-#include <google/protobuf/util/json_util.h>
 #include <google/protobuf/wrappers.pb.h>
 #include <map>
-#include <set>
 
 namespace brokerscope {
 
@@ -109,24 +106,6 @@ const std::map<std::string, std::pair<const char*, const char*>>& unregisteredIm
         {"google/type/timeofday.proto",
          {"google.type", "message TimeOfDay{int32 hours=1;int32 minutes=2;int32 seconds=3;int32 nanos=4;}"}}};
     return kImports;
-}
-
-// The JSON parser crashes on such a type. Null: there is none.
-const ProtobufMessage* missingTypeOf(const ProtobufMessage& root) {
-    std::set<const ProtobufMessage*> seen{nullptr, &root};
-    for (std::vector pending{&root}; !pending.empty();) {
-        const ProtobufMessage* message = pending.back();
-        pending.pop_back();
-        if (message->is_placeholder()) {
-            return message;
-        }
-        for (int i = 0; i < message->field_count(); ++i) {
-            if (seen.insert(message->field(i)->message_type()).second) {
-                pending.push_back(message->field(i)->message_type());
-            }
-        }
-    }
-    return nullptr;
 }
 
 // Those directly in `parent`, or in the file if that is null.
@@ -230,23 +209,6 @@ std::vector<std::int64_t> ProtobufSchema::indexesOf(const ProtobufMessage& messa
 
 std::string_view ProtobufSchema::nameOf(const ProtobufMessage& message) {
     return {message.full_name().data(), message.full_name().size()};
-}
-
-Result<ByteBuffer> ProtobufSchema::encode(const ProtobufMessage& message, std::string_view json) const {
-    if (const ProtobufMessage* missing = missingTypeOf(message)) {
-        return failure(MessageId::Other, {fmt::format("the import that defines {} is missing", nameOf(*missing))});
-    }
-    const ProtobufErrors silenced;
-    pb::DynamicMessageFactory factory(m_pool.get());
-    const std::unique_ptr<pb::Message> value(factory.GetPrototype(&message)->New());
-    if (const auto status = pb::util::JsonStringToMessage(std::string(json), value.get()); !status.ok()) {
-        return failure(MessageId::Other, {std::string(status.message())});
-    }
-    if (!value->IsInitialized()) {
-        return failure(MessageId::Other, {"missing required field " + value->InitializationErrorString()});
-    }
-    const std::string bytes = value->SerializeAsString();
-    return ByteBuffer(bytes.begin(), bytes.end());
 }
 
 }  // namespace brokerscope

@@ -35,9 +35,6 @@ public:
     std::vector<std::int64_t> indexesOf(const ProtobufMessage& message) const;
     static std::string_view nameOf(const ProtobufMessage& message);
 
-    // From Protobuf's JSON mapping. Errors: Other, which names the field.
-    Result<ByteBuffer> encode(const ProtobufMessage& message, std::string_view json) const;
-
 private:
     void addBuiltIn(const std::string& name);
 

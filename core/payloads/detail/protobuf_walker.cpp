@@ -3,6 +3,7 @@
 #include "core/base/text_scan.h"
 #include "core/payloads/detail/json_walker.h"
 #include "core/payloads/detail/logical_text.h"
+#include "core/payloads/detail/protobuf_scalars.h"
 #include "core/value/json_text.h"
 
 #include <array>
@@ -13,22 +14,6 @@
 namespace brokerscope {
 
 namespace {
-
-using ProtoField = google::protobuf::FieldDescriptor;
-
-enum : std::uint8_t { kWireVarint, kWireEight, kWireLength, kWireGroup, kWireEndGroup, kWireFour };
-
-unsigned wireTypeOf(const ProtoField& field) {
-    // By FieldDescriptor::Type, from 1.
-    static constexpr std::array kTypes{kWireEight,  kWireFour,   kWireVarint, kWireVarint, kWireVarint, kWireEight,
-                                       kWireFour,   kWireVarint, kWireLength, kWireGroup,  kWireLength, kWireLength,
-                                       kWireVarint, kWireVarint, kWireFour,   kWireEight,  kWireVarint, kWireVarint};
-    return kTypes.at(static_cast<std::size_t>(field.type()) - 1);
-}
-
-bool isZigzagField(const ProtoField& field) {
-    return field.type() == ProtoField::TYPE_SINT32 || field.type() == ProtoField::TYPE_SINT64;
-}
 
 void appendProtobufNumber(std::string& out, const ProtoField& field, std::uint64_t raw) {
     const auto low = static_cast<std::uint32_t>(raw);
@@ -209,10 +194,7 @@ private:
             before.field != message->field(0)) {
             return nullptr;
         }
-        const std::string url = unquotedJson(m_walk.json(before));
-        const std::string name = url.substr(url.rfind('/') + 1);
-        const ProtobufMessage* type = message->file()->pool()->FindMessageTypeByName(name);
-        return type != nullptr ? type : google::protobuf::DescriptorPool::generated_pool()->FindMessageTypeByName(name);
+        return typeOfAny(*message, unquotedJson(m_walk.json(before)));
     }
 
     bool single(const ProtobufMessage* message, const Tag& tag) {
