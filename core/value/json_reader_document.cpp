@@ -131,7 +131,9 @@ Result<JsonValue> parseDocument(std::string_view text, const Limits& limits, boo
                                                   std::to_string(limits.jsonInput)});
     }
     DocumentBuilder builder(text, limits, isExact);
-    const bool isParsed = nlohmann::json::sax_parse(text.begin(), text.end(), &builder, nlohmann::json::input_format_t::json, true, comments == JsonComments::Ignored);
+    const bool isParsed =
+        nlohmann::json::sax_parse(text.begin(), text.end(), &builder, nlohmann::json::input_format_t::json, true,
+                                  comments == JsonComments::Ignored);
     if (const std::size_t zero = text.find('\0'); isParsed && zero != std::string_view::npos) {
         builder.syntaxError(zero, kJsonZeroByteReason);
     }

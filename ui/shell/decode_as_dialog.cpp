@@ -61,6 +61,8 @@ void DecodeAsDialog::accept() {
     } else if (isRegistryUrl(location().toStdString()) && location().contains(u'@')) {
         m_messages->showMessage(StatusKind::Error, tr("This URL would be stored with its password."),
                                 tr("Set basic.auth.user.info in the profile instead."));
+    } else if (isAddressWithoutScheme(location().toStdString())) {
+        m_messages->showMessage(StatusKind::Error, tr("No such folder."), tr("A URL starts with http:// or https://."));
     } else {
         QDialog::accept();
     }

@@ -19,9 +19,13 @@ bool PlainRecordOutput::beginEntry(std::int32_t partition, const BatchEntry& ent
         return true;
     }
     const std::uint64_t faults = m_filter->faults();
+    const bool wasIncomplete = isFilterIncomplete();
     m_admitted = m_filter->matches(partition, entry);
     if (m_filter->schemaProblem()) {
         noteMissingSchema(*m_filter->schemaProblem());
+    }
+    if (!wasIncomplete && isFilterIncomplete()) {
+        m_context.payloads->addProblem("--filter could not be evaluated for records whose schema is not available");
     }
     if (faults == 0 && m_filter->faults() > 0) {
         m_context.payloads->addProblem("warning: some records are malformed, and a filter sees only what was read of "

@@ -20,6 +20,8 @@ public:
     // Before the records of each entry. False: the filter admits none of them.
     bool beginEntry(std::int32_t partition, const BatchEntry& entry);
     bool admits(std::int64_t number) const { return !m_filter || std::ranges::binary_search(m_admitted, number); }
+    // Whether the filter could not be evaluated for a record, for want of its schema.
+    bool isFilterIncomplete() const { return m_filter && m_filter->lackedSchema(); }
 
     // As appendRecordMembers() and appendRecordLine(). False: a payload does not fit.
     bool appendMembers(std::string& out, const RecordView& record, const TakeText& take);

@@ -58,7 +58,9 @@ void SegmentText::append(std::string& out, const SegmentPart& part, PartFinding 
     if (part.entry.kind == EntryKind::Message && !facts.count && !m_options.batchesOnly) {
         completeWrapper(part.entry, facts);
     }
-    if (!isWanted(facts) || !(m_plain->beginEntry(m_partition, part.entry) || part.remark)) {
+    const bool isShown = isWanted(facts) && (m_plain->beginEntry(m_partition, part.entry) || part.remark);
+    m_hasError = m_hasError || m_plain->isFilterIncomplete();
+    if (!isShown) {
         return;
     }
     if (m_options.batchesOnly) {

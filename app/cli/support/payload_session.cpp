@@ -63,10 +63,7 @@ Result<void> PayloadSession::prepare(const CommandContext& context, std::chrono:
     } else if (!m_location.empty()) {
         auto catalog = readSchemaPath(m_location, m_limits);
         if (!catalog) {
-            return failure(
-                MessageId::Other,
-                {"--schema-registry: " + catalog.error().text() +
-                 (m_location.find(':', 2) != std::string::npos ? "; a URL starts with http:// or https://" : "")});
+            return failure(MessageId::Other, {"--schema-registry: " + catalog.error().text()});
         }
         sources.emplace_back(
             [loaded = std::move(*catalog)](const SchemaKey& key, const CancelToken&) { return loaded.find(key); });

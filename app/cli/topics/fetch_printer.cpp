@@ -123,6 +123,7 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
     bool goesOn = true;
     std::int64_t number = 0;
     m_plain->beginEntry(piece.partition, entry);
+    worsen(m_plain->isFilterIncomplete() ? kDataError : kDone);
     for (m_reader.open(entry); goesOn && m_reader.next();) {
         const RecordView& record = m_reader.record();
         const bool isWanted = record.offset >= piece.firstOffset && record.offset < piece.endOffset;

@@ -12,7 +12,11 @@
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
 #include <QNetworkReply>
+#include <QRandomGenerator>
+#include <QThread>
 
+#include <algorithm>
+#include <array>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -24,11 +28,37 @@ QUrl originOfUrl(QUrl url) {
     return url.adjusted(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveFragment);
 }
 
+// As in Confluent's RetryExecutor. Its first delay is up to 1 s, which is long for a window.
+constexpr int kMaxRegistryRetries = 3;
+constexpr int kFirstRetryDelayMs = 250;
+constexpr std::array kRetriedStatuses{408, 429, 500, 502, 503, 504};
+
+struct RegistryResponse {
+    int status = 0;  // 0: there is none, and `body` is the reason
+    std::string body = {};
+    bool isRetriable = false;
+    std::chrono::milliseconds retryAfter{0};
+};
+
+// Confluent's registry recognizes a context by its literal colons.
+QString urlSegment(std::string_view text) {
+    return QString::fromLatin1(QByteArray(text.data(), std::ssize(text)).toPercentEncoding(":"));
+}
+
+template <typename T>
+bool isSchemaNotFound(const Result<T>& result) {
+    return !result && result.error().id == message::kSchemaNotFound;
+}
+
 // Apicurio's own API returns the text alone.
-PayloadFormat formatOfSchemaText(const std::string& text, const Limits& limits) {
-    return AvroSchema().add(text, limits) || text.find("\"fields\"") != std::string::npos ? PayloadFormat::Avro
-           : parseJson(text, limits)                                                      ? PayloadFormat::Json
-                                                                                          : PayloadFormat::Protobuf;
+PayloadFormat formatOfSchemaText(const SchemaText& schema, const Limits& limits) {
+    const auto missing = AvroSchema::namesOf(schema.text, limits).missing;
+    const bool usesReference = std::ranges::any_of(
+        schema.references, [&missing](const SchemaText::Reference& each) { return missing.contains(each.name); });
+    if (usesReference || AvroSchema().add(schema.text, limits) || schema.text.find("\"fields\"") != std::string::npos) {
+        return PayloadFormat::Avro;
+    }
+    return parseJson(schema.text, limits) ? PayloadFormat::Json : PayloadFormat::Protobuf;
 }
 
 class RegistryServer {
@@ -54,61 +84,158 @@ public:
                     !m_url.host().isEmpty() && !m_url.toString().contains(u'@');
         m_name =
             m_isValid ? "schema registry " + m_url.toString(QUrl::RemoveQuery).toStdString() : "the schema registry";
-    }
-
-    Result<SchemaText> find(const SchemaKey& key, const CancelToken& cancel) {
         const QString path = m_url.path(QUrl::FullyEncoded);
-        const QString apicurio =
-            path.contains(u"/apis/") ? path.left(path.lastIndexOf(u"/apis/")) + QStringLiteral("/apis") : QString();
-        const QString base = path.endsWith(u"/registry/v2")   ? apicurio + QStringLiteral("/ccompat/v6")
-                             : path.endsWith(u"/registry/v3") ? apicurio + QStringLiteral("/ccompat/v7")
-                             : path == u"/"                   ? QString()
-                                                              : path;
-        const QString number =
-            key.number == SchemaKey::kLatest ? QStringLiteral("latest") : QString::number(key.number);
-        const QString text = QString::fromLatin1(QByteArray::fromStdString(key.text).toPercentEncoding());
-        switch (key.kind) {
-            case SchemaKey::Kind::Id:
-                return registered(base + QStringLiteral("/schemas/ids/") + number, key, cancel);
-            case SchemaKey::Kind::Guid:
-                return registered(base + QStringLiteral("/schemas/guids/") + text, key, cancel);
-            case SchemaKey::Kind::Subject:
-                return registered(base + QStringLiteral("/subjects/") + text + QStringLiteral("/versions/") + number,
-                                  key, cancel);
-            default:
-                return key.kind == SchemaKey::Kind::GlobalId && !apicurio.isEmpty()
-                           ? artifact(apicurio + QStringLiteral("/registry/v2/ids/globalIds/") + number, key, cancel)
-                           : failure(message::kSchemaNotFound, {key.toString(), m_name});
+        const QString apis = path.left(path.lastIndexOf(u"/apis/")) + QStringLiteral("/apis");
+        m_apicurio = path.contains(u"/apis/") ? apis + QStringLiteral("/registry/v2") : QString();
+        m_isNative = path.endsWith(u"/apis/registry/v2") || path.endsWith(u"/apis/registry/v3");
+        m_base = path == u"/" ? QString() : path;
+        if (m_isNative) {
+            m_base = apis + (path.endsWith(u'2') ? QStringLiteral("/ccompat/v6") : QStringLiteral("/ccompat/v7"));
         }
     }
 
+    Result<SchemaText> find(const SchemaKey& key, const CancelToken& cancel) {
+        switch (key.kind) {
+            case SchemaKey::Kind::Id:
+                return findId(key, cancel);
+            case SchemaKey::Kind::Guid:
+                return findGuid(key, cancel);
+            case SchemaKey::Kind::Subject:
+                return findVersion(key, cancel);
+            default:
+                break;
+        }
+        if (key.kind != SchemaKey::Kind::GlobalId || m_apicurio.isEmpty()) {
+            return failure(message::kSchemaNotFound, {key.toString(), m_name});
+        }
+        const QString path = m_apicurio + QStringLiteral("/ids/globalIds/") + QString::number(key.number);
+        return artifactReferences(path, key, cancel).and_then([&](const References& references) {
+            return artifact(path, references, key, cancel);
+        });
+    }
+
 private:
+    using References = std::vector<SchemaText::Reference>;
+
     tl::unexpected<Error> unavailable(const std::string& reason) const {
         return failure(message::kSchemaUnavailable, {m_name, reason});
     }
 
-    Result<SchemaText> registered(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
-        return get(path, key, cancel).and_then([&](const std::string& body) -> Result<SchemaText> {
-            SchemaText schema = schemaTextOf(parseJson(body, m_access.limits).value_or(JsonValue()), m_name);
-            schema.id = key.kind == SchemaKey::Kind::Id ? key.number : schema.id;
+    Result<JsonValue> getJson(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
+        return get(path, key, cancel).map([this](const std::string& body) {
+            return parseJson(body, m_access.limits).value_or(JsonValue());
+        });
+    }
+
+    Result<SchemaText> schemaIn(const Result<JsonValue>& response, std::string_view context = {}) const {
+        return response.and_then([&](const JsonValue& object) -> Result<SchemaText> {
+            SchemaText schema = schemaTextOf(object, m_name, context);
             return schema.text.empty() ? unavailable("the response has no schema. Check the URL")
                                        : Result<SchemaText>(schema);
         });
     }
 
-    Result<SchemaText> artifact(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
-        return get(path, key, cancel).map([&](const std::string& body) {
-            SchemaText schema{formatOfSchemaText(body, m_access.limits), body, 0, {}, m_name};
-            const auto list =
-                parseJson(get(path + QStringLiteral("/references"), key, cancel).value_or(""), m_access.limits);
-            for (const JsonValue& each :
-                 list && list->as<JsonValue::Array>() != nullptr ? *list->as<JsonValue::Array>() : JsonValue::Array()) {
-                const qlonglong version =
-                    QByteArray::fromStdString(memberAs<std::string>(each, "version")).toLongLong();
-                schema.references.push_back(
-                    {memberAs<std::string>(each, "name"),
-                     {SchemaKey::Kind::Subject, version, memberAs<std::string>(each, "artifactId")}});
+    Result<SchemaText> findId(const SchemaKey& key, const CancelToken& cancel) {
+        const QString number = QString::number(key.number);
+        // Confluent's API has no place for the group of a reference.
+        if (m_isNative) {
+            const QString path = m_apicurio + QStringLiteral("/ids/contentIds/") + number;
+            const auto references = artifactReferences(path, key, cancel);
+            if (!references || !references->empty()) {
+                return references.and_then([&](const References& all) { return artifact(path, all, key, cancel); });
             }
+        }
+        const QString path = m_base + QStringLiteral("/schemas/ids/") + number;
+        const bool hasSubject = !key.text.empty() && m_apicurio.isEmpty();
+        auto response =
+            getJson(hasSubject ? path + QStringLiteral("?subject=") + urlSegment(key.text) : path, key, cancel);
+        // The subject need not be named after the topic.
+        if (hasSubject && isSchemaNotFound(response)) {
+            response = getJson(path, key, cancel);
+        }
+        return schemaIn(response).map([&key](SchemaText schema) {
+            schema.id = key.number;
+            return schema;
+        });
+    }
+
+    Result<SchemaText> findGuid(const SchemaKey& key, const CancelToken& cancel) {
+        const QString path = m_base + QStringLiteral("/schemas/guids/") + urlSegment(key.text);
+        const auto response = getJson(path, key, cancel);
+        if (!response || findMember(*response, "subject") != nullptr ||
+            memberAs<JsonValue::Array>(*response, "references").empty()) {
+            return schemaIn(response);
+        }
+        // A GUID holds in all contexts, but its references do not.
+        const auto ids = getJson(path + QStringLiteral("/ids"), key, cancel);
+        if (!ids && !isSchemaNotFound(ids)) {
+            return tl::unexpected(ids.error());
+        }
+        const auto* list = ids ? ids->as<JsonValue::Array>() : nullptr;
+        const std::string name =
+            list != nullptr && !list->empty() ? memberAs<std::string>(list->front(), "context") : "";
+        const std::string qualified = ':' + name + ':';
+        return schemaIn(response, contextOf(qualified));
+    }
+
+    Result<SchemaText> findVersion(const SchemaKey& key, const CancelToken& cancel) {
+        const bool isLatest = key.number == SchemaKey::kLatest;
+        const QString path = m_base + QStringLiteral("/subjects/") + urlSegment(key.text) +
+                             QStringLiteral("/versions/") +
+                             (isLatest ? QStringLiteral("latest") : QString::number(key.number));
+        auto response = getJson(path, key, cancel);
+        // Old records still refer to a version that was soft-deleted.
+        if (!isLatest && isSchemaNotFound(response)) {
+            response = getJson(path + QStringLiteral("?deleted=true"), key, cancel);
+        }
+        return schemaIn(response, contextOf(key.text));
+    }
+
+    // Apicurio's reference names a group, an artifact and a version that is any text. Each becomes a global id.
+    Result<References> artifactReferences(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
+        const auto response = getJson(path + QStringLiteral("/references"), key, cancel);
+        if (!response && !isSchemaNotFound(response)) {
+            return tl::unexpected(response.error());
+        }
+        const auto* list = response ? response->as<JsonValue::Array>() : nullptr;
+        if (list != nullptr && list->size() > SchemaStore::kMaxReferences) {
+            return unavailable(
+                fmt::format("{} has more than {} references", key.toString(), SchemaStore::kMaxReferences));
+        }
+        References references;
+        for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
+            const auto id = globalIdOf((*list)[i], cancel);
+            if (!id) {
+                return failure(message::kSchemaUnavailable, {key.toString(), id.error().text()});
+            }
+            references.push_back({memberAs<std::string>((*list)[i], "name"), {SchemaKey::Kind::GlobalId, *id}});
+        }
+        return references;
+    }
+
+    Result<std::int64_t> globalIdOf(const JsonValue& reference, const CancelToken& cancel) {
+        const std::string ownGroup = memberAs<std::string>(reference, "groupId");
+        const std::string group = ownGroup.empty() ? "default" : ownGroup;
+        const std::string artifact = memberAs<std::string>(reference, "artifactId");
+        const std::string version = memberAs<std::string>(reference, "version");
+        QString path = m_apicurio + QStringLiteral("/groups/") + urlSegment(group) + QStringLiteral("/artifacts/") +
+                       urlSegment(artifact);
+        if (!version.empty()) {
+            path += QStringLiteral("/versions/") + urlSegment(version);
+        }
+        // Only for messages, where a file is shown as its text.
+        const SchemaKey shown{SchemaKey::Kind::File, 0,
+                              fmt::format("artifact {}/{} version {}", group, artifact, version)};
+        return getJson(path + QStringLiteral("/meta"), shown, cancel).map([](const JsonValue& metadata) {
+            return memberAs<std::int64_t>(metadata, "globalId");
+        });
+    }
+
+    Result<SchemaText> artifact(const QString& path, const References& references, const SchemaKey& key,
+                                const CancelToken& cancel) {
+        return get(path, key, cancel).map([&](const std::string& body) {
+            SchemaText schema{.text = body, .references = references, .origin = m_name};
+            schema.format = formatOfSchemaText(schema, m_access.limits);
             return schema;
         });
     }
@@ -151,16 +278,17 @@ private:
         return unavailable(m_downReason);
     }
 
-    Result<std::string> get(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
-        if (!m_downUntil.hasExpired()) {
-            return unavailable(m_downReason);
-        }
+    // `target` is a path, and may have a query.
+    RegistryResponse send(const QString& target, const CancelToken& cancel) {
         QUrl url = m_url;
-        url.setPath(path, QUrl::TolerantMode);
+        url.setPath(target.section(u'?', 0, 0), QUrl::TolerantMode);
+        if (const QString query = target.section(u'?', 1); !query.isEmpty()) {
+            url.setQuery(url.hasQuery() ? url.query(QUrl::FullyEncoded) + u'&' + query : query);
+        }
         QNetworkRequest request(url);
         detail::TokenEndpointTrust trust;
         if (const auto prepared = prepare(request, trust, cancel); !prepared) {
-            return markDown(prepared.error().text(), cancel);
+            return {.body = prepared.error().text()};
         }
         const auto& socks = m_access.socks5;
         QNetworkAccessManager network;
@@ -176,20 +304,67 @@ private:
             *reply, [reply] { return reply->isFinished(); }, {m_access.timeout, cancel}, maxBytes);
         const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
         if (!trust.rejection().empty()) {
-            return markDown(trust.rejection() + ". Check schema.registry.ssl.truststore.location", cancel);
+            return {.body = trust.rejection() + ". Check schema.registry.ssl.truststore.location"};
         }
-        if (!problem.empty() || status == 0 || (status == 200 && reply->error() != QNetworkReply::NoError)) {
-            return markDown(problem.empty() ? reply->errorString().toStdString() : problem, cancel);
+        if (!problem.empty()) {
+            return {.body = problem};
         }
-        if (status == 401) {
-            return markDown("HTTP 401. Check basic.auth.user.info or bearer.auth.token", cancel);
+        if (status == 0 || (status == 200 && reply->error() != QNetworkReply::NoError)) {
+            return {.body = reply->errorString().toStdString(),
+                    .isRetriable = reply->error() != QNetworkReply::SslHandshakeFailedError};
         }
-        if (status != 200) {
-            return status == 404 ? failure(message::kSchemaNotFound, {key.toString(), m_name})
-                                 : unavailable(fmt::format("HTTP {} for {}{}", status, key.toString(),
-                                                           status / 100 == 3 ? "; redirects are not followed" : ""));
+        return {.status = status,
+                .body = reply->readAll().toStdString(),
+                .isRetriable = std::ranges::count(kRetriedStatuses, status) > 0,
+                .retryAfter = std::chrono::seconds(reply->rawHeader("Retry-After").toInt())};
+    }
+
+    // All delays together stay below the timeout. Once retries have not helped, there are none for a minute.
+    RegistryResponse sendWithRetries(const QString& target, const CancelToken& cancel) {
+        const QDeadlineTimer deadline(m_access.timeout);
+        RegistryResponse response = send(target, cancel);
+        if (!m_noRetriesUntil.hasExpired()) {
+            return response;
         }
-        return reply->readAll().toStdString();
+        for (int retry = 0; response.isRetriable && retry < kMaxRegistryRetries; ++retry) {
+            const int backoffMs = kFirstRetryDelayMs << retry;
+            const std::chrono::milliseconds jittered(QRandomGenerator::global()->bounded(backoffMs / 2, backoffMs));
+            const QDeadlineTimer delay(std::max(jittered, response.retryAfter));
+            if (delay > deadline) {
+                break;
+            }
+            while (!delay.hasExpired() && !cancel.isCancelled()) {
+                QThread::msleep(10);
+            }
+            if (cancel.isCancelled()) {
+                return response;
+            }
+            response = send(target, cancel);
+        }
+        if (response.isRetriable) {
+            m_noRetriesUntil = QDeadlineTimer(SchemaStore::kRetryAfter);
+        }
+        return response;
+    }
+
+    Result<std::string> get(const QString& target, const SchemaKey& key, const CancelToken& cancel) {
+        if (!m_downUntil.hasExpired()) {
+            return unavailable(m_downReason);
+        }
+        RegistryResponse response = sendWithRetries(target, cancel);
+        switch (response.status) {
+            case 0:
+                return markDown(std::move(response.body), cancel);
+            case 200:
+                return std::move(response.body);
+            case 401:
+                return markDown("HTTP 401. Check basic.auth.user.info or bearer.auth.token", cancel);
+            case 404:
+                return failure(message::kSchemaNotFound, {key.toString(), m_name});
+            default:
+                return unavailable(fmt::format("HTTP {} for {}{}", response.status, key.toString(),
+                                               response.status / 100 == 3 ? "; redirects are not followed" : ""));
+        }
     }
 
     QUrl m_url;
@@ -197,8 +372,12 @@ private:
     RegistryAccess m_access;
     bool m_isValid = false;
     std::string m_name;
+    QString m_base;           // the path of Confluent's API
+    QString m_apicurio;       // that of Apicurio's own; empty for another registry
+    bool m_isNative = false;  // the URL names Apicurio's own
     std::shared_ptr<const TlsContext> m_tls;
     BearerToken m_token;
+    QDeadlineTimer m_noRetriesUntil;
     QDeadlineTimer m_downUntil;
     std::string m_downReason;
 };

@@ -17,8 +17,9 @@ struct RegistryAccess {
     Limits limits = {};
 };
 
-// Reads schemas over Confluent's REST API, and Apicurio's for global ids. It only sends GET, follows no redirect, and
-// leaves a URL alone for a minute once that has failed to respond. Needs a QCoreApplication.
+// Reads schemas over Confluent's REST API, and Apicurio's for global ids and references. It only sends GET, follows no
+// redirect, retries what Confluent's client retries, and leaves a URL alone for a minute once that has failed to
+// respond. Needs a QCoreApplication.
 SchemaSource registrySource(const RegistryAccess& access);
 
 }  // namespace brokerscope

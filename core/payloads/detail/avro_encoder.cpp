@@ -65,7 +65,8 @@ std::optional<ByteBuffer> avroDuration(const JsonValue& value) {
     for (const char* name : kParts) {
         const JsonValue* member = findMember(value, name);
         const auto number = member != nullptr ? wholeNumber(*member) : std::nullopt;
-        if (!number || !std::in_range<std::uint32_t>(*number) || value.as<JsonValue::Object>()->size() != kParts.size()) {
+        if (!number || !std::in_range<std::uint32_t>(*number) ||
+            value.as<JsonValue::Object>()->size() != kParts.size()) {
             return std::nullopt;
         }
         for (int shift = 0; shift < 32; shift += 8) {
@@ -175,8 +176,14 @@ private:
         return text.empty() ? type.label : type.kind == AvroKind::Enum ? "one of " + text : text;
     }
 
+    static bool takesNumbers(const AvroType* type) {
+        return (type->kind >= AvroKind::Int && type->kind <= AvroKind::Double) ||
+               type->logical == AvroLogical::Decimal ||
+               (type->kind == AvroKind::Union && std::ranges::any_of(type->items, takesNumbers));
+    }
+
     bool mismatch(const AvroType& type, const JsonValue& value, const std::string& path) {
-        return refuse(path, fmt::format("expected {:.{}}, found {}", expectation(type), kMaxExpectation, describeJson(value)));
+        return refuse(path, mismatchText(expectation(type), value, takesNumbers(&type)));
     }
 
     bool real(std::size_t size, const JsonValue& value) {

@@ -123,11 +123,30 @@ Result<void> AvroSchema::add(std::string_view text, const Limits& limits) {
         .map([this](const AvroType* type) { m_root = type; });
 }
 
-Result<const AvroType*> AvroSchema::named(const std::string& name, const std::string& space) const {
+AvroNames AvroSchema::namesOf(std::string_view text, const Limits& limits) {
+    AvroNames names;
+    AvroSchema schema;
+    schema.m_names = &names;
+    if (!schema.add(text, limits)) {
+        return {};
+    }
+    names.root = schema.root().name;
+    for (const auto& [name, type] : schema.m_named) {
+        names.defined.push_back(name);
+        names.missing.erase(name);
+    }
+    return names;
+}
+
+Result<const AvroType*> AvroSchema::named(const std::string& name, const std::string& space) {
     for (const std::string& full : {avroFullName(name, space), name}) {
         if (const auto found = m_named.find(full); found != m_named.end()) {
             return found->second;
         }
+    }
+    if (m_names != nullptr && !name.empty()) {
+        m_names->missing.emplace(avroFullName(name, space), name);
+        return &m_types.emplace_back();
     }
     return failure(MessageId::Other, {name.empty() ? "a type is missing" : fmt::format("unknown type \"{}\"", name)});
 }

@@ -65,8 +65,8 @@ std::optional<Real> nearestReal(std::string_view text) {
     if (!std::isfinite(real) || (real == 0 && !digits.empty())) {
         return std::nullopt;
     }
-    const auto whole = text.find_first_of("eE") == std::string_view::npos ? number->unscaled(0, kMaxRealDigits)
-                                                                          : std::nullopt;
+    const auto whole =
+        text.find_first_of("eE") == std::string_view::npos ? number->unscaled(0, kMaxRealDigits) : std::nullopt;
     return !whole || readsBackAs(real, *whole) ? std::optional(real) : std::nullopt;
 }
 
@@ -119,8 +119,8 @@ std::optional<std::string> ExactNumber::unscaled(std::int64_t scale, std::size_t
 std::optional<std::uint64_t> ExactNumber::magnitude() const {
     const auto digits = unscaled(0, std::numeric_limits<std::uint64_t>::digits10 + 1);
     std::uint64_t value = 0;
-    if (!digits || std::from_chars(digits->data(), digits->data() + digits->size(), value).ec ==
-                       std::errc::result_out_of_range) {
+    if (!digits ||
+        std::from_chars(digits->data(), digits->data() + digits->size(), value).ec == std::errc::result_out_of_range) {
         return std::nullopt;
     }
     return value;
@@ -154,12 +154,16 @@ std::string numberText(const JsonValue& value) {
     return value.as<JsonNumberText>() != nullptr ? value.as<JsonNumberText>()->digits : std::string();
 }
 
-std::string describeJson(const JsonValue& value) {
-    if (const auto* text = value.as<std::string>()) {
-        return fmt::format("\"{:.60}\"", *text);
+std::string mismatchText(std::string_view expected, const JsonValue& found, bool takesNumbers) {
+    if (const auto* text = found.as<std::string>()) {
+        return fmt::format(R"(expected {:.200}, found "{:.60}")", expected, *text);
     }
-    const std::string number = numberText(value);
-    return number.empty() ? std::string(value.kindName()) : fmt::format("{:.60}", number);
+    const std::string number = numberText(found);
+    if (number.empty()) {
+        return fmt::format("expected {:.200}, found {}", expected, found.kindName());
+    }
+    return fmt::format("expected {:.200}, found {:.60}{}", expected, number,
+                       takesNumbers ? ", which that type cannot hold exactly" : "");
 }
 
 }  // namespace brokerscope

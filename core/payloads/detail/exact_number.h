@@ -36,7 +36,7 @@ std::optional<std::uint64_t> realBits(std::string_view text, std::size_t size);
 
 // Of a number from parseExactJson(); empty for any other value.
 std::string numberText(const JsonValue& value);
-// A value for messages: a number, the start of a string in quotes, or its kind.
-std::string describeJson(const JsonValue& value);
+// "expected TYPE, found VALUE". `takesNumbers`: so a number was refused for its digits, and the text says that.
+std::string mismatchText(std::string_view expected, const JsonValue& found, bool takesNumbers);
 
 }  // namespace brokerscope

@@ -49,7 +49,8 @@ struct JsonSchemaCheck {
     }
 
     std::string own(const JsonValue& schema, const JsonValue& value, const std::string& path) {
-        static constexpr std::array kTypes{"null", "boolean", "integer", "number", "number", "string", "array", "object"};
+        static constexpr std::array kTypes{"null",   "boolean", "integer", "number",
+                                           "number", "string",  "array",   "object"};
         const auto number = ExactNumber::parse(numberText(value));
         const bool isWhole = number && number->isWhole();
         const std::string_view type = isWhole ? "integer" : kTypes.at(value.data.index());
@@ -68,7 +69,8 @@ struct JsonSchemaCheck {
                 return fieldProblem(path + '.' + name, "missing");
             }
         }
-        return schema.as<bool>() != nullptr && !*schema.as<bool>() ? fieldProblem(path, "not allowed by the schema") : "";
+        return schema.as<bool>() != nullptr && !*schema.as<bool>() ? fieldProblem(path, "not allowed by the schema")
+                                                                   : "";
     }
 
     const JsonValue* referred(const JsonValue& schema) {

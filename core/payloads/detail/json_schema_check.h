@@ -4,9 +4,9 @@
 
 namespace brokerscope {
 
-// Checks the structure of a value of parseExactJson() against a JSON Schema: type, enum of strings, required, properties,
-// additionalProperties, items, allOf, anyOf, oneOf (as anyOf) and $ref within the schema. Other keywords are ignored.
-// Errors: Other, which names the field.
+// Checks the structure of a value of parseExactJson() against a JSON Schema: type, enum of strings, required,
+// properties, additionalProperties, items, allOf, anyOf, oneOf (as anyOf) and $ref within the schema. Other keywords
+// are ignored. Errors: Other, which names the field.
 Result<void> checkJsonSchema(const JsonValue& schema, const JsonValue& value);
 
 }  // namespace brokerscope

@@ -50,8 +50,8 @@ std::optional<std::int64_t> ticksOf(const ExactTime& time, int digits) {
     // Both parts get the same sign, so that the first and the last second of the range do not overflow early.
     const std::int64_t seconds = time.seconds < 0 ? time.seconds + 1 : time.seconds;
     const std::int64_t fraction = time.seconds < 0 ? time.fraction - perSecond : time.fraction;
-    const bool fits = fraction < 0 ? seconds >= (INT64_MIN - fraction) / perSecond
-                                   : seconds <= (INT64_MAX - fraction) / perSecond;
+    const bool fits =
+        fraction < 0 ? seconds >= (INT64_MIN - fraction) / perSecond : seconds <= (INT64_MAX - fraction) / perSecond;
     return fits ? std::optional(seconds * perSecond + fraction) : std::nullopt;
 }
 

@@ -14,6 +14,7 @@ struct MessageReading {
     const ProtobufMessage* message = nullptr;
     std::size_t bodyAt = 0;
     std::vector<std::int64_t> indexes = {};
+    bool isAssumed = false;  // nothing names it, and the schema has others
 };
 
 // Empty: the bytes are none.
@@ -42,42 +43,75 @@ std::string readMessageName(PayloadWalk& reader) {
     return isRead ? std::string(asText(name)) : std::string();
 }
 
+// Apicurio names a nested message without the messages around it.
+const ProtobufMessage* messageNamed(const ProtobufSchema* schema, const std::string& name) {
+    const ProtobufMessage* found = schema != nullptr ? schema->message(name) : nullptr;
+    if (schema == nullptr || found != nullptr) {
+        return found;
+    }
+    std::vector<std::string> names = schema->messageNames();
+    std::erase_if(names, [&name](const std::string& each) { return !each.ends_with('.' + name); });
+    return names.size() == 1 ? schema->message(names.front()) : nullptr;
+}
+
+const ProtobufMessage* messageAt(const ProtobufSchema* schema, const std::vector<std::int64_t>& indexes,
+                                 MapEntries counted = MapEntries::Declared) {
+    return schema != nullptr ? schema->message(indexes, counted) : nullptr;
+}
+
+// Apicurio 3 writes the name in front of the body too.
+MessageReading apicurioHeaderReading(Payload& payload, const ProtobufSchema* schema) {
+    const std::string inHeader(asText(payload.framing.inHeader));
+    const std::string inBody = readMessageName(payload.walk);
+    if (!inBody.empty() && (inHeader.empty() ? messageNamed(schema, inBody) != nullptr : inBody == inHeader)) {
+        return {messageNamed(schema, inBody), payload.walk.at};
+    }
+    if (!inHeader.empty()) {
+        return {messageNamed(schema, inHeader)};
+    }
+    return {.message = messageAt(schema, {0}), .isAssumed = messageAt(schema, {1}) != nullptr};
+}
+
+void addIndexedReadings(std::vector<MessageReading>& readings, const ProtobufSchema* schema,
+                        const std::vector<std::int64_t>& indexes, std::size_t bodyAt) {
+    const ProtobufMessage* declared = messageAt(schema, indexes);
+    const ProtobufMessage* first = declared != nullptr ? declared : messageAt(schema, indexes, MapEntries::None);
+    readings.push_back({first, bodyAt, indexes});
+    if (const ProtobufMessage* second = messageAt(schema, indexes, MapEntries::All); second != first) {
+        readings.push_back({second, bodyAt, indexes});
+    }
+}
+
 // Those with a null message name one that the schema lacks.
 std::vector<MessageReading> messageReadings(Payload& payload, const ProtobufSchema* schema) {
     using Kind = PayloadFraming::Kind;
     const PayloadFraming& framing = payload.framing;
     PayloadWalk& reader = payload.walk;
     const ByteView bytes = reader.bytes;
-    const auto named = [schema](const std::string& name) {
-        return schema != nullptr ? schema->message(name) : nullptr;
-    };
-    const auto indexed = [schema](const std::vector<std::int64_t>& path, bool counts) {
-        return schema != nullptr ? schema->message(path, counts) : nullptr;
-    };
-    if (framing.kind == Kind::None || framing.kind == Kind::ApicurioHeader) {
-        return {{framing.inHeader.empty() ? indexed({0}, false) : named(std::string(asText(framing.inHeader)))}};
+    if (framing.kind == Kind::None) {
+        return {{messageAt(schema, {0})}};
     }
     reader.start(bytes, payload.bodyAt, {});
+    if (framing.kind == Kind::ApicurioHeader) {
+        return {apicurioHeaderReading(payload, schema)};
+    }
     if (std::uint64_t index = 0; framing.kind == Kind::Glue) {
         const auto names = schema != nullptr ? schema->messageNames(true) : std::vector<std::string>();
-        return {{reader.readVarint(index) && index < names.size() ? named(names[index]) : nullptr,
+        return {{reader.readVarint(index) && index < names.size() ? messageNamed(schema, names[index]) : nullptr,
                  reader.at,
                  {static_cast<std::int64_t>(index)}}};
     }
     std::vector<MessageReading> readings;
     if (const std::string name = framing.isHeader() ? "" : readMessageName(reader); !name.empty()) {
-        readings.push_back({named(name), reader.at});
+        readings.push_back({messageNamed(schema, name), reader.at});
     }
     reader.start(framing.isHeader() ? framing.inHeader : bytes, payload.bodyAt, {});
     if (const auto indexes = readMessageIndexes(reader); !indexes.empty()) {
-        readings.push_back({indexed(indexes, false), framing.isHeader() ? 0 : reader.at, indexes});
-        if (indexes.size() > 1 && indexed(indexes, true) != readings.back().message) {
-            readings.push_back({indexed(indexes, true), readings.back().bodyAt, indexes});
-        }
+        addIndexedReadings(readings, schema, indexes, framing.isHeader() ? 0 : reader.at);
     }
     // No tag is below 8, so up to three indexes are never the start of a message.
     if (readings.empty() || (!framing.isHeader() && bytes[payload.bodyAt] >= 8)) {
-        readings.push_back({indexed({0}, false), payload.bodyAt});
+        readings.push_back({messageAt(schema, {0}), payload.bodyAt});
     }
     return readings;
 }
@@ -109,7 +143,8 @@ void walkFramedProtobuf(Payload& payload, const ProtobufMessage* chosen, const L
     const auto best = std::ranges::min_element(misfits);
     const MessageReading& reading = readings[static_cast<std::size_t>(best - misfits.begin())];
     read(reading);
-    payload.isGuess = payload.isGuess || (chosen == nullptr && std::ranges::count(misfits, *best) > 1);
+    payload.isGuess =
+        payload.isGuess || (chosen == nullptr && (reading.isAssumed || std::ranges::count(misfits, *best) > 1));
     payload.bodyAt = reading.bodyAt;
     payload.messageIndexes = reading.indexes;
 }

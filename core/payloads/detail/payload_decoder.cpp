@@ -4,12 +4,14 @@
 #include "core/base/text_scan.h"
 #include "core/base/uuid.h"
 #include "core/codec/decoder.h"
+#include "core/payloads/detail/avro_encoder.h"
 #include "core/payloads/detail/avro_walker.h"
 #include "core/payloads/detail/json_walker.h"
 #include "core/payloads/detail/message_selection.h"
 #include "core/payloads/detail/protobuf_json.h"
 #include "core/payloads/detail/schema_store.h"
 #include "core/schema/own_formats.h"
+#include "core/value/detail/exact_json.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 
@@ -84,6 +86,37 @@ bool decodeMirrorMaker(const std::string& definition, ByteView bytes, Payload& p
     return true;
 }
 
+// The tree stays that of the JSON. What is listed and filtered is as for the binary encoding.
+void convertAvroJson(Payload& payload, const Limits& limits) {
+    const AvroType& type = payload.schema->avro.root();
+    const auto binary = parseExactJson(asText(payload.walk.bytes.subspan(payload.bodyAt)), limits)
+                            .and_then([&type](const JsonValue& value) { return encodeAvroJson(type, value); });
+    if (!binary) {
+        payload.walk.fail(binary.error().text(), payload.bodyAt);
+        return;
+    }
+    PayloadWalk walk;
+    walk.start(*binary, 0, limits);
+    if (walkAvro(walk, type, false)) {
+        payload.json.clear();
+        walk.appendJson(payload.json, 0);
+    }
+}
+
+// `steps` is the path that was asked for. JSON needs no schema, and Protobuf none for field numbers.
+bool needsMissingSchema(const Payload& payload, std::span<const PathStep> steps) {
+    if (payload.schema != nullptr || payload.diagnostics.empty() || payload.format == PayloadFormat::Json ||
+        payload.diagnostics.back().code() == "PAYLOAD_INVALID") {
+        return false;
+    }
+    // Without any registry, bytes that only look framed are searched as they are.
+    if (steps.empty()) {
+        return payload.diagnostics.back().severity != Severity::Note;
+    }
+    return payload.format != PayloadFormat::Protobuf ||
+           steps.front().name.find_first_not_of("0123456789") != std::string::npos;
+}
+
 void addLookupFailure(Payload& payload, Severity severity, const Error& error) {
     const std::size_t id = std::min(payload.framing.size, payload.bodyAt);  // its end
 
@@ -114,22 +147,24 @@ PayloadDecoder::PayloadDecoder(std::shared_ptr<const PayloadSettings> settings, 
     , m_skipped(failure(message::kSchemaUnavailable, {"schema not looked up", "too many unknown IDs"})) {}
 
 const PayloadDecoder::Lookup& PayloadDecoder::schemaOf(const SchemaKey& key, RecordSide side, bool isPlausible) {
-    const auto found = m_schemas.find(key);
-    if (found != m_schemas.end() && found->second) {
+    auto& schemas = m_schemas[static_cast<std::size_t>(side)];
+    const auto found = schemas.find(key);
+    if (found != schemas.end() && found->second) {
         return found->second;
     }
     if (const auto now = std::chrono::steady_clock::now(); now >= m_retryAt) {
-        m_schemas.clear();
+        m_schemas = {};
         m_misses.clear();
         m_retryAt = now + SchemaStore::kRetryAfter;
-    } else if (found != m_schemas.end()) {
+    } else if (found != schemas.end()) {
         return found->second;
     }
+    const SchemaKey inTopic = schemaKeyInTopic(key, m_topic, side);
     int& misses = m_misses[{side, isPlausible}];
-    if (misses >= kMaxSchemaMisses && !m_settings->schemas->cached(key)) {
+    if (misses >= kMaxSchemaMisses && !m_settings->schemas->cached(inTopic)) {
         return m_skipped;
     }
-    const Lookup& schema = m_schemas[key] = m_settings->schemas->find(key, m_cancel);
+    const Lookup& schema = schemas[key] = m_settings->schemas->find(inTopic, m_cancel);
     misses += schema ? 0 : 1;
     return schema;
 }
@@ -148,8 +183,13 @@ bool PayloadDecoder::read(Payload& payload, PayloadFormat format, const std::str
     walk.start(walk.bytes, payload.bodyAt, m_limits);
     const ProtobufMessage* chosen =
         message.empty() || format != PayloadFormat::Protobuf ? nullptr : payload.schema->protobuf.message(message);
+    const bool isAvroJson = format == PayloadFormat::Avro && payload.framing.isAvroJson;
     if (!body || (chosen == nullptr && !message.empty())) {
         walk.fail(body ? "the schema has no message " + message : body.error().text(), walk.at);
+    } else if (isAvroJson) {
+        payload.format = PayloadFormat::Json;
+        payload.typeName = payload.schema->avro.root().name;
+        walkJson(walk);
     } else if (format == PayloadFormat::Avro) {
         const PayloadFraming::Kind kind = payload.framing.kind;
         payload.typeName = payload.schema->avro.root().name;
@@ -162,14 +202,34 @@ bool PayloadDecoder::read(Payload& payload, PayloadFormat format, const std::str
     } else {
         walkPrimitive(walk, format);
     }
-    const bool fits = walk.finish();
+    const bool isRead = walk.finish();
     payload.appendJson(payload.json, 0);
+    if (isRead && isAvroJson) {
+        convertAvroJson(payload, m_limits);
+    }
     for (const auto* diagnostic : {&walk.warning, &walk.error}) {
         if (*diagnostic) {
             payload.diagnostics.push_back(**diagnostic);
         }
     }
-    return fits;
+    return !walk.error;
+}
+
+// Without headers, nothing marks Avro's JSON encoding. False: it is not that, and the payload is unchanged.
+bool PayloadDecoder::readUnmarkedAvroJson(Payload& payload) const {
+    if (payload.format != PayloadFormat::Avro || payload.framing.isCompressed ||
+        !startsLikeJson(payload.walk.bytes.subspan(payload.framing.size))) {
+        return false;
+    }
+    Payload json;
+    resetPayload(json, payload.walk.bytes, payload.framing);
+    json.framing.isAvroJson = true;
+    json.schema = payload.schema;
+    if (!read(json, PayloadFormat::Avro)) {
+        return false;
+    }
+    payload = std::move(json);
+    return true;
 }
 
 bool PayloadDecoder::decodeFramed(RecordSide side, Payload& payload) {
@@ -178,10 +238,11 @@ bool PayloadDecoder::decodeFramed(RecordSide side, Payload& payload) {
     const Lookup& schema = schemaOf(framing.key, side, framing.isPlausible);
     if (schema) {
         payload.schema = *schema;
-        const bool fits = read(payload, payload.schema->source.format);
+        const bool fits = read(payload, payload.schema->source.format) || readUnmarkedAvroJson(payload);
         payload.isGuess = payload.isGuess || (!fits && !framing.isHeader());
         return fits || framing.isHeader() || bytes.size() != sizeof(std::int64_t);
     }
+    m_isSourceDown = schema.error().id != message::kSchemaNotFound && &schema != &m_skipped;
     if (!framing.isPlausible) {
         return false;
     }
@@ -202,8 +263,7 @@ bool PayloadDecoder::decodeFramed(RecordSide side, Payload& payload) {
 bool PayloadDecoder::decodeChosen(const RecordView& record, RecordSide side, Payload& payload) {
     const PayloadChoice& choice = m_choices[static_cast<std::size_t>(side)];
     const ByteView bytes = (side == RecordSide::Key ? record.key : record.value).bytes;
-    const Lookup schema =
-        choice.format == PayloadFormat::Unknown ? schemaOf(choice.schemaFor(m_topic, side), side, true) : Lookup();
+    const Lookup schema = choice.format == PayloadFormat::Unknown ? schemaOf(choice.schema, side, true) : Lookup();
     if (!schema) {
         resetPayload(payload, bytes, {});
         addLookupFailure(payload, Severity::Warning, schema.error());
@@ -255,7 +315,11 @@ bool PayloadDecoder::decode(const RecordView& record, RecordSide side, Payload& 
 
 bool PayloadDecoder::visitPath(const RecordView& record, RecordSide side, std::span<const PathStep> steps,
                                const std::function<bool(std::string_view)>& visit) {
+    m_isSourceDown = false;
     const bool isDecoded = decode(record, side, m_payload, !steps.empty());
+    if (isDecoded ? needsMissingSchema(m_payload, steps) : m_isSourceDown && !steps.empty()) {
+        m_lackedSchema = true;
+    }
     m_hadDiagnostics = m_hadDiagnostics || (isDecoded && !m_payload.diagnostics.empty());
     if (!isDecoded || m_payload.json.empty()) {
         return false;
@@ -265,9 +329,10 @@ bool PayloadDecoder::visitPath(const RecordView& record, RecordSide side, std::s
         return true;
     }
     // Paths are those of the JSON, which for these formats is not the order of the wire.
-    const bool isWalkedAgain = m_payload.format == PayloadFormat::Protobuf || m_payload.layout != nullptr;
+    const bool isWalkedAgain =
+        m_payload.format == PayloadFormat::Protobuf || m_payload.layout != nullptr || m_payload.framing.isAvroJson;
     if (isWalkedAgain) {
-        if (m_payload.layout == nullptr) {
+        if (m_payload.format == PayloadFormat::Protobuf) {
             m_payload.json.clear();
             appendProtobufJson(m_payload.json, m_payload.walk, 0, m_payload.error() == nullptr);
         }

@@ -43,6 +43,8 @@ public:
 
     // Whether a payload of visitPath() had any since the last call.
     bool takeHadDiagnostics() { return std::exchange(m_hadDiagnostics, false); }
+    // Whether visitPath() has ever lacked the schema that it needed.
+    bool lackedSchema() const { return m_lackedSchema; }
 
 private:
     using Lookup = Result<std::shared_ptr<const PayloadSchema>>;
@@ -51,6 +53,7 @@ private:
     bool decodeChosen(const RecordView& record, RecordSide side, Payload& payload);
     bool decodeFramed(RecordSide side, Payload& payload);
     bool read(Payload& payload, PayloadFormat format, const std::string& message = {}) const;
+    bool readUnmarkedAvroJson(Payload& payload) const;
 
     std::shared_ptr<const PayloadSettings> m_settings;
     std::string m_topic;
@@ -58,13 +61,15 @@ private:
     bool m_hasChoice;
     Limits m_limits;
     CancelToken m_cancel;
-    std::map<SchemaKey, Lookup> m_schemas;  // spares the store's lock
+    std::array<std::map<SchemaKey, Lookup>, 2> m_schemas;  // by RecordSide; spares the store's lock
     std::chrono::steady_clock::time_point m_retryAt;
     std::map<std::pair<RecordSide, bool>, int> m_misses;  // since then, also by plausibility
     Lookup m_skipped;
     Payload m_payload;  // of visitPath()
     PayloadWalk m_json;
     bool m_hadDiagnostics = false;
+    bool m_isSourceDown = false;  // the last look-up failed for another reason than an unknown id
+    bool m_lackedSchema = false;
 };
 
 }  // namespace brokerscope

@@ -39,6 +39,27 @@ Result<ByteBuffer> encodePrimitive(PayloadFormat format, std::string_view text) 
     return out.finish();
 }
 
+// The start of Confluent's prefix; empty for a file.
+Result<ByteBuffer> registryPrefix(const SchemaKey& key, const SchemaText& schema) {
+    if (!schema.writeRules.empty()) {
+        return failure(MessageId::Other,
+                       {fmt::format("the schema has rules that Brokerscope does not apply: {}. Write these records "
+                                    "with a serializer that does",
+                                    fmt::join(schema.writeRules, ", "))});
+    }
+    if (key.kind == SchemaKey::Kind::File) {
+        return ByteBuffer();
+    }
+    const std::int64_t id = key.kind == SchemaKey::Kind::Id ? key.number : schema.id;
+    if (id <= 0 || id > INT32_MAX) {
+        return failure(MessageId::Other, {fmt::format("{} gives the schema no valid ID", schema.origin)});
+    }
+    ByteWriter prefix;
+    prefix.putByte(0);
+    prefix.putFixed(static_cast<std::uint64_t>(id), 4);
+    return prefix.finish();
+}
+
 }  // namespace
 
 Result<PayloadEncoder> PayloadEncoder::create(SchemaStore& schemas, const PayloadChoice& choice, std::string_view topic,
@@ -52,7 +73,7 @@ Result<PayloadEncoder> PayloadEncoder::create(SchemaStore& schemas, const Payloa
     if (choice.format != PayloadFormat::Unknown) {
         return encoder;
     }
-    const SchemaLookup found = schemas.find(choice.schemaFor(topic, side), cancel);
+    const SchemaLookup found = schemas.find(schemaKeyInTopic(choice.schema, topic, side), cancel);
     const auto jsonSchema = found.and_then([&](const auto& each) {
         return each->source.format == PayloadFormat::Json ? parseJson(each->source.text, limits) : JsonValue();
     });
@@ -63,17 +84,21 @@ Result<PayloadEncoder> PayloadEncoder::create(SchemaStore& schemas, const Payloa
     encoder.m_schema = *found;
     encoder.m_format = schema.source.format;
     encoder.m_jsonSchema = *jsonSchema;
+    const auto id = registryPrefix(choice.schema, schema.source);
+    if (!id) {
+        return tl::unexpected(id.error());
+    }
     ByteWriter prefix;
-    prefix.putByte(0);
-    prefix.putFixed(
-        static_cast<std::uint64_t>(choice.schema.kind == SchemaKey::Kind::Id ? choice.schema.number : schema.source.id),
-        4);
+    prefix.putBytes(*id);
     if (encoder.m_format == PayloadFormat::Protobuf) {
         const std::vector<std::int64_t> first{0};
-        encoder.m_message =
-            choice.message.empty() ? schema.protobuf.message(first, false) : schema.protobuf.message(choice.message);
+        encoder.m_message = choice.message.empty() ? schema.protobuf.message(first, MapEntries::Declared)
+                                                   : schema.protobuf.message(choice.message);
         const auto indexes =
             encoder.m_message != nullptr ? schema.protobuf.indexesOf(*encoder.m_message) : std::vector<std::int64_t>();
+        if (indexes.empty() && schema.protobuf.messageNames().empty()) {
+            return failure(MessageId::Other, {schema.source.origin + ": the schema has no messages"});
+        }
         if (indexes.empty()) {
             return failure(MessageId::Other, {fmt::format("no message \"{}\"; the schema has: {}", choice.message,
                                                           fmt::join(schema.protobuf.messageNames(), ", "))});

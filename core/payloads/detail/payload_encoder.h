@@ -8,7 +8,8 @@ namespace brokerscope {
 // Turns text into the bytes of a key or value. A registered schema gives Confluent's framing, a file none. A value.
 class PayloadEncoder {
 public:
-    // Blocks for the schema. Errors: those of SchemaStore::find(); Other for an unknown message.
+    // Blocks for the schema. Errors: those of SchemaStore::find(); Other for an unknown message, and for a
+    // schema with rules, such as encryption, that a serializer must apply.
     static Result<PayloadEncoder> create(SchemaStore& schemas, const PayloadChoice& choice, std::string_view topic,
                                          RecordSide side, const Limits& limits, const CancelToken& cancel = {});
 

@@ -70,6 +70,8 @@ PayloadFraming framingOf(const RecordView& record, RecordSide side) {
     const bool isKey = side == RecordSide::Key;
     const std::string_view apicurio = isKey ? "apicurio.key." : "apicurio.value.";
     PayloadFraming found;
+    ByteView messageName;
+    bool isAvroJson = false;
     RecordHeaders headers(record);
     // Deserializers take the last header of a name.
     for (RecordHeaderView header; headers.next(header);) {
@@ -84,9 +86,15 @@ PayloadFraming framingOf(const RecordView& record, RecordSide side) {
             found.kind = FramingKind::ApicurioHeader;
             found.key = {name == "globalId" ? SchemaKey::Kind::GlobalId : SchemaKey::Kind::Id,
                          readInteger(FieldType::Int64, value.data())};
-        } else if (name == "protobufTypeName") {
-            found.inHeader = value;
+        } else if (header.key == (isKey ? "apicurio.protobuf.type.key" : "apicurio.protobuf.type")) {
+            messageName = value;
+        } else if (name == "encoding") {
+            isAvroJson = asText(value) == "JSON";
         }
+    }
+    if (found.kind == FramingKind::ApicurioHeader) {
+        found.inHeader = messageName;
+        found.isAvroJson = isAvroJson;
     }
     return found.isHeader() ? found : prefixFraming((isKey ? record.key : record.value).bytes);
 }

@@ -9,7 +9,8 @@ namespace brokerscope {
 // How a key or value names its schema. Ids are big-endian.
 //
 //   Confluent, Apicurio 3   00 id(4)  |  01 guid(16);  as a prefix, or in the header __{key,value}_schema_id
-//   Apicurio 2              00 globalId(8);  or the header apicurio.{key,value}.{globalId,contentId}
+//   Apicurio 2              00 globalId(8);  or the header apicurio.{key,value}.{globalId,contentId}, beside
+//                           apicurio.{key,value}.encoding and apicurio.protobuf.type[.key]
 //   AWS Glue                03 ( 00 | 05: zlib ) version(16)
 //   Avro single object      c3 01 fingerprint(8, little-endian)
 struct PayloadFraming {
@@ -21,7 +22,8 @@ struct PayloadFraming {
     // Other data seldom looks like it, so it is worth showing even without the schema.
     bool isPlausible = true;
     bool isCompressed = false;
-    ByteView inHeader = {};  // Confluent's message indexes, or Apicurio's message name; borrowed
+    ByteView inHeader = {};   // Confluent's message indexes, or Apicurio's message name; borrowed
+    bool isAvroJson = false;  // Apicurio can write Avro in its JSON encoding
 
     bool isHeader() const { return kind == Kind::ConfluentHeader || kind == Kind::ApicurioHeader; }
     std::string_view name() const;  // "confluent-header"

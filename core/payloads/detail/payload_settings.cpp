@@ -2,6 +2,7 @@
 
 #include "core/base/ascii.h"
 #include "core/payloads/detail/json_access.h"
+#include "core/payloads/detail/schema_file.h"
 #include "core/value/json_builder.h"
 
 #include <charconv>
@@ -20,7 +21,7 @@ Result<PayloadChoice> PayloadChoice::parse(std::string_view text) {
             PayloadFormat::Unknown, {}, std::string(text.substr(std::min(head.size() + 1, text.size())))};
         const std::string lower = asciiLowered(head);
         const char* end = head.data() + head.size();
-        if (lower.ends_with(".proto") || (lower.ends_with(".avsc") && head == text)) {
+        if (lower.ends_with(".proto") || (isAvroFileName(head) && head == text)) {
             choice.schema = {SchemaKey::Kind::File, 0, std::string(head)};
         } else if (lower == "latest") {
             choice.schema = {SchemaKey::Kind::Subject, SchemaKey::kLatest};
@@ -48,10 +49,11 @@ std::string PayloadChoice::toString() const {
     return message.empty() ? head : head + ':' + message;
 }
 
-SchemaKey PayloadChoice::schemaFor(std::string_view topic, RecordSide side) const {
-    return schema.kind == SchemaKey::Kind::Subject
-               ? SchemaKey{schema.kind, schema.number, fmt::format("{}-{}", topic, sideName(side))}
-               : schema;
+SchemaKey schemaKeyInTopic(SchemaKey key, std::string_view topic, RecordSide side) {
+    if (key.kind == SchemaKey::Kind::Subject || (key.kind == SchemaKey::Kind::Id && !topic.empty())) {
+        key.text = fmt::format("{}-{}", topic, sideName(side));
+    }
+    return key;
 }
 
 const PayloadChoices& PayloadSettings::choices(std::string_view topic) const {

@@ -15,10 +15,14 @@ inline const char* sideName(RecordSide side) {
     return side == RecordSide::Key ? "key" : "value";
 }
 
+// The key to look up for a record of `topic`, which may be empty. "latest" is that of the subject TOPIC-key or
+// TOPIC-value, and an id is that of the context which has it under this subject, as for Confluent's deserializers.
+SchemaKey schemaKeyInTopic(SchemaKey key, std::string_view topic, RecordSide side);
+
 // What a user says that keys or values are.
 //
 //   choice = auto | text | json | hex | int32 | int64 | double | uuid | protobuf
-//          | FILE.avsc | ( FILE.proto | id:N | latest ) [ :MESSAGE ]
+//          | FILE.avsc | FILE.avro | ( FILE.proto | id:N | latest ) [ :MESSAGE ]
 struct PayloadChoice {
     PayloadFormat format = PayloadFormat::Auto;  // Unknown: that of the schema
     SchemaKey schema = {};
@@ -26,8 +30,6 @@ struct PayloadChoice {
 
     static Result<PayloadChoice> parse(std::string_view text);  // Errors: InvalidValue
     std::string toString() const;
-    // "latest" is that of the subject TOPIC-key or TOPIC-value.
-    SchemaKey schemaFor(std::string_view topic, RecordSide side) const;
     bool operator==(const PayloadChoice&) const = default;
 };
 

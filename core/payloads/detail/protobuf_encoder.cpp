@@ -52,7 +52,12 @@ private:
     }
 
     bool mismatch(std::string_view expected, const JsonValue& value) {
-        return refuse(fmt::format("expected {}, found {}", expected, describeJson(value)));
+        return refuse(mismatchText(expected, value, false));
+    }
+
+    bool mismatch(const ProtoField& field, const JsonValue& value) {
+        const bool takesNumbers = field.cpp_type() <= ProtoField::CPPTYPE_FLOAT;
+        return refuse(mismatchText(protobufExpectation(field), value, takesNumbers));
     }
 
     bool failedIn(const std::string& name) {
@@ -130,7 +135,8 @@ private:
             if (member.value.isNull() && (field->is_repeated() || !takesNull(*field))) {
                 continue;
             }
-            if (const void* oneof = field->containing_oneof(); oneof != nullptr && !oneofs.emplace(oneof, &member).second) {
+            if (const void* oneof = field->containing_oneof();
+                oneof != nullptr && !oneofs.emplace(oneof, &member).second) {
                 refuse(fmt::format("in the same oneof as {}", oneofs[oneof]->name));
                 return failedIn(member.name);
             }
@@ -207,7 +213,7 @@ private:
     bool packed(const ProtoField& field, const JsonValue& value) {
         const auto raw = protobufNumber(field, value);
         putNumber(wireTypeOf(field), raw.value_or(0));
-        return raw || mismatch(protobufExpectation(field), value);
+        return raw || mismatch(field, value);
     }
 
     bool single(const ProtoField& field, const JsonValue& value, bool writesZero) {
@@ -229,7 +235,7 @@ private:
             putTag(field.number(), wire);
             putNumber(wire, *raw);
         }
-        return raw || mismatch(protobufExpectation(field), value);
+        return raw || mismatch(field, value);
     }
 
     bool blob(const ProtoField& field, const JsonValue& value, bool writesZero) {
@@ -240,7 +246,7 @@ private:
         if (bytes && (writesZero || !bytes->empty())) {
             putBlob(field.number(), *bytes);
         }
-        return bytes || mismatch(protobufExpectation(field), value);
+        return bytes || mismatch(field, value);
     }
 
     bool wellKnown(const ProtobufMessage& type, const JsonValue& value) {

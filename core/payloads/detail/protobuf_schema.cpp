@@ -1,22 +1,14 @@
 #include "core/payloads/detail/protobuf_schema.h"
 
 #include "core/base/base64.h"
+#include "core/payloads/detail/protobuf_imports.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <google/protobuf/any.pb.h>
-#include <google/protobuf/api.pb.h>
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/descriptor.pb.h>
-#include <google/protobuf/duration.pb.h>
-#include <google/protobuf/empty.pb.h>
-#include <google/protobuf/field_mask.pb.h>
 #include <google/protobuf/io/tokenizer.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
-#include <google/protobuf/struct.pb.h>
-#include <google/protobuf/timestamp.pb.h>
-#include <google/protobuf/wrappers.pb.h>
-#include <map>
 
 namespace brokerscope {
 
@@ -75,50 +67,65 @@ bool isNestedTooDeeply(std::string_view text) {
     return braces + angles > kMaxNesting;
 }
 
-Result<void> parseProto(std::string_view text, pb::FileDescriptorProto& file) {
+// Java registers a map as a message with "option map_entry = true". The parser rejects that option from release 25 on,
+// so it passes under another name of the same length, which keeps the columns of errors.
+constexpr std::string_view kMapEntryOption = "map_entry";
+constexpr std::string_view kMapEntryStandIn = "mapEntry_";
+
+std::string withMapEntryStandIn(std::string_view source) {
+    std::string text(source);
+    for (std::size_t at = source.find(kMapEntryOption, 1); at != std::string_view::npos;
+         at = source.find(kMapEntryOption, at + 1)) {
+        const std::size_t end = source.find_last_not_of(" \t\r\n", at - 1) + 1;
+        if (end < at && source.substr(0, end).ends_with("option")) {
+            text.replace(at, kMapEntryStandIn.size(), kMapEntryStandIn);
+        }
+    }
+    return text;
+}
+
+// Turns the stand-in into the real option, and collects the entry types that the parser has added itself.
+void restoreMapEntries(pb::DescriptorProto& message, const std::string& scope, std::vector<std::string>& implied) {
+    const std::string name = scope.empty() ? message.name() : scope + '.' + message.name();
+    if (message.options().map_entry()) {
+        implied.push_back(name);
+    }
+    for (int i = message.options().uninterpreted_option_size(); i-- > 0;) {
+        const pb::UninterpretedOption& option = message.options().uninterpreted_option(i);
+        if (option.name_size() == 1 && option.name(0).name_part() == kMapEntryStandIn) {
+            message.mutable_options()->set_map_entry(option.identifier_value() == "true");
+            message.mutable_options()->mutable_uninterpreted_option()->DeleteSubrange(i, 1);
+        }
+    }
+    for (pb::DescriptorProto& nested : *message.mutable_nested_type()) {
+        restoreMapEntries(nested, name, implied);
+    }
+}
+
+// Returns the entry types that `map<K, V>` implies. A descriptor has none: Java turns all of its types into text.
+Result<std::vector<std::string>> parseProto(std::string_view text, pb::FileDescriptorProto& file) {
     ProtobufErrors errors;
+    std::vector<std::string> implied;
     if (const auto bytes = fromBase64(text.substr(0, text.find_last_not_of("\r\n") + 1));
         bytes && file.ParseFromString(std::string(asText(*bytes)))) {
-        return {};
+        return implied;
     }
     if (isNestedTooDeeply(text)) {
         return failure(MessageId::Other, {"nested too deeply"});
     }
     file.Clear();
-    pb::io::ArrayInputStream input(text.data(), static_cast<int>(text.size()));
+    const std::string source = withMapEntryStandIn(text);
+    pb::io::ArrayInputStream input(source.data(), static_cast<int>(source.size()));
     pb::io::Tokenizer tokens(&input, &errors);
     pb::compiler::Parser parser;
     parser.RecordErrorsTo(&errors);
-    return parser.Parse(&tokens, &file) && errors.first.empty() ? Result<void>()
-                                                                : failure(MessageId::Other, {errors.first});
-}
-
-// Serializers do not register these imports: their package, and their fields.
-const std::map<std::string, std::pair<const char*, const char*>>& unregisteredImports() {
-    static const std::map<std::string, std::pair<const char*, const char*>> kImports{
-        {"confluent/type/decimal.proto",
-         {"confluent.type", "message Decimal{bytes value=1;uint32 precision=2;int32 scale=3;}"}},
-        {"google/type/date.proto", {"google.type", "message Date{int32 year=1;int32 month=2;int32 day=3;}"}},
-        {"google/type/decimal.proto", {"google.type", "message Decimal{string value=1;}"}},
-        {"google/type/latlng.proto", {"google.type", "message LatLng{double latitude=1;double longitude=2;}"}},
-        {"google/type/money.proto",
-         {"google.type", "message Money{string currency_code=1;int64 units=2;int32 nanos=3;}"}},
-        {"google/type/timeofday.proto",
-         {"google.type", "message TimeOfDay{int32 hours=1;int32 minutes=2;int32 seconds=3;int32 nanos=4;}"}}};
-    return kImports;
-}
-
-// Those directly in `parent`, or in the file if that is null.
-std::vector<const ProtobufMessage*> messagesIn(const pb::FileDescriptor& file, const ProtobufMessage* parent,
-                                               bool withMapEntries) {
-    std::vector<const ProtobufMessage*> messages;
-    for (int i = 0; i < (parent != nullptr ? parent->nested_type_count() : file.message_type_count()); ++i) {
-        const ProtobufMessage* message = parent != nullptr ? parent->nested_type(i) : file.message_type(i);
-        if (withMapEntries || !message->options().map_entry()) {
-            messages.push_back(message);
-        }
+    if (!parser.Parse(&tokens, &file) || !errors.first.empty()) {
+        return failure(MessageId::Other, {errors.first});
     }
-    return messages;
+    for (pb::DescriptorProto& message : *file.mutable_message_type()) {
+        restoreMapEntries(message, file.package(), implied);
+    }
+    return implied;
 }
 
 }  // namespace
@@ -126,34 +133,22 @@ std::vector<const ProtobufMessage*> messagesIn(const pb::FileDescriptor& file, c
 ProtobufSchema::ProtobufSchema() : m_pool(std::make_unique<pb::DescriptorPool>()) {}
 ProtobufSchema::~ProtobufSchema() = default;
 
-void ProtobufSchema::addBuiltIn(const std::string& name) {
-    // A static libprotobuf has only the files that are referred to.
-    for (const ProtobufMessage* type :
-         {pb::Any::descriptor(), pb::Api::descriptor(), pb::Duration::descriptor(), pb::Empty::descriptor(),
-          pb::FieldMask::descriptor(), pb::FileOptions::descriptor(), pb::SourceContext::descriptor(),
-          pb::StringValue::descriptor(), pb::Struct::descriptor(), pb::Timestamp::descriptor(),
-          pb::Type::descriptor()}) {
-        if (type->file()->name() == name) {
-            pb::FileDescriptorProto file;
-            type->file()->CopyTo(&file);
-            std::ignore = add(name, toBase64(asBytes(file.SerializeAsString())));
-        }
-    }
-    if (const auto found = unregisteredImports().find(name); found != unregisteredImports().end()) {
-        std::ignore =
-            add(name, fmt::format("syntax=\"proto3\";package {};{}", found->second.first, found->second.second));
-    }
-}
-
 Result<void> ProtobufSchema::add(const std::string& name, std::string_view text) {
     m_root = m_pool->FindFileByName(name);
-    pb::FileDescriptorProto file;
-    if (auto parsed = m_root == nullptr ? parseProto(text, file) : Result<void>(); m_root != nullptr || !parsed) {
-        return parsed;
+    if (m_root != nullptr) {
+        return {};
     }
+    pb::FileDescriptorProto file;
+    const auto implied = parseProto(text, file);
+    if (!implied) {
+        return tl::unexpected(implied.error());
+    }
+    m_impliedEntries.insert(implied->begin(), implied->end());
     file.set_name(name);
     for (const std::string& dependency : file.dependency()) {
-        addBuiltIn(dependency);
+        if (const std::string builtIn = builtInImport(dependency); !builtIn.empty()) {
+            std::ignore = add(dependency, builtIn);
+        }
         if (m_pool->FindFileByName(dependency) == nullptr) {
             m_pool->AllowUnknownDependencies();
         }
@@ -161,6 +156,19 @@ Result<void> ProtobufSchema::add(const std::string& name, std::string_view text)
     ProtobufErrors errors;
     m_root = m_pool->BuildFileCollectingErrors(file, &errors);
     return m_root != nullptr ? Result<void>() : failure(MessageId::Other, {errors.first});
+}
+
+std::vector<const ProtobufMessage*> ProtobufSchema::messagesIn(const ProtobufMessage* parent,
+                                                               MapEntries counted) const {
+    std::vector<const ProtobufMessage*> messages;
+    for (int i = 0; i < (parent != nullptr ? parent->nested_type_count() : m_root->message_type_count()); ++i) {
+        const ProtobufMessage* message = parent != nullptr ? parent->nested_type(i) : m_root->message_type(i);
+        if (!message->options().map_entry() || counted == MapEntries::All ||
+            (counted == MapEntries::Declared && !m_impliedEntries.contains(nameOf(*message)))) {
+            messages.push_back(message);
+        }
+    }
+    return messages;
 }
 
 std::vector<std::string> ProtobufSchema::importsOf(std::string_view text) {
@@ -174,10 +182,10 @@ const ProtobufMessage* ProtobufSchema::message(const std::string& name) const {
     return found != nullptr ? found : m_pool->FindMessageTypeByName(name);
 }
 
-const ProtobufMessage* ProtobufSchema::message(std::span<const std::int64_t> indexes, bool countsMapEntries) const {
+const ProtobufMessage* ProtobufSchema::message(std::span<const std::int64_t> indexes, MapEntries counted) const {
     const ProtobufMessage* found = nullptr;
     for (const std::int64_t index : indexes) {
-        const auto messages = messagesIn(*m_root, found, countsMapEntries);
+        const auto messages = messagesIn(found, counted);
         if (index < 0 || index >= std::ssize(messages)) {
             return nullptr;
         }
@@ -188,9 +196,10 @@ const ProtobufMessage* ProtobufSchema::message(std::span<const std::int64_t> ind
 
 std::vector<std::string> ProtobufSchema::messageNames(bool withMapEntries) const {
     std::vector<std::string> names;
-    for (auto pending = messagesIn(*m_root, nullptr, withMapEntries); !pending.empty();) {
+    const MapEntries counted = withMapEntries ? MapEntries::All : MapEntries::None;
+    for (auto pending = messagesIn(nullptr, counted); !pending.empty();) {
         names.emplace_back(nameOf(*pending.back()));
-        const auto nested = messagesIn(*m_root, pending.back(), withMapEntries);
+        const auto nested = messagesIn(pending.back(), counted);
         pending.pop_back();
         pending.insert(pending.end(), nested.begin(), nested.end());
     }
@@ -201,7 +210,7 @@ std::vector<std::string> ProtobufSchema::messageNames(bool withMapEntries) const
 std::vector<std::int64_t> ProtobufSchema::indexesOf(const ProtobufMessage& message) const {
     std::vector<std::int64_t> indexes;
     for (const ProtobufMessage* at = &message; at != nullptr && at->file() == m_root; at = at->containing_type()) {
-        const auto siblings = messagesIn(*m_root, at->containing_type(), false);
+        const auto siblings = messagesIn(at->containing_type(), MapEntries::Declared);
         indexes.insert(indexes.begin(), std::ranges::find(siblings, at) - siblings.begin());
     }
     return indexes;

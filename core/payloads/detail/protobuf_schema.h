@@ -3,6 +3,7 @@
 #include "core/base/error.h"
 
 #include <memory>
+#include <set>
 #include <span>
 
 namespace google::protobuf {
@@ -14,6 +15,13 @@ class FileDescriptor;
 namespace brokerscope {
 
 using ProtobufMessage = google::protobuf::Descriptor;
+
+// Which entry types of maps count in Confluent's message indexes.
+enum class MapEntries : std::uint8_t {
+    Declared,  // those that the schema spells out as messages: Java, and what a registry expects
+    All,       // also those that `map<K, V>` implies: Python
+    None       // Java with normalize.schemas
+};
 
 // A .proto file with its imports, parsed by libprotobuf. Thread safe once the last file is added.
 class ProtobufSchema {
@@ -28,18 +36,20 @@ public:
 
     // By full name, or by its name within the root's package. Null: there is none.
     const ProtobufMessage* message(const std::string& name) const;
-    // By Confluent's message indexes. Python counts the hidden entry types of maps; Java does not.
-    const ProtobufMessage* message(std::span<const std::int64_t> indexes, bool countsMapEntries) const;
+    // By Confluent's message indexes. Null also for an entry type.
+    const ProtobufMessage* message(std::span<const std::int64_t> indexes, MapEntries counted) const;
     std::vector<std::string> messageNames(bool withMapEntries = false) const;  // of the root, sorted
-    // As Java counts. Empty: it is not the root's.
+    // With MapEntries::Declared. Empty: it is not the root's.
     std::vector<std::int64_t> indexesOf(const ProtobufMessage& message) const;
     static std::string_view nameOf(const ProtobufMessage& message);
 
 private:
-    void addBuiltIn(const std::string& name);
+    // Those directly in `parent`, or in the root if that is null.
+    std::vector<const ProtobufMessage*> messagesIn(const ProtobufMessage* parent, MapEntries counted) const;
 
     std::unique_ptr<google::protobuf::DescriptorPool> m_pool;
     const google::protobuf::FileDescriptor* m_root = nullptr;
+    std::set<std::string, std::less<>> m_impliedEntries;  // full names
 };
 
 }  // namespace brokerscope

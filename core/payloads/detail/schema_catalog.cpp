@@ -3,16 +3,13 @@
 #include "core/base/ascii.h"
 #include "core/base/uuid.h"
 #include "core/input/input_path.h"
-#include "core/payloads/detail/avro_schema.h"
 #include "core/payloads/detail/json_access.h"
-#include "core/payloads/detail/protobuf_schema.h"
+#include "core/payloads/detail/schema_store.h"
 #include "core/security/config_text.h"
 #include "core/value/json_text.h"
 
 #include <charconv>
-#include <filesystem>
 #include <fmt/format.h>
-#include <ranges>
 
 namespace brokerscope {
 
@@ -37,65 +34,68 @@ SchemaKey schemaKeyOf(const JsonValue& object) {
             memberAs<std::int64_t>(object, "number"), memberAs<std::string>(object, "text")};
 }
 
-std::string findImport(const std::string& importer, const std::string& name, const Limits& limits) {
-    std::error_code ignored;
-    const bool staysBelow = name.find("..") == std::string::npos && !std::filesystem::path(name).has_root_path();
-    for (auto folder = std::filesystem::absolute(importer, ignored); staysBelow && folder.has_relative_path();) {
-        folder = folder.parent_path();
-        if (openInput((folder / name).string(), limits)) {
-            return (folder / name).string();
-        }
-    }
-    return {};
-}
-
 }  // namespace
 
-Result<SchemaText> readSchemaFile(const std::string& path, const Limits& limits) {
-    const auto bytes =
-        openInput(path, limits).and_then([&](const auto& source) { return source->bytes(0, limits.schemaFile + 1); });
-    if (!bytes || bytes->size() > limits.schemaFile) {
-        return bytes ? failure(MessageId::LimitExceeded, {"schemaFile", path, std::to_string(limits.schemaFile)})
-                     : tl::unexpected(bytes.error());
+void SchemaCatalog::add(const SchemaKey& key, SchemaText schema) {
+    const Entry entry{std::make_shared<const SchemaText>(std::move(schema)), ++m_sequence};
+    m_schemas[key] = entry;
+    if (key.kind == SchemaKind::Id) {
+        m_schemas.try_emplace({SchemaKind::Id, key.number}, entry);
+    } else if (key.kind == SchemaKind::Subject) {
+        m_versions[key.text].insert(key.number);
     }
-    const std::string name = asciiLowered(path);
-    SchemaText schema{name.ends_with(".proto")  ? PayloadFormat::Protobuf
-                      : name.ends_with(".avsc") ? PayloadFormat::Avro
-                                                : PayloadFormat::Json,
-                      configTextAsUtf8(asText(*bytes))};
-    schema.origin = path;
-    if (schema.format == PayloadFormat::Protobuf) {
-        for (const std::string& imported : ProtobufSchema::importsOf(schema.text)) {
-            if (std::string found = findImport(path, imported, limits); !found.empty()) {
-                schema.references.push_back({imported, {SchemaKind::File, 0, std::move(found)}});
-            }
-        }
-    }
-    return schema;
+    m_fingerprints.reset();
 }
 
 void SchemaCatalog::addRegistered(const JsonValue& object, SchemaText schema) {
-    const std::string subject = memberAs<std::string>(object, "subject");
-    const auto shared = std::make_shared<const SchemaText>(std::move(schema));
-    // Each context, ":.NAME:subject", numbers its schemas anew.
-    if (!subject.starts_with(":.")) {
-        m_schemas[{SchemaKind::Id, shared->id}] = shared;
+    const std::string subject = plainSubject(memberAs<std::string>(object, "subject"));
+    const std::string context(contextOf(subject));
+    const Entry entry{std::make_shared<const SchemaText>(std::move(schema)), ++m_sequence};
+    // Each context numbers its schemas anew.
+    m_contexts[{SchemaKind::Id, entry.schema->id, subject.substr(context.size())}][context] = entry;
+    if (context.empty()) {
+        m_schemas[{SchemaKind::Id, entry.schema->id}] = entry;
     }
-    m_schemas[{SchemaKind::Guid, 0, asciiLowered(memberAs<std::string>(object, "guid"))}] = shared;
+    if (const std::string guid = memberAs<std::string>(object, "guid"); !guid.empty()) {
+        m_schemas[{SchemaKind::Guid, 0, asciiLowered(guid)}] = entry;
+    }
     const SchemaKey version{SchemaKind::Subject, memberAs<std::int64_t>(object, "version"), subject};
-    m_schemas[version] = shared;
+    m_schemas[version] = entry;
     if (memberAs<bool>(object, "deleted")) {
-        m_deleted.insert(version);
+        m_versions[subject].erase(version.number);
     } else {
-        m_deleted.erase(version);
+        m_versions[subject].insert(version.number);
     }
+    m_fingerprints.reset();
+}
+
+void SchemaCatalog::removeVersion(const SchemaKey& version) {
+    auto node = m_schemas.extract(version);
+    if (node.empty()) {
+        return;
+    }
+    m_versions[version.text].erase(version.number);
+    node.key().text += fmt::format(" (deleted, schema ID {})", node.mapped().schema->id);
+    m_removed[{version, ++m_sequence}] = node.key();
+    m_schemas.insert(std::move(node));
+}
+
+void SchemaCatalog::deleteSubject(const std::string& subject, std::int64_t lastVersion) {
+    std::set<std::int64_t>& versions = m_versions[subject];
+    versions.erase(versions.begin(), versions.upper_bound(lastVersion));
 }
 
 void SchemaCatalog::addRecord(const RecordView& record) {
-    const auto key = parseJson(asText(record.key.bytes), m_limits);
+    const JsonValue key = parseJson(asText(record.key.bytes), m_limits).value_or(JsonValue());
     const auto value = parseJson(asText(record.value.bytes), m_limits);
-    if (key && value && memberAs<std::string>(*key, "keytype") == "SCHEMA") {
+    const std::string type = memberAs<std::string>(key, "keytype");
+    const std::string subject = plainSubject(memberAs<std::string>(key, "subject"));
+    if (type == "SCHEMA" && record.value.isNull) {
+        removeVersion({SchemaKind::Subject, memberAs<std::int64_t>(key, "version"), subject});
+    } else if (type == "SCHEMA" && value) {
         addRegistered(*value, schemaTextOf(*value, m_origin));
+    } else if (type == "DELETE_SUBJECT" && value) {
+        deleteSubject(subject, memberAs<std::int64_t>(*value, "version"));
     }
 }
 
@@ -118,6 +118,7 @@ Result<void> SchemaCatalog::addIndex(const std::string& path, const std::map<std
         if (const auto file = named != files.end() ? named->second : find({SchemaKind::Id, schema.id})) {
             schema.format = file->format;
             schema.text = file->text;
+            schema.path = file->path;
             schema.references.insert(schema.references.end(), file->references.begin(), file->references.end());
         }
         if (!schema.text.empty()) {
@@ -135,10 +136,14 @@ Result<void> SchemaCatalog::addFolder(const std::string& path) {
     std::map<std::string, SchemaText> files;
     for (const InputFile& file : folder->files) {
         const std::string name = asciiLowered(file.name);
-        if (!name.ends_with(".avsc") && !name.ends_with(".proto") && !name.ends_with(".json")) {
+        if (!isAvroFileName(name) && !name.ends_with(".proto") && !name.ends_with(".json")) {
             continue;
         }
         auto schema = readSchemaFile(file.path, m_limits);
+        // It may be a damaged data file.
+        if (!schema && name.ends_with(".avro")) {
+            continue;
+        }
         if (!schema) {
             return tl::unexpected(schema.error());
         }
@@ -154,35 +159,100 @@ Result<void> SchemaCatalog::addFolder(const std::string& path) {
     return index == folder->files.end() ? Result<void>() : addIndex(index->path, files);
 }
 
+const SchemaCatalog::Entry* SchemaCatalog::findExactly(const SchemaKey& key) const {
+    const auto found = m_schemas.find(key);
+    return found != m_schemas.end() ? &found->second : nullptr;
+}
+
+Result<const SchemaCatalog::Entry*> SchemaCatalog::findId(const SchemaKey& key) const {
+    const auto found = m_contexts.find(key);
+    if (found == m_contexts.end()) {
+        const Entry* saved = findExactly(key);
+        return saved != nullptr ? saved : findExactly({SchemaKind::Id, key.number});
+    }
+    // The default context comes first, and wins.
+    const auto& [context, entry] = *found->second.begin();
+    for (const auto& [otherContext, other] : found->second) {
+        if (!context.empty() && other.schema->text != entry.schema->text) {
+            return failure(message::kSchemaUnavailable,
+                           {key.toString(), fmt::format("it is another schema in {0}{2} than in {1}{2}. Use the URL of "
+                                                        "one context",
+                                                        context, otherContext, key.text)});
+        }
+    }
+    return &entry;
+}
+
+const SchemaCatalog::Entry* SchemaCatalog::findLatest(const std::string& subject) const {
+    const auto versions = m_versions.find(subject);
+    if (versions == m_versions.end()) {
+        return nullptr;
+    }
+    const auto latest = versions->second.rbegin();
+    return latest != versions->second.rend() ? findExactly({SchemaKind::Subject, *latest, subject}) : nullptr;
+}
+
+const SchemaCatalog::Entry* SchemaCatalog::findFingerprint(std::int64_t fingerprint) const {
+    if (!m_fingerprints) {
+        // A store reads a file from the disk unless it is saved. This copy has no index of its own to compute.
+        SchemaCatalog savedFiles(m_origin);
+        savedFiles.m_fingerprints.emplace();
+        for (const auto& [key, entry] : m_schemas) {
+            if (key.kind == SchemaKind::File) {
+                savedFiles.m_schemas.emplace(key, entry);
+            }
+        }
+        m_fingerprints.emplace();
+        // The canonical form includes the types that a schema refers to.
+        SchemaStore store({[this](const SchemaKey& key, const CancelToken&) { return find(key); }}, m_limits,
+                          std::move(savedFiles));
+        for (const auto& [key, entry] : m_schemas) {
+            if (key.kind == SchemaKind::Subject || entry.schema->format != PayloadFormat::Avro) {
+                continue;
+            }
+            if (const SchemaLookup compiled = store.find(key)) {
+                (*m_fingerprints)[static_cast<std::int64_t>((*compiled)->avro.fingerprint())] = key;
+            }
+        }
+    }
+    const auto found = m_fingerprints->find(fingerprint);
+    return found != m_fingerprints->end() ? findExactly(found->second) : nullptr;
+}
+
 Result<SchemaText> SchemaCatalog::find(const SchemaKey& key) const {
     SchemaKey wanted = key;
     // A file's name does not say which registry's id it is.
     if (m_isFolder && (key.kind == SchemaKind::GlobalId || key.kind == SchemaKind::GlueVersion)) {
         wanted.kind = key.kind == SchemaKind::GlobalId ? SchemaKind::Id : SchemaKind::Guid;
     }
-    if (const auto found = m_schemas.find(wanted); found != m_schemas.end()) {
-        return *found->second;
+    Result<const Entry*> found = key.kind == SchemaKind::Id ? findId(key) : findExactly(wanted);
+    if (!found) {
+        return tl::unexpected(found.error());
     }
-    for (const auto& entry : std::views::reverse(m_schemas)) {
-        const SchemaKey& known = entry.first;
-        if (key == SchemaKey{known.kind, SchemaKey::kLatest, known.text} && key.kind == SchemaKind::Subject &&
-            !m_deleted.contains(known)) {
-            return *entry.second;
-        }
-        if (key.kind == SchemaKind::Fingerprint && known.kind != SchemaKind::Subject &&
-            entry.second->format == PayloadFormat::Avro) {
-            if (AvroSchema avro; avro.add(entry.second->text, m_limits) &&
-                                 avro.fingerprint() == static_cast<std::uint64_t>(key.number)) {
-                return *entry.second;
-            }
+    const Entry* entry = *found;
+    if (entry == nullptr && key.kind == SchemaKind::Subject && key.number == SchemaKey::kLatest) {
+        entry = findLatest(key.text);
+    } else if (entry == nullptr && key.kind == SchemaKind::Fingerprint) {
+        entry = findFingerprint(key.number);
+    }
+    if (entry == nullptr) {
+        return failure(message::kSchemaNotFound, {key.toString(), m_origin});
+    }
+    SchemaText schema = *entry->schema;
+    // A reference means the version that had this number when the schema was registered.
+    for (SchemaText::Reference& reference : schema.references) {
+        const auto removal = m_removed.lower_bound({reference.key, entry->sequence});
+        if (removal != m_removed.end() && removal->first.first == reference.key) {
+            reference.key = removal->second;
         }
     }
-    return failure(message::kSchemaNotFound, {key.toString(), m_origin});
+    return schema;
 }
 
 std::string SchemaCatalog::toJson() const {
     std::string out = "[";
-    for (const auto& [key, schema] : m_schemas) {
+    for (const auto& [key, entry] : m_schemas) {
+        const SchemaText* schema = entry.schema.get();
         out += fmt::format(R"({}{{{},"id":{},"schemaType":"{}","schema":{},"needs":[)", out.size() > 1 ? "," : "",
                            schemaKeyMembers(key), schema->id,
                            schema->format == PayloadFormat::Avro   ? "AVRO"
@@ -192,6 +262,10 @@ std::string SchemaCatalog::toJson() const {
         for (const SchemaText::Reference& reference : schema->references) {
             out += fmt::format(R"({}{{"name":{},{}}})", out.back() == '[' ? "" : ",", jsonQuoted(reference.name),
                                schemaKeyMembers(reference.key));
+        }
+        out += R"(],"writeRules":[)";
+        for (const std::string& rule : schema->writeRules) {
+            out += (out.back() == '[' ? "" : ",") + jsonQuoted(rule);
         }
         out += "]}";
     }
@@ -205,15 +279,18 @@ void SchemaCatalog::addJson(const JsonValue& array) {
         for (const JsonValue& reference : memberAs<JsonValue::Array>(object, "needs")) {
             schema.references.push_back({memberAs<std::string>(reference, "name"), schemaKeyOf(reference)});
         }
+        for (const JsonValue& rule : memberAs<JsonValue::Array>(object, "writeRules")) {
+            schema.writeRules.push_back(rule.as<std::string>() != nullptr ? *rule.as<std::string>() : "");
+        }
         add(schemaKeyOf(object), std::move(schema));
     }
     // Somebody else's file must not lead to local ones.
-    for (auto& [key, schema] : m_schemas) {
-        SchemaText closed = *schema;
+    for (auto& [key, entry] : m_schemas) {
+        SchemaText closed = *entry.schema;
         std::erase_if(closed.references, [this](const auto& each) {
             return each.key.kind == SchemaKind::File && !m_schemas.contains(each.key);
         });
-        schema = std::make_shared<const SchemaText>(std::move(closed));
+        entry.schema = std::make_shared<const SchemaText>(std::move(closed));
     }
 }
 

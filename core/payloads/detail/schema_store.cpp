@@ -5,7 +5,7 @@
 namespace brokerscope {
 
 SchemaStore::SchemaStore(std::vector<SchemaSource> sources, const Limits& limits, SchemaCatalog saved)
-    : m_sources(std::move(sources)), m_limits(limits), m_saved(std::move(saved)) {}
+    : m_sources(std::move(sources)), m_limits(limits), m_saved(std::move(saved)), m_neighbours(limits) {}
 
 Result<SchemaText> SchemaStore::fetch(const SchemaKey& key, const CancelToken& cancel) {
     Result<SchemaText> found = m_saved.find(key);
@@ -23,6 +23,22 @@ Result<SchemaText> SchemaStore::fetch(const SchemaKey& key, const CancelToken& c
     return found;
 }
 
+Result<SchemaText> SchemaStore::withNeighbours(const SchemaKey& key, SchemaText schema) {
+    if (schema.format != PayloadFormat::Avro || schema.path.empty() || !schema.references.empty()) {
+        return schema;
+    }
+    if (const auto now = std::chrono::steady_clock::now(); now >= m_neighboursExpiry) {
+        m_neighbours = AvroNeighbours(m_limits);
+        m_neighboursExpiry = now + kRetryAfter;
+    }
+    auto references = m_neighbours.referencesOf(schema);
+    if (!references) {
+        return failure(message::kSchemaUnavailable, {key.toString(), references.error().text()});
+    }
+    schema.references = std::move(*references);
+    return schema;
+}
+
 Result<void> SchemaStore::compile(PayloadSchema& schema, const SchemaText::Reference& part, int depth,
                                   const CancelToken& cancel) {
     const auto refuse = [&part](const std::string& reason) {
@@ -32,7 +48,8 @@ Result<void> SchemaStore::compile(PayloadSchema& schema, const SchemaText::Refer
         return refuse(
             fmt::format("more than {} references, or more than {} in a chain", kMaxReferences, kMaxReferenceDepth));
     }
-    auto fetched = fetch(part.key, cancel);
+    auto fetched =
+        fetch(part.key, cancel).and_then([&](SchemaText text) { return withNeighbours(part.key, std::move(text)); });
     if (!fetched) {
         return tl::unexpected(fetched.error());
     }

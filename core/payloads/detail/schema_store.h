@@ -3,6 +3,7 @@
 #include "core/payloads/detail/avro_schema.h"
 #include "core/payloads/detail/protobuf_schema.h"
 #include "core/payloads/detail/schema_catalog.h"
+#include "core/payloads/detail/schema_file.h"
 
 #include <chrono>
 #include <mutex>
@@ -44,6 +45,7 @@ private:
     };
 
     Result<SchemaText> fetch(const SchemaKey& key, const CancelToken& cancel);
+    Result<SchemaText> withNeighbours(const SchemaKey& key, SchemaText schema);
     Result<void> compile(PayloadSchema& schema, const SchemaText::Reference& part, int depth,
                          const CancelToken& cancel);
 
@@ -51,6 +53,8 @@ private:
     const Limits m_limits;
     const SchemaCatalog m_saved;
     std::timed_mutex m_fetching;
+    AvroNeighbours m_neighbours;  // these two under m_fetching
+    std::chrono::steady_clock::time_point m_neighboursExpiry;
     std::mutex m_mutex;  // of m_cache
     std::map<SchemaKey, Entry> m_cache;
 };

@@ -248,6 +248,10 @@ std::optional<bool> TopicRowFields::visitPayload(bool isKey, std::span<const Pat
     return isDecoded ? std::optional(hasEnough) : std::nullopt;
 }
 
+bool TopicRowFields::lackedSchema() const {
+    return m_payloads->lackedSchema();
+}
+
 void TopicRowFields::setRow(const TopicPiece& piece, const TopicRow& row) {
     m_piece = &piece;
     m_row = &row;

@@ -64,6 +64,8 @@ public:
     // The values at a path in the payload of the key or value; without steps, all of it as text. True: the visitor has
     // enough. Nothing: it is plain bytes.
     std::optional<bool> visitPayload(bool isKey, std::span<const PathStep> steps, const FieldVisitor& visit) const;
+    // Whether any payload so far could not be visited for want of its schema.
+    bool lackedSchema() const;
 
 private:
     NodeRef fieldsOf(bool isKey) const;  // invalid: it has none

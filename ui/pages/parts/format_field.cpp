@@ -26,7 +26,7 @@ FormatField::FormatField(const QString& name, const PayloadChoice& choice, QWidg
     browse->setAutoDefault(false);
     connect(browse, &QPushButton::clicked, this, [this] {
         if (const QString path =
-                QFileDialog::getOpenFileName(this, tr("Schema file"), {}, tr("Schemas (*.avsc *.proto)"));
+                QFileDialog::getOpenFileName(this, tr("Schema file"), {}, tr("Schemas (*.avsc *.avro *.proto)"));
             !path.isEmpty()) {
             m_text->setCurrentText(path);
         }

@@ -15,6 +15,7 @@ public:
     // Of all records so far, also those that do not match.
     const std::optional<Diagnostic>& schemaProblem() const { return m_rows.schemaProblem(); }
     std::uint64_t faults() const { return m_rows.faults(); }
+    bool lackedSchema() const { return m_fields.lackedSchema(); }  // so it may have missed records
 
 private:
     Filter m_filter;

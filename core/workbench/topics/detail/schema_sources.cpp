@@ -51,6 +51,14 @@ bool isRegistryUrl(std::string_view location) {
     return location.find("://") != std::string_view::npos;
 }
 
+bool isAddressWithoutScheme(const std::string& location) {
+    // After a drive letter.
+    const bool hasColon = location.find(':', 2) != std::string::npos;
+    const bool hasLogin = location.find('@', location.find(':')) != std::string::npos;
+    std::error_code ignored;
+    return (hasColon || hasLogin) && !isRegistryUrl(location) && !std::filesystem::exists(location, ignored);
+}
+
 SchemaSource schemaSourceAt(const RegistryAccess& access) {
     if (access.urls.empty() || isRegistryUrl(access.urls)) {
         return registrySource(access);
@@ -61,6 +69,10 @@ SchemaSource schemaSourceAt(const RegistryAccess& access) {
 }
 
 Result<SchemaCatalog> readSchemaPath(const std::string& path, const Limits& limits, const CancelToken& cancel) {
+    // The path may lead into an archive.
+    if (isAddressWithoutScheme(path) && !inspectInput(path, limits, cancel)) {
+        return failure(MessageId::Other, {"no such folder; a URL starts with http:// or https://"});
+    }
     SchemaCatalog catalog(path, limits);
     const auto topics = listFileTopics(path, cancel, limits);
     bool isRenamed = false;
