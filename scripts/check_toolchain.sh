@@ -44,3 +44,4 @@ cmake --preset latest -DCMAKE_SYSROOT=/ "-DCMAKE_LIBRARY_ARCHITECTURE=$(gcc -pri
   "-DCMAKE_CXX_FLAGS=--gcc-install-dir=${gcc_folders[0]}" -DCMAKE_EXE_LINKER_FLAGS=-Wl,--disable-new-dtags
 cmake --build build/latest
 python3 tests/compatibility/cli_output_test.py build/latest/app/cli/bscope
+BSCOPE=$PWD/build/latest/app/cli/bscope PYTHONPATH=tests/support:tests/faults python3 tests/payloads/schemas_test.py

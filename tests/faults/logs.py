@@ -37,10 +37,11 @@ def heartbeat(correlation_id, trailer=b""):
 
 
 def batch(offset, key=None, value=b"v", epoch=0, timestamp=NOW, header=None):
-    """One record."""
+    """One record. `header` may be a list."""
     field = lambda data: varint(-1) if data is None else varint(len(data)) + data  # noqa: E731
-    name, content = header if isinstance(header, tuple) else (header, header)
-    headers = varint(0) if header is None else varint(1) + field(name) + field(content)
+    listed = header if isinstance(header, list) else [] if header is None else [header]
+    pairs = [each if isinstance(each, tuple) else (each, each) for each in listed]
+    headers = varint(len(pairs)) + b"".join(field(name) + field(content) for name, content in pairs)
     record = bytes(3) + field(key) + field(value) + headers
     checked = struct.pack(">hiqqqhii", 0, 0, timestamp, timestamp, -1, -1, -1, 1) + field(record)
     return struct.pack(">qiibI", offset, 9 + len(checked), epoch, 2, crc32c(checked)) + checked

@@ -7,6 +7,7 @@ import os
 import struct
 import subprocess
 import unittest
+import urllib.request
 
 import avro.io
 import avro.schema
@@ -16,8 +17,9 @@ from confluent_kafka.schema_registry.avro import AvroDeserializer
 from confluent_kafka.schema_registry.json_schema import JSONDeserializer
 from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer
 from confluent_kafka.serialization import MessageField, SerializationContext
-from payloads import DATA, PayloadTest, framed
-from random_schemas import avro_record, compile_proto
+from google.protobuf.json_format import MessageToDict
+from payloads import DATA, PayloadTest, framed, record_schema
+from random_schemas import avro_record, compile_proto, fill, json_text, proto_text, respelled, respelled_proto
 from real_kafka import kafka
 
 
@@ -40,12 +42,12 @@ class Apicurio(PayloadTest):
         wait_until(lambda: bscope("topics", "avro", "_schemas", settings=cls.settings).returncode == 0, "the topics")
 
     def produce(self, values, *arguments, topic="avro"):
-        lines = "".join(json.dumps(value) + "\n" for value in values)
+        lines = "".join(json_text(value) + "\n" for value in values)
         run = command("produce", topic, "--yes", *arguments, settings=self.settings)
         return subprocess.run(run, input=lines, text=True, capture_output=True, check=False)
 
-    def round_trip(self, values, choice):
-        produced = self.produce(values, "--value-as", choice)
+    def round_trip(self, values, choice, given=None):
+        produced = self.produce(given or values, "--value-as", choice)
         self.assertEqual(produced.returncode, 0, produced.stderr)
         local = [] if isinstance(choice, str) else ["--value-as", choice]
         fetched = objects(bscope("fetch", "avro", "--from", -len(values), "--format", "json", *local, settings=self.settings))
@@ -68,11 +70,52 @@ class Apicurio(PayloadTest):
         parts = {f"f{i}": avro_record() for i in range(30)}
         schema = {"type": "record", "name": "All", "fields": [{"name": name, "type": part[0]} for name, part in parts.items()]}
         (path := self.folder / "all.avsc").write_text(json.dumps(schema))
-        rows = [{name: part[1]() for name, part in parts.items()} for _ in range(5)]
-        written = self.round_trip([{name: pair[1] for name, pair in row.items()} for row in rows], path)
+        rows = [{name: part[1]() for name, part in parts.items()} for _ in range(20)]
+        given = [{name: respelled(*pair) for name, pair in row.items()} for row in rows]
+        written = self.round_trip([{name: pair[1] for name, pair in row.items()} for row in rows], path, given)
         reader = avro.io.DatumReader(avro.schema.parse(path.read_text()))
         for value, row in zip(written, rows, strict=True):
             self.assertEqual(reader.read(avro.io.BinaryDecoder(io.BytesIO(value))), {name: pair[0] for name, pair in row.items()})
+
+    def test_random_protobuf(self):
+        for _ in range(8):
+            (path := self.folder / "random.proto").write_text(proto_text())
+            kind = compile_proto(path, "p.M0")
+            messages = [fill(kind()) for _ in range(20)]
+            pool = kind.DESCRIPTOR.file.pool
+            given = [respelled_proto(each, MessageToDict(each, descriptor_pool=pool)) for each in messages]
+            shown = [MessageToDict(each, preserving_proto_field_name=True, descriptor_pool=pool) for each in messages]
+            for value, expected in zip(self.round_trip(shown, path, given), shown, strict=True):
+                read = kind.FromString(value)
+                self.assertEqual(MessageToDict(read, preserving_proto_field_name=True, descriptor_pool=pool), expected)
+
+    def test_a_blank_line_is_no_json(self):
+        run = command("produce", "avro", "--yes", "--value-as", "id:9", settings=self.settings)
+        result = subprocess.run(run, input='\n{"sensor":"s"}\n \n\n', text=True, capture_output=True, check=False)
+        self.assertEqual(result.returncode, 0, result.stderr)
+
+    def test_a_filter_without_its_schema_gives_status_1(self):
+        self.produce([{"value": base64.b64encode(framed(4242, b"\2")).decode()}], "--input", "json")
+        self.assertEqual(bscope("fetch", "avro", "--from", -1, "--filter", "value.a:1", settings=self.settings).returncode, 1)
+
+    def test_references_have_groups_and_versions(self):
+        url = self.settings["schema.registry.url"].split("/ccompat")[0] + "/registry/v2"
+
+        def create(group, name, schema, references=()):
+            headers = {"Content-Type": "application/create.extended+json", "X-Registry-ArtifactId": name}
+            headers |= {"X-Registry-ArtifactType": "AVRO", "X-Registry-Version": "1.0.0"}
+            body = json.dumps({"content": json.dumps(schema), "references": references}).encode()
+            with urllib.request.urlopen(urllib.request.Request(f"{url}/groups/{group}/artifacts", body, headers)) as response:
+                return json.load(response)
+
+        create("default", "Coin", record_schema("Coin", cents="long"))
+        create("billing", "Coin", record_schema("Coin", euros="long"))
+        reference = {"groupId": "billing", "artifactId": "Coin", "version": "1.0.0", "name": "Coin"}
+        ids = create("billing", "Bill", record_schema("Bill", total="Coin"), [reference])
+        for kind in ("globalId", "contentId"):
+            header = (f"apicurio.value.{kind}".encode(), struct.pack(">q", ids[kind]))
+            (found,) = self.decode([b"\x18"], "--schema-registry", url, header=header)
+            self.assertEqual(found["decoded"], {"total": {"euros": 12}}, self.result.stderr)
 
     def test_the_field_that_does_not_fit_is_named(self):
         (events := self.folder / "events.avsc").write_text(

@@ -6,9 +6,10 @@ import ssl
 import subprocess
 import threading
 import unittest
+import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from payloads import PayloadTest, framed
+from payloads import PayloadTest, framed, record_schema
 
 VALUE = framed(1, b"\x0e")
 BASIC = "Basic " + base64.b64encode(b"ann:s3cret").decode()
@@ -74,6 +75,7 @@ class Registry(PayloadTest):
                 BASIC,
             ),
             (server.url, {"bearer.auth.token": "fixed"}, "Bearer fixed"),
+            (server.url, {"schema.registry.bearer.auth.token": "prefixed"}, "Bearer prefixed"),
             (
                 server.url,
                 {"bearer.auth.credentials.source": "OAUTHBEARER", "bearer.auth.issuer.endpoint.url": issuer.url},
@@ -104,6 +106,34 @@ class Registry(PayloadTest):
 
     def test_the_next_url_is_tried(self):
         self.assertEqual(self.decoded(self.serve(lambda _: (503, {})).url + "," + self.serve().url), 7)
+
+    def test_retries(self):
+        for failures, decoded, requests in (([429, 503], 7, 3), ([500] * 9, None, 4), ([403], None, 1)):
+            server = self.serve(lambda path, left=failures: (left.pop(), {}) if left else one_schema(path))
+            self.assertEqual((self.decoded(server.url), len(server.requests)), (decoded, requests))
+
+    def test_contexts_and_soft_deleted_references(self):
+        guid = uuid.UUID(int=9)
+        order = {"schema": '"Money"', "references": [{"name": "Money", "subject": "money", "version": 1}]}
+        routes = {
+            "/schemas/ids/1": {"schema": '"int"'},
+            "/schemas/ids/1?subject=orders-value": order | {"subject": ":.eu:orders-value"},
+            f"/schemas/guids/{guid}": order,
+            f"/schemas/guids/{guid}/ids": [{"context": ".eu", "id": 1}],
+            "/subjects/money/versions/1": {"schema": json.dumps(record_schema("Money", cents="int"))},
+            "/subjects/:.eu:money/versions/1?deleted=true": {"schema": json.dumps(record_schema("Money", euros="int"))},
+        }
+        url = ("--schema-registry", self.serve(lambda path: (200, routes[path]) if path in routes else (404, {})).url)
+        found = self.decode([VALUE], *url, topic="orders") + self.decode([VALUE], *url, topic="other")
+        found += self.decode([b"\x0e"], *url, header=(b"__value_schema_id", b"\1" + guid.bytes))
+        self.assertEqual([each["decoded"] for each in found], [{"euros": 7}, 7, {"euros": 7}])
+
+    def test_an_address_without_a_scheme_is_not_printed(self):
+        address = self.serve().url.replace("http://", "ann:s3cret@")
+        for arguments, settings in ((["--schema-registry", address], None), ([], {"schema.registry.url": address})):
+            self.decode([VALUE], *arguments, settings=settings)
+            self.assertIn("://", self.result.stderr)
+            self.assertNotIn("s3cret", self.result.stdout + self.result.stderr)
 
     def test_an_endless_chain_of_references(self):
         def respond(path):

@@ -15,6 +15,10 @@ def framed(schema_id, body):
     return struct.pack(">bi", 0, schema_id) + body
 
 
+def record_schema(name, /, **fields):
+    return {"type": "record", "name": name, "fields": [{"name": key, "type": each} for key, each in fields.items()]}
+
+
 def records_of(result):
     return [record for each in objects(result) for record in each["records"]]
 
@@ -25,8 +29,10 @@ class PayloadTest(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def segment(self, values, **options):
-        path = self.folder / "00000000000000000000.log"
+    def segment(self, values, topic=None, **options):
+        folder = self.folder / f"{topic}-0" if topic else self.folder
+        folder.mkdir(exist_ok=True)
+        path = folder / "00000000000000000000.log"
         path.write_bytes(b"".join(batch(offset, value=value, **options) for offset, value in enumerate(values)))
         return path
 

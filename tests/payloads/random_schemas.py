@@ -3,6 +3,7 @@
 import base64
 import datetime
 import decimal
+import json
 import os
 import random
 import struct
@@ -21,6 +22,49 @@ def number(bits, signed=True):
 
 def text():
     return "".join(rng.choices('ab "\\\n\x1bé€😀', k=rng.choice([0, 1, 5, 150])))
+
+
+class Number(str):
+    """A JSON number, as it is to be written."""
+
+
+def spelled(value):
+    """The digits of an int or a Decimal in one of JSON's notations."""
+    sign, digits, exponent = decimal.Decimal(value).as_tuple()
+    plain, unscaled = f"{decimal.Decimal(value):f}", "-" * sign + "".join(map(str, digits))
+    padded = plain + ("0" if "." in plain else ".0")
+    return Number(rng.choice([plain, padded, f"{unscaled}e{exponent}", f"{decimal.Decimal(value):E}"]))
+
+
+def json_text(value):
+    if isinstance(value, dict):
+        return "{" + ",".join(f"{json.dumps(key)}:{json_text(each)}" for key, each in value.items()) + "}"
+    if isinstance(value, list):
+        return "[" + ",".join(map(json_text, value)) + "]"
+    return value if isinstance(value, Number) else json.dumps(value)
+
+
+def respelled(value, shown):
+    """`shown`, with the integers and decimals of the library's `value` as JSON numbers in any notation."""
+    if isinstance(value, dict):
+        return {key: respelled(value[key], shown[key]) for key in value}
+    if isinstance(value, list):
+        return [respelled(*pair) for pair in zip(value, shown, strict=True)]
+    return spelled(value) if type(value) in (int, decimal.Decimal) else shown
+
+
+def respelled_proto(message, shown):
+    """The same for the JSON mapping of a message."""
+    if message.DESCRIPTOR.name == "Int64Value":
+        return spelled(message.value)
+    for field, value in [] if message.DESCRIPTOR.name in WELL_KNOWN else message.ListFields():
+        if field.message_type and field.message_type.GetOptions().map_entry:
+            continue
+        if field.message_type or field.cpp_type <= field.CPPTYPE_UINT64:
+            respell = respelled_proto if field.message_type else lambda each, _: spelled(each)
+            before = shown[field.json_name]
+            shown[field.json_name] = list(map(respell, value, before)) if field.is_repeated else respell(value, before)
+    return shown
 
 
 def same(value):

@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/payloads LINKS core_payloads)
