@@ -104,6 +104,11 @@ std::vector<std::string> missingAcls(const SchemaRegistry& registry, const Excha
             request = requestTree(registry, exchange, choice, limits);
             response = responseTree(registry, exchange, choice, limits);
         }
+        // Brokers refuse a transactional batch without a transactional id like this before they look at any ACL.
+        if (rule->resource == &kTransactionAcl && api->name == "Produce" &&
+            !textField(bodyOf(request), "transactionalId")) {
+            continue;
+        }
         const std::string resource =
             deniedResource(*rule->resource, NodeRef::root(response).find(finding.path), bodyOf(request));
         if (std::string acl = fmt::format("{} needs {} on {}", api->name, rule->operation, resource);

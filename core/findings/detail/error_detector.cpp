@@ -64,7 +64,11 @@ void ErrorDetector::observe(const ObservedExchange& seen, const ApiInfo& api) {
             return std::ranges::count(kind.errors, info.name) > 0 &&
                    (kind.apis.empty() || std::ranges::count(kind.apis, api.name) > 0);
         });
-        if (own != findingKinds().end()) {
+        // Brokers refuse a transactional batch without a transactional id like this, whatever the ACLs.
+        const bool lacksTransactionalId = api.key == api_key::kProduce &&
+                                          info.name == "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" &&
+                                          !textField(seen.request, "transactionalId");
+        if (own != findingKinds().end() && !lacksTransactionalId) {
             m_tallies.hit(own->first, subject, seen.occurrence(fmt::format("{} in {}", info.name, api.name)));
         } else {
             checkFailing(seen, api, info, subject, parent(error.path.rfind('.')));
