@@ -480,6 +480,10 @@ std::vector<std::shared_ptr<const ByteBuffer>> SendJob::frames() const {
 }
 
 void SendJob::sendFrame() {
+    if (m_beforeSending && !m_beforeSending()) {
+        cancel();
+        return;
+    }
     if (m_request.delivery != Delivery()) {
         // Where nothing may precede the request, targetFound() has verified the address on the usual connection.
         const bool negotiates = !m_request.delivery.skipsApiVersions;

@@ -27,6 +27,8 @@ public:
     // In its place: looks the broker up and sends nothing. `done` gets a result with `broker` and `routing` alone.
     void runToTarget();
     void cancel() override;
+    // `mayProceed` is called just before the request is handed to its connection; false cancels it.
+    void setBeforeSending(std::function<bool()> mayProceed) { m_beforeSending = std::move(mayProceed); }
 
 private:
     void findGuide();
@@ -79,6 +81,7 @@ private:
     std::size_t m_unanswered = 0;           // of them
     std::optional<AnsweredResult> m_first;  // what came of the first
     ConnectionPool* m_ownPool = nullptr;    // of an unusual delivery
+    std::function<bool()> m_beforeSending = {};
 };
 
 }  // namespace brokerscope

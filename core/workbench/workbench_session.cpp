@@ -325,6 +325,13 @@ void WorkbenchSession::send(const std::shared_ptr<std::vector<SendRequest>>& req
     if (requests->empty()) {
         promise->finish();
     }
+    // A cancelled future takes no result, so its progress shows whether anything went out (mayHaveBeenSent). It takes
+    // no progress either: a request is counted before the cancellation, or it is not sent.
+    promise->setProgressRange(0, static_cast<int>(requests->size()));
+    const auto countAsSent = [promise] {
+        promise->setProgressValue(promise->future().progressValue() + 1);
+        return !promise->isCanceled();
+    };
     for (std::size_t i = 0; i < requests->size(); ++i) {
         const auto done = [promise, left, i](Result<SendResult> result) {
             promise->addResult(std::move(result), static_cast<int>(i));
@@ -333,6 +340,7 @@ void WorkbenchSession::send(const std::shared_ptr<std::vector<SendRequest>>& req
             }
         };
         const auto job = std::make_shared<SendJob>(*this, std::move((*requests)[i]), done);
+        job->setBeforeSending(countAsSent);
         cancelWith(*this, promise, job);
         job->run();
     }

@@ -83,6 +83,7 @@ private:
             object.addJson("mapped", replacedJson(outcome.replaced));
             object.addJson("differences", differencesJson(outcome.differences));
             object.addJson("exchange", outcome.sent ? exchangeJson(m_context, *outcome.sent).text : "null");
+            addWriteOutcome(object, outcome.writeOutcome);
         }
         m_context.line(out);
     }
@@ -99,6 +100,7 @@ private:
         }
         const std::string reason = reasonOf(outcome);
         m_context.line(reason.empty() ? line : line + ": " + reason);
+        printWriteOutcome(m_context, outcome.writeOutcome, "     ");
         for (const ReplacedValue& value : outcome.replaced) {
             m_context.line(
                 value.to.empty()

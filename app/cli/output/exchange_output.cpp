@@ -160,8 +160,21 @@ std::string unsentJson(const CommandContext& context, const MeantRequest& meant,
         object.addNull("request");
         object.addNull("response");
         addFailure(object, out, error, failed);
+        addWriteOutcome(object, writeOutcomeWithoutResult(meant.isWrite, false));
     }
     return out;
+}
+
+void addWriteOutcome(JsonObject& object, WriteOutcome outcome) {
+    if (outcome != WriteOutcome::None) {
+        object.add("writeOutcome", writeOutcomeName(outcome));
+    }
+}
+
+void printWriteOutcome(const CommandContext& context, WriteOutcome outcome, std::string_view indent) {
+    if (outcome != WriteOutcome::None) {
+        context.line(fmt::format("{}{}", indent, writeOutcomeText(outcome)));
+    }
 }
 
 Diagnostic unaskedRemark(const Exchange& exchange) {
@@ -201,6 +214,7 @@ ExchangeJson exchangeJson(const CommandContext& context, const SendResult& sent)
         object.addJson("broker", brokerJson(sent.broker.id, sent.exchange->broker));
         json.areRecordsGood = addExchangeJson(object, readingOf(context),
                                               {*sent.exchange, sent.request, sent.response, false, sent.remarks});
+        addWriteOutcome(object, writeOutcomeOf(context.registry(), sent));
     }
     return json;
 }
@@ -233,6 +247,7 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
     }
     printOutcome(context, exchange, {},
                  {printsRequest ? sent.request.get() : nullptr, printsResponse ? sent.response.get() : nullptr});
+    printWriteOutcome(context, writeOutcomeOf(context.registry(), sent));
     if (shown.timing) {
         const ExchangeTiming timing = timingOf(exchange.times);
         const auto milliseconds = [](double value) {

@@ -3,6 +3,8 @@
 #include "app/cli/output/send_options.h"
 #include "app/cli/support/command_context.h"
 #include "core/text/exchange_json.h"
+#include "core/text/json_object.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/send_request.h"
 
 #include <initializer_list>
@@ -39,9 +41,14 @@ std::string unreachedJson(const Error& error, const FailedExchanges& failed);
 struct MeantRequest {
     std::optional<std::int16_t> apiKey;
     std::optional<std::int16_t> version;
+    bool isWrite = false;
 };
 std::string unsentJson(const CommandContext& context, const MeantRequest& meant, const Error& error,
                        const FailedExchanges& failed);
+
+// The key "writeOutcome", and the same as a line on standard output. Both do nothing for None.
+void addWriteOutcome(JsonObject& object, WriteOutcome outcome);
+void printWriteOutcome(const CommandContext& context, WriteOutcome outcome, std::string_view indent = {});
 
 // AnswerUnasked, of an exchange without a request.
 Diagnostic unaskedRemark(const Exchange& exchange);

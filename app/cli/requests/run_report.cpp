@@ -7,6 +7,7 @@
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/value/json_text.h"
+#include "core/workbench/detail/write_outcome.h"
 
 #include <algorithm>
 #include <array>
@@ -167,6 +168,7 @@ void RunReport::print(const CollectedOutcome& outcome) {
     for (const std::string& complaint : complaintsOf(outcome)) {
         m_context.line("     " + escapedName(complaint));
     }
+    printWriteOutcome(m_context, outcome.writeOutcome, "     ");
     for (const FileRemark& remark : outcome.verdict.remarks) {
         if (!remark.isError()) {
             m_context.remark(remark.line());
@@ -194,6 +196,7 @@ std::string RunReport::json(const CollectedOutcome& outcome) const {
         object.addJson("expectations", expectationsJson(outcome, isMasking));
         object.addJson("problems", textsJson(outcome.verdict.problems));
         object.addJson("remarks", remarksJsonOf(outcome));
+        addWriteOutcome(object, outcome.writeOutcome);
     }
     return out;
 }
@@ -209,7 +212,10 @@ void RunReport::addCase(const CollectedOutcome& outcome) {
         made.message = "an earlier request failed, or the run was stopped";
     } else {
         made.seconds = outcome.durationMs / 1000;
-        const std::vector<std::string> complaints = complaintsOf(outcome);
+        std::vector<std::string> complaints = complaintsOf(outcome);
+        if (!complaints.empty() && outcome.writeOutcome != WriteOutcome::None) {
+            complaints.emplace_back(writeOutcomeText(outcome.writeOutcome));
+        }
         made.message = complaints.empty() ? std::string() : complaints.front();
         made.details = complaints.size() > 1 ? fmt::format("{}", fmt::join(complaints, "\n")) : std::string();
     }

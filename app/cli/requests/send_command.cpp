@@ -12,6 +12,7 @@
 #include "core/schema/definition_choice.h"
 #include "core/text/diagnostic_json.h"
 #include "core/topology/own_versions.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 
 #include <CLI/CLI.hpp>
@@ -240,11 +241,15 @@ private:
             std::max(m_status, m_context.fail(statusOfError(error),
                                               m_cluster.sentenceOf(error) + (isUnchosen ? "; specify --version" : "")));
         const FailedExchanges failed = m_cluster.failedWith(error);
+        const bool isWrite = Workbench::isMutating(m_plan.apiKey);
         if (m_plan.json) {
-            const MeantRequest meant{m_plan.raw ? std::nullopt : std::optional(m_plan.apiKey), version};
+            const MeantRequest meant{m_plan.raw ? std::nullopt : std::optional(m_plan.apiKey), version, isWrite};
             m_context.line(unsentJson(m_context, meant, error, failed));
         } else {
             m_cluster.tellAnswers(m_context, failed);
+            if (isWrite) {
+                m_context.remark(std::string(writeOutcomeText(WriteOutcome::NotApplied)));
+            }
         }
     }
 
@@ -368,6 +373,9 @@ int runSend(const CommandContext& context, const SendOptions& options) {
         interruption.emplace(plan->apiName + " was not sent");
     }
     if (const int status = cluster.connect(context); status != kDone) {
+        if (Workbench::isMutating(plan->apiKey)) {
+            context.remark(std::string(writeOutcomeText(WriteOutcome::NotApplied)));
+        }
         return status;
     }
     const auto versions = versionsOf(context, *plan, cluster.view());

@@ -4,7 +4,10 @@
 #include "core/text/diagnostic_json.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
+#include "core/workbench/detail/write_outcome.h"
+#include "core/workbench/mutation.h"
 #include "core/workbench/planned_job.h"
+#include "core/workbench/raw_request.h"
 #include "core/workbench/workbench.h"
 
 #include <chrono>
@@ -57,6 +60,13 @@ ChainAnswer chainAnswer(const SendResult& sent, const SchemaRegistry& registry) 
     }
     answer.remarks = sent.remarks;
     return answer;
+}
+
+bool isPlannedWrite(const RequestPlan& plan, const PlanContext& context) {
+    if (plan.raw) {
+        return changeByRawBytes(*context.registry, *plan.raw, context.choice, context.limits).has_value();
+    }
+    return isMutatingApi(*context.registry, plan.apiKey.value_or(-1));
 }
 
 }  // namespace
@@ -138,6 +148,7 @@ void CollectionRun::collect() {
         if (outcome.verdict.outcome != RequestVerdict::Outcome::Skipped) {
             outcome.sent = std::exchange(m_sent, std::nullopt);
             outcome.error = std::exchange(m_error, std::nullopt);
+            outcome.writeOutcome = std::exchange(m_writeOutcome, WriteOutcome::None);
             const std::int64_t now = steadyNow();
             outcome.durationMs = static_cast<double>(now - m_begunNs) / kNsPerMillisecond;
             m_begunNs = now;
@@ -175,31 +186,39 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
 }
 
 void CollectionRun::send(const ChainRun::Send& send) {
-    auto request = requestOf(*send.plan, m_collection.chains()[m_chain].requests[send.index].path);
+    const std::string& path = m_collection.chains()[m_chain].requests[send.index].path;
+    const auto endWithoutResult = [&](const Error& error, bool mayBeSent) {
+        const bool isWrite = m_options.mayChangeBy.contains(path) || isPlannedWrite(*send.plan, m_context);
+        // A retry that is not sent leaves the outcome of the attempt before it.
+        if (mayBeSent || !m_sent) {
+            m_writeOutcome = writeOutcomeWithoutResult(isWrite, mayBeSent);
+        }
+        if (!mayBeSent) {
+            m_error = error;
+            m_run->notSent(error);
+        }
+        if (error.id == MessageId::Cancelled) {
+            m_run->stop();
+        }
+    };
+    auto request = requestOf(*send.plan, path);
     if (!request) {
-        m_error = request.error();
-        m_run->notSent(request.error());
+        endWithoutResult(request.error(), false);
         return;
     }
     QFuture<Result<SendResult>> sending = m_workbench.send(std::move(*request));
-    while (!sending.isFinished()) {
-        if (isCancelled()) {
-            sending.cancel();
-            m_run->stop();
-            return;
-        }
+    while (!sending.isFinished() && !isCancelled()) {
         std::this_thread::sleep_for(kPause);
     }
-    if (sending.resultCount() == 0) {
-        m_run->stop();
-        return;
+    if (!sending.isFinished()) {
+        sending.cancel();
     }
-    Result<SendResult> result = sending.result();
+    Result<SendResult> result = sending.resultCount() > 0 ? sending.resultAt(0) : failure(MessageId::Cancelled);
     if (!result) {
-        m_error = result.error();
-        m_run->notSent(result.error());
+        endWithoutResult(result.error(), mayHaveBeenSent(sending));
         return;
     }
+    m_writeOutcome = writeOutcomeOf(*m_context.registry, *result);
     m_run->answered(chainAnswer(*result, *m_context.registry), chainNow());
     m_sent = std::move(*result);
 }

@@ -16,6 +16,7 @@
 namespace brokerscope {
 
 class Workbench;
+enum class WriteOutcome : std::uint8_t;
 
 struct CollectionRunOptions {
     VariableScope variables;  // settled; built-in ones are added (addBuiltInVariables)
@@ -34,6 +35,7 @@ struct CollectedOutcome {
     std::optional<SendResult> sent;  // the last time; nothing: it was never sent
     std::optional<Error> error;      // why sending failed, where it did
     double durationMs = 0;           // from its beginning, retries and their pauses included
+    WriteOutcome writeOutcome = {};  // of the last attempt
 
     const CollectedRequest& file() const { return chain->requests[request]; }
 };
@@ -69,6 +71,7 @@ private:
     std::optional<SendResult> m_sent;  // of the request that is under way
     std::optional<Error> m_error;
     std::int64_t m_begunNs = 0;
+    WriteOutcome m_writeOutcome = {};
 };
 
 // What a run of a collection is read with: definitions, limits and targets of a cluster's settings.

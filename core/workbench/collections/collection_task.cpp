@@ -9,7 +9,9 @@ QFuture<CollectedOutcome> runCollection(Workbench& workbench, std::shared_ptr<co
     return startFileTask<CollectedOutcome>([&workbench, collection = std::move(collection),
                                             context = std::move(context),
                                             options = std::move(options)](QPromise<CollectedOutcome>& promise) mutable {
-        options.isCancelled = [&promise] { return promise.isCanceled(); };
+        options.isCancelled = [&promise, isStopped = options.isCancelled] {
+            return promise.isCanceled() || (isStopped && isStopped());
+        };
         CollectionRun run(workbench, *collection, std::move(context), std::move(options));
         while (auto outcome = run.next()) {
             promise.addResult(std::move(*outcome));

@@ -7,6 +7,7 @@
 #include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_text.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 #include "core/workbench/workbench.h"
 
@@ -143,18 +144,19 @@ SendRequest RecordingReplay::requestOf(const Exchange& exchange, std::vector<Rep
 }
 
 std::optional<Result<SendResult>> RecordingReplay::wait(SendRequest request) {
+    m_mayHaveSent = false;
     if (isCancelled()) {
         return std::nullopt;  // another cluster may be connected by now
     }
     QFuture<Result<SendResult>> sending = m_workbench.send(std::move(request));
-    while (!sending.isFinished()) {
-        if (isCancelled()) {
-            sending.cancel();
-            return std::nullopt;
-        }
+    while (!sending.isFinished() && !isCancelled()) {
         std::this_thread::sleep_for(kReplayPause);
     }
-    return sending.resultCount() == 0 ? std::nullopt : std::optional(sending.result());
+    if (!sending.isFinished()) {
+        sending.cancel();
+    }
+    m_mayHaveSent = mayHaveBeenSent(sending);
+    return sending.resultCount() == 0 ? std::nullopt : std::optional(sending.resultAt(0));
 }
 
 bool isRefusedByCoordinator(const ErrorSummary& errors) {
@@ -178,16 +180,21 @@ void RecordingReplay::send(ReplayOutcome& outcome) {
         std::this_thread::sleep_for(kCoordinatorPause);
         result = wait(requestOf(recorded, outcome.replaced));
     }
-    if (!result) {
-        outcome.notSent = "the replay was stopped";
+    if (result && *result) {
+        outcome.sent = std::move(**result);
+        outcome.writeOutcome = writeOutcomeOf(m_registry, *outcome.sent);
+        compare(outcome);
         return;
     }
-    if (!*result) {
+    const auto change = changeByRawBytes(m_registry, *recorded.request, m_options.schemas, m_options.limits);
+    outcome.writeOutcome = writeOutcomeWithoutResult(change.has_value(), m_mayHaveSent);
+    if (result) {
         outcome.error = result->error();
-        return;
+    } else if (m_mayHaveSent) {
+        outcome.error = failure(MessageId::Cancelled).value();
+    } else {
+        outcome.notSent = "the replay was stopped";
     }
-    outcome.sent = std::move(**result);
-    compare(outcome);
 }
 
 void RecordingReplay::compare(ReplayOutcome& outcome) {

@@ -18,6 +18,7 @@
 namespace brokerscope {
 
 class Workbench;
+enum class WriteOutcome : std::uint8_t;
 
 struct ReplayOptions {
     // What recorded bytes are read by is taken from the settings of the cluster.
@@ -42,6 +43,7 @@ struct ReplayOutcome {
     std::optional<Error> error;      // why sending failed, where it did
     std::vector<ReplacedValue> replaced;
     ExchangeDifferences differences;  // of the answers
+    WriteOutcome writeOutcome = {};
 
     bool isSame() const { return sent && !differences.areReal(); }
 };
@@ -94,8 +96,9 @@ private:
     ReplayIdentities m_identities;
     std::vector<std::size_t> m_order;  // positions in the selection, by the time of the request
     std::size_t m_next = 0;
-    int m_retries = 0;        // for coordinators that were not ready
-    std::uint32_t m_run = 0;  // of the request that is being replayed
+    int m_retries = 0;           // for coordinators that were not ready
+    std::uint32_t m_run = 0;     // of the request that is being replayed
+    bool m_mayHaveSent = false;  // the request of the last wait()
 };
 
 // Whether a coordinator was not ready for a request, which then had no effect: it says so of the whole, or, for the

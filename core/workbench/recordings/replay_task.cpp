@@ -11,7 +11,9 @@ void replay(QPromise<ReplayPiece>& promise, Workbench& workbench, const Exchange
     selecting.capture.messageLimits = what.limits;
     selecting.withInternal = false;
     selecting.keepsSecrets = true;  // they are sent, and not shown
-    options.isCancelled = [&promise] { return promise.isCanceled(); };
+    options.isCancelled = [&promise, isStopped = options.isCancelled] {
+        return promise.isCanceled() || (isStopped && isStopped());
+    };
     const auto selection = RecordingSelection::read(
         *what.registry, std::make_shared<const MemoryByteSource>(recordingOf(what, options.isCancelled)),
         std::move(selecting));

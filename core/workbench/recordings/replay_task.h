@@ -20,7 +20,8 @@ struct ReplayPiece {
 // Sends exchanges that were recorded, or watched, to the workbench's cluster, as RecordingReplay does, on a thread of
 // the global pool. Where some of them would change the cluster and the options do not allow it, they are told and
 // nothing is sent. `what.keepsSecrets` should be set: else requests with secrets are not sent. QFuture::cancel() ends
-// it; `options.isCancelled` is set here. The workbench must outlive the work.
+// it; so does `options.isCancelled`, after which the outcome of the request in flight still comes. The workbench must
+// outlive the work.
 QFuture<ReplayPiece> replayExchanges(Workbench& workbench, ExchangeExport what, ReplayOptions options);
 
 }  // namespace brokerscope

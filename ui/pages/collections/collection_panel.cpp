@@ -1,6 +1,7 @@
 #include "ui/pages/collections/collection_panel.h"
 
 #include "core/collections/collection_template.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/collections/collection_model.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -20,6 +21,7 @@
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QMenu>
+#include <QPainter>
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -354,6 +356,9 @@ void CollectionPanel::addOutcome(const CollectedOutcome& outcome) {
     }
     for (const std::string& problem : outcome.verdict.problems) {
         addResult(StatusKind::Error, QString::fromStdString(problem));
+    }
+    if (outcome.writeOutcome != WriteOutcome::None) {
+        addResult(StatusKind::Warning, QString::fromUtf8(writeOutcomeText(outcome.writeOutcome)));
     }
     for (const FileRemark& remark : outcome.verdict.remarks) {
         addResult(remark.isError() ? StatusKind::Error : StatusKind::Info, sentenceOf(remark));

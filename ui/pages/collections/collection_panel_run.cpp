@@ -1,4 +1,5 @@
 #include "core/topology/cluster_snapshot.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/collections/collection_model.h"
 #include "ui/pages/collections/collection_panel.h"
@@ -31,7 +32,7 @@ void CollectionPanel::runChosen() {
 
 void CollectionPanel::runOrStop() {
     if (m_running.isRunning()) {
-        m_running.cancel();
+        m_stop.cancel();
     } else {
         run();
     }
@@ -39,7 +40,7 @@ void CollectionPanel::runOrStop() {
 
 void CollectionPanel::leaveCluster() {
     m_preparing.cancel();
-    m_running.cancel();
+    m_stop.cancel();
     if (!m_question.isEmpty() && m_messages->cause() == m_question) {
         m_messages->clear();
     }
@@ -137,6 +138,8 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
             options.mayChangeBy.insert(change.path);
         }
     }
+    m_stop = CancelToken();
+    options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
     m_messages->clear();
     m_runs = collection;
     m_told = 0;
@@ -172,13 +175,22 @@ void CollectionPanel::finishRun() {
     const std::size_t all = requestCount(*m_runs);
     const QString sentence = tr("%1 of %2 passed.").arg(m_passed).arg(countText(all, tr("request"), tr("requests")));
     const bool isGood = m_passed == all;
-    m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, sentence,
-                            m_told < all ? tr("The run was stopped.") : QString());
+    QStringList details;
     for (const CollectedChain& chain : m_runs->chains()) {
         for (const CollectedRequest& request : chain.requests) {
             m_model->endRunning(request.file);
+            const CollectedOutcome* outcome = m_model->outcome(request.file);
+            if (outcome != nullptr && outcome->writeOutcome != WriteOutcome::None && details.isEmpty()) {
+                details.append(tr("%1: %2").arg(QString::fromStdString(request.path),
+                                                QString::fromUtf8(writeOutcomeText(outcome->writeOutcome))));
+            }
         }
     }
+    const StatusKind passedKind = details.isEmpty() ? StatusKind::Ok : StatusKind::Warning;
+    if (m_stop.isCancelled() && !isGood) {
+        details.prepend(tr("The run was stopped."));
+    }
+    m_messages->showMessage(isGood ? passedKind : StatusKind::Error, sentence, details.join(u' '));
     showResults();
     updateRunState();
 }
@@ -186,7 +198,7 @@ void CollectionPanel::finishRun() {
 void CollectionPanel::updateRunState() {
     const bool isRunning = m_running.isRunning();
     tellJob(*this, isRunning ? tr("running collection: %1 of %2").arg(m_told).arg(requestCount(*m_runs)) : QString(),
-            [this] { m_running.cancel(); });
+            [this] { m_stop.cancel(); });
     m_run->setText(isRunning ? tr("Stop") : tr("Run all"));
     m_run->setIcon(icon(isRunning ? QStringLiteral("stop") : QStringLiteral("play")));
     m_run->setEnabled(isRunning || (m_read != nullptr && !m_read->collection->isEmpty()));

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/repeat_window.h"
 
+#include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/latency_panel.h"
@@ -62,8 +63,9 @@ void RepeatWindow::take(const SendResult& result) {
         m_firstNs = exchange.times.sentNs;
     }
     if (m_statistics.errors() == 0 && hasProblem(exchange)) {
+        const QString write = QString::fromUtf8(writeOutcomeText(writeOutcomeOf(context().registry(), result)));
         messages().showMessage(StatusKind::Warning, summaryText(context().registry(), exchange),
-                               tr("This is the first problem. All exchanges are in Traffic."));
+                               tr("%1 This is the first problem. All exchanges are in Traffic.").arg(write).trimmed());
     }
     m_lastNs = std::max(m_lastNs, exchange.times.lastByteNs);
     m_statistics.add(exchange);

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/series_window.h"
 
+#include "core/workbench/workbench.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/draft/draft_document.h"
 #include "ui/style/icons.h"
@@ -92,10 +93,14 @@ SendRequest SeriesWindow::requestAt(int version) const {
 }
 
 void SeriesWindow::startOrStop() {
-    if (isRunning()) {
-        m_series.stop();
-    } else {
+    if (!isRunning()) {
         start(false);
+        return;
+    }
+    m_series.stop();
+    if (Workbench::isMutating(m_wanted.request.apiKey)) {
+        m_messages->showMessage(StatusKind::Warning, tr("Stopped. The requests in flight may have been applied."),
+                                tr("All that were sent are in Traffic."));
     }
 }
 

@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/replay_model.h"
 
+#include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/widgets/status_kind.h"
@@ -33,8 +34,9 @@ const VerdictRow& verdictRow(const ReplayOutcome& outcome) {
 
 QString detailOf(const ReplayOutcome& outcome) {
     const std::string reason = reasonOf(outcome);
+    const QString write = QString::fromUtf8(writeOutcomeText(outcome.writeOutcome));
     if (!reason.empty()) {
-        return QString::fromStdString(reason);
+        return (write + u' ' + QString::fromStdString(reason)).trimmed();
     }
     const auto real = std::ranges::count_if(outcome.differences.all,
                                             [](const ExchangeDifference& each) { return !each.isVolatile(); });
@@ -51,6 +53,9 @@ QString detailOf(const ReplayOutcome& outcome) {
     }
     if (unknown > 0) {
         texts.append(ReplayModel::tr("%1 not mapped, sent as recorded").arg(ids(unknown)));
+    }
+    if (!write.isEmpty()) {
+        texts.append(write);
     }
     return texts.join(QStringLiteral(" · "));
 }

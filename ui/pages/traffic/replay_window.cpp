@@ -121,7 +121,7 @@ void ReplayWindow::setCluster(const QString& cluster) {
 }
 
 void ReplayWindow::leaveCluster() {
-    m_replaying.cancel();
+    m_stop.cancel();
     if (m_isAsking) {
         m_isAsking = false;
         m_messages->clear();
@@ -129,13 +129,13 @@ void ReplayWindow::leaveCluster() {
 }
 
 void ReplayWindow::closeEvent(QCloseEvent* event) {
-    m_replaying.cancel();  // what nobody sees should not go on
+    m_stop.cancel();  // what nobody sees should not go on
     QWidget::closeEvent(event);
 }
 
 void ReplayWindow::startOrStop() {
     if (isRunning()) {
-        m_replaying.cancel();
+        m_stop.cancel();
     } else {
         start(false);
     }
@@ -153,6 +153,8 @@ void ReplayWindow::start(bool mayChange) {
     ReplayOptions options(m_workbench.settings());
     options.verbatim = m_verbatim->isChecked();
     options.mayChange = mayChange;
+    m_stop = CancelToken();
+    options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
     ExchangeExport what{m_exchanges, ExchangeForm::Recording, &m_context.registry(), m_context.limits(), true};
     m_replaying.start(
         this, replayExchanges(m_workbench, std::move(what), std::move(options)),
@@ -219,7 +221,7 @@ void ReplayWindow::showState() {
     m_start->setEnabled(isRunning() || !m_exchanges.empty());
     m_verbatim->setEnabled(!isRunning());
     tellJob(*this, isRunning() ? tr("replaying %1 of %2").arg(m_model->rowCount()).arg(what) : QString(),
-            [this] { m_replaying.cancel(); });
+            [this] { m_stop.cancel(); });
 }
 
 }  // namespace brokerscope

@@ -60,6 +60,7 @@ private:
     QString m_from;
     QString m_cluster;
     LatestPieces<ReplayPiece> m_replaying;
+    CancelToken m_stop;  // unlike cancelling its future, this lets the replay report the request in flight
     bool m_isAsking = false;
     ReplayModel* m_model = nullptr;
     ReplayDifferenceModel* m_differences = nullptr;
