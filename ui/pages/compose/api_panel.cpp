@@ -105,7 +105,7 @@ QSize ApiPanel::sizeHint() const {
 
 void ApiPanel::setVersions(const BrokerVersions* versions) {
     if (!versions) {
-        m_model->setBroker(std::nullopt);
+        keepChoice([this] { m_model->setBroker(std::nullopt); });
         return;
     }
     ApiListModel::BrokerRanges ranges;

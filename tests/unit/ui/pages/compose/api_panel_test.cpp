@@ -33,6 +33,13 @@ protected:
     ApiPanel panel{SchemaRegistry::embedded()};
 };
 
+TEST_F(ApiPanelTest, TheListStaysExpandedAfterADisconnect) {
+    const BrokerVersions versions;
+    panel.setVersions(&versions);
+    panel.setVersions(nullptr);
+    EXPECT_TRUE(list().isExpanded(list().model()->index(0, 0)));
+}
+
 TEST_F(ApiPanelTest, whatIsChosenFromOutsideComesWithItsHeading) {
     panel.choose(kMetadata);
     EXPECT_GE(topOfHeading(), 0);
