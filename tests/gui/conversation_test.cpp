@@ -1,7 +1,10 @@
 #include "tests/gui/connected_window.h"
 
+#include "core/proxy/proxy.h"
+#include "core/records/record_json.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
+#include "core/value/draft_json.h"
 #include "ui/forms/draft_tree.h"
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
@@ -25,8 +28,14 @@
 namespace brokerscope {
 namespace {
 
+using ::testing::AllOf;
+using ::testing::ElementsAre;
 using ::testing::EndsWith;
 using ::testing::HasSubstr;
+using ::testing::Key;
+using ::testing::Not;
+using ::testing::Pair;
+using ::testing::StartsWith;
 
 // Each test has a topic with two records. Its group or transactional id has the topic's name.
 class ComposeConversation : public ConnectedWindow {
@@ -77,10 +86,7 @@ protected:
         return askFor("groups[0].groupState", api_key::kConsumerGroupDescribe, 0, R"({"groupIds": ["@"]})");
     }
     bool transactionBecomes(const std::string& state) {
-        return waitUntil([&] {
-            return askFor("transactionStates[0].transactionState", api_key::kDescribeTransactions, 0,
-                          R"({"transactionalIds": ["@"]})") == state;
-        });
+        return waitUntil([&] { return ofTransaction("transactionState") == state; });
     }
 
     std::int16_t key(const char* api) {
@@ -95,6 +101,33 @@ protected:
         return tree->viewport()->rect().contains(tree->visualRect(at(path)));
     }
     std::string outcome() { return m_page.response().outcome().cause().toStdString(); }
+    std::string advice() { return m_page.response().outcome().nextStep().toStdString(); }
+    std::string formJson() { return draftToJson(m_page.draft().body(), -1).text; }
+    std::string ofTransaction(const std::string& field) {
+        return askFor(("transactionStates[0]." + field).c_str(), api_key::kDescribeTransactions, 0,
+                      R"({"transactionalIds": ["@"]})");
+    }
+    // As the user's own draft.
+    void openProduce(const std::string& fields, const std::string& records) {
+        constexpr std::int16_t kVersion = 9;
+        auto body = bodyFromJson(m_window.registry().request(api_key::kProduce, kVersion).value()->spec,
+                                 "{" + fields + R"(, "timeoutMs": 5000, "topicData": [{"name": ")" + m_name +
+                                     R"(", "partitionData": [{"index": 0, "records": )" + records + "}]}]}");
+        m_page.openComposed({api_key::kProduce, kVersion, "auto", {}, std::move(body.value().draft), {}}, {});
+    }
+    void connectThroughProxy(const char* rules) {
+        ProxySettings settings;
+        settings.upstream.bootstrap = m_other.settings().bootstrap;
+        settings.listen.port = 0;
+        m_proxy = Proxy::start(settings, std::make_shared<ExchangeStore>(),
+                               parseFaultRules(rules, m_window.registry()).value())
+                      .value();
+        m_view = {};
+        m_window.connectTo(QString::fromStdString(m_proxy->status().bootstrap.toString()));
+        EXPECT_TRUE(waitUntil([this] {
+            return m_view.snapshot != nullptr && m_view.snapshot->answeredBy == m_proxy->status().bootstrap;
+        }));
+    }
     std::string send(const char* confirmation = nullptr) {
         return sendAndWait(confirmation) != nullptr ? outcome() : "not sent";
     }
@@ -153,7 +186,7 @@ protected:
         open("Next: AddPartitionsToTxn");
         set("v3AndBelowTopics[0].name", name());
         // It is unedited if the topic happens to be the cluster's first.
-        send(m_page.conversation().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
+        send(m_page.conversation().drafts().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
         EXPECT_THAT(next("Next: Produce", "Send Produce"), EndsWith("-0 @ 2, 1 record"));
     }
     std::string replay() {
@@ -171,6 +204,7 @@ protected:
 
     ComposePage& m_page = m_window.compose();
     Workbench m_other;
+    std::unique_ptr<Proxy> m_proxy;
     QTemporaryDir m_folder;
     std::string m_name = "talk-" + QUuid::createUuid().toString(QUuid::Id128).left(10).toStdString();
 };
@@ -239,13 +273,151 @@ TEST_F(ComposeConversation, ATransactionCommitsAndIsReplayed) {
 TEST_F(ComposeConversation, ATransactionIsAborted) {
     beginTransaction();
     EXPECT_TRUE(end("Abort"));
+    EXPECT_EQ(textField(bodyOf(m_page.request().tree()), "transactionalId"), std::nullopt);
     EXPECT_TRUE(transactionBecomes("CompleteAbort"));
 }
 
 TEST_F(ComposeConversation, ARepeatedSequenceIsReportedAsNotWritten) {
     beginTransaction();
     send("Send Produce");
-    EXPECT_THAT(m_page.response().outcome().nextStep().toStdString(), HasSubstr("Not written"));
+    EXPECT_THAT(outcome(), StartsWith("Not written: "));
+    EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Warning);
+    next("Next: Produce", "Send Produce");
+    EXPECT_THAT(outcome(), EndsWith("-0 @ 3, 1 record"));
+    EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Ok);
+}
+
+TEST_F(ComposeConversation, TheUsersDraftReturnsAfterACommitAndIsTheOneThatIsSaved) {
+    const QString file = m_folder.filePath(QStringLiteral("drafts.jsonl"));
+    m_page.keptDrafts().open(file);
+    openProduce(R"("acks": 1)", R"([{"value": "mine"}])");
+    const std::string own = formJson();
+    beginTransaction();
+    m_page.chooseApi(api_key::kMetadata);
+    m_page.chooseApi(api_key::kProduce);
+    EXPECT_EQ(textField(bodyOf(m_page.request().tree()), "transactionalId"), m_name);
+
+    // What a crash would leave at this moment.
+    std::map<int, std::string> saved;
+    ASSERT_TRUE(waitUntil([&] {
+        m_page.keptDrafts().flush();
+        saved.clear();
+        for (const ComposedRequest& draft : loadDrafts(file.toStdString(), m_window.registry()).drafts) {
+            saved[draft.apiKey] = draftToJson(*draft.body, -1).text;
+        }
+        return saved.contains(key("InitProducerId"));
+    }));
+    EXPECT_THAT(saved, ElementsAre(Pair(api_key::kProduce, own), Key(key("InitProducerId"))));
+
+    next("Next: EndTxn (commit)", "Send EndTxn");
+    EXPECT_EQ(advice(), "The transaction is committed.");
+    m_page.chooseApi(api_key::kProduce);
+    EXPECT_EQ(formJson(), own);
+    EXPECT_TRUE(m_page.response().isOfEarlierRequest());
+    EXPECT_THAT(advice(), StartsWith("sent "));
+    ASSERT_TRUE(transactionBecomes("CompleteCommit"));
+    EXPECT_THAT(send("Send Produce"), EndsWith("-0 @ 4, 1 record"));
+    EXPECT_EQ(bar(), nullptr);
+}
+
+TEST_F(ComposeConversation, ADuplicateAfterTheCommitDoesNotReopenTheTransaction) {
+    beginTransaction();
+    const auto transactional = m_page.composed();
+    next("Next: EndTxn (commit)", "Send EndTxn");
+    m_page.openComposed(*transactional, {});
+    ASSERT_TRUE(m_page.draft().setNull(at("transactionalId"), true));
+    EXPECT_THAT(send("Send Produce"), HasSubstr("TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
+    EXPECT_THAT(advice(), StartsWith("The batch is transactional, but TransactionalId is null."));
+
+    ASSERT_TRUE(transactionBecomes("CompleteCommit"));
+    openProduce(R"("acks": -1)", R"({"producerId": )" + ofTransaction("producerId") + R"(, "producerEpoch": )" +
+                                     ofTransaction("producerEpoch") +
+                                     R"(, "baseSequence": 0, "batch": [{"value": "again"}]})");
+    EXPECT_THAT(send("Send Produce"), StartsWith("Not written: "));
+    EXPECT_EQ(bar(), nullptr);
+
+    // As after a restart, no conversation knows the sequence.
+    connectThroughProxy("");
+    send("Send Produce");
+    EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Warning);
+    EXPECT_THAT(advice(), StartsWith("Possibly not written"));
+}
+
+TEST_F(ComposeConversation, ALostCommitIsUnknownUntilTheCoordinatorReportsIt) {
+    connectThroughProxy("api:EndTxn => close response\napi:DescribeTransactions => error NOT_COORDINATOR");
+    beginTransaction();
+    next("Next: EndTxn (commit)", "Send EndTxn");
+    EXPECT_EQ(advice(), "Outcome unknown: the request was sent and may have been applied.");
+    ASSERT_NE(bar(), nullptr);
+    EXPECT_THAT(bar()->cause().toStdString(), HasSubstr("may be committed or still open"));
+    m_proxy->setRules({});
+    ASSERT_TRUE(waitUntil([this] { return bar() == nullptr; }));
+    EXPECT_EQ(m_page.messages().cause().toStdString(), "Transaction " + m_name + " is committed.");
+}
+
+TEST_F(ComposeConversation, ACancelledCommitIsUnknown) {
+    connectThroughProxy("api:EndTxn => drop response\napi:DescribeTransactions => error NOT_COORDINATOR");
+    beginTransaction();
+    open("Next: EndTxn (commit)");
+    m_page.sendNow(true);
+    ASSERT_TRUE(transactionBecomes("CompleteCommit"));
+    m_page.send();  // cancels
+    ASSERT_TRUE(waitUntil([this] { return bar()->kind() == StatusKind::Warning; }));
+    EXPECT_EQ(outcome(), "Outcome unknown: the request was sent and may have been applied.");
+    m_proxy->setRules({});
+    ASSERT_TRUE(end("Abort"));
+    EXPECT_THAT(m_page.messages().cause().toStdString(), Not(HasSubstr("is aborted")));
+}
+
+TEST_F(ComposeConversation, ATransactionThatAnotherClientAbortsIsNoLongerShownAsOpen) {
+    beginTransaction();
+    const std::string abort = R"({"transactionalId": "@", "committed": false, "producerId": )" +
+                              ofTransaction("producerId") + R"(, "producerEpoch": )" + ofTransaction("producerEpoch") +
+                              "}";
+    ask(key("EndTxn"), 3, abort.c_str());
+    ASSERT_TRUE(waitUntil([this] { return bar() == nullptr; }));
+    EXPECT_EQ(m_page.messages().cause().toStdString(), "Transaction " + m_name + " is aborted.");
+    EXPECT_EQ(textField(bodyOf(m_page.request().tree()), "transactionalId"), std::nullopt);
+}
+
+TEST_F(ComposeConversation, AWriteInFlightIsUnknownAfterADisconnect) {
+    connectThroughProxy("api:Produce => drop response");
+    openProduce(R"("acks": -1)", R"([{"value": "c"}])");
+    m_page.sendNow(true);
+    ASSERT_TRUE(waitUntil([this] {
+        return askFor("topics[0].partitions[0].offset", api_key::kListOffsets, 1,
+                      R"({"replicaId": -1, "topics": [{"name": "@", "partitions": [{"timestamp": -1}]}]})") == "3";
+    }));
+    m_window.workbench().disconnectFromCluster();
+    EXPECT_TRUE(waitUntil([this] { return outcome().starts_with("Outcome unknown"); }));
+}
+
+TEST_F(ComposeConversation, ResetToExampleCanBeUndone) {
+    openProduce(R"("acks": -1, "transactionalId": "left-over")", R"([{"value": "mine"}])");
+    const std::string own = formJson();
+    trigger(m_window, ActionId::ResetToExample);
+    EXPECT_EQ(textField(bodyOf(m_page.request().tree()), "transactionalId"), std::nullopt);
+    EXPECT_EQ(integerField(bodyOf(m_page.request().tree()), "acks", 0), 1);
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Undo")));
+    EXPECT_EQ(formJson(), own);
+    EXPECT_EQ(m_page.version(), 9);
+}
+
+TEST_F(ComposeConversation, AdviceStaysWithItsResponseAndClaimsNoRebalance) {
+    m_page.chooseApi(api_key::kJoinGroup);
+    set("groupId", name());
+    const std::string own = formJson();
+    send("Send JoinGroup");
+    next("Next: JoinGroup");
+    open("Next: SyncGroup");
+    set("generationId", 7);
+    EXPECT_THAT(send("Send SyncGroup"), HasSubstr("ILLEGAL_GENERATION"));
+    EXPECT_THAT(advice(), AllOf(HasSubstr("generation"), Not(HasSubstr("rebalanc"))));
+    m_page.chooseApi(api_key::kJoinGroup);
+    EXPECT_THAT(advice(), StartsWith("sent "));
+    EXPECT_NE(formJson(), own);
+    m_page.conversation().ownDraftButton().click();
+    EXPECT_EQ(formJson(), own);
 }
 
 TEST_F(ComposeConversation, ItsCommitIsResetLabelledAndUndone) {

@@ -59,6 +59,7 @@ enum class ActionId : int {
     NewestVersion,
     EditBytes,
     EditJson,
+    ResetToExample,
     PasteRequest,
     ShowRequestTools,
     MalformRequest,

@@ -134,6 +134,7 @@ constexpr std::array kActionSpecs{
                kCheckable | kNewSection, "Edit the bytes"},
     ActionSpec{ActionId::EditJson, &kRequestMenu, QT_TR_NOOP("Switch between form and JSON"), "", "Ctrl+Shift+B", 0,
                "Edit as JSON, or in the form"},
+    ActionSpec{ActionId::ResetToExample, &kRequestMenu, QT_TR_NOOP("Reset to example"), "", ""},
     ActionSpec{ActionId::ShowRequestTools, &kRequestMenu, QT_TR_NOOP("Request tools…"), "copy", "Ctrl+T", 0,
                "Tools of the request…"},
     ActionSpec{ActionId::MalformRequest, &kRequestMenu, QT_TR_NOOP("Malform request…"), "warning", "Ctrl+Shift+A", 0,

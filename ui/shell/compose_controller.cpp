@@ -96,6 +96,7 @@ void ComposeController::addRequestActions() {
     whenShown(ActionId::NextVersion, [this] { m_page->stepVersion(1); });
     whenShown(ActionId::PreviousVersion, [this] { m_page->stepVersion(-1); });
     whenShown(ActionId::NewestVersion, [this] { m_page->chooseNewestVersion(); });
+    whenShown(ActionId::ResetToExample, [this] { m_page->tools().resetToExample(); });
     on(ActionId::PasteRequest, [this] { m_page->tools().paste(); });
     on(ActionId::ShowRequestTools, [this] { m_page->tools().showMenu(); });
     on(ActionId::FilterApis, [this] { m_page->focusFilter(); });

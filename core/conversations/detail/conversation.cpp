@@ -9,6 +9,7 @@
 #include "core/value/json_writer.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -22,8 +23,8 @@ std::vector<std::string> namesIn(const ConversationJson& object, const char* key
 ConversationJson valueInTurn(std::string_view path, const ConversationTurn& turn) {
     const int increment = path.ends_with("+1") ? 1 : 0;
     path = path.substr(0, path.find('+'));
-    const auto node =
-        (path.starts_with("request.") ? turn.request : turn.response).find(path.substr(path.find('.') + 1));
+    const NodeRef& body = path.starts_with("request.") ? turn.request : turn.response;
+    const auto node = body.isValid() ? body.find(path.substr(path.find('.') + 1)) : std::nullopt;
     if (!node || node->isNull()) {
         return {};
     }
@@ -32,12 +33,18 @@ ConversationJson valueInTurn(std::string_view path, const ConversationTurn& turn
                                               : ConversationJson(true);
 }
 
-// Id and epoch, from its fields or its first batch.
-std::pair<std::int64_t, std::int64_t> producerOf(const NodeRef& request) {
+std::optional<BatchHeader> firstProducedBatch(const NodeRef& request) {
     const auto records = request.find("topicData[0].partitionData[0].records");
     if (BatchEntry batch; records && BatchIterator(records->content()).next(batch) && batch.kind == EntryKind::Batch) {
-        const BatchHeader header = BatchHeader::read(batch.bytes);
-        return {header.producerId, header.producerEpoch};
+        return BatchHeader::read(batch.bytes);
+    }
+    return std::nullopt;
+}
+
+// Id and epoch, from its fields or its first batch.
+std::pair<std::int64_t, std::int64_t> producerOf(const NodeRef& request) {
+    if (const auto header = firstProducedBatch(request)) {
+        return {header->producerId, header->producerEpoch};
     }
     return {integerField(request, "producerId", integerField(request, "v3AndBelowProducerId", -1)),
             integerField(request, "producerEpoch", integerField(request, "v3AndBelowProducerEpoch", -1))};
@@ -84,9 +91,44 @@ std::optional<bool> Conversation::owns(const ConversationTurn& turn) const {
                                [this](const NodeRef& one) { return textField(one, "memberId") == value("member"); });
 }
 
+bool Conversation::isEqual(std::string_view subject, std::string_view alternatives,
+                           const ConversationTurn* turn) const {
+    std::string actual = value(std::string(subject));
+    if (turn != nullptr && subject.find('.') != std::string_view::npos) {
+        const ConversationJson found = valueInTurn(subject, *turn);
+        actual = found.is_string() ? found.get<std::string>() : conversationText(found);
+    }
+    const std::string_view first = alternatives.substr(0, alternatives.find('|'));
+    std::string expected(first);
+    if (first.starts_with("{{")) {
+        expected = value(std::string(first.substr(2, first.find('}') - 2)));
+    }
+    if (std::int64_t number = 0; first.ends_with("+1")) {
+        std::from_chars(expected.data(), expected.data() + expected.size(), number);
+        expected = std::to_string(number + 1);
+    }
+    return actual == expected ||
+           (first.size() < alternatives.size() && isEqual(subject, alternatives.substr(first.size() + 1), turn));
+}
+
 bool Conversation::isTrue(std::string_view condition, const ConversationTurn* turn) const {
     if (condition.starts_with('!')) {
         return !isTrue(condition.substr(1), turn);
+    }
+    if (const std::size_t equals = condition.find('='); equals != std::string_view::npos) {
+        return isEqual(condition.substr(0, equals), condition.substr(equals + 1), turn);
+    }
+    if (turn != nullptr && condition == "duplicate") {
+        return m_partitions.isDuplicateWrite(*turn);
+    }
+    if (turn != nullptr && condition == "transactionalBatch") {
+        const auto header = firstProducedBatch(turn->request);
+        return header && header->isTransactional();
+    }
+    if (turn != nullptr && condition == "addsPartition") {
+        constexpr int kImplicitAddVersion = 12;  // KIP-890
+        return turn->version >= kImplicitAddVersion && isTrue("transactionalBatch", turn) &&
+               isTrue("request.transactionalId={{transaction}}", turn);
     }
     if (const auto list = m_partitions.list(condition)) {
         return !list->empty();
@@ -100,7 +142,7 @@ bool Conversation::isTrue(std::string_view condition, const ConversationTurn* tu
                                      : !found.is_null() && found != 0 && found != std::string();
 }
 
-bool Conversation::add(const ConversationTurn& turn, bool isBackground) {
+std::optional<Conversation::Note> Conversation::add(const ConversationTurn& turn, bool isBackground) {
     const auto holds = [&](const std::string& condition) { return isTrue(condition, &turn); };
     const ConversationJson& rules = conversationTable().at("rules");
     const auto rule = std::find_if(rules.begin(), rules.end(), [&](const ConversationJson& one) {
@@ -110,29 +152,42 @@ bool Conversation::add(const ConversationTurn& turn, bool isBackground) {
     });
     if (rule == rules.end() ||
         (m_requests.empty() && !(rule->contains("starts") && std::ranges::all_of(namesIn(*rule, "starts"), holds)))) {
-        return false;
+        return std::nullopt;
     }
+    ++m_turnCount;
     // A quiet heartbeat in the background is no step.
-    if (!isBackground || !turn.error.empty() || holds("response.assignment")) {
-        m_next = namesIn(*rule, "next");
-        m_note = rule->value("note", "");
-
-        if ((turn.error.empty() || rule->contains("set")) && m_files.size() < kMaxSavedRequests) {
-            m_files.emplace_back(fmt::format("{}-{}.request", m_files.size() + 1, turn.api),
-                                 replayFile(turn, *rule, m_scope));
-        }
+    const bool isStep = !isBackground || !turn.error.empty() || holds("response.assignment");
+    if (isStep && (turn.error.empty() || rule->contains("set")) && m_files.size() < kMaxSavedRequests) {
+        m_files.emplace_back(fmt::format("{}-{}.request", m_files.size() + 1, turn.api),
+                             replayFile(turn, *rule, m_scope));
     }
+    const std::pair before(m_holding, state());
+    takeValues(turn, static_cast<std::size_t>(rule - rules.begin()));
+    if (isStep || before != std::pair(m_holding, state())) {
+        m_next = namesIn(*rule, "next");
+    }
+    if (isBackground && turn.error.empty()) {
+        std::erase(m_next, heartbeatStep());
+    }
+    return Note{rule->value("note", ""), rule->value("notWritten", false)};
+}
+
+void Conversation::takeValues(const ConversationTurn& turn, std::size_t ruleIndex) {
+    const ConversationJson& rule = conversationTable().at("rules").at(ruleIndex);
     FullRequest& first = m_requests[turn.api];
-    first = {first.body.empty() || !holds("request.memberEpoch") ? toJson(turn.request) : first.body, turn.version};
-    for (const std::string& variable : namesIn(*rule, "resets")) {
+    if (first.body.empty() || !isTrue("request.memberEpoch", &turn)) {
+        first.body = toJson(turn.request);
+    }
+    first.version = turn.version;
+    for (const std::string& variable : namesIn(rule, "resets")) {
         reset(variable);
     }
-    for (const auto& [variable, path] : rule->value("set", std::map<std::string, std::string>())) {
+    for (const auto& [variable, path] : rule.value("set", std::map<std::string, std::string>())) {
         if (const ConversationJson found = valueInTurn(path, turn); !found.is_null()) {
             m_scope.set(VariableLayer::Answer, variable, {conversationText(found), std::nullopt, turn.api});
         }
     }
-    const std::string reads = rule->value("reads", "");
+    const std::string reads = rule.value("reads", "");
     if (reads == "members") {
         m_scope.set(VariableLayer::Answer, "proposal", {proposedAssignments(turn), std::nullopt, turn.api});
     }
@@ -141,16 +196,10 @@ bool Conversation::add(const ConversationTurn& turn, bool isBackground) {
         reset("session");
     }
     m_partitions.read(reads, turn, !value("member").empty());
-    if (reads == "written" && m_partitions.isDuplicateWrite()) {
-        m_note = "Not written: this sequence number was used before, so the broker took the batch for a retry and "
-                 "returned the earlier offset.";
+    m_holding = rule.value("holds", m_holding);
+    if (rule.contains("holds") || rule.contains("state")) {
+        m_scope.set(VariableLayer::Answer, "state", VariableValue::ofText(rule.value("state", "")));
     }
-    m_holding = rule->value("holds", m_holding);
-    if (isBackground && turn.error.empty()) {
-        std::erase(m_next, heartbeatStep());
-        m_note.clear();
-    }
-    return true;
 }
 
 bool Conversation::isOffered(const std::string& step) const {

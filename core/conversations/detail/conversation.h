@@ -27,22 +27,31 @@ public:
         bool operator==(const Step&) const = default;
     };
 
+    // What there is to add about one response. It says nothing of later ones.
+    struct Note {
+        std::string text;
+        bool isNotWritten = false;  // the response has no error code, yet a batch was not appended
+    };
+
     Conversation();
 
     // Whether the request is of this member or producer. Nothing: it names neither.
     std::optional<bool> owns(const ConversationTurn& turn) const;
-    // False: no rule fits, or none that starts a conversation while this one is empty; nothing has changed then.
-    bool add(const ConversationTurn& turn, bool isBackground = false);
+    // Nothing: no rule fits, or none that starts a conversation while this one is empty; nothing has changed then.
+    std::optional<Note> add(const ConversationTurn& turn, bool isBackground = false);
+    std::uint64_t turnCount() const { return m_turnCount; }
 
     std::vector<Step> nextSteps() const;  // the likeliest first
-    const std::string& note() const { return m_note; }
     // At the version that it has used for the API, else `usualVersion`. Errors: those of bodyFromJson().
     Result<ConversationRequest> request(const std::string& step, const SchemaRegistry& registry,
                                         const std::function<int(int apiKey)>& usualVersion) const;
 
     // "classic", "consumer", "share" or "transaction"; empty: nothing is held in the cluster.
     const std::string& holding() const { return m_holding; }
-    std::string heartbeatStep() const;  // empty: none now
+    // While something is held: empty, or "mayBeOpen", "commitUnknown", "abortUnknown" or "leaveUnknown" after a lost
+    // response. Afterwards: "committed", "aborted", or empty if that is not known.
+    std::string state() const { return value("state"); }
+    std::string heartbeatStep() const;  // keeps a membership or checks a transaction; empty: none now
     std::vector<std::string> endSteps() const;
     std::string value(const std::string& variable) const;  // empty: it has none
     std::vector<CarriedPartition> partitions() const;
@@ -58,6 +67,8 @@ private:
     };
 
     bool isTrue(std::string_view condition, const ConversationTurn* turn) const;
+    bool isEqual(std::string_view subject, std::string_view alternatives, const ConversationTurn* turn) const;
+    void takeValues(const ConversationTurn& turn, std::size_t ruleIndex);
     bool isOffered(const std::string& step) const;
     void reset(const std::string& variable);
 
@@ -66,7 +77,7 @@ private:
     std::map<std::string, FullRequest>
         m_requests;  // by API: the latest that is not a mere heartbeat, and the latest version
     std::vector<std::string> m_next;
-    std::string m_note;
+    std::uint64_t m_turnCount = 0;
     std::string m_holding;
     std::vector<std::pair<std::string, std::string>> m_files;
 };

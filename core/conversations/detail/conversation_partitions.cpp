@@ -89,15 +89,31 @@ void ConversationPartitions::assign(const ConversationTurn& turn) {
     }
 }
 
+bool ConversationPartitions::isDuplicateWrite(const ConversationTurn& turn) const {
+    std::map<Key, std::int64_t> offsets;
+    for (const PartitionEntry& entry : turn.partitionsIn(turn.response)) {
+        offsets[{entry.topic, entry.partition}] = integerField(entry.node, "baseOffset", -1);
+    }
+    return std::ranges::any_of(turn.partitionsIn(turn.request), [&](const PartitionEntry& entry) {
+        const Key key{entry.topic, entry.partition};
+        const auto known = m_partitions.find(key);
+        BatchEntry batch;
+        return known != m_partitions.end() && offsets.contains(key) && offsets[key] <= known->second.writtenOffset &&
+               BatchIterator(bytesField(entry.node, "records")).next(batch) && batch.kind == EntryKind::Batch &&
+               BatchHeader::read(batch.bytes).baseSequence < known->second.sequence;
+    });
+}
+
 void ConversationPartitions::write(const ConversationTurn& turn) {
-    m_isDuplicateWrite = false;
+    for (const PartitionEntry& entry : turn.partitionsIn(turn.api == "Produce" ? turn.response : NodeRef())) {
+        add(turn, entry).writtenOffset = integerField(entry.node, "baseOffset", -1);
+    }
     for (const PartitionEntry& entry : turn.partitionsIn(turn.request)) {
         m_written = {entry.topic, entry.partition};
         CarriedPartition& partition = add(turn, entry);
         BatchIterator batches(entry.node.kind() == NodeKind::Struct ? bytesField(entry.node, "records") : ByteView());
         for (BatchEntry batch; batches.next(batch) && batch.kind == EntryKind::Batch;) {
             const BatchHeader header = BatchHeader::read(batch.bytes);
-            m_isDuplicateWrite = m_isDuplicateWrite || header.baseSequence < partition.sequence;
             partition.sequence = std::max(partition.sequence, header.sequenceAt(header.recordsCount));
         }
     }

@@ -7,14 +7,17 @@
 
 namespace brokerscope {
 
-// An exchange whose messages both decode, and the cluster's metadata. Borrows all of it.
+// The error of a turn whose request was sent and got no usable response.
+inline constexpr const char* kNoResponseError = "NO_RESPONSE";
+
+// An exchange whose request decodes, and the cluster's metadata. Borrows all of it.
 struct ConversationTurn {
     const SchemaRegistry& registry;
     const ClusterSnapshot& cluster;
     std::string api;
     std::int16_t version = 0;
-    NodeRef request;  // the bodies
-    NodeRef response;
+    NodeRef request;    // the bodies
+    NodeRef response;   // invalid with kNoResponseError
     std::string error;  // the name of the first error code; empty: none
 
     std::vector<PartitionEntry> partitionsIn(const NodeRef& node) const;
@@ -30,6 +33,7 @@ struct CarriedPartition {
     std::string offsetOrigin = {};
     bool isFetched = false;
     std::int32_t sequence = 0;                                         // to produce next
+    std::int64_t writtenOffset = -1;                                   // of the last batch that was written
     std::vector<std::pair<std::int64_t, std::int64_t>> acquired = {};  // first and last offsets
 };
 
@@ -42,7 +46,8 @@ public:
     // By topic and partition. Nothing: there is no list of that name. One request goes to one broker, so most lists
     // have only the partitions with the leader of the first.
     std::optional<std::vector<CarriedPartition>> list(std::string_view name) const;
-    bool isDuplicateWrite() const { return m_isDuplicateWrite; }  // the last Produce repeated a sequence number
+    // Whether a Produce that is not read yet repeats a sequence number, and got an offset that is not new.
+    bool isDuplicateWrite(const ConversationTurn& turn) const;
 
 private:
     using Key = std::pair<std::string, std::int32_t>;
@@ -53,7 +58,6 @@ private:
 
     std::map<Key, CarriedPartition> m_partitions;
     Key m_written;
-    bool m_isDuplicateWrite = false;
 };
 
 // The leader's assignments for a JoinGroup response, as JSON: each topic in ranges among its subscribers. A partition

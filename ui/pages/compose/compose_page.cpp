@@ -46,6 +46,11 @@ namespace {
 constexpr int kExplanationLines = 4;
 constexpr int kComposeShare = 4;  // of the width, the list of APIs one
 
+// Empty: the form is edited.
+ByteBuffer ownBytesOf(const RequestPane& request) {
+    return request.hasOwnBytes() ? request.frame() : ByteBuffer();
+}
+
 }  // namespace
 
 ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QWidget* parent)
@@ -53,7 +58,7 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_workbench(workbench)
     , m_context(context)
     , m_draft(FieldTexts(context.registry()))
-    , m_kept(context.registry(), [this] { return touchedDraft(); })
+    , m_kept(context.registry(), [this] { return m_conversation->drafts().isInForm() ? std::nullopt : touchedDraft(); })
     , m_apis(new ApiPanel(context.registry(), this))
     , m_history(new RequestHistory(context, workbench.exchanges(), this))
     , m_historyPanel(new HistoryPanel(context, *m_history, this))
@@ -127,6 +132,7 @@ void ComposePage::setUpLayout() {
     workLayout->addWidget(m_header);
     auto* story = new QHBoxLayout;
     story->addWidget(&m_header->factsRow(), 1);
+    story->addWidget(&m_conversation->ownDraftButton());
     story->addWidget(m_tools);
     workLayout->addLayout(story);
     workLayout->addWidget(&m_tools->delivery());
@@ -175,7 +181,7 @@ void ComposePage::setUpConnections() {
     connect(m_request, &RequestPane::bytesEdited, this, &ComposePage::followBytes);
     connect(m_request, &RequestPane::otherRequestRead, this,
             [this](int apiKey, int version, const std::shared_ptr<DraftPair>& drafts) {
-                chooseApi(apiKey);
+                openDraft(apiKey, DraftSource::User);
                 replaceDrafts(std::move(*drafts), version);
             });
     // Undo, or bytes that became the form, may lead to another version.
@@ -236,35 +242,55 @@ void ComposePage::beginAnew(int apiKey) {
 }
 
 void ComposePage::chooseApi(int apiKey) {
-    if (apiKey == m_apiKey) {
+    if (apiKey != m_apiKey) {
+        openDraft(apiKey, DraftSource::Current);
+    }
+}
+
+void ComposePage::openDraft(int apiKey, DraftSource source) {
+    ConversationDrafts& steps = m_conversation->drafts();
+    if (source == DraftSource::User && apiKey == m_apiKey && !steps.isInForm()) {
         return;
     }
-    const bool isOtherApi = m_draft.isEmpty() || m_draft.body().spec->apiKey != apiKey;
-    m_kept.keepPresent();
-    m_guard->stash(m_apiKey);
+    const bool isOtherRequest = m_draft.isEmpty() || m_draft.body().spec->apiKey != apiKey || steps.isInForm();
+    if (steps.isInForm()) {
+        steps.leaveForm(touchedDraft());
+    } else {
+        m_kept.keepPresent();
+        m_guard->stash(m_apiKey);
+    }
     m_opening = nullptr;
     m_apiKey = apiKey;
-    auto kept = m_kept.take(apiKey);
+    if (source != DraftSource::Current) {
+        steps.drop(apiKey);
+    }
+    auto kept = steps.take(apiKey);
+    if (!kept) {
+        kept = m_kept.take(apiKey);
+    }
+    if (source == DraftSource::Example) {
+        kept.reset();
+    }
     const int version = kept ? kept->version : startingVersion(m_context.registry(), m_view.versions.get(), apiKey);
     m_header->setApi(apiKey, version);
     m_apis->choose(apiKey);
     m_messages->clear();
-    if (isOtherApi && !m_conversation->showLastResponse(apiKey)) {
+    if (isOtherRequest && !m_conversation->showLastResponse(apiKey)) {
         m_response->clear(tr("Send the request to see its response."), tr("Send"));
     }
     if (kept) {
         takeDrafts({std::move(*kept->header), std::move(*kept->body)}, version);
-        m_guard->restore(apiKey);
-        if (kept->raw) {
-            m_request->editFrame(std::move(*kept->raw));
+        if (!steps.isInForm()) {
+            m_guard->restore(apiKey);
         }
-        return;
-    }
-    auto draft = example(apiKey, version);
-    if (draft) {
+    } else if (auto draft = example(apiKey, version)) {
         takeStartingDraft(std::move(*draft), version);
     } else {
         report(QString::fromStdString(draft.error().text()));
+    }
+    steps.finishEntering();
+    if (kept && kept->raw) {
+        m_request->editFrame(std::move(*kept->raw));
     }
 }
 
@@ -336,17 +362,13 @@ void ComposePage::replaceDrafts(DraftPair drafts, int version) {
         takeDrafts(std::move(drafts), version);
         return;
     }
-    const ByteBuffer aside = ownBytes();
+    const ByteBuffer aside = ownBytesOf(*m_request);
     beginDraft();
     m_isStartingDraft = false;
     m_draft.adopt(std::move(drafts.header), std::move(drafts.body), version);
     m_request->clearVersionMarks();
     showVersion();
     offerBytes(aside);
-}
-
-ByteBuffer ComposePage::ownBytes() const {
-    return m_request->hasOwnBytes() ? m_request->frame() : ByteBuffer();
 }
 
 void ComposePage::offerBytes(const ByteBuffer& frame) {
@@ -358,7 +380,7 @@ void ComposePage::offerBytes(const ByteBuffer& frame) {
                                 .arg(countText(frame.size(), tr("byte"), tr("bytes"))));
     connect(m_messages->addAction(tr("Restore bytes")), &QPushButton::clicked, this, [this, frame, apiKey = m_apiKey] {
         chooseApi(apiKey);
-        const ByteBuffer aside = ownBytes();
+        const ByteBuffer aside = ownBytesOf(*m_request);
         m_messages->clear();
         m_request->editFrame(frame);
         offerBytes(aside);
@@ -463,14 +485,14 @@ void ComposePage::openFrame(const std::shared_ptr<const Exchange>& exchange,
 
 void ComposePage::takeRequest(const Exchange& exchange, const OpenedRequest& opened) {
     if (exchange.apiKey && m_context.registry().api(*exchange.apiKey)) {
-        chooseApi(*exchange.apiKey);
+        openDraft(*exchange.apiKey, DraftSource::User);
     }
     m_opening = nullptr;
     m_tools->delivery().showDelivery(exchange.annotation != nullptr ? exchange.annotation->delivery : Delivery());
     if (opened.drafts) {
         replaceDrafts(std::move(*opened.drafts), opened.tree->layouts.back()->version);
     } else {
-        const ByteBuffer aside = ownBytes();
+        const ByteBuffer aside = ownBytesOf(*m_request);
         m_request->editFrame(opened.tree);
         offerBytes(aside);
     }
@@ -478,15 +500,13 @@ void ComposePage::takeRequest(const Exchange& exchange, const OpenedRequest& ope
 
 void ComposePage::openComposed(const ComposedRequest& request, const QString& origin) {
     const SchemaRegistry& registry = m_context.registry();
-    if (registry.api(request.apiKey)) {
-        chooseApi(request.apiKey);
-    }
+    openDraft(registry.api(request.apiKey) ? request.apiKey : m_apiKey, DraftSource::User);
     m_opening = nullptr;
     m_header->target().setValue(QString::fromStdString(request.target));
     m_tools->delivery().showDelivery(request.delivery);
     m_response->clear(origin, tr("Send"));
     if (request.raw) {
-        const ByteBuffer aside = ownBytes();
+        const ByteBuffer aside = ownBytesOf(*m_request);
         m_request->editFrame(*request.raw);
         offerBytes(aside);
         return;

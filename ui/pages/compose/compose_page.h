@@ -39,6 +39,7 @@ public:
     void setCluster(const ClusterView& view);
     void setState(ClusterState state);  // a request is sent unless disconnected
     void chooseApi(int apiKey);         // at its newest common version, or as it was left
+    void openDraft(int apiKey, DraftSource source);
     int apiKey() const { return m_apiKey; }
     void setVersion(int version);
     int version() const;
@@ -80,6 +81,7 @@ public:
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
+    void sendStarted(const QFuture<brokerscope::Result<brokerscope::SendResult>>& sending);
     void answered(const brokerscope::SendResult& result);
     void notSent(const QString& sentence);
     void exchangeOpened();  // its frame has been read
@@ -94,7 +96,6 @@ private:
     std::optional<ComposedRequest> touchedDraft() const;
     void beginAnew(int apiKey);
     void replaceDrafts(DraftPair drafts, int version);
-    ByteBuffer ownBytes() const;  // empty: the form is edited
     void offerBytes(const ByteBuffer& frame);
     bool isUntouched() const;
     void takeStartingDraft(ValueDraft body, int version);
@@ -113,7 +114,7 @@ private:
     void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
     bool isSentAsBytes() const;
     void start(SendRequest request);
-    void finish(const Result<SendResult>& result);
+    void finish(const Result<SendResult>& result, const QString& outcome);
     void showAge();
     void report(const QString& sentence);
 
@@ -130,7 +131,6 @@ private:
     bool m_isIdSpent = false;                   // it is that of the last request, which is still shown above its answer
     QPointer<QPushButton> m_connectButton;      // of the message that there is no cluster
     QFuture<Result<SendResult>> m_sending;
-    std::uint64_t m_sendings = 0;
     std::set<std::int64_t> m_automaticTimes;  // record timestamps that the user did not enter
     ApiPanel* m_apis = nullptr;
     RequestHistory* m_history = nullptr;

@@ -1,5 +1,6 @@
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/draft/draft_records.h"
@@ -31,6 +32,24 @@ constexpr std::chrono::milliseconds kMetadataDelay{500};
 
 bool isOfReaching(const Error& error) {
     return error.id == MessageId::ConnectRefused || error.id == MessageId::NoBroker || error.id == MessageId::TimedOut;
+}
+
+// For a future that has finished. Empty: the frame changes nothing, or its response has the outcome.
+QString writeOutcomeLine(const ReadingContext& context, const ByteBuffer& frame,
+                         const QFuture<Result<SendResult>>& sending) {
+    if (!sending.isCanceled() && sending.result()) {
+        return QString::fromUtf8(writeOutcomeText(writeOutcomeOf(context.registry(), *sending.result())));
+    }
+    const bool isWrite = changeByRawBytes(context.registry(), frame, {{}, true}, context.limits()).has_value();
+    return QString::fromUtf8(writeOutcomeText(writeOutcomeWithoutResult(isWrite, mayHaveBeenSent(sending))));
+}
+
+void showCancelled(ResponsePanel& response, const QString& writeOutcome) {
+    response.clear(ComposePage::tr("The request was cancelled. Any response appears in Traffic."),
+                   ComposePage::tr("Send again"));
+    if (!writeOutcome.isEmpty()) {
+        response.showWarning(writeOutcome, {});
+    }
 }
 
 }  // namespace
@@ -166,37 +185,39 @@ void ComposePage::start(SendRequest request) {
                                 ? tr("sent")
                                 : tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
     m_sending = m_workbench.send(std::move(request));
-    // What was given up may be told only after the next one was sent.
-    const std::uint64_t number = ++m_sendings;
+    const ByteBuffer sent = m_request->frame();
+    const auto outcome = [this, sent, sending = m_sending] { return writeOutcomeLine(m_context, sent, sending); };
     whenDone(
         m_sending, this,
-        [this, sent = m_request->frame(), apiKey = m_apiKey](const Result<SendResult>& result) {
+        [this, sent, outcome, apiKey = m_apiKey](const Result<SendResult>& result) {
             if (apiKey != m_apiKey && result) {
                 updateSendState();
-                m_messages->showMessage(StatusKind::Info,
+                m_messages->showMessage(outcome().isEmpty() ? StatusKind::Info : StatusKind::Warning,
                                         tr("%1: %2.").arg(apiText(m_context.registry(), *result->exchange),
                                                           outcomeText(m_context.registry(), *result->exchange)),
-                                        tr("The response is in the history."));
+                                        outcome().isEmpty() ? tr("The response is in the history.") : outcome());
                 Q_EMIT answered(*result);
                 return;
             }
-            if (sent != m_request->frame() && m_messages->isHidden()) {
+            if (sent != m_request->frame() && m_messages->isHidden() && result && result->response != nullptr) {
                 m_messages->showMessage(
                     StatusKind::Info,
                     tr("The request was edited after it was sent. The response is for the earlier request."));
             }
-            finish(result);
+            finish(result, outcome());
         },
-        [this, number] {
-            if (number == m_sendings) {
-                m_response->clear(tr("The request was cancelled. Any response appears in Traffic."), tr("Send again"));
+        [this, outcome] {
+            // Another request may have been sent meanwhile.
+            if (m_sending.isCanceled()) {
+                showCancelled(*m_response, outcome());
                 updateSendState();
             }
         });
+    Q_EMIT sendStarted(m_sending);
     updateSendState();
 }
 
-void ComposePage::finish(const Result<SendResult>& result) {
+void ComposePage::finish(const Result<SendResult>& result, const QString& outcome) {
     updateSendState();
     const bool isAway = !result && isOfReaching(result.error());
     // The window's word about the cluster is as old as its metadata.
@@ -205,8 +226,14 @@ void ComposePage::finish(const Result<SendResult>& result) {
     if (isAway ? m_state == ClusterState::Connected : isNewBroker || (result && m_state == ClusterState::Failed)) {
         m_workbench.refresh();
     }
+    // Leaving the cluster cancels a request, sent or not.
+    if (!result && result.error().id == MessageId::Cancelled) {
+        showCancelled(*m_response, outcome);
+        Q_EMIT notSent(QString::fromStdString(result.error().text()));
+        return;
+    }
     if (!result) {
-        m_response->clear(tr("The request was not sent."));
+        m_response->clear(outcome.isEmpty() ? tr("The request was not sent.") : outcome);
         if (result.error().id == MessageId::ChangeNotAllowed) {
             m_confirmation->askBecause(QString::fromStdString(result.error().arguments.front()) + u'.');
             return;

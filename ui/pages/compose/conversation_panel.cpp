@@ -1,12 +1,13 @@
 #include "ui/pages/compose/conversation_panel.h"
 
-#include "core/topology/node_values.h"
-#include "core/value/json_writer.h"
+#include "core/workbench/detail/write_outcome.h"
+#include "ui/forms/draft_form.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/holding_bar.h"
+#include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
-#include "ui/pages/compose/target_box.h"
 #include "ui/pages/history/history_model.h"
 #include "ui/pages/parts/exchange_texts.h"
 
@@ -17,47 +18,74 @@
 namespace brokerscope {
 
 ConversationPanel::ConversationPanel(ComposePage& page, Workbench& workbench, const SchemaRegistry& registry)
-    : QWidget(&page), m_page(page), m_conversations(workbench, registry) {
+    : QWidget(&page)
+    , m_page(page)
+    , m_conversations(workbench, registry)
+    , m_drafts(page)
+    , m_ownDraft(new QPushButton(tr("Back to my draft"), &page)) {
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
     hide();
-    connect(&page, &ComposePage::answered, this, [this](const SendResult& result) {
-        const int apiKey = result.exchange->apiKey.value_or(-1);
-        const SharedConversation conversation = m_conversations.add(result, m_opened[apiKey]);
-        keep(result, conversation);
-        m_failure.clear();
-        if (apiKey == m_page.apiKey()) {
-            offerSteps(m_page.response().outcome(), conversation);
-        }
-    });
+    m_ownDraft->setToolTip(tr("The conversation filled in this request. Discard it and show your own draft"));
+    m_ownDraft->hide();
+    connect(m_ownDraft, &QPushButton::clicked, this, [this] { m_page.openDraft(m_page.apiKey(), DraftSource::User); });
+    connect(&m_drafts, &ConversationDrafts::formChanged, m_ownDraft, &QWidget::setVisible);
+    connect(&page, &ComposePage::sendStarted, this, &ConversationPanel::followSending);
+    connect(&page, &ComposePage::answered, this, &ConversationPanel::takeResponse);
     connect(&m_conversations, &Conversations::ended, this, &ConversationPanel::showEnd);
-    connect(&m_conversations, &Conversations::stepsChanged, this, [this](const SharedConversation& conversation) {
-        const auto last = m_responses.find(m_page.apiKey());
-        if (MessageBar& bar = m_page.response().outcome();
-            last != m_responses.end() && last->second.conversation == conversation && !bar.cause().isEmpty()) {
-            bar.showMessage(bar.kind(), bar.cause());
-            offerSteps(bar, conversation);
-        }
-    });
+    connect(&m_conversations, &Conversations::endedElsewhere, this, &ConversationPanel::showEndElsewhere);
+    connect(&m_conversations, &Conversations::stepsChanged, this, &ConversationPanel::renewSteps);
     connect(&m_conversations, &Conversations::failed, this, &ConversationPanel::showFailure);
     connect(&m_conversations, &Conversations::changed, this, &ConversationPanel::showHoldings);
-    connect(&m_conversations, &Conversations::cleared, this, [this] {
-        m_responses.clear();
-        m_opened.clear();
-        m_routineBody.clear();
-        for (QPushButton* step : m_page.findChildren<QPushButton*>(QStringLiteral("step"))) {
-            step->hide();
-        }
-        Q_EMIT cleared();
-    });
+    connect(&m_conversations, &Conversations::cleared, this, &ConversationPanel::leaveCluster);
 }
 
-void ConversationPanel::showEnd(const SendResult& result, const SharedConversation& conversation) {
-    keep(result, conversation);
+// These callbacks follow those of the page, and so takeResponse().
+void ConversationPanel::followSending(const QFuture<Result<SendResult>>& sending) {
+    m_sender = m_drafts.formConversation();
+    m_drafts.noteSent();
+    whenDone(
+        sending, this, [this](const Result<SendResult>& /*result*/) { m_sender = nullptr; },
+        [this, sending, request = m_page.request().tree()] {
+            if (mayHaveBeenSent(sending)) {
+                m_conversations.addCancelled(request, m_sender);
+            }
+            m_sender = nullptr;
+        });
+}
+
+void ConversationPanel::takeResponse(const SendResult& result) {
+    const ConversationReply reply = m_conversations.add(result, m_sender);
+    keep({result, reply, m_sender != nullptr});
+    m_failure.clear();
+    if (m_page.response().isShowing(*result.exchange)) {
+        showReply(reply);
+    } else if (reply.note.isNotWritten) {
+        m_page.messages().showMessage(StatusKind::Warning, tr("Produce: not written."),
+                                      QString::fromStdString(reply.note.text));
+    }
+}
+
+void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
+    m_responses.clear();
+    m_drafts.end(nullptr, m_sender != nullptr);
+    for (QPushButton* step : m_page.findChildren<QPushButton*>(QStringLiteral("step"))) {
+        step->hide();
+    }
+    if (!unconfirmedEnds.isEmpty()) {
+        m_page.messages().showMessage(StatusKind::Warning, unconfirmedEnds.join(u'\n'),
+                                      tr("What is still open ends with its timeout."));
+    }
+    Q_EMIT cleared();
+}
+
+void ConversationPanel::showEnd(const SendResult& result, const ConversationReply& reply) {
+    keep({result, reply, true});
+    m_failure.clear();
     showLastResponse(m_page.apiKey());
-    if (!conversation->holding().empty() || hasProblem(*result.exchange)) {
+    if (reply.conversation == nullptr || !reply.conversation->holding().empty() || hasProblem(*result.exchange)) {
         return;
     }
-    const QString group = QString::fromStdString(conversation->value("group"));
+    const QString group = QString::fromStdString(reply.conversation->value("group"));
     MessageBar& bar = m_page.messages();
     bar.showMessage(StatusKind::Ok,
                     group.isEmpty() ? tr("The transaction is aborted.") : tr("You have left %1.").arg(group));
@@ -69,31 +97,77 @@ void ConversationPanel::showEnd(const SendResult& result, const SharedConversati
             &ConversationPanel::saveAsCollection);
 }
 
-void ConversationPanel::keep(const SendResult& result, const SharedConversation& conversation) {
-    const int apiKey = result.exchange->apiKey.value_or(-1);
-    m_responses.insert_or_assign(apiKey, LastResponse{result, conversation});
-    m_latest = conversation != nullptr ? conversation : m_latest;
-    Q_EMIT responded(apiKey, hasProblem(*result.exchange));
+void ConversationPanel::showEndElsewhere(const SharedConversation& conversation) {
+    if (m_page.isAsking()) {
+        return;
+    }
+    const std::string state = conversation->state();
+    QString wording = tr("Your producer has no open transaction %1.");
+    if (!state.empty()) {
+        wording = state == "committed" ? tr("Transaction %1 is committed.") : tr("Transaction %1 is aborted.");
+    }
+    m_page.messages().showMessage(state == "committed" ? StatusKind::Info : StatusKind::Warning,
+                                  wording.arg(QString::fromStdString(conversation->value("transaction"))),
+                                  tr("Reported by its coordinator (DescribeTransactions)."));
+    offerSteps(m_page.messages(), conversation);
+}
+
+void ConversationPanel::keep(LastResponse response) {
+    const int apiKey = response.result.exchange->apiKey.value_or(-1);
+    const bool hasFailed =
+        hasProblem(*response.result.exchange) || response.reply.note.isNotWritten ||
+        writeOutcomeOf(m_page.draft().registry(), response.result) == WriteOutcome::PossibleDuplicate;
+    if (response.reply.conversation != nullptr) {
+        m_latest = response.reply.conversation;
+    }
+    m_responses.insert_or_assign(apiKey, std::move(response));
+    Q_EMIT responded(apiKey, hasFailed);
 }
 
 bool ConversationPanel::showLastResponse(int apiKey) {
-    const auto last = m_responses.find(apiKey);
-    if (last == m_responses.end()) {
+    const auto found = m_responses.find(apiKey);
+    if (found == m_responses.end()) {
         return false;
     }
-    m_page.response().showResult(last->second.result,
-                                 tr("sent %1").arg(historyTimeText(last->second.result.exchange->times.wallMs)));
-    offerSteps(m_page.response().outcome(), last->second.conversation);
+    const LastResponse& last = found->second;
+    m_page.response().showResult(last.result, tr("sent %1").arg(historyTimeText(last.result.exchange->times.wallMs)));
+    if (last.isOfStep != m_drafts.isInForm()) {
+        m_page.response().markAsPrevious();
+    }
+    showReply(last.reply);
     return true;
+}
+
+void ConversationPanel::showReply(const ConversationReply& reply) {
+    MessageBar& bar = m_page.response().outcome();
+    const QString note = QString::fromStdString(reply.note.text);
+    if (reply.note.isNotWritten) {
+        m_page.response().showWarning(tr("Not written: %1").arg(bar.cause()), note);
+    } else if (!note.isEmpty()) {
+        bar.setNextStep(note);
+    }
+    // Once it holds nothing, what follows belongs to its last response alone.
+    if (const SharedConversation& conversation = reply.conversation;
+        conversation != nullptr && (!conversation->holding().empty() || conversation->turnCount() == reply.turnCount)) {
+        offerSteps(bar, conversation);
+    }
+}
+
+// Only the buttons: the text is about the response.
+void ConversationPanel::renewSteps(const SharedConversation& conversation) {
+    const auto last = m_responses.find(m_page.apiKey());
+    if (MessageBar& bar = m_page.response().outcome();
+        last != m_responses.end() && last->second.reply.conversation == conversation && !bar.isHidden() &&
+        m_page.response().isShowing(*last->second.result.exchange)) {
+        bar.showMessage(bar.kind(), bar.cause(), bar.nextStep());
+        offerSteps(bar, conversation->holding().empty() ? nullptr : conversation);
+    }
 }
 
 void ConversationPanel::offerSteps(MessageBar& bar, const SharedConversation& conversation) {
     constexpr std::size_t kMaxButtons = 3;
     if (conversation == nullptr) {
         return;
-    }
-    if (!conversation->note().empty()) {
-        bar.setNextStep(QString::fromStdString(conversation->note()));
     }
     const std::vector<Conversation::Step> steps = conversation->nextSteps();
     for (std::size_t at = 0, letters = 0;
@@ -116,38 +190,18 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
         return;
     }
     m_page.collection().forgetFile();
-    m_page.messages().clear();
-    m_page.openComposed(
-        {request->apiKey, request->version, "auto", std::nullopt, std::move(request->body), std::nullopt},
-        tr("Filled in from the conversation. Check it, then send it."));
-    QHash<QString, QString> origins;
-    for (const auto& [path, api] : request->origins) {
-        origins.insert(QString::fromStdString(path), tr("from %1").arg(QString::fromStdString(api)));
-    }
-    m_page.draft().setOrigins(origins);
-    m_opened[request->apiKey] = conversation;
-    m_routineBody = request->isRoutine ? formBody() : std::string();
-}
-
-// With the header, whose fields can make it another request.
-std::string ConversationPanel::formBody() const {
-    const auto frame = m_page.draft().preview();
-    constexpr std::size_t kApiAndVersionEnd = 8;
-    return frame == nullptr ? std::string()
-                            : std::string(asText(*frame->bytes).substr(0, kApiAndVersionEnd)) + toJson(bodyOf(frame));
-}
-
-bool ConversationPanel::isRoutineStep() const {
-    return !m_routineBody.empty() && !m_page.isEditingBytes() && m_page.target().value() == u"auto" &&
-           formBody() == m_routineBody;
+    m_drafts.open(conversation, std::move(*request));
+    m_page.response().clear(tr("Filled in from the conversation. Check it, then send it."), tr("Send"));
+    m_page.request().form().setFocus(Qt::OtherFocusReason);  // the button that had it is gone
 }
 
 void ConversationPanel::showFailure(const SharedConversation& conversation, const QString& message) {
     // A question that is open is not replaced under the user's pointer.
     if (!m_page.isAsking() && std::exchange(m_failure, message) != message) {
+        const QString ended = conversation->value("group").empty() ? tr("Your producer has no open transaction.")
+                                                                   : tr("You are no longer a member of the group.");
         m_page.messages().showMessage(StatusKind::Warning, message,
-                                      conversation->holding().empty() ? tr("The coordinator has ended it already.")
-                                                                      : QString());
+                                      conversation->holding().empty() ? ended : QString());
         offerSteps(m_page.messages(), conversation);
     }
 }
@@ -156,8 +210,14 @@ void ConversationPanel::showHoldings() {
     std::vector<SharedConversation> held = m_conversations.held();
     setVisible(!held.empty());
     for (HoldingBar* bar : findChildren<HoldingBar*>()) {
-        if (std::erase(held, bar->conversation()) == 0) {
+        const SharedConversation conversation = bar->conversation();
+        if (std::ranges::count(held, conversation) == 0) {
             delete bar;
+            m_drafts.end(conversation, m_sender == conversation);
+        } else if (bar->isOutdated()) {
+            delete bar;
+        } else {
+            std::erase(held, conversation);
         }
     }
     for (const SharedConversation& conversation : held) {

@@ -1,10 +1,12 @@
 #pragma once
 
-#include "ui/pages/compose/conversations.h"
+#include "ui/pages/compose/conversation_drafts.h"
 
 #include <QWidget>
 
 #include <map>
+
+class QPushButton;
 
 namespace brokerscope {
 
@@ -20,8 +22,9 @@ public:
     ConversationPanel(ComposePage& page, Workbench& workbench, const SchemaRegistry& registry);
 
     bool showLastResponse(int apiKey);  // false: there is none
-    // The form has an unedited step that only continues what the user has confirmed.
-    bool isRoutineStep() const;
+    ConversationDrafts& drafts() { return m_drafts; }
+    // For the page to place. It is visible while the form has a conversation's draft.
+    QPushButton& ownDraftButton() const { return *m_ownDraft; }
 
     void saveAsCollection();  // the latest conversation
 
@@ -33,23 +36,30 @@ Q_SIGNALS:
 private:
     struct LastResponse {
         SendResult result;
-        SharedConversation conversation;
+        ConversationReply reply;
+        bool isOfStep = false;  // the user's own draft did not get it
     };
 
-    void keep(const SendResult& result, const SharedConversation& conversation);
+    void followSending(const QFuture<Result<SendResult>>& sending);
+    void takeResponse(const SendResult& result);
+    void keep(LastResponse response);
+    void showReply(const ConversationReply& reply);
+    void renewSteps(const SharedConversation& conversation);
     void offerSteps(MessageBar& bar, const SharedConversation& conversation);
     void openStep(const SharedConversation& conversation, const std::string& step);
     void showFailure(const SharedConversation& conversation, const QString& message);
-    void showEnd(const SendResult& result, const SharedConversation& conversation);
+    void showEnd(const SendResult& result, const ConversationReply& reply);
+    void showEndElsewhere(const SharedConversation& conversation);
     void showHoldings();
-    std::string formBody() const;
+    void leaveCluster(const QStringList& unconfirmedEnds);
 
     ComposePage& m_page;
     Conversations m_conversations;
+    ConversationDrafts m_drafts;
+    QPushButton* m_ownDraft;
     std::map<int, LastResponse> m_responses;
-    std::map<int, SharedConversation> m_opened;  // by API: whose step its form was last filled with
+    SharedConversation m_sender;  // whose draft is in flight; null: the user's own, or none
     SharedConversation m_latest;
-    std::string m_routineBody;
     QString m_failure;  // of the heartbeats, as it was last shown
 };
 

@@ -7,17 +7,37 @@
 #include <QPushButton>
 
 namespace brokerscope {
+namespace {
+
+StatusKind holdingKind(const Conversation& conversation) {
+    return conversation.holding() == "transaction" && !conversation.state().empty() ? StatusKind::Warning
+                                                                                    : StatusKind::Info;
+}
+
+QString transactionWording(const std::string& state) {
+    if (state == "commitUnknown") {
+        return HoldingBar::tr("Outcome unknown: your transaction %1 may be committed or still open");
+    }
+    if (state == "abortUnknown") {
+        return HoldingBar::tr("Outcome unknown: your transaction %1 may be aborted or still open");
+    }
+    return state.empty() ? HoldingBar::tr("Your transaction %1 is open")
+                         : HoldingBar::tr("Your transaction %1 may be open");
+}
+
+}  // namespace
 
 HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversation, QWidget* parent)
     : MessageBar(parent), m_conversation(std::move(conversation)) {
     constexpr int kHeartbeatMs = 2000;  // a third of the shortest session that brokers allow by default
     const bool isMember = m_conversation->holding() != "transaction";
     hideCloseButton();
-    showMessage(StatusKind::Info, isMember ? tr("You are joining a group.") : tr("Your transaction is open."));
+    showMessage(holdingKind(*m_conversation),
+                isMember ? tr("You are joining a group.") : tr("You have a transaction."));
     layout()->setContentsMargins(layout()->contentsMargins().left(), 2, 4, 2);
+    const auto heartbeat = [this, &conversations] { conversations.heartbeat(m_conversation); };
+    connect(&m_heartbeats, &QTimer::timeout, this, heartbeat);
     if (isMember) {
-        const auto heartbeat = [this, &conversations] { conversations.heartbeat(m_conversation); };
-        connect(&m_heartbeats, &QTimer::timeout, this, heartbeat);
         QCheckBox* keeps = addOption(tr("Keep heartbeating"));
         keeps->setToolTip(tr("Without heartbeats, the coordinator removes you after the session timeout"));
         connect(keeps, &QCheckBox::toggled, this, [this, heartbeat](bool isOn) {
@@ -29,6 +49,8 @@ HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversa
         });
         connect(addAction(tr("Show in timeline")), &QPushButton::clicked, this,
                 [this] { Q_EMIT timelineWanted(QString::fromStdString(m_conversation->value("group"))); });
+    } else {
+        m_heartbeats.start(kHeartbeatMs);  // a timeout or another client may end the transaction
     }
     connect(addAction(isMember ? tr("Leave group") : tr("Abort")), &QPushButton::clicked, this,
             [this, &conversations] { conversations.end(m_conversation); });
@@ -36,11 +58,20 @@ HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversa
     showState();
 }
 
+bool HoldingBar::isOutdated() const {
+    return kind() != holdingKind(*m_conversation);
+}
+
 void HoldingBar::showState() {
     const auto value = [this](const char* variable) { return QString::fromStdString(m_conversation->value(variable)); };
     if (m_conversation->holding() == "transaction") {
-        setCause(tr("Your transaction %1 is open, as producer %2, epoch %3")
-                     .arg(value("transaction"), value("producerId"), value("producerEpoch")));
+        setCause(tr("%1, as producer %2, epoch %3")
+                     .arg(transactionWording(m_conversation->state()).arg(value("transaction")), value("producerId"),
+                          value("producerEpoch")));
+        return;
+    }
+    if (m_conversation->state() == "leaveUnknown") {
+        setCause(tr("Outcome unknown: you may have left %1").arg(value("group")));
         return;
     }
     Assignment assigned;

@@ -15,6 +15,7 @@ public:
     HoldingBar(Conversations& conversations, SharedConversation conversation, QWidget* parent = nullptr);
 
     const SharedConversation& conversation() const { return m_conversation; }
+    bool isOutdated() const;  // its conversation now needs a bar of another kind
 
 Q_SIGNALS:
     void timelineWanted(const QString& group);

@@ -12,8 +12,14 @@
 
 namespace brokerscope {
 
-// The drafts of the APIs that are not in the form now, one for each; and the file in which they and the form's outlive
-// the program (core/collections/draft_file.h), written in the background soon after each change; what another
+enum class DraftSource : std::uint8_t {
+    Current,  // a conversation's draft if there is one, else the user's
+    User,     // the user's; a conversation's is dropped
+    Example   // both are dropped
+};
+
+// The user's drafts of the APIs that are not in the form now, one for each; and the file in which they and the form's
+// outlive the program (core/collections/draft_file.h), written in the background soon after each change; what another
 // running program has saved stays. GUI thread. The
 // registry must outlive it.
 class KeptDrafts : public QObject {

@@ -24,6 +24,7 @@
 #include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/message_bar.h"
@@ -139,6 +140,7 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     , m_delivery(new DeliveryBar(&page)) {
     setToolTip(tr("Paste, copy, malform or repeat the request"));
     auto* all = new QMenu(this);
+    all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
@@ -228,6 +230,29 @@ void RequestTools::fillCopies(QMenu& menu) {
     }
 }
 
+void RequestTools::resetToExample() {
+    m_page.openDraft(m_page.apiKey(), DraftSource::User);
+    const auto before = std::make_shared<const std::optional<ComposedRequest>>(m_page.composed());
+    m_page.collection().forgetFile();
+    m_page.openDraft(m_page.apiKey(), DraftSource::Example);
+    m_page.response().clear(tr("Send the request to see its response."), tr("Send"));
+    if (!*before) {
+        return;
+    }
+    m_page.messages().showMessage(StatusKind::Info, tr("The draft was reset to the example."));
+    const QPushButton* undo = m_page.messages().addUndo();
+    connect(undo, &QPushButton::clicked, this, [this, before] {
+        m_page.messages().clear();
+        m_page.openComposed(**before, tr("Send the request to see its response."));
+    });
+    // From the first edit on, Undo means that edit.
+    connect(&m_page.draft(), &DraftModel::draftChanged, undo, [this, undo] {
+        if (m_page.draft().canUndo() && !undo->isHidden()) {
+            m_page.messages().clear();
+        }
+    });
+}
+
 void RequestTools::paste() {
     const PastePlace place{static_cast<std::int16_t>(m_page.apiKey()), static_cast<std::int16_t>(m_page.version())};
     m_pasting.start(
@@ -271,6 +296,10 @@ void RequestTools::remarkOn(const SendResult& result) {
                 m_workbench.refresh();
             }
         });
+    }
+    // The form may have moved on to another request, which this advice would send.
+    if (!m_page.response().isShowing(*result.exchange)) {
+        return;
     }
     if (result.followers > 0) {
         messages.showMessage(StatusKind::Info, tr("Sent %1 frames in one write.").arg(result.followers + 1),

@@ -27,8 +27,9 @@ public:
     RequestTools(ComposePage& page, Workbench& workbench, const ReadingContext& context);
 
     void setCluster(const ClusterView& view) { m_view = view; }
-    void leaveCluster();  // what was meant for it is not sent to the next one
-    void paste();         // the clipboard, as readPastedRequest() takes it
+    void leaveCluster();    // what was meant for it is not sent to the next one
+    void resetToExample();  // the user's draft of the selected API; the message offers Undo
+    void paste();           // the clipboard, as readPastedRequest() takes it
     void malform(FrameFault fault);
     const QMenu& faults() const { return *m_faults; }  // an action for each
     void showFaults();

@@ -5,7 +5,9 @@
 #include "ui/pages/compose/answer_views.h"
 
 #include "core/exchange/exchange_info.h"
+#include "core/schema/api_keys.h"
 #include "core/text/error_texts.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -17,6 +19,27 @@
 #include <QVBoxLayout>
 
 namespace brokerscope {
+namespace {
+
+// For the first error code of a response.
+QString errorAdvice(const ReadingContext& context, const SendResult& result) {
+    constexpr std::int16_t kTransactionalIdDenied = 53;
+    const Exchange& exchange = *result.exchange;
+    if (const auto acls = missingAcls(context.registry(), exchange, {}, context.limits()); !acls.empty()) {
+        return QString::fromStdString(acls.front());
+    }
+    if (exchange.errors.findings.empty()) {
+        return {};
+    }
+    const std::int16_t code = exchange.errors.findings.front().code;
+    if (code == kTransactionalIdDenied && exchange.apiKey == api_key::kProduce) {
+        return ResponsePanel::tr("The batch is transactional, but TransactionalId is null. Set it, or select Tools > "
+                                 "Reset to example for a plain Produce.");
+    }
+    return QString::fromStdString(errorText(code).text + ' ' + errorText(code).hint);
+}
+
+}  // namespace
 
 ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     : QFrame(parent)
@@ -50,6 +73,8 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
         facts = QStringLiteral("%1 · %2").arg(when, facts);
     }
     m_answered = Request{exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(-1)};
+    m_exchange = result.exchange;
+    m_isPrevious = false;
     m_outcome = outcomeText(m_context.registry(), exchange);
 
     m_outcomeKind = outcomeKind(exchange);
@@ -60,19 +85,8 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
                                             : QString();
     showTitle();
     m_inspector->titleBar().setFacts(facts);
-    const QString info =
-        QString::fromStdString(exchangeInfoOfTrees(m_context.registry(), exchange, result.request, result.response))
-            .simplified();
-    const auto acls = missingAcls(m_context.registry(), exchange, {}, m_context.limits());
-    const ErrorText remedy =
-        exchange.errors.findings.empty() ? ErrorText() : errorText(exchange.errors.findings.front().code);
-    m_meaning->showMessage(
-        m_outcomeKind == StatusKind::Neutral ? StatusKind::Info : m_outcomeKind, info.isEmpty() ? m_outcome : info,
-        exchange.errors.isEmpty()
-            ? (when.isEmpty() ? factsText(exchange) : facts)
-            : QString::fromStdString(acls.empty() ? remedy.text + ' ' + remedy.hint : acls.front()).trimmed());
+    showMeaning(result, when.isEmpty() ? factsText(exchange) : facts);
     m_meaning->setToolTip(facts);
-    m_meaning->setVisible(!exchange.failure);
     m_nextStep.clear();
     showNextStep();
     m_inspector->setEmptyText(tr("No response is expected (acks=0)."));
@@ -83,6 +97,40 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     m_inspector->setDocument(answer);
 }
 
+void ResponsePanel::showMeaning(const SendResult& result, const QString& details) {
+    const SchemaRegistry& registry = m_context.registry();
+    const Exchange& exchange = *result.exchange;
+    QString info =
+        QString::fromStdString(exchangeInfoOfTrees(registry, exchange, result.request, result.response)).simplified();
+    if (info.isEmpty()) {
+        info = m_outcome;
+    }
+    const WriteOutcome write = writeOutcomeOf(registry, result);
+    const QString writeText = QString::fromUtf8(writeOutcomeText(write));
+    if (write == WriteOutcome::PossibleDuplicate) {
+        showWarning(info, writeText);
+    } else if (write == WriteOutcome::Unknown && exchange.errors.isEmpty()) {
+        m_meaning->showMessage(exchange.noResponseByDesign ? StatusKind::Info : StatusKind::Warning, info, writeText);
+    } else {
+        const QString advice = exchange.errors.isEmpty() ? details : errorAdvice(m_context, result);
+        m_meaning->showMessage(m_outcomeKind == StatusKind::Neutral ? StatusKind::Info : m_outcomeKind, info,
+                               (writeText + u' ' + advice).trimmed());
+        m_meaning->setVisible(!exchange.failure);
+    }
+}
+
+void ResponsePanel::showWarning(const QString& cause, const QString& detail) {
+    m_status = tr("warning");
+    m_outcomeKind = StatusKind::Warning;
+    showTitle();
+    m_meaning->showMessage(StatusKind::Warning, cause, detail);
+}
+
+void ResponsePanel::markAsPrevious() {
+    m_isPrevious = true;
+    showTitle();
+}
+
 void ResponsePanel::showWaiting(const QString& what) {
     clear(tr("Waiting for the response…"));
     m_inspector->titleBar().setFacts(what);
@@ -90,6 +138,7 @@ void ResponsePanel::showWaiting(const QString& what) {
 
 void ResponsePanel::clear(const QString& reason, const QString& nextStep) {
     m_answered.reset();
+    m_exchange = nullptr;
     m_outcome.clear();
     m_status.clear();
     showTitle();
@@ -117,7 +166,7 @@ void ResponsePanel::setFormRequest(int apiKey, int version) {
 }
 
 bool ResponsePanel::isOfEarlierRequest() const {
-    return m_answered && *m_answered != m_inForm;
+    return m_answered && (m_isPrevious || *m_answered != m_inForm);
 }
 
 void ResponsePanel::showTitle() {

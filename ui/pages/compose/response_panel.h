@@ -24,6 +24,9 @@ public:
 
     // `when` it was sent, where that was not just now.
     void showResult(const SendResult& result, const QString& when = {});
+    void showWarning(const QString& cause, const QString& detail);  // overrules what the error codes suggest
+    void markAsPrevious();  // the form has another draft than the one that got this response
+    bool isShowing(const Exchange& exchange) const { return m_exchange.get() == &exchange; }
     void showWaiting(const QString& what);  // the request is on its way
     // There is no answer to show, and why; `nextStep` is on a button (empty: none).
     void clear(const QString& reason, const QString& nextStep = {});
@@ -47,6 +50,7 @@ private:
         int version = -1;
         bool operator==(const Request&) const = default;
     };
+    void showMeaning(const SendResult& result, const QString& details);
     void showTitle();
     void showNextStep();
 
@@ -55,7 +59,9 @@ private:
     AnswerViews* m_views = nullptr;
     MessageBar* m_meaning = nullptr;
     Request m_inForm;
-    std::optional<Request> m_answered;  // nothing: there is no result
+    std::optional<Request> m_answered;           // nothing: there is no result
+    std::shared_ptr<const Exchange> m_exchange;  // of that result
+    bool m_isPrevious = false;
     QString m_outcome;
     QString m_status;
     QString m_nextStep;  // empty: none

@@ -78,8 +78,8 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
 
 void SendConfirmation::sendOrAsk() {
     const auto found = change();
-    if (found &&
-        !(found->caveat.isEmpty() && (m_waivedApis.contains(found->api) || m_page.conversation().isRoutineStep()))) {
+    if (found && !(found->caveat.isEmpty() &&
+                   (m_waivedApis.contains(found->api) || m_page.conversation().drafts().isRoutineStep()))) {
         m_reason.clear();
         ask(*found);
     } else {
