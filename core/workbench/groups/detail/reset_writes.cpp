@@ -6,6 +6,7 @@
 #include "core/value/json_text.h"
 #include "core/workbench/detail/await_result.h"
 #include "core/workbench/detail/transient_failure.h"
+#include "core/workbench/detail/write_outcome.h"
 
 #include <fmt/format.h>
 #include <map>
@@ -89,9 +90,10 @@ private:
         if (m_cancel.isCancelled()) {
             return forAll(failure(MessageId::Cancelled).value(), false);
         }
-        const auto sent = awaitResult(m_workbench.send(requestFor(apiKey, changes)), m_cancel, kWriteGracePeriod);
+        const auto sending = m_workbench.send(requestFor(apiKey, changes));
+        const auto sent = awaitResult(sending, m_cancel, kWriteGracePeriod);
         if (!sent) {
-            return forAll(sent.error(), sent.error().id == MessageId::Cancelled);
+            return forAll(sent.error(), mayHaveBeenSent(sending));
         }
         if (const auto failed = failureOf(*sent->exchange, sent->response.get())) {
             return forAll(failed->error, true);

@@ -2,6 +2,7 @@
 
 #include "core/schema/error_codes.h"
 #include "core/topology/detail/cluster_identity.h"
+#include "core/workbench/detail/write_outcome.h"
 
 #include <fmt/format.h>
 
@@ -85,6 +86,11 @@ void ProduceSender::abandon(const Error& reason) {
     takeResponses();
     for (Request& request : std::exchange(m_requests, {})) {
         request.result.cancel();
+        if (!mayHaveBeenSent(request.result)) {
+            for (const std::int32_t index : request.partitions) {
+                m_partitions[index].state = State::Ready;
+            }
+        }
     }
     for (std::int32_t index = 0; index < partitionCount(); ++index) {
         Partition& partition = m_partitions[index];
@@ -164,13 +170,14 @@ void ProduceSender::takeResponses() {
 void ProduceSender::takeResponse(const Request& request) {
     const Result<SendResult> sent = request.result.result();
     const bool isFinal = !sent && !mayFailOver(m_workbench);
+    const bool wasSent = sent.has_value() || mayHaveBeenSent(request.result);
     std::optional<ProducerIdentity> renewed;
     for (ProducedBatch& result : produceResults(sent, request.partitions)) {
         PartitionQueue& queue = *m_partitions[result.partition].queue;
         if (isFinal) {
             queue.stopRetrying();
         }
-        if (complete(std::move(result), sent.has_value()) == ProduceStep::RenewProducerId) {
+        if (complete(std::move(result), wasSent) == ProduceStep::RenewProducerId) {
             if (!renewed) {
                 renewed = requestProducerId(m_workbench, m_options);
             }
