@@ -7,6 +7,7 @@
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <tuple>
 
 namespace brokerscope {
 namespace {
@@ -139,10 +140,50 @@ bool numberCompares(const FilterValue& value, FilterOperator op, const FilterLit
     return textRelation(op, !value.label.empty() && equalIgnoringCase(value.label, literal.text));
 }
 
+// Below, at or above 0, without rounding. Both are as decimalOf() takes them.
+int compareDecimals(std::string_view left, std::string_view right) {
+    struct Parts {
+        int sign = 1;
+        std::string_view whole;     // without leading zeros
+        std::string_view fraction;  // without trailing zeros
+    };
+    const auto split = [](std::string_view text) {
+        Parts parts;
+        parts.sign = text.starts_with('-') ? -1 : 1;
+        text.remove_prefix(std::min(text.find_first_not_of("-0"), text.size()));
+        parts.whole = text.substr(0, text.find('.'));
+        parts.fraction = text.substr(std::min(parts.whole.size() + 1, text.size()));
+        parts.fraction = parts.fraction.substr(0, parts.fraction.find_last_not_of('0') + 1);
+        if (parts.whole.empty() && parts.fraction.empty()) {
+            parts.sign = 0;
+        }
+        return parts;
+    };
+    const Parts a = split(left);
+    const Parts b = split(right);
+    if (a.sign != b.sign) {
+        return a.sign - b.sign;
+    }
+    const auto magnitude = [](const Parts& parts) {
+        return std::tuple(parts.whole.size(), parts.whole, parts.fraction);
+    };
+    if (magnitude(a) == magnitude(b)) {
+        return 0;
+    }
+    return magnitude(a) < magnitude(b) ? -a.sign : a.sign;
+}
+
+bool areDecimals(std::string_view text, const FilterLiteral& literal) {
+    return literal.number && literal.unit == FilterLiteral::Unit::None && decimalOf(text);
+}
+
 // Payloads have times, decimals and 64-bit numbers as text.
 bool orderedTextCompares(std::string_view text, FilterOperator op, const FilterLiteral& literal) {
     if (const auto time = literal.time ? readTime(text) : std::nullopt) {
         return numberCompares({time->fromMs, {}}, op, literal);
+    }
+    if (areDecimals(text, literal)) {
+        return inRelation(op, compareDecimals(text, literal.text), 0);
     }
     if (const auto integer = integerOf(text)) {
         return numberCompares({*integer, {}}, op, literal);
@@ -238,7 +279,10 @@ bool compares(const FilterValue& value, FilterOperator op, const FilterLiteral& 
         if (op == FilterOperator::Contains) {
             return contains(*text, literal.text) || contains(value.label, literal.text);
         }
-        if (op != FilterOperator::Equal && op != FilterOperator::NotEqual) {
+        // Without a point it may be a code, in which leading zeros count.
+        const bool isDecimal =
+            value.mayBeDecimal && text->find('.') != std::string_view::npos && areDecimals(*text, literal);
+        if (isDecimal || (op != FilterOperator::Equal && op != FilterOperator::NotEqual)) {
             return orderedTextCompares(*text, op, literal);
         }
         return textRelation(op, equalsText(*text, literal) ||

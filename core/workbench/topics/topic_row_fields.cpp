@@ -43,7 +43,7 @@ bool visitJsonValue(std::string_view json, Visitor visit) {
         return visit({integer, json});
     }
     const auto real = json.find_first_of("\"{[") == 0 ? std::nullopt : parseReal(json);
-    return real ? visit({*real, json}) : visit({std::string_view(unquotedJson(json)), {}});
+    return real ? visit({*real, json}) : visit({std::string_view(unquotedJson(json)), {}, true});
 }
 
 void visitPieceText(Fields fields, PieceText text, Visitor visit) {
