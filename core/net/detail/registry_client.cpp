@@ -242,7 +242,9 @@ private:
 
     Result<void> prepare(QNetworkRequest& request, detail::TokenEndpointTrust& trust, const CancelToken& cancel) {
         if (!m_isValid) {
-            return failure(MessageId::Other, {"the URL is not http[s]://HOST[:PORT][/PATH]"});
+            return failure(
+                MessageId::Other,
+                {"the URL is not http[s]://HOST[:PORT][/PATH]; in a password, write / # , @ as %2F %23 %2C %40"});
         }
         request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
         request.setRawHeader("Accept", "application/vnd.schemaregistry.v1+json, application/json, */*");

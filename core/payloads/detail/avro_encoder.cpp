@@ -303,6 +303,17 @@ private:
                                         (*rival)->name));
     }
 
+    // {"string":"x"} is also how a map or a record with that one member is shown.
+    bool isOnlyWrapper(const AvroType& type, const AvroType& chosen, const JsonValue& value, const std::string& path) {
+        const std::uint32_t end = out.position();
+        const auto rival =
+            std::ranges::find_if(type.items, [&](const AvroType* item) { return write(*item, value, path); });
+        out.rewind(end);
+        return rival == type.items.end() ||
+               refuse(path, fmt::format(R"(may name the branch {0} or be a {1}; write the {0} alone, or {{"{1}": …}})",
+                                        chosen.name, (*rival)->name));
+    }
+
     bool branch(const AvroType& type, const JsonValue& value, const std::string& path) {
         std::vector<std::pair<const AvroType*, const JsonValue*>> attempts;
         const auto* wrapper = value.as<JsonValue::Object>();
@@ -322,7 +333,11 @@ private:
             out.rewind(start);
             out.putZigzag(std::ranges::find(type.items, item) - type.items.begin());
             if (write(*item, *content, path)) {
-                return content != &value || m_isDefault || isOnlyRecord(type, *item, value, path);
+                if (m_isDefault) {
+                    return true;
+                }
+                return content == &value ? isOnlyRecord(type, *item, value, path)
+                                         : isOnlyWrapper(type, *item, value, path);
             }
             if (!inner && failedPath != path) {
                 inner.emplace(failedPath, reason);

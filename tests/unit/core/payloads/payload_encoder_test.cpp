@@ -68,6 +68,14 @@ SchemaText protobufField(const std::string& type) {
             text + "message M{" + type + " v=1;} enum E{A=0;B=1;} message N{oneof o{int32 a_b=1;int32 c=2;}}"};
 }
 
+TEST(PayloadEncoder, AMapThatLooksLikeTheNameOfABranchIsNotGuessed) {
+    const std::string type = R"(["null",{"type":"map","values":"string"},"string"])";
+    expectValues(avroField, {{type, R"({"string":"x"})"},
+                             {type, R"({"map":{"string":"x"}})", R"({"string":"x"})"},
+                             {type, R"("x")", R"("x")"},
+                             {R"(["null","string"])", R"({"string":"x"})", R"("x")"}});
+}
+
 TEST(PayloadEncoder, AvroDecimalsKeepTheirDigits) {
     const std::string wide = logicalType("bytes", "decimal", R"(,"precision":38,"scale":18)");
     const std::string rate = logicalType("bytes", "decimal", R"(,"precision":12,"scale":6)");
