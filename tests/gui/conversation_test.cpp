@@ -279,11 +279,16 @@ TEST_F(ComposeConversation, ATransactionIsAborted) {
 
 TEST_F(ComposeConversation, ARepeatedSequenceIsReportedAsNotWritten) {
     beginTransaction();
+    const std::string producer =
+        R"("producerId": )" + ofTransaction("producerId") + R"(, "producerEpoch": )" + ofTransaction("producerEpoch");
+    openProduce(R"("acks": -1, "transactionalId": ")" + m_name + '"',
+                "{" + producer + R"(, "baseSequence": 0, "transactional": true, "batch": [{"value": "second"}]})");
     send("Send Produce");
     EXPECT_THAT(outcome(), StartsWith("Not written: "));
     EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Warning);
     next("Next: Produce", "Send Produce");
     EXPECT_THAT(outcome(), EndsWith("-0 @ 3, 1 record"));
+    EXPECT_THAT(std::string(asText(*m_page.request().tree()->bytes)), HasSubstr("second"));
     EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Ok);
 }
 

@@ -161,6 +161,9 @@ std::optional<Conversation::Note> Conversation::add(const ConversationTurn& turn
         m_files.emplace_back(fmt::format("{}-{}.request", m_files.size() + 1, turn.api),
                              replayFile(turn, *rule, m_scope));
     }
+    if (turn.api == "Produce") {
+        m_partitions.keepUnwritten(turn);
+    }
     const std::pair before(m_holding, state());
     takeValues(turn, static_cast<std::size_t>(rule - rules.begin()));
     if (isStep || before != std::pair(m_holding, state())) {

@@ -104,6 +104,19 @@ bool ConversationPartitions::isDuplicateWrite(const ConversationTurn& turn) cons
     });
 }
 
+void ConversationPartitions::keepUnwritten(const ConversationTurn& turn) {
+    const bool isWritten = turn.error.empty() && !isDuplicateWrite(turn);
+    for (const PartitionEntry& entry : turn.partitionsIn(turn.request)) {
+        const ByteView records = bytesField(entry.node, "records");
+        BatchEntry batch;
+        const bool isOneBatch = BatchIterator(records).next(batch) && batch.kind == EntryKind::Batch &&
+                                batch.bytes.size() == records.size();
+        if (const auto known = m_partitions.find({entry.topic, entry.partition}); known != m_partitions.end()) {
+            known->second.unwrittenBatch = !isWritten && isOneBatch ? toBase64(records) : std::string();
+        }
+    }
+}
+
 void ConversationPartitions::write(const ConversationTurn& turn) {
     for (const PartitionEntry& entry : turn.partitionsIn(turn.api == "Produce" ? turn.response : NodeRef())) {
         add(turn, entry).writtenOffset = integerField(entry.node, "baseOffset", -1);

@@ -35,6 +35,7 @@ struct CarriedPartition {
     std::int32_t sequence = 0;                                         // to produce next
     std::int64_t writtenOffset = -1;                                   // of the last batch that was written
     std::vector<std::pair<std::int64_t, std::int64_t>> acquired = {};  // first and last offsets
+    std::string unwrittenBatch = {};  // base64, of the last Produce; empty: it was written
 };
 
 // The partitions that a conversation is about, and how far it is in each.
@@ -48,6 +49,8 @@ public:
     std::optional<std::vector<CarriedPartition>> list(std::string_view name) const;
     // Whether a Produce that is not read yet repeats a sequence number, and got an offset that is not new.
     bool isDuplicateWrite(const ConversationTurn& turn) const;
+    // Keeps the batches of a Produce that is not read yet and wrote nothing, so that the next step offers them again.
+    void keepUnwritten(const ConversationTurn& turn);
 
 private:
     using Key = std::pair<std::string, std::int32_t>;

@@ -35,6 +35,9 @@ struct BodyExpansion {
                        : name == "accepted" ? "ShareFetch"
                                             : first.origin});
         }
+        const std::string batch =
+            first.unwrittenBatch.empty() ? R"([{"value":"Hello, Kafka"}])" : conversationText(first.unwrittenBatch);
+        scope.set(VariableLayer::Answer, "batch", {batch, std::nullopt, {}});
         return scope;
     }
 
