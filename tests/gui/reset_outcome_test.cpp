@@ -5,6 +5,8 @@
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QLabel>
+#include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
 #include <QTest>
@@ -65,10 +67,12 @@ protected:
         m_dialog = new ResetDialog(m_proxied, m_window.registry(), m_name, {m_name.toStdString()}, m_bar);
         m_dialog->open();
         ASSERT_TRUE(waitLong([this] {
-            return m_dialog == nullptr || !m_dialog->isEnabled() ||
+            return m_dialog == nullptr || message().starts_with("Resetting") || message().starts_with("Nothing") ||
                    clickLast(*m_dialog, QStringLiteral("Reset 1 partition"));
         }));
     }
+
+    std::string message() { return m_dialog->findChild<MessageBar*>()->cause().toStdString(); }
 
     const QString m_name = QUuid::createUuid().toString(QUuid::Id128);
     std::unique_ptr<Proxy> m_proxy;
@@ -80,8 +84,7 @@ protected:
 
 TEST_F(ResetInTheWindow, ARejectedResetLeavesTheDialogOpen) {
     ASSERT_NO_FATAL_FAILURE(resetWith("error GROUP_AUTHORIZATION_FAILED"));
-    ASSERT_TRUE(waitLong([this] { return m_dialog->isEnabled(); }));
-    EXPECT_THAT(m_dialog->findChild<MessageBar*>()->cause().toStdString(), HasSubstr("Nothing was reset"));
+    EXPECT_TRUE(waitLong([this] { return message().starts_with("Nothing was reset"); }));
     EXPECT_EQ(committed(), 1);
 }
 
@@ -93,6 +96,39 @@ TEST_F(ResetInTheWindow, AnUnknownOutcomeIsAWarningAndCanBeUndone) {
     ASSERT_TRUE(clickLast(m_bar, QStringLiteral("Undo")));
     ASSERT_TRUE(waitLong([this] { return m_bar.kind() == StatusKind::Ok; }));
     EXPECT_EQ(committed(), 1);
+}
+
+TEST_F(ResetInTheWindow, ARefusedUndoIsAWarning) {
+    ASSERT_NO_FATAL_FAILURE(resetWith("delay 1ms"));
+    ASSERT_TRUE(waitLong([this] { return m_bar.kind() == StatusKind::Ok; }));
+    send(api_key::kOffsetCommit, 8,
+         R"({"groupId": "@", "topics": [{"name": "@", "partitions": [{"committedOffset": 7}]}]})");
+    ASSERT_TRUE(clickLast(m_bar, QStringLiteral("Undo")));
+    ASSERT_TRUE(waitLong([this] { return m_bar.kind() == StatusKind::Warning; }));
+    EXPECT_THAT(m_bar.cause().toStdString(), HasSubstr("Nothing was undone"));
+    EXPECT_EQ(committed(), 7);
+}
+
+TEST_F(ResetInTheWindow, ATypedTimeIsShownAsReadAndANumberIsNoTime) {
+    m_dialog =
+        new ResetDialog(m_proxied, m_window.registry(), m_name, {m_name.toStdString(), ResetTarget::Time}, m_bar);
+    const auto fields = m_dialog->findChildren<QLineEdit*>();
+    QLineEdit* time = *std::ranges::find(fields, QStringLiteral("Local time"), &QLineEdit::accessibleName);
+    time->clear();
+    QTest::keyClicks(time, QStringLiteral("2026-12-30 09:05:07+01:00"));
+    EXPECT_EQ(std::ranges::count(m_dialog->findChildren<QLabel*>(), QStringLiteral("= 2026-12-30T08:05:07.000Z"),
+                                 &QLabel::text),
+              1);
+    time->setText(QStringLiteral("1798624800"));
+    EXPECT_THAT(message(), HasSubstr("Enter a time"));
+}
+
+TEST_F(ResetInTheWindow, CancelDuringTheCommitShowsTheOutcome) {
+    ASSERT_NO_FATAL_FAILURE(resetWith("drop response"));
+    ASSERT_TRUE(waitLong([this] { return committed() == 0; }));
+    m_dialog->reject();
+    ASSERT_TRUE(waitLong([this] { return m_bar.kind() == StatusKind::Warning; }));
+    EXPECT_THAT(m_bar.cause().toStdString(), HasSubstr("may have been applied"));
 }
 
 TEST_F(ResetInTheWindow, DisconnectingDuringTheCommitStillShowsTheOutcome) {

@@ -1,5 +1,7 @@
 #include "ui/pages/groups/reset_dialog.h"
 
+#include "core/base/utc_time.h"
+#include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
@@ -8,7 +10,6 @@
 
 #include <QComboBox>
 #include <QDateTime>
-#include <QDateTimeEdit>
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -18,7 +19,6 @@
 #include <QPushButton>
 #include <QStandardItem>
 #include <QTableView>
-#include <QTimeZone>
 #include <QVBoxLayout>
 #include <QWidget>
 #include <QWidgetList>
@@ -30,6 +30,11 @@ namespace {
 QString resetSentence(const std::string& text) {
     const QString plain = QString::fromStdString(text);
     return plain.left(1).toUpper() + plain.mid(1) + u'.';
+}
+
+std::optional<std::int64_t> resetTimeOf(const QString& text) {
+    const auto time = readTime(text.trimmed().toStdString(), localZone());
+    return time && !time->isOfAnyDay && time->fromMs >= 0 ? std::optional(time->fromMs) : std::nullopt;
 }
 
 // Green only if all is applied; an unknown outcome is a warning.
@@ -47,16 +52,49 @@ void showResetOutcome(MessageBar& bar, const QString& group, const ResetOutcome&
                         : QString());
 }
 
-void showUndoOutcome(MessageBar& bar, const QString& group, const ResetOutcome& outcome) {
-    if (!outcome.error) {
-        bar.showMessage(StatusKind::Ok, ResetDialog::tr("Restored the offsets of %1.").arg(group));
-        return;
+// Takes back a reset. It outlives the dialog, in the page's bar.
+struct ResetUndo {
+    Workbench& workbench;
+    const SchemaRegistry& registry;
+    MessageBar& bar;
+    ResetPlan plan;
+
+    void offer() const {
+        // A plain button: Ctrl+Z must not write to a cluster.
+        QPushButton* button = bar.addAction(ResetDialog::tr("Undo"));
+        QObject::connect(&workbench, &Workbench::aboutToLeaveCluster, button, [button] { button->setEnabled(false); });
+        QObject::connect(button, &QPushButton::clicked, &bar, [undo = *this] { undo.start(); });
     }
-    // The message stays, so that Undo can be pressed again.
-    const QString reason = QString::fromStdString(outcome.error->text());
-    bar.setNextStep(outcome.mayHaveChanged() ? ResetDialog::tr("The undo may have been applied: %1.").arg(reason)
-                                             : ResetDialog::tr("Not undone: %1.").arg(reason));
-}
+
+    void start() const {
+        CancelToken cancel;
+        const auto leaving = QObject::connect(&workbench, &Workbench::aboutToLeaveCluster, &bar,
+                                              [cancel]() mutable { cancel.cancel(); });
+        bar.showMessage(StatusKind::Info,
+                        ResetDialog::tr("Restoring the offsets of %1…").arg(QString::fromStdString(plan.group)));
+        const OffsetResetter resetter(workbench, registry, cancel);
+        const auto timeout = workbench.settings().timeout;
+        whenDone(onPool([resetter, changes = plan, timeout] { return resetter.apply(changes, timeout); }), &bar,
+                 [undo = *this, leaving, cancel](const ResetOutcome& outcome) {
+                     QObject::disconnect(leaving);
+                     undo.show(outcome);
+                     if (outcome.error && !cancel.isCancelled()) {
+                         undo.offer();
+                     }
+                 });
+    }
+
+    void show(const ResetOutcome& outcome) const {
+        const QString group = QString::fromStdString(plan.group);
+        if (!outcome.error) {
+            bar.showMessage(StatusKind::Ok, ResetDialog::tr("Restored the offsets of %1.").arg(group));
+            return;
+        }
+        const QString text = outcome.mayHaveChanged() ? ResetDialog::tr("The undo for %1 may have been applied: %2.")
+                                                      : ResetDialog::tr("Nothing was undone for %1: %2.");
+        bar.showMessage(StatusKind::Warning, text.arg(group, QString::fromStdString(outcome.error->text())));
+    }
+};
 
 }  // namespace
 
@@ -69,8 +107,8 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     , m_outcome(outcome)
     , m_target(new QComboBox(this))
     , m_number(new QLineEdit(this))
-    , m_time(new QDateTimeEdit(this))
-    , m_zone(new QLabel(this))
+    , m_time(new QLineEdit(this))
+    , m_timeAsRead(new QLabel(this))
     , m_topic(new QLineEdit(this))
     , m_changes(new TextTable({tr("Partition"), tr("Current"), tr("New"), tr("Change"), tr("Note")}, 1, 4, this))
     , m_messages(new MessageBar(this)) {
@@ -78,26 +116,26 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     setWindowTitle(tr("Reset offsets"));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_apply = buttons->addButton(tr("Reset"), QDialogButtonBox::AcceptRole);
-    QPushButton* refresh = buttons->addButton(tr("Refresh"), QDialogButtonBox::ResetRole);
-    connect(refresh, &QPushButton::clicked, this, &ResetDialog::preview);
+    m_refresh = buttons->addButton(tr("Refresh"), QDialogButtonBox::ResetRole);
+    connect(m_refresh, &QPushButton::clicked, this, &ResetDialog::preview);
     connect(buttons, &QDialogButtonBox::accepted, this, &ResetDialog::apply);
     connect(buttons, &QDialogButtonBox::rejected, this, &ResetDialog::reject);
     connect(m_changes, &TextTable::itemChanged, this, &ResetDialog::updateApply);
     connect(&workbench, &Workbench::aboutToLeaveCluster, this, [this] {
         m_work.cancel();
-        m_applying.cancel();
-        QDialog::reject();
+        reject();
     });
     m_messages->hideCloseButton();
     auto* layout = new QVBoxLayout(this);
     layout->addWidget(new ElidedLabel(tr("%1 on %2").arg(QString::fromStdString(m_reset.group), cluster),
                                       ElidedLabel::Rank::Heading, this));
     layout->addLayout(makeTarget());
-    layout->addWidget(m_changes->makeView(tr("Old and new offsets"), this), 1);
+    m_view = m_changes->makeView(tr("Old and new offsets"), this);
+    layout->addWidget(m_view, 1);
     layout->addWidget(m_messages);
     layout->addWidget(buttons);
-    refresh->setDefault(true);  // Enter must not write
-    resize(scaledToFont(820), scaledToFont(440));
+    m_refresh->setDefault(true);  // Enter must not write
+    resize(scaledToFont(900), scaledToFont(440));
     preview();
 }
 
@@ -107,24 +145,26 @@ QLayout* ResetDialog::makeTarget() {
     m_target->setCurrentIndex(static_cast<int>(m_reset.target));
     m_target->setAccessibleName(tr("Reset to"));
     m_number->setAccessibleName(tr("Offset or shift"));
-    m_time->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
+    m_time->setToolTip(tr("Local time, unless it ends with a zone such as Z or +01:00"));
     m_time->setAccessibleName(tr("Local time"));
-    m_reset.value = m_reset.value > 0 ? m_reset.value : QDateTime::currentMSecsSinceEpoch();
-    m_time->setDateTime(QDateTime::fromMSecsSinceEpoch(m_reset.value));
+    const QDateTime time =
+        m_reset.value > 0 ? QDateTime::fromMSecsSinceEpoch(m_reset.value) : QDateTime::currentDateTime();
+    m_time->setText(time.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")));
+    // The hour that repeats in autumn needs its zone.
+    if (resetTimeOf(m_time->text()) != time.toMSecsSinceEpoch()) {
+        m_time->setText(time.toOffsetFromUtc(time.offsetFromUtc()).toString(Qt::ISODateWithMs));
+    }
     m_topic->setPlaceholderText(tr("All with committed offsets"));
     m_topic->setAccessibleName(tr("Topic"));
     for (const auto& [topic, partition] : m_reset.partitions) {
         m_topic->setText(QString::fromStdString(topic) + u':' + QString::number(partition));
     }
     connect(m_target, &QComboBox::currentIndexChanged, this, &ResetDialog::preview);
-    connect(m_time, &QDateTimeEdit::dateTimeChanged, this, [this](const QDateTime& time) {
-        m_reset.value = time.toMSecsSinceEpoch();
-        preview();
-    });
+    connect(m_time, &QLineEdit::textChanged, this, &ResetDialog::preview);
     connect(m_number, &QLineEdit::textChanged, this, &ResetDialog::preview);
     connect(m_topic, &QLineEdit::textChanged, this, &ResetDialog::preview);
     auto* row = new QHBoxLayout;
-    for (QWidget* part : QWidgetList{new QLabel(tr("Reset to"), this), m_target, m_number, m_time, m_zone,
+    for (QWidget* part : QWidgetList{new QLabel(tr("Reset to"), this), m_target, m_number, m_time, m_timeAsRead,
                                      new QLabel(tr("Topic"), this), m_topic}) {
         row->addWidget(part);
     }
@@ -132,14 +172,16 @@ QLayout* ResetDialog::makeTarget() {
 }
 
 void ResetDialog::preview() {
-    OffsetReset reset{m_reset.group, static_cast<ResetTarget>(m_target->currentIndex()), m_reset.value};
+    OffsetReset reset{m_reset.group, static_cast<ResetTarget>(m_target->currentIndex())};
     const bool takesNumber = reset.target == ResetTarget::Offset || reset.target == ResetTarget::Shift;
+    const bool takesTime = reset.target >= ResetTarget::Time;
+    const auto time = resetTimeOf(m_time->text());
     m_number->setVisible(takesNumber);
-    m_time->setVisible(reset.target >= ResetTarget::Time);
-    m_zone->setVisible(reset.target >= ResetTarget::Time);
-    m_zone->setText(QTimeZone::systemTimeZone().displayName(m_time->dateTime(), QTimeZone::OffsetName));
+    m_time->setVisible(takesTime);
+    m_timeAsRead->setVisible(takesTime && time);
+    m_timeAsRead->setText(QStringLiteral("= ") + QString::fromStdString(utcTime(time.value_or(0))));
     bool isValid = true;
-    reset.value = takesNumber ? m_number->text().toLongLong(&isValid) : reset.value;
+    reset.value = takesNumber ? m_number->text().toLongLong(&isValid) : time.value_or(0);
     if (const QString topic = m_topic->text().trimmed(); !topic.isEmpty()) {
         bool hasPartition = false;
         const int partition = topic.section(u':', 1).toInt(&hasPartition);
@@ -149,6 +191,10 @@ void ResetDialog::preview() {
     }
     m_work.cancel();
     showPlan(ResetPlan());
+    if (takesTime && !time) {
+        m_messages->showMessage(StatusKind::Info, tr("Enter a time such as 2026-11-30 10:41:07."));
+        return;
+    }
     if (!isValid || (reset.target == ResetTarget::Offset && reset.value < 0)) {
         m_messages->showMessage(StatusKind::Info, reset.target == ResetTarget::Offset
                                                       ? tr("Enter an offset.")
@@ -213,17 +259,25 @@ void ResetDialog::updateApply() {
 }
 
 void ResetDialog::reject() {
-    if (isEnabled()) {
-        QDialog::reject();
+    m_applying.cancel();
+    QDialog::reject();
+}
+
+void ResetDialog::setApplying(bool isApplying) {
+    for (QWidget* part : QWidgetList{m_target, m_number, m_time, m_topic, m_view, m_refresh, m_apply}) {
+        part->setEnabled(!isApplying);
     }
 }
 
 void ResetDialog::apply() {
     const ResetPlan plan = checkedPlan();
-    setEnabled(false);
+    setApplying(true);
+    m_messages->showMessage(StatusKind::Info, tr("Resetting…"),
+                            tr("Cancel stops waiting. The page then shows whether the reset may have been applied."));
     const OffsetResetter resetter(m_workbench, m_registry, m_applying);
     const auto timeout = m_workbench.settings().timeout;
-    // The page's bar is the context: leaving the cluster closes this dialog, and the outcome must still be shown.
+    // The page's bar is the context: Cancel or leaving the cluster closes this dialog, and the outcome must still be
+    // shown.
     whenDone(onPool([resetter, plan, timeout] { return resetter.apply(plan, timeout); }), &m_outcome,
              [dialog = QPointer(this), &bar = m_outcome, plan, cancel = m_applying](const ResetOutcome& outcome) {
                  if (dialog != nullptr && !cancel.isCancelled()) {
@@ -236,7 +290,7 @@ void ResetDialog::apply() {
 
 void ResetDialog::finish(const ResetPlan& plan, const ResetOutcome& outcome) {
     const QString group = QString::fromStdString(plan.group);
-    setEnabled(true);
+    setApplying(false);
     if (outcome.error && !outcome.mayHaveChanged()) {
         showResetOutcome(*m_messages, group, outcome);
         m_messages->setNextStep(tr("Refresh to see the current offsets."));
@@ -245,26 +299,8 @@ void ResetDialog::finish(const ResetPlan& plan, const ResetOutcome& outcome) {
     showResetOutcome(m_outcome, group, outcome);
     ResetPlan changed{plan.group, plan.clusterId, outcome.applied};
     std::ranges::copy(outcome.unknown, std::back_inserter(changed.changes));
-    offerUndo(changed.reversed());
+    ResetUndo{m_workbench, m_registry, m_outcome, changed.reversed()}.offer();
     accept();
-}
-
-void ResetDialog::offerUndo(const ResetPlan& plan) {
-    // A plain button: Ctrl+Z must not write to a cluster.
-    QPushButton* undo = m_outcome.addAction(tr("Undo"));
-    CancelToken cancel;
-    connect(&m_workbench, &Workbench::aboutToLeaveCluster, undo, [undo, cancel]() mutable {
-        cancel.cancel();
-        undo->setEnabled(false);
-    });
-    connect(undo, &QPushButton::clicked, undo,
-            [&bar = m_outcome, resetter = OffsetResetter(m_workbench, m_registry, cancel), plan,
-             timeout = m_workbench.settings().timeout] {
-                whenDone(onPool([resetter, plan, timeout] { return resetter.apply(plan, timeout); }), &bar,
-                         [&bar, group = QString::fromStdString(plan.group)](const ResetOutcome& outcome) {
-                             showUndoOutcome(bar, group, outcome);
-                         });
-            });
 }
 
 }  // namespace brokerscope

@@ -6,7 +6,6 @@
 #include <QDialog>
 
 class QComboBox;
-class QDateTimeEdit;
 class QLabel;
 class QLineEdit;
 
@@ -25,7 +24,7 @@ public:
                 MessageBar& outcome);
     ~ResetDialog() override { m_applying.cancel(); }
 
-    void reject() override;  // not while it applies
+    void reject() override;  // while it applies, the outcome goes to the bar
 
 private:
     QLayout* makeTarget();
@@ -34,7 +33,7 @@ private:
     void updateApply();
     void apply();
     void finish(const ResetPlan& plan, const ResetOutcome& outcome);
-    void offerUndo(const ResetPlan& plan);
+    void setApplying(bool isApplying);
     ResetPlan checkedPlan() const;
 
     Workbench& m_workbench;
@@ -46,11 +45,13 @@ private:
     CancelToken m_applying;
     QComboBox* m_target;
     QLineEdit* m_number;
-    QDateTimeEdit* m_time;
-    QLabel* m_zone;
+    QLineEdit* m_time;
+    QLabel* m_timeAsRead;
     QLineEdit* m_topic;
     TextTable* m_changes;
     MessageBar* m_messages;
+    QWidget* m_view = nullptr;
+    QPushButton* m_refresh = nullptr;
     QPushButton* m_apply = nullptr;
 };
 
