@@ -420,3 +420,4 @@ BROKERSCOPE_MESSAGE(SchemaNotFound, "SCHEMA_NOT_FOUND", "{0} was not found in {1
 BROKERSCOPE_MESSAGE(SchemaUnavailable, "SCHEMA_UNAVAILABLE", "{0}: {1}")
 BROKERSCOPE_MESSAGE(Lz4SecondFrame, "LZ4_SECOND_FRAME", "a second LZ4 frame: Kafka reads only the first, and rejects the batch if its records continue here")
 BROKERSCOPE_MESSAGE(PartitionNotListed, "PARTITION_NOT_LISTED", "the {0} response does not list the partition")
+BROKERSCOPE_MESSAGE(GroupUnanswered, "GROUP_UNANSWERED", "{0}")

@@ -89,7 +89,9 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
         const std::string at = path + '.' + member.name;
         const bool isFetched = form == RecordJsonForm::Fetched;
         Result<void> read;
-        if (member.name == "key" || member.name == "value") {
+        if (&*std::ranges::find(*members, member.name, &JsonMember::name) != &member) {
+            read = invalidMember(path, member, "allowed twice");
+        } else if (member.name == "key" || member.name == "value") {
             read = readJsonBytes(member.value, form, at, member.name == "key" ? record.key : record.value);
         } else if (member.name == "headers") {
             read = readJsonHeaders(member.value, form, at, record.headers);

@@ -140,12 +140,20 @@ class ManyPartitions(unittest.TestCase):
         self.assertEqual(self.end(0), "wrote 2 records to t")
 
     def test_an_interrupt_reports_the_lines_and_drops_a_partial_one(self):
-        for number in (signal.SIGINT, signal.SIGTERM):
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             self.start([1], "--quiet")
             self.write("first\nsecond\nthi", 2)
             self.process.send_signal(number)
             self.assertEqual(self.end(-number), "bscope: interrupted: wrote 2 records to t; stopped before line 3")
             self.assertEqual(self.cluster.counts.total(), 2)
+
+    def test_nothing_is_sent_after_an_interrupt_before_the_first_batch(self):
+        self.start([1], "--timeout", "10m")
+        self.cluster.InitProducerId = lambda request: None
+        self.write("first\n", 0)
+        wait_until(lambda: self.cluster.count("InitProducerId"), "the request")
+        self.process.send_signal(signal.SIGINT)
+        self.assertEqual(self.end(-signal.SIGINT), "bscope: interrupted: wrote 0 records to t; stopped before line 1")
 
     def test_a_silent_broker_delays_no_other_and_leaves_its_records_unknown(self):
         self.start([1, 2], "--timeout", "10m")
@@ -207,10 +215,11 @@ class Produce(unittest.TestCase):
             self.assertEqual(self.written(), LINES)
 
     def test_other_failures_are_not_retried(self):
+        self.assertIn("40 may have been written", self.produce(errors=[DUPLICATE], status=1).stderr)
         self.assertNotIn("may have been written", self.produce(errors=[INVALID_RECORD], status=1).stderr)
         self.broker.trailer = lambda request: b"x" if request.api == "Produce" else b""
         self.produce(status=3)
-        self.assertEqual(self.broker.count("Produce"), 2)
+        self.assertEqual(self.broker.count("Produce"), 3)
 
     def test_a_split_keeps_the_order_and_stops_at_a_record_that_is_too_large(self):
         self.broker.max_bytes = 300
@@ -276,6 +285,7 @@ class Produce(unittest.TestCase):
         for options, given, message in (
             ("json", b'{"value":"not base64!"}', "use --input json-text"),
             ("json-text", b'{"offset":1,"value":"YQ=="}', "use --input json\n"),
+            ("json-text", b'{"value":"v","value":"w"}', '"value" is not allowed twice'),
             ("json-text", b'{"partition":0}', "needs --keep-partitions"),
             ("json --keep-partitions", b'{"partition":-1}', 'needs a "partition"'),
             ("json-text --keep-partitions", b'{"partition":1}', "line 1: topic t has no partition 1"),
@@ -286,4 +296,5 @@ class Produce(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGHUP, signal.SIG_DFL)  # bscope would inherit it from nohup
     unittest.main()

@@ -103,6 +103,10 @@ class Reset(unittest.TestCase):
         self.assertIn(undo_ms, [one["timestamp"] for one in records])
         self.assertEqual(self.plan("--as-of", hint), [(0, 0, 4)])
 
+    def test_no_undo_is_offered_that_would_be_refused(self):
+        self.commit("OffsetCommit", 500)
+        self.assertRegex(self.reset("--to", "latest", "--yes").stderr, "cannot undo this: .*-0, 500, is outside its log\n$")
+
     def test_an_unchanged_offset_is_committed_too(self):
         self.commit("OffsetCommit", 4, "a")
         moment = now()
@@ -122,8 +126,8 @@ class Reset(unittest.TestCase):
         send("OffsetFetch", {"groups": [{"groupId": self.name, "topics": None}], "requireStable": True})
         self.assertEqual(self.stored()[0], 4)
 
-    def through(self, rule, *options):
-        proxy = self.enterContext(Proxy("-b", BROKER, rules=[f"api:OffsetCommit => {rule}"]))
+    def through(self, rule, *options, api="OffsetCommit"):
+        proxy = self.enterContext(Proxy("-b", BROKER, rules=[f"api:{api} => {rule}"]))
         return ["-b", proxy.address, "groups", "reset", self.name, "--to", "7", "--yes", *options]
 
     def test_a_moved_coordinator_is_retried_and_a_rejection_is_final(self):
@@ -132,6 +136,10 @@ class Reset(unittest.TestCase):
         self.assertIn("nothing was reset: the coordinator returned GROUP_AUTHORIZATION_FAILED", result.stderr)
         result = bscope(*self.through("error NOT_COORDINATOR count=2"))
         self.assertEqual((result.returncode, self.committed()), (0, [7, None]))
+
+    def test_a_lost_response_before_the_commit_changes_nothing(self):
+        result = bscope(*self.through("drop response", "--timeout", "2s", api="OffsetFetch"))
+        self.assertEqual((result.returncode, result.stderr.splitlines()[-1]), (3, "bscope: nothing was reset"))
 
     def test_a_lost_response_leaves_the_outcome_unknown(self):
         result = bscope(*self.through("drop response", "--timeout", "5s"))

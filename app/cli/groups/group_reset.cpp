@@ -98,6 +98,11 @@ std::string undoHint(const ResetPlan& plan, const ResetOutcome& outcome) {
     const auto restorable = std::ranges::find_if(
         plan.changes, [](const OffsetChange& change) { return change.from.offset >= 0 && change.from != change.to; });
     const bool isSame = std::ranges::all_of(plan.changes, [](const OffsetChange& one) { return one.from == one.to; });
+    const auto outside = std::ranges::find_if(plan.changes, &OffsetChange::wasOutsideLog);
+    if (outside != plan.changes.end()) {
+        return fmt::format("A reset cannot undo this: the old offset of {}-{}, {}, is outside its log", outside->topic,
+                           outside->partition, outside->from.offset);
+    }
     if (outcome.undoTimeMs && !isSame) {
         return fmt::format("Until __consumer_offsets is compacted, undo it with --as-of @{}",
                            utcTime(*outcome.undoTimeMs));

@@ -27,8 +27,9 @@
 namespace brokerscope {
 
 namespace message {
+extern const MessageId kGroupUnanswered;
 extern const MessageId kRequestRefused;
-}
+}  // namespace message
 
 namespace {
 
@@ -343,7 +344,7 @@ int statusOfError(const Error& error) {
     if (error.id == MessageId::AnswerMalformed || error.id == message::kRequestRefused) {
         return kDataError;
     }
-    if (isSecurityError(error.id) || isMismatch(error)) {
+    if (isSecurityError(error.id) || isMismatch(error) || error.id == message::kGroupUnanswered) {
         return isConfigError(error.id) ? kUsageError : kNoAnswer;
     }
     static constexpr std::array kUnreached{

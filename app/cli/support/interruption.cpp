@@ -109,6 +109,12 @@ WriteInterruption::WriteInterruption(const std::string& outcome) {
     continueWithoutReader();
     g_token = &m_token;
     endAtOnce(outcome);
+#ifndef _WIN32
+    m_hangUp = std::signal(SIGHUP, SIG_IGN);
+    if (m_hangUp != SIG_IGN) {  // as under nohup
+        std::signal(SIGHUP, noteSignal);
+    }
+#endif
     // A signal may have come since the handler was installed.
     if (m_interruption.isAsked()) {
         noteSignal(g_asked);
@@ -116,6 +122,9 @@ WriteInterruption::WriteInterruption(const std::string& outcome) {
 }
 
 WriteInterruption::~WriteInterruption() {
+#ifndef _WIN32
+    std::signal(SIGHUP, m_hangUp);
+#endif
     g_notice = nullptr;
     g_token = nullptr;
     g_deferredSignal = g_asked;

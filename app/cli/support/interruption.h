@@ -30,7 +30,8 @@ private:
 };
 
 // The Interruption of a command that changes the cluster, which must never end without its outcome. While it lives, a
-// closed pipe does not end the program. An interrupted program still ends by its signal, so that a shell's loop stops.
+// closed pipe does not end the program, and SIGHUP is an interrupt too. An interrupted program still ends by its
+// signal, so that a shell's loop stops.
 class WriteInterruption {
 public:
     // Starts with endAtOnce(outcome).
@@ -47,6 +48,7 @@ public:
 private:
     std::deque<std::string> m_notices;  // a handler on another thread may still read an earlier one
     CancelToken m_token;
+    [[maybe_unused]] void (*m_hangUp)(int) = nullptr;
     Interruption m_interruption;
 };
 

@@ -155,12 +155,13 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
 
 int produceToTopic(const CommandContext& context, const ProduceArguments& arguments, const FetchOptions& target,
                    std::chrono::milliseconds maxAge) {
-    WriteInterruption interruption("wrote 0 records to " + escapedName(target.topic));
+    const std::string nothingWritten = "wrote 0 records to " + escapedName(target.topic);
+    WriteInterruption interruption(nothingWritten);
     LiveCluster cluster({100, 16 * 1024 * 1024});
     const int status = connectWithMetadata(context, cluster);
     const TopicInfo* topic = status == kDone ? lookUpTopic(context, *cluster.view().snapshot, target.topic) : nullptr;
     if (topic == nullptr) {
-        return std::max<int>(status, kDataError);
+        return context.fail(std::max<int>(status, kDataError), nothingWritten);
     }
     if (const std::int32_t partition = target.partition.value_or(0); partition >= std::ssize(topic->partitions)) {
         return context.fail(kDataError, missingPartition(topic->name, partition, topic->partitions.size()));

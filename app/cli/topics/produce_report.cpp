@@ -19,10 +19,11 @@ std::string placeOfBatch(const ProducedBatch& batch) {
 }
 
 std::string failureOfBatch(const CommandContext& context, const ProducedBatch& batch) {
-    std::string text = "rejected: " + context.registry().errorName(batch.errorCode);
-    if (batch.failure) {
-        text = (batch.uncertainty.empty() ? "not written: " : "not acknowledged: ") + errorLine(*batch.failure);
+    std::string text = "not acknowledged: ";
+    if (batch.uncertainty.empty()) {
+        text = batch.failure ? "not written: " : "rejected: ";
     }
+    text += batch.failure ? errorLine(*batch.failure) : context.registry().errorName(batch.errorCode);
     if (!batch.errorMessage.empty()) {
         text += ": " + escapedName(batch.errorMessage);
     }

@@ -44,6 +44,7 @@ bool TopicProducer::add(NewRecord record) {
 }
 
 bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line) {
+    m_sender->start();
     // The clock is read once per poll, not once per record.
     if (m_bytesSincePoll == 0 && m_sender->isMetadataStale()) {
         m_sender->refreshMetadata(kMaxMetadataWait);

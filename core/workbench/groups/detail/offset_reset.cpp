@@ -12,6 +12,10 @@
 
 namespace brokerscope {
 
+namespace message {
+extern const MessageId kGroupUnanswered;
+}
+
 namespace {
 
 constexpr std::int64_t kLogEndTimestamp = -1;
@@ -67,6 +71,7 @@ struct ListedOffsets {
 void chooseResetOffset(OffsetChange& change, const OffsetReset& reset, const ListedOffsets& log,
                        const PastOffsets& past) {
     std::int64_t& to = change.to.offset;
+    change.wasOutsideLog = change.from.offset >= 0 && (change.from.offset < log.start || change.from.offset > log.end);
     if (reset.target == ResetTarget::AsOf) {
         restoreCommit(change, past);
     } else if (reset.target == ResetTarget::Time) {
@@ -216,7 +221,8 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
                  resetRefusal(described),
                  described.errorCode == error_code::kGroupIdNotFound}};
     if (described.outcome != SurveyOutcome::Told && !now.plan.isNewGroup) {
-        return failure(MessageId::Other, {described.problem});
+        const bool isUnanswered = described.outcome == SurveyOutcome::Unanswered;
+        return failure(isUnanswered ? message::kGroupUnanswered : MessageId::Other, {described.problem});
     }
     now.coordinator = described.coordinator;
     for (const NodeRef& topic : elementsField(*metadata, "topics")) {
@@ -239,8 +245,9 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
             now.committed[{one.topic, one.partition}] = {one.committed, one.metadata};
         }
         if (code != 0 || !ofGroup.problem.empty()) {
-            return failure(MessageId::Other, {"cannot read the committed offsets: " +
-                                              (code != 0 ? m_registry.errorName(code) : ofGroup.problem)});
+            return failure(
+                code != 0 ? MessageId::Other : message::kGroupUnanswered,
+                {"cannot read the committed offsets: " + (code != 0 ? m_registry.errorName(code) : ofGroup.problem)});
         }
     }
     return now;

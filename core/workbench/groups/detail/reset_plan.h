@@ -24,6 +24,7 @@ struct OffsetChange {
     std::string note = {};
     bool isImpossible = false;  // the note says why
     Uuid topicId = {};
+    bool wasOutsideLog = false;  // the old offset is one that no plan would reset to
 
     // An offset that stays is committed too: that restores its metadata, and overrides a pending transactional commit.
     bool needsWrite() const { return from.offset >= 0 || to.offset >= 0; }

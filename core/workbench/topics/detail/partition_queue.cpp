@@ -127,6 +127,11 @@ ProduceStep PartitionQueue::complete(ProducedBatch& result, bool wasSent) {
     if (remedy == ProduceRemedy::Accept && isIdempotent && m_uncertainCount > 0) {
         result = {.partition = result.partition};
     }
+    // The broker claims to have a batch that it has not got from us before.
+    if (remedy == ProduceRemedy::Accept && !result.isWritten()) {
+        m_uncertainCount = m_batchCount;
+        m_uncertainCause = cause;
+    }
     finish(result);
     return ProduceStep::Report;
 }

@@ -45,6 +45,9 @@ std::size_t ProduceSender::waitingBytes(std::int32_t partition) const {
 }
 
 void ProduceSender::start() {
+    if (m_identity) {
+        return;
+    }
     m_identity = requestProducerId(m_workbench, m_options);
     // Without responses, a batch that is too large would be lost unnoticed.
     if (m_options.acks == 0) {
@@ -53,9 +56,6 @@ void ProduceSender::start() {
 }
 
 void ProduceSender::add(NewRecord&& record, std::int32_t partition, std::uint64_t line) {
-    if (!m_identity) {
-        start();
-    }
     auto& queue = m_partitions[partition].queue;
     if (!queue) {
         queue.emplace(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout);

@@ -21,7 +21,8 @@ public:
     std::size_t bufferedBytes() const { return m_bufferedBytes; }
     bool hasFailed() const { return m_hasFailed; }
 
-    // Blocks at the first record, for a producer id.
+    // Before add(). The first call blocks, for a producer id.
+    void start();
     void add(NewRecord&& record, std::int32_t partition, std::uint64_t line);
     // Reports the responses that have arrived and sends what can be sent, without waiting for a response.
     void poll();
@@ -45,7 +46,6 @@ private:
         QFuture<Result<SendResult>> result;
     };
 
-    void start();
     void adopt(const TopicInfo* topic);
     void startRefresh();
     void takeRefresh();
