@@ -128,6 +128,7 @@ TEST_F(ResetInTheWindow, CancelDuringTheCommitShowsTheOutcome) {
     ASSERT_TRUE(waitLong([this] { return committed() == 0; }));
     m_dialog->reject();
     ASSERT_TRUE(waitLong([this] { return m_bar.kind() == StatusKind::Warning; }));
+    EXPECT_EQ(std::ranges::count(m_bar.findChildren<QPushButton*>(), QStringLiteral("Undo"), &QPushButton::text), 1);
     EXPECT_THAT(m_bar.cause().toStdString(), HasSubstr("may have been applied"));
 }
 

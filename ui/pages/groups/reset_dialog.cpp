@@ -59,6 +59,13 @@ struct ResetUndo {
     MessageBar& bar;
     ResetPlan plan;
 
+    // For the partitions of the plan that may have changed.
+    ResetUndo of(const ResetOutcome& outcome) const {
+        ResetPlan changed{plan.group, plan.clusterId, outcome.applied};
+        std::ranges::copy(outcome.unknown, std::back_inserter(changed.changes));
+        return {workbench, registry, bar, changed.reversed()};
+    }
+
     void offer() const {
         // A plain button: Ctrl+Z must not write to a cluster.
         QPushButton* button = bar.addAction(ResetDialog::tr("Undo"));
@@ -279,28 +286,27 @@ void ResetDialog::apply() {
     // The page's bar is the context: Cancel or leaving the cluster closes this dialog, and the outcome must still be
     // shown.
     whenDone(onPool([resetter, plan, timeout] { return resetter.apply(plan, timeout); }), &m_outcome,
-             [dialog = QPointer(this), &bar = m_outcome, plan, cancel = m_applying](const ResetOutcome& outcome) {
-                 if (dialog != nullptr && !cancel.isCancelled()) {
-                     dialog->finish(plan, outcome);
-                 } else {
-                     showResetOutcome(bar, QString::fromStdString(plan.group), outcome);
+             [dialog = QPointer(this), cancel = m_applying,
+              undo = ResetUndo{m_workbench, m_registry, m_outcome, plan}](const ResetOutcome& outcome) {
+                 const bool isOpen = dialog != nullptr && !cancel.isCancelled();
+                 if (isOpen && outcome.error && !outcome.mayHaveChanged()) {
+                     dialog->showRefusal(outcome);
+                     return;
+                 }
+                 showResetOutcome(undo.bar, QString::fromStdString(undo.plan.group), outcome);
+                 if (outcome.mayHaveChanged()) {
+                     undo.of(outcome).offer();
+                 }
+                 if (isOpen) {
+                     dialog->accept();
                  }
              });
 }
 
-void ResetDialog::finish(const ResetPlan& plan, const ResetOutcome& outcome) {
-    const QString group = QString::fromStdString(plan.group);
+void ResetDialog::showRefusal(const ResetOutcome& outcome) {
     setApplying(false);
-    if (outcome.error && !outcome.mayHaveChanged()) {
-        showResetOutcome(*m_messages, group, outcome);
-        m_messages->setNextStep(tr("Refresh to see the current offsets."));
-        return;
-    }
-    showResetOutcome(m_outcome, group, outcome);
-    ResetPlan changed{plan.group, plan.clusterId, outcome.applied};
-    std::ranges::copy(outcome.unknown, std::back_inserter(changed.changes));
-    ResetUndo{m_workbench, m_registry, m_outcome, changed.reversed()}.offer();
-    accept();
+    showResetOutcome(*m_messages, QString::fromStdString(m_reset.group), outcome);
+    m_messages->setNextStep(tr("Refresh to see the current offsets."));
 }
 
 }  // namespace brokerscope

@@ -32,7 +32,7 @@ private:
     void showPlan(const Result<ResetPlan>& plan);
     void updateApply();
     void apply();
-    void finish(const ResetPlan& plan, const ResetOutcome& outcome);
+    void showRefusal(const ResetOutcome& outcome);
     void setApplying(bool isApplying);
     ResetPlan checkedPlan() const;
 
