@@ -152,7 +152,8 @@ class SchemaFiles(PayloadTest):
         self.assertEqual(self.read(framed(3, b"\2")), [{"total": {"named": 1}}])
 
     def test_a_filter_compares_decimals_exactly(self):
-        self.write("1.avsc", record_schema("Fee", amount={"type": "bytes", "logicalType": "decimal", "precision": 38, "scale": 18}))
+        decimal = {"type": "bytes", "logicalType": "decimal", "precision": 38, "scale": 18}
+        self.write("1.avsc", record_schema("Fee", amount=decimal))
         one = 10**18
         values = [framed(1, varint(16) + n.to_bytes(16, signed=True)) for n in (-one // 2, 0, one + 1, 5 * one // 2, 10 * one)]
         expected = {"=2.5": 1, ":10": 1, ":-0": 1, "!=2.50": 4, "<=1": 2, ">1": 3, "<-0.49": 1, ">=9.99999999999999999999": 1}

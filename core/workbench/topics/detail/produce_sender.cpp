@@ -24,7 +24,7 @@ bool mayFailOver(Workbench& workbench) {
 
 }  // namespace
 
-ProduceSender::ProduceSender(Workbench& workbench, TopicInfo topic, ProduceOptions options,
+ProduceSender::ProduceSender(Workbench& workbench, const TopicInfo& topic, ProduceOptions options,
                              std::function<void(const ProducedBatch&)> onBatch)
     : m_workbench(workbench)
     , m_topic(topic.name)

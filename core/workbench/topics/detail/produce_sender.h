@@ -10,7 +10,7 @@ namespace brokerscope {
 class ProduceSender {
 public:
     // Borrows the workbench.
-    ProduceSender(Workbench& workbench, TopicInfo topic, ProduceOptions options,
+    ProduceSender(Workbench& workbench, const TopicInfo& topic, ProduceOptions options,
                   std::function<void(const ProducedBatch&)> onBatch);
 
     std::int32_t partitionCount() const { return static_cast<std::int32_t>(m_partitions.size()); }
