@@ -1,6 +1,6 @@
 #include "core/workbench/groups/detail/log_inputs.h"
 
-#include "core/capture/capture_files.h"
+#include "core/capture/capture_paths.h"
 #include "core/input/input_path.h"
 #include "core/workbench/files/file_topics.h"
 
