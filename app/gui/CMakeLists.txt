@@ -11,7 +11,9 @@ add_executable(
   platform_remarks.cpp
   platform_remarks.h
   stored_settings.cpp
-  stored_settings.h)
+  stored_settings.h
+  termination.cpp
+  termination.h)
 set_target_properties(brokerscope PROPERTIES AUTOMOC ON WIN32_EXECUTABLE ON)
 target_compile_definitions(brokerscope PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(brokerscope PRIVATE ui_pictures ui_shell core_workbench brokerscope_qt_config)

@@ -4,6 +4,7 @@
 #include "app/gui/first_paint.h"
 #include "app/gui/platform_remarks.h"
 #include "app/gui/stored_settings.h"
+#include "app/gui/termination.h"
 #include "core/workbench/connecting/profile_import.h"
 #include "ui/pictures/picture_tour.h"
 #include "ui/shell/first_steps.h"
@@ -126,5 +127,10 @@ int main(int argc, char** argv) {
     }
     QApplication application(argc, argv);
     installWindowMessages();
-    return runWindow(application, line, sinceStart);
+    if (!line.isUnattended()) {
+        quitOnSignals();
+    }
+    const int status = runWindow(application, line, sinceStart);
+    endByReceivedSignal();
+    return status;
 }

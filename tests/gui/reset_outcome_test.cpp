@@ -2,6 +2,7 @@
 
 #include "core/proxy/proxy.h"
 #include "core/schema/api_keys.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/widgets/message_bar.h"
 
@@ -135,7 +136,8 @@ TEST_F(ResetInTheWindow, CancelDuringTheCommitShowsTheOutcome) {
 TEST_F(ResetInTheWindow, DisconnectingDuringTheCommitStillShowsTheOutcome) {
     ASSERT_NO_FATAL_FAILURE(resetWith("drop response"));
     ASSERT_TRUE(waitLong([this] { return committed() == 0; }));
-    m_proxied.disconnectFromCluster();
+    EXPECT_THAT(disconnectAndListUnknownWrites(m_proxied, m_window.registry()),
+                ::testing::ElementsAre(::testing::ContainsRegex("^OffsetCommit to .*Outcome unknown")));
     ASSERT_TRUE(waitLong([this] { return m_bar.kind() == StatusKind::Warning; }));
     EXPECT_THAT(m_bar.cause().toStdString(), HasSubstr("may have been applied"));
 }

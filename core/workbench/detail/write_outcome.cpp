@@ -1,14 +1,17 @@
 #include "core/workbench/detail/write_outcome.h"
 
+#include "core/base/control_characters.h"
 #include "core/exchange/detail/message_entities.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/mutation.h"
+#include "core/workbench/workbench.h"
 
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -82,6 +85,27 @@ bool mayHaveBeenSent(const QFuture<Result<SendResult>>& sending) {
         }
     }
     return sending.progressValue() > 0;
+}
+
+std::vector<std::string> disconnectAndListUnknownWrites(Workbench& workbench, const SchemaRegistry& registry) {
+    const ExchangeId before{workbench.exchanges()->status().appended};
+    workbench.disconnectFromCluster();
+    workbench.refresh().waitForFinished();  // fails at once, but only after the disconnect
+    const ClusterSettings& settings = workbench.settings();
+    std::vector<std::string> lines;
+    for (const auto& exchange : workbench.exchanges()->since(before)) {
+        SendResult sent;
+        sent.exchange = exchange;
+        sent.request = requestTree(registry, *exchange, settings.schemas, settings.limits);
+        const ApiInfo* api = registry.api(exchange->apiKey.value_or(-1));
+        if (exchange->failure && writeOutcomeOf(registry, sent) == WriteOutcome::Unknown) {
+            lines.push_back(
+                escapedControls(fmt::format("{} to {}. {}", api != nullptr ? api->name : "A request",
+                                            exchange->broker.toString(), writeOutcomeText(WriteOutcome::Unknown)),
+                                LineBreaks::Escaped));
+        }
+    }
+    return lines;
 }
 
 std::string_view writeOutcomeText(WriteOutcome outcome) {

@@ -8,6 +8,8 @@
 
 namespace brokerscope {
 
+class Workbench;
+
 // What became of a request that changes the cluster, where no response settles it. Both programs use these texts.
 enum class WriteOutcome : std::uint8_t {
     None,              // the request changes nothing, or its response has the outcome
@@ -23,6 +25,10 @@ WriteOutcome writeOutcomeWithoutResult(bool isWrite, bool mayHaveBeenSent);
 // For a future of Workbench::send() that has finished or was cancelled. False is final: the request was not sent and
 // will not be. Any thread.
 bool mayHaveBeenSent(const QFuture<Result<SendResult>>& sending);
+
+// For a program that is about to end. One line for each write that the disconnect leaves without a response, escaped
+// for a terminal. Blocks the workbench's own thread until the connections are closed.
+std::vector<std::string> disconnectAndListUnknownWrites(Workbench& workbench, const SchemaRegistry& registry);
 
 std::string_view writeOutcomeText(WriteOutcome outcome);  // whole sentences; empty for None
 std::string_view writeOutcomeName(WriteOutcome outcome);  // for JSON: "notApplied" or "unknown"; empty for None
