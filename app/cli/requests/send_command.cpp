@@ -386,8 +386,11 @@ int runSend(const CommandContext& context, const SendOptions& options) {
         status != kDone) {
         return status;
     }
-    if (consent.isGiven()) {
-        interruption.emplace(plan->apiName + " may have been sent and applied");
+    // The broker's versions may have revealed a change only now.
+    if (const std::string outcome = plan->apiName + " may have been sent and applied"; interruption) {
+        interruption->endAtOnce(outcome);
+    } else if (consent.isGiven()) {
+        interruption.emplace(outcome);
     }
     return sendAll(*plan, options, versions, context, cluster);
 }
