@@ -114,12 +114,11 @@ std::string undoHint(const ResetPlan& plan, const ResetOutcome& outcome) {
                        restorable->partition, restorable->from.offset);
 }
 
-int reportReset(const CommandContext& context, const ResetPlan& plan, const ResetOutcome& outcome) {
-    std::string text = outcome.summary();
-    if (outcome.error) {
-        const bool isInterrupted = outcome.error->id == MessageId::Cancelled;
-        text = isInterrupted ? "interrupted: " + text : text + ": " + errorLine(*outcome.error);
-    } else if (plan.isNewGroup) {
+int reportReset(const CommandContext& context, const ResetPlan& plan, const ResetOutcome& outcome, bool isInterrupted) {
+    std::string text = (isInterrupted ? "interrupted: " : "") + outcome.summary();
+    if (outcome.error && outcome.error->id != MessageId::Cancelled) {
+        text += ": " + errorLine(*outcome.error);
+    } else if (!outcome.error && plan.isNewGroup) {
         text += "; group created";
     }
     if (const std::string hint = undoHint(plan, outcome); outcome.mayHaveChanged() && !hint.empty()) {
@@ -127,11 +126,12 @@ int reportReset(const CommandContext& context, const ResetPlan& plan, const Rese
         text += ". " + hint;
     }
     text = escapedName(fmt::format("group {}: {}", plan.group, text));
-    if (!outcome.error) {
+    if (!outcome.error && !isInterrupted) {
         context.remark("bscope: " + text);
         return kDone;
     }
-    const int status = statusOfError(*outcome.error);
+    // With --quiet too: the status of a signal does not show the outcome.
+    const int status = outcome.error ? statusOfError(*outcome.error) : kDone;
     return context.fail(status == kUsageError ? kDataError : status, text);
 }
 
@@ -182,11 +182,7 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     }
     interruption.defer();
     const ResetOutcome outcome = resetter.apply(*plan, cluster.workbench().settings().timeout);
-    // With --quiet too, the outcome must not be silent when the status will be that of a signal.
-    if (interruption.token().isCancelled() && !outcome.error && context.global.quiet) {
-        return context.fail(kDone, "interrupted: " + outcome.summary());
-    }
-    return reportReset(context, *plan, outcome);
+    return reportReset(context, *plan, outcome, interruption.token().isCancelled());
 }
 
 }  // namespace brokerscope
