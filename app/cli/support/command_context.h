@@ -73,7 +73,7 @@ public:
     void hidePasswordOf(std::string_view address);
 
 private:
-    // The one way of a message to stderr.
+    // Escapes the text and masks passwords, for remark() and fail().
     void printMessage(std::string_view text) const;
 
     std::vector<std::string> m_passwords;  // each as ":password@"

@@ -68,7 +68,7 @@ bool ProduceInput::isSkipped(std::string_view line) const {
 }
 
 void ProduceInput::warn(std::string_view text) const {
-    m_context.streams.err << fmt::format("bscope: warning: line {}: {}\n", m_lineNumber, text);
+    m_context.fail(kDone, fmt::format("warning: line {}: {}", m_lineNumber, text));
 }
 
 Result<RecordLine*> ProduceInput::parse(std::string_view line) {
