@@ -137,6 +137,12 @@ class Reset(unittest.TestCase):
         result = bscope(*self.through("error NOT_COORDINATOR count=2"))
         self.assertEqual((result.returncode, self.committed()), (0, [7, None]))
 
+    def test_without_the_coordinators_time_the_undo_hint_has_an_offset(self):
+        result = bscope(*self.through("cap ListOffsets=6", api="ApiVersions"))
+        self.assertEqual(self.committed(), [7, None])
+        self.plan(*result.stderr.split()[-4:], "--yes", status=0)
+        self.assertEqual(self.committed(), [4, None])
+
     def test_a_lost_response_before_the_commit_changes_nothing(self):
         result = bscope(*self.through("drop response", "--timeout", "2s", api="OffsetFetch"))
         self.assertEqual((result.returncode, result.stderr.splitlines()[-1]), (3, "bscope: nothing was reset"))
