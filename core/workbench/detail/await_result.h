@@ -9,7 +9,7 @@
 
 namespace brokerscope {
 
-// How long a cancelled write still waits for its response, which alone tells whether it was applied.
+// How long a cancelled write still waits for its response, which alone shows whether it was applied.
 inline constexpr std::chrono::milliseconds kWriteGracePeriod{3000};
 
 // Blocks for a future of the workbench, and gives it up `grace` after `cancel`.

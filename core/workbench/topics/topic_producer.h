@@ -34,7 +34,7 @@ struct ProducedBatch {
     std::size_t abandoned = 0;    // later records of the partition, which are not sent because this batch failed
     std::uint64_t firstLine = 0;  // of its first and last record, as given to addLine()
     std::uint64_t lastLine = 0;
-    // The broker returned OUT_OF_ORDER_SEQUENCE_NUMBER: it has lost records that it acknowledged before this batch.
+    // The broker returned OUT_OF_ORDER_SEQUENCE_NUMBER: it may have lost records that it acknowledged earlier.
     bool followsLoss = false;
 
     bool isWritten() const { return errorCode == 0 && !failure; }
