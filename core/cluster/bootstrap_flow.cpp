@@ -1,7 +1,7 @@
 #include "core/cluster/bootstrap_flow.h"
 
 #include "core/cluster/fetch_requests.h"
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/net/sasl_login.h"
 #include "core/schema/api_keys.h"

@@ -2,7 +2,7 @@
 
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/group_requests.h"
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"

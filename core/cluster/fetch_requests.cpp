@@ -1,6 +1,6 @@
 #include "core/cluster/fetch_requests.h"
 
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
@@ -20,12 +20,6 @@ void nameTopic(DraftStruct& topic, int version, const std::string& name, const U
 
 std::int64_t levelOf(IsolationLevel isolation) {
     return isolation == IsolationLevel::ReadCommitted ? 1 : 0;
-}
-
-// v0: a list of segment offsets, the one at or before the time first.
-std::int64_t oldStyleOffset(const NodeRef& partition) {
-    const std::vector<NodeRef> offsets = elementsField(partition, "oldStyleOffsets");
-    return offsets.empty() ? -1 : offsets.front().node().integer;
 }
 
 }  // namespace
@@ -126,30 +120,6 @@ Result<ValueDraft> fetchBody(const SchemaRegistry& registry, int version, const 
         setField(root, "ForgottenTopicsData", arrayOfOne(std::move(topic)));
     }
     return body;
-}
-
-std::map<std::string, std::map<std::int32_t, ListedOffset>> listedOffsets(const SchemaRegistry& registry,
-                                                                          const Exchange& exchange,
-                                                                          const SchemaChoice& choice,
-                                                                          const Limits& limits) {
-    std::map<std::string, std::map<std::int32_t, ListedOffset>> listed;
-    const NodeRef body = bodyOf(responseTree(registry, exchange, choice, limits));
-    for (const NodeRef& told : elementsField(body, "topics")) {
-        auto& topic = listed[textField(told, "name").value_or(std::string())];
-        for (const NodeRef& partition : elementsField(told, "partitions")) {
-            const auto index = static_cast<std::int32_t>(integerField(partition, "partitionIndex", -1));
-            const std::int64_t offset = integerField(partition, "offset", -1);
-            topic[index] = {static_cast<std::int16_t>(integerField(partition, "errorCode", 0)),
-                            exchange.apiVersion == 0 ? oldStyleOffset(partition) : offset};
-        }
-    }
-    return listed;
-}
-
-std::map<std::int32_t, ListedOffset> listedOffsets(const SchemaRegistry& registry, const Exchange& exchange,
-                                                   const SchemaChoice& choice, const Limits& limits,
-                                                   const std::string& topic) {
-    return listedOffsets(registry, exchange, choice, limits)[topic];
 }
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "core/cluster/fetch_options.h"
 #include "core/cluster/own_fetch_session.h"
 #include "core/exchange/exchange.h"
+#include "core/lag/listed_offsets.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/value_draft.h"
 
@@ -19,17 +20,9 @@ inline constexpr int kMetadataNullIsAllSince = 1;   // topics: null asks for all
 inline constexpr int kMetadataNoCreationSince = 4;  // asking need not create topics
 inline constexpr int kListOffsetsIsolationSince = 2;
 
-// Which offsets a ListOffsets asks for: a timestamp in ms since 1970, or one of these.
-inline constexpr std::int64_t kLatestOffset = -1;
-inline constexpr std::int64_t kEarliestOffset = -2;
-
 struct OffsetWanted {
     std::int32_t partition = 0;
     std::int32_t leaderEpoch = -1;
-};
-struct ListedOffset {
-    std::int16_t errorCode = 0;
-    std::int64_t offset = -1;  // -1: no record is that late
 };
 
 // Bodies of the requests that read one topic. Fields that the version lacks are left out. Each wants a layout that
@@ -49,16 +42,5 @@ Result<ValueDraft> listOffsetsBody(const SchemaRegistry& registry, int version, 
 Result<ValueDraft> fetchBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
                              const FetchOptions& options, const Uuid& topicId, const OwnFetchSession::Request& request,
                              std::int64_t maxWaitMs);
-
-// The answer to a ListOffsets (one that decodes, as failureOf says), by topic and partition. Version 0 knows no
-// timestamps but those of segments: the offset is that of the last segment that begins before the time.
-std::map<std::string, std::map<std::int32_t, ListedOffset>> listedOffsets(const SchemaRegistry& registry,
-                                                                          const Exchange& exchange,
-                                                                          const SchemaChoice& choice,
-                                                                          const Limits& limits);
-// The same of one topic.
-std::map<std::int32_t, ListedOffset> listedOffsets(const SchemaRegistry& registry, const Exchange& exchange,
-                                                   const SchemaChoice& choice, const Limits& limits,
-                                                   const std::string& topic);
 
 }  // namespace brokerscope

@@ -1,9 +1,9 @@
 #include "core/cluster/group_lag_flow.h"
 
 #include "core/cluster/group_requests.h"
-#include "core/cluster/offset_fetch.h"
-#include "core/cluster/share_offsets.h"
 #include "core/exchange/request_frame.h"
+#include "core/lag/offset_fetch.h"
+#include "core/lag/share_offsets.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"

@@ -2,7 +2,7 @@
 
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/flow.h"
-#include "core/cluster/group_offsets.h"
+#include "core/lag/group_offsets.h"
 #include "core/topology/cluster_snapshot.h"
 
 #include <deque>

@@ -1,7 +1,7 @@
 #include "core/cluster/group_poller.h"
 
 #include "core/cluster/fetch_requests.h"
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/internal_topics/group_type.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"

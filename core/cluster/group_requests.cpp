@@ -1,6 +1,6 @@
 #include "core/cluster/group_requests.h"
 
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/groups/group_answer.h"
 #include "core/groups/group_config_events.h"

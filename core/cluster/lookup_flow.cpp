@@ -4,7 +4,7 @@
 #include "core/cluster/coordinator_topic.h"
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/group_requests.h"
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/coordinator_errors.h"

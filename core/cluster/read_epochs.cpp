@@ -1,6 +1,6 @@
 #include "core/cluster/read_epochs.h"
 
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/group_offsets.h"
+#include "core/lag/group_offsets.h"
 #include "core/workbench/job.h"
 #include "core/workbench/workbench_session.h"
 

@@ -3,6 +3,7 @@
 OFFLINE = [
     "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
     "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs", "core/conversations", "core/payloads",
+    "core/lag", "core/topic_files", "core/investigation",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
 UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
@@ -34,8 +35,11 @@ MAY_INCLUDE = {
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
     "core/conversations": (EXCHANGE + ["core/exchange", "core/collections"], ["nlohmann"]),
-    "core/text": (OFFLINE, ["nlohmann"]),
+    "core/text": ([folder for folder in OFFLINE if folder not in ("core/topic_files", "core/investigation")], ["nlohmann"]),
     "core/text_logs": (EXCHANGE + ["core/groups", "core/text"], ["nlohmann"]),
+    "core/lag": (EXCHANGE + ["core/exchange"], []),
+    "core/topic_files": (EXCHANGE + ["core/exchange", "core/input", "core/log_files", "core/capture", "core/text"], []),
+    "core/investigation": (OFFLINE, []),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
     "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain"]),

@@ -1,9 +1,9 @@
 #include "ui/shell/evidence_finder.h"
 
 #include "core/internal_topics/group_type.h"
+#include "core/investigation/kept_groups.h"
 #include "core/records/record_trees.h"
 #include "core/schema/api_keys.h"
-#include "core/workbench/groups/kept_groups.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"

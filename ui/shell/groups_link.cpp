@@ -1,6 +1,6 @@
 #include "ui/shell/groups_link.h"
 
-#include "core/workbench/groups/detail/log_inputs.h"
+#include "core/workbench/groups/detail/log_zone.h"
 #include "core/workbench/recordings/run_recording.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/file_groups_feed.h"

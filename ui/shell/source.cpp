@@ -3,7 +3,7 @@
 #include "core/capture/capture_paths.h"
 #include "core/exchange/recording_format.h"
 #include "core/input/input_path.h"
-#include "core/workbench/files/file_listing.h"
+#include "core/topic_files/file_listing.h"
 #include "ui/pages/files/log_detection.h"
 
 #include <QDir>

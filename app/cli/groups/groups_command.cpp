@@ -9,11 +9,11 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
+#include "core/investigation/kept_groups.h"
 #include "core/text/assignment_text.h"
-#include "core/workbench/groups/detail/log_inputs.h"
+#include "core/workbench/groups/detail/log_zone.h"
 #include "core/workbench/groups/detail/watch_with_files.h"
 #include "core/workbench/groups/group_watch.h"
-#include "core/workbench/groups/kept_groups.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

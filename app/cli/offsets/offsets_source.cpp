@@ -1,9 +1,9 @@
 #include "app/cli/offsets/offsets_source.h"
 
 #include "app/cli/support/reading_progress.h"
-#include "core/workbench/files/topic_file_reader.h"
+#include "core/topic_files/file_metadata.h"
+#include "core/topic_files/topic_file_reader.h"
 #include "core/workbench/groups/group_location.h"
-#include "core/workbench/state/file_metadata.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
 #include <algorithm>

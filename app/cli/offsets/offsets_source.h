@@ -4,7 +4,7 @@
 #include "app/cli/topics/topic_reading.h"
 #include "core/internal_topics/metadata_image_replay.h"
 #include "core/internal_topics/record_phrase.h"
-#include "core/workbench/state/state_segments.h"
+#include "core/topic_files/state_segments.h"
 #include "core/workbench/state/topic_existence.h"
 
 #include <memory>

@@ -3,7 +3,7 @@
 #include "app/cli/support/command_context.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/internal_topics/topic_state.h"
-#include "core/workbench/state/topic_state_fold.h"
+#include "core/topic_files/topic_state_fold.h"
 
 #include <memory>
 #include <set>

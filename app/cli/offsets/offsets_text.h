@@ -7,7 +7,7 @@
 #include "core/text/flat_record_text.h"
 #include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
-#include "core/workbench/state/topic_state_fold.h"
+#include "core/topic_files/topic_state_fold.h"
 #include "core/workbench/topics/entry_filter.h"
 
 #include <array>

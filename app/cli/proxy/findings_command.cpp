@@ -11,10 +11,11 @@
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
 #include "core/findings/finding_analysis.h"
+#include "core/investigation/detail/log_inputs.h"
+#include "core/investigation/kept_groups.h"
 #include "core/text/assignment_text.h"
-#include "core/workbench/groups/detail/log_inputs.h"
+#include "core/workbench/groups/detail/log_zone.h"
 #include "core/workbench/groups/group_watch.h"
-#include "core/workbench/groups/kept_groups.h"
 
 #include <QDateTime>
 

@@ -2,8 +2,8 @@
 
 #include "app/cli/live/live_cluster.h"
 #include "core/records/batch_iterator.h"
-#include "core/workbench/state/state_segments.h"
-#include "core/workbench/state/topic_state_fold.h"
+#include "core/topic_files/state_segments.h"
+#include "core/topic_files/topic_state_fold.h"
 
 #include <functional>
 #include <string>

@@ -1,7 +1,7 @@
 #include "core/proxy/detail/metadata_edits.h"
 
 #include "core/cluster/fetch_requests.h"
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/error_codes.h"
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/topic_files/topic_state_fold.h"
 #include "core/topology/cluster_snapshot.h"
 #include "core/workbench/comparison/state_comparison.h"
-#include "core/workbench/state/topic_state_fold.h"
 #include "core/workbench/topics/topic_source.h"
 
 #include <chrono>

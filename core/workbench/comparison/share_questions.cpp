@@ -1,8 +1,8 @@
 #include "core/workbench/comparison/share_questions.h"
 
-#include "core/cluster/share_offsets.h"
 #include "core/internal_topics/fact_list.h"
 #include "core/internal_topics/share_state_replay.h"
+#include "core/lag/share_offsets.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/group_offsets.h"
 #include "core/internal_topics/group_state_replay.h"
 #include "core/internal_topics/state_object.h"
+#include "core/lag/group_offsets.h"
 #include "core/workbench/groups/group_survey.h"
 
 #include <cstdint>

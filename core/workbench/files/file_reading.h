@@ -4,7 +4,8 @@
 #include "core/exchange/exchange_store.h"
 #include "core/log_files/batch_outline.h"
 #include "core/log_files/log_file_entry.h"
-#include "core/workbench/files/file_entry.h"
+#include "core/topic_files/file_entry.h"
+#include "core/topic_files/file_progress.h"
 
 #include <QFuture>
 
@@ -17,16 +18,6 @@ namespace brokerscope {
 
 // Files read in the background, on a thread of the global pool: what is there comes in pieces, the first one soon, so
 // that a list is seen at once however large the file is. QFuture::cancel() ends the work; what has come stays good.
-
-// How far a reading is, and why it went no further: the last piece says so.
-struct FileProgress {
-    std::uint64_t read = 0;  // bytes
-    std::uint64_t size = 0;  // bytes
-    bool isCut = false;      // there is more than is kept of one file
-    std::optional<Error> failure = {};
-
-    int percent() const { return size == 0 ? 100 : static_cast<int>(read * 100 / size); }
-};
 
 inline constexpr std::size_t kMostBatches = 1'000'000;  // kept of one file
 inline constexpr std::size_t kMostEntries = 200'000;

@@ -3,9 +3,9 @@
 #include "core/internal_topics/commit_activity.h"
 #include "core/internal_topics/group_answers.h"
 #include "core/internal_topics/record_sizes.h"
+#include "core/topic_files/topic_state_fold.h"
 #include "core/workbench/state/producer_transaction.h"
 #include "core/workbench/state/topic_answers.h"
-#include "core/workbench/state/topic_state_fold.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -3,9 +3,9 @@
 #include "core/base/cancel_token.h"
 #include "core/internal_topics/key_history.h"
 #include "core/internal_topics/state_difference.h"
-#include "core/workbench/files/record_faults.h"
+#include "core/topic_files/record_faults.h"
+#include "core/topic_files/state_doubts.h"
 #include "core/workbench/state/object_history.h"
-#include "core/workbench/state/state_doubts.h"
 #include "core/workbench/topics/batch_bytes.h"
 #include "core/workbench/topics/topic_row_fields.h"
 

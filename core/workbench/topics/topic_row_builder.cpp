@@ -5,7 +5,7 @@
 #include "core/records/detail/masked_batch.h"
 #include "core/text/detail/payload_text.h"
 #include "core/text/value_summary.h"
-#include "core/workbench/tasks/offset_distance.h"
+#include "core/topic_files/offset_distance.h"
 #include "core/workbench/topics/record_preview.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/files/file_entry.h"
+#include "core/topic_files/file_entry.h"
 
 #include <QStandardItemModel>
 

@@ -4,7 +4,7 @@
 #include "core/identify/decode_hints.h"
 #include "core/input/unpacked_archive.h"
 #include "core/text_logs/text_logs.h"
-#include "core/workbench/files/file_listing.h"
+#include "core/topic_files/file_listing.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"

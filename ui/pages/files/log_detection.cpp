@@ -1,7 +1,7 @@
 #include "ui/pages/files/log_detection.h"
 
 #include "core/input/input_path.h"
-#include "core/workbench/groups/detail/log_inputs.h"
+#include "core/investigation/detail/log_inputs.h"
 #include "ui/pages/files/pasted_bytes.h"
 
 #include <algorithm>

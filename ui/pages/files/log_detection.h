@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/workbench/files/file_entry.h"
+#include "core/topic_files/file_entry.h"
 #include "ui/models/base/reading_context.h"
 
 namespace brokerscope {

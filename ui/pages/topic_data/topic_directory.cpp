@@ -2,8 +2,8 @@
 
 #include "core/capture/capture_paths.h"
 #include "core/input/input_path.h"
+#include "core/topic_files/file_metadata.h"
 #include "core/topology/node_values.h"
-#include "core/workbench/state/file_metadata.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/topic_data/topic_sources.h"
 

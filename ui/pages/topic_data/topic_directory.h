@@ -2,8 +2,8 @@
 
 #include "core/base/cancel_token.h"
 #include "core/internal_topics/record_phrase.h"
+#include "core/topic_files/file_topics.h"
 #include "core/workbench/comparison/hanging_producers.h"
-#include "core/workbench/files/file_topics.h"
 #include "core/workbench/topics/captured_topics.h"
 #include "core/workbench/topics/topic_sizes.h"
 #include "core/workbench/workbench.h"

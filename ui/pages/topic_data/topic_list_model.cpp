@@ -1,6 +1,6 @@
 #include "ui/pages/topic_data/topic_list_model.h"
 
-#include "core/workbench/state/state_segments.h"
+#include "core/topic_files/state_segments.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/topic_files/file_topics.h"
 #include "core/topology/cluster_snapshot.h"
-#include "core/workbench/files/file_topics.h"
 #include "core/workbench/topics/captured_topics.h"
 #include "core/workbench/topics/topic_sizes.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/groups/kept_groups.h"
+#include "core/investigation/kept_groups.h"
 
 namespace brokerscope {
 

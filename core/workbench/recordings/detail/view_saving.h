@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/findings/detail/saved_view.h"
-#include "core/workbench/groups/kept_groups.h"
+#include "core/investigation/kept_groups.h"
 
 namespace brokerscope {
 

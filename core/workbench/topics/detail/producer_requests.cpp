@@ -1,6 +1,6 @@
 #include "core/workbench/topics/detail/producer_requests.h"
 
-#include "core/cluster/request_body.h"
+#include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"

@@ -2,8 +2,8 @@
 
 #include "core/input/input_path.h"
 #include "core/records/record_reader.h"
+#include "core/topic_files/topic_segment_reader.h"
 #include "core/workbench/fetch_stream.h"
-#include "core/workbench/files/topic_segment_reader.h"
 #include "core/workbench/workbench.h"
 
 #include <filesystem>

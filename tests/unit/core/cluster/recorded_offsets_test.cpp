@@ -1,4 +1,4 @@
-#include "core/cluster/recorded_offsets.h"
+#include "core/lag/recorded_offsets.h"
 
 #include "tests/support/group_exchanges.h"
 

@@ -1,7 +1,7 @@
 #include "core/workbench/files/file_reading.h"
 
 #include "core/base/hex.h"
-#include "core/workbench/files/file_listing.h"
+#include "core/topic_files/file_listing.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/exchange/recorded_run.h"
 #include "tests/unit/core/records/case_bytes.h"

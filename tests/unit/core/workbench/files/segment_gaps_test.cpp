@@ -1,7 +1,7 @@
-#include "core/workbench/files/segment_gaps.h"
+#include "core/topic_files/segment_gaps.h"
 
-#include "core/workbench/files/topic_segment_reader.h"
-#include "core/workbench/groups/kept_groups.h"
+#include "core/investigation/kept_groups.h"
+#include "core/topic_files/topic_segment_reader.h"
 #include "tests/unit/core/internal_topics/group_values.h"
 #include "tests/unit/core/workbench/state/folded_topic.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"

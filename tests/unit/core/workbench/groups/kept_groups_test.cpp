@@ -1,4 +1,4 @@
-#include "core/workbench/groups/kept_groups.h"
+#include "core/investigation/kept_groups.h"
 
 #include "core/base/base64.h"
 #include "core/groups/group_timeline.h"

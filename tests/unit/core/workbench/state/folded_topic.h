@@ -2,9 +2,9 @@
 
 #include "core/codec/encoder.h"
 #include "core/internal_topics/topic_state.h"
+#include "core/topic_files/topic_state_fold.h"
 #include "core/value/json_reader.h"
 #include "core/value/node_ref.h"
-#include "core/workbench/state/topic_state_fold.h"
 #include "tests/unit/core/internal_topics/group_log.h"
 
 #include <memory>

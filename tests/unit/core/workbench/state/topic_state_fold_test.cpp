@@ -1,9 +1,9 @@
-#include "core/workbench/state/topic_state_fold.h"
+#include "core/topic_files/topic_state_fold.h"
 
 #include "core/internal_topics/metadata_image_replay.h"
-#include "core/workbench/files/topic_segment_reader.h"
-#include "core/workbench/state/file_metadata.h"
-#include "core/workbench/state/state_segments.h"
+#include "core/topic_files/file_metadata.h"
+#include "core/topic_files/state_segments.h"
+#include "core/topic_files/topic_segment_reader.h"
 #include "tests/unit/core/internal_topics/metadata_log.h"
 #include "tests/unit/core/workbench/state/folded_topic.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"

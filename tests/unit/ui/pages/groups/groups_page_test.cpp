@@ -3,7 +3,7 @@
 #include "story_feed.h"
 
 #include "core/exchange/recording_writer.h"
-#include "core/workbench/groups/kept_groups.h"
+#include "core/investigation/kept_groups.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/internal_topics/group_values.h"

@@ -1,0 +1,351 @@
+#include "core/investigation/kept_groups.h"
+
+#include "core/capture/capture_paths.h"
+#include "core/exchange/fetched_records.h"
+#include "core/input/input_path.h"
+#include "core/internal_topics/group_type.h"
+#include "core/investigation/detail/log_inputs.h"
+#include "core/log_files/segment_scan.h"
+#include "core/records/batch_header.h"
+#include "core/records/record_trees.h"
+#include "core/topic_files/file_metadata.h"
+#include "core/topic_files/segment_gaps.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <unordered_map>
+
+namespace brokerscope {
+namespace {
+
+// Of one file: more than of a run, since a file does not go on for days.
+constexpr ExchangeStoreLimits kKeptExchanges{1'000'000, std::uint64_t{1} << 30};
+constexpr std::size_t kEventsOfAPiece = 10'000;
+constexpr std::size_t kMaxHeldEvents = 1'000'000;
+constexpr std::uint64_t kBytesOfAPiece = 4 * 1024 * 1024;
+
+bool isWithin(const BatchEntry& entry, std::int64_t offset) {
+    const std::int64_t last =
+        entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes).lastOffset() : entry.offset;
+    return offset >= entry.offset && offset <= last;
+}
+
+std::shared_ptr<const ValueTree> treeOfBatch(ByteView bytes, const Limits& limits) {
+    const auto shared = std::make_shared<const ByteBuffer>(bytes.begin(), bytes.end());
+    return openRecordSet(shared, {BufferId::Main, 0, shared->size()}, limits);
+}
+
+// When its first record was written.
+std::int64_t timeOf(const BatchEntry& entry) {
+    return entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes).baseTimestamp : -1;
+}
+
+}  // namespace
+
+// One call of read().
+class KeptGroups::Reading {
+public:
+    Reading(KeptGroups& kept, const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel)
+        : m_kept(kept)
+        , m_inputs(findTextLogs(paths, kept.m_limits, cancel))
+        , m_logs(kept.m_options.logs)
+        , m_take(take)
+        , m_cancel(cancel)
+        , m_gaps(kept.m_limits)
+        , m_files(kept.m_registry, std::string(kOffsetsTopic), fileOptions(), sinks()) {}
+
+    void run(std::vector<GroupEvent> live) {
+        m_events = std::move(live);
+        m_isCombined = !m_events.empty() || !m_inputs.logs.empty();
+
+        readLogs();
+        m_files.read(inOrderOfOffsets(m_inputs.others, m_kept.m_limits, m_cancel));
+        give(true);
+    }
+
+private:
+    CaptureFilesOptions fileOptions() const {
+        CaptureFilesOptions options = m_kept.m_options.files;
+        options.capture.messageLimits = m_kept.m_limits;
+        options.cancel = m_cancel;
+        return options;
+    }
+
+    TopicFileSinks sinks() {
+        return {
+            [this](const TopicSegment& segment, const BatchEntry& entry, bool) { return takeEntry(segment, entry); },
+            [this](CaptureOutput output, bool isFirst) { return takeExchanges(std::move(output), isFirst); },
+            [this] { endFile(); },
+            [this](const FileTopic& topic) {
+                const std::lock_guard lock(m_kept.m_mutex);
+                m_kept.m_segments.insert(m_kept.m_segments.end(), topic.segments.begin(), topic.segments.end());
+                return topic.segments;
+            },
+            {[this](const FilePlace& place, const Error& error) { noteUnreadable(place, error); },
+             [this](const FilePlace& place, const Diagnostic& diagnostic) { noteDiagnostic(place, diagnostic); },
+             [this](const std::string& path, const CaptureDiagnostic& diagnostic) {
+                 noteDamage(diagnostic.diagnostic);
+                 m_kept.m_options.problems.capture(path, diagnostic);
+             }}};
+    }
+
+    void noteUnreadable(const FilePlace& place, const Error& error) {
+        if (place.partition >= 0) {
+            m_piece.faults.note(place.partition, place.offset, error);
+        }
+        m_piece.progress.failure = m_piece.progress.failure.value_or(error);
+        m_kept.m_options.problems.unreadable(place, error);
+    }
+
+    void noteDiagnostic(const FilePlace& place, const Diagnostic& diagnostic) {
+        if (place.partition >= 0) {
+            m_piece.faults.note(place.partition, place.offset, {diagnostic});
+        } else if (diagnostic.severity == Severity::Error && !m_piece.progress.failure) {
+            m_piece.progress.failure = Error{diagnostic.id, diagnostic.arguments, std::nullopt, {}};
+        }
+        m_kept.m_options.problems.diagnostic(place, diagnostic);
+    }
+
+    void noteDamage(const Diagnostic& diagnostic) {
+        if (m_piece.damage.empty() && diagnostic.severity != Severity::Note) {
+            m_piece.damage = diagnostic.text();
+        }
+    }
+
+    std::unique_ptr<GroupSources> newSources() {
+        GroupSourcesOptions options;
+        options.groups = m_kept.m_options.groups;
+        options.feed = m_kept.m_feeds++;
+        options.choice = m_kept.m_options.files.capture.schemas;
+        options.limits = m_kept.m_limits;
+        ++m_feeds;
+        return std::make_unique<GroupSources>(m_kept.m_registry, options);
+    }
+
+    // Records name most topics by their ids alone.
+    void learnTopics() {
+        const TopicRecordReader reader(m_kept.m_registry, m_kept.m_options.files.capture.schemas);
+        if (const auto metadata = metadataOfFiles(reader, m_inputs.others, m_kept.m_limits, m_cancel)) {
+            for (const auto& [id, topic] : metadata->image().topics) {
+                m_ofSegments->learnTopic(id, topic.name);
+            }
+        }
+    }
+
+    bool takeEntry(const TopicSegment& segment, const BatchEntry& entry) {
+        if (m_ofSegments == nullptr) {
+            m_ofSegments = newSources();
+            learnTopics();
+        }
+        if (const auto missing = m_gaps.take(segment, entry)) {
+            const std::string why = missingText(*missing);
+            noteDiagnostic({fmt::format("{}-{}", kOffsetsTopic, segment.partition), segment.partition, missing->first},
+                           {Severity::Error, MessageId::Other, {why}, {}, {}});
+            m_ofSegments->recordsMissing(segment.partition, timeOf(entry), why, m_events);
+        }
+        m_ofSegments->records(segment.partition, entry.bytes, m_events);
+        ++m_piece.records;
+        if (m_events.size() >= m_givenEvents + kEventsOfAPiece ||
+            m_logBytes + m_files.bytesRead() >= m_givenBytes + kBytesOfAPiece) {
+            give(false);
+        }
+        return true;
+    }
+
+    bool takeExchanges(CaptureOutput output, bool isFirst) {
+        if (isFirst) {
+            m_ofExchanges = newSources();
+            m_recordedOffsets.emplace(m_kept.m_registry, m_kept.m_limits);
+            m_exchangesInPacket.clear();
+        }
+        for (CapturedExchange& captured : output.exchanges) {
+            if (m_kept.m_options.keepsExchanges) {
+                m_recordedOffsets->take(captured.exchange, m_offsets);
+                m_ofExchanges->exchange(*m_kept.m_exchanges->append(std::move(captured.exchange)), m_events);
+            } else {
+                captured.exchange.id = exchangeInPacket(captured.packet(), m_exchangesInPacket[captured.packet()]++);
+                m_ofExchanges->exchange(captured.exchange, m_events);
+            }
+        }
+        m_piece.exchanges += output.exchanges.size();
+        give(false);
+        return true;
+    }
+
+    void endFile() {
+        if (m_recordedOffsets) {
+            m_recordedOffsets->finish(m_offsets);
+            m_recordedOffsets.reset();
+        }
+    }
+
+    void readLogs() {
+        for (const std::string& path : m_inputs.logs) {
+            const auto progress = [this, before = m_logBytes](std::uint64_t read) {
+                m_logBytes = before + read;
+                if (m_logBytes >= m_givenBytes + kBytesOfAPiece) {
+                    pass({});
+                }
+                return !m_cancel.isCancelled();
+            };
+            const auto read = openInput(path, m_kept.m_limits).and_then([&](const auto& file) {
+                return m_logs.read(path, *file, progress);
+            });
+            if (const auto damage =
+                    read ? inspectInput(path, m_kept.m_limits).value_or(InputInfo()).damage : read.error()) {
+                noteDiagnostic({}, {Severity::Error, damage->id, damage->arguments, {}, {}});
+            }
+            if (m_cancel.isCancelled()) {
+                return;
+            }
+        }
+    }
+
+    // Each source begins at its own beginning: events of several wait to be put in order together.
+    void give(bool isLast) {
+        if (!isLast && (m_files.sourceCount() > 1 || m_isCombined) && m_events.size() < kMaxHeldEvents) {
+            pass({});
+            return;
+        }
+        if (m_feeds > 1 || m_isCombined) {
+            std::ranges::sort(m_events, isBefore);
+            std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
+        }
+        std::vector<GroupEvent> events = std::exchange(m_events, {});
+        pass(m_inputs.logs.empty() ? std::move(events) : passWithLogs(std::move(events), isLast),
+             std::exchange(m_offsets, {}));
+    }
+
+    // Returns the last chunk.
+    std::vector<GroupEvent> passWithLogs(std::vector<GroupEvent> others, bool isLast) {
+        if (!m_logEvents) {
+            m_logEvents = m_logs.takeEvents(others, m_kept.m_options.groups);
+            m_piece.logs = m_logs.reports();
+        }
+        std::deque<GroupEvent>& logged = *m_logEvents;
+        std::vector<GroupEvent> chunk;
+        for (auto other = others.begin(); other != others.end() || (isLast && !logged.empty());) {
+            const bool isLog = other == others.end() || (!logged.empty() && isBefore(logged.front(), *other));
+            GroupEvent& next = isLog ? logged.front() : *other++;
+            if (chunk.size() >= kEventsOfAPiece && next.timeMs > chunk.back().timeMs) {
+                pass(std::exchange(chunk, {}));
+            }
+            chunk.push_back(std::move(next));
+            if (isLog) {
+                logged.pop_front();
+            }
+        }
+        return chunk;
+    }
+
+    void pass(std::vector<GroupEvent> events, std::vector<TimedOffsets> offsets = {}) {
+        KeptGroupsPiece piece = m_piece;
+        piece.progress.read = m_logBytes + m_files.bytesRead();
+        piece.progress.size = std::max(m_inputs.logBytes, m_logBytes) + m_files.size();
+        piece.events = std::move(events);
+        piece.offsets = std::move(offsets);
+        m_givenEvents = m_events.size();
+        m_givenBytes = piece.progress.read;
+        m_take(std::move(piece));
+    }
+
+    KeptGroups& m_kept;
+    LogInputs m_inputs;
+    TextLogs m_logs;
+    std::optional<std::deque<GroupEvent>> m_logEvents;  // that are not passed on yet
+    std::uint64_t m_logBytes = 0;
+    bool m_isCombined = false;
+    const Take& m_take;
+    CancelToken m_cancel;
+    SegmentGaps m_gaps;
+    TopicFileReader m_files;
+    std::unique_ptr<GroupSources> m_ofSegments;   // of all: their records follow each other
+    std::unique_ptr<GroupSources> m_ofExchanges;  // of the present capture or recording
+    std::optional<RecordedOffsets> m_recordedOffsets;
+    std::unordered_map<std::uint64_t, std::uint32_t> m_exchangesInPacket;
+    std::uint32_t m_feeds = 0;
+    KeptGroupsPiece m_piece;  // without events and offsets
+    std::vector<GroupEvent> m_events;
+    std::vector<TimedOffsets> m_offsets;
+    std::size_t m_givenEvents = 0;  // that were held at the last give()
+    std::uint64_t m_givenBytes = 0;
+};
+
+KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits) : KeptGroups(registry, limits, {}) {}
+
+KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options)
+    : m_registry(registry)
+    , m_limits(limits)
+    , m_options(std::move(options))
+    , m_exchanges(std::make_shared<ExchangeStore>(kKeptExchanges)) {}
+
+bool KeptGroups::hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel) {
+    return isInputFolder(path, limits, cancel) ? capturesInArchive(path, limits, cancel).empty()
+                                               : isSegmentFile(path, limits).value_or(false);
+}
+
+bool KeptGroups::isOfSegments(const std::string& path) {
+    return hasSegments(path, {}, {});
+}
+
+void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
+    Reading(*this, paths, take, cancel).run({});
+}
+
+void KeptGroups::read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
+                      const CancelToken& cancel) {
+    m_feeds = std::max(m_feeds, 1U);  // 0 is the watch's
+    Reading(*this, paths, take, cancel).run(std::move(live));
+}
+
+std::shared_ptr<const ValueTree> KeptGroups::batchOf(const RecordPlace& place) const {
+    auto found = batchOfSegments(place);
+    return found != nullptr ? found : batchOfExchanges(place);
+}
+
+std::vector<TopicSegment> KeptGroups::segments() const {
+    const std::lock_guard lock(m_mutex);
+    return m_segments;
+}
+
+std::shared_ptr<const ValueTree> KeptGroups::batchOfSegments(const RecordPlace& place) const {
+    for (const TopicSegment& segment : segments()) {
+        const auto file = segment.partition == place.partition ? openInput(segment.path, m_limits)
+                                                               : Result<std::shared_ptr<const ByteSource>>();
+        if (!file || *file == nullptr) {
+            continue;
+        }
+        SegmentScan scan(**file, m_limits);
+        for (SegmentPart part; scan.next(part);) {
+            if (part.skipped == 0 && isWithin(part.entry, place.offset)) {
+                return treeOfBatch(part.entry.bytes, m_limits);
+            }
+        }
+    }
+    return nullptr;
+}
+
+std::shared_ptr<const ValueTree> KeptGroups::batchOfExchanges(const RecordPlace& place) const {
+    std::shared_ptr<const ValueTree> found;
+    const TopicNames none;
+    for (const auto& exchange : m_exchanges->since(ExchangeId::None)) {
+        visitFetchedRecords(
+            m_registry, *exchange, none, kOffsetsTopic,
+            [&](std::int32_t partition, ByteView set) {
+                BatchIterator entries(set);
+                for (BatchEntry entry; partition == place.partition && found == nullptr && entries.next(entry);) {
+                    const bool isWhole = entry.kind == EntryKind::Batch || entry.kind == EntryKind::Message;
+                    if (isWhole && isWithin(entry, place.offset)) {
+                        found = treeOfBatch(entry.bytes, m_limits);
+                    }
+                }
+            },
+            {}, m_limits);
+        if (found != nullptr) {
+            break;
+        }
+    }
+    return found;
+}
+
+}  // namespace brokerscope

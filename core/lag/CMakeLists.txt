@@ -1,0 +1,1 @@
+brokerscope_library(FOLDER core/lag LINKS core_exchange)
