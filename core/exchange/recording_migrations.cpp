@@ -11,9 +11,10 @@ std::pair<const RecordingKind, std::uint16_t> withVersion(RecordingKind kind) {
     return {kind, presentVersion(kind)};
 }
 
-std::optional<ByteBuffer> withoutSchemas(ByteView view) {
+// The next version ends with one more text or list.
+std::optional<ByteBuffer> withEmptyItem(ByteView view) {
     ByteBuffer longer(view.begin(), view.end());
-    longer.push_back(0);  // an empty text
+    longer.push_back(0);
     return longer;
 }
 
@@ -30,7 +31,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  withVersion(RecordingKind::RunEnd), withVersion(RecordingKind::View)},
                                                 {{RecordingKind::Exchange, 1, keptAsItIs},
                                                  {RecordingKind::Exchange, 2, keptAsItIs},
-                                                 {RecordingKind::View, 1, withoutSchemas}});
+                                                 {RecordingKind::View, 1, withEmptyItem},
+                                                 {RecordingKind::View, 2, withEmptyItem}});
     return migrations;
 }
 

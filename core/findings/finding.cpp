@@ -1,5 +1,7 @@
 #include "core/findings/finding.h"
 
+#include <tuple>
+
 namespace brokerscope {
 
 std::string FindingSubject::toString() const {
@@ -10,6 +12,20 @@ std::string FindingSubject::toString() const {
         }
     }
     return text.empty() ? "a client without an id" : text;
+}
+
+const Citation* mainCitation(const Finding& finding) {
+    const auto rank = [](const Citation& citation) {
+        return std::tuple(citation.place.line != nullptr, !citation.field.empty(),
+                          citation.place.exchange != ExchangeId::None);
+    };
+    const Citation* best = nullptr;
+    for (const Citation& citation : finding.citations) {
+        if (best == nullptr || rank(citation) >= rank(*best)) {
+            best = &citation;
+        }
+    }
+    return best;
 }
 
 }  // namespace brokerscope

@@ -21,6 +21,15 @@ struct FindingSubject {
     std::string toString() const;
 };
 
+// An exchange, record or log line that a finding rests on.
+struct Citation {
+    EventEvidence place;
+    // In an exchange: "response.topics[0].partitions[2].errorCode". Empty: the evidence is the whole of it.
+    std::string field = {};
+
+    bool operator==(const Citation&) const = default;
+};
+
 // A problem in clients' traffic or in a group. docs/findings.md lists the codes.
 struct Finding {
     std::string code;  // "CLIENT_PER_RECORD"
@@ -39,7 +48,16 @@ struct Finding {
 
     std::vector<LogPlace> lines = {};  // evidence in text logs
 
+    std::string title = {};                 // "Poll timeout"
+    std::string effectOf = {};              // the code of the group's finding that explains it; empty: none does
+    std::vector<std::string> effects = {};  // the codes of the group's findings that it explains
+    std::vector<Citation> citations = {};   // `evidence`, `records` and `lines` in that order, down to the field
+
     bool operator==(const Finding&) const = default;
 };
+
+// The citation that shows the problem best: the latest log line, else the latest field, exchange or record. Null: the
+// finding has no evidence.
+const Citation* mainCitation(const Finding& finding);
 
 }  // namespace brokerscope

@@ -2,7 +2,10 @@
 
 #include "core/findings/detail/analysed_groups.h"
 #include "core/findings/detail/client_libraries.h"
+#include "core/findings/detail/evidence_key.h"
+#include "core/findings/detail/finding_causes.h"
 #include "core/findings/detail/offset_follower.h"
+#include "core/findings/detail/timeline_rules.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -17,25 +20,26 @@ bool isAlteration(const Diagnostic& note) {
     return note.severity > Severity::Note && messageCode(note.id) == "PROXY_ALTERED";
 }
 
-// An effect whose cause was found in the same group comes last, without advice of its own.
-void adviseByCause(std::vector<Finding>& findings) {
-    std::map<std::pair<std::string, std::string_view>, std::string> causes;  // by group and effect
-    for (const Finding& finding : findings) {
-        const auto kind = findingKinds().find(finding.code);
-        for (const std::string& effect : kind->second.explains) {
-            if (finding.subject.group && finding.severity > Severity::Note) {
-                causes.try_emplace({*finding.subject.group, effect}, finding.code);
-            }
+// What a member's exchange tells its group's timeline, beyond that the member is alive. Empty: nothing.
+std::string groupField(const ObservedExchange& seen) {
+    if (seen.response.isValid() && !seen.exchange.errors.findings.empty()) {
+        return "response." + seen.exchange.errors.findings.front().path;
+    }
+    for (const std::string name : {"generationId", "assignment"}) {
+        if (const auto field = seen.response.isValid() ? seen.response.findField(name) : std::nullopt;
+            field && !field->isNull()) {
+            return "response." + name;
         }
     }
-    for (Finding& finding : findings) {
-        if (const auto cause = causes.find({finding.subject.group.value_or(""), finding.code}); cause != causes.end()) {
-            finding.advice = "Probably an effect of this group's " + cause->second + ": fix that first.";
-        }
+    if (integerField(seen.request, "memberEpoch", 1) <= 0) {
+        return "request.memberEpoch";
     }
-    std::ranges::stable_partition(findings, [&](const Finding& finding) {
-        return !causes.contains({finding.subject.group.value_or(""), finding.code});
-    });
+    return elementsField(seen.request, "members").empty() ? "" : "request.members[0].memberId";
+}
+
+std::string malformedField(const Exchange& exchange) {
+    const std::string path = exchange.malformed ? exchange.malformed->path : std::string();
+    return path.empty() || path.starts_with(kRequestPath) ? path : "response." + path;
 }
 
 // Bytes that a capture lacks are not the client's fault.
@@ -54,8 +58,9 @@ std::optional<std::string> whyMalformed(const Exchange& exchange) {
 }  // namespace
 
 struct FindingAnalysis::Consumers {
-    AnalysedGroups groups;
+    AnalysedGroups groups;  // of add()
     OffsetFollower offsets;
+    std::map<std::string, SharedTimeline> timelines = {};
     ClientLibraries libraries = {};
 };
 
@@ -73,6 +78,23 @@ void FindingAnalysis::add(std::span<const GroupEvent> events) {
 
 void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     m_consumers->groups.add(exchange, number);
+    detect(exchange, number);
+}
+
+void FindingAnalysis::observe(const Exchange& exchange, std::uint32_t feed) {
+    detect(exchange, evidenceKey(feed, exchange.id));
+}
+
+void FindingAnalysis::setTimeline(SharedTimeline timeline) {
+    SharedTimeline& known = m_consumers->timelines[timeline->group];
+    known = std::move(timeline);
+}
+
+void FindingAnalysis::count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
+    m_tallies.hit(code, subject, occurrence);
+}
+
+void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     if (exchange.internal || exchange.request == nullptr || exchange.saslMechanism) {
         return;
     }
@@ -87,7 +109,8 @@ void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
         seen.clientId = textField(*header, "clientId");
     }
     if (auto cause = whyMalformed(exchange)) {
-        m_tallies.hit("MALFORMED_FRAME", {seen.clientId}, seen.occurrence(std::move(*cause)));
+        m_tallies.hit("MALFORMED_FRAME", {seen.clientId},
+                      seen.occurrenceAt(malformedField(exchange), std::move(*cause)));
     }
     if (!exchange.apiKey || m_registry.api(*exchange.apiKey) == nullptr || !seen.request.isValid() ||
         request->hasErrors()) {
@@ -98,6 +121,9 @@ void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     } else if (const auto member = textField(seen.request, "memberId")) {
         m_tallies.markUnanswered(*member, number);
     }
+    if (std::string field = seen.request.findField("groupId") ? groupField(seen) : std::string(); !field.empty()) {
+        m_tallies.markField(number, std::move(field));
+    }
     m_requests.observe(seen);
     m_producers.observe(seen);
     m_consumers->offsets.observe(seen);
@@ -105,15 +131,19 @@ void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
 }
 
 bool FindingAnalysis::hasGroup(const std::string& group) const {
-    return m_consumers->groups.timelines().timelines().contains(group);
+    return m_consumers->timelines.contains(group);
 }
 
 std::vector<Finding> FindingAnalysis::findings() const {
+    for (const auto& [group, timeline] : m_consumers->groups.fold().timelines()) {
+        m_consumers->timelines[group] = timeline.snapshot();
+    }
     FindingTallies tallies = m_tallies;
-    m_consumers->groups.report(tallies);
-    m_consumers->offsets.report(m_consumers->groups.timelines(), tallies);
+    for (const auto& [group, timeline] : m_consumers->timelines) {
+        applyTimelineRules(*timeline, tallies);
+    }
+    m_consumers->offsets.report(m_consumers->timelines, tallies);
     std::vector<Finding> findings = tallies.findings();
-    adviseByCause(findings);
     for (Finding& finding : findings) {
         if (finding.cause == "streams" && m_consumers->offsets.hasAbandonedSession(finding.subject.clientId)) {
             finding.severity = findingCatalog().at(finding.code).severity;
@@ -121,7 +151,7 @@ std::vector<Finding> FindingAnalysis::findings() const {
         }
         m_consumers->libraries.translate(finding);
     }
-    std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
+    linkCauses(findings);
     return findings;
 }
 

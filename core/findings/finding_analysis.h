@@ -3,7 +3,7 @@
 #include "core/findings/membership_detectors.h"
 #include "core/findings/producer_detectors.h"
 #include "core/findings/request_detectors.h"
-#include "core/groups/group_event.h"
+#include "core/groups/timeline_snapshot.h"
 
 namespace brokerscope {
 
@@ -21,12 +21,21 @@ public:
     void add(const Exchange& exchange, std::uint64_t number);
     // Of a live watch or of segments.
     void add(std::span<const GroupEvent> events);
+
+    // Instead of add(), for a caller that folds the timelines itself. The evidence has the exchange's id and `feed`.
+    void observe(const Exchange& exchange, std::uint32_t feed);
+    void setTimeline(SharedTimeline timeline);
+    // What any other source shows, such as a line of a log. `code` must be in findingKinds().
+    void count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);
+
     // So far; errors first. Later evidence may withdraw a finding.
     std::vector<Finding> findings() const;
     // Whether the latest findings() covered that group.
     bool hasGroup(const std::string& group) const;
 
 private:
+    void detect(const Exchange& exchange, std::uint64_t number);
+
     const SchemaRegistry& m_registry;
     SchemaChoice m_choice;
     Limits m_limits;

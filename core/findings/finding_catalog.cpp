@@ -23,6 +23,8 @@ FindingKind readFindingKind(const nlohmann::json& entry) {
     kind.advice = entry.at("advice");
     kind.isInferred = entry.value("inferred", false);
     kind.explains = entry.value("explains", kind.explains);
+    kind.title = entry.value("title", "");
+    kind.field = entry.value("field", "");
     return kind;
 }
 
@@ -33,7 +35,10 @@ const std::map<std::string, FindingKind, std::less<>>& findingKinds() {
         std::map<std::string, FindingKind, std::less<>> catalog;
         const auto file = nlohmann::json::parse(*embeddedText("resources/findings.json"));
         for (const auto& [code, entry] : file.items()) {
-            catalog[code] = readFindingKind(entry);
+            FindingKind& kind = catalog[code] = readFindingKind(entry);
+            if (kind.title.empty()) {
+                kind.title = file.at(code.substr(0, code.find('/'))).at("title");
+            }
         }
         return catalog;
     }();

@@ -25,6 +25,8 @@ struct FindingKind {
     std::string advice;
     bool isInferred = false;
     std::vector<std::string> explains = {};  // codes of its usual effects
+    std::string title = {};                  // a cause without its own has that of its code
+    std::string field = {};                  // of the cited exchanges, unless the detector names one
 };
 
 // By code. Thread safe.

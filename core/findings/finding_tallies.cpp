@@ -1,5 +1,7 @@
 #include "core/findings/finding_tallies.h"
 
+#include "core/findings/detail/evidence_key.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -9,16 +11,26 @@ namespace {
 constexpr std::size_t kMaxEvidence = 10;
 constexpr std::size_t kMaxDetailBytes = 400;
 
-template <typename Evidence>
-void addEvidence(std::vector<Evidence>& all, const std::vector<Evidence>& more) {
-    for (const Evidence& one : more) {
-        if (one != Evidence() && std::ranges::count(all, one) == 0) {
-            if (all.size() == kMaxEvidence) {
-                all.erase(all.begin() + kMaxEvidence / 2);
-            }
-            all.push_back(one);
-        }
+std::uint64_t citedKey(const Citation& citation) {
+    return evidenceKey(citation.place.feed, citation.place.exchange);
+}
+
+bool isSamePlace(const Citation& one, const Citation& other) {
+    if (one.place.line && other.place.line) {
+        return *one.place.line == *other.place.line;
     }
+    return citedKey(one) == citedKey(other) && one.place.record == other.place.record;
+}
+
+// Keeps the first and the latest few.
+void addCitation(std::vector<Citation>& all, Citation citation) {
+    if (std::ranges::any_of(all, [&citation](const Citation& known) { return isSamePlace(known, citation); })) {
+        return;
+    }
+    if (all.size() == kMaxEvidence) {
+        all.erase(all.begin() + kMaxEvidence / 2);
+    }
+    all.push_back(std::move(citation));
 }
 
 }  // namespace
@@ -83,6 +95,47 @@ void FindingTallies::markUnanswered(const std::string& memberId, std::uint64_t n
     m_unanswered.emplace(memberId, number);
 }
 
+void FindingTallies::markField(std::uint64_t number, std::string field) {
+    boundedEntry(m_fields, number, kMaxTallies) = std::move(field);
+}
+
+std::vector<Citation> FindingTallies::citationsOf(const FindingKind& kind, const Occurrence& occurrence) const {
+    const std::string memberField = occurrence.memberId.empty() ? "" : "request.memberId";
+    std::vector<Citation> cited;
+    for (std::size_t i = 0; i < occurrence.evidence.size(); ++i) {
+        if (occurrence.evidence[i] != 0) {
+            cited.push_back({evidenceOfKey(occurrence.evidence[i]),
+                             i < occurrence.fields.size() ? occurrence.fields[i] : kind.field});
+        }
+    }
+    for (const EventEvidence& place : occurrence.events) {
+        if (place.exchange != ExchangeId::None) {
+            const auto marked = m_fields.find(evidenceKey(place.feed, place.exchange));
+            const std::string usual = place.source == EventSource::Exchange ? memberField : std::string();
+            cited.push_back({evidenceOfKey(evidenceKey(place.feed, place.exchange)),
+                             marked != m_fields.end() ? marked->second : usual});
+        }
+    }
+    if (cited.size() > 1 && !occurrence.memberId.empty()) {
+        const auto lost = m_unanswered.upper_bound({occurrence.memberId, citedKey(cited.front())});
+        if (lost != m_unanswered.end() && *lost < std::pair(occurrence.memberId, citedKey(cited.back()))) {
+            cited.push_back({evidenceOfKey(lost->second), memberField});
+        }
+    }
+    for (const EventEvidence& place : occurrence.events) {
+        if (place.line || (place.source == EventSource::Offsets && place.record.offset >= 0)) {
+            cited.push_back({{place.source, place.feed, ExchangeId::None, place.record, 0, place.line}});
+        }
+    }
+    for (const RecordPlace& record : occurrence.records) {
+        cited.push_back({{EventSource::Offsets, 0, ExchangeId::None, record}});
+    }
+    for (const LogPlace& line : occurrence.lines) {
+        cited.push_back({{EventSource::ClientLog, 0, ExchangeId::None, {}, 0, std::make_shared<const LogPlace>(line)}});
+    }
+    return cited;
+}
+
 void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
     const FindingKind& kind = findingKinds().find(code)->second;
     Tally* tally = tallyOf(code, subject, occurrence.cause);
@@ -94,15 +147,17 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         return;
     }
     ++tally->count;
-    std::vector<std::uint64_t> evidence = occurrence.evidence;
-    if (evidence.size() > 1 && !occurrence.memberId.empty()) {
-        const auto lost = m_unanswered.upper_bound({occurrence.memberId, evidence.front()});
-        if (lost != m_unanswered.end() && *lost < std::pair(occurrence.memberId, evidence.back())) {
-            evidence.push_back(lost->second);
+    bool isAltered = false;
+    for (Citation& citation : citationsOf(kind, occurrence)) {
+        if (citation.place.exchange != ExchangeId::None) {
+            isAltered = isAltered || m_altered.contains(citedKey(citation));
+            addCitation(tally->exchanges, std::move(citation));
+        } else {
+            std::vector<Citation>& list = citation.place.line ? tally->lines : tally->records;
+            addCitation(list, std::move(citation));
         }
     }
-    const auto isAltered = [this](std::uint64_t number) { return m_altered.contains(number); };
-    tally->altered += std::ranges::any_of(evidence, isAltered) ? 1 : 0;
+    tally->altered += isAltered ? 1 : 0;
     tally->sum += occurrence.value;
     tally->firstMs = std::min(tally->firstMs, occurrence.timeMs);
     tally->lastMs = std::max(tally->lastMs, occurrence.timeMs);
@@ -113,9 +168,6 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     } else if (!tally->details.ends_with(" and more")) {
         tally->details += " and more";
     }
-    addEvidence(tally->evidence, evidence);
-    addEvidence(tally->records, occurrence.records);
-    addEvidence(tally->lines, occurrence.lines);
     if (tally->isReached) {
         return;
     }
@@ -131,38 +183,63 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     }
 }
 
-std::vector<Finding> FindingTallies::findings() const {
-    std::vector<Finding> findings;
-    for (const auto& [key, tally] : m_tallies) {
-        if (!tally.isReached) {
-            continue;
-        }
-        const auto& [name, subject, cause] = key;
-        const FindingKind& kind = findingKinds().find(name)->second;
-        const Occurrence& latest = tally.latest;
-        std::string message = fmt::format(
-            fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
-            fmt::arg("seconds", fmt::format("{:.1f}", static_cast<double>(tally.lastMs - tally.firstMs) / 1000)),
-            fmt::arg("value", fmt::format("{:.0f}", tally.sum / static_cast<double>(tally.count))),
-            fmt::arg("detail", latest.detail), fmt::arg("details", tally.details),
-            fmt::arg("sum", fmt::format("{:.0f}", tally.sum)),
-            fmt::arg("repeats", tally.count > 1 ? fmt::format(" ({} in all)", tally.count) : ""));
-        if (tally.altered > 0) {
-            message += tally.altered == tally.count ? ". Injected by the proxy"
-                                                    : fmt::format(". {} of them injected by the proxy", tally.altered);
-        }
-        const std::size_t slash = name.find('/');
-        findings.push_back({std::string(name.substr(0, slash)), kind.severity, subject, tally.count, message,
-                            latest.advice.empty() ? kind.advice : latest.advice, tally.evidence, tally.records,
-                            kind.isInferred || latest.isInferred ? Certainty::Inferred : Certainty::Observed,
-                            slash == std::string::npos ? cause : std::string(name.substr(slash + 1)), latest.timeMs,
-                            latest.memberId, tally.lines});
-        std::ranges::sort(findings.back().evidence);
+Finding FindingTallies::findingOf(const Key& key, const Tally& tally) {
+    const auto& [name, subject, cause] = key;
+    const FindingKind& kind = findingKinds().find(name)->second;
+    const Occurrence& latest = tally.latest;
+    std::string message = fmt::format(
+        fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
+        fmt::arg("seconds", fmt::format("{:.1f}", static_cast<double>(tally.lastMs - tally.firstMs) / 1000)),
+        fmt::arg("value", fmt::format("{:.0f}", tally.sum / static_cast<double>(tally.count))),
+        fmt::arg("detail", latest.detail), fmt::arg("details", tally.details),
+        fmt::arg("sum", fmt::format("{:.0f}", tally.sum)),
+        fmt::arg("repeats", tally.count > 1 ? fmt::format(" ({} in all)", tally.count) : ""));
+    if (tally.altered > 0) {
+        message += tally.altered == tally.count ? ". Injected by the proxy"
+                                                : fmt::format(". {} of them injected by the proxy", tally.altered);
     }
-    std::ranges::stable_sort(findings, {}, [](const Finding& finding) {
-        return std::tuple(-static_cast<int>(finding.severity), finding.evidence.empty() ? 0 : finding.evidence.front(),
-                          finding.timeMs);
-    });
+    const std::size_t slash = name.find('/');
+    Finding finding{.code = std::string(name.substr(0, slash)),
+                    .severity = kind.severity,
+                    .subject = subject,
+                    .count = tally.count,
+                    .message = std::move(message),
+                    .advice = latest.advice.empty() ? kind.advice : latest.advice,
+                    .evidence = {},
+                    .certainty = kind.isInferred || latest.isInferred ? Certainty::Inferred : Certainty::Observed,
+                    .cause = slash == std::string::npos ? cause : std::string(name.substr(slash + 1)),
+                    .timeMs = latest.timeMs,
+                    .memberId = latest.memberId,
+                    .title = kind.title,
+                    .citations = tally.exchanges};
+    std::ranges::sort(finding.citations, {}, citedKey);
+    std::set<std::uint64_t> numbers;
+    for (const Citation& citation : tally.exchanges) {
+        numbers.insert(exchangeNumber(citation.place.exchange));
+    }
+    finding.evidence.assign(numbers.begin(), numbers.end());
+    for (const Citation& citation : tally.records) {
+        finding.records.push_back(finding.citations.emplace_back(citation).place.record);
+    }
+    for (const Citation& citation : tally.lines) {
+        finding.lines.push_back(*finding.citations.emplace_back(citation).place.line);
+    }
+    return finding;
+}
+
+std::vector<Finding> FindingTallies::findings() const {
+    std::multimap<std::pair<int, std::int64_t>, Finding> ordered;
+    for (const auto& [key, tally] : m_tallies) {
+        if (tally.isReached) {
+            Finding finding = findingOf(key, tally);
+            const int rank = -static_cast<int>(finding.severity);
+            ordered.emplace(std::pair(rank, tally.firstMs), std::move(finding));
+        }
+    }
+    std::vector<Finding> findings;
+    for (auto& [rank, finding] : ordered) {
+        findings.push_back(std::move(finding));
+    }
     return findings;
 }
 

@@ -23,6 +23,8 @@ struct Occurrence {
     std::string cause = {};
     std::string advice = {};
     std::vector<LogPlace> lines = {};
+    std::vector<std::string> fields = {};    // of `evidence`, in its order; see Citation
+    std::vector<EventEvidence> events = {};  // of a timeline: further evidence of any kind
 };
 
 // Counts occurrences by code and subject, and turns those that reach the catalog's thresholds into findings. A finding
@@ -44,7 +46,9 @@ public:
     void markAltered(std::uint64_t number);
     // A member's request got no response: it joins the evidence of that member's occurrence around it.
     void markUnanswered(const std::string& memberId, std::uint64_t number);
-    // Errors first, then by their first evidence, so that a cause precedes its effects.
+    // The field that matters if a timeline cites this exchange. Without one it is the member id.
+    void markField(std::uint64_t number, std::string field);
+    // Errors first, then by their first occurrence, so that a cause precedes its effects.
     std::vector<Finding> findings() const;
 
 private:
@@ -57,9 +61,9 @@ private:
         std::int64_t firstMs = INT64_MAX;
         std::int64_t lastMs = INT64_MIN;
         std::deque<std::int64_t> recentMs;  // of the last `minCount` occurrences
-        std::vector<std::uint64_t> evidence;
-        std::vector<RecordPlace> records;
-        std::vector<LogPlace> lines;
+        std::vector<Citation> exchanges;
+        std::vector<Citation> records;
+        std::vector<Citation> lines;
         Occurrence latest;
         std::string details;  // of the first occurrences
         bool isReached = false;
@@ -67,10 +71,13 @@ private:
     };
 
     Tally* tallyOf(std::string_view code, const FindingSubject& subject, const std::string& cause = {});
+    std::vector<Citation> citationsOf(const FindingKind& kind, const Occurrence& occurrence) const;
+    static Finding findingOf(const Key& key, const Tally& tally);
 
     std::map<Key, Tally> m_tallies;
     std::set<Key> m_unreached;
-    std::set<std::uint64_t> m_altered;  // the latest kMaxTallies
+    std::set<std::uint64_t> m_altered;              // the latest kMaxTallies
+    std::map<std::uint64_t, std::string> m_fields;  // likewise
     std::set<std::pair<std::string, std::uint64_t>> m_unanswered;
 };
 

@@ -1,5 +1,6 @@
 #include "core/findings/group_findings.h"
 
+#include "core/findings/detail/finding_causes.h"
 #include "core/findings/detail/timeline_rules.h"
 
 namespace brokerscope {
@@ -7,7 +8,9 @@ namespace brokerscope {
 std::vector<Finding> groupFindings(const TimelineSnapshot& timeline) {
     FindingTallies tallies;
     applyTimelineRules(timeline, tallies);
-    return tallies.findings();
+    std::vector<Finding> findings = tallies.findings();
+    linkCauses(findings);
+    return findings;
 }
 
 }  // namespace brokerscope

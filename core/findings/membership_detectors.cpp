@@ -1,6 +1,7 @@
 #include "core/findings/membership_detectors.h"
 
 #include "core/findings/detail/analysed_groups.h"
+#include "core/findings/detail/timeline_rules.h"
 
 namespace brokerscope {
 
@@ -12,7 +13,9 @@ void MembershipDetectors::observe(const ObservedExchange& seen) {
     m_groups->add(seen.exchange, seen.number);
     if (seen.request.findField("groupId")) {
         FindingTallies recounted;
-        m_groups->report(recounted);
+        for (const auto& [group, timeline] : m_groups->fold().timelines()) {
+            applyTimelineRules(*timeline.snapshot(), recounted);
+        }
         m_tallies.replaceRecounted(recounted);
     }
 }

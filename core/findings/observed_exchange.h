@@ -20,6 +20,12 @@ struct ObservedExchange {
     Occurrence occurrence(std::string detail = {}, double value = 0) const {
         return {sentMs, {number}, std::move(detail), value};
     }
+    // The same with the field that shows it: "request.acks".
+    Occurrence occurrenceAt(std::string field, std::string detail = {}, double value = 0) const {
+        Occurrence one = occurrence(std::move(detail), value);
+        one.fields = {std::move(field)};
+        return one;
+    }
     // The topic that a structure of one of its messages names, by name or id; nothing: it names none.
     std::optional<std::string> topicOf(const NodeRef& structure) const;
 };

@@ -52,7 +52,7 @@ void ProducerDetectors::observeProduce(const ObservedExchange& seen) {
             const ByteView bytes = partition.findField("records").value_or(partition).content();
             if (bytes.size() >= BatchHeader::kSize && bytes[BatchHeader::kMagicAt] == 2) {
                 records += BatchHeader::read(bytes).recordsCount;
-                observeBatch(seen, name, integerField(partition, "index", -1), bytes);
+                observeBatch(seen, name, partition, bytes);
             }
         }
     }
@@ -72,11 +72,13 @@ void ProducerDetectors::observeProduce(const ObservedExchange& seen) {
     }
 }
 
-void ProducerDetectors::observeBatch(const ObservedExchange& seen, const std::string& topic, std::int64_t partition,
+void ProducerDetectors::observeBatch(const ObservedExchange& seen, const std::string& topic, const NodeRef& partition,
                                      ByteView bytes) {
     const BatchHeader batch = BatchHeader::read(bytes);
     const FindingSubject subject{seen.clientId, {}, topic};
-    const Occurrence sized = seen.occurrence({}, static_cast<double>(batch.batchLength) + BatchHeader::kLengthEnd);
+    const std::string field = "request." + partition.path() + ".records";
+    const Occurrence sized =
+        seen.occurrenceAt(field, {}, static_cast<double>(batch.batchLength) + BatchHeader::kLengthEnd);
     if (seen.sentMs - boundedEntry(m_connections, seen.exchange.connection).producedMs <= kMaxLingerMs) {
         m_tallies.hit("TINY_BATCHES", subject, sized);
     } else {
@@ -94,24 +96,25 @@ void ProducerDetectors::observeBatch(const ObservedExchange& seen, const std::st
     const auto hash = [&] {
         return static_cast<std::int64_t>(std::hash<std::string_view>()(asText(bytes.subspan(BatchHeader::kSize))));
     };
-    std::uint64_t retried = 0;
+    Attempt retried;
     for (const std::int64_t id :
          isIdempotent ? std::vector<std::int64_t>{batch.baseSequence} : std::vector{batch.baseTimestamp, hash()}) {
-        const BatchKey key{topic, partition, batch.producerId, id};
+        const BatchKey key{topic, integerField(partition, "index", -1), batch.producerId, id};
         // A batch of the same millisecond that was in flight on the same connection is no retry.
         if (const auto earlier = m_unacknowledged.extract(key);
             earlier && earlier.mapped().connection != seen.exchange.connection) {
-            retried = earlier.mapped().number;
+            retried = earlier.mapped();
         }
         if (isUnacknowledged) {
             // After an error response the retry comes on the same connection.
-            boundedEntry(m_unacknowledged,
-                         key) = {seen.response.isValid() ? ConnectionId::None : seen.exchange.connection, seen.number};
+            boundedEntry(m_unacknowledged, key) = {
+                seen.response.isValid() ? ConnectionId::None : seen.exchange.connection, seen.number, field};
         }
     }
-    if (retried != 0) {
-        m_tallies.hit(isIdempotent ? "DUPLICATE_BATCH" : "RETRY_WITHOUT_IDEMPOTENCE", subject,
-                      {seen.sentMs, {retried, seen.number}});
+    if (retried.number != 0) {
+        m_tallies.hit(
+            isIdempotent ? "DUPLICATE_BATCH" : "RETRY_WITHOUT_IDEMPOTENCE", subject,
+            {.timeMs = seen.sentMs, .evidence = {retried.number, seen.number}, .fields = {retried.field, field}});
     }
 }
 

@@ -18,6 +18,7 @@ private:
     struct Attempt {
         ConnectionId connection = ConnectionId::None;
         std::uint64_t number = 0;
+        std::string field = {};
     };
     struct ConnectionUse {
         bool isUnused = false;      // seen from its start, and no Produce yet
@@ -34,7 +35,7 @@ private:
     using BatchKey = std::tuple<std::string, std::int64_t, std::int64_t, std::int64_t>;
 
     void observeProduce(const ObservedExchange& seen);
-    void observeBatch(const ObservedExchange& seen, const std::string& topic, std::int64_t partition, ByteView bytes);
+    void observeBatch(const ObservedExchange& seen, const std::string& topic, const NodeRef& partition, ByteView bytes);
     void observeTransaction(const ObservedExchange& seen);
     void reportLeftOpen(const std::string& id, Transaction& transaction, const ObservedExchange& seen);
 

@@ -8,6 +8,10 @@ namespace {
 // No store counts so far, and no packet holds so many requests.
 constexpr std::uint64_t kIsInPacket = std::uint64_t{1} << 63U;
 constexpr std::uint32_t kPlaceBits = 20;
+constexpr std::uint64_t kIsInOrder = std::uint64_t{1} << 62U;
+constexpr std::uint32_t kPacketBits = 32;
+constexpr std::uint64_t kPacketMask = (std::uint64_t{1} << kPacketBits) - 1;
+constexpr std::uint64_t kSerialMask = (std::uint64_t{1} << 29U) - 1;  // bit 61 is left to core/findings
 
 }  // namespace
 
@@ -15,8 +19,15 @@ ExchangeId exchangeInPacket(std::uint64_t packet, std::uint32_t place) {
     return ExchangeId{kIsInPacket | ((packet << kPlaceBits) + place)};
 }
 
+ExchangeId exchangeInOrder(std::uint64_t serial, std::uint64_t packet) {
+    return ExchangeId{kIsInOrder | (serial & kSerialMask) << kPacketBits | (packet & kPacketMask)};
+}
+
 std::uint64_t exchangeNumber(ExchangeId id) {
     const auto number = static_cast<std::uint64_t>(id);
+    if ((number & (kIsInPacket | kIsInOrder)) == kIsInOrder) {
+        return number & kPacketMask;
+    }
     return (number & kIsInPacket) != 0 ? (number & ~kIsInPacket) >> kPlaceBits : number;
 }
 

@@ -42,6 +42,8 @@ struct LogPlace {
 // The id of an exchange of a capture: several may begin in one packet, and evidence must differ. Such ids ascend by
 // packet and place; no store gives them.
 ExchangeId exchangeInPacket(std::uint64_t packet, std::uint32_t place);
+// The same for ids that ascend as a store's do: `serial` counts the exchanges as they finish.
+ExchangeId exchangeInOrder(std::uint64_t serial, std::uint64_t packet);
 // What an exchange is called: the number of that packet, or the id itself.
 std::uint64_t exchangeNumber(ExchangeId id);
 

@@ -28,7 +28,9 @@ EventOrder::Put EventOrder::put(GroupEvent event) {
         event.earliestMs += event.timeMs - saidMs;
     }
     put.timeMs = event.timeMs;
-    if (event.timeMs < m_earliestMs) {
+    const bool isRequest = event.evidence.source == EventSource::Exchange;
+    m_hasRequests = m_hasRequests || isRequest;
+    if (event.timeMs < (isRequest ? m_settledMs : m_earliestMs)) {
         put.place = Place::TooLate;
         return put;
     }
@@ -100,6 +102,13 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
         clock.isRunning = true;
     }
     return timeMs;
+}
+
+bool EventOrder::isSettled(std::int64_t timeMs) const {
+    const std::int64_t newest = newestMs();
+    const bool awaitsRequests =
+        m_hasRequests && timeMs > newest - m_limits.lateRequestMs && m_events.size() <= m_limits.lateRequestEvents;
+    return m_events.size() > m_limits.reorderEvents || (timeMs <= newest - m_limits.reorderMs && !awaitsRequests);
 }
 
 void EventOrder::settle(std::int64_t timeMs) {

@@ -35,6 +35,8 @@ public:
     void endBatch();
 
     const std::deque<GroupEvent>& events() const { return m_events; }
+    // Whether the limits let no more events come before `timeMs`.
+    bool isSettled(std::int64_t timeMs) const;
     // Drops the events before `timeMs`: nothing may be put there any more.
     void settle(std::int64_t timeMs);
     std::int64_t newestMs() const { return m_events.empty() ? m_settledMs : m_events.back().timeMs; }
@@ -59,6 +61,7 @@ private:
     std::set<EventEvidence> m_evidence;  // of m_events
     std::map<std::pair<EventSource, std::pair<std::uint32_t, std::int32_t>>, Clock> m_clocks;
     std::int64_t m_settledMs = INT64_MIN;
+    bool m_hasRequests = false;  // of members
 };
 
 }  // namespace brokerscope

@@ -152,9 +152,7 @@ void GroupTimeline::Fold::foldMoment(std::span<const GroupEvent> said) {
 
 // Drops what can not be taken back any more.
 void GroupTimeline::Fold::settle() {
-    const std::int64_t beforeMs = order.newestMs() - state.limits.reorderMs;
-    while (checkpoints.size() > 1 &&
-           (checkpoints[1].timeMs <= beforeMs || order.events().size() > state.limits.reorderEvents)) {
+    while (checkpoints.size() > 1 && order.isSettled(checkpoints[1].timeMs)) {
         checkpoints.pop_front();
         state.journal.forget(checkpoints.front().mark);
         order.settle(checkpoints.front().timeMs);

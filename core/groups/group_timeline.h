@@ -21,6 +21,10 @@ struct TimelineLimits {
     std::int64_t reorderMs = 10'000;       // how late an event may come and still be put in its place
     std::size_t reorderEvents = 50'000;    // at most so many are kept for that
     std::int64_t contradictionMs = 2'000;  // how long two sources may disagree before it is said
+    // A member's request is seen with its response, which for a JoinGroup takes up to max.poll.interval.ms. It may be
+    // this late, while the group has had at most lateRequestEvents since.
+    std::int64_t lateRequestMs = 310'000;
+    std::size_t lateRequestEvents = 1'000;
 };
 
 // One group's life: folds events of any sources, in any order, into intervals, rebalances and violations.

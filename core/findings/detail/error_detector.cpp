@@ -68,16 +68,17 @@ void ErrorDetector::observe(const ObservedExchange& seen, const ApiInfo& api) {
         const bool lacksTransactionalId = api.key == api_key::kProduce &&
                                           info.name == "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" &&
                                           !textField(seen.request, "transactionalId");
+        const std::string field = "response." + error.path;
         if (own != findingKinds().end() && !lacksTransactionalId) {
-            m_tallies.hit(own->first, subject, seen.occurrence(fmt::format("{} in {}", info.name, api.name)));
+            m_tallies.hit(own->first, subject, seen.occurrenceAt(field, fmt::format("{} in {}", info.name, api.name)));
         } else {
-            checkFailing(seen, api, info, subject, parent(error.path.rfind('.')));
+            checkFailing(seen, api, info, subject, parent(error.path.rfind('.')), field);
         }
     }
 }
 
 void ErrorDetector::checkFailing(const ObservedExchange& seen, const ApiInfo& api, const ErrorCodeInfo& error,
-                                 const FindingSubject& subject, const NodeRef& place) {
+                                 const FindingSubject& subject, const NodeRef& place, const std::string& field) {
     const std::string when = errorProperty(api.name, error.name, "report");
     if (when == "never") {
         return;
@@ -88,7 +89,7 @@ void ErrorDetector::checkFailing(const ObservedExchange& seen, const ApiInfo& ap
     const bool hasSucceeded = success != m_succeededMs.end() && success->second >= streak.lastMs;
     const bool hasRecovered = hasSucceeded && (subject.group || seen.sentMs - streak.lastMs > kRetryMs);
     if (streak.count == 0 || hasRecovered || seen.sentMs - streak.lastMs > kMaxRetryMs) {
-        streak = {seen.sentMs, 0, seen.number};
+        streak = {.firstMs = seen.sentMs, .first = seen.number, .firstField = field};
     }
     streak.lastMs = seen.doneMs;
     ++streak.count;
@@ -100,6 +101,7 @@ void ErrorDetector::checkFailing(const ObservedExchange& seen, const ApiInfo& ap
         seen.sentMs,
         {streak.first, seen.number},
         fmt::format("{} failed with {}{}", api.name, error.name, detailsOf(seen, error, subject, place))};
+    failure.fields = {streak.firstField, field};
     failure.cause = api.name + '/' + error.name;
     failure.advice = errorProperty(api.name, error.name, "advice");
     for (; streak.reported < streak.count; ++streak.reported) {

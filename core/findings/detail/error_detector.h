@@ -19,12 +19,13 @@ private:
         std::int64_t firstMs = 0;
         std::int64_t lastMs = 0;
         std::uint64_t first = 0;  // exchange
+        std::string firstField = {};
         std::uint64_t count = 0;
         std::uint64_t reported = 0;
     };
 
     void checkFailing(const ObservedExchange& seen, const ApiInfo& api, const ErrorCodeInfo& error,
-                      const FindingSubject& subject, const NodeRef& place);
+                      const FindingSubject& subject, const NodeRef& place, const std::string& field);
     std::string detailsOf(const ObservedExchange& seen, const ErrorCodeInfo& error, const FindingSubject& subject,
                           const NodeRef& place) const;
 

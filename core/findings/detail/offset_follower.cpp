@@ -39,14 +39,25 @@ std::int64_t offsetAfterRecords(const NodeRef& partition, std::int64_t offset) {
     return offset;
 }
 
+using FieldKind = PartitionField::Kind;
+
+// `visit` gets the topic's name, the partition, and `field` with the partition's place.
 template <typename Visit>
 void forEachPartition(const ObservedExchange& seen, const NodeRef& message, std::string_view topics,
-                      const Visit& visit) {
+                      PartitionField field, const Visit& visit) {
+    const auto step = [&field](std::uint16_t& position) {
+        if (++position == 0) {
+            field.kind = FieldKind::None;
+        }
+    };
     for (const NodeRef& topic : elementsField(message, topics)) {
         const std::string name = seen.topicOf(topic).value_or("");
+        field.partition = 0;
         for (const NodeRef& partition : elementsField(topic, "partitions")) {
-            visit(name, partition);
+            visit(name, partition, field);
+            step(field.partition);
         }
+        step(field.topic);
     }
 }
 
@@ -69,9 +80,11 @@ void OffsetFollower::observe(const ObservedExchange& seen) {
         observeFetchRequest(seen, reader);
         observeFetchResponse(seen, reader);
     } else if (api == api_key::kOffsetFetch && seen.succeeded()) {
-        observeOffsetFetch(seen, textField(seen.request, "groupId").value_or(""), seen.response);
+        observeOffsetFetch(seen, textField(seen.request, "groupId").value_or(""), seen.response, {FieldKind::Fetched});
+        PartitionField field{FieldKind::FetchedOfGroup};
         for (const NodeRef& group : elementsField(seen.response, "groups")) {
-            observeOffsetFetch(seen, textField(group, "groupId").value_or(""), group);
+            observeOffsetFetch(seen, textField(group, "groupId").value_or(""), group, field);
+            ++field.group;
         }
     } else if (api == api_key::kOffsetCommit || api == api_key::kTxnOffsetCommit) {
         observeCommit(seen);
@@ -137,12 +150,14 @@ bool OffsetFollower::hasAbandonedSession(const std::optional<std::string>& clien
     return known != m_hasClosedSession.end() && !known->second;
 }
 
-void OffsetFollower::observeOffsetFetch(const ObservedExchange& seen, const std::string& group,
-                                        const NodeRef& response) {
-    forEachPartition(seen, response, "topics", [&](const std::string& topic, const NodeRef& partition) {
-        usedBy(seen, group, topic, partition)
-            .progress.offsetFetched({seen.doneMs, seen.number}, offsetField(partition, "committedOffset"), m_tallies);
-    });
+void OffsetFollower::observeOffsetFetch(const ObservedExchange& seen, const std::string& group, const NodeRef& response,
+                                        PartitionField first) {
+    forEachPartition(seen, response, "topics", first,
+                     [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
+                         usedBy(seen, group, topic, partition)
+                             .progress.offsetFetched({seen.doneMs, seen.number, field},
+                                                     offsetField(partition, "committedOffset"), m_tallies);
+                     });
 }
 
 void OffsetFollower::observeCommit(const ObservedExchange& seen) {
@@ -155,18 +170,25 @@ void OffsetFollower::observeCommit(const ObservedExchange& seen) {
         return;
     }
     const std::string group = textField(seen.request, "groupId").value_or("");
-    const SeenAt at{seen.doneMs, seen.number};
     bool isRepeated = kind == Commit::Accepted;
-    forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
-        PartitionProgress& progress = usedBy(seen, group, topic, partition).progress;
-        const std::int64_t offset = offsetField(partition, "committedOffset");
-        isRepeated = isRepeated && progress.isCommittedAt(offset);
-        progress.committed(at, offset, kind);
-    });
+    bool isBackward = false;
+    forEachPartition(seen, seen.request, "topics", {FieldKind::Committed},
+                     [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
+                         PartitionProgress& progress = usedBy(seen, group, topic, partition).progress;
+                         const std::int64_t offset = offsetField(partition, "committedOffset");
+                         isRepeated = isRepeated && progress.isCommittedAt(offset);
+                         if (seen.succeeded() && progress.isCommittedBeyond(offset) &&
+                             !std::exchange(isBackward, true)) {
+                             m_tallies.markField(seen.number, field.path());
+                         }
+                         progress.committed({seen.doneMs, seen.number, field}, offset, kind);
+                     });
     if (isRepeated) {
-        forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
-            followed(seen, group, {topic, partitionField(partition)}).progress.commitRepeated(at);
-        });
+        forEachPartition(seen, seen.request, "topics", {FieldKind::Committed},
+                         [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
+                             followed(seen, group, {topic, partitionField(partition)})
+                                 .progress.commitRepeated({seen.doneMs, seen.number, field});
+                         });
     }
 }
 
@@ -195,33 +217,38 @@ void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& r
             }
         }
     }
-    forEachPartition(seen, seen.request, "topics", [&](const std::string& topic, const NodeRef& partition) {
-        const auto [entry, isNew] = reader.cursors.try_emplace({topic, partitionField(partition, "partition")});
-        m_cursors += isNew ? 1 : 0;
-        entry->second.fetch.offset = offsetField(partition, "fetchOffset");
-        entry->second.isInSession = true;
-    });
+    forEachPartition(
+        seen, seen.request, "topics", {FieldKind::FetchOffset},
+        [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
+            const auto [entry, isNew] = reader.cursors.try_emplace({topic, partitionField(partition, "partition")});
+            m_cursors += isNew ? 1 : 0;
+            entry->second.fetch.offset = offsetField(partition, "fetchOffset");
+            entry->second.isInSession = true;
+            entry->second.named = {seen.sentMs, seen.number, field};
+        });
 }
 
 void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& reader) {
     const bool readsCommitted = integerField(seen.request, "isolationLevel", 0) == 1;
-    forEachPartition(seen, seen.response, "responses", [&](const std::string& topic, const NodeRef& partition) {
-        const auto entry = reader.cursors.find({topic, partitionField(partition)});
-        const std::int64_t error = integerField(partition, "errorCode", 0);
-        if (entry == reader.cursors.end() || error == error_code::kOffsetOutOfRange) {
-            return;
-        }
-        // It goes on at another broker, which a capture may lack.
-        if (error != 0 || integerField(partition, "preferredReadReplica", -1) >= 0) {
-            reader.cursors.erase(entry);
-            return;
-        }
-        PartitionFetch& fetch = entry->second.fetch;
-        fetch = {fetch.offset, offsetAfterRecords(partition, fetch.offset), offsetField(partition, "highWatermark"),
-                 readsCommitted ? offsetField(partition, "lastStableOffset") : -1,
-                 offsetField(partition, "logStartOffset")};
-        advance(seen, entry->first, entry->second);
-    });
+    forEachPartition(seen, seen.response, "responses", {FieldKind::Records},
+                     [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
+                         const auto entry = reader.cursors.find({topic, partitionField(partition)});
+                         const std::int64_t error = integerField(partition, "errorCode", 0);
+                         if (entry == reader.cursors.end() || error == error_code::kOffsetOutOfRange) {
+                             return;
+                         }
+                         // It goes on at another broker, which a capture may lack.
+                         if (error != 0 || integerField(partition, "preferredReadReplica", -1) >= 0) {
+                             reader.cursors.erase(entry);
+                             return;
+                         }
+                         PartitionFetch& fetch = entry->second.fetch;
+                         fetch = {fetch.offset, offsetAfterRecords(partition, fetch.offset),
+                                  offsetField(partition, "highWatermark"),
+                                  readsCommitted ? offsetField(partition, "lastStableOffset") : -1,
+                                  offsetField(partition, "logStartOffset")};
+                         advance(seen, entry->first, entry->second, field);
+                     });
     if (seen.sentMs - reader.sweptMs < kSweepMs) {
         return;
     }
@@ -233,7 +260,8 @@ void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& 
     }
 }
 
-void OffsetFollower::advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor) {
+void OffsetFollower::advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor,
+                             PartitionField records) {
     auto known = m_groups.find({seen.clientId, partition.first});
     if (known == m_groups.end()) {
         known = m_groups.find({seen.clientId, ""});
@@ -243,7 +271,8 @@ void OffsetFollower::advance(const ObservedExchange& seen, const Partition& part
     }
     cursor.group = known != m_groups.end() ? known->second : std::nullopt;
     Followed& one = followed(seen, cursor.group, partition);
-    const SeenAt at{seen.sentMs, seen.number};
+    const SeenAt response{seen.sentMs, seen.number, records};
+    const SeenAt at = cursor.named.number == seen.number ? cursor.named : response;
     const bool isSameReader = std::exchange(one.reader, seen.exchange.connection) == seen.exchange.connection;
     if (cursor.fetch.offset != cursor.expected) {
         // A new owner that seeks at once sends no OffsetFetch.
@@ -257,29 +286,30 @@ void OffsetFollower::advance(const ObservedExchange& seen, const Partition& part
             one.progress.jumped(at, cursor.fetch, m_tallies);
         }
     }
-    one.progress.fetched(at, cursor.fetch);
+    one.progress.fetched(response, cursor.fetch);
     cursor.expected = cursor.fetch.next;
 }
 
 void OffsetFollower::observeShareFetch(const ObservedExchange& seen) {
-    forEachPartition(seen, seen.response, "responses", [&](const std::string& topic, const NodeRef& partition) {
-        for (const NodeRef& range : elementsField(partition, "acquiredRecords")) {
-            if (const std::int64_t delivery = integerField(range, "deliveryCount", 0);
-                delivery >= kMinRepeatedDelivery) {
-                m_tallies.hit("RECORDS_REPEATED/redelivered", {{}, textField(seen.request, "groupId"), topic},
-                              seen.occurrence(fmt::format("{}-{} offset {} was delivered {} times", topic,
-                                                          partitionField(partition), offsetField(range, "firstOffset"),
-                                                          delivery)));
+    forEachPartition(
+        seen, seen.response, "responses", {}, [&](const std::string& topic, const NodeRef& partition, PartitionField) {
+            for (const NodeRef& range : elementsField(partition, "acquiredRecords")) {
+                if (const std::int64_t delivery = integerField(range, "deliveryCount", 0);
+                    delivery >= kMinRepeatedDelivery) {
+                    m_tallies.hit("RECORDS_REPEATED/redelivered", {{}, textField(seen.request, "groupId"), topic},
+                                  seen.occurrenceAt("response." + range.path() + ".deliveryCount",
+                                                    fmt::format("{}-{} offset {} was delivered {} times", topic,
+                                                                partitionField(partition),
+                                                                offsetField(range, "firstOffset"), delivery)));
+                }
             }
-        }
-    });
+        });
 }
 
-void OffsetFollower::report(const TimelineSet& timelines, FindingTallies& tallies) const {
+void OffsetFollower::report(const std::map<std::string, SharedTimeline>& timelines, FindingTallies& tallies) const {
     for (const auto& [key, one] : m_followed) {
-        const auto timeline = timelines.timelines().find(std::get<0>(key).value_or(""));
-        one.progress.report(timeline != timelines.timelines().end() ? timeline->second.snapshot().get() : nullptr,
-                            tallies);
+        const auto timeline = timelines.find(std::get<0>(key).value_or(""));
+        one.progress.report(timeline != timelines.end() ? timeline->second.get() : nullptr, tallies);
     }
 }
 

@@ -2,7 +2,6 @@
 
 #include "core/findings/detail/partition_progress.h"
 #include "core/findings/observed_exchange.h"
-#include "core/groups/timeline_set.h"
 
 namespace brokerscope {
 
@@ -15,7 +14,7 @@ public:
     explicit OffsetFollower(FindingTallies& tallies) : m_tallies(tallies) {}
 
     void observe(const ObservedExchange& seen);
-    void report(const TimelineSet& timelines, FindingTallies& tallies) const;
+    void report(const std::map<std::string, SharedTimeline>& timelines, FindingTallies& tallies) const;
 
     // Whether the client had a fetch session and never closed one, as a killed process does not.
     bool hasAbandonedSession(const std::optional<std::string>& clientId) const;
@@ -32,6 +31,7 @@ private:
         std::int64_t expected = -1;  // the next fetch offset; -1: unknown
         std::optional<std::string> group;
         bool isInSession = false;
+        SeenAt named;  // the latest request with its offset
     };
     // A classic group's generations: could a member outside this traffic have read its partitions?
     struct Generations {
@@ -53,13 +53,14 @@ private:
                        const Partition& partition);
     Followed& usedBy(const ObservedExchange& seen, const std::string& group, const std::string& topic,
                      const NodeRef& partition);
-    void observeOffsetFetch(const ObservedExchange& seen, const std::string& group, const NodeRef& response);
+    void observeOffsetFetch(const ObservedExchange& seen, const std::string& group, const NodeRef& response,
+                            PartitionField first);
     void observeJoin(const ObservedExchange& seen);
     void noteGroup(const ObservedExchange& seen, const std::string& group, const std::string& topic);
     void observeCommit(const ObservedExchange& seen);
     void observeFetchRequest(const ObservedExchange& seen, Reader& reader);
     void observeFetchResponse(const ObservedExchange& seen, Reader& reader);
-    void advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor);
+    void advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor, PartitionField records);
     void observeShareFetch(const ObservedExchange& seen);
 
     FindingTallies& m_tallies;

@@ -35,10 +35,9 @@ void PartitionProgress::offsetFetched(SeenAt at, std::int64_t offset, FindingTal
     // The request may have overtaken the first commit.
     if (offset < 0 && m_committed >= 0 && at.timeMs - m_lastCommit.timeMs > 1000) {
         tallies.hit("OFFSETS_LOST", {{}, m_subject.group},
-                    {at.timeMs,
-                     {m_lastCommit.number, at.number},
-                     fmt::format("{} was committed at {}, and was expired or deleted within {}", label(), m_committed,
-                                 secondsText(at.timeMs - m_lastCommit.timeMs))});
+                    occurrenceOf(at.timeMs, {m_lastCommit, at},
+                                 fmt::format("{} was committed at {}, and was expired or deleted within {}", label(),
+                                             m_committed, secondsText(at.timeMs - m_lastCommit.timeMs))));
     }
     m_lastCommit = offset != m_committed ? at : m_lastCommit;
     m_committed = offset;
@@ -105,10 +104,9 @@ void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingT
     const std::int64_t end = neverCommits ? m_fetchedEnd : std::max(m_processed, m_committed);
     if (fetch.offset < end && end <= fetch.highWatermark) {
         tallies.hit(neverCommits ? "RECORDS_REPEATED/noCommits" : "RECORDS_REPEATED", m_subject,
-                    {at.timeMs,
-                     {m_lastFetch.number, m_offsetFetch.number, at.number},
-                     fmt::format("{} offsets {} to {}", label(), fetch.offset, end - 1),
-                     static_cast<double>(end - fetch.offset)});
+                    occurrenceOf(at.timeMs, {m_lastFetch, m_offsetFetch, at},
+                                 fmt::format("{} offsets {} to {}", label(), fetch.offset, end - 1),
+                                 end - fetch.offset));
     } else {
         jumped(at, fetch, tallies);
     }
@@ -120,10 +118,9 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
     // A retry of one record may follow its automatic commit.
     if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark) {
         tallies.hit("RECORDS_REPEATED", m_subject,
-                    {at.timeMs,
-                     {m_lastCommit.number, at.number},
-                     fmt::format("{} offsets {} to {}", label(), fetch.offset, m_committed - 1),
-                     static_cast<double>(m_committed - fetch.offset)});
+                    occurrenceOf(at.timeMs, {m_lastCommit, at},
+                                 fmt::format("{} offsets {} to {}", label(), fetch.offset, m_committed - 1),
+                                 m_committed - fetch.offset));
     }
     const bool wasDeleted = fetch.logStart > std::max(m_committed, m_fetchedEnd);
     const std::int64_t from =
@@ -137,10 +134,9 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
                                                      fetch.logStart, fetch.offset)
                                        : "";
     tallies.hit(wasDeleted ? "RECORDS_SKIPPED/deleted" : "RECORDS_SKIPPED", m_subject,
-                {at.timeMs,
-                 {m_lastFetch.number, m_offsetFetch.number, at.number},
-                 fmt::format("{} offsets {} to {}{}", label(), from, fetch.offset - 1, why),
-                 static_cast<double>(fetch.offset - from)});
+                occurrenceOf(at.timeMs, {m_lastFetch, m_offsetFetch, at},
+                             fmt::format("{} offsets {} to {}{}", label(), from, fetch.offset - 1, why),
+                             fetch.offset - from));
 }
 
 void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
@@ -168,6 +164,9 @@ void PartitionProgress::passedOver(SeenAt at, bool isInSession) {
     m_hanging.current = {};
     m_unfetched.current = {};
     if (m_last.stableOffset >= 0 && m_last.next >= m_last.stableOffset && m_last.stableOffset < m_last.highWatermark) {
+        if (at.field.kind == PartitionField::Kind::Records) {
+            at.field.kind = PartitionField::Kind::StableOffset;
+        }
         m_blocked.extend(at, m_last.stableOffset, m_last.highWatermark);
     }
 }
@@ -185,7 +184,7 @@ bool PartitionProgress::wasOwnedDuring(const TimelineSnapshot& timeline, const P
 
 void PartitionProgress::report(const TimelineSnapshot* timeline, FindingTallies& tallies) const {
     const auto hit = [&](std::string_view code, const Period& period, std::string detail) {
-        tallies.hit(code, m_subject, {period.from.timeMs, {period.from.number, period.to.number}, std::move(detail)});
+        tallies.hit(code, m_subject, occurrenceOf(period.from.timeMs, {period.from, period.to}, std::move(detail)));
     };
     if (const Period& one = m_refetched.longest; one.count >= kMinRefetches && one.lengthMs() >= kMinStuckMs) {
         hit("CONSUMER_STUCK", one,
@@ -219,23 +218,22 @@ void PartitionProgress::reportLag(FindingTallies& tallies) const {
     if (m_lag.count < kMinLagSamples || m_lag.lengthMs() < kMinStalledMs ||
         written - consumed < std::max(kMinLagGrowth, written / 5)) {
         if (m_backlog.end > 0 && m_backlog.count > 0) {
-            tallies.hit("LAG_GROWING", m_subject,
-                        {m_backlog.to.timeMs,
-                         {m_backlog.from.number, m_backlog.to.number},
-                         fmt::format("The lag of {} grew from {} to {} in the {} between two fetches", label(),
-                                     m_backlog.offset, m_backlog.end, secondsText(m_backlog.lengthMs()))});
+            tallies.hit(
+                "LAG_GROWING", m_subject,
+                occurrenceOf(m_backlog.to.timeMs, {m_backlog.from, m_backlog.to},
+                             fmt::format("The lag of {} grew from {} to {} in the {} between two fetches", label(),
+                                         m_backlog.offset, m_backlog.end, secondsText(m_backlog.lengthMs()))));
         }
         return;
     }
     const std::string growth = fmt::format("grew from {} to {} in {}", m_lagStart.end - m_lagStart.offset,
                                            m_lag.end - m_lag.offset, secondsText(m_lag.lengthMs()));
     tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject,
-                {m_lag.from.timeMs,
-                 {m_lag.from.number, m_lag.to.number},
-                 consumed == 0
-                     ? fmt::format("{} stayed committed at offset {} while its lag {}", label(), m_lag.offset, growth)
-                     : fmt::format("The lag of {} {}: {} records were written and {} consumed", label(), growth,
-                                   written, consumed)});
+                occurrenceOf(m_lag.from.timeMs, {m_lag.from, m_lag.to},
+                             consumed == 0 ? fmt::format("{} stayed committed at offset {} while its lag {}", label(),
+                                                         m_lag.offset, growth)
+                                           : fmt::format("The lag of {} {}: {} records were written and {} consumed",
+                                                         label(), growth, written, consumed)));
 }
 
 }  // namespace brokerscope

@@ -1,15 +1,9 @@
 #pragma once
 
-#include "core/findings/finding_tallies.h"
+#include "core/findings/detail/seen_at.h"
 #include "core/groups/timeline_snapshot.h"
 
 namespace brokerscope {
-
-// An exchange, as evidence.
-struct SeenAt {
-    std::int64_t timeMs = -1;  // -1: never
-    std::uint64_t number = 0;
-};
 
 // One partition in a Fetch. Offsets of -1 are unknown.
 struct PartitionFetch {
@@ -34,6 +28,7 @@ public:
     enum class Commit : std::uint8_t { Accepted, Rejected, Transactional, Reset };
     void committed(SeenAt at, std::int64_t offset, Commit kind);
     bool isCommittedAt(std::int64_t offset) const { return offset == m_committed; }
+    bool isCommittedBeyond(std::int64_t offset) const { return offset < m_committed; }
     // After committed(), if the request changed no partition's offset.
     void commitRepeated(SeenAt at);
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.

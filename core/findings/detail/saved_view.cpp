@@ -4,8 +4,12 @@
 #include "core/codec/byte_writer.h"
 #include "core/exchange/recording_blocks.h"
 #include "core/exchange/recording_migrations.h"
+#include "core/findings/detail/finding_causes.h"
+#include "core/findings/finding_catalog.h"
+#include "core/findings/group_findings.h"
 #include "core/records/batch_iterator.h"
 
+#include <set>
 #include <typeindex>
 
 namespace brokerscope {
@@ -100,9 +104,15 @@ auto storedFields(Is<Finding> auto& v) {
     return std::tie(v.code, v.severity, v.subject.clientId, v.subject.group, v.subject.topic, v.count, v.message,
                     v.advice, v.evidence, v.records, v.certainty, v.cause, v.timeMs, v.memberId, v.lines);
 }
+auto storedFields(Is<Citation> auto& v) {
+    return std::tie(v.place, v.field);
+}
+auto storedFields(Is<StoredFinding> auto& v) {
+    return std::tie(v.finding, v.finding.title, v.finding.effectOf, v.finding.effects, v.finding.citations);
+}
 auto storedFields(Is<SavedView> auto& v) {
     return std::tie(v.origin, v.selection, v.nowMs, v.hasRecordContents, v.groups, v.timelines, v.lags,
-                    v.trafficFindings, v.batches, v.logLines, v.schemas);
+                    v.trafficFindings, v.batches, v.logLines, v.schemas, v.findings);
 }
 
 constexpr std::tuple kLastStoredValues{EventSource::ClientLog,
@@ -284,7 +294,39 @@ private:
     std::map<std::type_index, std::vector<std::shared_ptr<const void>>> m_shared;
 };
 
+Finding migratedFinding(Finding finding) {
+    const auto kind = findingCatalog().find(finding.code);
+    finding.title = kind != findingCatalog().end() ? kind->second.title : finding.code;
+    for (const std::uint64_t number : finding.evidence) {
+        finding.citations.push_back({{EventSource::Exchange, 0, ExchangeId{number}, {}}});
+    }
+    return finding;
+}
+
 }  // namespace
+
+// Earlier versions showed the findings of each timeline, and added the stored ones that had other codes.
+std::vector<Finding> SavedView::allFindings() const {
+    std::vector<Finding> all;
+    if (findings) {
+        std::ranges::transform(*findings, std::back_inserter(all), &StoredFinding::finding);
+        return all;
+    }
+    std::set<std::pair<std::optional<std::string>, std::string>> ofTimelines;
+    for (const SharedTimeline& timeline : timelines) {
+        for (Finding& finding : groupFindings(*timeline)) {
+            ofTimelines.emplace(finding.subject.group, finding.code);
+            all.push_back(std::move(finding));
+        }
+    }
+    for (const Finding& finding : trafficFindings) {
+        if (!ofTimelines.contains({finding.subject.group, finding.code})) {
+            all.push_back(migratedFinding(finding));
+        }
+    }
+    linkCauses(all);
+    return all;
+}
 
 std::shared_ptr<const ByteBuffer> SavedView::batchOf(const RecordPlace& record) const {
     const auto batch = batches.lower_bound(record);

@@ -9,10 +9,16 @@
 
 namespace brokerscope {
 
+// A finding with the fields that version 3 adds.
+struct StoredFinding {
+    Finding finding;
+};
+
 // What the window showed when a workspace was saved. Timelines are stored rather than derived again: their exchanges
 // may have been evicted, and whole logs and segments must not be handed on.
 //
-// View block version 2 is the fields that saved_view.cpp lists, in that order; version 1 lacks `schemas`:
+// View block version 3 is the fields that saved_view.cpp lists, in that order. Version 2 lacks `findings`, and version
+// 1 `schemas` too:
 //   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
 //   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
 struct SavedView {
@@ -23,12 +29,15 @@ struct SavedView {
     std::vector<GroupListing> groups;
     std::vector<SharedTimeline> timelines;
     std::vector<GroupLag> lags;
-    std::vector<Finding> trafficFindings;
+    std::vector<Finding> trafficFindings;  // before version 3: those of the exchanges alone
     // Evidence that no exchange has.
     std::map<RecordPlace, std::string> batches;                             // by their last offset
     std::map<std::pair<std::string, std::uint64_t>, std::string> logLines;  // by file and number
     std::string schemas;                                                    // JSON, of savedSchemasJson(); may be empty
+    std::optional<std::vector<StoredFinding>> findings;
 
+    // As the window showed them.
+    std::vector<Finding> allFindings() const;
     std::shared_ptr<const ByteBuffer> batchOf(const RecordPlace& record) const;  // null: not among `batches`
 };
 

@@ -66,14 +66,7 @@ private:
     Occurrence occurrence(std::int64_t timeMs, MemberIndex member, const std::vector<EventEvidence>& evidence,
                           std::string detail, std::int64_t value = 0) const {
         Occurrence one{timeMs, {}, std::move(detail), static_cast<double>(value), {}, lane(member).memberId};
-        for (const EventEvidence& place : evidence) {
-            one.evidence.push_back(exchangeNumber(place.exchange));
-            if (place.source == EventSource::Offsets && place.record.offset >= 0) {
-                one.records.push_back(place.record);
-            } else if (place.line) {
-                one.lines.push_back(*place.line);
-            }
-        }
+        one.events = evidence;
         return one;
     }
 
