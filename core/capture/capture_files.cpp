@@ -97,12 +97,13 @@ Result<void> CaptureFiles::addPath(const std::string& path) {
 Result<void> CaptureFiles::loadKeyLog(const std::string& firstPath) {
     return KeyLog::forCapture(firstPath, m_options.keyLog).map([&](KeyLog keys) {
         const Limits& limits = m_options.capture.messageLimits;
-        // Beside a compressed capture under its own name, or with it in the archive.
-        const auto info = m_options.keyLog.empty() ? inspectInput(firstPath, limits, m_options.cancel) : InputInfo();
-        if (info && info->isUnpacked) {
-            const auto text = openInput(std::string(withoutCompressionSuffix(firstPath)) + ".keylog", limits)
-                                  .and_then([](const auto& file) { return file->bytes(0, kMaxArchivedKeyLog); });
-            keys.add(text ? asText(*text) : "");
+        // Beside each capture: under its own name if it is compressed, or with it in the archive.
+        for (const std::string& path : m_options.keyLog.empty() ? m_paths : std::vector<std::string>()) {
+            if (path != firstPath || inspectInput(path, limits, m_options.cancel).value_or(InputInfo()).isUnpacked) {
+                const auto text = openInput(std::string(withoutCompressionSuffix(path)) + ".keylog", limits)
+                                      .and_then([](const auto& file) { return file->bytes(0, kMaxArchivedKeyLog); });
+                keys.add(text ? asText(*text) : "");
+            }
         }
         m_options.capture.keyLog = std::move(keys);
     });

@@ -12,7 +12,7 @@ namespace brokerscope {
 
 struct CaptureFilesOptions {
     CaptureOptions capture;   // its key log is replaced
-    std::string keyLog = {};  // empty: SSLKEYLOGFILE, and the first path with ".keylog"
+    std::string keyLog = {};  // empty: SSLKEYLOGFILE, and each path with ".keylog"
     bool follow = false;      // the last file may grow
     CancelToken cancel = {};
     // Those of the paths that are read once, as their bytes come. With any, the paths keep their order.

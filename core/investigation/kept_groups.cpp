@@ -4,10 +4,11 @@
 #include "core/exchange/fetched_records.h"
 #include "core/input/input_path.h"
 #include "core/internal_topics/group_type.h"
-#include "core/investigation/detail/log_inputs.h"
+#include "core/investigation/detail/source_files.h"
 #include "core/log_files/segment_scan.h"
 #include "core/records/batch_header.h"
 #include "core/records/record_trees.h"
+#include "core/topic_files/detail/capture_tally.h"
 #include "core/topic_files/file_metadata.h"
 #include "core/topic_files/segment_gaps.h"
 
@@ -22,6 +23,7 @@ namespace {
 constexpr ExchangeStoreLimits kKeptExchanges{1'000'000, std::uint64_t{1} << 30};
 constexpr std::size_t kEventsOfAPiece = 10'000;
 constexpr std::size_t kMaxHeldEvents = 1'000'000;
+constexpr std::size_t kMaxHeldEventsOfOneCapture = 100'000;
 constexpr std::uint64_t kBytesOfAPiece = 4 * 1024 * 1024;
 
 bool isWithin(const BatchEntry& entry, std::int64_t offset) {
@@ -45,9 +47,9 @@ std::int64_t timeOf(const BatchEntry& entry) {
 // One call of read().
 class KeptGroups::Reading {
 public:
-    Reading(KeptGroups& kept, const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel)
+    Reading(KeptGroups& kept, const SourceFiles& files, const Take& take, const CancelToken& cancel)
         : m_kept(kept)
-        , m_inputs(findTextLogs(paths, kept.m_limits, cancel))
+        , m_inputs(files)
         , m_logs(kept.m_options.logs)
         , m_take(take)
         , m_cancel(cancel)
@@ -56,10 +58,19 @@ public:
 
     void run(std::vector<GroupEvent> live) {
         m_events = std::move(live);
-        m_isCombined = !m_events.empty() || !m_inputs.logs.empty();
-
-        readLogs();
-        m_files.read(inOrderOfOffsets(m_inputs.others, m_kept.m_limits, m_cancel));
+        m_isCombined = !m_events.empty() || !m_inputs.logs.empty() || m_inputs.captures.size() > 1;
+        for (const std::string& note : m_inputs.notes) {
+            noteDiagnostic({}, {Severity::Note, MessageId::Other, {note}, {}, {}});
+        }
+        if (!m_inputs.captures.empty()) {
+            m_files.addStream(m_inputs.captures);
+        }
+        for (const std::string& recording : m_inputs.recordings) {
+            m_files.addStream({recording});
+        }
+        std::vector<std::string> others = inOrderOfOffsets(m_inputs.offsets, m_kept.m_limits, m_cancel);
+        others.insert(others.end(), m_inputs.unknown.begin(), m_inputs.unknown.end());
+        m_files.read(others);
         give(true);
     }
 
@@ -125,7 +136,7 @@ private:
     // Records name most topics by their ids alone.
     void learnTopics() {
         const TopicRecordReader reader(m_kept.m_registry, m_kept.m_options.files.capture.schemas);
-        if (const auto metadata = metadataOfFiles(reader, m_inputs.others, m_kept.m_limits, m_cancel)) {
+        if (const auto metadata = metadataOfFiles(reader, m_inputs.offsets, m_kept.m_limits, m_cancel)) {
             for (const auto& [id, topic] : metadata->image().topics) {
                 m_ofSegments->learnTopic(id, topic.name);
             }
@@ -153,26 +164,54 @@ private:
     }
 
     bool takeExchanges(CaptureOutput output, bool isFirst) {
-        if (isFirst) {
+        const CaptureFiles& files = *m_files.captureFiles();
+        if (const std::string rotation = rotationKey(files.path()); isFirst || rotation != m_rotation) {
+            finishOffsets();
+            m_rotation = rotation;
+            m_exchangeFeed = m_kept.m_feeds;
             m_ofExchanges = newSources();
             m_recordedOffsets.emplace(m_kept.m_registry, m_kept.m_limits);
-            m_exchangesInPacket.clear();
         }
+        m_tally.add(output, files);
         for (CapturedExchange& captured : output.exchanges) {
-            if (m_kept.m_options.keepsExchanges) {
-                m_recordedOffsets->take(captured.exchange, m_offsets);
-                m_ofExchanges->exchange(*m_kept.m_exchanges->append(std::move(captured.exchange)), m_events);
-            } else {
-                captured.exchange.id = exchangeInPacket(captured.packet(), m_exchangesInPacket[captured.packet()]++);
-                m_ofExchanges->exchange(captured.exchange, m_events);
-            }
+            takeExchange(std::move(captured.exchange), m_earlier.frame + captured.packet());
         }
         m_piece.exchanges += output.exchanges.size();
         give(false);
         return true;
     }
 
+    void takeExchange(Exchange exchange, std::uint64_t frame) {
+        const KeptGroupsOptions& options = m_kept.m_options;
+        const std::uint64_t connection = m_earlier.connection + static_cast<std::uint64_t>(exchange.connection);
+        exchange.connection = static_cast<ConnectionId>(connection);
+        m_highest = {std::max(m_highest.frame, frame), std::max(m_highest.connection, connection)};
+        const Exchange* numbered = &exchange;
+        std::shared_ptr<const Exchange> stored;
+        if (options.keepsExchanges) {
+            m_recordedOffsets->take(exchange, m_offsets);
+            stored = m_kept.m_exchanges->append(std::move(exchange));
+            numbered = stored.get();
+        } else if (options.observer) {
+            exchange.id = exchangeInOrder(++m_serial, frame);
+        } else {
+            exchange.id = exchangeInPacket(frame, m_exchangesInPacket[frame]++);
+        }
+        m_ofExchanges->exchange(*numbered, m_events);
+        if (options.observer) {
+            options.observer(*numbered, m_exchangeFeed);
+        }
+    }
+
     void endFile() {
+        if (const CaptureFiles* files = m_files.captureFiles()) {
+            m_tally.endStream(*files, m_cancel.isCancelled());
+            m_earlier = m_highest;
+            finishOffsets();
+        }
+    }
+
+    void finishOffsets() {
         if (m_recordedOffsets) {
             m_recordedOffsets->finish(m_offsets);
             m_recordedOffsets.reset();
@@ -201,13 +240,16 @@ private:
         }
     }
 
-    // Each source begins at its own beginning: events of several wait to be put in order together.
+    // Each source begins at its own beginning, and a request is seen only with its response: such events wait to be put
+    // in order together.
     void give(bool isLast) {
-        if (!isLast && (m_files.sourceCount() > 1 || m_isCombined) && m_events.size() < kMaxHeldEvents) {
+        const bool hasSeveral = m_files.sourceCount() > 1 || m_feeds > 1 || m_isCombined;
+        const bool needsOrder = hasSeveral || m_piece.exchanges > 0;
+        if (!isLast && needsOrder && m_events.size() < (hasSeveral ? kMaxHeldEvents : kMaxHeldEventsOfOneCapture)) {
             pass({});
             return;
         }
-        if (m_feeds > 1 || m_isCombined) {
+        if (needsOrder) {
             std::ranges::sort(m_events, isBefore);
             std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
         }
@@ -219,7 +261,9 @@ private:
     // Returns the last chunk.
     std::vector<GroupEvent> passWithLogs(std::vector<GroupEvent> others, bool isLast) {
         if (!m_logEvents) {
+            readLogs();
             m_logEvents = m_logs.takeEvents(others, m_kept.m_options.groups);
+            m_loggedProblems = m_logs.takeProblems();
             m_piece.logs = m_logs.reports();
         }
         std::deque<GroupEvent>& logged = *m_logEvents;
@@ -242,6 +286,8 @@ private:
         KeptGroupsPiece piece = m_piece;
         piece.progress.read = m_logBytes + m_files.bytesRead();
         piece.progress.size = std::max(m_inputs.logBytes, m_logBytes) + m_files.size();
+        piece.captures = m_tally.total();
+        piece.loggedProblems = std::exchange(m_loggedProblems, {});
         piece.events = std::move(events);
         piece.offsets = std::move(offsets);
         m_givenEvents = m_events.size();
@@ -249,10 +295,17 @@ private:
         m_take(std::move(piece));
     }
 
+    // Each capture or recording counts them from 1.
+    struct Numbers {
+        std::uint64_t frame = 0;
+        std::uint64_t connection = 0;
+    };
+
     KeptGroups& m_kept;
-    LogInputs m_inputs;
+    const SourceFiles& m_inputs;
     TextLogs m_logs;
     std::optional<std::deque<GroupEvent>> m_logEvents;  // that are not passed on yet
+    std::vector<LoggedProblem> m_loggedProblems;        // likewise
     std::uint64_t m_logBytes = 0;
     bool m_isCombined = false;
     const Take& m_take;
@@ -261,7 +314,13 @@ private:
     TopicFileReader m_files;
     std::unique_ptr<GroupSources> m_ofSegments;   // of all: their records follow each other
     std::unique_ptr<GroupSources> m_ofExchanges;  // of the present capture or recording
+    std::uint32_t m_exchangeFeed = 0;
+    std::string m_rotation;
     std::optional<RecordedOffsets> m_recordedOffsets;
+    CaptureTally m_tally;
+    Numbers m_earlier;  // the highest of the streams that have ended
+    Numbers m_highest;
+    std::uint64_t m_serial = 0;
     std::unordered_map<std::uint64_t, std::uint32_t> m_exchangesInPacket;
     std::uint32_t m_feeds = 0;
     KeptGroupsPiece m_piece;  // without events and offsets
@@ -289,13 +348,18 @@ bool KeptGroups::isOfSegments(const std::string& path) {
 }
 
 void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
-    Reading(*this, paths, take, cancel).run({});
+    readClassified(classifyFiles(paths, m_limits, cancel), std::nullopt, take, cancel);
 }
 
 void KeptGroups::read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
                       const CancelToken& cancel) {
-    m_feeds = std::max(m_feeds, 1U);  // 0 is the watch's
-    Reading(*this, paths, take, cancel).run(std::move(live));
+    readClassified(classifyFiles(paths, m_limits, cancel), std::move(live), take, cancel);
+}
+
+void KeptGroups::readClassified(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
+                                const CancelToken& cancel) {
+    m_feeds = std::max(m_feeds, live ? 1U : 0U);  // 0 is the watch's
+    Reading(*this, files, take, cancel).run(live ? std::move(*live) : std::vector<GroupEvent>());
 }
 
 std::shared_ptr<const ValueTree> KeptGroups::batchOf(const RecordPlace& place) const {

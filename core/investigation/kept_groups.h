@@ -20,6 +20,8 @@
 
 namespace brokerscope {
 
+struct SourceFiles;
+
 // What was read since the last call, and how far the reading is.
 struct KeptGroupsPiece {
     FileProgress progress;
@@ -28,8 +30,10 @@ struct KeptGroupsPiece {
     std::uint64_t records = 0;    // record batches and messages of __consumer_offsets in segments, so far
     RecordFaults faults = {};  // of those segments, so far: what is broken, and files that were not read to their end
     std::string damage = {};   // the first part of a capture or recording that could not be read; empty: none
-    std::vector<TimedOffsets> offsets = {};  // that a recorded watch was told
-    std::vector<TextLogReport> logs = {};    // once all files are read
+    std::vector<TimedOffsets> offsets = {};          // that a recorded watch was told
+    std::vector<TextLogReport> logs = {};            // once all files are read
+    std::vector<LoggedProblem> loggedProblems = {};  // all of them, in one piece
+    CapturePiece captures = {};                      // of captures and recordings, so far
 };
 
 struct KeptGroupsOptions {
@@ -39,6 +43,9 @@ struct KeptGroupsOptions {
     bool keepsExchanges = true;
     FileProblemSinks problems = {};  // gets every problem; a piece has only the first few
     TextLogOptions logs = {};
+    // Gets each exchange with the id and the feed that its events cite. With it, ids outside a store are those of
+    // exchangeInOrder(), so that events have the same order as with a store.
+    std::function<void(const Exchange& exchange, std::uint32_t feed)> observer = {};
 };
 
 // What files say about groups: a packet capture, a recording (of a watch, or of anything else that was connected), a
@@ -53,12 +60,15 @@ public:
     using Take = std::function<void(KeptGroupsPiece piece)>;
     // Gives piece after piece, the last one too where there is nothing in it. Cancelled: what was read stays good. The
     // files behind a segment that cannot be read to its end are read all the same; its failure is that of the progress.
-    // The segments of all paths are replayed as one log; each capture or recording begins anew. The events of several
-    // sources come sorted together, a million at a time.
+    // The segments of all paths are replayed as one log; each capture or recording begins anew, and counts its frames
+    // on from the previous one. The events of several sources come sorted together, a million at a time.
     void read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel = {});
     // The same, combined with the events that a live watch has had so far; they are passed on too.
     void read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
               const CancelToken& cancel);
+    // The same for paths that are classified already. `live` is absent without a watch.
+    void readClassified(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
+                        const CancelToken& cancel);
 
     // Whether it is a folder or segment rather than a capture or recording. Blocks: it may unpack an archive.
     static bool hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel);

@@ -73,6 +73,17 @@ std::string clockNote(const LogEntry& first, const ClockShift& shift, const std:
     return note;
 }
 
+LoggedProblem problemOfEntry(const LogEntry& entry) {
+    const std::string& reason = entry.text(LogField::Reason);
+    return {.finding = entry.statement->finding,
+            .timeMs = entry.timeMs,
+            .clientId = entry.text(LogField::Client),
+            .group = entry.group,
+            .topic = entry.text(LogField::Topic),
+            .detail = reason.substr(0, reason.find_last_not_of(". ") + 1),
+            .evidence = entry.evidence()};
+}
+
 }  // namespace
 
 std::string TextLogReport::toString() const {
@@ -149,10 +160,14 @@ std::deque<GroupEvent> TextLogs::takeEvents(std::span<const GroupEvent> others, 
             m_reports[m_reportOfProcess[entry.process]].assumesZone |=
                 entry.timeForm && entry.timeForm != LogTime::Form::Complete;
         }
-        if (!isUndated(entry.timeMs)) {
+        if (entry.fact == LogFact::Finding) {
+            m_problems.push_back(problemOfEntry(entry));
+        } else if (!isUndated(entry.timeMs)) {
             dated.insert(entry.group);
         }
     }
+    std::ranges::stable_sort(m_problems, {}, &LoggedProblem::timeMs);
+    std::erase_if(m_entries, [](const LogEntry& entry) { return entry.fact == LogFact::Finding; });
     std::erase_if(m_entries, [&](const LogEntry& entry) {
         const bool hasNoPlace = isUndated(entry.timeMs) && !entry.group.empty() &&
                                 (dated.contains(entry.group) || observed.contains(entry.group));
@@ -170,6 +185,10 @@ std::deque<GroupEvent> TextLogs::takeEvents(std::span<const GroupEvent> others, 
         }
     }
     return groupLogEvents(std::move(m_entries), observed, groups);
+}
+
+std::vector<LoggedProblem> TextLogs::takeProblems() {
+    return std::exchange(m_problems, {});
 }
 
 }  // namespace brokerscope

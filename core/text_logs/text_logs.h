@@ -30,6 +30,17 @@ struct TextLogReport {
     std::string toString() const;  // "155 lines, 130 used; times read as UTC"
 };
 
+// A line that states a problem by itself. What it does not name is empty.
+struct LoggedProblem {
+    std::string finding;  // a key of findingKinds()
+    std::int64_t timeMs = 0;
+    std::string clientId;
+    std::string group;
+    std::string topic;
+    std::string detail;
+    EventEvidence evidence;
+};
+
 // Whether its start is text with timestamps, log levels or statements about groups.
 bool isTextLog(const ByteSource& source);
 // Whether its first MiB has such a statement.
@@ -58,12 +69,15 @@ public:
 
     // In the order of reading; complete after takeEvents().
     const std::vector<TextLogReport>& reports() const { return m_reports; }
+    // In order, after takeEvents().
+    std::vector<LoggedProblem> takeProblems();
 
 private:
     void addNote(const LogEntry& entry, const std::string& note);
 
     TextLogOptions m_options;
     std::vector<LogEntry> m_entries;
+    std::vector<LoggedProblem> m_problems;
     std::vector<TextLogReport> m_reports;
     std::vector<std::size_t> m_reportOfProcess;
 };

@@ -49,6 +49,10 @@ Result<void> refuseUnknownFile(const std::string& path, const Limits& limits) {
         });
 }
 
+std::uint64_t inputSize(const std::string& path, const Limits& limits) {
+    return openInput(path, limits).and_then([](const auto& file) { return file->size(); }).value_or(0);
+}
+
 Diagnostic fileNote(std::string text) {
     return {Severity::Note, MessageId::Other, {std::move(text)}, {}, {}};
 }
@@ -75,6 +79,13 @@ std::vector<std::string> inOrderOfOffsets(std::vector<std::string> paths, const 
 TopicFileReader::TopicFileReader(const SchemaRegistry& registry, std::string topic, CaptureFilesOptions options,
                                  TopicFileSinks sinks)
     : m_registry(registry), m_topic(std::move(topic)), m_options(std::move(options)), m_sinks(std::move(sinks)) {}
+
+void TopicFileReader::addStream(std::vector<std::string> captures) {
+    for (const std::string& path : captures) {
+        m_size += inputSize(path, limits());
+    }
+    m_sources.push_back({{}, std::move(captures)});
+}
 
 void TopicFileReader::read(const std::vector<std::string>& paths) {
     for (const std::string& path : paths) {
@@ -137,7 +148,7 @@ Result<void> TopicFileReader::addSegments(const std::string& path) {
 }
 
 void TopicFileReader::addCapture(const std::string& path) {
-    m_size += openInput(path, limits()).and_then([](const auto& file) { return file->size(); }).value_or(0);
+    m_size += inputSize(path, limits());
     const bool isRecorded = exchangeFormatOf(path, limits()) == ExchangeFormat::Recording;
     const auto rotation = std::ranges::find_if(m_sources, [&](const Source& source) {
         return !isRecorded && !source.captures.empty() && rotationKey(source.captures.front()) == rotationKey(path);
@@ -186,12 +197,13 @@ void TopicFileReader::takePart(const TopicSegmentReader& reader, std::int64_t& n
 }
 
 void TopicFileReader::readExchanges(const std::vector<std::string>& paths) {
-    const auto opened = CaptureFiles::open(m_registry, paths, m_options);
+    auto opened = CaptureFiles::open(m_registry, paths, m_options);
     if (!opened) {
         m_sinks.problems.unreadable({paths.front()}, opened.error());
         return;
     }
-    CaptureFiles& files = **opened;
+    m_captureFiles = std::move(*opened);
+    CaptureFiles& files = *m_captureFiles;
     bool isFirst = true;
     files.readAll([&](CaptureOutput output) {
         m_position = files.statistics().bytes;
@@ -214,6 +226,7 @@ void TopicFileReader::readExchanges(const std::vector<std::string>& paths) {
     }
     m_done += std::exchange(m_position, 0);
     m_sinks.end();
+    m_captureFiles.reset();
 }
 
 }  // namespace brokerscope

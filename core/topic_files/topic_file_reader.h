@@ -53,10 +53,13 @@ public:
     TopicFileReader(const SchemaRegistry& registry, std::string topic, CaptureFilesOptions options,
                     TopicFileSinks sinks);
 
+    // Before read(): captures that are one stream whatever their names, or one recording. They are read first.
+    void addStream(std::vector<std::string> captures);
     void read(const std::vector<std::string>& paths);
 
     // During read(): the segment lists and capture streams that the paths stand for.
     std::size_t sourceCount() const { return m_sources.size(); }
+    const CaptureFiles* captureFiles() const { return m_captureFiles.get(); }  // null: segments are being read
     std::uint64_t bytesRead() const { return m_done + m_position; }
     std::uint64_t size() const { return std::max(m_size, bytesRead()); }
 
@@ -81,6 +84,7 @@ private:
     CaptureFilesOptions m_options;
     TopicFileSinks m_sinks;
     std::vector<Source> m_sources;
+    std::shared_ptr<CaptureFiles> m_captureFiles;
     std::uint64_t m_size = 0;
     std::uint64_t m_done = 0;      // bytes of earlier files
     std::uint64_t m_position = 0;  // in the present one

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rules for the sources: `check_sources.py includes|subfolders|links|sizes|format|file_map|habits|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
+"""Rules for the sources: `check_sources.py includes|subfolders|links|sizes|format|file_map|habits|analysis|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
 import json
 import pathlib
 import re
@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 from qt_headers import qt_module
-from rules import (EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAY_INCLUDE, OWN_TARGETS, STANDARD, SUBFOLDERS, SYSTEM,
+from rules import (ANALYSIS, EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAY_INCLUDE, OWN_TARGETS, STANDARD, SUBFOLDERS, SYSTEM,
                    SYSTEM_FOLDERS)
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
@@ -200,6 +200,15 @@ def habits(root):
         for pattern, why in FORBIDDEN:
             for found in pattern.finditer(text):
                 yield f"{path}:{text.count(chr(10), 0, found.start()) + 1}: {why}"
+
+
+def analysis(root):
+    """A front end may read a constant of these, or hold one as const to look up evidence, but not create or feed one."""
+    used = re.compile(rf"(?<!const )(?<!class )\b({'|'.join(ANALYSIS)})\b(?!::k[A-Z])")
+    for path in sources(root, ("ui", "app")):
+        for number, line in enumerate(path.read_text().split("\n"), 1):
+            if found := used.search(line.split("//")[0]):
+                yield f"{path}:{number}: {found[1]} belongs to core/investigation; show its snapshot instead"
 
 
 RAW_TEXT = re.compile(r'R"(\w*)\(.*?\)\1"', re.S)

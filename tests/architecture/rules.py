@@ -67,6 +67,9 @@ SUBFOLDERS = {
                  "topic_state", "topics"],
     "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "proxy", "groups", "offsets", "."],
 }
+# Only core/investigation drives the analysis: the front ends print or paint its snapshots.
+ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
+            "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "groupFindings", "applyTimelineRules", "linkCauses"]
 # Classes (a header and its source count once) in one folder of those above, or of app/.
 MAX_CLASSES = 30
 # Every folder may use these.

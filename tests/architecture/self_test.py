@@ -55,6 +55,8 @@ CASES = [
     ("habits", "ui/pages/a.cpp", "QObject::connect(a, &A::b, [] {});\n", "QObject::connect(a, &A::b, this, [] {});\n"),
     ("habits", "ui/pages/a.cpp", "QTimer::singleShot(0, [] {});\n", "QTimer::singleShot(0, this, [] {});\n"),
     ("habits", "ui/pages/a.cpp", "QCoreApplication::processEvents();\n", "x();\n"),
+    ("analysis", "ui/pages/a.h", "TimelineSet m_timelines;\n", "auto max = TimelineSet::kMost;  // of a TimelineSet\n"),
+    ("analysis", "app/cli/a.cpp", "std::make_shared<KeptGroups>(registry);\n", "std::shared_ptr<const KeptGroups> files;\n"),
     ("habits", "core/base/byte_utils.h", "\n", None),
     ("hidden_names", "two files",
      {"core/base/a.cpp": "namespace {\nint size() {}\n}  // namespace\n",

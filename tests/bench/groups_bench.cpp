@@ -4,6 +4,7 @@
 // the timeline that were painted meanwhile. A screen that shows 60 frames a second leaves 16.7 ms for one.
 #include "bench_life.h"
 
+#include "tests/unit/ui/models/reading.h"
 #include "ui/models/groups/group_timelines.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
@@ -92,9 +93,11 @@ private:
 };
 
 // Folds in a thread of its own, as feeds do.
-class BenchFeed : public GroupsFeed {
+class BenchFeed : public InvestigationFeed {
 public:
-    explicit BenchFeed(std::vector<GroupEvent> life) : m_life(std::move(life)) {
+    explicit BenchFeed(std::vector<GroupEvent> life)
+        : InvestigationFeed(testing::reading(), QStringLiteral("bench"), {.store = std::make_shared<ExchangeStore>()})
+        , m_life(std::move(life)) {
         m_folder.moveToThread(&m_thread);
         m_thread.start();
     }
@@ -103,17 +106,16 @@ public:
         m_thread.wait();
     }
 
-    QString name() const override { return QStringLiteral("bench"); }
-    bool isLive() const override { return true; }
     std::int64_t nowMs() const override { return m_nowMs; }
     void start() override {
         GroupListing listing;
         listing.group = kGroup;
         listing.row.type = GroupType::Consumer;
         listing.row.state = "Reconciling";
-        Q_EMIT listed(std::make_shared<const std::vector<GroupListing>>(std::vector{listing}));
+        InvestigationSnapshot first;
+        first.groups = std::make_shared<const std::vector<GroupListing>>(std::vector{listing});
+        setSnapshot(std::make_shared<const InvestigationSnapshot>(first));
     }
-    void watch(const std::string&) override {}
 
     // False: there are no more.
     bool tell(std::size_t count) {
@@ -128,7 +130,9 @@ public:
                 QMetaObject::invokeMethod(
                     this,
                     [this, news] {
-                        Q_EMIT timelinesCame(news);
+                        auto next = std::make_shared<InvestigationSnapshot>(snapshot());
+                        next->news = *news;
+                        setSnapshot(next);
                         ++m_shown;
                     },
                     Qt::QueuedConnection);

@@ -1,11 +1,11 @@
 // tail_bench HOST:PORT: how long it takes from the request that makes a coordinator write a record to the painted lane
 // on the Groups page, for scripts/bench.sh timeline. Groups are not described, so that the record alone tells.
 #include "core/schema/api_keys.h"
+#include "core/workbench/groups/detail/watched_cluster.h"
 #include "core/workbench/workbench.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/models/groups/group_timelines.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/groups/live_groups_feed.h"
 #include "ui/style/application_style.h"
 #include "ui/style/fonts.h"
 
@@ -85,7 +85,10 @@ int main(int argc, char** argv) {
     workbench.connectToCluster(settings).waitForFinished();
     GroupWatchOptions options;
     options.poll.isDescribing = false;
-    LiveGroupsFeed feed(workbench, testing::reading(), {}, options);
+    InvestigationFeed feed(
+        testing::reading(), {},
+        {.store = workbench.exchanges(),
+         .cluster = std::make_shared<WatchedCluster>(workbench, SchemaRegistry::embedded(), options, Limits())});
     GroupsPage page(SchemaRegistry::embedded());
     page.resize(1280, 800);
     page.show();

@@ -2,6 +2,7 @@
 
 #include "core/collections/collection_template.h"
 #include "core/schema/api_keys.h"
+#include "tests/support/file_feed.h"
 #include "ui/forms/draft_tree.h"
 #include "ui/pages/collections/collection_model.h"
 #include "ui/pages/collections/collection_panel.h"
@@ -169,8 +170,8 @@ TEST_F(FrameOfTheWindow, WorkOfAnotherPageIsInTheStatusLineWhileItRuns) {
         }
         return texts.join(u'|').toStdString();
     };
-    m_window.traffic().sources().openCapture(
-        {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/streams.pcap")});
+    testing::FileFeed capture({BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/streams.pcap"});
+    m_window.traffic().sources().setFeed(&capture);
     EXPECT_EQ(jobs(), "reading the capture 0 % · Cancel");
     EXPECT_TRUE(waitUntil([&] { return jobs().empty(); }));
 }

@@ -6,7 +6,6 @@
 #include "tests/support/temporary_path.h"
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/shell/groups_link.h"

@@ -6,7 +6,6 @@
 #include "tests/support/open_source.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/models/groups/group_timelines.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/topic_state/broker_comparison_window.h"
 #include "ui/pages/topics/topic_picker.h"

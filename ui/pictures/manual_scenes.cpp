@@ -7,7 +7,6 @@
 #include "ui/pages/files/file_list_model.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/proxy/fault_rules_panel.h"
@@ -102,7 +101,7 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
     tour.addWait(QStringLiteral("the session timeout"),
                  [&findings, timeout] { return timeout() != findings.findings().end(); });
     tour.addScene(QStringLiteral("findings"), [&window, &findings, timeout] {
-        const auto evidence = timeout()->evidence;
+        const auto evidence = timeout()->citations;
         window.showPage(Page::Traffic);
         window.traffic().showFindings();
         findings.findChild<QTableView*>()->selectRow(static_cast<int>(timeout() - findings.findings().begin()));

@@ -1,5 +1,6 @@
 #include "ui/shell/files_controller.h"
 
+#include "core/capture/capture_paths.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/file_view.h"
 
@@ -15,8 +16,20 @@ FilesController::FilesController(PageContext& context)
     connect(m_page, &FilesPage::statusChanged, this, &PageController::statusChanged);
     connect(m_page, &FilesPage::openRequested, context.actions.action(ActionId::OpenFiles), &QAction::trigger);
     connect(m_page, &FilesPage::filePasted, this, [&context](const QString& path) { context.workspace.open({path}); });
-    connect(m_page, &FilesPage::captureActivated, this, [this](const QString& path) {
-        go({.page = Page::Traffic, .view = {{QStringLiteral("capture"), path}}});
+    connect(m_page, &FilesPage::captureActivated, this, [this, &context](const QString& path) {
+        // A capture is wanted with the other files of its rotation, and without the rest.
+        const std::vector<std::string> all = context.workspace.source().files.exchangeFiles();
+        QStringList rotation;
+        for (const std::string& other : all) {
+            if (rotationKey(other) == rotationKey(path.toStdString())) {
+                rotation.append(QString::fromStdString(other));
+            }
+        }
+        if (std::cmp_equal(rotation.size(), all.size())) {
+            go({Page::Traffic});
+        } else {
+            context.workspace.open(rotation.isEmpty() ? QStringList{path} : rotation, Page::Traffic);
+        }
     });
 }
 

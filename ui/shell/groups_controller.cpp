@@ -3,7 +3,6 @@
 #include "core/groups/member_names.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/groups/group_timelines.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_source_bar.h"
@@ -25,7 +24,7 @@ namespace brokerscope {
 GroupsController::GroupsController(PageContext& context)
     : PageController(Page::Groups, ActionId::ShowGroups, context)
     , m_page(new GroupsPage(context.reading.registry(), &context.window))
-    , m_link(new GroupsLink(context.workbench, context.reading, *m_page, this)) {
+    , m_link(new GroupsLink(context.workbench, context.reading, context.workspace, *m_page, this)) {
     addActions();
     addLinks();
     const ClusterSession* session = &context.session;
@@ -36,8 +35,7 @@ GroupsController::GroupsController(PageContext& context)
     });
     // Timelines cannot take in old exchanges later.
     connect(session, &ClusterSession::proxyStarted, m_link, &GroupsLink::startWatching);
-    connect(&context.workspace, &Workspace::changed, this,
-            [this, &context] { m_link->closeAllBut(context.workspace.sources()); });
+    connect(m_page, &GroupsPage::allFindingsWanted, context.actions.action(ActionId::ShowFindings), &QAction::trigger);
     connect(m_link, &GroupsLink::openRequested, this,
             [this, &context](const QString& path) { context.workspace.open({path}, id()); });
     connect(m_page, &GroupsPage::loaded, this, &GroupsController::showPending);
@@ -81,19 +79,15 @@ void GroupsController::addLinks() {
     }
     const auto finding = [this] { return findingLocation(m_page->findings().selected(), m_page->timeline().shown()); };
     addObjectMenu(m_page->findings(), context(), finding);
-    connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this, finding](FindingLinks::Link link) {
-        const Location found = finding();
-        go(link == FindingLinks::Link::Timeline  ? timelineOf(found)
-           : link == FindingLinks::Link::Traffic ? trafficOf(found)
-                                                 : bytesOf(found, id()));
+    connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this](FindingLinks::Link link) {
+        go(linkOf(m_page->findings().selected(), m_page->timeline().shown(), link, id()));
     });
     connect(&m_page->tables().sequence(), &SequenceView::arrowActivated, this,
             [this](quint64 exchange, bool isRequest) {
                 go({id(),
                     {.group = m_page->group(),
-                     .evidence = EventEvidence{EventSource::Exchange, 0, ExchangeId{exchange}, {}}},
-                    -1,
-                    {{QStringLiteral("request"), isRequest}}});
+                     .evidence = EventEvidence{EventSource::Exchange, 0, ExchangeId{exchange}, {}},
+                     .field = isRequest ? QStringLiteral("request") : QStringLiteral("response")}});
             });
 }
 
@@ -193,9 +187,7 @@ void GroupsController::select(const Location& location) {
         m_page->tables().setTable(GroupTables::Table::Moves);
     }
     if (location.object.evidence) {
-        m_page->askForEvidence(*location.object.evidence, location.view.contains(u"request")
-                                                              ? std::optional(location.view[u"request"].toBool())
-                                                              : std::nullopt);
+        m_page->askForEvidence(*location.object.evidence, location.object.field);
     }
 }
 

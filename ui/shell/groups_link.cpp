@@ -1,13 +1,12 @@
 #include "ui/shell/groups_link.h"
 
 #include "core/workbench/groups/detail/log_zone.h"
+#include "core/workbench/groups/detail/watched_cluster.h"
 #include "core/workbench/recordings/run_recording.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/groups_source_bar.h"
-#include "ui/pages/groups/live_groups_feed.h"
 #include "ui/shell/evidence_finder.h"
 #include "ui/shell/save_dialog.h"
 #include "ui/widgets/message_bar.h"
@@ -23,10 +22,12 @@
 
 namespace brokerscope {
 
-GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, GroupsPage& page, QObject* parent)
+GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Workspace& workspace, GroupsPage& page,
+                       QObject* parent)
     : QObject(parent)
     , m_workbench(workbench)
     , m_context(context)
+    , m_workspace(workspace)
     , m_page(page)
     , m_evidence(new EvidenceFinder(workbench, context, this))
     , m_past(GroupsSourceBar::kDefaultPast) {
@@ -35,7 +36,21 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Grou
                        tr("Connect…"));
     connect(&m_page, &GroupsPage::evidenceWanted, this, &GroupsLink::showEvidence);
     connect(m_evidence, &EvidenceFinder::found, &m_page, &GroupsPage::showEvidence);
+    connect(&m_workspace, &Workspace::feedReplaced, this, [this](SourceId id) {
+        if (id == m_sourceId) {
+            showFeed();
+        }
+    });
     connectSourceBar();
+    investigateLive(false);
+}
+
+InvestigationFeed* GroupsLink::file() const {
+    return m_sourceId != SourceId::Live ? m_workspace.feed(m_sourceId) : nullptr;
+}
+
+WatchedCluster* GroupsLink::watched() const {
+    return m_workspace.feed(SourceId::Live)->cluster();
 }
 
 void GroupsLink::connectSourceBar() {
@@ -46,13 +61,13 @@ void GroupsLink::connectSourceBar() {
     connect(&bar, &GroupsSourceBar::pastWanted, this, &GroupsLink::watchFrom);
     connect(&bar, &GroupsSourceBar::paceWanted, this, [this](std::chrono::seconds pace) {
         m_pace = pace;
-        if (m_feed != nullptr) {
-            m_feed->setPace(pace);
+        if (watched() != nullptr) {
+            watched()->setPace(pace);
         }
     });
     connect(&bar, &GroupsSourceBar::cancelWanted, this, [this] {
-        if (m_file != nullptr) {
-            m_file->cancel();
+        if (file() != nullptr) {
+            file()->cancel();
         }
     });
 }
@@ -73,31 +88,31 @@ void GroupsLink::setCluster(const QString& cluster, const std::string& clusterId
         if (clusterId != std::exchange(m_clusterId, clusterId) || clusterId.empty()) {
             forgetCluster();
         }
+        m_hadCluster = true;
         setWatching(true);
         start();
     }
 }
 
 void GroupsLink::forgetCluster() {
-    m_liveFiles.clear();
-    if (m_file == nullptr) {
-        m_evidence->cancel();
-        m_page.setFeed(nullptr);
+    m_liveFiles = {};
+    if (std::exchange(m_hadCluster, false)) {
+        m_earlierClusters = ExchangeId{m_workbench.exchanges()->status().appended};
     }
-    m_feed.reset();
+    investigateLive(false);
 }
 
 void GroupsLink::setWatching(bool isWatching) {
     m_page.sourceBar().setWatching(isWatching);
-    if (m_feed != nullptr) {
-        m_feed->setRunning(isWatching);
+    if (watched() != nullptr) {
+        watched()->setRunning(isWatching);
     }
 }
 
 // An hour of a busy cluster's commits would keep the present waiting.
 void GroupsLink::shortenPast() {
     using namespace std::chrono_literals;
-    if (!m_isPastChosen && m_file == nullptr) {
+    if (!m_isPastChosen && file() == nullptr) {
         m_page.sourceBar().choosePast(m_past > 10min ? 10min : 0min);
         m_isPastChosen = false;
     }
@@ -110,94 +125,89 @@ void GroupsLink::startWatching() {
 
 void GroupsLink::restart() {
     const QString group = m_page.group();
-    m_evidence->cancel();
-    m_feed.reset();
-    start();
+    investigateLive(m_wasSeen && !m_cluster.isEmpty());
     m_page.chooseGroup(group);
 }
 
 void GroupsLink::setSource(const Source& source) {
-    m_source = source;
-    m_evidence->cancel();
+    m_sourceId = source.id;
     m_page.chooseGroup({});
     m_page.sourceBar().setFile(source.isLive() ? QString() : source.fileNames());
-    m_file = nullptr;
     if (source.isLive()) {
-        m_liveFiles = source.paths;
-        if (std::exchange(m_liveRevision, source.revision) != source.revision) {
-            m_feed.reset();
-        }
-        m_page.setFeed(m_feed.get());
-        return;
+        m_liveFiles = source.files;
     }
-    const auto showProgress = [this] {
-        if (m_file != nullptr) {
-            m_page.sourceBar().setProgress(m_file->isReading() ? std::min(m_file->progress().percent(), 99) : 100);
-            showLogZone(m_file->logs());
-        }
-    };
-    std::unique_ptr<FileGroupsFeed>& feed = m_files[{source.id, source.revision}];
-    if (feed == nullptr) {
-        QStringList paths = source.segmentPaths;
-        for (const QStringList& stream : source.captures) {
-            paths += stream;
-        }
-        feed = std::make_unique<FileGroupsFeed>(
-            m_context, source.hasLogs || source.captures.isEmpty() ? source.paths : paths, m_logOptions);
-        feed->setSaved(source.saved && !source.saved->timelines.empty() ? source.saved : nullptr);
-        connect(feed.get(), &FileGroupsFeed::progressed, this, showProgress);
+    if (source.isLive() && std::exchange(m_liveRevision, source.revision) != source.revision) {
+        investigateLive(false);
     }
-    m_file = feed.get();
-    m_page.setFeed(m_file);
-    showProgress();
+    showFeed();
 }
 
-void GroupsLink::closeAllBut(const std::map<SourceId, Source>& open) {
-    std::erase_if(m_files, [&](const auto& entry) {
-        const auto source = open.find(entry.first.first);
-        const bool isClosed = source == open.end() || source->second.revision != entry.first.second;
-        m_file = isClosed && entry.second.get() == m_file ? nullptr : m_file;
-        return isClosed;
-    });
+void GroupsLink::showFeed() {
+    m_evidence->cancel();
+    InvestigationFeed* feed = m_workspace.feed(m_sourceId);
+    const bool hasGroups = feed != nullptr && (!feed->isLive() || feed->cluster() != nullptr);
+    m_page.setFeed(hasGroups ? feed : nullptr);
+    if (hasGroups) {
+        connect(feed, &InvestigationFeed::changed, this, &GroupsLink::showProgress, Qt::UniqueConnection);
+        showProgress();
+    }
+}
+
+void GroupsLink::showProgress() {
+    const InvestigationFeed* feed = m_page.feed();
+    if (feed == nullptr) {
+        return;
+    }
+    const FilesStatus& files = feed->snapshot().files;
+    if (!feed->isLive()) {
+        m_page.sourceBar().setProgress(feed->isReading() ? std::min(files.progress.percent(), 99) : 100);
+    }
+    const bool isZoneUsed = std::ranges::any_of(files.logs, &TextLogReport::assumesZone);
+    m_page.sourceBar().setLogZone(isZoneUsed ? QString::fromStdString(m_workspace.logOptions().zoneName) : QString());
 }
 
 bool GroupsLink::addTo(SaveContent& content) const {
-    const GroupsFeed* feed = m_file != nullptr ? static_cast<const GroupsFeed*>(m_file) : m_feed.get();
+    const InvestigationFeed* feed = m_page.feed();
     content.exchanges = feed != nullptr ? feed->exchanges() : m_workbench.exchanges();
-    if (feed == nullptr || (m_file != nullptr && m_file->saved())) {
-        content.view = feed != nullptr ? *m_file->saved() : SavedView();
-    } else {
-        const GroupsFeed::Delivered& delivered = feed->delivered();
-        SavedView& view = content.view;
-        view.origin = feed->name().toStdString();
-        view.nowMs = feed->nowMs();
-        view.groups = delivered.groups ? *delivered.groups : view.groups;
-        view.trafficFindings = delivered.trafficFindings;
-        for (const auto& [group, timeline] : delivered.timelines) {
-            view.timelines.push_back(timeline);
-        }
-        for (const auto& [group, lags] : delivered.lags) {
-            view.lags.insert(view.lags.end(), lags.begin(), lags.end());
-        }
-        content.evidence = {m_file != nullptr ? m_file->kept() : m_feed->files(), 1, feed->isLive(),
-                            m_context.limits()};
+    if (feed == nullptr) {
+        return true;
     }
-    return m_file == nullptr || m_file->isAnalysed();
+    const InvestigationSnapshot& snapshot = feed->snapshot();
+    SavedView& view = content.view;
+    if (const auto& saved = feed->sources().files.saved; saved != nullptr && saved->hasConclusions()) {
+        view = *saved;
+        return !feed->isReading();
+    }
+    view.origin = feed->name().toStdString();
+    view.nowMs = feed->nowMs();
+    view.groups = snapshot.groups ? *snapshot.groups : view.groups;
+    view.timelines = snapshot.timelinesByName();
+    if (snapshot.findings != nullptr) {
+        view.findings.emplace();
+        for (const Finding& finding : *snapshot.findings) {
+            view.findings->push_back({finding});
+        }
+    }
+    for (const auto& [group, lags] : snapshot.lags ? *snapshot.lags : std::map<std::string, LagHistory>()) {
+        view.lags.insert(view.lags.end(), lags.begin(), lags.end());
+    }
+    content.evidence = {feed->files(), 1, feed->isLive(), m_context.limits()};
+    return !feed->isReading();
 }
 
 void GroupsLink::showEvidence(const EventEvidence& evidence, std::optional<bool> isRequest) {
-    const std::shared_ptr<const SavedView> saved = m_file != nullptr ? m_file->saved() : nullptr;
+    const InvestigationFeed* feed = m_workspace.feed(m_sourceId);
+    if (feed == nullptr) {
+        return;
+    }
+    const std::shared_ptr<const SavedView>& saved = feed->sources().files.saved;
     m_evidence->cancel();
     m_evidence->preferRequest(isRequest);
     if (evidence.line) {
-        const std::pair line(evidence.line->file, evidence.line->number);
-        m_page.tables().showEvidence(
-            *evidence.line,
-            !saved ? std::nullopt : std::optional(saved->logLines.contains(line) ? saved->logLines.at(line) : ""));
-    } else if (m_file != nullptr) {
-        m_evidence->findKept(m_file->kept(), evidence, saved);
-    } else if (m_feed != nullptr && !m_liveFiles.isEmpty() && evidence.feed > 0) {
-        m_evidence->findKept(m_feed->files(), evidence);
+        m_page.tables().showEvidence(*evidence.line,
+                                     saved ? std::optional(saved->lineOf(*evidence.line)) : std::nullopt);
+    } else if (!feed->isLive() || evidence.feed > 0) {
+        m_evidence->findKept(feed->files(), evidence, saved);
     } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {
         m_page.showEvidence(tr("Connect to read this record"), nullptr);
     } else {
@@ -206,39 +216,53 @@ void GroupsLink::showEvidence(const EventEvidence& evidence, std::optional<bool>
 }
 
 void GroupsLink::start() {
-    if (m_wasSeen && m_feed == nullptr && !m_cluster.isEmpty()) {
-        GroupWatchOptions options;
-        options.poll.calmMs = m_pace ? m_pace->count() : options.poll.calmMs;
-        if (m_past.count() > 0) {
-            options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(m_past).count();
-        }
-        m_feed = std::make_unique<LiveGroupsFeed>(m_workbench, m_context, m_cluster, std::move(options));
-        m_feed->addFiles(m_liveFiles, m_logOptions);
-        connect(m_feed.get(), &LiveGroupsFeed::logsRead, this, &GroupsLink::showLogZone);
-        // Queued, since the feed is replaced; for as long as this one is the feed.
-        connect(
-            m_feed.get(), &LiveGroupsFeed::pastIsLarge, this,
-            [this, feed = QPointer(m_feed.get())] {
-                if (feed) {
-                    shortenPast();
-                }
-            },
-            Qt::QueuedConnection);
-        m_page.sourceBar().setWatching(true);
-        if (m_file == nullptr) {
-            m_page.setFeed(m_feed.get());
-        }
-        m_feed->start();
+    if (m_wasSeen && watched() == nullptr && !m_cluster.isEmpty()) {
+        investigateLive(true);
     }
 }
 
-void GroupsLink::showLogZone(const std::vector<TextLogReport>& logs) {
-    const bool isUsed = std::ranges::any_of(logs, &TextLogReport::assumesZone);
-    m_page.sourceBar().setLogZone(isUsed ? QString::fromStdString(m_logOptions.zoneName) : QString());
+// A timeline cannot take in the past later, so each watch begins a new investigation.
+void GroupsLink::investigateLive(bool isWatched) {
+    InvestigationSources sources{.store = m_workbench.exchanges(), .storeAfter = m_earlierClusters};
+    if (isWatched) {
+        GroupWatchOptions options;
+        options.poll.calmMs = m_pace ? m_pace->count() : options.poll.calmMs;
+        options.proxiedAfter = m_earlierClusters;
+        if (m_past.count() > 0) {
+            options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(m_past).count();
+        }
+        sources.files = m_liveFiles;
+        sources.cluster =
+            std::make_shared<WatchedCluster>(m_workbench, m_context.registry(), options, m_context.limits());
+    }
+    m_workspace.setFeed(SourceId::Live, std::make_unique<InvestigationFeed>(m_context, m_cluster, std::move(sources),
+                                                                            m_workspace.logOptions()));
+    if (!isWatched) {
+        return;
+    }
+    InvestigationFeed* feed = m_workspace.feed(SourceId::Live);
+    connect(feed, &InvestigationFeed::changed, this, [this, feed] {
+        constexpr std::uint64_t kLargePastRecords = 500'000;
+        if (const ClusterStatus& status = feed->snapshot().cluster;
+            status.isCatchingUp && status.records > kLargePastRecords) {
+            // Queued, since it replaces the feed.
+            QMetaObject::invokeMethod(
+                this,
+                [this, alive = QPointer(feed)] {
+                    if (alive) {
+                        shortenPast();
+                    }
+                },
+                Qt::QueuedConnection);
+        }
+    });
+    feed->select({});
+    feed->start();
+    m_page.sourceBar().setWatching(true);
 }
 
 void GroupsLink::askForLogZone() {
-    QStringList zones{QString::fromStdString(m_logOptions.zoneName), QStringLiteral("UTC"),
+    QStringList zones{QString::fromStdString(m_workspace.logOptions().zoneName), QStringLiteral("UTC"),
                       QString::fromUtf8(QTimeZone::systemTimeZoneId())};
     for (const QByteArray& id : QTimeZone::availableTimeZoneIds()) {
         zones.append(QString::fromUtf8(id));
@@ -260,10 +284,11 @@ void GroupsLink::setLogZone(const QString& zone) {
                                       tr("Enter a name such as Europe/Berlin, or an offset such as +01:00."));
         return;
     }
-    m_logOptions = *options;
     const QString group = m_page.group();
-    m_files.clear();
-    m_source.isLive() ? restart() : setSource(Source(m_source));
+    m_workspace.setLogOptions(*options);
+    if (!m_liveFiles.logs.empty()) {
+        restart();
+    }
     m_page.chooseGroup(group);
 }
 
@@ -306,8 +331,8 @@ void GroupsLink::record(const QString& path) {
     m_page.sourceBar().setRecording(true, tr("Recording all exchanges to %1").arg(path));
     // Names of topic ids and the lengths of sessions, which were told before.
     m_workbench.refresh();
-    if (m_feed != nullptr) {
-        m_feed->askAnew();
+    if (watched() != nullptr) {
+        watched()->askAnew();
     }
 }
 

@@ -4,7 +4,7 @@
 #include "core/text_logs/text_logs.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/shell/source.h"
+#include "ui/shell/workspace.h"
 
 #include <QObject>
 #include <QStringList>
@@ -18,8 +18,6 @@ namespace brokerscope {
 class EvidenceFinder;
 class GroupsPage;
 struct SaveContent;
-class FileGroupsFeed;
-class LiveGroupsFeed;
 class RunRecording;
 
 // Feeds the Groups page from the cluster that the workbench is connected to, or from a file that was opened; records
@@ -30,7 +28,8 @@ class GroupsLink : public QObject {
     Q_OBJECT
 
 public:
-    GroupsLink(Workbench& workbench, const ReadingContext& context, GroupsPage& page, QObject* parent = nullptr);
+    GroupsLink(Workbench& workbench, const ReadingContext& context, Workspace& workspace, GroupsPage& page,
+               QObject* parent = nullptr);
     ~GroupsLink() override;
 
     // `cluster` as it is called in the window; empty: none is connected. The timelines then stay, and go on when the
@@ -40,8 +39,7 @@ public:
     void setWatching(bool isWatching);
     void startWatching();  // from now on, whenever a cluster is connected
     void setSource(const Source& source);
-    SourceId sourceId() const { return m_source.id; }
-    void closeAllBut(const std::map<SourceId, Source>& open);
+    SourceId sourceId() const { return m_sourceId; }
     bool addTo(SaveContent& content) const;     // false: files are still being read
     void setLogZone(const QString& zone);       // of log times that have none; reads the logs again
     void watchFrom(std::chrono::seconds past);  // anew, from so long ago
@@ -49,7 +47,7 @@ public:
     void record(const QString& path);
     void toggleRecording();  // asks where to, or ends it
     bool isRecording() const { return m_recording != nullptr; }
-    const FileGroupsFeed* file() const { return m_file; }  // null: the cluster is shown
+    InvestigationFeed* file() const;  // null: the cluster is shown
 
 Q_SIGNALS:
     void openRequested(const QString& path);
@@ -57,8 +55,11 @@ Q_SIGNALS:
 private:
     void connectSourceBar();
     void askForLogZone();
-    void showLogZone(const std::vector<TextLogReport>& logs);
+    void showFeed();
+    void showProgress();
+    WatchedCluster* watched() const;  // null: the live source has only its exchanges
     void start();
+    void investigateLive(bool isWatched);
     void shortenPast();
     void restart();
     void stopRecording();
@@ -66,23 +67,22 @@ private:
 
     Workbench& m_workbench;
     ReadingContext m_context;
+    Workspace& m_workspace;
     GroupsPage& m_page;
     EvidenceFinder* m_evidence;
     QString m_cluster;
     bool m_wasSeen = false;
-    std::string m_clusterId;  // of the feed; empty: not known
+    bool m_hadCluster = false;  // since forgetCluster()
+    std::string m_clusterId;    // of the feed; empty: not known
     std::chrono::seconds m_past;
     bool m_isPastChosen = false;                      // by the user: it is read however large it is
     std::optional<std::chrono::milliseconds> m_pace;  // nothing: the usual one
-    std::unique_ptr<LiveGroupsFeed> m_feed;
-    Source m_source;
-    std::map<std::pair<SourceId, int>, std::unique_ptr<FileGroupsFeed>> m_files;  // by source and revision
-    FileGroupsFeed* m_file = nullptr;
+    SourceId m_sourceId = SourceId::Live;             // that the page shows
+    ExchangeId m_earlierClusters = ExchangeId::None;  // the last of their exchanges
     int m_liveRevision = 0;
     std::unique_ptr<RunRecording> m_recording;
     QString m_recordingPath;
-    TextLogOptions m_logOptions;
-    QStringList m_liveFiles;  // added to the watch of this cluster
+    SourceFiles m_liveFiles;  // added to the watch of this cluster
 };
 
 }  // namespace brokerscope

@@ -164,25 +164,24 @@ Location findingLocation(const Finding& finding, const SharedTimeline& timeline)
     object.topic = QString::fromStdString(finding.subject.topic.value_or(""));
     object.clientId =
         object.member.isEmpty() ? QString::fromStdString(finding.subject.clientId.value_or("")) : object.clientId;
-    if (!finding.lines.empty()) {
-        object.evidence = {
-            EventSource::ClientLog, 0, ExchangeId::None, {}, 0, std::make_shared<const LogPlace>(finding.lines.back())};
-    } else if (!finding.evidence.empty()) {
-        object.evidence = {EventSource::Exchange, 0, ExchangeId{finding.evidence.back()}, {}};
-    } else if (!finding.records.empty()) {
-        object.evidence = {EventSource::Offsets, 0, ExchangeId::None, finding.records.back()};
-    }
-    // The timeline's own evidence also says which file of the source has it.
-    for (const GroupIncident& incident :
-         timeline != nullptr && object.evidence ? timeline->incidents : IncidentList()) {
-        for (const EventEvidence& cited : incident.evidence) {
-            if (object.evidence && cited.exchange == object.evidence->exchange &&
-                cited.record == object.evidence->record) {
-                object.evidence->feed = cited.feed;
-            }
-        }
+    if (const Citation* cited = mainCitation(finding)) {
+        object.evidence = cited->place;
+        object.field = QString::fromStdString(cited->field);
     }
     return location;
+}
+
+Location linkOf(const Finding& finding, const SharedTimeline& timeline, FindingLinks::Link link, Page shown) {
+    if (link == FindingLinks::Link::Traffic) {
+        Finding onTheWire = finding;
+        std::erase_if(onTheWire.citations, [](const Citation& one) { return one.place.exchange == ExchangeId::None; });
+        const Location found = findingLocation(onTheWire, timeline);
+        Location target = trafficOf(found);
+        target.object.evidence = found.object.evidence;
+        return target;
+    }
+    const Location found = findingLocation(finding, timeline);
+    return link == FindingLinks::Link::Timeline ? timelineOf(found) : bytesOf(found, shown);
 }
 
 Location timelineOf(const Location& of) {
@@ -212,7 +211,7 @@ Location trafficOf(const Location& of) {
             ? QStringLiteral("request.memberId:%1 or response.memberId:%1 or request.members[].memberId:%1")
                   .arg(quotedForFilter(object.member))
         : object.topic.isEmpty() || (object.offset >= 0 && !object.group.isEmpty())
-            ? QStringLiteral("request.groupId:") + quotedForFilter(object.group)
+            ? QStringLiteral("request.groupId:%1 or request.groups[].groupId:%1").arg(quotedForFilter(object.group))
             : QStringLiteral("topic:") + quotedForFilter(object.topic);
     return {Page::Traffic, object, of.timeMs, filterView(filter), of.source};
 }
@@ -220,7 +219,9 @@ Location trafficOf(const Location& of) {
 Location bytesOf(const Location& of, Page shown) {
     Location target = timelineOf(of);
     target.object.evidence = of.object.evidence;
-    if (shown == Page::Traffic && of.object.evidence && of.object.evidence->exchange != ExchangeId::None) {
+    target.object.field = of.object.field;
+    const bool isExchange = of.object.evidence && of.object.evidence->exchange != ExchangeId::None;
+    if ((shown == Page::Traffic && isExchange) || of.object.group.isEmpty()) {
         target.page = Page::Traffic;
         target.view = filterView({});
     }

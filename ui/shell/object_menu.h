@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/findings/finding.h"
+#include "ui/pages/parts/finding_links.h"
 #include "ui/shell/page_controller.h"
 
 class QAbstractScrollArea;
@@ -13,6 +14,8 @@ namespace brokerscope {
 QString objectTitle(const KafkaObject& object);                                    // "orders-3 @ 120", "web·7be0"
 KafkaObject memberObject(const TimelineSnapshot& timeline, MemberIndex member);    // None: the group
 Location findingLocation(const Finding& finding, const SharedTimeline& timeline);  // the timeline may be null
+// Where a link of a finding leads from the page `shown`.
+Location linkOf(const Finding& finding, const SharedTimeline& timeline, FindingLinks::Link link, Page shown);
 
 // Where it is on each page.
 Location timelineOf(const Location& of);

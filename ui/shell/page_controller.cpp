@@ -26,7 +26,7 @@ void PageController::enter(const Location& location) {
     if (const std::pair now(source.id, source.revision); now != m_source && showsSource(m_id)) {
         m_leftAt[std::exchange(m_source, now).first] = this->location();
         for (const Location& saved :
-             parseLocations(QByteArray::fromStdString(source.saved ? source.saved->selection : ""))) {
+             parseLocations(QByteArray::fromStdString(source.files.saved ? source.files.saved->selection : ""))) {
             if (saved.page == m_id) {
                 m_leftAt.try_emplace(source.id, saved);
             }

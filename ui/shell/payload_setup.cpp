@@ -63,8 +63,8 @@ std::vector<SchemaSource> PayloadSetup::schemaSources(const Source& source) cons
     RegistryAccess access{.config = {},
                           .urls = m_chosen[nameOf(source)][u"schemas"].toString().toStdString(),
                           .limits = m_reading.limits()};
-    for (const QString& path : source.isLive() ? QStringList() : source.segmentPaths) {
-        access.urls = access.urls.empty() ? schemasBeside(path.toStdString(), access.limits) : access.urls;
+    for (const std::string& path : source.isLive() ? std::vector<std::string>() : source.files.segments) {
+        access.urls = access.urls.empty() ? schemasBeside(path, access.limits) : access.urls;
     }
     SchemaSource refusal;
     if (m_settings.bootstrap == m_settings.profile.bootstrap) {
@@ -78,7 +78,7 @@ std::vector<SchemaSource> PayloadSetup::schemaSources(const Source& source) cons
             };
         }
     }
-    if (!access.urls.empty() || (!access.config.text("schema.registry.url").empty() && source.saved == nullptr)) {
+    if (!access.urls.empty() || (!access.config.text("schema.registry.url").empty() && source.files.saved == nullptr)) {
         return {refusal ? refusal : schemaSourceAt(access)};
     }
     return source.isLive() && m_hasSchemasTopic ? std::vector{clusterSchemaSource(m_context.workbench, m_connection)}
@@ -90,7 +90,8 @@ ReadingContext::Payloads PayloadSetup::settingsOf(const Source& source) {
     if (cached == nullptr) {
         const Limits& limits = m_reading.limits();
         PayloadSettings settings;
-        SchemaCatalog saved = readSavedSchemas(source.saved != nullptr ? source.saved->schemas : "", settings, limits);
+        SchemaCatalog saved =
+            readSavedSchemas(source.files.saved != nullptr ? source.files.saved->schemas : "", settings, limits);
         const QJsonDocument topics(m_chosen.value(nameOf(source))[u"topics"].toObject());
         settings.addTopics(parseJson(topics.toJson().toStdString(), {}).value_or(JsonValue()));
         settings.schemas = std::make_shared<SchemaStore>(schemaSources(source), limits, std::move(saved));

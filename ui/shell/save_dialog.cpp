@@ -87,11 +87,11 @@ void SaveDialog::describe() {
     }
     m_save->setEnabled(!parts.isEmpty());
     m_save->setDefault(true);
-    m_withRecords->setVisible(!m_exchanges.empty() && (!source.saved || source.saved->hasRecordContents));
-    if (source.hasOffsets || !view.batches.empty()) {
+    m_withRecords->setVisible(!m_exchanges.empty() && (!source.files.saved || source.files.saved->hasRecordContents));
+    if (source.files.hasOffsets || !view.batches.empty()) {
         parts.append(tr("the batches of __consumer_offsets that are evidence; no other segment data"));
     }
-    if (source.hasLogs || !view.logLines.empty()) {
+    if (!source.files.logs.empty() || !view.logLines.empty()) {
         parts.append(tr("the log lines that are evidence, unmasked, and the paths of their files"));
     }
     m_summary->setText(!m_save->isEnabled() ? tr("This source has no timelines or exchanges to save.")
@@ -102,9 +102,9 @@ void SaveDialog::describe() {
 
 void SaveDialog::saveTo(const QString& path) {
     const Source& source = m_context.workspace.source();
-    for (const QString& input : source.saved && (m_withRecords->isChecked() || !source.saved->hasRecordContents)
-                                    ? QStringList()
-                                    : source.paths) {
+    for (const QString& input :
+         source.files.saved && (m_withRecords->isChecked() || !source.files.saved->hasRecordContents) ? QStringList()
+                                                                                                      : source.paths) {
         if (const auto distinct = checkNotInput(path.toStdString(), input.toStdString()); !distinct) {
             m_messages->showMessage(StatusKind::Error,
                                     tr("That file is part of the source, and saving would drop some of its data."),

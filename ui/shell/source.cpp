@@ -1,10 +1,8 @@
 #include "ui/shell/source.h"
 
-#include "core/capture/capture_paths.h"
-#include "core/exchange/recording_format.h"
 #include "core/input/input_path.h"
-#include "core/topic_files/file_listing.h"
-#include "ui/pages/files/log_detection.h"
+#include "core/text_logs/text_logs.h"
+#include "ui/pages/files/pasted_bytes.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -21,48 +19,38 @@ QString Source::fileNames() const {
 }
 
 Page Source::firstPage(Page shown) const {
-    if (const auto stored = parseLocations(QByteArray::fromStdString(saved ? saved->selection : "")); !stored.empty()) {
+    if (const auto stored = parseLocations(QByteArray::fromStdString(files.saved ? files.saved->selection : ""));
+        !stored.empty()) {
         return stored.front().page;
     }
-    if (hasProblems || hasLogs) {
-        return hasProblems ? Page::Files : Page::Groups;
+    if (files.hasUnreadable || hasLogs) {
+        return files.hasUnreadable ? Page::Files : Page::Groups;
     }
-    const bool hasCaptures = !captures.isEmpty();
-    if ((shown == Page::Groups && (hasCaptures || hasOffsets)) ||
-        (shown == Page::Topics && (hasCaptures || !segmentPaths.isEmpty()))) {
+    const bool hasCaptures = files.hasExchanges();
+    if ((shown == Page::Groups && (hasCaptures || files.hasOffsets)) ||
+        (shown == Page::Topics && (hasCaptures || !files.segments.empty()))) {
         return shown;
     }
-    return hasCaptures && segmentPaths.isEmpty() ? Page::Traffic : Page::Files;
+    return hasCaptures && files.segments.empty() ? Page::Traffic : Page::Files;
 }
 
-Source inspectSource(const ReadingContext& context, const QStringList& paths, const CancelToken& cancel) {
-    Source source;
-    source.paths = paths;
-    std::map<std::string, qsizetype> streams;
-    for (const QString& path : paths) {
-        const auto files = listFiles(path.toStdString(), cancel, context.limits()).value_or(std::vector<FileEntry>());
-        const bool hasLogs = !files.empty() && opensAsTextLogs(context, path.toStdString(), files, cancel);
-        source.hasLogs = source.hasLogs || hasLogs;
-        source.hasProblems = source.hasProblems || files.empty();
-        for (const FileEntry& file : files) {
-            if (file.content == FileContent::Capture) {
-                const qsizetype at =
-                    streams.try_emplace(isRecording(file.first) ? file.path : rotationKey(file.path), streams.size())
-                        .first->second;
-                source.captures.resize(std::ssize(streams));
-                source.captures[at].append(QString::fromStdString(file.path));
-            } else if (file.content == FileContent::Batches) {
-                source.segmentPaths.append(path);
-                source.hasOffsets = source.hasOffsets || file.path.find("__consumer_offsets") != std::string::npos;
-            }
-        }
+Source sourceOf(const ReadingContext& context, const QStringList& paths, const CancelToken& cancel) {
+    std::vector<std::string> names;
+    std::ranges::transform(paths, std::back_inserter(names), &QString::toStdString);
+    Source source{.paths = paths, .files = classifyFiles(names, context.limits(), cancel)};
+    const SourceFiles& files = source.files;
+    source.hasLogs = std::ranges::any_of(files.logs, [](const std::string& log) {
+        const auto file = reopenInput(log);
+        return file && hasGroupStatements(**file);
+    });
+    // Another log may be a dump of a message, which the Files page shows.
+    if (!source.hasLogs && !files.logs.empty() && !files.hasExchanges() && files.segments.empty()) {
+        const auto message = readMessageFile(context, files.logs.front());
+        source.hasLogs = !message || !*message;
     }
-    source.segmentPaths.removeDuplicates();
-    std::ranges::for_each(source.captures, [](QStringList& stream) { stream.sort(); });
-    if (paths.size() == 1 && source.captures.size() == 1 && !source.hasLogs && source.segmentPaths.isEmpty()) {
-        source.saved = openInput(source.captures.front().front().toStdString(), context.limits(), cancel)
-                           .and_then(savedViewOf)
-                           .value_or(nullptr);
+    // So it does with an index or a key log: beside a capture they are no mistake.
+    if (files.hasExchanges() && !files.hasUnreadable) {
+        source.files.unknown.clear();
     }
     return source;
 }

@@ -66,7 +66,7 @@ void SourceSwitcher::addSourceActions() {
         });
     }
     const auto add = [this, workspace] {
-        if (workspace->source().saved) {
+        if (workspace->source().files.saved) {
             m_messages->showMessage(StatusKind::Info, tr("Saved timelines cannot be extended."),
                                     tr("Open the files together to build new timelines from this file's exchanges."));
         } else if (const QStringList paths = QFileDialog::getOpenFileNames(this, tr("Add files to the source"));

@@ -59,11 +59,10 @@ void TopicsController::askForFormats() {
 }
 
 void TopicsController::setSource(const Source& source) {
-    QStringList paths = source.segmentPaths;
-    for (const QStringList& stream : source.captures) {
-        paths += stream;
-    }
-    const bool isMasked = source.saved && !source.saved->hasRecordContents;
+    QStringList paths;
+    std::ranges::transform(source.files.segments, std::back_inserter(paths), &QString::fromStdString);
+    std::ranges::transform(source.files.exchangeFiles(), std::back_inserter(paths), &QString::fromStdString);
+    const bool isMasked = source.files.saved && !source.files.saved->hasRecordContents;
     source.isLive()
         ? m_page->showCluster()
         : m_page->showFiles(source.fileNames(), paths,

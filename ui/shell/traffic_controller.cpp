@@ -5,6 +5,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/groups/group_words.h"
+#include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/traffic/findings_panel.h"
@@ -17,6 +18,7 @@
 
 #include <QAction>
 #include <QCheckBox>
+#include <QDialog>
 #include <QMenu>
 #include <QTableView>
 #include <QUndoStack>
@@ -52,12 +54,8 @@ TrafficController::TrafficController(PageContext& context)
         if (context.workspace.source().isLive() && !isShown()) {
             enter({id()});  // the proxy's traffic is analysed while the page is hidden
         }
-        QList<QStringList> open;
-        for (const auto& [key, source] : context.workspace.sources()) {
-            open += source.captures;
-        }
-        m_page->sources().closeAllBut(open);
     });
+    connect(&context.workspace, &Workspace::feedReplaced, this, &TrafficController::replaceFeed);
     connect(m_page, &TrafficPage::replayWanted, this, [this](const Exchanges& exchanges, const QString& from) {
         replay().setExchanges(exchanges, from);
         replay().show();
@@ -107,25 +105,40 @@ void TrafficController::addLinks() {
         m_page->table(), context(), [this] { return selectedExchange(); }, m_page->tools().menu());
     const auto finding = [this] { return findingLocation(m_page->findings().selected(), nullptr); };
     addObjectMenu(*m_page->findings().findChild<QTableView*>(), context(), finding);
-    connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this, finding](FindingLinks::Link link) {
-        const Location found = finding();
-        go(link == FindingLinks::Link::Timeline  ? timelineOf(found)
-           : link == FindingLinks::Link::Traffic ? trafficOf(found)
-                                                 : bytesOf(found, id()));
-    });
+    connect(&m_page->findings().links(), &FindingLinks::clicked, this,
+            [this](FindingLinks::Link link) { go(linkOf(m_page->findings().selected(), nullptr, link, id())); });
 }
 
 void TrafficController::setSource(const Source& source) {
+    m_sourceId = source.id;
     m_page->setFilterText({});
-    source.isLive() ? m_page->sources().showLive()
-                    : m_page->sources().openCapture(source.captures.value(0), source.revision);
+    m_page->sources().setFeed(context().workspace.feed(source.id));
     m_pending = source.isLive() ? std::nullopt : std::optional(Location{id(), {}, 0});
-    if (!source.isLive() && source.captures.size() > 1) {
-        m_page->messages().showMessage(
-            StatusKind::Info,
-            tr("This source has %1 unrelated captures. Double-click another on the Files page to see it here.")
-                .arg(source.captures.size()));
+}
+
+void TrafficController::replaceFeed(SourceId source, const InvestigationFeed* before) {
+    InvestigationFeed* feed = context().workspace.feed(source);
+    const SourceFiles& files = feed->sources().files;
+    // The same captures are read again beside other logs, or in another zone.
+    if (before != nullptr && !feed->isLive() && !files.logs.empty() &&
+        before->sources().files.exchangeFiles() == files.exchangeFiles()) {
+        m_page->model().copyMarks(before->exchanges(), feed->exchanges());
     }
+    if (source == m_sourceId) {
+        m_page->sources().setFeed(feed);
+    }
+}
+
+void TrafficController::showLogLine(const LogPlace& line) {
+    const std::shared_ptr<const SavedView>& saved = context().workspace.source().files.saved;
+    auto* dialog = new QDialog(m_page);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(QString::fromStdString(line.toString()).section(u'/', -1));
+    auto* excerpt = new LogExcerptView(dialog);
+    (new QVBoxLayout(dialog))->addWidget(excerpt);
+    dialog->resize(m_page->width(), m_page->height() / 2);
+    dialog->show();
+    excerpt->showLine(line, saved ? std::optional(saved->lineOf(line)) : std::nullopt);
 }
 
 Location TrafficController::location() const {
@@ -161,12 +174,6 @@ Location TrafficController::selectedExchange() const {
 }
 
 void TrafficController::show(const Location& location) {
-    const Source& source = context().workspace.source();
-    for (const QStringList& stream : source.captures) {
-        if (!source.isLive() && stream.contains(location.view[u"capture"].toString())) {
-            m_page->sources().openCapture(stream, source.revision);
-        }
-    }
     if (location.view.contains(u"filter") && location.view[u"filter"] != m_page->filter().text()) {
         m_page->setFilterText(location.view[u"filter"].toString());
     }
@@ -187,9 +194,16 @@ void TrafficController::selectPending() {
     const Location target = *m_pending;
     m_pending.reset();
     const KafkaObject& object = target.object;
-    if (object.evidence ||
-        (object.exchange && m_page->sources().store()->find(object.exchange->id) == object.exchange)) {
-        m_page->showEvidence(object.evidence ? object.evidence->exchange : object.exchange->id);
+    if (object.evidence && object.evidence->line) {
+        showLogLine(*object.evidence->line);
+        return;
+    }
+    if (object.evidence) {
+        m_page->showCitation({*object.evidence, object.field.toStdString()});
+        return;
+    }
+    if (object.exchange && m_page->sources().store()->find(object.exchange->id) == object.exchange) {
+        m_page->showEvidence(object.exchange->id);
         return;
     }
     m_page->model().whenFiltered([this, target](bool isFiltered) {
@@ -199,9 +213,8 @@ void TrafficController::selectPending() {
     });
 }
 
-void TrafficController::selectNearest(Location target) {
+void TrafficController::selectNearest(const Location& target) {
     constexpr qint64 kSameMomentMs = 1000;
-    constexpr qint64 kSameCaptureMs = 600'000;
     const QString name = objectTitle(target.object);
     if (target.timeMs > 0 || !name.isEmpty() || (target.timeMs == 0 && m_page->chosen() == nullptr)) {
         m_page->chooseAt(target.timeMs);
@@ -211,14 +224,8 @@ void TrafficController::selectNearest(Location target) {
     }
     const bool isFound = m_page->model().rowCount() > 0 && m_page->chosen() != nullptr;
     const qint64 laterMs = isFound && target.timeMs > 0 ? m_page->chosen()->times.wallMs - target.timeMs : 0;
-    const QList<QStringList>& captures = context().workspace.source().captures;
-    const int tried = target.view[u"tried"].toInt() + 1;
     m_page->messages().clear();
-    if ((!isFound || std::abs(laterMs) > kSameCaptureMs) && tried < captures.size() && m_page->sources().isCapture()) {
-        target.view[u"tried"] = tried;
-        target.view[u"capture"] = captures[(captures.indexOf(m_page->sources().paths()) + 1) % captures.size()].front();
-        show(target);
-    } else if (!isFound) {
+    if (!isFound) {
         m_page->messages().showMessage(StatusKind::Info, tr("No requests of %1 are listed.").arg(name),
                                        tr("Clients' requests come from the proxy or a packet capture."));
     } else if (std::abs(laterMs) > kSameMomentMs) {
@@ -239,9 +246,7 @@ bool TrafficController::addTo(SaveContent& content) {
 
 bool TrafficController::hasUnsavedChanges() {
     const Source& source = context().workspace.source();
-    return !source.isLive() && std::ranges::any_of(source.captures, [this](const QStringList& stream) {
-        return m_page->model().hasUnsavedMarks(m_page->sources().storeOf(stream));
-    });
+    return !source.isLive() && m_page->model().hasUnsavedMarks(context().workspace.feed(source.id)->exchanges());
 }
 
 QString TrafficController::status() const {

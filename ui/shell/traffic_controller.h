@@ -34,10 +34,13 @@ private:
     void addActions();
     void addLinks();
     void selectPending();
-    void selectNearest(Location target);
+    void selectNearest(const Location& target);
+    void replaceFeed(SourceId source, const InvestigationFeed* before);
+    void showLogLine(const LogPlace& line);
     Location selectedExchange() const;
 
     TrafficPage* m_page;
+    SourceId m_sourceId = SourceId::Live;  // that the page shows
     std::unique_ptr<ReplayWindow> m_replay;
     std::optional<Location> m_pending;  // until its capture is read
 };

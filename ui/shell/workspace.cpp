@@ -16,6 +16,30 @@ Location Workspace::location() const {
     return here;
 }
 
+InvestigationFeed* Workspace::feed(SourceId id) const {
+    const auto found = m_feeds.find(id);
+    return found != m_feeds.end() ? found->second.get() : nullptr;
+}
+
+void Workspace::setFeed(SourceId id, std::unique_ptr<InvestigationFeed> feed) {
+    const auto before = std::exchange(m_feeds[id], std::move(feed));
+    Q_EMIT feedReplaced(id, before.get());
+}
+
+void Workspace::investigate(const Source& source) {
+    setFeed(source.id, std::make_unique<InvestigationFeed>(m_context, source.fileNames(),
+                                                           InvestigationSources{source.files}, m_logOptions));
+}
+
+void Workspace::setLogOptions(TextLogOptions options) {
+    m_logOptions = std::move(options);
+    for (const auto& [id, source] : m_sources) {
+        if (!source.isLive() && !source.files.logs.empty()) {
+            investigate(source);
+        }
+    }
+}
+
 void Workspace::open(const QStringList& paths, std::optional<Page> page) {
     if (!paths.isEmpty()) {
         enqueue({paths, page, {}});
@@ -52,9 +76,7 @@ void Workspace::inspectNext() {
     paths.removeDuplicates();
     m_inspection.start(
         this,
-        [context = m_context.frozen(), paths](const CancelToken& cancel) {
-            return inspectSource(context, paths, cancel);
-        },
+        [context = m_context.frozen(), paths](const CancelToken& cancel) { return sourceOf(context, paths, cancel); },
         [this](const Source& found) {
             adopt(m_requests.front(), found);
             m_requests.pop_front();
@@ -78,13 +100,18 @@ void Workspace::adopt(const Request& request, Source found) {
     }
     const bool isKnown = known != m_sources.end();
     found.id = isKnown ? known->first : SourceId{++m_lastId};
-    found.revision =
-        isKnown ? known->second.revision + (request.into || known->second.hasProblems || found.saved ? 1 : 0) : 0;
-    found.saved = found.isLive() ? nullptr : found.saved;
+    const bool isReadAnew = !isKnown || request.into || known->second.files.hasUnreadable || found.files.saved;
+    found.revision = isKnown ? known->second.revision + (isReadAnew ? 1 : 0) : 0;
+    if (found.isLive()) {
+        found.files.saved = nullptr;
+    }
     m_openLogs = found.hasLogs && !request.page && !request.into ? found.id : m_openLogs;
     const Page best = request.paths.isEmpty() ? m_page : found.isLive() ? Page::Groups : found.firstPage(m_page);
     const Location first{.page = request.page.value_or(best), .source = found.id};
-    m_sources[first.source] = std::move(found);
+    const Source& source = m_sources[first.source] = std::move(found);
+    if (isReadAnew && !source.isLive()) {
+        investigate(source);
+    }
     go(first);
 }
 
@@ -101,6 +128,9 @@ void Workspace::close(SourceId id) {
         }
     }
     show({.page = m_page, .source = id == m_current ? SourceId::Live : m_current});
+    if (id != SourceId::Live) {
+        m_feeds.erase(id);
+    }
 }
 
 void Workspace::select(SourceId id) {

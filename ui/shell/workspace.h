@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/models/base/pool_work.h"
+#include "ui/pages/parts/investigation_feed.h"
 #include "ui/shell/source.h"
 
 #include <deque>
@@ -17,6 +18,11 @@ public:
 
     const std::map<SourceId, Source>& sources() const { return m_sources; }
     const Source& source() const { return m_sources.at(m_current); }
+    // The one investigation of a source, which all pages show. Null: there is no such source.
+    InvestigationFeed* feed(SourceId id) const;
+    void setFeed(SourceId id, std::unique_ptr<InvestigationFeed> feed);  // GroupsLink sets that of the live source
+    const TextLogOptions& logOptions() const { return m_logOptions; }
+    void setLogOptions(TextLogOptions options);  // files with logs are read again
     Page page() const { return m_page; }
     Location location() const;
 
@@ -36,6 +42,8 @@ public:
 Q_SIGNALS:
     void navigated(const brokerscope::Location& location);
     void changed();  // the sources, the current one, or the history
+    // `before` may be null, and is deleted afterwards.
+    void feedReplaced(brokerscope::SourceId id, const brokerscope::InvestigationFeed* before);
     void opened(const QString& path);
     void logsJoined(const QStringList& before, const QStringList& added);
 
@@ -49,11 +57,14 @@ private:
     void enqueue(Request request);
     void inspectNext();
     void adopt(const Request& request, Source found);
+    void investigate(const Source& source);
     void show(const Location& location);
 
     ReadingContext m_context;
     std::function<Location()> m_locate;
     std::map<SourceId, Source> m_sources{{SourceId::Live, {}}};
+    std::map<SourceId, std::unique_ptr<InvestigationFeed>> m_feeds;
+    TextLogOptions m_logOptions;
     SourceId m_current = SourceId::Live;
     SourceId m_openLogs = SourceId::Current;  // the source that further logs join while it is shown
     int m_lastId = 0;

@@ -5,15 +5,13 @@
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
-#include "app/cli/output/log_reports.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
-#include "core/investigation/kept_groups.h"
+#include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/log_zone.h"
-#include "core/workbench/groups/detail/watch_with_files.h"
-#include "core/workbench/groups/group_watch.h"
+#include "core/workbench/groups/detail/watched_cluster.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -76,7 +74,6 @@ Examples:
   bscope groups watch --file server.log --file app.log --log-zone Europe/Berlin
   bscope groups watch --file /var/lib/kafka/__consumer_offsets-18)";
 
-constexpr std::chrono::milliseconds kPatience{100};
 // A group that nothing was heard of for so long is said not to be there yet.
 constexpr std::chrono::milliseconds kSilence{3000};
 constexpr std::size_t kWidestGroup = 32;
@@ -110,8 +107,12 @@ constexpr std::array kSourceNames{SourceName{"describe", EventSource::Describe},
                                   SourceName{"offsets", EventSource::Offsets},
                                   SourceName{"exchange", EventSource::Exchange}};
 
-Result<std::set<EventSource>> readSources(const GroupsOptions& options) {
+// Those that --source leaves out.
+Result<std::set<EventSource>> ignoredSources(const GroupsOptions& options) {
     std::set<EventSource> sources;
+    if (!options.source.empty()) {
+        sources = {EventSource::Describe, EventSource::Offsets, EventSource::Exchange};
+    }
     std::string_view left = options.source;
     while (!left.empty()) {
         const std::string_view word = left.substr(0, left.find(','));
@@ -124,10 +125,7 @@ Result<std::set<EventSource>> readSources(const GroupsOptions& options) {
                            {"--source", options.source,
                             options.files.empty() ? "describe, offsets or both" : "describe, offsets or exchange"});
         }
-        sources.insert(known->source);
-    }
-    if (sources.empty()) {
-        sources = {EventSource::Describe, EventSource::Offsets, EventSource::Exchange};
+        sources.erase(known->source);
     }
     return sources;
 }
@@ -168,60 +166,25 @@ std::string groupsMisuse(const GroupsOptions& options) {
                : std::string();
 }
 
-WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson, std::set<EventSource> sources) {
+WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson) {
     std::size_t width = options.groups.empty() ? kWidestGroup / 2 : 0;
     for (const std::string& group : options.groups) {
         width = options.groups.size() > 1 ? std::max(width, std::min(group.size(), kWidestGroup)) : 0;
     }
-    return {isJson, std::move(sources), width, !options.files.empty()};
+    return {isJson, width, !options.files.empty()};
 }
 
-// The files of --file. `status` is that of reading them.
-struct WatchedFiles {
-    WatchedFiles(const CommandContext& context, const GroupsOptions& options, std::vector<std::string> copied,
-                 TextLogOptions logs)
-        : paths(std::move(copied))
-        , reader(context.registry(), context.limits,
-                 {captureFilesOptions(context),
-                  {options.groups.begin(), options.groups.end()},
-                  false,
-                  printFileProblems(context, status),
-                  std::move(logs)}) {}
-
-    KeptGroups::Take sink(const CommandContext& context, WatchedGroups& watched) {
-        return [this, &context, &watched](const KeptGroupsPiece& chunk) {
-            if (!chunk.logs.empty() && !std::exchange(hasLogs, true)) {
-                printLogReports(context, chunk.logs);
-            }
-            watched.take(chunk.events);
-            // Logs state their causes, so no later event corrects them.
-            if (hasLogs && chunk.exchanges + chunk.records == 0) {
-                watched.print();
-            }
-        };
-    }
-
-    int status = kDone;
-    bool hasLogs = false;
-    std::vector<std::string> paths;
-    KeptGroups reader;
-};
-
-int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing,
-               WatchedFiles& files) {
-    WatchedGroups watched(context, std::move(printing));
-    files.reader.read(files.paths, files.sink(context, watched));
-    int status = std::max<int>(files.status, files.hasLogs && watched.groupCount() == 0 ? kDataError : kDone);
-    watched.finish();
-    watched.print();
+int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
+               InvestigationSetup setup) {
+    setup.publish = [&watched](const SharedSnapshot& snapshot) { watched.print(*snapshot); };
+    Investigation investigation(context.registry(), {.files = std::move(files)}, std::move(setup));
+    investigation.run({});
+    const InvestigationSnapshot& last = *investigation.finish();
+    int status = !last.files.logs.empty() && last.timelines.empty() ? kDataError : kDone;
     for (const std::string& group : options.groups) {
         if (!watched.hasSeen(group)) {
-            status =
-                std::max(status, context.fail(kDataError, fmt::format("group {}: no data found", escapedName(group))));
+            status = context.fail(kDataError, fmt::format("group {}: no data found", escapedName(group)));
         }
-    }
-    if (options.report) {
-        watched.printReports();
     }
     return status;
 }
@@ -231,104 +194,8 @@ std::int64_t wallMs() {
     return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
 }
 
-// Follows until it is asked to stop, the time is over or nothing can be asked.
-class LiveWatch {
-public:
-    LiveWatch(const CommandContext& context, const GroupsOptions& options, GroupPollOptions poll, GroupWatch& watch,
-              WatchedGroups& watched)
-        : m_context(context), m_options(options), m_poll(std::move(poll)), m_watch(watch), m_watched(watched) {}
-
-    void run(std::optional<std::chrono::milliseconds> duration, WatchedFiles& files) {
-        WatchWithFiles combined(files.reader, files.paths);
-        const Interruption interruption;
-        const auto begun = std::chrono::steady_clock::now();
-        while (!interruption.isAsked() && !m_watch.problem() && m_context.streams.out.good()) {
-            const auto passed = std::chrono::steady_clock::now() - begun;
-            if (duration && passed >= *duration) {
-                return;
-            }
-            std::vector<GroupEvent> events = m_watch.next(kPatience);
-            combined.add(std::move(events), m_watch.status().isCatchingUp, files.sink(m_context, m_watched));
-            if (m_watch.status().isCatchingUp) {
-                m_watched.print();
-                continue;
-            }
-            m_watched.advance(wallMs() + m_watch.status().wallBehindMs);
-            m_watched.print();
-            tellFirstSight(passed > kSilence);
-            tellBusy();
-            reportInterval();
-            tellSilence(passed > kSilence);
-        }
-    }
-
-private:
-    void tellBusy() {
-        for (const auto& [group, isBusy] : m_watched.busy()) {
-            bool& told = m_busy[group];
-            if (told != isBusy) {
-                told = isBusy;
-                m_watch.setBusy(group, isBusy);
-            }
-        }
-    }
-    // Again whenever it has doubled.
-    void reportInterval() {
-        const std::int64_t intervalMs = m_poll.backgroundMs(m_watched.groupCount());
-        if (m_poll.isDescribing && intervalMs > std::max(m_poll.calmMs, 2 * m_reportedMs)) {
-            m_reportedMs = intervalMs;
-            m_context.remark(fmt::format("bscope: {} groups: stable ones are described every {} s. Name groups or set "
-                                         "--pace to poll faster",
-                                         m_watched.groupCount(), intervalMs / 1000));
-        }
-    }
-    // A calm group says nothing for long: that it is there is said, once its members were told.
-    void tellFirstSight(bool isLong) {
-        for (const std::string& group : m_options.groups) {
-            const std::string sight = m_told.contains(group) ? std::string() : m_watched.sightOf(group, isLong);
-            if (!sight.empty()) {
-                m_told.insert(group);
-                m_context.remark("bscope: " + sight);
-            }
-        }
-    }
-    void tellSilence(bool isLong) {
-        if (const std::string past = m_watch.status().pastProblem;
-            !past.empty() && !std::exchange(m_isPastTold, true)) {
-            m_context.remark("bscope: not all earlier records were read: " + past);
-        }
-        const std::string why = m_watch.status().recordsProblem;
-        const bool isSure = isLong || m_watch.status().isTopicRefused;
-        if (!why.empty() && isSure && why != m_recordsProblem) {
-            m_context.remark("bscope: cannot read __consumer_offsets (" + why +
-                             "): changes between two polls of the coordinator will be missed");
-            m_recordsProblem = why;
-        }
-        if (!isLong || std::exchange(m_isSilenceTold, true)) {
-            return;
-        }
-        for (const std::string& group : m_options.groups) {
-            if (m_watched.isAbsent(group)) {
-                m_context.remark(fmt::format("bscope: group {} does not exist yet", escapedName(group)));
-            }
-        }
-    }
-
-    const CommandContext& m_context;
-    const GroupsOptions& m_options;
-    GroupPollOptions m_poll;
-    GroupWatch& m_watch;
-    WatchedGroups& m_watched;
-    std::map<std::string, bool> m_busy;
-    std::set<std::string> m_told;  // groups whose first sight was
-    std::string m_recordsProblem;
-    std::int64_t m_reportedMs = 0;
-    bool m_isSilenceTold = false;
-    bool m_isPastTold = false;
-};
-
-int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchPrinting printing,
-                 WatchedFiles& files) {
+int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
+                 InvestigationSetup setup) {
     std::optional<std::chrono::milliseconds> duration;
     std::optional<std::chrono::milliseconds> since;
     std::optional<std::chrono::milliseconds> pace;
@@ -348,26 +215,56 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     GroupWatchOptions wanted;
     wanted.choice = context.choice();
     wanted.poll.groups = {options.groups.begin(), options.groups.end()};
-    wanted.poll.isDescribing = printing.sources.contains(EventSource::Describe);
-    wanted.isReadingRecords = printing.sources.contains(EventSource::Offsets);
+    wanted.poll.isDescribing = !setup.ignoredSources.contains(EventSource::Describe);
+    wanted.isReadingRecords = !setup.ignoredSources.contains(EventSource::Offsets);
     wanted.recordsSinceMs = since ? std::optional(wallMs() - since->count()) : std::nullopt;
     wanted.poll.calmMs = pace ? pace->count() : options.groups.empty() ? wanted.poll.calmMs : kNamedGroupsCalmMs;
     wanted.poll.maxGroupsPerSecond = pace ? 0 : wanted.poll.maxGroupsPerSecond;
-    WatchedGroups watched(context, std::move(printing));
-    GroupWatch watch(cluster.workbench(), context.registry(), wanted, context.limits);
-    LiveWatch(context, options, wanted.poll, watch, watched).run(duration, files);
-    if (const auto problem = watch.problem()) {
+    const auto source =
+        std::make_shared<WatchedCluster>(cluster.workbench(), context.registry(), wanted, context.limits);
+    const Interruption interruption;
+    CancelToken done;
+    setup.publish = [&, began = std::chrono::steady_clock::now()](const SharedSnapshot& snapshot) {
+        const auto passed = std::chrono::steady_clock::now() - began;
+        watched.print(*snapshot);
+        if (snapshot->cluster.isWatching && !snapshot->files.isReading) {
+            watched.printLiveStatus(wanted.poll, passed > kSilence);
+        }
+        const bool isOver = duration && passed >= *duration && !snapshot->files.isReading;
+        if (isOver || interruption.isAsked() || !snapshot->cluster.failure.empty() || !context.streams.out.good()) {
+            done.cancel();
+        }
+    };
+    Investigation investigation(context.registry(), {.files = std::move(files), .cluster = source}, std::move(setup));
+    investigation.run(done);
+    if (const auto problem = source->problem()) {
         return cluster.fail(context, *problem);
     }
-    if (watch.status().isCatchingUp) {
+    if (investigation.snapshot()->cluster.isCatchingUp) {
         context.remark("bscope: the watch ended before all earlier records were read");
     }
-    watched.finish();
-    watched.print();
-    if (options.report) {
+    investigation.finish();
+    return kDone;
+}
+
+int watchGroups(const CommandContext& context, const GroupsOptions& options, bool isJson) {
+    PipeCopies copies(context);
+    const auto ignored = ignoredSources(options);
+    const auto logs = ignored.and_then([&](const auto&) { return logOptionsForZone(options.logZone); });
+    const auto paths = logs.and_then([&](const auto&) { return copies.replacePipes(options.files); });
+    if (!paths) {
+        return context.fail(paths.error());
+    }
+    int filesStatus = kDone;
+    WatchedGroups watched(context, watchPrinting(options, isJson));
+    const auto watch = options.isLive() ? watchCluster : watchFiles;
+    const int status = watch(context, options, watched, classifyFiles(*paths, context.limits),
+                             {investigationOptions(context, {options.groups.begin(), options.groups.end()}, *logs),
+                              InvestigationGoal::Events, *ignored, printFileProblems(context, filesStatus)});
+    if (options.report && (status == kDone || !options.isLive())) {
         watched.printReports();
     }
-    return files.status;
+    return std::max(status, filesStatus);
 }
 
 int runGroups(const CommandContext& context, const GroupsOptions& options) {
@@ -388,19 +285,7 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
     if (options.action == "reset") {
         return resetGroup(context, options.groups.front(), options.reset, isJson);
     }
-    auto sources = readSources(options);
-    if (!sources) {
-        return context.fail(sources.error());
-    }
-    WatchPrinting printing = watchPrinting(options, isJson, std::move(*sources));
-    const auto logs = logOptionsForZone(options.logZone);
-    PipeCopies copies(context);
-    const auto paths = logs.and_then([&](const TextLogOptions&) { return copies.replacePipes(options.files); });
-    if (!paths) {
-        return context.fail(paths.error());
-    }
-    WatchedFiles files(context, options, *paths, *logs);
-    return (options.isLive() ? watchCluster : watchFiles)(context, options, std::move(printing), files);
+    return watchGroups(context, options, isJson);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "app/cli/groups/watched_groups.h"
 
+#include "app/cli/output/log_reports.h"
 #include "app/cli/support/counted.h"
 #include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
@@ -7,7 +8,6 @@
 #include "core/text/group_event_text.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
-#include "core/topology/coordinator_errors.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -17,63 +17,94 @@
 #include <ostream>
 
 namespace brokerscope {
+namespace {
 
-void WatchedGroups::take(const std::vector<GroupEvent>& events) {
-    const auto isWanted = [this](const GroupEvent& event) {
-        return event.evidence.source == EventSource::Metadata || isTextLog(event.evidence.source) ||
-               m_printing.sources.contains(event.evidence.source);
-    };
-    std::vector<GroupEvent> some;
-    const bool areAllWanted = std::ranges::all_of(events, isWanted);
-    if (!areAllWanted) {
-        std::ranges::copy_if(events, std::back_inserter(some), isWanted);
+// "orders: consumer, Stable, 2 members: c-1 c-2"; empty: its state, or without `isEnough` its members, are not known
+// yet.
+std::string sightOf(const TimelineSnapshot& timeline, bool isEnough) {
+    constexpr std::size_t kMostNamed = 10;
+    if (timeline.lanes.states.empty()) {
+        return {};
     }
-    const std::vector<GroupEvent>& wanted = areAllWanted ? events : some;
-    m_timelines.append(wanted);
-    for (const GroupEvent& event : wanted) {
-        const auto timeline = m_timelines.timelines().find(event.group);
-        if (timeline != m_timelines.timelines().end()) {
-            const RebalanceList& rebalances = timeline->second.rebalances();
-            if (!rebalances.empty()) {
-                m_busy[event.group] = rebalances.back().span.toMs == kStillGoing;
-            } else if (const auto busy = m_busy.find(event.group); busy != m_busy.end()) {
-                busy->second = false;
-            }
-            tellRefusal(event);
+    const GroupLanes& lanes = timeline.lanes;
+    const std::string& state = lanes.states.back().state;
+    std::vector<std::string> members;
+    for (std::size_t i = 0; i < lanes.members.size(); ++i) {
+        const MemberLane& lane = lanes.members[i];
+        if (!lane.intervals.empty() && lane.intervals.back().span.toMs == kStillGoing) {
+            const bool isNamed = members.size() < kMostNamed;
+            members.push_back(isNamed ? escapedName(shortMemberName(lanes, static_cast<MemberIndex>(i))) : "");
         }
     }
+    const bool isTold = !state.empty() && (!members.empty() || state == "Empty");
+    if (!isTold && !isEnough) {
+        return {};
+    }
+    std::string text =
+        fmt::format("{}: {}, {}, {}", escapedName(timeline.group), groupTypeName(timeline.type),
+                    state.empty() ? "state unknown" : state, counted(members.size(), "member", "members"));
+    const std::size_t more = members.size() - std::min(members.size(), kMostNamed);
+    members.resize(members.size() - more);
+    text += members.empty() ? "" : fmt::format(": {}", fmt::join(members, " "));
+    return text + (more > 0 ? fmt::format(" and {} more", more) : "");
 }
 
-// Who is never let in makes no event.
-void WatchedGroups::tellRefusal(const GroupEvent& event) {
-    const auto* refused = std::get_if<MemberRefused>(&event.said);
-    if (refused != nullptr && !event.evidence.line && !isCoordinatorTrouble(refused->errorCode) &&
-        m_refusals.emplace(event.group, refused->errorCode).second) {
-        m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused->api,
-                                     escapedName(refused->words)));
+}  // namespace
+
+void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
+    if (!snapshot.files.logs.empty() && !std::exchange(m_hasPrintedLogs, true)) {
+        printLogReports(m_context, snapshot.files.logs);
+    }
+    for (const SharedTimeline& timeline : snapshot.news.changed) {
+        m_timelines[timeline->group] = timeline;
+    }
+    for (const GroupEvent& event : snapshot.refusals) {
+        const auto& refused = std::get<MemberRefused>(event.said);
+        m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused.api,
+                                     escapedName(refused.words)));
+    }
+    if (snapshot.isFinished && snapshot.omittedEvents > 0) {
+        printOnce(fmt::format("omitted {} of groups beyond the first {}",
+                              counted(snapshot.omittedEvents, "event", "events"), TimelineSet::kMost));
+    }
+    printEvents(snapshot.news.concluded);
+    for (const std::string& notice : snapshot.cluster.notices) {
+        printOnce(notice);
     }
 }
 
-bool WatchedGroups::isAbsent(const std::string& group) const {
-    const auto found = m_timelines.timelines().find(group);
-    return found == m_timelines.timelines().end() ||
-           (found->second.lanes().states.empty() && found->second.lanes().blind.empty());
-}
-
-void WatchedGroups::advance(std::int64_t nowMs) {
-    m_timelines.advance(nowMs);
-}
-
-void WatchedGroups::finish() {
-    m_timelines.finish();
-    if (m_timelines.leftOut() > 0) {
-        m_context.remark(fmt::format("bscope: omitted {} of groups beyond the first {}",
-                                     counted(m_timelines.leftOut(), "event", "events"), TimelineSet::kMost));
+void WatchedGroups::printOnce(const std::string& notice) {
+    if (m_printedNotices.insert(notice).second) {
+        m_context.remark("bscope: " + notice);
     }
 }
 
-void WatchedGroups::print() {
-    const std::vector<TimelineEvent> concluded = m_timelines.takeEvents();
+void WatchedGroups::printLiveStatus(const GroupPollOptions& poll, bool isLate) {
+    // A stable group has no events for long.
+    for (const std::string& group : poll.groups) {
+        if (m_introduced.contains(group)) {
+            continue;
+        }
+        const auto found = m_timelines.find(group);
+        const bool isKnown = found != m_timelines.end();
+        if (const std::string sight = isKnown ? sightOf(*found->second, isLate) : ""; !sight.empty()) {
+            m_introduced.insert(group);
+            m_context.remark("bscope: " + sight);
+        } else if (isLate && (!isKnown || found->second->lanes.blind.empty())) {
+            printOnce(fmt::format("group {} does not exist yet", escapedName(group)));
+        }
+    }
+    // Again whenever it has doubled.
+    const std::int64_t intervalMs = poll.backgroundMs(m_timelines.size());
+    if (poll.isDescribing && intervalMs > std::max(poll.calmMs, 2 * m_printedIntervalMs)) {
+        m_printedIntervalMs = intervalMs;
+        m_context.remark(fmt::format("bscope: {} groups: stable ones are described every {} s. Name groups or set "
+                                     "--pace to poll faster",
+                                     m_timelines.size(), intervalMs / 1000));
+    }
+}
+
+void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
     if (concluded.empty()) {
         return;
     }
@@ -84,7 +115,7 @@ void WatchedGroups::print() {
     text.memberName = [&](const std::string& group, const std::string& memberId) {
         const auto [entry, isNew] = names.try_emplace({group, memberId}, memberId);
         if (isNew) {
-            const GroupLanes& lanes = m_timelines.timelines().at(group).lanes();
+            const GroupLanes& lanes = m_timelines.at(group)->lanes;
             const MemberIndex member = findMember(lanes, memberId);
             entry->second = member == MemberIndex::None ? memberId : shortMemberName(lanes, member);
         }
@@ -108,42 +139,13 @@ void WatchedGroups::print() {
     m_context.streams.out << out << std::flush;
 }
 
-std::string WatchedGroups::sightOf(const std::string& group, bool isEnough) const {
-    constexpr std::size_t kMostNamed = 10;
-    const auto found = m_timelines.timelines().find(group);
-    if (found == m_timelines.timelines().end() || found->second.lanes().states.empty()) {
-        return {};
-    }
-    const GroupLanes& lanes = found->second.lanes();
-    const std::string& state = lanes.states.back().state;
-    std::vector<std::string> members;
-    for (std::size_t i = 0; i < lanes.members.size(); ++i) {
-        const MemberLane& lane = lanes.members[i];
-        if (!lane.intervals.empty() && lane.intervals.back().span.toMs == kStillGoing) {
-            const bool isNamed = members.size() < kMostNamed;
-            members.push_back(isNamed ? escapedName(shortMemberName(lanes, static_cast<MemberIndex>(i))) : "");
-        }
-    }
-    const bool isTold = !state.empty() && (!members.empty() || state == "Empty");
-    if (!isTold && !isEnough) {
-        return {};
-    }
-    std::string text =
-        fmt::format("{}: {}, {}, {}", escapedName(group), groupTypeName(found->second.type()),
-                    state.empty() ? "state unknown" : state, counted(members.size(), "member", "members"));
-    const std::size_t more = members.size() - std::min(members.size(), kMostNamed);
-    members.resize(members.size() - more);
-    text += members.empty() ? "" : fmt::format(": {}", fmt::join(members, " "));
-    return text + (more > 0 ? fmt::format(" and {} more", more) : "");
-}
-
 void WatchedGroups::printReports() const {
     std::string out;
-    for (const auto& [group, timeline] : m_timelines.timelines()) {
+    for (const auto& [group, timeline] : m_timelines) {
         if (m_printing.isJson) {
-            out += timelineJson(*timeline.snapshot()) + '\n';
+            out += timelineJson(*timeline) + '\n';
         } else {
-            out += '\n' + timelineReport(*timeline.snapshot());
+            out += '\n' + timelineReport(*timeline);
         }
     }
     m_context.streams.out << out << std::flush;

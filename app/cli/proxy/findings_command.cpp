@@ -10,12 +10,10 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
-#include "core/findings/finding_analysis.h"
-#include "core/investigation/detail/log_inputs.h"
-#include "core/investigation/kept_groups.h"
+#include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/log_zone.h"
-#include "core/workbench/groups/group_watch.h"
+#include "core/workbench/groups/detail/watched_cluster.h"
 
 #include <QDateTime>
 
@@ -51,170 +49,99 @@ struct FindingsOptions {
     FindingExpectations expectations;
 };
 
-// One run of the command. The functions that read return an exit status.
-class FindingsRun {
-public:
-    FindingsRun(const CommandContext& context, const FindingsOptions& options)
-        : m_context(context), m_options(options) {}
-
-    int run(bool isJson) {
-        int status = m_options.paths.empty() ? readCluster() : readFiles();
-        std::erase_if(m_findings, [this](const Finding& finding) {
-            return !m_options.groups.empty() && !m_options.groups.contains(finding.subject.group.value_or(""));
-        });
-        for (const Finding& finding : m_findings) {
-            printFinding(m_context, finding, isJson);
-        }
-        if (status != kDone) {
-            return status;
-        }
-        for (const std::string& group : m_options.groups) {
-            if (!m_groups.contains(group)) {
-                status = m_context.fail(kDataError, "group " + escapedName(group) + ": no data found");
-            }
-        }
-        if (m_findings.empty() && status == kDone) {
-            m_context.remark("no findings in " + (m_exchanges ? counted(*m_exchanges, "exchange", "exchanges")
-                                                              : counted(m_groups.size(), "group", "groups")));
-        }
-        return std::max(status, m_options.expectations.statusOf(m_context, m_findings));
+// `status` is that of reading the sources.
+int reportFindings(const CommandContext& context, const FindingsOptions& options, const InvestigationSnapshot& snapshot,
+                   bool isJson, int status) {
+    for (const Finding& finding : *snapshot.findings) {
+        printFinding(context, finding, isJson);
     }
-
-private:
-    FindingAnalysis newAnalysis() const { return {m_context.registry(), m_context.choice(), m_context.limits}; }
-
-    void addEvents(FindingAnalysis& analysis, const std::vector<GroupEvent>& events) {
-        analysis.add(events);
-        for (const GroupEvent& event : events) {
-            if (std::holds_alternative<GroupStatus>(event.said) || event.evidence.line ||
-                std::holds_alternative<OffsetsCommitted>(event.said)) {
-                m_groups.insert(event.group);
-            }
+    if (status != kDone) {
+        return status;
+    }
+    std::set<std::string> found;
+    for (const SharedTimeline& timeline : snapshot.timelines) {
+        if (hasGroupData(*timeline)) {
+            found.insert(timeline->group);
         }
     }
-
-    int readFiles() {
-        PipeCopies copies(m_context);
-        const auto paths = copies.replacePipes(m_options.paths);
-        if (!paths) {
-            return m_context.fail(paths.error());
+    for (const std::string& group : options.groups) {
+        if (!found.contains(group)) {
+            status = context.fail(kDataError, "group " + escapedName(group) + ": no data found");
         }
-        const auto logs = logOptionsForZone(m_options.logZone);
-        if (!logs) {
-            return m_context.fail(logs.error());
-        }
-        const LogInputs inputs = findTextLogs(*paths, m_context.limits);
-        std::vector<std::string> captures = inputs.others;
-        std::erase_if(captures,
-                      [this](const std::string& path) { return KeptGroups::hasSegments(path, m_context.limits, {}); });
-        const int status = captures.empty() ? kDone : readCaptures(captures);
-        return inputs.logs.empty() && captures.size() == inputs.others.size()
-                   ? status
-                   : std::max(status, readTimelines(*paths, *logs));
     }
-
-    int readCaptures(const std::vector<std::string>& paths) {
-        const auto files = CaptureFiles::open(m_context.registry(), paths, captureFilesOptions(m_context));
-        if (!files) {
-            return m_context.fail(files.error());
-        }
-        FindingAnalysis analysis = newAnalysis();
-        m_exchanges = 0;
-        (*files)->readAll([&](const CaptureOutput& output) {
-            for (const CapturedExchange& captured : output.exchanges) {
-                analysis.add(captured.exchange, captured.packet());
-            }
-            for (const CaptureDiagnostic& diagnostic : output.diagnostics) {
-                m_context.remark(captureRemarkLine(diagnostic));
-            }
-            *m_exchanges += output.exchanges.size();
-            return true;
-        });
-        m_findings = analysis.findings();
-        std::ranges::copy_if(m_options.groups, std::inserter(m_groups, m_groups.end()),
-                             [&](const std::string& group) { return analysis.hasGroup(group); });
-        if (const auto failed = (*files)->failure()) {
-            return m_context.fail(*failed);
-        }
-        for (const std::string& note : (*files)->notes()) {
-            m_context.remark(note);
-        }
-        return kDone;
+    const bool hasCaptures = snapshot.files.captures.progress.size > 0;
+    if (snapshot.findings->empty() && found.empty() && !hasCaptures && !snapshot.files.logs.empty()) {
+        return kDataError;  // the report of each log says what it lacks
     }
-
-    // Of all files together. Their findings replace those that the captures alone gave for the same problem.
-    int readTimelines(const std::vector<std::string>& paths, const TextLogOptions& logs) {
-        int status = kDone;
-        FindingAnalysis analysis = newAnalysis();
-        KeptGroups files(
-            m_context.registry(), m_context.limits,
-            {captureFilesOptions(m_context), m_options.groups, false, printFileProblems(m_context, status), logs});
-        std::vector<TextLogReport> reports;
-        files.read(paths, [&](const KeptGroupsPiece& chunk) {
-            addEvents(analysis, chunk.events);
-            reports = chunk.logs;
-        });
-        printLogReports(m_context, reports);
-        const std::vector<Finding> findings = analysis.findings();
-        std::erase_if(m_findings, [&](const Finding& old) {
-            return old.code == "SESSION_TIMEOUT" || old.code == "POLL_TIMEOUT" ||
-                   std::ranges::any_of(findings, [&](const Finding& one) {
-                       return one.code == old.code && one.subject.group == old.subject.group;
-                   });
-        });
-        m_findings.insert(m_findings.begin(), findings.begin(), findings.end());
-        return !reports.empty() && m_groups.empty() && !m_exchanges ? std::max<int>(status, kDataError) : status;
+    if (snapshot.findings->empty() && status == kDone) {
+        context.remark("no findings in " + (hasCaptures ? counted(snapshot.files.exchanges, "exchange", "exchanges")
+                                                        : counted(found.size(), "group", "groups")));
     }
+    return std::max(status, options.expectations.statusOf(context, *snapshot.findings));
+}
 
-    int readCluster() {
-        const auto since = parseDuration("--since", m_options.since);
-        if (!since) {
-            return m_context.fail(since.error());
-        }
-        LiveCluster cluster(ExchangeStoreLimits{1000, 16'777'216});
-        if (const int status = cluster.connect(m_context); status != kDone) {
-            return status;
-        }
-        GroupWatchOptions wanted;
-        wanted.choice = m_context.choice();
-        wanted.poll.groups = {m_options.groups.begin(), m_options.groups.end()};
-        wanted.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - since->count();
-        GroupWatch watch(cluster.workbench(), m_context.registry(), wanted, m_context.limits);
-        const std::string problem = follow(watch);
-        if (const auto failed = watch.problem()) {
-            return cluster.fail(m_context, *failed);
-        }
-        return problem.empty()
-                   ? kDone
-                   : m_context.fail(kDataError,
-                                    "not all of __consumer_offsets was read, so findings may be missing: " + problem);
+int findInFiles(const CommandContext& context, const FindingsOptions& options, bool isJson) {
+    PipeCopies copies(context);
+    const auto logs = logOptionsForZone(options.logZone);
+    const auto paths = logs.and_then([&](const TextLogOptions&) { return copies.replacePipes(options.paths); });
+    if (!paths) {
+        return context.fail(paths.error());
     }
-
-    // Until the past is read and the present is described. Returns why the past is incomplete; empty if it is not.
-    std::string follow(GroupWatch& watch) {
-        using Clock = std::chrono::steady_clock;
-        constexpr std::chrono::milliseconds kDescribeTime{1500};
-        const Interruption interruption;
-        FindingAnalysis analysis = newAnalysis();
-        for (auto end = Clock::now() + kDescribeTime;
-             Clock::now() < end && !watch.problem() && !interruption.isAsked();) {
-            addEvents(analysis, watch.next(std::chrono::milliseconds(100)));
-            end = watch.status().isCatchingUp ? Clock::now() + kDescribeTime : end;
-        }
-        m_findings = analysis.findings();
-        for (Finding& finding : m_findings) {
-            finding.evidence.clear();  // these frames are in no file
-        }
-        const GroupWatchStatus status = watch.status();
-        return status.isCatchingUp ? "interrupted" : status.isTopicRefused ? status.recordsProblem : status.pastProblem;
+    int status = kDone;
+    const SourceFiles files = classifyFiles(*paths, context.limits);
+    FileProblemSinks problems = printFileProblems(context, status);
+    // Captures of running clients have gaps as a rule.
+    if (files.logs.empty() && files.offsets.empty()) {
+        problems.capture = [&context](const std::string&, const CaptureDiagnostic& diagnostic) {
+            context.remark(captureRemarkLine(diagnostic));
+        };
     }
+    Investigation investigation(
+        context.registry(), {.files = files},
+        {.options = investigationOptions(context, options.groups, *logs), .problems = problems});
+    investigation.run({});
+    const InvestigationSnapshot& snapshot = *investigation.finish();
+    printLogReports(context, snapshot.files.logs);
+    return reportFindings(context, options, snapshot, isJson,
+                          snapshot.files.captures.progress.failure ? kUsageError : status);
+}
 
-    const CommandContext& m_context;
-    const FindingsOptions& m_options;
-    std::vector<Finding> m_findings;
-    std::optional<std::uint64_t> m_exchanges;  // of captures
-    std::set<std::string> m_groups;            // that were found
-};
+int findInCluster(const CommandContext& context, const FindingsOptions& options, bool isJson) {
+    const auto since = parseDuration("--since", options.since);
+    if (!since) {
+        return context.fail(since.error());
+    }
+    LiveCluster cluster(ExchangeStoreLimits{1000, 16'777'216});
+    if (const int status = cluster.connect(context); status != kDone) {
+        return status;
+    }
+    GroupWatchOptions wanted;
+    wanted.choice = context.choice();
+    wanted.poll.groups = options.groups;
+    wanted.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - since->count();
+    const auto watched =
+        std::make_shared<WatchedCluster>(cluster.workbench(), context.registry(), wanted, context.limits);
+    const Interruption interruption;
+    CancelToken done;
+    const auto stopWhenCurrent = [&](const SharedSnapshot& snapshot) {
+        if (snapshot->cluster.isCurrent || !snapshot->cluster.failure.empty() || interruption.isAsked()) {
+            done.cancel();
+        }
+    };
+    Investigation investigation(context.registry(), {.cluster = watched},
+                                {.options = investigationOptions(context, options.groups), .publish = stopWhenCurrent});
+    investigation.run(done);
+    const InvestigationSnapshot& snapshot = *investigation.finish();
+    const std::string missing = snapshot.cluster.isCatchingUp ? "interrupted" : snapshot.cluster.missingPast;
+    int status = kDone;
+    if (const auto failed = watched->problem()) {
+        status = cluster.fail(context, *failed);
+    } else if (!missing.empty()) {
+        status =
+            context.fail(kDataError, "not all of __consumer_offsets was read, so findings may be missing: " + missing);
+    }
+    return reportFindings(context, options, snapshot, isJson, status);
+}
 
 }  // namespace
 
@@ -240,7 +167,8 @@ void addFindingsCommand(CLI::App& app, CommandContext& context, CommandAction& a
     command->callback([&context, &action, options] {
         action = [&context, options] {
             const auto format = context.format({"text", "json"});
-            return format ? FindingsRun(context, *options).run(*format == "json") : context.fail(format.error());
+            const auto find = options->paths.empty() ? findInCluster : findInFiles;
+            return format ? find(context, *options, *format == "json") : context.fail(format.error());
         };
     });
 }

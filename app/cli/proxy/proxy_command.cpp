@@ -158,7 +158,7 @@ int runProxy(const CommandContext& context, const ProxyCommandOptions& options) 
     const Interruption interruption;
     warnOfUnverifiedTls(context, settings->upstream);
     context.remark("listening; set bootstrap.servers=" + (*proxy)->status().bootstrap.toString());
-    ProxyOutput output(context, *store, std::move(*printing), options.findings);
+    ProxyOutput output(context, store, std::move(*printing), options.findings);
     ProxySupervisor supervisor(**proxy, source, *rules,
                                {options.readyFile, context.childCommand, settings->upstream.timeout});
     followProxy(context, **proxy, supervisor, output, *duration, interruption);

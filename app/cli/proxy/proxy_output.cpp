@@ -2,6 +2,7 @@
 
 #include "app/cli/proxy/finding_output.h"
 #include "app/cli/support/counted.h"
+#include "app/cli/support/input_files.h"
 #include "core/capture/recorded_exchanges.h"
 #include "core/text/assignment_text.h"
 
@@ -14,28 +15,38 @@ constexpr std::size_t kExchangesPerStep = 64;
 
 }  // namespace
 
-ProxyOutput::ProxyOutput(const CommandContext& context, const ExchangeStore& store, CapturePrinting printing,
-                         bool printsFindings)
-    : m_context(context), m_store(store), m_isJson(printing.isJson), m_printer(context, std::move(printing), 0) {
+ProxyOutput::ProxyOutput(const CommandContext& context, std::shared_ptr<const ExchangeStore> store,
+                         CapturePrinting printing, bool printsFindings)
+    : m_context(context)
+    , m_store(std::move(store))
+    , m_isJson(printing.isJson)
+    , m_printer(context, std::move(printing), 0) {
     if (printsFindings) {
-        m_analysis.emplace(context.registry(), context.choice(), context.limits);
+        m_investigation.emplace(context.registry(), InvestigationSources{.store = m_store},
+                                InvestigationSetup{investigationOptions(context)});
     }
 }
 
+std::vector<Finding> ProxyOutput::findings() const {
+    const auto findings = m_investigation ? m_investigation->snapshot()->findings : nullptr;
+    return findings != nullptr ? *findings : std::vector<Finding>();
+}
+
 bool ProxyOutput::printExchanges() {
-    const auto exchanges = m_store.since(m_last, kExchangesPerStep);
+    if (m_investigation) {
+        const bool hasBacklog = m_investigation->step(std::chrono::milliseconds(0));
+        m_evicted = m_investigation->snapshot()->missedExchanges;
+        return hasBacklog;
+    }
+    const auto exchanges = m_store->since(m_last, kExchangesPerStep);
     CaptureOutput output;
     for (const auto& exchange : exchanges) {
         const auto number = static_cast<std::uint64_t>(exchange->id);
         m_evicted += number - static_cast<std::uint64_t>(std::exchange(m_last, exchange->id)) - 1;
-        if (m_analysis) {
-            m_analysis->add(*exchange, number);
-        } else {
-            RecordedExchange recorded;
-            recorded.exchange = *exchange;
-            output.exchanges.push_back(capturedExchange(std::move(recorded), exchange->connection, number, 0));
-            output.exchanges.back().client = *exchange->client;
-        }
+        RecordedExchange recorded;
+        recorded.exchange = *exchange;
+        output.exchanges.push_back(capturedExchange(std::move(recorded), exchange->connection, number, 0));
+        output.exchanges.back().client = *exchange->client;
     }
     m_printer.print(std::move(output));
     m_printer.flush();
@@ -84,13 +95,16 @@ void ProxyOutput::printFindings(bool includesChanged) {
 }
 
 void ProxyOutput::finish(const ProxyStatus& status, const std::vector<FaultRule>& rules) {
+    if (m_investigation) {
+        m_investigation->finish();
+    }
     printStatus(status);
     printFindings(true);
     for (std::size_t i = 0; i < rules.size(); ++i) {
         m_context.remark(fmt::format("{}: {}", counted(status.ruleHits[i], "hit", "hits"), rules[i].text));
     }
     m_context.remark(fmt::format("{} on {}",
-                                 counted(m_store.status().appended + status.skipped, "exchange", "exchanges"),
+                                 counted(m_store->status().appended + status.skipped, "exchange", "exchanges"),
                                  counted(status.connections, "connection", "connections")));
 }
 

@@ -2,7 +2,7 @@
 
 #include "app/cli/captures/capture_printer.h"
 #include "core/exchange/exchange_store.h"
-#include "core/findings/finding_analysis.h"
+#include "core/investigation/detail/investigation.h"
 #include "core/proxy/fault_rule.h"
 #include "core/proxy/proxy_status.h"
 
@@ -11,20 +11,20 @@
 namespace brokerscope {
 
 // What `bscope proxy` prints while it runs: exchanges or findings on stdout, ports and notices on stderr. Borrows the
-// context and the store. Not thread safe.
+// context. Not thread safe.
 class ProxyOutput {
 public:
-    ProxyOutput(const CommandContext& context, const ExchangeStore& store, CapturePrinting printing,
+    ProxyOutput(const CommandContext& context, std::shared_ptr<const ExchangeStore> store, CapturePrinting printing,
                 bool printsFindings);
 
-    // Prints some of the store's new exchanges; false: there were none.
+    // Prints or analyses some of the store's new exchanges; false: no more are waiting.
     bool printExchanges();
     // Prints what has changed since the last call, and new findings.
     void printStatus(const ProxyStatus& status);
     // Prints the findings whose count has grown, and the totals.
     void finish(const ProxyStatus& status, const std::vector<FaultRule>& rules);
 
-    std::vector<Finding> findings() const { return m_analysis ? m_analysis->findings() : std::vector<Finding>(); }
+    std::vector<Finding> findings() const;
 
 private:
     struct Reported {
@@ -35,10 +35,10 @@ private:
     void printFindings(bool includesChanged);
 
     const CommandContext& m_context;
-    const ExchangeStore& m_store;
+    std::shared_ptr<const ExchangeStore> m_store;
     bool m_isJson;
     CapturePrinter m_printer;
-    std::optional<FindingAnalysis> m_analysis;
+    std::optional<Investigation> m_investigation;
     std::map<std::tuple<std::string, FindingSubject, std::string>, Reported> m_reported;  // by code, subject and cause
     ExchangeId m_last = ExchangeId::None;
     std::uint64_t m_evicted = 0;  // from the store before they were printed

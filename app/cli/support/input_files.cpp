@@ -14,6 +14,11 @@ CaptureFilesOptions captureFilesOptions(const CommandContext& context) {
     return options;
 }
 
+InvestigationOptions investigationOptions(const CommandContext& context, std::set<std::string> groups,
+                                          TextLogOptions logs) {
+    return {context.choice(), context.limits, std::move(groups), std::move(logs), context.connection.keyLog};
+}
+
 bool isPipePath(const std::string& path) {
     std::error_code ignored;
     return path == "-" || std::filesystem::is_other(path, ignored);

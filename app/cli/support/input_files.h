@@ -4,6 +4,7 @@
 #include "app/cli/support/piece_reader.h"
 #include "core/capture/capture_files.h"
 #include "core/input/input_path.h"
+#include "core/investigation/investigate_files.h"
 
 #include <list>
 #include <string>
@@ -13,6 +14,8 @@ namespace brokerscope {
 
 // The limits, definitions and key log of the global options.
 CaptureFilesOptions captureFilesOptions(const CommandContext& context);
+InvestigationOptions investigationOptions(const CommandContext& context, std::set<std::string> groups = {},
+                                          TextLogOptions logs = {});
 
 // Standard input ("-"), a FIFO or a device.
 bool isPipePath(const std::string& path);

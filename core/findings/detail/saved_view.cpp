@@ -338,6 +338,11 @@ std::shared_ptr<const ByteBuffer> SavedView::batchOf(const RecordPlace& record) 
     return std::make_shared<const ByteBuffer>(batch->second.begin(), batch->second.end());
 }
 
+std::string SavedView::lineOf(const LogPlace& line) const {
+    const auto found = logLines.find({line.file, line.number});
+    return found != logLines.end() ? found->second : std::string();
+}
+
 ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(EventEvidence&)>& rewrite) {
     ViewWriter writer(rewrite);
     writer.put(view);

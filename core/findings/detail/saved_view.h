@@ -36,9 +36,11 @@ struct SavedView {
     std::string schemas;                                                    // JSON, of savedSchemasJson(); may be empty
     std::optional<std::vector<StoredFinding>> findings;
 
+    bool hasConclusions() const { return findings || !timelines.empty(); }
     // As the window showed them.
     std::vector<Finding> allFindings() const;
     std::shared_ptr<const ByteBuffer> batchOf(const RecordPlace& record) const;  // null: not among `batches`
+    std::string lineOf(const LogPlace& line) const;                              // empty: not among `logLines`
 };
 
 // `rewrite` sees each evidence before it is written; it may be empty.

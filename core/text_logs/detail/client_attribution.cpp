@@ -156,7 +156,7 @@ void attributeClientEntries(std::vector<LogEntry>& entries) {
             entry.fact = LogFact::Context;
         }
 
-        if (!entry.isOfBroker()) {
+        if (!entry.isOfBroker() && entry.fact != LogFact::Finding) {
             clients[{entry.process, entry.text(LogField::Client), entry.text(LogField::Handle)}].push_back(&entry);
         }
     }

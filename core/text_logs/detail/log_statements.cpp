@@ -19,7 +19,7 @@ constexpr auto kLogFactNames = std::to_array<std::string_view>(
      "refused",     "partitionAdded", "preparing",     "completing", "stable",     "empty",     "deleted",  "loaded",
      "epoch",       "target",         "memberState",   "started",    "notified",   "joining",   "joined",   "synced",
      "roster",      "memberEpoch",    "sessionEnded",  "assigned",   "added",      "revoked",   "cleared",  "closing",
-     "pollTimeout", "commitFailed",   "commitSkipped", "resetCause", "outOfRange", "reset"});
+     "pollTimeout", "commitFailed",   "commitSkipped", "resetCause", "outOfRange", "reset",     "finding"});
 constexpr std::size_t kAnchorStride = kMinLogAnchorBytes - sizeof(std::uint64_t) + 1;
 
 // Of eight bytes, ignoring case.
@@ -42,7 +42,8 @@ LogStatement readLogStatement(const LogWriter& writer, const nlohmann::json& row
             reason,
             row.value("message", ""),
             row.value("error", ""),
-            row.value("follows", 0U)};
+            row.value("follows", 0U),
+            row.value("finding", "")};
 }
 
 struct StatementTable {

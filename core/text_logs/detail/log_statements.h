@@ -51,7 +51,9 @@ enum class LogFact : std::uint8_t {
     CommitSkipped,  // also routine during a rebalance
     ResetCause,
     OutOfRange,
-    Reset
+    Reset,
+    // Of any writer, with or without a group.
+    Finding
 };
 
 struct LogWriter {
@@ -71,6 +73,7 @@ struct LogStatement {
     std::string message;  // the reason, if the line has none; of a refusal, the API
     std::string error;
     std::uint64_t follows = 0;  // it continues an entry at most so many lines before
+    std::string finding = {};   // its entry in resources/findings.json
 };
 
 // The shortest anchor that findLogAnchor() finds.

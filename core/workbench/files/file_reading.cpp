@@ -2,10 +2,10 @@
 
 #include "core/capture/capture_files.h"
 #include "core/input/input_path.h"
-#include "core/input/unpacked_archive.h"
 #include "core/log_files/log_check.h"
 #include "core/log_files/log_file.h"
 #include "core/log_files/log_folder.h"
+#include "core/topic_files/detail/capture_tally.h"
 #include "core/workbench/tasks/file_task.h"
 #include "core/workbench/tasks/piece_pace.h"
 
@@ -15,8 +15,6 @@
 
 namespace brokerscope {
 namespace {
-
-constexpr std::uint64_t kToldCaptureRemarks = 3;
 
 FileProgress failed(Error error) {
     return {0, 0, false, std::move(error)};
@@ -180,74 +178,19 @@ void readAllEntries(QPromise<EntryPiece>& promise, const FileEntry& file, const 
 }
 
 // Reads a capture or recording piece by piece and puts its exchanges into the store.
-class CaptureTask {
-public:
-    CaptureTask(QPromise<CapturePiece>& promise, ExchangeStore& store) : m_promise(promise), m_store(store) {}
-
-    void run(const std::vector<std::string>& paths, const SchemaRegistry& registry, const Limits& limits) {
-        CaptureFilesOptions options;
-        options.capture.messageLimits = limits;
-        const auto opened = CaptureFiles::open(registry, paths, std::move(options));
-        if (!opened) {
-            m_piece.progress = failed(opened.error());
-            m_promise.addResult(m_piece);
-            return;
-        }
-        CaptureFiles& files = **opened;
-        m_piece.progress.size = files.size();
-        files.readAll([&](CaptureOutput output) {
-            take(std::move(output), files.statistics());
-            return !m_promise.isCanceled();
-        });
-        m_piece.progress.failure = files.failure();
-        if (!m_promise.isCanceled() && !m_piece.progress.failure) {
-            noteSkipped(files);
-            // What is left over at the end has been read too.
-            m_piece.progress.read = m_piece.progress.size;
-        }
-        m_promise.addResult(m_piece);
-    }
-
-private:
-    void noteSkipped(const CaptureFiles& files) {
-        const CaptureStatistics statistics = files.statistics();
-        m_piece.skipped = files.notes();
-        if (m_piece.exchanges == 0 && statistics.recordedRuns == 0) {
-            m_piece.skipped.push_back("no Kafka traffic: " + noKafkaReason(statistics));
-        } else {
-            std::ranges::transform(skippedTraffic(statistics), std::back_inserter(m_piece.skipped), &Diagnostic::text);
-        }
-    }
-    void take(CaptureOutput output, const CaptureStatistics& statistics) {
+void storeCaptures(QPromise<CapturePiece>& promise, CaptureFiles& files, ExchangeStore& store) {
+    CaptureTally tally;
+    files.readAll([&](CaptureOutput output) {
+        tally.add(output, files);
         for (CapturedExchange& captured : output.exchanges) {
-            if (!captured.client.host.empty()) {
-                m_client = m_client && *m_client == captured.client ? m_client
-                                                                    : std::make_shared<const Endpoint>(captured.client);
-                captured.exchange.client = m_client;
-            }
-            m_store.append(std::move(captured.exchange));
+            store.append(std::move(captured.exchange));
         }
-        for (const CaptureDiagnostic& remark : output.diagnostics) {
-            if (remark.diagnostic.id == message::kArchiveDamaged) {
-                m_piece.archiveDamage = remark.diagnostic.text();
-            }
-            if (remark.diagnostic.severity != Severity::Note && ++m_piece.remarks <= kToldCaptureRemarks) {
-                m_piece.firstRemarks.push_back(remark.diagnostic.text());
-            }
-        }
-        m_piece.exchanges += output.exchanges.size();
-        m_piece.packets = statistics.packets;
-        m_piece.connections = statistics.connections;
-        m_piece.progress.read = statistics.bytes;
-        m_piece.progress.size = std::max(m_piece.progress.size, m_piece.progress.read);
-        m_promise.addResult(m_piece);
-    }
-
-    QPromise<CapturePiece>& m_promise;
-    ExchangeStore& m_store;
-    CapturePiece m_piece;
-    std::shared_ptr<const Endpoint> m_client;  // of the previous exchange, which is mostly that of the next
-};
+        promise.addResult(tally.total());
+        return !promise.isCanceled();
+    });
+    tally.endStream(files, promise.isCanceled());
+    promise.addResult(tally.total());
+}
 
 }  // namespace
 
@@ -282,7 +225,13 @@ QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaR
                                    std::shared_ptr<ExchangeStore> store, const Limits& limits) {
     return startFileTask<CapturePiece>(
         [paths = std::move(paths), &registry, store = std::move(store), limits](QPromise<CapturePiece>& promise) {
-            CaptureTask(promise, *store).run(paths, registry, limits);
+            CaptureFilesOptions options;
+            options.capture.messageLimits = limits;
+            if (const auto files = CaptureFiles::open(registry, paths, std::move(options))) {
+                storeCaptures(promise, **files, *store);
+            } else {
+                promise.addResult(CapturePiece{failed(files.error())});
+            }
         });
 }
 

@@ -61,16 +61,6 @@ struct EntryPiece {
 // The entries of an index, snapshot, checkpoint or state file; those of an index are checked against the log beside it.
 QFuture<EntryPiece> readEntries(const FileEntry& file, const Limits& limits = {});
 
-struct CapturePiece {
-    FileProgress progress;
-    std::uint64_t exchanges = 0;  // so far, as are the others
-    std::uint64_t packets = 0;
-    std::uint64_t connections = 0;
-    std::uint64_t remarks = 0;                   // warnings and errors on packets and streams
-    std::vector<std::string> firstRemarks = {};  // a few of them, as sentences with their places
-    std::vector<std::string> skipped = {};       // in the last piece: what was assumed or not decoded, and why
-    std::string archiveDamage = {};              // empty: none
-};
 // The exchanges of a packet capture or recording, appended to the store. The registry must outlive the work.
 QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,
                                   std::shared_ptr<ExchangeStore> store, const Limits& limits = {});

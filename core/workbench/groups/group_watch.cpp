@@ -131,13 +131,18 @@ void GroupWatch::timeFetches() {
 }
 
 // Members' own requests show what no broker reports: why one left, and who has not rejoined.
-void GroupWatch::takeProxied(std::vector<GroupEvent>& events) {
+std::vector<GroupEvent> GroupWatch::nextProxied() {
+    std::vector<GroupEvent> events;
+    if (m_status.isCatchingUp) {
+        return events;
+    }
     for (const auto& exchange : m_workbench.exchanges()->since(m_proxied)) {
         m_proxied = exchange->id;
         if (exchange->client != nullptr && !exchange->internal) {
             m_sources.exchange(*exchange, events);
         }
     }
+    return events;
 }
 
 std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
@@ -149,10 +154,8 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
     if (!std::exchange(m_hasLearntNames, true)) {
         learnNames();
     }
-    std::vector<GroupEvent> events;
-    if (!m_status.isCatchingUp) {
-        takeProxied(events);
-    }
+    const bool wasCatchingUp = m_status.isCatchingUp;
+    std::vector<GroupEvent> events = nextProxied();
     bool isMore = true;
     while (isMore && events.size() < kMostEvents) {
         const auto news = m_poll->next();
@@ -167,6 +170,9 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
         isMore = (!awaitsSessions && takeRecords(events)) || news.has_value();
     }
     addPastSessions(events);
+    if (wasCatchingUp) {
+        std::ranges::move(nextProxied(), std::back_inserter(events));
+    }
     if (isMore) {
         const std::lock_guard lock(m_mutex);
         m_hasNews = true;

@@ -29,6 +29,8 @@ struct GroupWatchOptions {
         true;  // follow __consumer_offsets; without permission polling goes on alone, and it is said
     // ms since 1970; absent: from now on. What was written since is told first, and answers after it.
     std::optional<std::int64_t> recordsSinceMs;
+    // The proxy's exchanges after this one are events too; absent: those from now on.
+    std::optional<ExchangeId> proxiedAfter = {};
 };
 
 struct GroupWatchStatus {
@@ -55,6 +57,8 @@ public:
 
     // Events as they come, in no certain order between sources; empty when none came in time.
     std::vector<GroupEvent> next(std::chrono::milliseconds patience);
+    // Only the events of the proxy's clients, without waiting; also while it is suspended.
+    std::vector<GroupEvent> nextProxied();
     // Set: why nothing can be asked at all; nothing more comes then.
     std::optional<Error> problem() const;
     GroupWatchStatus status() const;
@@ -76,7 +80,6 @@ private:
     void takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events);
     void learnNames();
     void timeFetches();
-    void takeProxied(std::vector<GroupEvent>& events);
     void beginPast(const GroupPollNews& news);
     void endPast();
     void addPastSessions(std::vector<GroupEvent>& events);
@@ -108,12 +111,12 @@ private:
     std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
-    ExchangeId m_timed;                                     // the last one that was looked at for its times
-    ExchangeId m_proxied = m_timed;                         // the same for what a proxy's clients sent
-    std::map<std::string, std::int32_t> m_groupPartitions;  // where records of the named groups were found
-    std::optional<std::int32_t> m_tailPartition;            // nothing: the tail reads all
-    bool m_mayUseHash = true;                               // to choose the partition of a pass
-    std::map<std::string, GroupEvent> m_pastSessions;       // by group, until its first record
+    ExchangeId m_timed;                                               // the last one that was looked at for its times
+    ExchangeId m_proxied = m_options.proxiedAfter.value_or(m_timed);  // the same for what a proxy's clients sent
+    std::map<std::string, std::int32_t> m_groupPartitions;            // where records of the named groups were found
+    std::optional<std::int32_t> m_tailPartition;                      // nothing: the tail reads all
+    bool m_mayUseHash = true;                                         // to choose the partition of a pass
+    std::map<std::string, GroupEvent> m_pastSessions;                 // by group, until its first record
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 

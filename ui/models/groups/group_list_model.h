@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/groups/detail/group_lag.h"
 #include "ui/models/base/word_filter_model.h"
-#include "ui/models/groups/groups_feed.h"
 
 #include <QAbstractItemModel>
 

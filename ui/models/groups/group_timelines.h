@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/groups/detail/group_lag.h"
 #include "core/groups/timeline_set.h"
-#include "ui/models/groups/groups_feed.h"
 
 #include <QObject>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/groups/groups_feed.h"
+#include "core/groups/detail/group_lag.h"
 
 #include <QAbstractTableModel>
 

@@ -48,13 +48,4 @@ QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* time
     return facts;
 }
 
-QString sourcesText(const std::vector<FeedSource>& sources, QString FeedSource::*part) {
-    QStringList texts;
-    for (const FeedSource& source : sources) {
-        texts.append(source.*part);
-    }
-    texts.removeAll(QString());
-    return texts.join(u'\n');
-}
-
 }  // namespace brokerscope

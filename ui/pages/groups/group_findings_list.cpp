@@ -1,6 +1,5 @@
 #include "ui/pages/groups/group_findings_list.h"
 
-#include "core/findings/group_findings.h"
 #include "core/text/assignment_text.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/style/icons.h"
@@ -27,49 +26,12 @@ GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent), m_l
     connect(this, &QListWidget::itemClicked, this, select);
 }
 
-void GroupFindingsList::setTimeline(const SharedTimeline& timeline) {
-    const SharedTimeline before = std::exchange(m_timeline, timeline);
-    if (timeline == nullptr || before == nullptr || timeline->group != before->group) {
-        m_work.cancel();
-        m_ofTimeline.clear();
-        showFindings();
-    }
-    if (timeline != nullptr && timeline != before && !m_work.isRunning()) {
-        analyse();
-    }
-}
-
 Finding GroupFindingsList::selected() const {
     const auto at = static_cast<std::size_t>(std::max(0, currentRow()));
     return at < m_findings.size() ? m_findings[at] : Finding();
 }
 
-void GroupFindingsList::analyse() {
-    m_work.start(
-        this, [timeline = m_timeline](const CancelToken&) { return groupFindings(*timeline); },
-        [this, analysed = m_timeline](const std::vector<Finding>& findings) {
-            m_ofTimeline = findings;
-            showFindings();
-            if (analysed != m_timeline) {
-                analyse();
-            }
-        });
-}
-
-void GroupFindingsList::setTrafficFindings(const std::vector<Finding>& findings) {
-    m_ofTraffic = findings;
-    showFindings();
-}
-
-void GroupFindingsList::showFindings() {
-    std::vector<Finding> findings = m_ofTimeline;
-    std::ranges::copy_if(m_ofTraffic, std::back_inserter(findings), [this](const Finding& finding) {
-        return m_timeline != nullptr && finding.subject.group == m_timeline->group &&
-               std::ranges::count(m_ofTimeline, finding.code, &Finding::code) == 0;
-    });
-    std::ranges::stable_sort(findings, std::greater(), [](const Finding& finding) {
-        return std::pair(finding.severity, finding.code == "POLL_TIMEOUT");
-    });
+void GroupFindingsList::setFindings(std::vector<Finding> findings) {
     if (findings == m_findings) {
         return;
     }
@@ -77,14 +39,16 @@ void GroupFindingsList::showFindings() {
     const Finding selected =
         selectedItems().isEmpty() ? Finding() : m_findings[static_cast<std::size_t>(row(selectedItems().front()))];
     clear();
-    m_findings = findings;
+    m_findings = std::move(findings);
     for (const Finding& finding : m_findings) {
         const StatusKind kind = kindOf(finding.severity);
-        const QString sentence = finding.certainty == Certainty::Inferred ? tr("%1 (inferred). %2") : tr("%1. %2");
-        auto* item = new QListWidgetItem(
-            icon(statusIconName(kind), statusIconRole(kind)),
-            sentence.arg(QString::fromStdString(escapedName(finding.message)), QString::fromStdString(finding.advice)),
-            this);
+        const QString sentence =
+            finding.certainty == Certainty::Inferred ? tr("%1: %2 (inferred). %3") : tr("%1: %2. %3");
+        auto* item = new QListWidgetItem(icon(statusIconName(kind), statusIconRole(kind)),
+                                         sentence.arg(QString::fromStdString(finding.title),
+                                                      QString::fromStdString(escapedName(finding.message)),
+                                                      QString::fromStdString(finding.advice)),
+                                         this);
         item->setToolTip(QString::fromStdString(finding.code));
         item->setData(Qt::AccessibleDescriptionRole, statusName(kind));
         if (finding.code == selected.code && finding.subject == selected.subject && finding.cause == selected.cause) {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/groups/detail/group_lag.h"
 #include "core/groups/timeline_snapshot.h"
-#include "ui/models/groups/groups_feed.h"
 #include "ui/timeline/lane_layout.h"
 
 #include <QFrame>

@@ -2,6 +2,7 @@
 
 #include "core/groups/member_names.h"
 #include "core/text/group_report.h"
+#include "core/workbench/groups/detail/watched_cluster.h"
 #include "ui/charts/line_chart.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
@@ -18,9 +19,11 @@
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/sequence_view.h"
+#include "ui/pages/groups/source_texts.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/pages/groups/why_panel.h"
+#include "ui/pages/parts/cited_field.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/elided_label.h"
@@ -53,12 +56,18 @@ constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
 constexpr std::int64_t kNewsMs = 60'000;  // what is older is told by a watch of the past
 
+std::string failureOfFeed(const InvestigationSnapshot& snapshot) {
+    const std::optional<Error>& ofFiles = snapshot.files.progress.failure;
+    return snapshot.isFinished && ofFiles ? ofFiles->text() : snapshot.cluster.failure;
+}
+
 }  // namespace
 
 GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent)
     , m_timelines(new GroupTimelines(this))
     , m_messages(new MessageBar(this))
+    , m_otherFindings(new MessageBar(this))
     , m_tables(new GroupTables(registry, this))
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
@@ -79,6 +88,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_messages);
+    layout->addWidget(m_otherFindings);
     layout->addWidget(m_columns, 1);
     layout->addWidget(m_empty, 1);
     setUpTimeline();
@@ -185,7 +195,9 @@ void GroupsPage::setUpTimeline() {
 
 void GroupsPage::setUpTables() {
     connect(m_findings, &GroupFindingsList::findingSelected, this, [this](const Finding& finding) {
-        m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
+        if (current() != nullptr) {
+            m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
+        }
     });
     connect(m_why, &WhyPanel::evidenceWanted, this,
             [this](const EventEvidence& evidence) { askForEvidence(evidence); });
@@ -220,7 +232,7 @@ void GroupsPage::setUpTicking() {
     connect(m_ticker, &QTimer::timeout, this, &GroupsPage::tick);
 }
 
-void GroupsPage::setFeed(GroupsFeed* feed) {
+void GroupsPage::setFeed(InvestigationFeed* feed) {
     if (m_feed) {
         m_feed->disconnect(this);
     }
@@ -228,7 +240,6 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     m_group.clear();
     showGroup();
     m_timelines->clear();
-    m_findings->setTrafficFindings({});
     model().setGroups({});
     m_hasList = false;
     m_empty->clearProblem();
@@ -238,63 +249,109 @@ void GroupsPage::setFeed(GroupsFeed* feed) {
     m_sources->hide();
     m_sources->setText(feed != nullptr ? feed->name() : QString());
     if (m_feed) {
-        connectFeed();
+        connect(m_feed, &InvestigationFeed::changed, this, &GroupsPage::showSnapshot);
+        connect(m_feed, &QObject::destroyed, this, [this] { setFeed(nullptr); });
         m_feed->start();
-        const GroupsFeed::Delivered& before = m_feed->delivered();
-        for (const auto& [group, timeline] : before.timelines) {
-            m_timelines->take({{timeline}, {}});
+        const InvestigationSnapshot& known = m_feed->snapshot();
+        m_timelines->take({known.timelinesByName(), {}});
+        showFailure(failureOfFeed(known));
+        if (known.groups != nullptr) {
+            takeListings(*known.groups);
+            showSources();
         }
-        m_findings->setTrafficFindings(before.trafficFindings);
-        showFailure(before.failure);
-        if (before.groups != nullptr) {
-            takeListings(before.groups);
-            showSources(before.sources);
+        for (const auto& [group, history] : known.lags ? *known.lags : std::map<std::string, LagHistory>()) {
+            model().setLag(group, history.back().lag);
+        }
+        if (known.isFinished) {
+            showFinished();
         }
     }
+    showOtherFindings();
     m_tables->sequence().setExchanges(m_feed ? m_feed->exchanges() : nullptr);
     updateShown();
 }
 
-void GroupsPage::connectFeed() {
-    connect(m_feed, &GroupsFeed::listed, this, &GroupsPage::takeListings);
-    connect(m_feed, &GroupsFeed::timelinesCame, this, [this](const SharedTimelineNews& news) {
-        m_timelines->take(*news);
+void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
+    const InvestigationSnapshot& now = m_feed->snapshot();
+    if (now.groups != before.groups) {
+        takeListings(*now.groups);
+    }
+    m_timelines->take(now.news);
+    if (!now.newLags.empty()) {
+        takeLags(now.newLags);
+    }
+    if (now.findings != before.findings || now.groups != before.groups) {
+        showFindings();
+        showOtherFindings();
+    }
+    if (failureOfFeed(now) != failureOfFeed(before)) {
+        showFailure(failureOfFeed(now));
+    }
+    if (now.isFinished) {
+        showFinished();
+    }
+    showSources();
+    if (now.isFinished || !now.news.empty()) {
         Q_EMIT loaded();
-    });
-    connect(m_feed, &GroupsFeed::trafficAnalysed, this,
-            [this](const std::vector<Finding>& findings) { m_findings->setTrafficFindings(findings); });
-    connect(m_feed, &GroupsFeed::lagsCame, this, &GroupsPage::takeLags);
-    // Of this page, all of them: a feed that another one took the place of may go on.
-    connect(m_feed, &GroupsFeed::sourcesChanged, this, &GroupsPage::showSources);
-    connect(m_feed, &GroupsFeed::finished, this, [this] {
-        if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_isChoiceOurs) {
-            m_picker->choose(QString::fromStdString(group));
-            m_view->selectMoment(timeout->timeMs, timeout->member);
-        }
-        m_view->showAll();
-        Q_EMIT loaded();
-    });
-    connect(m_feed, &GroupsFeed::failed, this, &GroupsPage::showFailure);
-    connect(m_feed, &QObject::destroyed, this, [this] { setFeed(nullptr); });
+    }
 }
 
-void GroupsPage::showSources(const std::vector<FeedSource>& sources) {
-    m_bar->setSources(sourcesText(sources, &FeedSource::text));
-    const QString files = m_feed->isLive() ? QString() : sourcesText(sources, &FeedSource::text);
-    m_sources->setText((files + u' ' + sourcesText(sources, &FeedSource::missing)).simplified());
+void GroupsPage::showFinished() {
+    if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_isChoiceOurs) {
+        m_picker->choose(QString::fromStdString(group));
+        m_view->selectMoment(timeout->timeMs, timeout->member);
+    }
+    m_view->showAll();
+}
+
+void GroupsPage::showFindings() {
+    std::vector<Finding> findings;
+    if (m_feed && m_feed->snapshot().findings != nullptr && !m_group.empty()) {
+        std::ranges::copy_if(*m_feed->snapshot().findings, std::back_inserter(findings),
+                             [this](const Finding& finding) { return finding.subject.group == m_group; });
+    }
+    m_findings->setFindings(std::move(findings));
+}
+
+void GroupsPage::showOtherFindings() {
+    const auto all = m_feed ? m_feed->snapshot().findings : nullptr;
+    const auto isUnlisted = [this](const Finding& finding) {
+        const auto& groups = m_feed->snapshot().groups;
+        return !finding.subject.group ||
+               (groups != nullptr &&
+                !std::ranges::binary_search(*groups, *finding.subject.group, {}, &GroupListing::group));
+    };
+    const auto count = static_cast<std::size_t>(all != nullptr ? std::ranges::count_if(*all, isUnlisted) : 0);
+    if (count == std::exchange(m_otherFindingCount, count)) {
+        return;
+    }
+    m_otherFindings->clear();
+    if (count > 0) {
+        m_otherFindings->showMessage(StatusKind::Info, count == 1
+                                                           ? tr("1 finding is about no listed group.")
+                                                           : tr("%L1 findings are about no listed group.").arg(count));
+        connect(m_otherFindings->addAction(tr("Show all findings")), &QPushButton::clicked, this,
+                &GroupsPage::allFindingsWanted);
+    }
+}
+
+void GroupsPage::showSources() {
+    m_bar->setSources(sourceActivityText(*m_feed));
+    const QString files = m_feed->isLive() ? QString() : sourceActivityText(*m_feed);
+    m_sources->setText((files + u' ' + sourceNoticesText(*m_feed)).simplified());
     m_sources->setVisible(!m_sources->text().isEmpty());
     if (!files.isEmpty() && model().groupCount() == 0) {
         updateShown();
     }
 }
 
-void GroupsPage::showFailure(const QString& message) {
-    if (message.isEmpty()) {
+void GroupsPage::showFailure(const std::string& message) {
+    if (message.empty()) {
         m_messages->clear();
         m_empty->clearProblem();
         return;
     }
-    m_messages->showMessage(StatusKind::Error, message);
+    m_messages->showMessage(StatusKind::Error, QString::fromStdString(message));
     if (m_feed->isLive()) {
         m_empty->setProblem(StatusKind::Error, tr("The groups could not be listed."), {}, {});
         connect(m_messages->addAction(tr("Retry")), &QPushButton::clicked, this, [this] {
@@ -304,17 +361,17 @@ void GroupsPage::showFailure(const QString& message) {
     }
 }
 
-void GroupsPage::takeListings(const SharedListings& groups) {
+void GroupsPage::takeListings(const std::vector<GroupListing>& groups) {
     m_hasList = true;
-    m_picker->setGroups(*groups);
+    m_picker->setGroups(groups);
     refreshStories();
     m_picker->expand();
     if (m_group.empty() || !m_wanted.isEmpty()) {
         chooseGroup(m_wanted);
     }
     if ((m_wanted.isEmpty() || !m_feed->isLive()) && (m_group.empty() || nowMs() < m_provisionalUntilMs)) {
-        const std::string active = m_timelines->mostActive(*groups);
-        const bool hasMembers = std::ranges::any_of(*groups, [](const auto& one) { return one.row.members > 0; });
+        const std::string active = m_timelines->mostActive(groups);
+        const bool hasMembers = std::ranges::any_of(groups, [](const auto& one) { return one.row.members > 0; });
         if (m_group.empty() || hasMembers) {
             m_picker->choose(QString::fromStdString(active));
             m_isChoiceOurs = true;
@@ -343,7 +400,7 @@ void GroupsPage::showChosen(const QString& group) {
     m_provisionalUntilMs = 0;
     m_isChoiceOurs = false;
     if (m_feed) {
-        m_feed->watch(m_group);
+        m_feed->select(m_group);
     }
     showGroup();
 }
@@ -353,11 +410,13 @@ void GroupsPage::showGroup() {
     m_view->setTimeline(current(), isLive);
     m_view->refresh(current(), nowMs());
     m_tables->setTimeline(current());
-    const bool hasLags = m_feed && m_feed->delivered().lags.contains(m_group);
-    showLags(*m_lag, hasLags ? m_feed->delivered().lags.at(m_group) : std::deque<GroupLag>());
-    if (hasLags) {
-        m_tables->takeLag(m_feed->delivered().lags.at(m_group).back());
+    const auto lags = m_feed ? m_feed->snapshot().lags : nullptr;
+    const LagHistory history = lags != nullptr && lags->contains(m_group) ? lags->at(m_group) : LagHistory();
+    showLags(*m_lag, history);
+    if (!history.empty()) {
+        m_tables->takeLag(history.back());
     }
+    showFindings();
     m_bar->setLive(isLive);
     m_problem.clear();
     refreshAll();
@@ -430,8 +489,8 @@ void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
     }
 }
 
-void GroupsPage::takeLags(const SharedLags& lags) {
-    for (const GroupLag& lag : *lags) {
+void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
+    for (const GroupLag& lag : lags) {
         model().setLag(lag.group, lag.lag);
         if (lag.group == m_group) {
             m_tables->takeLag(lag);
@@ -449,7 +508,9 @@ void GroupsPage::tick() {
     const std::int64_t now = m_feed->nowMs();
     if (now - m_refreshedMs >= kRefreshMs) {
         m_refreshedMs = now;
-        m_feed->setVisibleGroups(m_picker->visibleGroups());
+        if (m_feed->cluster() != nullptr) {
+            m_feed->cluster()->setVisible(m_picker->visibleGroups());
+        }
         refreshStories();
         refreshStory();
     }
@@ -464,7 +525,6 @@ void GroupsPage::refreshStories() {
 }
 
 void GroupsPage::refreshAll() {
-    m_findings->setTimeline(current());
     refreshFacts();
     refreshStory();
     const Rebalance* told = toldRebalance();
@@ -523,7 +583,7 @@ void GroupsPage::focusFilter() {
 
 void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
     m_tables->showEvidence(title, document);
-    if (document != nullptr) {
+    if (document != nullptr && !selectCitedField(m_tables->inspector(), m_evidenceField)) {
         selectEvidenceField(m_tables->inspector().fieldTree(), *document, group(), m_evidenceMember);
     }
 }
@@ -535,7 +595,7 @@ void GroupsPage::followEvidence() {
     }
 }
 
-void GroupsPage::askForEvidence(const EventEvidence& evidence, std::optional<bool> isRequest) {
+void GroupsPage::askForEvidence(const EventEvidence& evidence, const QString& field) {
     m_tables->setTable(GroupTables::Table::Evidence);
     MemberIndex member = MemberIndex::None;
     if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
@@ -545,8 +605,9 @@ void GroupsPage::askForEvidence(const EventEvidence& evidence, std::optional<boo
         const auto trigger = std::ranges::find(rebalance->triggers, evidence, &RebalanceTrigger::evidence);
         member = trigger != rebalance->triggers.end() ? trigger->member : member;
     }
-    m_evidenceMember = QString::fromStdString(memberName(current()->lanes, member));
-    Q_EMIT evidenceWanted(evidence, isRequest);
+    m_evidenceMember = current() != nullptr ? QString::fromStdString(memberName(current()->lanes, member)) : QString();
+    m_evidenceField = field;
+    Q_EMIT evidenceWanted(evidence, isFieldOfRequest(field));
 }
 
 bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
@@ -573,8 +634,8 @@ void GroupsPage::showEvent(QShowEvent* event) {
 void GroupsPage::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
     m_ticker->stop();
-    if (m_feed) {
-        m_feed->setVisibleGroups({});
+    if (m_feed && m_feed->cluster() != nullptr) {
+        m_feed->cluster()->setVisible({});
     }
 }
 

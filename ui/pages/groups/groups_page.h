@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/groups/timeline_snapshot.h"
-#include "ui/models/groups/groups_feed.h"
 #include "ui/pages/groups/timeline_bar.h"
+#include "ui/pages/parts/investigation_feed.h"
 #include "ui/timeline/timeline_scene.h"
 
 #include <QPointer>
@@ -44,13 +44,14 @@ public:
     ~GroupsPage() override;
 
     // Forgets what an earlier feed said, connects to this one and starts it. Not owned; null: none.
-    void setFeed(GroupsFeed* feed);
+    void setFeed(InvestigationFeed* feed);
     // Chosen as soon as the list has it; empty: none.
     void chooseGroup(const QString& group);
     QString group() const { return QString::fromStdString(m_group); }
     void focusFilter();
     bool awaitsGroup() const { return !m_wanted.isEmpty(); }
-    void askForEvidence(const EventEvidence& evidence, std::optional<bool> isRequest = {});
+    // `field`: a path as in a Citation, or only "request" or "response"; empty: what says most about the group.
+    void askForEvidence(const EventEvidence& evidence, const QString& field = {});
     // Answers evidenceWanted(): what it is, and the exchange or record decoded; null where it is not kept any more.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
     // What stands there without a feed, and its button; the button is actionWanted().
@@ -63,6 +64,7 @@ public:
     QTreeView& list() const;
     GroupsSourceBar& sourceBar() const { return *m_sourceBar; }
     MessageBar& messages() const { return *m_messages; }
+    InvestigationFeed* feed() const { return m_feed; }
     LineChart& lag() const { return *m_lag; }
     TimelineView& timeline() const { return *m_view; }
     GroupFindingsList& findings() const { return *m_findings; }
@@ -75,6 +77,7 @@ Q_SIGNALS:
     void evidenceWanted(const brokerscope::EventEvidence& evidence, std::optional<bool> isRequest);
     void loaded();  // more of the feed is shown
     void actionWanted();
+    void allFindingsWanted();
     // What was written about the group in its topic is to be shown.
     void recordsWanted(const QString& group);
     void pathHovered(const QString& text);
@@ -91,11 +94,14 @@ private:
     void setUpTimeline();
     void setUpTables();
     void setUpTicking();
-    void connectFeed();
-    void showSources(const std::vector<FeedSource>& sources);
-    void showFailure(const QString& message);  // empty: it is over
-    void takeListings(const SharedListings& groups);
-    void takeLags(const SharedLags& lags);
+    void showSnapshot(const InvestigationSnapshot& before);
+    void showFinished();
+    void showSources();
+    void showFailure(const std::string& message);  // empty: it is over
+    void showFindings();
+    void showOtherFindings();
+    void takeListings(const std::vector<GroupListing>& groups);
+    void takeLags(const std::vector<GroupLag>& lags);
     void takeConclusions(const std::vector<TimelineEvent>& events);
     void takeChanges(const std::vector<std::string>& groups);
     void showChosen(const QString& group);
@@ -112,11 +118,12 @@ private:
     std::int64_t shownMoment() const;
     std::int64_t nowMs() const;
 
-    QPointer<GroupsFeed> m_feed;
+    QPointer<InvestigationFeed> m_feed;
     std::string m_group;
     // Until then, an empty group that the page selected gives way to one with members.
     std::int64_t m_provisionalUntilMs = 0;
     QString m_wanted;
+    QString m_evidenceField;
     QString m_evidenceMember;     // id of the member that the evidence last asked for is about
     bool m_isChoiceOurs = false;  // nobody asked for this group
     bool m_hasList = false;       // the feed has said which groups there are
@@ -126,6 +133,8 @@ private:
     GroupsSourceBar* m_sourceBar = nullptr;
     TimelineBar* m_bar = nullptr;
     MessageBar* m_messages = nullptr;
+    MessageBar* m_otherFindings = nullptr;
+    std::size_t m_otherFindingCount = 0;  // that are about no listed group
     TimelineView* m_view = nullptr;
     LineChart* m_lag = nullptr;     // hidden where no lag was told
     EmptyPage* m_noNews = nullptr;  // in place of the timeline

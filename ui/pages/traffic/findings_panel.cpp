@@ -21,18 +21,16 @@ constexpr int kFindingsTableHeight = 124;
 
 }  // namespace
 
-FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
+FindingsPanel::FindingsPanel(QWidget* parent)
     : QFrame(parent)
-    , m_analysis(new StoreFindings(std::move(context), this))
     , m_model(new TextTable({tr("Finding"), tr("Subject"), tr("Details")}, 0, 0, this))
     , m_table(m_model->makeView(tr("Findings"), this))
+    , m_placeholder(new ListPlaceholder(*m_table, {}))
     , m_advice(new QLabel(this))
     , m_evidence(new QLabel(this))
     , m_links(new FindingLinks(this)) {
-    connect(m_analysis, &StoreFindings::analysed, this, &FindingsPanel::showFindings);
     setFrameShape(QFrame::StyledPanel);
     followFont(*m_table, [this] { m_table->setFixedHeight(scaledToFont(kFindingsTableHeight)); });
-    new ListPlaceholder(*m_table, tr("No findings"));
     m_advice->setWordWrap(true);
     m_advice->setTextFormat(Qt::PlainText);
     m_advice->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -40,7 +38,7 @@ FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
     m_evidence->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_evidence->setAccessibleName(tr("Evidence"));
     connect(m_evidence, &QLabel::linkActivated, this,
-            [this](const QString& id) { Q_EMIT evidenceChosen(id.toULongLong()); });
+            [this](const QString& index) { Q_EMIT evidenceChosen(selected().citations.at(index.toULongLong())); });
     m_table->setFrameShape(QFrame::NoFrame);
     auto* details = new QHBoxLayout;
     details->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, Metrics::Spacing);
@@ -55,7 +53,9 @@ FindingsPanel::FindingsPanel(ReadingContext context, QWidget* parent)
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FindingsPanel::showSelected);
 }
 
-void FindingsPanel::showFindings(std::vector<Finding> findings) {
+void FindingsPanel::setFindings(const std::shared_ptr<const std::vector<Finding>>& all) {
+    m_placeholder->setText(all != nullptr ? tr("No findings") : tr("Analysing…"));
+    std::vector<Finding> findings = all != nullptr ? *all : std::vector<Finding>();
     if (findings == m_findings) {
         return;
     }
@@ -69,7 +69,7 @@ void FindingsPanel::showFindings(std::vector<Finding> findings) {
     m_findings = std::move(findings);
     std::vector<QStringList> rows;
     for (const Finding& finding : m_findings) {
-        rows.push_back({QString::fromStdString(finding.code), QString::fromStdString(finding.subject.toString()),
+        rows.push_back({QString::fromStdString(finding.title), QString::fromStdString(finding.subject.toString()),
                         QString::fromStdString(finding.message) +
                             (finding.certainty == Certainty::Inferred ? tr(" (inferred)") : QString())});
     }
@@ -77,6 +77,7 @@ void FindingsPanel::showFindings(std::vector<Finding> findings) {
     for (int row = 0; row < m_model->rowCount(); ++row) {
         const StatusKind kind = kindOf(m_findings[static_cast<std::size_t>(row)].severity);
         m_model->item(row)->setIcon(icon(statusIconName(kind), statusIconRole(kind)));
+        m_model->item(row)->setToolTip(QString::fromStdString(m_findings[static_cast<std::size_t>(row)].code));
         m_model->item(row)->setAccessibleDescription(statusName(kind));
     }
     if (selected != before) {
@@ -96,8 +97,10 @@ void FindingsPanel::showSelected() {
     m_links->setFinding(finding);
     m_advice->setText(QString::fromStdString(finding.advice));
     QStringList links;
-    for (const std::uint64_t number : finding.evidence) {
-        links.append(QStringLiteral("<a href=\"%1\">%1</a>").arg(number));
+    for (std::size_t i = 0; i < finding.citations.size(); ++i) {
+        if (const ExchangeId id = finding.citations[i].place.exchange; id != ExchangeId::None) {
+            links.append(QStringLiteral("<a href=\"%1\">%2</a>").arg(i).arg(exchangeNumber(id)));
+        }
     }
     m_evidence->setText(links.isEmpty() ? QString()
                                         : tr("Evidence: exchange %1").arg(links.join(QStringLiteral(", "))));

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "ui/pages/parts/finding_links.h"
-#include "ui/pages/parts/store_findings.h"
 
 #include <QFrame>
 
@@ -10,17 +9,18 @@ class QTableView;
 
 namespace brokerscope {
 
+class ListPlaceholder;
 class TextTable;
 
-// The findings of an exchange store, with the advice and the evidence of the selected one. GUI thread.
+// The findings of a source, with the advice and the evidence of the selected one. GUI thread.
 class FindingsPanel : public QFrame {
     Q_OBJECT
 
 public:
-    FindingsPanel(ReadingContext context, QWidget* parent);
+    explicit FindingsPanel(QWidget* parent);
 
-    // Analyses the exchanges that are new since the last call for this store, and shows its findings.
-    void analyse(const std::shared_ptr<const ExchangeStore>& store) { m_analysis->analyse(store); }
+    // Null: they are not known yet.
+    void setFindings(const std::shared_ptr<const std::vector<Finding>>& all);
     const std::vector<Finding>& findings() const { return m_findings; }
     QLabel& evidenceLinks() const { return *m_evidence; }
 
@@ -29,16 +29,15 @@ public:
 
 Q_SIGNALS:
     void findingsChanged();
-    void evidenceChosen(quint64 exchangeId);
+    void evidenceChosen(const brokerscope::Citation& citation);
 
 private:
-    void showFindings(std::vector<Finding> findings);
     void showSelected();
 
-    StoreFindings* m_analysis;
     std::vector<Finding> m_findings;
     TextTable* m_model;
     QTableView* m_table;
+    ListPlaceholder* m_placeholder;
     QLabel* m_advice;
     QLabel* m_evidence;
     FindingLinks* m_links;

@@ -502,6 +502,11 @@ void TrafficModel::setFieldColumns(const QStringList& paths) {
     }
 }
 
+void TrafficModel::copyMarks(const std::shared_ptr<const ExchangeStore>& from,
+                             const std::shared_ptr<const ExchangeStore>& to) {
+    m_otherMarks[to] = from == m_store ? m_marks : m_otherMarks[from];
+}
+
 bool TrafficModel::hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const {
     return store == m_store ? m_marks.isUnsaved : m_otherMarks.contains(store) && m_otherMarks.at(store).isUnsaved;
 }

@@ -85,6 +85,8 @@ public:
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
     std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in store order
     std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
+    // `to` has, or will have, the same exchanges.
+    void copyMarks(const std::shared_ptr<const ExchangeStore>& from, const std::shared_ptr<const ExchangeStore>& to);
     bool hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const;
     std::shared_ptr<const Exchange> withMarks(const std::shared_ptr<const Exchange>& exchange) const;
     bool showsAllMarks() const;  // the filter hides no row with a note

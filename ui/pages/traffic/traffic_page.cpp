@@ -5,6 +5,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/parts/cited_field.h"
 #include "ui/pages/parts/cluster_names.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -55,7 +56,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     : QWidget(parent)
     , m_context(context)
     , m_model(new TrafficModel(context, store, this))
-    , m_sources(new TrafficSources(context, store, this))
+    , m_sources(new TrafficSources(store, this))
     , m_table(makePlainTable(*m_model, tr("Exchanges"), this, DraggedWidths::OfOwner)) {
     m_model->setShowInternal(false);
     m_messages = new MessageBar(this);
@@ -155,7 +156,7 @@ QWidget* TrafficPage::makeBar() {
     connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
     m_export = makeExport(bar);
     m_findingsButton = new QPushButton(icon(QStringLiteral("warning")), tr("Findings"), bar);
-    m_findingsButton->setToolTip(tr("Look for problems in the clients' traffic"));
+    m_findingsButton->setToolTip(tr("Show the problems of this source's clients and groups"));
     m_findingsButton->setCheckable(true);
     for (QPushButton* button : {m_findingsButton, m_replay, m_export}) {
         layout->addWidget(button);
@@ -164,7 +165,7 @@ QWidget* TrafficPage::makeBar() {
 }
 
 void TrafficPage::setUpFindings() {
-    m_findings = new FindingsPanel(m_context, this);
+    m_findings = new FindingsPanel(this);
     m_findings->hide();
     connect(m_findingsButton, &QPushButton::toggled, this, [this](bool isShown) {
         m_findings->setVisible(isShown);
@@ -174,8 +175,34 @@ void TrafficPage::setUpFindings() {
         const std::size_t count = m_findings->findings().size();
         m_findingsButton->setText(count == 0 ? tr("Findings") : tr("Findings (%1)").arg(count));
     });
-    connect(m_findings, &FindingsPanel::evidenceChosen, this,
-            [this](quint64 number) { showEvidence(ExchangeId{number}); });
+    connect(m_findings, &FindingsPanel::evidenceChosen, this, &TrafficPage::showCitation);
+    connect(m_sources, &TrafficSources::findingsChanged, this, [this] {
+        m_findings->setFindings(m_sources->feed() != nullptr ? m_sources->feed()->snapshot().findings : nullptr);
+        followSource();
+    });
+}
+
+void TrafficPage::showCitation(const Citation& citation) {
+    if (!m_sources->isCapture() && citation.place.feed > 0) {
+        m_messages->showMessage(StatusKind::Info, tr("That exchange is in a file that was added to this source."),
+                                tr("Open the file on its own to list its exchanges."));
+        return;
+    }
+    showEvidence(citation.place.exchange);
+    if (m_chosen == nullptr || m_chosen->id != citation.place.exchange) {
+        return;
+    }
+    m_internal->setChecked(m_internal->isChecked() || m_chosen->internal);
+    m_model->whenFiltered([this, id = m_chosen->id](bool isFiltered) {
+        if (isFiltered && m_chosen != nullptr && m_chosen->id == id && !m_model->indexOf(id).isValid()) {
+            setFilterText({});
+        }
+    });
+    m_citedField = QString::fromStdString(citation.field);
+    if (const std::optional<bool> isRequest = isFieldOfRequest(m_citedField)) {
+        m_side->setCurrentIndex(*isRequest ? 0 : 1);
+        showTree();
+    }
 }
 
 void TrafficPage::showEvidence(ExchangeId id) {
@@ -212,8 +239,9 @@ void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
 
 void TrafficPage::followSource() {
     m_tools->setShowsClients(m_sources->isCapture() ? m_sources->hasClients() : m_runHasClients);
-    if (m_findingsButton->isChecked() || m_runHasClients || !m_findings->findings().empty()) {
-        m_findings->analyse(m_sources->store());
+    if (m_sources->feed() != nullptr &&
+        (m_findingsButton->isChecked() || (m_runHasClients && !m_sources->isCapture()))) {
+        m_sources->feed()->start();
     }
 }
 
@@ -375,9 +403,6 @@ void TrafficPage::setCluster(const ClusterView& view) {
 
 void TrafficPage::takeNew() {
     m_model->append();
-    if (m_findingsButton->isChecked() || m_runHasClients) {
-        m_findings->analyse(m_sources->store());
-    }
 }
 
 void TrafficPage::updateCount() {
@@ -462,6 +487,7 @@ void TrafficPage::showExchange(const std::shared_ptr<const Exchange>& chosen) {
         return;
     }
     m_chosen = chosen;
+    m_citedField.clear();
     m_inspector->clear();
     decodeChosen();
 }
@@ -560,6 +586,9 @@ void TrafficPage::showTree() {
         showFailure(m_inspector->emptyPage(), *m_chosen, alterationText(*m_chosen));
     }
     m_inspector->setDocument(request ? m_request : m_response);
+    if (isFieldOfRequest(m_citedField) == request && selectCitedField(*m_inspector, m_citedField)) {
+        m_citedField.clear();
+    }
 }
 
 }  // namespace brokerscope

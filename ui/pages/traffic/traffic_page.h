@@ -33,6 +33,7 @@ class TrafficExporter;
 class TrafficModel;
 class TrafficSources;
 class TrafficTools;
+struct Citation;
 enum class ExchangeForm : std::uint8_t;
 
 // Every exchange of this run, or of a packet capture that was opened; the chosen one opens below, request or answer.
@@ -55,8 +56,10 @@ public:
     void showWarnings();                      // filters for them, background requests included
     QCheckBox& background() const { return *m_internal; }
     FilterField& filter() const { return *m_filter; }
-    void choose(ExchangeId id);          // shows it at once, and selects its row as soon as the list has it
-    void showEvidence(ExchangeId id);    // the same, or says that it is gone
+    void choose(ExchangeId id);        // shows it at once, and selects its row as soon as the list has it
+    void showEvidence(ExchangeId id);  // the same, or says that it is gone
+    // The same, with its field selected. A filter that would hide its row is cleared.
+    void showCitation(const Citation& citation);
     void chooseAt(std::int64_t timeMs);  // the row that is nearest in time
     const std::shared_ptr<const Exchange>& chosen() const { return m_chosen; }
     // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
@@ -137,6 +140,7 @@ private:
     QPushButton* m_export = nullptr;
     AssumedRequestBox* m_assumedBox = nullptr;
     std::shared_ptr<const Exchange> m_chosen;
+    QString m_citedField;                     // of m_chosen, until it is decoded
     std::shared_ptr<const Exchange> m_shown;  // the same, or as somebody says that it is
     LatestWork m_decoding;                    // of the chosen one
     std::shared_ptr<OpenDocument> m_request;

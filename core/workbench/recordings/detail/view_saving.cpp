@@ -66,8 +66,12 @@ ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence)
     const auto renumbered = [first = evidence.firstExchange](std::uint64_t id) {
         return id >= first ? id - first + 1 : id + kNotSaved;
     };
-    for (Finding& finding : view.trafficFindings) {
+    const auto renumber = [&renumbered](Finding& finding) {
         std::ranges::transform(finding.evidence, finding.evidence.begin(), renumbered);
+    };
+    std::ranges::for_each(view.trafficFindings, renumber);
+    if (view.findings) {
+        std::ranges::for_each(*view.findings, renumber, &StoredFinding::finding);
     }
     return savedViewPayload(view, [&](EventEvidence& cited) {
         if (const auto id = static_cast<std::uint64_t>(cited.exchange); id != 0) {

@@ -1,7 +1,6 @@
 #include "tests/support/open_source.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/log_excerpt_view.h"
@@ -124,7 +123,7 @@ TEST_F(WindowFrame, PastedLogsAddUpAndTakeAZone) {
         return QTest::qWaitFor(
             [&] {
                 return !m_window.groupsLink().file()->isReading() &&
-                       m_window.groupsLink().file()->logs().size() == count;
+                       m_window.groupsLink().file()->snapshot().files.logs.size() == count;
             },
             kFrameWaitMs);
     };

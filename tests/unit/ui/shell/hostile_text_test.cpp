@@ -4,7 +4,6 @@
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/topic_data/topic_rows_model.h"

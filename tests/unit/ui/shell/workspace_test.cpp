@@ -3,7 +3,7 @@
 #include "tests/support/open_source.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
-#include "ui/pages/groups/file_groups_feed.h"
+#include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
@@ -57,7 +57,7 @@ protected:
 
     static void openTimelines(MainWindow& window, const QStringList& paths) {
         openSource(window, paths, Page::Groups);
-        EXPECT_TRUE(eventually([&] { return window.groupsLink().file()->isAnalysed(); }));
+        EXPECT_TRUE(eventually([&] { return !window.groupsLink().file()->isReading(); }));
     }
     void openRestart() {
         openTimelines(m_window, {m_restart});
@@ -83,7 +83,7 @@ protected:
         other.show();
         other.openFiles({path});
         ASSERT_TRUE(eventually(
-            [&] { return other.groups().group() == m_groups.group() && other.groupsLink().file()->isAnalysed(); }));
+            [&] { return other.groups().group() == m_groups.group() && !other.groupsLink().file()->isReading(); }));
         EXPECT_EQ(other.page(), Page::Groups);
         EXPECT_EQ(timelineJson(*other.groups().timeline().shown()), timelineJson(*m_groups.timeline().shown()));
         EXPECT_EQ(other.groups().timeline().selection(), m_groups.timeline().selection());
@@ -104,7 +104,7 @@ TEST_F(OneWorkspace, AllPagesFollowTheSource) {
     const SourceId first = m_workspace.source().id;
     openTraffic(m_capture);
     m_window.showPage(Page::Groups);
-    EXPECT_EQ(m_window.groupsLink().file()->paths(), QStringList{m_capture});
+    EXPECT_EQ(m_window.groupsLink().file()->name(), u"client-capture.pcap");
     m_workspace.select(first);
     EXPECT_EQ(m_groups.group(), u"payments");
     m_window.showPage(Page::Traffic);
@@ -117,12 +117,23 @@ TEST_F(OneWorkspace, AllPagesFollowTheSource) {
     }
 }
 
-TEST_F(OneWorkspace, RotatedCapturesOpenTogetherAndOthersApart) {
+TEST_F(OneWorkspace, TrafficListsAllCapturesOfASourceAndFilesOpensOneRotation) {
     const QStringList rotated{inProject("tests/faults/data/captures/rotated.pcap0"),
                               inProject("tests/faults/data/captures/rotated.pcap1")};
     openSource(m_window, rotated + QStringList{m_capture}, Page::Traffic);
-    EXPECT_EQ(m_workspace.source().captures, (QList<QStringList>{rotated, {m_capture}}));
-    EXPECT_EQ(m_traffic.sources().paths(), rotated);
+    EXPECT_EQ(m_traffic.sources().paths(), rotated + QStringList{m_capture});
+    Q_EMIT m_window.files().captureActivated(rotated.back());
+    EXPECT_TRUE(eventually([&] { return m_traffic.sources().paths() == rotated; }));
+}
+
+TEST_F(OneWorkspace, NotesOutlastAnotherLogZone) {
+    openSource(m_window, {m_capture, inProject("resources/samples/broker.log")}, Page::Traffic);
+    ASSERT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
+    m_traffic.model().setNote(m_traffic.model().index(0, 0), QStringLiteral("look here"));
+    const auto before = m_traffic.sources().store();
+    m_window.groupsLink().setLogZone(QStringLiteral("+01:00"));
+    ASSERT_TRUE(eventually([&] { return m_traffic.sources().store() != before && m_traffic.model().rowCount() > 0; }));
+    EXPECT_EQ(m_traffic.model().note(m_traffic.model().exchange(m_traffic.model().index(0, 0))->id), u"look here");
 }
 
 TEST_F(OneWorkspace, AFindingLeadsToTimelineTrafficAndBytesAndBack) {

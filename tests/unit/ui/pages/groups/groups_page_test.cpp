@@ -4,6 +4,7 @@
 
 #include "core/exchange/recording_writer.h"
 #include "core/investigation/kept_groups.h"
+#include "tests/support/file_feed.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/internal_topics/group_values.h"
@@ -22,7 +23,6 @@
 #include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/groups/file_groups_feed.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
@@ -366,7 +366,7 @@ protected:
 };
 
 TEST_F(GroupsOfFiles, theirLivesAreTold) {
-    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
+    testing::FileFeed feed({logs.path()});
     page.setFeed(&feed);
     EXPECT_THAT(emptyPage()->nextStep().toStdString(), HasSubstr("Reading"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
@@ -377,20 +377,19 @@ TEST_F(GroupsOfFiles, theirLivesAreTold) {
     EXPECT_EQ(timeline->type, GroupType::Consumer);
     EXPECT_EQ(timeline->lanes.members.size(), 1U);
     EXPECT_FALSE(timeline->rebalances.empty());
-    EXPECT_EQ(feed.progress().percent(), 100);
+    EXPECT_EQ(feed.snapshot().files.progress.percent(), 100);
     EXPECT_EQ(page.messages().cause(), QString());
-    EXPECT_NE(feed.kept()->batchOf({18, 4, -1}), nullptr);
+    EXPECT_NE(feed.files()->batchOf({18, 4, -1}), nullptr);
     page.setFeed(nullptr);
 }
 
 TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
-    FileGroupsFeed feed(testing::reading(),
-                        {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/classic-range.pcap")});
+    testing::FileFeed feed({BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/classic-range.pcap"});
     page.setFeed(&feed);
     GroupFindingsList& list = page.findings();
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading() && list.count() == 1; }, 60'000));
     EXPECT_THAT(list.item(0)->text().toStdString(),
-                ::testing::ContainsRegex("^b timed out.* unread .*session.timeout.ms"));
+                ::testing::ContainsRegex("^Session timeout: b timed out.* unread .*session.timeout.ms"));
     list.setCurrentRow(0);
     const TimelineSelection selection = page.timeline().selection();
     ASSERT_TRUE(selection.row);
@@ -403,8 +402,7 @@ TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
 }
 
 TEST_F(GroupsPageTest, theFindingsOfAGroupsFetchesAreListedToo) {
-    FileGroupsFeed feed(testing::reading(), {QStringLiteral(BROKERSCOPE_SOURCE_DIR
-                                                            "/tests/proxy/scenarios/problem-stuck-offset.bsrec.zst")});
+    testing::FileFeed feed({BROKERSCOPE_SOURCE_DIR "/tests/proxy/scenarios/problem-stuck-offset.bsrec.zst"});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return page.findings().count() == 1; }, 60'000));
     EXPECT_THAT(page.findings().item(0)->text().toStdString(), HasSubstr("at offset 7"));
@@ -412,13 +410,13 @@ TEST_F(GroupsPageTest, theFindingsOfAGroupsFetchesAreListedToo) {
 }
 
 TEST_F(GroupsOfFiles, evidenceOpensAtTheMembersId) {
-    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
+    testing::FileFeed feed({logs.path()});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     QObject::connect(&page, &GroupsPage::evidenceWanted, &page, [&](const EventEvidence& evidence) {
         DocumentContext context = testing::reading().document();
         context.topic = "__consumer_offsets";
-        page.showEvidence({}, std::make_shared<OpenDocument>(feed.kept()->batchOf(evidence.record), context));
+        page.showEvidence({}, std::make_shared<OpenDocument>(feed.files()->batchOf(evidence.record), context));
     });
     QTest::keyClick(&page.timeline(), Qt::Key_Return);
     const FieldTree& tree = page.tables().inspector().fieldTree();
@@ -435,7 +433,7 @@ TEST_F(GroupsOfFiles, aGroupIsShownAsItWasLastThoughTheFileGoesOn) {
     batch.timestamp = kZero + 90'000;
     batch.records = {testing::member(5, "x", {}, "other")};
     logs.write("__consumer_offsets-18", testing::sealed(batch, 9));
-    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
+    testing::FileFeed feed({logs.path()});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     page.chooseGroup(QStringLiteral("g"));
@@ -457,7 +455,7 @@ TEST_F(GroupsOfFiles, aRecordingBesideThemTellsTheLag) {
     record("ListOffsets", R"({"topics":[{"name":"t","partitions":[{"timestamp":-1}]}]})",
            R"({"topics":[{"name":"t","partitions":[{"offset":25}]}]})");
     writer->close();
-    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(path), QString::fromStdString(logs.path())});
+    testing::FileFeed feed({path, logs.path()});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     const GroupListing* listing = page.model().listing(page.model().indexOf("g"));
@@ -471,10 +469,11 @@ TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
     StoryFeed live;
     page.setFeed(&live);
     listAll(live);
-    FileGroupsFeed feed(testing::reading(), {QString::fromStdString(logs.path())});
+    testing::FileFeed feed({logs.path()});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
-    Q_EMIT live.sourcesChanged({{QStringLiteral("live 4.0/s"), {}}});
+    live.next.cluster.notices = {"a live 4.0/s"};
+    live.publish();
     const auto labels = page.findChildren<QLabel*>();
     EXPECT_TRUE(std::ranges::none_of(
         labels, [](const QLabel* label) { return label->text().contains(QLatin1String("live 4.0/s")); }));
@@ -483,7 +482,7 @@ TEST_F(GroupsOfFiles, theFeedBeforeSaysNothingMore) {
 }
 
 TEST_F(GroupsOfFiles, aFileWithoutThemIsSaid) {
-    FileGroupsFeed feed(testing::reading(), {QStringLiteral("/nowhere/at/all.bsrec")});
+    testing::FileFeed feed({"/nowhere/at/all.bsrec"});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
     EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("/nowhere/at/all.bsrec"));

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "tests/unit/core/groups/known_rebalances.h"
-#include "ui/models/groups/groups_feed.h"
+#include "tests/unit/ui/models/reading.h"
+#include "ui/pages/parts/investigation_feed.h"
 
 #include <string>
 #include <utility>
@@ -10,18 +11,19 @@
 namespace brokerscope::stories {
 
 // A feed that plays what a test gives it.
-class StoryFeed : public GroupsFeed {
+class StoryFeed : public InvestigationFeed {
 public:
-    explicit StoryFeed(bool isLive = true) : m_isLive(isLive) {}
+    explicit StoryFeed(bool isLive = true)
+        : InvestigationFeed(testing::reading(), QStringLiteral("the test"),
+                            {.store = isLive ? std::make_shared<ExchangeStore>() : nullptr}) {}
 
-    QString name() const override { return QStringLiteral("the test"); }
-    bool isLive() const override { return m_isLive; }
     std::int64_t nowMs() const override { return now; }
     void start() override { ++starts; }
-    void watch(const std::string& group) override { watched.push_back(group); }
+    void select(const std::string& group) override { watched.push_back(group); }
 
     void list(std::vector<GroupListing> groups) {
-        Q_EMIT listed(std::make_shared<const std::vector<GroupListing>>(std::move(groups)));
+        next.groups = std::make_shared<const std::vector<GroupListing>>(std::move(groups));
+        publish();
     }
     void tell(const std::string& group, std::vector<GroupEvent> events) {
         for (GroupEvent& event : events) {
@@ -29,24 +31,32 @@ public:
             now = std::max(now, event.timeMs);
         }
         timelines.append(events);
-        Q_EMIT timelinesCame(std::make_shared<const TimelineNews>(timelines.takeNews()));
+        publish();
     }
-    void lag(GroupLag lag) {
-        Q_EMIT lagsCame(std::make_shared<const std::vector<GroupLag>>(std::vector{std::move(lag)}));
+    void lag(const GroupLag& lag) {
+        auto histories = next.lags ? *next.lags : std::map<std::string, LagHistory>();
+        histories[lag.group].push_back(lag);
+        next.lags = std::make_shared<const std::map<std::string, LagHistory>>(histories);
+        next.newLags = {lag};
+        publish();
     }
     void finish() {
         timelines.finish();
-        Q_EMIT timelinesCame(std::make_shared<const TimelineNews>(timelines.takeNews()));
-        Q_EMIT finished();
+        next.isFinished = true;
+        publish();
+    }
+    void publish() {
+        next.news = timelines.takeNews();
+        const auto snapshot = std::make_shared<const InvestigationSnapshot>(next);
+        next.newLags.clear();
+        setSnapshot(snapshot);
     }
 
+    InvestigationSnapshot next;
     TimelineSet timelines;
     std::int64_t now = kZero;
     int starts = 0;
     std::vector<std::string> watched;
-
-private:
-    bool m_isLive;
 };
 
 inline GroupListing listingOf(std::string group, GroupType type, std::string state, std::int32_t members,

@@ -1,6 +1,7 @@
 #include "ui/pages/parts/assumed_request.h"
 
 #include "core/base/hex.h"
+#include "tests/support/file_feed.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/pages/sample_exchanges.h"
@@ -39,7 +40,9 @@ protected:
         const ByteBuffer bytes = fromHex(kMidway).value();
         std::ofstream(m_file, std::ios::binary) << asText(bytes);
         page.show();
-        page.sources().openCapture({QString::fromStdString(m_file)});
+        auto* feed = new testing::FileFeed({m_file});
+        feed->setParent(&page);
+        page.sources().setFeed(feed);
         EXPECT_TRUE(QTest::qWaitFor([&] { return !page.sources().isReading() && page.model().rowCount() == 2; }));
     }
     ~AssumedRequestTest() override {

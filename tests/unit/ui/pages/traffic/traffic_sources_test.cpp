@@ -21,7 +21,7 @@
 namespace brokerscope {
 namespace {
 
-const QString kCapture = QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/unit/core/capture/kcat.pcap");
+constexpr const char* kCapture = BROKERSCOPE_SOURCE_DIR "/tests/unit/core/capture/kcat.pcap";
 
 class TrafficSourcesTest : public ::testing::Test {
 protected:
@@ -29,13 +29,15 @@ protected:
     ~TrafficSourcesTest() override { QThreadPool::globalInstance()->waitForDone(); }
 
     std::shared_ptr<ExchangeStore> live = std::make_shared<ExchangeStore>();
+    std::unique_ptr<testing::FileFeed> capture =
+        std::make_unique<testing::FileFeed>(std::vector<std::string>{kCapture});
 };
 
 TEST_F(TrafficSourcesTest, ACaptureIsASourceOfItsOwnUntilItIsClosed) {
-    TrafficSources sources(testing::reading(), live);
+    TrafficSources sources(live);
     QSignalSpy chosen(&sources, &TrafficSources::chosen);
     EXPECT_TRUE(sources.isHidden());
-    sources.openCapture({kCapture});
+    sources.setFeed(capture.get());
     EXPECT_FALSE(sources.isHidden());
     EXPECT_TRUE(sources.isCapture());
     EXPECT_NE(sources.store(), live);
@@ -44,35 +46,36 @@ TEST_F(TrafficSourcesTest, ACaptureIsASourceOfItsOwnUntilItIsClosed) {
     EXPECT_GT(sources.store()->status().kept, 0u);
     // Opened again it is not read again.
     const auto first = sources.store();
-    sources.showLive();
+    sources.setFeed(nullptr);
     EXPECT_EQ(sources.store(), live);
-    sources.openCapture({kCapture});
+    sources.setFeed(capture.get());
     EXPECT_EQ(sources.store(), first);
-    sources.closeAllBut({});
+    capture.reset();
     EXPECT_FALSE(sources.isCapture());
     EXPECT_TRUE(sources.isHidden());
     EXPECT_EQ(chosen.count(), 4);
 }
 
-TEST_F(TrafficSourcesTest, WhatIsNoCaptureIsSaid) {
-    TrafficSources sources(testing::reading(), live);
-    sources.openCapture({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/LICENSE")});
-    EXPECT_TRUE(QTest::qWaitFor([&] { return sources.facts().contains(QStringLiteral("LICENSE")); }));
-    EXPECT_FALSE(sources.isReading());
+TEST_F(TrafficSourcesTest, ACaptureThatCannotBeOpenedIsNamed) {
+    TrafficSources sources(live);
+    InvestigationFeed gone(testing::reading(), {}, {.files = {.captures = {"/nowhere/gone.pcap"}}});
+    sources.setFeed(&gone);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !sources.isReading(); }));
+    EXPECT_TRUE(sources.facts().contains(QStringLiteral("gone.pcap")));
 }
 
 TEST_F(TrafficSourcesTest, ThePageShowsWhatIsChosenAndComesBack) {
     TrafficPage page(testing::reading(), live);
     QAbstractItemModelTester tester(&page.model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
     EXPECT_EQ(page.model().rowCount(), 1);
-    page.sources().openCapture({kCapture});
+    page.sources().setFeed(capture.get());
     // What was read is told a little later.
     EXPECT_TRUE(QTest::qWaitFor([&] {
         return !page.sources().isReading() &&
                static_cast<std::uint64_t>(page.model().rowCount()) == page.sources().store()->status().kept;
     }));
     EXPECT_GT(page.model().rowCount(), 1);
-    page.sources().showLive();
+    page.sources().setFeed(nullptr);
     ASSERT_EQ(page.model().rowCount(), 1);
     EXPECT_EQ(page.model().index(0, TrafficModel::ApiColumn).data().toString(), QStringLiteral("Metadata"));
 }
@@ -89,7 +92,7 @@ TEST_F(TrafficSourcesTest, AnotherSourceLeavesNothingOfTheExchangeThatWasChosen)
     EXPECT_TRUE(page.compose().isEnabled());
     EXPECT_FALSE(title.heading().isEmpty());
     EXPECT_FALSE(title.status().isEmpty());
-    page.sources().openCapture({kCapture});
+    page.sources().setFeed(capture.get());
     EXPECT_FALSE(page.compose().isEnabled());
     EXPECT_EQ(page.inspector().document(), nullptr);
     EXPECT_EQ(title.heading(), QString());

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "core/base/error.h"
+#include "core/groups/group_event.h"
+#include "core/lag/recorded_offsets.h"
+
+#include <chrono>
+
+namespace brokerscope {
+
+struct InvestigationSnapshot;
+
+struct ClusterStatus {
+    std::int64_t wallBehindMs = 0;           // to be added to this machine's clock for that of the events
+    std::uint64_t records = 0;               // of __consumer_offsets, so far
+    bool isListed = false;                   // a broker has reported which groups it has
+    bool isCatchingUp = false;               // the events are of the past
+    bool isWatching = false;                 // the events are of the present
+    bool isCurrent = false;                  // and have been for long enough to describe the groups
+    std::string failure = {};                // why nothing can be asked; empty: it can
+    std::string missingPast = {};            // why not all of the history was read; empty: it was
+    std::vector<std::string> activity = {};  // "Lag: every 5 s"
+    std::vector<std::string> notices = {};   // what is not seen, and why
+
+    bool operator==(const ClusterStatus&) const = default;
+};
+
+struct ClusterNews {
+    std::vector<GroupEvent> events;  // those of the proxy's clients too
+    std::vector<TimedOffsets> offsets;
+    ClusterStatus status;
+};
+
+// A live cluster, as an investigation sees it: core/workbench has the sockets.
+class ClusterSource {
+public:
+    virtual ~ClusterSource() = default;
+
+    // Waits for news for at most `timeout`. `latest` tells it which groups need attention. In the investigation's
+    // thread.
+    virtual ClusterNews next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) = 0;
+};
+
+}  // namespace brokerscope

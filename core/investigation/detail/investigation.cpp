@@ -1,0 +1,322 @@
+#include "core/investigation/detail/investigation.h"
+
+#include "core/investigation/detail/lag_histories.h"
+#include "core/topology/coordinator_errors.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <thread>
+
+namespace brokerscope {
+namespace {
+
+using Goal = InvestigationGoal;
+
+constexpr std::chrono::milliseconds kStepTimeout{100};
+constexpr std::size_t kMaxExchangesPerStep = 2'000;
+constexpr std::size_t kMaxHeldHistory = 500'000;     // events
+constexpr std::size_t kMaxDeletedGroupsListed = 20;  // of a cluster
+// The rules look at whole timelines, so a live analysis gets a share of the time.
+constexpr std::chrono::milliseconds kMinAnalysisPause{200};
+constexpr int kAnalysisPauseFactor = 10;
+
+const SavedView* savedConclusions(const InvestigationSources& sources, Goal goal) {
+    const SavedView* saved = sources.files.saved.get();
+    const bool hasAny = saved != nullptr && saved->hasConclusions();
+    return hasAny && !sources.isLive() && goal != Goal::Events ? saved : nullptr;
+}
+
+bool hasClientExchanges(const InvestigationSources& sources) {
+    return sources.store != nullptr &&
+           std::ranges::any_of(sources.store->since(sources.storeAfter),
+                               [](const auto& one) { return one->client != nullptr && !one->internal; });
+}
+
+std::optional<std::string> unlessEmpty(const std::string& name) {
+    return name.empty() ? std::nullopt : std::optional(name);
+}
+
+// The exchanges of a cluster are in no file, so their numbers lead nowhere without its store.
+void dropClusterExchanges(Finding& finding) {
+    finding.evidence.clear();
+    std::erase_if(finding.citations, [](const Citation& citation) {
+        return citation.place.exchange != ExchangeId::None && citation.place.feed == 0;
+    });
+    for (const Citation& citation : finding.citations) {
+        if (citation.place.exchange != ExchangeId::None) {
+            finding.evidence.push_back(exchangeNumber(citation.place.exchange));
+        }
+    }
+}
+
+}  // namespace
+
+Investigation::Investigation(const SchemaRegistry& registry, InvestigationSources sources, InvestigationSetup setup)
+    : m_registry(registry)
+    , m_sources(std::move(sources))
+    , m_setup(std::move(setup))
+    , m_saved(savedConclusions(m_sources, m_setup.goal))
+    , m_reader(std::make_shared<KeptGroups>(registry, m_setup.options.limits, readerOptions()))
+    , m_storeEvents(registry, {m_setup.options.groups, 0, true, m_setup.options.choice, m_setup.options.limits})
+    , m_lastStored(m_sources.storeAfter)
+    , m_analysis(registry, m_setup.options.choice, m_setup.options.limits)
+    , m_rows(m_sources.cluster ? kMaxDeletedGroupsListed : SIZE_MAX) {
+    if (m_sources.cluster && (!m_sources.files.isEmpty() || hasClientExchanges(m_sources))) {
+        m_history.emplace();
+    }
+}
+
+KeptGroupsOptions Investigation::readerOptions() {
+    KeptGroupsOptions options;
+    options.files.capture.schemas = m_setup.options.choice;
+    options.files.keyLog = m_setup.options.keyLog;
+    options.groups = m_setup.options.groups;
+    options.keepsExchanges = m_setup.goal == Goal::Views;
+    options.problems = m_setup.problems;
+    options.logs = m_setup.options.logs;
+    options.observer = [this](const Exchange& exchange, std::uint32_t feed) { observe(exchange, feed); };
+    return options;
+}
+
+void Investigation::run(const CancelToken& cancel) {
+    if (!m_sources.isLive()) {
+        readFiles(std::nullopt, cancel);
+        return;
+    }
+    for (bool hasBacklog = true; !cancel.isCancelled();) {
+        hasBacklog = step(hasBacklog ? std::chrono::milliseconds(0) : kStepTimeout, cancel);
+    }
+}
+
+bool Investigation::step(std::chrono::milliseconds timeout, const CancelToken& cancel) {
+    std::vector<GroupEvent> events;
+    if (m_sources.cluster) {
+        takeClusterNews(m_sources.cluster->next(*m_published, timeout), cancel);
+    } else {
+        std::this_thread::sleep_for(timeout);
+    }
+    const bool hasBacklog = m_sources.store != nullptr && takeStored(events);
+    fold(std::move(events));
+    publish();
+    return hasBacklog;
+}
+
+bool Investigation::takeStored(std::vector<GroupEvent>& events) {
+    const auto exchanges = m_sources.store->since(m_lastStored, kMaxExchangesPerStep);
+    for (const auto& exchange : exchanges) {
+        const ExchangeId previous = std::exchange(m_lastStored, exchange->id);
+        m_next.missedExchanges += static_cast<std::uint64_t>(exchange->id) - static_cast<std::uint64_t>(previous) - 1;
+        observe(*exchange, 0);
+        if (m_sources.cluster == nullptr) {
+            m_storeEvents.exchange(*exchange, events);
+        }
+    }
+    return exchanges.size() == kMaxExchangesPerStep;
+}
+
+// A timeline takes events only in order, so the cluster's history waits until it is complete, and is then merged with
+// the files and with what the proxy has seen.
+void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel) {
+    m_next.cluster = std::move(news.status);
+    addOffsets(news.offsets);
+    if (!m_history) {
+        fold(std::move(news.events));
+    } else {
+        std::ranges::move(news.events, std::back_inserter(*m_history));
+        if (!m_next.cluster.isCatchingUp || m_history->size() >= kMaxHeldHistory) {
+            readFiles(std::exchange(m_history, std::nullopt), cancel);
+        }
+    }
+    if (m_next.cluster.isWatching) {
+        const auto now = std::chrono::system_clock::now().time_since_epoch();
+        m_timelines.advance(now / std::chrono::milliseconds(1) + m_next.cluster.wallBehindMs);
+    }
+}
+
+void Investigation::readFiles(std::optional<std::vector<GroupEvent>> history, const CancelToken& cancel) {
+    m_reader->readClassified(
+        m_sources.files, std::move(history), [this](KeptGroupsPiece chunk) { takeFileChunk(std::move(chunk)); },
+        cancel);
+    m_next.files.isReading = false;
+    if (const FileProgress& progress = m_next.files.progress; cancel.isCancelled() && progress.read < progress.size) {
+        m_next.files.notices.push_back(
+            fmt::format("only {} % of the files was read, so events are missing", progress.percent()));
+    }
+}
+
+void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
+    m_next.files = {
+        chunk.progress, chunk.exchanges, chunk.records, std::move(chunk.captures), std::move(chunk.logs), {}, true};
+    if (!chunk.damage.empty()) {
+        m_next.files.notices.push_back(std::move(chunk.damage));
+    }
+    if (m_saved == nullptr) {
+        for (const LoggedProblem& problem : chunk.loggedProblems) {
+            m_analysis.count(
+                problem.finding,
+                {unlessEmpty(problem.clientId), unlessEmpty(problem.group), unlessEmpty(problem.topic)},
+                {.timeMs = problem.timeMs, .evidence = {}, .detail = problem.detail, .events = {problem.evidence}});
+            m_areFindingsStale = true;
+        }
+        fold(std::move(chunk.events));
+        addOffsets(chunk.offsets);
+    }
+    publish();
+}
+
+void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
+    if (m_setup.goal != Goal::Events && m_saved == nullptr && !exchange.internal) {
+        m_analysis.observe(exchange, feed);
+        m_areFindingsStale = true;
+    }
+}
+
+void Investigation::fold(std::vector<GroupEvent> events) {
+    std::erase_if(events,
+                  [this](const GroupEvent& one) { return m_setup.ignoredSources.contains(one.evidence.source); });
+    if (events.empty()) {
+        return;
+    }
+    m_next.lastMs = std::max(m_next.lastMs, std::ranges::max(events, {}, &GroupEvent::timeMs).timeMs);
+    m_timelines.append(events);
+    m_next.omittedEvents = m_timelines.leftOut();
+    m_areFindingsStale = true;
+    if (m_setup.goal == Goal::Findings) {
+        m_timelines.takeEvents();
+    } else if (m_setup.goal == Goal::Events) {
+        noteRefusals(events);
+    } else if (m_rows.take(events)) {
+        m_areRowsStale = true;
+    }
+}
+
+// A member that is never let in makes no conclusion.
+void Investigation::noteRefusals(const std::vector<GroupEvent>& events) {
+    for (const GroupEvent& event : events) {
+        const auto* refused = std::get_if<MemberRefused>(&event.said);
+        if (refused != nullptr && !event.evidence.line && !isCoordinatorTrouble(refused->errorCode) &&
+            m_timelines.timelines().contains(event.group) &&
+            m_refusals.emplace(event.group, refused->errorCode).second) {
+            m_next.refusals.push_back(event);
+        }
+    }
+}
+
+void Investigation::addOffsets(const std::vector<TimedOffsets>& rounds) {
+    std::vector<GroupLag> lags;
+    lags.reserve(rounds.size());
+    for (const TimedOffsets& round : rounds) {
+        lags.push_back(lagOf(round, m_registry));
+    }
+    addLags(std::move(lags));
+}
+
+void Investigation::addLags(std::vector<GroupLag> lags) {
+    if (lags.empty()) {
+        return;
+    }
+    auto histories = m_next.lags ? *m_next.lags : std::map<std::string, LagHistory>();
+    for (GroupLag& lag : lags) {
+        addLag(histories, lag);
+        m_next.newLags.push_back(std::move(lag));
+    }
+    m_next.lags = std::make_shared<const std::map<std::string, LagHistory>>(std::move(histories));
+}
+
+const SharedSnapshot& Investigation::finish() {
+    while (m_sources.store != nullptr && m_sources.cluster == nullptr && step(std::chrono::milliseconds(0))) {
+    }
+    m_timelines.finish();
+    m_next.isFinished = true;
+    m_areFindingsStale = m_saved == nullptr;
+    if (m_saved != nullptr) {
+        restore(*m_saved);
+    }
+    publish();
+    return m_published;
+}
+
+void Investigation::restore(const SavedView& saved) {
+    TimelineNews news;
+    std::ranges::copy_if(saved.timelines, std::back_inserter(news.changed), [this](const SharedTimeline& timeline) {
+        return m_setup.options.groups.empty() || m_setup.options.groups.contains(timeline->group);
+    });
+    takeTimelines(std::move(news));
+    addLags(saved.lags);
+    setFindings(saved.allFindings());
+    m_next.groups = std::make_shared<const std::vector<GroupListing>>(saved.groups);
+    m_next.lastMs = saved.nowMs;
+}
+
+void Investigation::takeTimelines(TimelineNews news) {
+    for (const SharedTimeline& timeline : news.changed) {
+        const auto [position, isNew] = m_positions.try_emplace(timeline->group, m_next.timelines.size());
+        if (isNew) {
+            m_next.timelines.push_back(timeline);
+        } else {
+            m_next.timelines.change(position->second) = timeline;
+        }
+        m_analysis.setTimeline(timeline);
+    }
+    m_next.news = std::move(news);
+}
+
+void Investigation::listGroups() {
+    std::vector<GroupListing> listings;
+    listings.reserve(m_rows.rows().size());
+    for (const auto& [group, row] : m_rows.rows()) {
+        const bool hasLag = m_next.lags != nullptr && m_next.lags->contains(group);
+        listings.push_back({group, row, hasLag ? m_next.lags->at(group).back().lag : -1});
+    }
+    m_next.groups = std::make_shared<const std::vector<GroupListing>>(std::move(listings));
+    m_areRowsStale = false;
+}
+
+void Investigation::analyse() {
+    const Clock::time_point began = Clock::now();
+    setFindings(m_analysis.findings());
+    m_areFindingsStale = false;
+    const Clock::time_point ended = Clock::now();
+    m_nextAnalysis = ended + std::max<Clock::duration>(kMinAnalysisPause, kAnalysisPauseFactor * (ended - began));
+}
+
+void Investigation::setFindings(std::vector<Finding> findings) {
+    if (const std::set<std::string>& groups = m_setup.options.groups; !groups.empty()) {
+        std::erase_if(findings,
+                      [&groups](const Finding& one) { return !groups.contains(one.subject.group.value_or("")); });
+    }
+    if (m_sources.cluster != nullptr && m_sources.store == nullptr) {
+        std::ranges::for_each(findings, dropClusterExchanges);
+    }
+    if (m_next.findings == nullptr || *m_next.findings != findings) {
+        m_next.findings = std::make_shared<const std::vector<Finding>>(std::move(findings));
+    }
+}
+
+void Investigation::publish() {
+    const Goal goal = m_setup.goal;
+    // Half of the evidence gives wrong findings.
+    const bool isPartial = m_next.files.isReading || m_next.cluster.isCatchingUp;
+    const bool isDue = m_next.isFinished || (!isPartial && Clock::now() >= m_nextAnalysis);
+    const bool analyses = goal != Goal::Events && m_areFindingsStale && isDue;
+    // Logs state their causes. What other files seem to show, a later event may correct.
+    const bool areEventsFinal = !m_next.files.isReading || m_next.files.exchanges + m_next.files.batches == 0;
+    if (m_saved == nullptr && (analyses || goal == Goal::Views || (goal == Goal::Events && areEventsFinal))) {
+        takeTimelines(m_timelines.takeNews());
+    }
+    if (analyses) {
+        analyse();
+    }
+    if (m_areRowsStale || (m_next.groups == nullptr && (m_next.cluster.isListed || m_next.isFinished))) {
+        listGroups();
+    }
+    auto news = std::exchange(m_next.news, {});
+    auto snapshot = std::make_shared<InvestigationSnapshot>(m_next);
+    snapshot->news = std::move(news);
+    m_next.newLags.clear();
+    m_next.refusals.clear();
+    m_published = std::move(snapshot);
+    m_setup.publish(m_published);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "core/findings/finding.h"
+#include "core/groups/detail/group_lag.h"
+#include "core/groups/timeline_set.h"
+#include "core/investigation/detail/cluster_source.h"
+#include "core/text_logs/text_logs.h"
+#include "core/topic_files/file_progress.h"
+
+namespace brokerscope {
+
+using LagHistory = SharedList<GroupLag, 256>;  // ascending by time; only the last has its partitions
+
+// How far the files of an investigation are read.
+struct FilesStatus {
+    FileProgress progress;
+    std::uint64_t exchanges = 0;
+    std::uint64_t batches = 0;  // of __consumer_offsets in segments
+    CapturePiece captures;
+    std::vector<TextLogReport> logs;   // once they are read
+    std::vector<std::string> notices;  // what is missing of them
+    bool isReading = false;
+};
+
+// What an investigation knows at one moment. It never changes, and shares most of its memory with the previous one. A
+// pointer changes only with its content.
+struct InvestigationSnapshot {
+    std::shared_ptr<const std::vector<GroupListing>> groups;        // by name; null: not listed yet
+    SharedList<SharedTimeline, 256> timelines;                      // in the order in which the groups appeared
+    std::shared_ptr<const std::map<std::string, LagHistory>> lags;  // null: none
+    std::shared_ptr<const std::vector<Finding>> findings;           // null: the sources are not read far enough for any
+    FilesStatus files;
+    ClusterStatus cluster;
+    std::int64_t lastMs = 0;            // of the latest event
+    std::uint64_t omittedEvents = 0;    // of groups beyond TimelineSet::kMost
+    std::uint64_t missedExchanges = 0;  // that the store evicted before they were analysed
+    bool isFinished = false;
+
+    // Since the previous snapshot.
+    TimelineNews news;
+    std::vector<GroupLag> newLags;
+    std::vector<GroupEvent> refusals;  // of members: the first of each group and error code
+
+    std::vector<SharedTimeline> timelinesByName() const;
+    // Everything that was not seen or read, as messages.
+    std::vector<std::string> problems() const;
+};
+using SharedSnapshot = std::shared_ptr<const InvestigationSnapshot>;
+
+// Whether any source has shown that the group exists.
+bool hasGroupData(const TimelineSnapshot& timeline);
+
+}  // namespace brokerscope

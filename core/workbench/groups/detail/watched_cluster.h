@@ -1,0 +1,58 @@
+#pragma once
+
+#include "core/investigation/detail/cluster_source.h"
+#include "core/workbench/groups/detail/lag_poller.h"
+#include "core/workbench/groups/group_watch.h"
+
+namespace brokerscope {
+
+// The cluster that a workbench is connected to, as the source of an investigation: its groups' events and their lag.
+// The workbench and the registry must outlive it. All but next() is called in the workbench's thread, also while
+// next() runs.
+class WatchedCluster : public ClusterSource {
+public:
+    WatchedCluster(Workbench& workbench, const SchemaRegistry& registry, const GroupWatchOptions& options,
+                   const Limits& limits);
+
+    ClusterNews next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) override;
+
+    // Those are asked about most often. Lag is polled from the first call on.
+    void select(const std::string& group);
+    void setVisible(std::set<std::string> groups);
+    void setPace(std::chrono::milliseconds interval);  // of stable groups
+    // Asks at once for what is asked only now and then, such as session timeouts.
+    void askAnew() { m_watch.setPace(m_paceMs); }
+    // Stops asking, or goes on with the same cluster; the timelines show the gap.
+    void setRunning(bool isRunning);
+    std::optional<Error> problem() const { return m_watch.problem(); }  // why nothing can be asked
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
+    void addLag(std::vector<GroupOffsets> offsets);
+    ClusterStatus status(std::size_t groupCount);
+    std::vector<std::string> activity(const GroupWatchStatus& watch, std::size_t groupCount);
+    std::vector<std::string> notices(const GroupWatchStatus& watch) const;
+
+    GroupPollOptions m_poll;
+    std::atomic<std::int64_t> m_paceMs;
+    std::atomic<bool> m_isRunning = true;
+    std::mutex m_attentionMutex;
+    std::optional<GroupAttention> m_attention;
+
+    std::mutex m_mutex;  // for the rest
+    GroupWatch m_watch;
+    LagPoller m_lag;
+    ClusterNews m_news;  // not yet returned
+    std::set<std::string> m_rebalancing;
+    std::set<std::string> m_busy;     // as the watch knows them
+    std::set<std::string> m_visible;  // likewise
+    Clock::time_point m_began = Clock::now();
+    Clock::time_point m_caughtUp = m_began;
+    Clock::time_point m_counted = m_began;
+    std::uint64_t m_countedRequests = 0;
+    double m_requestsPerSecond = 0;
+};
+
+}  // namespace brokerscope
