@@ -277,7 +277,7 @@ void KafkaConversation::incompleteRequest(CapturedFrame frame, std::string_view 
     pending.begin = frame.offset;
     pending.end = frame.end();
     pending.incomplete = std::move(incomplete);
-    emit(std::move(exchange), std::move(frame.packets), {});
+    addExchange(std::move(exchange), std::move(frame.packets), {});
     m_pending.push_back(std::move(pending));
 }
 
@@ -380,7 +380,7 @@ void KafkaConversation::answerAlone(CapturedFrame frame, Diagnostic reason) {
     exchange.times.lastByteNs = knownNs(frame.last);
     exchange.unread = frame.bytes->size() - kCorrelationEnd;
     exchange.notes.push_back(std::move(reason));
-    emit(std::move(exchange), {}, std::move(frame.packets));
+    addExchange(std::move(exchange), {}, std::move(frame.packets));
 }
 
 void KafkaConversation::incompleteAnswer(CapturedFrame frame, std::string_view why) {
@@ -435,13 +435,13 @@ void KafkaConversation::collect(const CapturedFrame* answer, bool isPartial) {
             std::erase_if(exchange.notes, [](const Diagnostic& d) { return d.id == MessageId::CorrelationOutOfOrder; });
         }
         const bool hasAnswer = exchange.response != nullptr && answer != nullptr;
-        emit(std::move(exchange), std::move(requestPackets),
-             hasAnswer ? answer->packets : std::vector<std::uint64_t>());
+        addExchange(std::move(exchange), std::move(requestPackets),
+                    hasAnswer ? answer->packets : std::vector<std::uint64_t>());
     }
 }
 
-void KafkaConversation::emit(Exchange exchange, std::vector<std::uint64_t> requestPackets,
-                             std::vector<std::uint64_t> responsePackets) {
+void KafkaConversation::addExchange(Exchange exchange, std::vector<std::uint64_t> requestPackets,
+                                    std::vector<std::uint64_t> responsePackets) {
     exchange.connection = m_facts.id;
     exchange.broker = m_facts.broker;
     ++m_exchanges;

@@ -84,7 +84,8 @@ private:
     void renewDecoder(const TransportError& error);
     void limitPending();
     void collect(const CapturedFrame* answer, bool isPartial = false);
-    void emit(Exchange exchange, std::vector<std::uint64_t> requestPackets, std::vector<std::uint64_t> responsePackets);
+    void addExchange(Exchange exchange, std::vector<std::uint64_t> requestPackets,
+                     std::vector<std::uint64_t> responsePackets);
     void remark(StreamSide side, Diagnostic diagnostic, std::uint64_t packet);
     FrameStream& stream(StreamSide side) { return side == StreamSide::Client ? m_requests : m_answers; }
     void noteLoss(StreamSide side);
