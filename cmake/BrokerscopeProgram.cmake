@@ -6,7 +6,7 @@ function(brokerscope_program target)
     return()
   endif()
   set(resources ${CMAKE_CURRENT_BINARY_DIR}/${target}.rc)
-  set(packaging ${CMAKE_SOURCE_DIR}/packaging)
+  set(packaging ${PROJECT_SOURCE_DIR}/packaging)
   configure_file(${packaging}/windows/program.rc.in ${resources} @ONLY)
   target_sources(${target} PRIVATE ${resources})
   # The decoder's depth limit assumes the stack of Linux.

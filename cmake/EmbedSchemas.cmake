@@ -1,15 +1,15 @@
 # Packs the definitions (schemas/) and the texts that the programs read (resources/) into one blob at build time, and makes
 # the static library brokerscope_embedded that holds it: by the assembler's .incbin, or as a C array where there is none.
 # Symbols: brokerscope_embedded_begin, brokerscope_embedded_size.
-file(GLOB_RECURSE embedded_inputs CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/schemas/*.json ${CMAKE_SOURCE_DIR}/resources/*.json)
-set(embedded_folder ${CMAKE_BINARY_DIR}/embedded)
+file(GLOB_RECURSE embedded_inputs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/schemas/*.json ${PROJECT_SOURCE_DIR}/resources/*.json)
+set(embedded_folder ${PROJECT_BINARY_DIR}/embedded)
 set(embedded_blob ${embedded_folder}/schemas.blob)
 
 # It runs on the building machine and links nothing of the project.
-set(packer_sources ${CMAKE_SOURCE_DIR}/cmake/schema_packer/main.cpp ${CMAKE_SOURCE_DIR}/cmake/schema_packer/packed_blob.cpp)
+set(packer_sources ${PROJECT_SOURCE_DIR}/cmake/schema_packer/main.cpp ${PROJECT_SOURCE_DIR}/cmake/schema_packer/packed_blob.cpp)
 if(CMAKE_CROSSCOMPILING)
   find_program(BROKERSCOPE_HOST_CXX NAMES c++ g++ clang++ NO_CMAKE_FIND_ROOT_PATH REQUIRED)
-  set(packer ${CMAKE_BINARY_DIR}/host_schema_packer)
+  set(packer ${PROJECT_BINARY_DIR}/host_schema_packer)
   add_custom_command(OUTPUT ${packer} COMMAND ${BROKERSCOPE_HOST_CXX} -std=c++20 ${packer_sources} -o ${packer} DEPENDS ${packer_sources})
 else()
   set(packer schema_packer)
@@ -24,7 +24,7 @@ else()
   enable_language(ASM)
   set(embedded_source ${embedded_folder}/schemas.S)
   set(packer_options "")
-  configure_file(${CMAKE_SOURCE_DIR}/cmake/schema_packer/embedded.S.in ${embedded_source} @ONLY)
+  configure_file(${PROJECT_SOURCE_DIR}/cmake/schema_packer/embedded.S.in ${embedded_source} @ONLY)
 endif()
 
 # Hundreds of paths do not fit on every shell's line, so the packer reads them from a file.
@@ -33,7 +33,7 @@ file(CONFIGURE OUTPUT ${embedded_folder}/inputs.txt CONTENT "${embedded_list}\n"
 add_custom_command(
   OUTPUT ${embedded_blob}
   BYPRODUCTS $<$<BOOL:${MSVC}>:${embedded_source}>
-  COMMAND ${packer} ${CMAKE_SOURCE_DIR} ${embedded_folder}/inputs.txt ${embedded_blob} ${packer_options}
+  COMMAND ${packer} ${PROJECT_SOURCE_DIR} ${embedded_folder}/inputs.txt ${embedded_blob} ${packer_options}
   DEPENDS ${packer} ${embedded_inputs} ${embedded_folder}/inputs.txt
   COMMENT "Packing message definitions and texts"
   VERBATIM)

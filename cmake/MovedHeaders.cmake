@@ -13,7 +13,7 @@ function(forward_headers)
     endforeach()
   endforeach()
 endfunction()
-target_include_directories(core_cluster INTERFACE ${PROJECT_BINARY_DIR}/include)
+target_include_directories(core_cluster INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>)
 
 forward_headers(TO exchange FROM cluster NAMES request_body)
 forward_headers(TO lag FROM cluster NAMES group_offsets offset_fetch recorded_offsets share_offsets whole_groups)

@@ -1,5 +1,5 @@
 # The window. One precompiled header for all of it; a folder joins as soon as it has a CMakeLists.txt.
-add_library(brokerscope_ui_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
+add_library(brokerscope_ui_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_ui_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized Qt6::Widgets fmt::fmt tl::expected)
 target_precompile_headers(brokerscope_ui_pch PRIVATE <algorithm> <array> <cstdint> <functional> <memory> <optional>
                           <string> <utility> <vector> <fmt/format.h> <tl/expected.hpp> <QtWidgets>)

@@ -1,2 +1,1 @@
-include(Protobuf)
 brokerscope_library(FOLDER core/payloads LINKS core_records PRIVATE_LINKS core_input core_security brokerscope::protobuf ZLIB::ZLIB)

@@ -1,4 +1,3 @@
-find_package(OpenSSL 3 REQUIRED)
 brokerscope_library(FOLDER core/security LINKS core_base PRIVATE_LINKS OpenSSL::SSL OpenSSL::Crypto nlohmann_json::nlohmann_json)
 brokerscope_system_sources(system_roots.cpp)
 if(WIN32)

@@ -1,6 +1,6 @@
 brokerscope_ui_library(FOLDER ui/style PRIVATE_LINKS Qt6::Svg)
 
-set(base ${CMAKE_SOURCE_DIR}/resources)
+set(base ${PROJECT_SOURCE_DIR}/resources)
 file(GLOB icons RELATIVE ${base} CONFIGURE_DEPENDS ${base}/icons/*.svg)
 # Without Qt SVG the resources keep their names and hold PNG images (icon_image.h).
 get_target_property(svg_type Qt6::Svg TYPE)
