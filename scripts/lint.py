@@ -23,7 +23,7 @@ RELEASED_COMMIT = "b457a55a"
 MAX_EXEMPT_FILES = 2504
 LANGUAGE_OF_SUFFIX = {".h": "c++", ".cpp": "c++", ".inl": "c++", ".inc": "c++", ".py": "python", ".sh": "shell"}
 # Each source in these folders is a program of its own.
-PROGRAM_FOLDERS = ("tests/bench", "tests/fuzz")
+PROGRAM_FOLDERS = ("examples", "tests/bench", "tests/fuzz")
 
 
 @dataclass(frozen=True)

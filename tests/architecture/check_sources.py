@@ -165,8 +165,7 @@ def format(root):
     if tool is None:
         yield "clang-format is missing"
         return
-    paths = [str(path) for path in sources(root)] + [str(path) for path in sorted((root / "tests").rglob("*"))
-                                                      if path.suffix in (".h", ".cpp", ".inl")]
+    paths = [str(path) for path in sources(root, ("core", "ui", "app", "tests", "examples"))]
     run = subprocess.run([tool, "--dry-run", "-Werror", *paths], capture_output=True, text=True)
     for path in sorted({line.split(":")[0] for line in run.stderr.splitlines() if ": error:" in line}):
         yield f"{path}: clang-format would change it"

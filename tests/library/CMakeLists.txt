@@ -1,0 +1,14 @@
+# The library as other projects use it (docs/library.md). A program without the sanitizers' runtime could not link their build.
+if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
+  return()
+endif()
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+get_filename_component(preset ${PROJECT_BINARY_DIR} NAME)
+set(environment BSCOPE=$<TARGET_FILE:bscope> BUILD_DIR=${PROJECT_BINARY_DIR} CMAKE=${CMAKE_COMMAND} CC=${CMAKE_C_COMPILER}
+  CXX=${CMAKE_CXX_COMPILER} PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/tests/faults)
+
+foreach(suite Installed SubProject InstalledInFull SubProjectBuild)
+  add_test(NAME ${preset}/library:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py ${suite})
+  set_tests_properties(${preset}/library:${suite} PROPERTIES TIMEOUT 1800 ENVIRONMENT "${environment}")
+endforeach()
+set_tests_properties(${preset}/library:InstalledInFull ${preset}/library:SubProjectBuild PROPERTIES LABELS full)

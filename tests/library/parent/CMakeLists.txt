@@ -1,0 +1,12 @@
+# A project that has Brokerscope as a sub-project, and builds the examples with it.
+cmake_minimum_required(VERSION 3.25)
+project(parent LANGUAGES CXX)
+enable_testing()
+
+set(brokerscope ${CMAKE_CURRENT_SOURCE_DIR}/../../..)
+add_subdirectory(${brokerscope} brokerscope)
+add_subdirectory(${brokerscope}/examples examples)
+
+if(NOT TARGET core_codec OR (TARGET Brokerscope::live AND NOT TARGET core_workbench))
+  message(FATAL_ERROR "The released target names are missing.")
+endif()
