@@ -6,34 +6,25 @@
 #include "core/groups/undated_time.h"
 #include "core/schema/schema_registry.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/group_labels.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <fmt/ranges.h>
+#include <set>
 
 namespace brokerscope {
 namespace {
 
-std::string reasonWords(GroupReason why, const std::string& words) {
-    return words.empty() ? std::string(groupReasonName(why)) : escapedName(words);
-}
-
-std::string_view goneWords(GroupReason reason) {
-    switch (reason) {
-        case GroupReason::Left:
-            return "left";
-        case GroupReason::SessionTimeout:
-            return "timed out";
-        case GroupReason::PollTimeout:
-            return "exceeded max.poll.interval.ms";
-        case GroupReason::Fenced:
-            return "was fenced";
-        case GroupReason::StaticReplaced:
-            return "rejoined as a static member";
-        default:
-            return groupReasonName(reason);
+// Events name a phase as JSON does.
+RebalancePhaseKind phaseKindOf(const PhaseDuration& phase) {
+    auto kind = RebalancePhaseKind::Notice;
+    while (kind != RebalancePhaseKind::NotLogged && rebalancePhaseName(kind) != phase.phase) {
+        kind = static_cast<RebalancePhaseKind>(static_cast<int>(kind) + 1);
     }
+    return kind;
 }
 
 std::string slowestText(const RebalanceFinished& fact, const std::string& name) {
@@ -42,32 +33,35 @@ std::string slowestText(const RebalanceFinished& fact, const std::string& name) 
     }
     const PhaseDuration* longest = nullptr;
     for (const PhaseDuration& phase : fact.phases) {
-        const bool isOwn =
-            phase.memberId == fact.slowestMember && phase.phase != rebalancePhaseName(RebalancePhaseKind::JoinWait);
+        const bool isOwn = phase.memberId == fact.slowestMember && phaseKindOf(phase) != RebalancePhaseKind::JoinWait;
         if (isOwn && (longest == nullptr || phase.ms > longest->ms)) {
             longest = &phase;
         }
     }
     return fmt::format("; slowest member {}{}", name,
                        longest == nullptr ? std::string()
-                                          : fmt::format(" ({} {})", longest->phase, millisecondsText(longest->ms)));
+                                          : fmt::format(", {} for {}", phaseLabel(phaseKindOf(*longest)),
+                                                        millisecondsText(longest->ms)));
 }
 
 std::string movedText(const RebalanceFinished& fact) {
-    if (fact.moved.empty() && fact.hasUnknownOwners) {
-        return "; moves unknown";
+    std::set<std::pair<std::string_view, std::int32_t>> distinct;
+    for (const PartitionMove& move : fact.moved) {
+        distinct.emplace(move.partition.topic, move.partition.partition);
     }
+    std::string text = "; " + movedLabel(distinct.size(), fact.hasRawAssignments || fact.hasUnknownOwners);
     if (fact.moved.empty()) {
-        return fact.hasRawAssignments ? "; moves unknown: assignments cannot be decoded" : "; no partitions moved";
+        return fact.hasRawAssignments ? text + ": assignments cannot be decoded" : text;
     }
-    const auto length = [](const PartitionMove& move) { return std::pair(move.unownedMs, move.atLeastMs); };
+    const auto length = [](const PartitionMove& move) { return std::max(move.unownedMs, move.atLeastMs); };
     const auto longest = std::ranges::max_element(fact.moved, {}, length);
+    const std::string unassigned = unassignedLabel(longest->unownedMs, longest->atLeastMs, longest->certainty);
+    if (!unassigned.empty()) {
+        text += fmt::format(", longest unassigned {} for {}",
+                            partitionLabel(longest->partition.topic, longest->partition.partition), unassigned);
+    }
     const std::int64_t unreadMs = std::ranges::max_element(fact.moved, {}, &PartitionMove::unreadMs)->unreadMs;
-    return fmt::format("; {}{} moved, longest unassigned {} {}{}",
-                       fact.hasRawAssignments || fact.hasUnknownOwners ? "at least " : "", fact.moved.size(),
-                       partitionLabel(longest->partition.topic, longest->partition.partition),
-                       unownedText(longest->unownedMs, longest->atLeastMs),
-                       unreadMs < 0 ? "" : ", unread for up to " + millisecondsText(unreadMs));
+    return unreadMs < 0 ? text : text + ", unread for up to " + millisecondsText(unreadMs);
 }
 
 // The words of each kind of fact.
@@ -97,12 +91,13 @@ public:
         return text;
     }
     std::string operator()(const MemberDeparted& fact) const {
-        const std::string member = memberLabel(fact.member.memberId, fact.clientId, fact.host);
-        const bool isUnknown = fact.member.reason == GroupReason::Unknown;
         std::string text =
-            isUnknown ? member + " left or timed out" : fmt::format("{} {}", member, goneWords(fact.member.reason));
-        text += fact.member.words.empty() ? "" : fmt::format(" ({})", escapedName(fact.member.words));
-        text += fact.member.replacedBy.empty() ? "" : ", replaced by " + name(fact.member.replacedBy);
+            triggerLabel(fact.member.reason, memberLabel(fact.member.memberId, fact.clientId, fact.host));
+        if (!fact.member.replacedBy.empty()) {
+            text += (fact.member.reason == GroupReason::StaticReplaced ? " by " : ", replaced by ") +
+                    name(fact.member.replacedBy);
+        }
+        text += fact.member.words.empty() ? "" : ": " + escapedName(fact.member.words);
         return text;
     }
     std::string operator()(const MemberChanged& fact) const {
@@ -125,22 +120,22 @@ public:
         return text;
     }
     std::string operator()(const RebalanceBegan& fact) const {
-        std::string text = fmt::format("rebalance {} started: {}", fact.number, reason(fact));
-        const bool isNamed = fact.memberId.empty() || fact.words.find(fact.memberId) != std::string::npos;
-        return isNamed ? text : text + " by " + name(fact.memberId);
+        return fmt::format("rebalance {} started: {}", fact.number, reason(fact));
     }
     std::string operator()(const RebalanceFinished& fact) const {
         if (fact.durationMs < 0 && fact.hasUnknownOwners) {
             return fmt::format("rebalance {}, duration and moves not logged: {}", fact.number, reason(fact));
         }
-        const bool isNotLogged = std::ranges::any_of(fact.phases, [](const auto& phase) {
-            return phase.phase == rebalancePhaseName(RebalancePhaseKind::NotLogged);
-        });
-        const std::string doubt = fact.durationMs >= 0 && fact.doubtMs >= kLeastToldDoubtMs
-                                      ? fmt::format(" (or up to {} more)", millisecondsText(fact.doubtMs))
-                                      : std::string();
-        return fmt::format("rebalance {} ended after {}{}: {}{}{}{}", fact.number, millisecondsText(fact.durationMs),
-                           doubt, reason(fact), movedText(fact), slowestText(fact, name(fact.slowestMember)),
+        const bool isNotLogged = std::ranges::count(fact.phases, RebalancePhaseKind::NotLogged, phaseKindOf) > 0;
+        std::string duration;
+        if (fact.durationMs > 0 || (fact.durationMs == 0 && !isNotLogged)) {
+            duration = " after " + millisecondsText(fact.durationMs);
+        }
+        if (!duration.empty() && fact.doubtMs >= kLeastToldDoubtMs) {
+            duration += fmt::format(" (or up to {} more)", millisecondsText(fact.doubtMs));
+        }
+        return fmt::format("rebalance {} ended{}: {}{}{}{}", fact.number, duration, reason(fact), movedText(fact),
+                           slowestText(fact, name(fact.slowestMember)),
                            isNotLogged ? "; actual start not observed" : "");
     }
     std::string operator()(const TargetComputed& fact) const {
@@ -207,7 +202,17 @@ private:
         return fmt::format("{} ({}{}{})", name(id), escapedName(other), host.empty() ? "" : " at ", escapedName(host));
     }
     std::string reason(const auto& fact) const {
-        return reasonWords(fact.why, withMemberName(fact.words, fact.memberId, rawName(fact.memberId)));
+        const std::string member = rawName(fact.memberId);
+        std::string text = triggerLabel(fact.why, member);
+        text += fact.why == GroupReason::Unknown && member.empty() ? " trigger" : "";
+        // Only its words show that the trigger of a finished rebalance is inferred.
+        constexpr std::string_view kInferred = " (inferred)";
+        if (const std::string detail = triggerDetail(fact.words, fact.memberId); !detail.empty()) {
+            text += ": " + withMemberName(detail, fact.memberId, member);
+        } else if (fact.words.ends_with(kInferred)) {
+            text += kInferred;
+        }
+        return escapedName(text);
     }
     std::string partitions(const SharedAssignment& assignment) const {
         return assignmentText(assignment, m_options.mostPartitions);
@@ -242,20 +247,28 @@ std::string withMemberName(std::string text, const std::string& memberId, const 
 }
 
 std::string millisecondsText(std::int64_t ms) {
-    if (ms < 0) {
-        return "?";
+    struct Unit {
+        std::int64_t ms;
+        std::string_view name;
+    };
+    constexpr Unit kSecond{1000, "s"};
+    constexpr std::array kUnits{Unit{86'400'000, "d"}, Unit{3'600'000, "h"}, Unit{60'000, "min"}, kSecond};
+    for (std::size_t i = 0; i + 1 < kUnits.size(); ++i) {
+        if (const Unit& large = kUnits.at(i); ms >= large.ms) {
+            const Unit& next = kUnits.at(i + 1);
+            const std::int64_t rest = ms % large.ms / next.ms;
+            return fmt::format("{} {}{}", ms / large.ms, large.name,
+                               rest == 0 ? "" : fmt::format(" {} {}", rest, next.name));
+        }
     }
-    constexpr std::size_t kGroup = 3;
-    std::string digits = std::to_string(ms);
-    for (std::size_t at = digits.size(); at > kGroup;) {
-        at -= kGroup;
-        digits.insert(at, 1, ' ');
+    if (ms >= kSecond.ms) {
+        return fmt::format("{}.{} s", ms / kSecond.ms, ms % kSecond.ms * 10 / kSecond.ms);
     }
-    return digits.append(" ms");
+    return ms < 0 ? "unknown" : fmt::format("{} ms", ms);
 }
 
 std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs) {
-    return unownedMs < 0 && atLeastMs >= 0 ? "at least " + millisecondsText(atLeastMs) : millisecondsText(unownedMs);
+    return unownedMs < 0 && atLeastMs > 0 ? "at least " + millisecondsText(atLeastMs) : millisecondsText(unownedMs);
 }
 
 std::string eventTime(std::int64_t timeMs) {
@@ -281,9 +294,8 @@ void appendEventLine(std::string& out, const TimelineEvent& event, const EventTe
         out += fmt::format(" ({})", certaintyName(event.certainty));
     }
     out += event.isCorrection ? " (correction)" : "";
-    if (const auto& line = event.evidence.line) {
-        const std::string place = line->toString();
-        out += fmt::format(" [{}]", escapedName(place.substr(place.find_last_of("/\\") + 1)));
+    if (event.evidence.line) {
+        out += fmt::format(" [{}]", escapedName(evidenceLabel(event.evidence)));
     }
 }
 

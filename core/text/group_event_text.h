@@ -22,13 +22,13 @@ struct EventTextOptions {
 // `text` with `name` in place of the member id.
 std::string withMemberName(std::string text, const std::string& memberId, const std::string& name);
 
-// "10:41:07.204 payments  rebalance 3 ended after 1 916 ms: c-3 joined; 4 moved, longest unowned orders-0 1 916 ms;
-// waited longest for c-1 (revoke 1 604 ms)". The columns of time and group keep their width. What is not observed is
+// "10:41:07.204 payments  rebalance 3 ended after 1.9 s: c-3 joined; 4 moved, longest unassigned orders-0 for 1.9 s;
+// slowest member c-1, revocation for 1.6 s". The columns of time and group keep their width. What is not observed is
 // said to be "(inferred)", what changes something that was told before "(correction)". Appends, without a line feed;
 // control characters of names are escaped.
 void appendEventLine(std::string& out, const TimelineEvent& event, const EventTextOptions& options = {});
 
-// "1 916 ms"; "?": not known (below 0).
+// The format of every duration of a group: "184 ms", "1.9 s", "2 min 5 s", "3 h 2 min", "2 d 4 h"; "unknown" below 0.
 std::string millisecondsText(std::int64_t ms);
 // How long a partition was nobody's: "at least 16 ms" where only that is known (MovedPartition::atLeastMs).
 std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs);

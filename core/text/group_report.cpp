@@ -1,7 +1,8 @@
 #include "core/text/group_report.h"
 
-#include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/group_labels.h"
+#include "core/text/detail/rebalance_rows.h"
 
 #include <fmt/format.h>
 
@@ -13,106 +14,9 @@ namespace {
 
 constexpr std::size_t kMostUnowned = 20;  // rows of the table of partitions
 
-std::string epochText(std::int32_t epoch) {
-    return epoch < 0 ? "?" : std::to_string(epoch);
-}
-
-std::string nameOrNobody(const GroupLanes& lanes, MemberIndex member) {
-    const std::string name = shortMemberName(lanes, member);
-    return name.empty() ? "none" : escapedName(name);
-}
-
-std::string shownPartition(const GroupLanes& lanes, PartitionIndex partition) {
-    const NamedPartition named = partitionName(lanes, partition);
-    return partitionLabel(named.topic, named.partition);
-}
-
 std::string spanText(const LaneSpan& span, const EventTextOptions& options) {
     return fmt::format("{} to {}", clockText(span.fromMs, options),
                        span.toMs == kStillGoing ? "now" : clockText(span.toMs, options));
-}
-
-std::string certaintyNote(Certainty certainty) {
-    return certainty == Certainty::Observed ? std::string()
-           : certainty == Certainty::Blind  ? " (no data)"
-                                            : fmt::format(" ({})", certaintyName(certainty));
-}
-
-std::string withEvidence(std::string line, const EventEvidence& evidence) {
-    const std::string text = evidenceText(evidence);
-    return text.empty() ? line : line + " [" + text + ']';
-}
-
-void appendTriggers(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance,
-                    const EventTextOptions& options) {
-    for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        const std::string who = shortMemberName(facts.lanes, trigger.member);
-        std::string line =
-            fmt::format("  trigger: {} {}", clockText(trigger.timeMs, options), groupReasonName(trigger.reason));
-        if (!trigger.words.empty()) {
-            line += fmt::format(
-                ": {}", escapedName(withMemberName(trigger.words, memberName(facts.lanes, trigger.member), who)));
-        } else if (!who.empty()) {
-            line += fmt::format(" {}", escapedName(who));
-        }
-        out += withEvidence(line + certaintyNote(trigger.certainty), trigger.evidence) + '\n';
-    }
-}
-
-void appendMoves(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance,
-                 const EventTextOptions& options) {
-    const std::size_t most = options.mostPartitions == 0 ? rebalance.moved.size() : options.mostPartitions;
-    if (rebalance.hasRawAssignments) {
-        out += rebalance.moved.empty() ? "  moves unknown: assignments cannot be decoded\n"
-                                       : "  more partitions may have moved: some assignments cannot be decoded\n";
-    } else if (rebalance.hasUnknownOwners) {
-        out += "  moves unknown: the logs lack some assignments\n";
-    } else if (rebalance.moved.empty()) {
-        out += "  no partitions moved\n";
-    }
-    for (std::size_t i = 0; i < std::min(most, rebalance.moved.size()); ++i) {
-        const MovedPartition& move = rebalance.moved[i];
-        out += fmt::format("  {}: {} -> {}, unassigned for {}{}{}\n", shownPartition(facts.lanes, move.partition),
-                           nameOrNobody(facts.lanes, move.from), nameOrNobody(facts.lanes, move.to),
-                           unownedText(move.unownedMs, move.atLeastMs),
-                           move.unreadMs < 0 ? "" : ", unread for up to " + millisecondsText(move.unreadMs),
-                           certaintyNote(move.certainty));
-    }
-    if (rebalance.moved.size() > most) {
-        out += fmt::format("  and {} more\n", rebalance.moved.size() - most);
-    }
-    if (!rebalance.returned.empty()) {
-        const auto longest = std::ranges::max_element(rebalance.returned, {}, &MovedPartition::unownedMs);
-        out += fmt::format("  {} returned to the same owner, unassigned for at most {}\n", rebalance.returned.size(),
-                           millisecondsText(longest->unownedMs));
-    }
-}
-
-void appendPhases(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance) {
-    for (const RebalancePhase& phase : rebalance.phases) {
-        if (phase.kind == RebalancePhaseKind::NotLogged) {
-            continue;
-        }
-        const std::string who = shortMemberName(facts.lanes, phase.member);
-        const bool isOpen = phase.span.toMs == kStillGoing;
-        out += fmt::format("  phase {}{}: {}{}\n", rebalancePhaseName(phase.kind),
-                           who.empty() ? "" : " of " + escapedName(who),
-                           isOpen ? "in progress" : millisecondsText(phase.span.toMs - phase.span.fromMs),
-                           certaintyNote(phase.span.certainty));
-    }
-}
-
-void appendWaiting(std::string& out, const TimelineSnapshot& facts, const Rebalance& rebalance,
-                   const EventTextOptions& options) {
-    if (rebalance.slowest != MemberIndex::None) {
-        out += fmt::format("  slowest member: {}\n", nameOrNobody(facts.lanes, rebalance.slowest));
-    }
-    for (const MemberIndex member : rebalance.waitingFor) {
-        out += fmt::format("  pending member: {}\n", nameOrNobody(facts.lanes, member));
-    }
-    if (!rebalance.waitingFor.empty() && rebalance.waitsAtMostUntilMs >= 0) {
-        out += fmt::format("  rebalance timeout at {}\n", clockText(rebalance.waitsAtMostUntilMs, options));
-    }
 }
 
 // Of a time, what somebody saw.
@@ -156,7 +60,7 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
                                                      lane.intervals.back().span.toMs, 0, Certainty::Observed},
                                                     options);
         out += fmt::format("  {} {} {}{}: {}\n", escapedName(lane.memberId),
-                           nameOrNobody(facts.lanes, static_cast<MemberIndex>(i)), escapedName(lane.host),
+                           escapedName(ownerLabel(facts.lanes, static_cast<MemberIndex>(i))), escapedName(lane.host),
                            lane.instanceId.empty() ? "" : " instance " + escapedName(lane.instanceId), presence);
         if (!lane.undecoded.empty()) {
             out += fmt::format("    {}\n", escapedName(lane.undecoded));
@@ -178,7 +82,7 @@ void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
     }
     for (std::size_t i = 0; i < std::min(times.size(), kMostUnowned); ++i) {
         out += fmt::format("  {:>14}  {}\n", millisecondsText(times[i].first),
-                           shownPartition(facts.lanes, times[i].second));
+                           escapedName(laneLabel(facts.lanes.partitions[static_cast<std::size_t>(times[i].second)])));
     }
 }
 
@@ -267,19 +171,14 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
 }
 
 std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebalance, const EventTextOptions& options) {
-    std::string out = fmt::format(
-        "Rebalance {}: {}, {} {} -> {}{}{}\n", rebalance.number, spanText(rebalance.span, options),
-        rebalance.type == GroupType::Classic ? "generation" : "epoch", epochText(rebalance.epochBefore),
-        epochText(rebalance.epochAfter), rebalance.mode.empty() ? "" : ", " + escapedName(rebalance.mode),
-        rebalance.span.toMs == kStillGoing ? std::string() : ", " + millisecondsText(rebalance.durationMs()));
-    appendTriggers(out, facts, rebalance, options);
-    appendMoves(out, facts, rebalance, options);
-    appendPhases(out, facts, rebalance);
-    appendWaiting(out, facts, rebalance, options);
-    if (rebalance.foldedEpochs > 0) {
-        out += fmt::format("  {} epochs without partition moves\n", rebalance.foldedEpochs);
+    std::string out =
+        fmt::format("Rebalance {}{}\n", rebalance.number, rebalance.span.toMs == kStillGoing ? ": in progress" : "");
+    for (const auto& rows : {rebalanceRows(facts, rebalance, facts.lastMs, options),
+                             moveRows(facts.lanes, rebalance, options.mostPartitions)}) {
+        for (const RebalanceRow& row : rows) {
+            out += fmt::format("  {:<18} {}\n", row.label, escapedName(row.fullText()));
+        }
     }
-    out += rebalance.isInterrupted ? "  interrupted by the next rebalance\n" : "";
     return out;
 }
 

@@ -9,9 +9,8 @@
 
 namespace brokerscope {
 
-// The story of one rebalance for people: its number, epochs, time and length, why, what moved from whom to whom and how
-// long each was unowned, whom it waited for, the phases, what was not seen, and the evidence ("offsets record 18:4211",
-// "exchange 77"). Each line ends with \n. Of the moved partitions as many as options.mostPartitions says.
+// One rebalance in the rows that the window shows: triggers, start, duration, epochs, the slowest member, evidence,
+// phases and moves. Each line ends with \n. It names at most options.mostPartitions of the moved partitions.
 std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebalance,
                           const EventTextOptions& options = {});
 
@@ -21,7 +20,7 @@ std::string timelineReport(const TimelineSnapshot& facts, const EventTextOptions
 
 // A rebalance with names in the place of positions, as events have it.
 RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& rebalance);
-// "offsets record 18:4211", "exchange 77"; "" where something was concluded.
+// "__consumer_offsets-18 @ 4211", "exchange 77"; "" where something was concluded.
 std::string evidenceText(const EventEvidence& evidence);
 // The member's id; "" for None.
 std::string memberName(const GroupLanes& lanes, MemberIndex member);

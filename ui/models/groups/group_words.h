@@ -1,36 +1,32 @@
 #pragma once
 
-#include "core/groups/rebalance.h"
+#include "core/text/detail/rebalance_rows.h"
 
-#include <QString>
+#include <QStringList>
+#include <QTimeZone>
 
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 namespace brokerscope {
 
-// How what is known about groups is said in the window.
+// The wording of core/text/detail as Qt strings.
 
-// "timed out", "joined"; "unknown".
-QString reasonText(GroupReason reason);
-// The same of a member: for Unknown "left or timed out".
-QString memberReasonText(GroupReason reason);
-// "web·7be0 timed out", "topics changed".
+EventTextOptions textOptionsIn(const QTimeZone& zone);
+QStringList stringListOf(const std::vector<std::string>& texts);
 QString triggerText(const GroupLanes& lanes, const RebalanceTrigger& trigger);
-// "join phase", "revocation".
-QString phaseText(RebalancePhaseKind phase);
-// "group epoch 17", of classic groups "generation 17"; empty below 0.
-QString epochText(GroupType type, std::int32_t epoch);
-// "__consumer_offsets-18 @ 4211", "exchange 77"; empty for what was concluded.
 QString evidenceShown(const EventEvidence& evidence);
-// "184 ms", "1.9 s", "2 min 5 s", "3 h 2 min", "2 d 4 h"; "unknown" below 0.
-QString spanText(std::int64_t ms);
-// How long a partition was nobody's: "at least 1.9 s" where only that is known, "~1.9 s" where it is inferred.
-QString unownedShown(const MovedPartition& moved);
-// Of one that has ended: "1.9 s", "at least 2 ms" where a record alone tells of it, "at most 2.0 s" where two
-// descriptions do, "unknown".
-QString tookText(const Rebalance& rebalance);
+QString spanText(std::int64_t ms);  // see millisecondsText()
+QString unownedShown(const MovedPartition& moved, const QString& unknown);
+
+// The details of a rebalance, without its moves (MovesModel).
+struct RebalanceStory {
+    QString title;  // "Rebalance 3"
+    bool isRunning = false;
+    std::vector<RebalanceRow> lines;
+};
+RebalanceStory storyOf(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs,
+                       const QTimeZone& zone);
 
 // A model role: the MemberIndex (uint) of the member that a cell names; invalid where it names none.
 inline constexpr int kNamedMemberRole = Qt::UserRole + 100;

@@ -1,10 +1,9 @@
 #include "ui/models/groups/moves_model.h"
 
-#include "ui/models/base/value_format.h"
+#include "core/text/detail/group_labels.h"
 #include "ui/models/groups/group_words.h"
 
 #include <algorithm>
-#include <set>
 #include <tuple>
 
 namespace brokerscope {
@@ -39,19 +38,8 @@ QString MovesModel::summary() const {
     if (m_rebalance == nullptr) {
         return {};
     }
-    if (m_rebalance->hasRawAssignments && m_rebalance->moved.empty()) {
-        return tr("unknown: assignments cannot be decoded");
-    }
-    if (m_rebalance->hasUnknownOwners) {
-        return tr("unknown: the logs lack some assignments");
-    }
-    std::set<PartitionIndex> distinct;  // one may move twice
-    for (const MovedPartition& move : m_rebalance->moved) {
-        distinct.insert(move.partition);
-    }
     const auto active = std::ranges::count(m_timeline->lanes.partitions, TaskRole::Active, &PartitionLane::role);
-    return (m_rebalance->hasRawAssignments ? tr("at least %1 of %2 moved") : tr("%1 of %2 moved"))
-        .arg(grouped(static_cast<std::int64_t>(distinct.size())), grouped(active));
+    return QString::fromStdString(movesSummary(*m_rebalance, static_cast<std::size_t>(active)));
 }
 
 int MovesModel::rowCount(const QModelIndex& parent) const {
@@ -64,15 +52,18 @@ int MovesModel::columnCount(const QModelIndex& parent) const {
 
 QString MovesModel::cell(const MovedPartition& move, int column) const {
     const GroupLanes& lanes = m_timeline->lanes;
+    const auto owner = [&](MemberIndex member) {
+        return QString::fromStdString(ownerLabel(lanes, member, m_rebalance->hasUnknownOwners));
+    };
     switch (column) {
         case PartitionColumn:
             return partitionText(lanes.partitions[static_cast<std::size_t>(move.partition)]);
         case FromColumn:
-            return memberText(lanes, move.from);
+            return owner(move.from);
         case ToColumn:
-            return move.from == move.to ? tr("(same member)") : memberText(lanes, move.to);
+            return move.from == move.to ? tr("(same member)") : owner(move.to);
         default:
-            return unownedShown(move);
+            return unownedShown(move, tr("unknown"));
     }
 }
 

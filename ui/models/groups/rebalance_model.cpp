@@ -1,6 +1,7 @@
 #include "ui/models/groups/rebalance_model.h"
 
 #include "core/groups/undated_time.h"
+#include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 
@@ -107,15 +108,6 @@ int RebalanceModel::columnCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : ColumnCount;
 }
 
-QString RebalanceModel::why(const Rebalance& rebalance) const {
-    QStringList parts;
-    for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        parts.append(triggerText(m_timeline->lanes, trigger));
-    }
-    parts.removeDuplicates();
-    return parts.join(QStringLiteral(", "));
-}
-
 QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
     switch (column) {
         case NumberColumn:
@@ -125,19 +117,15 @@ QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
                                                     : QDateTime::fromMSecsSinceEpoch(rebalance.span.fromMs, m_zone)
                                                           .toString(QStringLiteral("HH:mm:ss.zzz"));
         case TookColumn:
-            return rebalance.span.toMs == kStillGoing ? tr("in progress") : tookText(rebalance);
+            return QString::fromStdString(durationLabel(rebalance));
         case WhyColumn:
-            return why(rebalance);
+            return QString::fromStdString(triggersLabel(m_timeline->lanes, rebalance, rebalance.triggers.size()));
         case MovedColumn:
-            if ((rebalance.hasRawAssignments || rebalance.hasUnknownOwners) && rebalance.moved.empty()) {
-                return QStringLiteral("?");
-            }
-            return (rebalance.hasRawAssignments ? QStringLiteral("≥ ") : QString()) +
-                   grouped(static_cast<std::int64_t>(rebalance.moved.size()));
+            return QString::fromStdString(movedCountLabel(rebalance));
         case UnownedColumn: {
             const MovedPartition* longest = longestUnowned(rebalance);
-            const bool isKnown = longest != nullptr && std::max(longest->unownedMs, longest->atLeastMs) >= 0;
-            return isKnown ? unownedShown(*longest) : QStringLiteral("–");
+            const QString unknown = QStringLiteral("–");
+            return longest != nullptr ? unownedShown(*longest, unknown) : unknown;
         }
         case EpochColumn:
             return rebalance.epochAfter < 0 ? QString() : grouped(rebalance.epochAfter);

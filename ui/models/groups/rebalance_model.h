@@ -43,7 +43,6 @@ public:
 
 private:
     QString cell(const Rebalance& rebalance, int column) const;
-    QString why(const Rebalance& rebalance) const;
 
     SharedTimeline m_timeline;
     QTimeZone m_zone;

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/group_facts.h"
 
+#include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 
@@ -7,31 +8,16 @@
 #include <QStringList>
 
 namespace brokerscope {
-namespace {
-
-GroupType knownType(const GroupListing* listing, const TimelineSnapshot* timeline) {
-    if (timeline != nullptr && timeline->type != GroupType::Unknown) {
-        return timeline->type;
-    }
-    return listing != nullptr ? listing->row.type : GroupType::Unknown;
-}
-
-}  // namespace
 
 QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline) {
     QStringList facts;
-    const GroupType type = knownType(listing, timeline);
+    GroupType type = timeline != nullptr ? timeline->type : GroupType::Unknown;
+    if (type == GroupType::Unknown && listing != nullptr) {
+        type = listing->row.type;
+    }
     const QString typeName = type == GroupType::Unknown ? QString() : QString::fromUtf8(groupTypeName(type).data());
     if (timeline != nullptr && !timeline->lanes.states.empty()) {
-        const StateInterval& state = timeline->lanes.states.back();
-        // That of a file ends just behind its last event.
-        facts.append(state.span.toMs > timeline->lastMs ? QString::fromStdString(state.state)
-                                                        : QCoreApplication::translate("GroupFacts", "deleted"));
-        facts << typeName << epochText(type, state.epoch);
-        if (state.assignmentEpoch >= 0 && state.assignmentEpoch != state.epoch) {
-            facts.append(QCoreApplication::translate("GroupFacts", "assignment epoch %1").arg(state.assignmentEpoch));
-        }
-        facts.append(QString::fromStdString(state.assignor));
+        facts = stringListOf(groupSummary(*timeline, type));
     } else {
         facts << (listing != nullptr ? QString::fromStdString(listing->row.state) : QString()) << typeName;
     }

@@ -5,7 +5,6 @@
 #include "core/groups/undated_time.h"
 #include "core/text/xml_text.h"
 #include "ui/models/groups/group_words.h"
-#include "ui/models/groups/rebalance_story.h"
 #include "ui/pages/groups/group_facts.h"
 
 #include <QDateTime>
@@ -42,8 +41,8 @@ std::string htmlRow(const QString& label, const QString& text) {
 std::string rebalanceHtml(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
     const RebalanceStory story = storyOf(timeline, rebalance, timeline.lastMs, QTimeZone::systemTimeZone());
     std::string html = htmlElement("h3", story.title.toStdString()) + "<table>";
-    for (const StoryLine& line : story.lines) {
-        html += htmlRow(line.label, line.text);
+    for (const RebalanceRow& line : story.lines) {
+        html += htmlRow(QString::fromStdString(line.label), QString::fromStdString(line.text));
     }
     std::map<std::pair<MemberIndex, MemberIndex>, QStringList> moves;
     for (const MovedPartition& move : rebalance.moved) {

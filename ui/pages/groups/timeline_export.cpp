@@ -8,6 +8,7 @@
 #include "core/text/xml_text.h"
 #include "ui/charts/line_chart.h"
 #include "ui/models/base/byte_arrays.h"
+#include "ui/models/groups/group_words.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/html_report.h"
@@ -18,7 +19,6 @@
 
 #include <QBuffer>
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QImage>
 #include <QPainter>
 #ifndef BROKERSCOPE_NO_SVG
@@ -98,14 +98,6 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
 }
 #endif
 
-QByteArray reportOf(const TimelineSnapshot& timeline) {
-    EventTextOptions options;
-    options.zone = [zone = QTimeZone::systemTimeZone()](std::int64_t ms) {
-        return std::int64_t{1000} * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()));
-    };
-    return QByteArray::fromStdString(timelineReport(timeline, options));
-}
-
 QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const TimelineSnapshot& timeline) {
     switch (kind) {
         case TimelineBar::Export::Png:
@@ -121,7 +113,7 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const Tim
         case TimelineBar::Export::Json:
             return QByteArray::fromStdString(timelineJson(timeline) + '\n');
         case TimelineBar::Export::Report:
-            return reportOf(timeline);
+            return QByteArray::fromStdString(timelineReport(timeline, textOptionsIn(QTimeZone::systemTimeZone())));
     }
     return {};
 }

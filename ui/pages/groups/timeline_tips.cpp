@@ -2,9 +2,9 @@
 
 #include "core/groups/undated_time.h"
 #include "core/schema/schema_registry.h"
+#include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
-#include "ui/models/groups/rebalance_story.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
 
@@ -96,7 +96,7 @@ private:
     void writeState(const StateInterval& state) {
         QStringList parts{state.state.empty() ? QCoreApplication::translate("TimelineTips", "unknown state")
                                               : QString::fromStdString(state.state),
-                          epochText(state.type, state.epoch)};
+                          QString::fromStdString(epochLabel(state.type, state.epoch))};
         if (state.assignmentEpoch >= 0) {
             parts.append(QCoreApplication::translate("TimelineTips", "assignment epoch %1").arg(state.assignmentEpoch));
         }
@@ -134,11 +134,9 @@ private:
     }
 
     void writeMember(const MemberInterval& interval) {
-        const bool isClassic = m_timeline.type == GroupType::Classic;
         if (interval.epoch >= 0) {
-            m_lines.append((isClassic ? QCoreApplication::translate("TimelineTips", "generation %1")
-                                      : QCoreApplication::translate("TimelineTips", "member epoch %1"))
-                               .arg(interval.epoch));
+            const std::string epoch = epochLabel(m_timeline.type, interval.epoch);
+            m_lines.append(QString::fromStdString(m_timeline.type == GroupType::Classic ? epoch : "member " + epoch));
         }
         if (interval.stateCode >= 0) {
             const Reconciliation state = reconciliationOf(m_timeline.type, interval.stateCode);
@@ -220,7 +218,8 @@ private:
         const Rebalance& one = m_timeline.rebalances[static_cast<std::size_t>(m_hit.rebalance)];
         const auto at = static_cast<std::size_t>(m_hit.rebalance);
         m_lines.append(QCoreApplication::translate("TimelineTips", "Rebalance %1: %2")
-                           .arg(QString::number(one.number), flagTexts(m_timeline, at, at).front()));
+                           .arg(QString::number(one.number),
+                                QString::fromStdString(rebalanceCaptions(m_timeline, at, at).front())));
     }
 
     const SharedTimeline& m_shared;
@@ -280,11 +279,12 @@ QString timelineTip(const SharedTimeline& timeline, const TimelineHit& hit, std:
 }
 
 TimelineWords timelineWords(const TimelineView& view, const std::function<std::int64_t()>& nowMs) {
-    return {.reason = memberReasonText,
+    return {.reason = [](GroupReason reason) { return QString::fromUtf8(reasonLabel(reason, true).data()); },
             .partition = partitionText,
             .assignment = [&view](const SharedAssignment& held) { return assignmentShown(held, view.shown()->type); },
             .duration = [](std::int64_t ms) { return spanText(ms); },
-            .flag = [&view](std::size_t first, std::size_t last) { return flagTexts(*view.shown(), first, last); },
+            .flag = [&view](std::size_t first,
+                            std::size_t last) { return stringListOf(rebalanceCaptions(*view.shown(), first, last)); },
             .toolTip =
                 [&view, nowMs](const TimelineHit& hit) {
                     return view.shown() != nullptr

@@ -1,6 +1,6 @@
 #include "ui/pages/groups/why_panel.h"
 
-#include "ui/models/groups/group_words.h"
+#include "core/text/assignment_text.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
@@ -71,20 +71,23 @@ QString WhyPanel::htmlOf(const RebalanceStory& story) const {
     const auto coloured = [](const QColor& colour, const QString& html) {
         return QStringLiteral("<span style='color:%1'>%2</span>").arg(colour.name(), html);
     };
+    const auto escaped = [](const std::string& text) {
+        return QString::fromStdString(escapedName(text)).toHtmlEscaped();
+    };
     QString html = QStringLiteral("<table cellspacing='0' cellpadding='2'>");
     for (std::size_t i = 0; i < story.lines.size(); ++i) {
-        const StoryLine& line = story.lines[i];
-        QString value = coloured(line.isPressing ? colours.warning : colours.text, line.text.toHtmlEscaped());
+        const RebalanceRow& line = story.lines[i];
+        QString value = coloured(line.isPressing ? colours.warning : colours.text, escaped(line.text));
         if (line.evidence) {
             value = QStringLiteral("<a style='color:%1;text-decoration:none' href='evidence:%2'>%3</a>")
-                        .arg(colours.accent.name(), QString::number(i), line.text.toHtmlEscaped());
+                        .arg(colours.accent.name(), QString::number(i), escaped(line.text));
         } else if (line.member != MemberIndex::None) {
             const QColor chip = memberColour(memberTint(m_timeline->lanes.members, line.member));
             value.prepend(coloured(chip, QStringLiteral("\u25a0 ")));
         }
         html += QStringLiteral("<tr><td style='white-space:pre;padding-right:14px'>%1</td>"
                                "<td><span title=\"%2\">%3</span></td></tr>")
-                    .arg(coloured(colours.muted, line.label.toHtmlEscaped()), line.toolTip.toHtmlEscaped(), value);
+                    .arg(coloured(colours.muted, escaped(line.label)), escaped(line.note), value);
     }
     return html + QStringLiteral("</table>");
 }
@@ -112,7 +115,7 @@ void WhyPanel::follow(const QString& link) {
 }
 
 std::optional<EventEvidence> WhyPanel::firstEvidence() const {
-    for (const StoryLine& line : m_story.lines) {
+    for (const RebalanceRow& line : m_story.lines) {
         if (line.evidence) {
             return line.evidence;
         }

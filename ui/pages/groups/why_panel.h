@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/groups/rebalance_story.h"
+#include "ui/models/groups/group_words.h"
 
 #include <QFrame>
 

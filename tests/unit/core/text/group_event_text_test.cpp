@@ -57,9 +57,9 @@ TEST(GroupEventText, C096Members) {
     member.regularExpression = "^r.*";
     EXPECT_EQ(wordsOf(MemberArrived{member}), "c-3 (app at /10.0.0.9) joined, instance i-1, subscribed to regex ^r.*");
     EXPECT_EQ(wordsOf(MemberDeparted{{"c-3", GroupReason::PollTimeout, "poll timeout", ""}, "", ""}),
-              "c-3 exceeded max.poll.interval.ms (poll timeout)");
+              "c-3 stopped polling: poll timeout");
     EXPECT_EQ(wordsOf(MemberDeparted{{"c-3", GroupReason::StaticReplaced, "", "c-4"}, "", ""}),
-              "c-3 rejoined as a static member, replaced by c-4");
+              "c-3 static member replaced by c-4");
     member.isAway = true;
     EXPECT_EQ(wordsOf(MemberChanged{member, {"isAway"}}), "c-3 left temporarily (static member, instance i-1)");
     member.isAway = false;
@@ -68,21 +68,24 @@ TEST(GroupEventText, C096Members) {
 }
 
 TEST(GroupEventText, Rebalances) {
-    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Joined, "c-3", ""}), "rebalance 3 started: joined by c-3");
-    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Joined, "c-3", "c-3 joined"}), "rebalance 3 started: c-3 joined");
+    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Unknown, "", ""}), "rebalance 3 started: unknown trigger");
+    EXPECT_EQ(wordsOf(RebalanceBegan{3, GroupReason::Left, "a: b", "a: b left the group: closed"}),
+              "rebalance 3 started: a: b left: closed");
     RebalanceFinished finished;
     finished.number = 3;
-    finished.words = "c-3 joined";
+    finished.why = GroupReason::Joined;
+    finished.memberId = "c-3";
+    finished.words = "c-3 joined (inferred)";
     finished.durationMs = 1916;
-    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1 916 ms: c-3 joined; no partitions moved");
+    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1.9 s: c-3 joined (inferred); 0 moved");
     finished.phases = {{"revoke", "c-1", 1604}, {"take", "c-1", 20}, {"revoke", "c-2", 1700}};
     finished.slowestMember = "c-1";
     finished.moved = {{{"orders", 3}, "a", "b", 12, Certainty::Observed},
                       {{"orders", 0}, "a", "b", 1916, Certainty::Observed}};
-    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1 916 ms: c-3 joined; 2 moved, longest unassigned orders-0 1 "
-                                 "916 ms; slowest member c-1 (revoke 1 604 ms)");
+    EXPECT_EQ(wordsOf(finished), "rebalance 3 ended after 1.9 s: c-3 joined (inferred); 2 moved, longest unassigned "
+                                 "orders-0 for 1.9 s; slowest member c-1, revocation for 1.6 s");
     finished.doubtMs = 480;
-    EXPECT_NE(wordsOf(finished).find("after 1 916 ms (or up to 480 ms more): "), std::string::npos);
+    EXPECT_NE(wordsOf(finished).find("after 1.9 s (or up to 480 ms more): "), std::string::npos);
     finished.hasRawAssignments = true;
     EXPECT_NE(wordsOf(finished).find("; at least 2 moved, "), std::string::npos);
     finished.moved.clear();
@@ -150,9 +153,13 @@ TEST(AssignmentText, RangesRolesAndLimits) {
 TEST(GroupEventText, Milliseconds) {
     EXPECT_EQ(millisecondsText(0), "0 ms");
     EXPECT_EQ(millisecondsText(999), "999 ms");
-    EXPECT_EQ(millisecondsText(1916), "1 916 ms");
-    EXPECT_EQ(millisecondsText(1234567), "1 234 567 ms");
-    EXPECT_EQ(millisecondsText(-1), "?");
+    EXPECT_EQ(millisecondsText(1916), "1.9 s");
+    EXPECT_EQ(millisecondsText(59'999), "59.9 s");
+    EXPECT_EQ(millisecondsText(120'000), "2 min");
+    EXPECT_EQ(millisecondsText(1234567), "20 min 34 s");
+    EXPECT_EQ(millisecondsText(10'920'000), "3 h 2 min");
+    EXPECT_EQ(millisecondsText(180'000'000), "2 d 2 h");
+    EXPECT_EQ(millisecondsText(-1), "unknown");
 }
 
 TEST(GroupEventText, StatesAreTheBrokersWordsAndAreEscaped) {

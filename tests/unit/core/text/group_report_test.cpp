@@ -73,6 +73,7 @@ struct Sample {
         rebalance.triggers = {trigger};
         rebalance.phases = {{RebalancePhaseKind::Revoke, MemberIndex{0}, span(300, 2000)}};
         rebalance.slowest = MemberIndex{0};
+        rebalance.slowestPhase = rebalance.phases[0];
         rebalance.moved = {{PartitionIndex{0}, MemberIndex{0}, MemberIndex{1}, 1916, Certainty::Inferred}};
         return rebalance;
     }
@@ -99,16 +100,31 @@ struct Sample {
 TEST(GroupReport, TheStoryOfARebalance) {
     const Sample sample;
     EXPECT_EQ(rebalanceText(sample.facts(), sample.rebalances[0]),
-              "Rebalance 1: 10:41:07.200 to 10:41:09.216, epoch 2 -> 3, 2 016 ms\n  trigger: 10:41:07.200 joined: i-1 "
-              "joined from /10.0.0.2 [__consumer_offsets-32 @ 5]\n  orders-3: c-a -> i-1, unassigned for 1 916 ms "
-              "(inferred)\n  phase revoke of c-a: 1 700 ms\n  slowest member: c-a\n");
+              R"(Rebalance 1
+  Trigger            i-1 joined
+  Started            10:41:07.200
+  Duration           2.0 s
+  Epoch              2 → 3
+  Slowest member     c-a, revocation for 1.7 s
+  Evidence           __consumer_offsets-32 @ 5
+  Phases             revocation 1.7 s
+  Moves              1 moved
+                     c-a → i-1: orders-3, unassigned for ~1.9 s
+)");
 }
 
 TEST(GroupReport, ARebalanceThatGoesOn) {
     const Sample sample;
     EXPECT_EQ(rebalanceText(sample.facts(), sample.rebalances[1]),
-              "Rebalance 2: 10:41:10.000 to now, generation ? -> ?, eager\n  trigger: 10:41:10.000 unknown\n  no "
-              "partitions moved\n  pending member: i-1\n  rebalance timeout at 10:41:13.000\n");
+              R"(Rebalance 2: in progress
+  Trigger            unknown
+  Pending members    i-1
+  Rebalance timeout  expired
+  Started            10:41:10.000
+  Duration           4.0 s so far
+  Protocol           Eager (all partitions revoked)
+  Moves              0 moved
+)");
 }
 
 TEST(GroupReport, ManyMovedPartitionsAreCut) {
@@ -129,7 +145,7 @@ TEST(GroupReport, TheWholeTimeline) {
               "now\n  b i-1 /10.0.0.2 instance i-1: history dropped\n");
     EXPECT_EQ(
         report.substr(report.find("\nPartitions")),
-        "\nPartitions temporarily unassigned: 1 of 1\n        1 916 ms  orders-3\n\nViolations: 1\n  10:41:07.010 "
+        "\nPartitions temporarily unassigned: 1 of 1\n           1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
         "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000, source describe and all "
         "others: lost\n\nEvents: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 rebalances\n");
 }
@@ -225,11 +241,11 @@ TEST(GroupReport, ARealTimeline) {
     const SharedTimeline held = timeline.snapshot();
     const TimelineSnapshot& facts = *held;
     ASSERT_EQ(facts.rebalances.size(), 2u) << timelineReport(facts);  // the first one is that of a alone
-    EXPECT_EQ(
-        rebalanceText(facts, facts.rebalances[1]),
-        "Rebalance 2: 10:41:08.000 to 10:41:10.000, epoch 2 -> 3, 2 000 ms\n  trigger: 10:41:08.000 joined: b joined "
-        "[__consumer_offsets-32 @ 2]\n  orders-1: a -> b, unassigned for 500 ms\n  phase targetWait: 1 000 ms\n  phase "
-        "toldToRevoke of a: 0 ms\n  phase revoke of a: 500 ms\n  phase take of b: 500 ms\n  slowest member: a\n");
+    const std::string text = rebalanceText(facts, facts.rebalances[1]);
+    for (const char* row : {" b joined\n", " 2.0 s\n", " a, revocation for 500 ms\n", " target assignment 1.0 s\n",
+                            " a → b: orders-1, unassigned for 500 ms\n"}) {
+        EXPECT_NE(text.find(row), std::string::npos) << text;
+    }
     const std::string report = timelineReport(facts);
     EXPECT_NE(report.find("\nRebalances: 2\n"), std::string::npos) << report;
     EXPECT_NE(report.find("          500 ms  orders-1\n"), std::string::npos) << report;
@@ -240,8 +256,7 @@ TEST(GroupReport, BesideAssignmentsThatCannotBeReadMoreMayHaveMoved) {
     Sample sample;
     sample.rebalances.change(0).hasRawAssignments = true;
     const std::string text = rebalanceText(sample.facts(), sample.rebalances[0]);
-    EXPECT_NE(text.find("more partitions may have moved: some assignments cannot be decoded\n  orders-3: c-a -> i-1"),
-              std::string::npos);
+    EXPECT_NE(text.find("at least 1 moved: assignments cannot be decoded\n"), std::string::npos);
     EXPECT_NE(timelineJson(sample.facts()).find(R"("undecoded":)"), std::string::npos);
 }
 

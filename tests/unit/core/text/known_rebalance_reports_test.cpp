@@ -3,7 +3,7 @@
 #include "core/text/group_report_json.h"
 #include "tests/unit/core/groups/known_rebalances.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 namespace brokerscope::stories {
 namespace {
@@ -23,53 +23,61 @@ Members: 2
   B h-consumer-B : 03:01:49.500 to 03:02:00.000
 
 Rebalances: 4
-Rebalance 1: 03:01:40.000 to 03:01:43.020, generation ? -> 1, eager, 3 020 ms
-  trigger: 03:01:40.000 joined: h-consumer-A joined [exchange 1]
-  orders-0: none -> h-consumer-A, unassigned for ?
-  orders-1: none -> h-consumer-A, unassigned for ?
-  orders-2: none -> h-consumer-A, unassigned for ?
-  orders-3: none -> h-consumer-A, unassigned for ?
-  orders-4: none -> h-consumer-A, unassigned for ?
-  orders-5: none -> h-consumer-A, unassigned for ?
-  phase joinWait of h-consumer-A: 3 000 ms
-  phase sync of h-consumer-A: 20 ms
-Rebalance 2: 03:01:49.500 to 03:01:52.062, generation 1 -> 2, eager, 2 562 ms
-  trigger: 03:01:49.500 joined: h-consumer-B joined [exchange 7]
-  orders-3: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)
-  orders-4: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)
-  orders-5: h-consumer-A -> h-consumer-B, unassigned for 32 ms (inferred)
-  3 returned to the same owner, unassigned for at most 31 ms
-  phase notice of h-consumer-A: 2 520 ms
-  phase joinWait of h-consumer-B: 2 536 ms
-  phase rejoin of h-consumer-A: 10 ms
-  phase joinWait of h-consumer-A: 5 ms
-  phase sync of h-consumer-A: 26 ms
-  phase sync of h-consumer-B: 26 ms
-  slowest member: h-consumer-A
-Rebalance 3: 03:02:00.000 to 03:02:02.600, generation 2 -> 3, eager, 2 600 ms
-  trigger: 03:02:00.000 left: h-consumer-B left the group [exchange 15]
-  orders-3: h-consumer-B -> h-consumer-A, unassigned for 2 600 ms
-  orders-4: h-consumer-B -> h-consumer-A, unassigned for 2 600 ms
-  orders-5: h-consumer-B -> h-consumer-A, unassigned for 2 600 ms
-  3 returned to the same owner, unassigned for at most 7 ms
-  phase notice of h-consumer-A: 2 590 ms
-  phase rejoin of h-consumer-A: 3 ms
-  phase joinWait of h-consumer-A: 3 ms
-  phase sync of h-consumer-A: 4 ms
-  slowest member: h-consumer-A
-Rebalance 4: 03:02:10.000 to 03:02:10.000, generation 3 -> 3, eager, 0 ms
-  trigger: 03:02:10.000 left: h-consumer-A left the group [exchange 20]
-  orders-0: h-consumer-A -> none, unassigned for ?
-  orders-1: h-consumer-A -> none, unassigned for ?
-  orders-2: h-consumer-A -> none, unassigned for ?
-  orders-3: h-consumer-A -> none, unassigned for ?
-  orders-4: h-consumer-A -> none, unassigned for ?
-  orders-5: h-consumer-A -> none, unassigned for ?
+Rebalance 1
+  Trigger            h-consumer-A joined
+  Started            03:01:40.000
+  Duration           3.0 s
+  Generation         1
+  Protocol           Eager (all partitions revoked)
+  Evidence           exchange 1
+  Phases             join phase 3.0 s
+                     SyncGroup 20 ms
+  Moves              6 moved
+                     unassigned → h-consumer-A: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
+Rebalance 2
+  Trigger            h-consumer-B joined
+  Started            03:01:49.500
+  Duration           2.5 s
+  Generation         1 → 2
+  Protocol           Eager (all partitions revoked)
+  Slowest member     h-consumer-A, awaiting notice (next heartbeat) for 2.5 s
+  Evidence           exchange 7
+  Phases             awaiting notice (next heartbeat) 2.5 s
+                     rejoin 10 ms
+                     join phase 2.5 s
+                     SyncGroup 26 ms
+  Moves              3 moved
+                     h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for ~32 ms
+                     3 returned to the same member, unassigned for up to 31 ms
+Rebalance 3
+  Trigger            h-consumer-B left
+  Started            03:02:00.000
+  Duration           2.6 s
+  Generation         2 → 3
+  Protocol           Eager (all partitions revoked)
+  Slowest member     h-consumer-A, awaiting notice (next heartbeat) for 2.5 s
+  Evidence           exchange 15
+  Phases             awaiting notice (next heartbeat) 2.5 s
+                     rejoin 3 ms
+                     join phase 3 ms
+                     SyncGroup 4 ms
+  Moves              3 moved
+                     h-consumer-B → h-consumer-A: orders-3, orders-4, orders-5, unassigned for 2.6 s
+                     3 returned to the same member, unassigned for up to 7 ms
+Rebalance 4
+  Trigger            h-consumer-A left
+  Started            03:02:10.000
+  Duration           0 ms
+  Generation         3
+  Protocol           Eager (all partitions revoked)
+  Evidence           exchange 20
+  Moves              6 moved
+                     h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
 Partitions temporarily unassigned: 6 of 6
-        2 632 ms  orders-3
-        2 632 ms  orders-4
-        2 632 ms  orders-5
+           2.6 s  orders-3
+           2.6 s  orders-4
+           2.6 s  orders-5
            38 ms  orders-0
            38 ms  orders-1
            38 ms  orders-2
@@ -90,32 +98,42 @@ Members: 2
   B h-consumer-B : 03:01:52.050 to 03:02:02.598
 
 Rebalances: 4
-Rebalance 1: 03:01:43.000 to 03:01:43.010, generation 0 -> 1, eager, 10 ms
-  trigger: 03:01:43.010 joined: h-consumer-A joined [__consumer_offsets-18 @ 2]
-  orders-0: none -> h-consumer-A, unassigned for ?
-  orders-1: none -> h-consumer-A, unassigned for ?
-  orders-2: none -> h-consumer-A, unassigned for ?
-  orders-3: none -> h-consumer-A, unassigned for ?
-  orders-4: none -> h-consumer-A, unassigned for ?
-  orders-5: none -> h-consumer-A, unassigned for ?
-Rebalance 2: 03:01:52.034 to 03:01:52.050, generation 1 -> 2, eager, 16 ms
-  trigger: 03:01:52.050 joined: h-consumer-B joined [__consumer_offsets-18 @ 3]
-  orders-3: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
-  orders-4: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
-  orders-5: h-consumer-A -> h-consumer-B, unassigned for at least 16 ms (inferred)
-Rebalance 3: 03:02:02.595 to 03:02:02.598, generation 2 -> 3, eager, 3 ms
-  trigger: 03:02:02.598 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 4]
-  orders-3: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
-  orders-4: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
-  orders-5: h-consumer-B -> h-consumer-A, unassigned for at least 3 ms (inferred)
-Rebalance 4: 03:02:10.001 to 03:02:10.001, generation 3 -> 4, eager, 0 ms
-  trigger: 03:02:10.001 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 5]
-  orders-0: h-consumer-A -> none, unassigned for ?
-  orders-1: h-consumer-A -> none, unassigned for ?
-  orders-2: h-consumer-A -> none, unassigned for ?
-  orders-3: h-consumer-A -> none, unassigned for ?
-  orders-4: h-consumer-A -> none, unassigned for ?
-  orders-5: h-consumer-A -> none, unassigned for ?
+Rebalance 1
+  Trigger            h-consumer-A joined
+  Started            03:01:43.000
+  Duration           at least 10 ms
+  Generation         0 → 1
+  Protocol           Eager (all partitions revoked)
+  Evidence           __consumer_offsets-18 @ 2
+  Moves              6 moved
+                     unassigned → h-consumer-A: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
+Rebalance 2
+  Trigger            h-consumer-B joined
+  Started            03:01:52.034
+  Duration           at least 16 ms
+  Generation         1 → 2
+  Protocol           Eager (all partitions revoked)
+  Evidence           __consumer_offsets-18 @ 3
+  Moves              3 moved
+                     h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for at least 16 ms
+Rebalance 3
+  Trigger            h-consumer-B left or timed out
+  Started            03:02:02.595
+  Duration           at least 3 ms
+  Generation         2 → 3
+  Protocol           Eager (all partitions revoked)
+  Evidence           __consumer_offsets-18 @ 4
+  Moves              3 moved
+                     h-consumer-B → h-consumer-A: orders-3, orders-4, orders-5, unassigned for at least 3 ms
+Rebalance 4
+  Trigger            h-consumer-A left or timed out
+  Started            03:02:10.001
+  Duration           unknown
+  Generation         3 → 4
+  Protocol           Eager (all partitions revoked)
+  Evidence           __consumer_offsets-18 @ 5
+  Moves              6 moved
+                     h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
 Partitions temporarily unassigned: 0 of 6
   moves with unknown unassigned time: 6
@@ -136,44 +154,50 @@ Members: 2
   B h-consumer-B : 03:02:00.000 to 03:02:20.000
 
 Rebalances: 4
-Rebalance 1: 03:01:40.000 to 03:01:40.000, epoch ? -> 2, 0 ms
-  trigger: 03:01:40.000 joined: h-consumer-A joined [__consumer_offsets-18 @ 1]
-  orders-0: none -> h-consumer-A, unassigned for ?
-  orders-1: none -> h-consumer-A, unassigned for ?
-  orders-2: none -> h-consumer-A, unassigned for ?
-  orders-3: none -> h-consumer-A, unassigned for ?
-  orders-4: none -> h-consumer-A, unassigned for ?
-  orders-5: none -> h-consumer-A, unassigned for ?
-  phase targetWait: 0 ms
-  phase take of h-consumer-A: 0 ms
-  slowest member: h-consumer-A
-Rebalance 2: 03:02:00.000 to 03:02:06.684, epoch 2 -> 3, 6 684 ms
-  trigger: 03:02:00.000 joined: h-consumer-B joined [__consumer_offsets-18 @ 2]
-  orders-3: h-consumer-A -> h-consumer-B, unassigned for 184 ms
-  orders-4: h-consumer-A -> h-consumer-B, unassigned for 184 ms
-  orders-5: h-consumer-A -> h-consumer-B, unassigned for 184 ms
-  phase targetWait: 1 500 ms
-  phase toldToRevoke of h-consumer-A: 0 ms
-  phase revoke of h-consumer-A: 5 000 ms
-  phase take of h-consumer-B: 184 ms
-  slowest member: h-consumer-A
-Rebalance 3: 03:02:20.000 to 03:02:20.300, epoch 3 -> 4, 300 ms
-  trigger: 03:02:20.000 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 7]
-  orders-3: h-consumer-B -> h-consumer-A, unassigned for 300 ms
-  orders-4: h-consumer-B -> h-consumer-A, unassigned for 300 ms
-  orders-5: h-consumer-B -> h-consumer-A, unassigned for 300 ms
-  phase targetWait: 300 ms
-  phase take of h-consumer-A: 0 ms
-  slowest member: h-consumer-A
-Rebalance 4: 03:02:30.000 to 03:02:30.000, epoch 4 -> 5, 0 ms
-  trigger: 03:02:30.000 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 9]
-  orders-0: h-consumer-A -> none, unassigned for ?
-  orders-1: h-consumer-A -> none, unassigned for ?
-  orders-2: h-consumer-A -> none, unassigned for ?
-  orders-3: h-consumer-A -> none, unassigned for ?
-  orders-4: h-consumer-A -> none, unassigned for ?
-  orders-5: h-consumer-A -> none, unassigned for ?
-  phase targetWait: 0 ms
+Rebalance 1
+  Trigger            h-consumer-A joined
+  Started            03:01:40.000
+  Duration           0 ms
+  Epoch              2
+  Slowest member     h-consumer-A, awaiting assignment for 0 ms
+  Evidence           __consumer_offsets-18 @ 1
+  Phases             target assignment 0 ms
+                     awaiting assignment 0 ms
+  Moves              6 moved
+                     unassigned → h-consumer-A: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
+Rebalance 2
+  Trigger            h-consumer-B joined
+  Started            03:02:00.000
+  Duration           6.6 s
+  Epoch              2 → 3
+  Slowest member     h-consumer-A, revocation for 5.0 s
+  Evidence           __consumer_offsets-18 @ 2
+  Phases             target assignment 1.5 s
+                     awaiting revocation 0 ms
+                     revocation 5.0 s
+                     awaiting assignment 184 ms
+  Moves              3 moved
+                     h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for 184 ms
+Rebalance 3
+  Trigger            h-consumer-B left or timed out
+  Started            03:02:20.000
+  Duration           300 ms
+  Epoch              3 → 4
+  Slowest member     h-consumer-A, awaiting assignment for 0 ms
+  Evidence           __consumer_offsets-18 @ 7
+  Phases             target assignment 300 ms
+                     awaiting assignment 0 ms
+  Moves              3 moved
+                     h-consumer-B → h-consumer-A: orders-3, orders-4, orders-5, unassigned for 300 ms
+Rebalance 4
+  Trigger            h-consumer-A left or timed out
+  Started            03:02:30.000
+  Duration           0 ms
+  Epoch              4 → 5
+  Evidence           __consumer_offsets-18 @ 9
+  Phases             target assignment 0 ms
+  Moves              6 moved
+                     h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
 Partitions temporarily unassigned: 3 of 6
           484 ms  orders-3
@@ -190,63 +214,24 @@ Events: 19, 0 duplicate, 0 late, 0 stale
 
 // A acknowledges before B waits: B is given its part at once.
 TEST(KnownRebalanceReports, E11InTheOtherOrder) {
-    EXPECT_EQ(reportOf(consumerInRecords(5'100, true)), R"(Group g (consumer), 03:01:40.000 to 03:02:30.000
-
-Members: 2
-  A h-consumer-A : 03:01:40.000 to 03:02:30.000
-  B h-consumer-B : 03:02:00.000 to 03:02:20.000
-
-Rebalances: 4
-Rebalance 1: 03:01:40.000 to 03:01:40.000, epoch ? -> 2, 0 ms
-  trigger: 03:01:40.000 joined: h-consumer-A joined [__consumer_offsets-18 @ 1]
-  orders-0: none -> h-consumer-A, unassigned for ?
-  orders-1: none -> h-consumer-A, unassigned for ?
-  orders-2: none -> h-consumer-A, unassigned for ?
-  orders-3: none -> h-consumer-A, unassigned for ?
-  orders-4: none -> h-consumer-A, unassigned for ?
-  orders-5: none -> h-consumer-A, unassigned for ?
-  phase targetWait: 0 ms
-  phase take of h-consumer-A: 0 ms
-  slowest member: h-consumer-A
-Rebalance 2: 03:02:00.000 to 03:02:11.600, epoch 2 -> 3, 11 600 ms
-  trigger: 03:02:00.000 joined: h-consumer-B joined [__consumer_offsets-18 @ 2]
-  orders-3: h-consumer-A -> h-consumer-B, unassigned for 5 100 ms
-  orders-4: h-consumer-A -> h-consumer-B, unassigned for 5 100 ms
-  orders-5: h-consumer-A -> h-consumer-B, unassigned for 5 100 ms
-  phase targetWait: 1 500 ms
-  phase toldToRevoke of h-consumer-A: 0 ms
-  phase revoke of h-consumer-A: 5 000 ms
-  phase take of h-consumer-B: 5 100 ms
-  slowest member: h-consumer-B
-Rebalance 3: 03:02:20.000 to 03:02:20.300, epoch 3 -> 4, 300 ms
-  trigger: 03:02:20.000 unknown: h-consumer-B left or timed out [__consumer_offsets-18 @ 6]
-  orders-3: h-consumer-B -> h-consumer-A, unassigned for 300 ms
-  orders-4: h-consumer-B -> h-consumer-A, unassigned for 300 ms
-  orders-5: h-consumer-B -> h-consumer-A, unassigned for 300 ms
-  phase targetWait: 300 ms
-  phase take of h-consumer-A: 0 ms
-  slowest member: h-consumer-A
-Rebalance 4: 03:02:30.000 to 03:02:30.000, epoch 4 -> 5, 0 ms
-  trigger: 03:02:30.000 unknown: h-consumer-A left or timed out [__consumer_offsets-18 @ 8]
-  orders-0: h-consumer-A -> none, unassigned for ?
-  orders-1: h-consumer-A -> none, unassigned for ?
-  orders-2: h-consumer-A -> none, unassigned for ?
-  orders-3: h-consumer-A -> none, unassigned for ?
-  orders-4: h-consumer-A -> none, unassigned for ?
-  orders-5: h-consumer-A -> none, unassigned for ?
-  phase targetWait: 0 ms
-
-Partitions temporarily unassigned: 3 of 6
-        5 400 ms  orders-3
-        5 400 ms  orders-4
-        5 400 ms  orders-5
-
-Violations: 0
-
-Observation gaps: 0
-
-Events: 18, 0 duplicate, 0 late, 0 stale
-)");
+    const std::string report = reportOf(consumerInRecords(5'100, true));
+    EXPECT_THAT(report, ::testing::HasSubstr(R"(
+Rebalance 2
+  Trigger            h-consumer-B joined
+  Started            03:02:00.000
+  Duration           11.6 s
+  Epoch              2 → 3
+  Slowest member     h-consumer-B, awaiting assignment for 5.1 s
+  Evidence           __consumer_offsets-18 @ 2
+  Phases             target assignment 1.5 s
+                     awaiting revocation 0 ms
+                     revocation 5.0 s
+                     awaiting assignment 5.1 s
+  Moves              3 moved
+                     h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for 5.1 s
+)"));
+    EXPECT_THAT(report, ::testing::HasSubstr("unassigned: 3 of 6\n           5.4 s  orders-3\n"));
+    EXPECT_THAT(report, ::testing::HasSubstr("\nViolations: 0\n"));
 }
 
 TEST(HibernatingTimeline, ReportsAndConcludesTheSame) {

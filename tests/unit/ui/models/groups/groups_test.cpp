@@ -1,5 +1,6 @@
 #include "tests/unit/ui/models/model_text.h"
 
+#include "core/text/group_report.h"
 #include "tests/unit/core/groups/known_rebalances.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "ui/models/groups/assignment_model.h"
@@ -9,7 +10,6 @@
 #include "ui/models/groups/members_model.h"
 #include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
-#include "ui/models/groups/rebalance_story.h"
 
 #include <QSignalSpy>
 
@@ -309,8 +309,8 @@ TEST_F(GroupTablesTest, aMemberThatIsGoneIsNamedWithWhatMayBe) {
 
 std::string told(const RebalanceStory& story) {
     std::string text = story.title.toStdString() + '\n';
-    for (const StoryLine& line : story.lines) {
-        text += line.label.toStdString() + ": " + line.text.toStdString() + (line.isPressing ? " !" : "") + '\n';
+    for (const RebalanceRow& line : story.lines) {
+        text += line.label + ": " + line.text + (line.isPressing ? " !" : "") + '\n';
     }
     return text;
 }
@@ -331,25 +331,35 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     EXPECT_EQ(moves.summary(), QStringLiteral("3 of 6 moved"));
     EXPECT_THAT(testing::modelText(moves), ::testing::StartsWith("orders-3 | h-consumer-A | h-consumer-B | 184 ms\n"));
     const auto at = static_cast<std::size_t>(joined - timeline->rebalances.begin());
-    EXPECT_EQ(flagTexts(*timeline, at, at).front().toStdString(), "h-consumer-B joined · 3 moved · 6.6 s");
-    EXPECT_EQ(flagTexts(*timeline, at, at + 1).front().toStdString(), "1 joined, 1 left or timed out · 3 moved");
+    EXPECT_EQ(rebalanceCaptions(*timeline, at, at).front(), "h-consumer-B joined · 3 moved · 6.6 s");
+    EXPECT_EQ(rebalanceCaptions(*timeline, at, at + 1).front(), "1 joined, 1 left or timed out · 3 moved");
 }
 
-TEST_F(GroupTablesTest, storySaysHowLongAtLeast) {
-    const auto joined = std::ranges::find_if(timeline->rebalances,
-                                             [](const Rebalance& one) { return one.span.fromMs == kZero + 20'000; });
-    ASSERT_NE(joined, timeline->rebalances.end());
-    Rebalance bounded = *joined;
-    ASSERT_EQ(bounded.moved.size(), 3U);
-    bounded.moved[0].unownedMs = -1;
-    bounded.moved[0].atLeastMs = 1'916;
-    bounded.moved[0].certainty = Certainty::Inferred;
-    bounded.moved[1].certainty = Certainty::Inferred;
-    EXPECT_EQ(unownedShown(bounded.moved[0]).toStdString(), "at least 1.9 s");
-    EXPECT_EQ(unownedShown(bounded.moved[1]).toStdString(), "~184 ms");
-    EXPECT_EQ(unownedShown(bounded.moved[2]).toStdString(), "184 ms");
-    bounded.moved[0].atLeastMs = -1;
-    EXPECT_EQ(unownedShown(bounded.moved[0]).toStdString(), "unknown");
+TEST(GroupWords, theWindowAndTheReportSayTheSameOfARebalance) {
+    const QTimeZone zone(-5 * 3600);
+    for (const auto& events : {classicOnTheWire(), classicInRecords(), classicDescribed(), consumerInRecords(),
+                               consumerOnTheWire(), consumerDescribed()}) {
+        const SharedTimeline timeline = timelineOf(events).snapshot();
+        RebalanceModel table;
+        table.setZone(zone);
+        table.setTimeline(timeline);
+        ASSERT_GT(table.rowCount(), 1);
+        for (const Rebalance& rebalance : timeline->rebalances) {
+            const std::string text = rebalanceText(*timeline, rebalance, textOptionsIn(zone));
+            EXPECT_THAT(timelineReport(*timeline, textOptionsIn(zone)), HasSubstr(text));
+            const std::string report = QString::fromStdString(text).simplified().toStdString();
+            for (const RebalanceRow& row : storyOf(*timeline, rebalance, timeline->lastMs, zone).lines) {
+                EXPECT_THAT(report, HasSubstr(row.label + ' ' + row.text));
+            }
+            const auto cell = [&](int column) {
+                return table.indexOf(rebalance.number).siblingAtColumn(column).data().toString().toStdString();
+            };
+            EXPECT_THAT(report, HasSubstr("Started " + cell(RebalanceModel::BeganColumn)));
+            EXPECT_THAT(report, HasSubstr("Duration " + cell(RebalanceModel::TookColumn)));
+            EXPECT_THAT(report, HasSubstr("Trigger " + cell(RebalanceModel::WhyColumn)));
+            EXPECT_THAT(report, HasSubstr("Moves " + cell(RebalanceModel::MovedColumn) + " moved"));
+        }
+    }
 }
 
 TEST_F(GroupTablesTest, storyOfARunningOneSaysWhoIsMissing) {
@@ -367,42 +377,6 @@ TEST_F(GroupTablesTest, storyOfARunningOneSaysWhoIsMissing) {
     EXPECT_THAT(told(story), HasSubstr("Rebalance timeout: in 8.5 s !\n"));
     EXPECT_THAT(told(storyOf(*going, running, kZero + 20'000, QTimeZone("UTC"))),
                 HasSubstr("Rebalance timeout: expired"));
-}
-
-TEST(GroupWords, aRebalanceThatWasNotLoggedHasABound) {
-    Rebalance rebalance;
-    rebalance.span = {1'000, 1'002, 0, Certainty::Observed};
-    EXPECT_EQ(tookText(rebalance).toStdString(), "2 ms");
-    rebalance.phases.push_back({RebalancePhaseKind::NotLogged, MemberIndex::None, rebalance.span});
-    EXPECT_EQ(tookText(rebalance).toStdString(), "at least 2 ms");
-}
-
-TEST(GroupWords, spansReadWell) {
-    EXPECT_EQ(spanText(-1).toStdString(), "unknown");
-    EXPECT_EQ(spanText(184).toStdString(), "184 ms");
-    EXPECT_EQ(spanText(1'916).toStdString(), "1.9 s");
-    EXPECT_EQ(spanText(59'999).toStdString(), "59.9 s");
-    EXPECT_EQ(spanText(125'000).toStdString(), "2 min 5 s");
-    EXPECT_EQ(spanText(120'000).toStdString(), "2 min");
-    EXPECT_EQ(spanText(3 * 3'600'000 + 120'000).toStdString(), "3 h 2 min");
-    EXPECT_EQ(spanText(50LL * 3'600'000).toStdString(), "2 d 2 h");
-}
-
-TEST(GroupWords, evidenceIsNamed) {
-    EventEvidence evidence;
-    evidence.source = EventSource::Offsets;
-    evidence.record = {18, 4211};
-    EXPECT_EQ(evidenceShown(evidence).toStdString(), "__consumer_offsets-18 @ 4211");
-    EXPECT_TRUE(evidenceShown({}).isEmpty());
-}
-
-TEST(GroupWords, everyReasonAndPhaseHasWords) {
-    for (int reason = 0; reason <= static_cast<int>(GroupReason::Migration); ++reason) {
-        EXPECT_FALSE(reasonText(static_cast<GroupReason>(reason)).isEmpty()) << reason;
-    }
-    for (int phase = 0; phase <= static_cast<int>(RebalancePhaseKind::NotLogged); ++phase) {
-        EXPECT_FALSE(phaseText(static_cast<RebalancePhaseKind>(phase)).isEmpty()) << phase;
-    }
 }
 
 }  // namespace
