@@ -1,30 +1,13 @@
 #include "app/cli/proxy/finding_output.h"
 
 #include "core/base/control_characters.h"
+#include "core/text/detail/finding_text.h"
 #include "core/text/group_event_text.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 namespace brokerscope {
-
-namespace {
-
-std::string findingEvidenceText(const Finding& finding) {
-    std::string text = finding.evidence.empty() ? "" : fmt::format("frame {}; ", fmt::join(finding.evidence, ", "));
-    for (std::size_t i = 0; i < finding.records.size(); ++i) {
-        text += i == 0 ? fmt::format("__consumer_offsets-{} @ ", finding.records[i].partition) : "";
-        text += std::to_string(finding.records[i].offset) + (i + 1 < finding.records.size() ? ", " : "; ");
-    }
-    for (const LogPlace& line : finding.lines) {
-        text += escapedControls(line.toString(), LineBreaks::Escaped) + "; ";
-    }
-    const std::string time = eventTime(finding.timeMs);
-    return text + (time.empty() ? "time unknown" : time);
-}
-
-}  // namespace
 
 void printFinding(const CommandContext& context, const Finding& finding, bool isJson) {
     if (!isJson) {

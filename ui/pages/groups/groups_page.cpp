@@ -617,7 +617,7 @@ bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
     // What lasts is known to last until now.
     TimelineSnapshot shown = *current();
     shown.lastMs = m_feed->isLive() ? nowMs() : shown.lastMs;
-    const QString problem = saveTimeline(kind, *this, shown, path);
+    const QString problem = saveTimeline(kind, *this, *m_feed, shown, path);
     if (problem.isEmpty()) {
         m_messages->showMessage(StatusKind::Ok, tr("Saved %1.").arg(path));
     } else {

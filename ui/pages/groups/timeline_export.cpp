@@ -3,6 +3,7 @@
 #include "core/base/control_characters.h"
 #include "core/base/output_file.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/html_report.h"
 #include "core/text/group_report.h"
 #include "core/text/group_report_json.h"
 #include "core/text/xml_text.h"
@@ -11,7 +12,6 @@
 #include "ui/models/groups/group_words.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/groups/html_report.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
@@ -37,12 +37,13 @@ constexpr qreal kPictureRatio = 2;
 constexpr std::array<const char*, 5> kSuffixes = {"png", "svg", "json", "txt", "html"};
 
 // The time that is in view, with every row, below the group's name and above its lag.
-QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline) {
+QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const QTimeZone& zone) {
     constexpr std::size_t kMaxRows = 100;
     const TimelineView& shown = page.timeline();
     const int line = shown.fontMetrics().height();
     TimelineView view;
     view.setAttribute(Qt::WA_DontShowOnScreen);
+    view.setZone(zone);
     view.setWords(timelineWords(view, [&timeline] { return timeline.lastMs; }));
     view.resize(shown.width(),
                 10 * line + (line + 6) * static_cast<int>(std::min(kMaxRows, shown.rows().members().size() +
@@ -98,12 +99,27 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
 }
 #endif
 
-QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const TimelineSnapshot& timeline) {
+QByteArray htmlPageOf(const GroupsPage& page, const GroupsFeed& feed, const TimelineSnapshot& timeline) {
+    HtmlReport report{.source = feed.name().toStdString(),
+                      .findings = page.findings().findings(),
+                      .timelines = {std::make_shared<const TimelineSnapshot>(timeline)}};
+    for (const FeedSource& source : feed.delivered().sources) {
+        if (!source.missing.isEmpty()) {
+            report.notices.push_back(source.missing.toStdString());
+        }
+    }
+    const QByteArray png = pngOf(page, timeline, QTimeZone::utc());
+    report.pictures[timeline.group].assign(png.begin(), png.end());
+    return QByteArray::fromStdString(htmlReport(report));
+}
+
+QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const GroupsFeed& feed,
+                     const TimelineSnapshot& timeline) {
     switch (kind) {
         case TimelineBar::Export::Png:
-            return pngOf(page, timeline);
+            return pngOf(page, timeline, QTimeZone::systemTimeZone());
         case TimelineBar::Export::Html:
-            return htmlReport(timeline, page.findings().findings(), pngOf(page, timeline));
+            return htmlPageOf(page, feed, timeline);
         case TimelineBar::Export::Svg:
 #ifdef BROKERSCOPE_NO_SVG
             break;  // not offered
@@ -120,9 +136,9 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const Tim
 
 }  // namespace
 
-QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const TimelineSnapshot& timeline,
-                     const QString& path) {
-    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, page, timeline)));
+QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const GroupsFeed& feed,
+                     const TimelineSnapshot& timeline, const QString& path) {
+    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, page, feed, timeline)));
     return saved ? QString() : QString::fromStdString(saved.error().text());
 }
 

@@ -7,7 +7,6 @@
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/groups/html_report.h"
 #include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/groups/sequence_view.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -252,18 +251,16 @@ TEST_F(OneWorkspace, AFieldBecomesAColumnThatSortsAndAFilter) {
     EXPECT_EQ(MainWindow(nullptr, m_window.settings()).traffic().model().fieldColumns(), model.fieldColumns());
 }
 
-TEST_F(OneWorkspace, TheHtmlReportKeepsPeersTextAsText) {
+TEST_F(OneWorkspace, TheHtmlReportHasTheSourceAndTheShownGroup) {
     openRestart();
     const QString path = m_folder.filePath(QStringLiteral("payments.html"));
     ASSERT_TRUE(m_groups.saveAs(TimelineBar::Export::Html, path));
-    EXPECT_TRUE(fileBytes(path).contains("<p>Stable")) << "the file goes on after this group's last event";
-    TimelineSnapshot timeline = *m_groups.timeline().shown();
-    Finding finding = m_groups.findings().selected();
-    timeline.group = finding.message = timeline.lanes.members.change(0).clientId = "</title><script>";
-    const QByteArray html = htmlReport(timeline, {finding}, {});
-    EXPECT_FALSE(html.contains("<script"));
-    EXPECT_GT(html.count("&lt;script"), 3);
-    EXPECT_EQ(html.count("<h3>"), std::ssize(timeline.rebalances));
+    const QByteArray html = fileBytes(path);
+    EXPECT_TRUE(html.contains("<p>Stable")) << "the file goes on after this group's last event";
+    EXPECT_TRUE(html.contains("<h1>rolling-restart.bsrec</h1>"));
+    EXPECT_TRUE(html.contains("data:image/png;base64,iVBORw0KGgo"));
+    EXPECT_EQ(html.count("data-code="), std::ssize(m_groups.findings().findings()));
+    EXPECT_EQ(html.count("<details>"), std::ssize(m_groups.timeline().shown()->rebalances));
 }
 
 }  // namespace

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "core/base/bytes.h"
+#include "core/findings/finding.h"
+#include "core/groups/timeline_snapshot.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+struct HtmlReport {
+    std::string source;                               // "orders.pcapng", "staging"
+    std::vector<Finding> findings;                    // all are shown, in this order
+    std::vector<SharedTimeline> timelines;            // null ones are skipped
+    std::vector<std::string> notices = {};            // what was not seen or read
+    std::map<std::string, ByteBuffer> pictures = {};  // PNG with times in UTC, by group
+};
+
+// One self-contained page without scripts; every text of the report stays text, and times are in UTC. A finding is an
+// element with data-code="CODE", and its advice one with class="advice". Groups with findings come first. The page
+// says how many groups, rebalances and details exceed its limits (docs/limits.md).
+std::string htmlReport(const HtmlReport& report);
+
+}  // namespace brokerscope
