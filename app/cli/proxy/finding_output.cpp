@@ -29,6 +29,12 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
     for (const LogPlace& line : finding.lines) {
         lines.push_back({{"file", line.file}, {"line", line.number}});
     }
+    OrderedJson fields = OrderedJson::array();
+    for (const Citation& citation : finding.citations) {
+        if (!citation.field.empty()) {
+            fields.push_back({{"frame", exchangeNumber(citation.place.exchange)}, {"path", citation.field}});
+        }
+    }
     const OrderedJson object{
         {"code", finding.code},
         {"severity", severityName(finding.severity)},
@@ -41,7 +47,11 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
         {"records", records},
         {"lines", lines},
         {"certainty", certaintyName(finding.certainty)},
-        {"time", eventTime(finding.timeMs)}};
+        {"time", eventTime(finding.timeMs)},
+        {"title", finding.title},
+        {"effectOf", finding.effectOf.empty() ? OrderedJson() : OrderedJson(finding.effectOf)},
+        {"effects", finding.effects},
+        {"fields", fields}};
     context.line(object.dump(-1, ' ', true, OrderedJson::error_handler_t::replace));
 }
 

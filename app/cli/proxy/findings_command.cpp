@@ -10,8 +10,10 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/file_problems.h"
+#include "core/base/output_file.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/html_report.h"
 #include "core/workbench/groups/detail/log_zone.h"
 #include "core/workbench/groups/detail/watched_cluster.h"
 
@@ -19,6 +21,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {
@@ -31,13 +34,13 @@ fetches, producers or error codes.
 
 The evidence is frames (show one with capture --filter frame:N), log lines or records of __consumer_offsets.
 
-Formats: text; json (one object per finding).
+Formats: text; json (one object per finding). --html also writes a page with the findings and each group's rebalances.
 The exit status is 1 for a warning or an error that neither --ignore nor --expect names, for a missing expected
 finding, and if the input was not read completely.
 
 Examples:
   bscope findings kafka.pcap
-  bscope findings server.log app.log
+  bscope findings server.log app.log --html report.html
   bscope findings -b kafka-1:9092 --since 1h --group billing
   bscope findings run.bsrec --expect POLL_TIMEOUT --format json)";
 
@@ -46,6 +49,7 @@ struct FindingsOptions {
     std::set<std::string> groups;
     std::string since = "1h";
     std::string logZone;
+    std::string html;
     FindingExpectations expectations;
 };
 
@@ -80,6 +84,27 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
     return std::max(status, options.expectations.statusOf(context, *snapshot.findings));
 }
 
+int writeHtmlReport(const CommandContext& context, const FindingsOptions& options, const std::string& source,
+                    const InvestigationSnapshot& snapshot) {
+    if (options.html.empty()) {
+        return kDone;
+    }
+    const std::string page = htmlReport({source, *snapshot.findings, snapshot.timelinesByName(), snapshot.problems()});
+    const auto saved = saveFile(options.html, asBytes(page));
+    return saved ? kDone : context.fail(saved.error());
+}
+
+// The report must not replace an input, be it one in a folder.
+Result<void> checkHtmlPath(const CommandContext& context, const FindingsOptions& options, const SourceFiles& files) {
+    Result<void> checked = options.html.empty() ? Result<void>() : context.checkOutput(options.html);
+    for (const auto& inputs : {options.paths, files.logs, files.exchangeFiles()}) {
+        for (const std::string& input : options.html.empty() ? std::vector<std::string>() : inputs) {
+            checked = checked.and_then([&] { return checkNotInput(options.html, input); });
+        }
+    }
+    return checked;
+}
+
 int findInFiles(const CommandContext& context, const FindingsOptions& options, bool isJson) {
     PipeCopies copies(context);
     const auto logs = logOptionsForZone(options.logZone);
@@ -89,6 +114,9 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
     }
     int status = kDone;
     const SourceFiles files = classifyFiles(*paths, context.limits);
+    if (const auto checked = checkHtmlPath(context, options, files); !checked) {
+        return context.fail(checked.error());
+    }
     FileProblemSinks problems = printFileProblems(context, status);
     // Captures of running clients have gaps as a rule.
     if (files.logs.empty() && files.offsets.empty()) {
@@ -102,12 +130,15 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
     investigation.run({});
     const InvestigationSnapshot& snapshot = *investigation.finish();
     printLogReports(context, snapshot.files.logs);
-    return reportFindings(context, options, snapshot, isJson,
-                          snapshot.files.captures.progress.failure ? kUsageError : status);
+    status = reportFindings(context, options, snapshot, isJson,
+                            snapshot.files.captures.progress.failure ? kUsageError : status);
+    return std::max(status,
+                    writeHtmlReport(context, options, fmt::format("{}", fmt::join(options.paths, " + ")), snapshot));
 }
 
 int findInCluster(const CommandContext& context, const FindingsOptions& options, bool isJson) {
-    const auto since = parseDuration("--since", options.since);
+    const auto since =
+        checkHtmlPath(context, options, {}).and_then([&] { return parseDuration("--since", options.since); });
     if (!since) {
         return context.fail(since.error());
     }
@@ -140,7 +171,9 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
         status =
             context.fail(kDataError, "not all of __consumer_offsets was read, so findings may be missing: " + missing);
     }
-    return reportFindings(context, options, snapshot, isJson, status);
+    status = reportFindings(context, options, snapshot, isJson, status);
+    const std::string source = cluster.workbench().settings().bootstrap.front().toString();
+    return std::max(status, writeHtmlReport(context, options, source, snapshot));
 }
 
 }  // namespace
@@ -163,6 +196,7 @@ void addFindingsCommand(CLI::App& app, CommandContext& context, CommandAction& a
                      "Zone of log times that have none: +01:00, Europe/Berlin, local (default UTC)")
         ->type_name("ZONE")
         ->needs(files);
+    command->add_option("--html", options->html, "Also write the report as one HTML page")->type_name("FILE");
     options->expectations.addOptions(*command, nullptr);
     command->callback([&context, &action, options] {
         action = [&context, options] {

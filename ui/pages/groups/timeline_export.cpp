@@ -99,21 +99,17 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
 }
 #endif
 
-QByteArray htmlPageOf(const GroupsPage& page, const GroupsFeed& feed, const TimelineSnapshot& timeline) {
+QByteArray htmlPageOf(const GroupsPage& page, const InvestigationFeed& feed, const TimelineSnapshot& timeline) {
     HtmlReport report{.source = feed.name().toStdString(),
                       .findings = page.findings().findings(),
                       .timelines = {std::make_shared<const TimelineSnapshot>(timeline)}};
-    for (const FeedSource& source : feed.delivered().sources) {
-        if (!source.missing.isEmpty()) {
-            report.notices.push_back(source.missing.toStdString());
-        }
-    }
+    report.notices = feed.snapshot().problems();
     const QByteArray png = pngOf(page, timeline, QTimeZone::utc());
     report.pictures[timeline.group].assign(png.begin(), png.end());
     return QByteArray::fromStdString(htmlReport(report));
 }
 
-QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const GroupsFeed& feed,
+QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const InvestigationFeed& feed,
                      const TimelineSnapshot& timeline) {
     switch (kind) {
         case TimelineBar::Export::Png:
@@ -136,7 +132,7 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const Gro
 
 }  // namespace
 
-QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const GroupsFeed& feed,
+QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const InvestigationFeed& feed,
                      const TimelineSnapshot& timeline, const QString& path) {
     const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, page, feed, timeline)));
     return saved ? QString() : QString::fromStdString(saved.error().text());

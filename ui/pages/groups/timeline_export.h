@@ -7,13 +7,13 @@
 namespace brokerscope {
 
 struct TimelineSnapshot;
-class GroupsFeed;
+class InvestigationFeed;
 class GroupsPage;
 
 // Writes what a timeline shows, or all that it knows, to a file: PNG at twice the size on the screen and SVG of what is
 // in view, in the colours of now; JSON and the report of everything. What cannot be written is said with the file's
 // name.
-QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const GroupsFeed& feed,
+QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const InvestigationFeed& feed,
                      const TimelineSnapshot& timeline, const QString& path);
 
 // "payments-app.svg": what a file is called at first. Characters that file names lack are replaced.

@@ -25,7 +25,7 @@ TEST(LogStatements, EveryRowIsValidAndNoOtherHidesIt) {
             SCOPED_TRACE(pattern);
             EXPECT_GE(statement.pattern.anchor().size(), kMinLogAnchorBytes);
             EXPECT_EQ(pattern.find("}{"), std::string::npos);
-            EXPECT_LE(statement.fact, LogFact::Reset);
+            EXPECT_LE(statement.fact, LogFact::Finding);
             EXPECT_EQ(groupReasonName(statement.reason), row.value("reason", "unknown"));
             EXPECT_EQ(loggedError(statement.error).name, statement.error);
             std::string line =

@@ -1,1 +1,5 @@
 brokerscope_widget_test(FOLDER unit/ui/shell LINKS ui_shell)
+if(TARGET unit_ui_shell)
+  add_dependencies(unit_ui_shell bscope)
+  target_compile_definitions(unit_ui_shell PRIVATE BROKERSCOPE_BSCOPE="$<TARGET_FILE:bscope>")
+endif()

@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/investigation LINKS core_investigation)
