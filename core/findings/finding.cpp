@@ -16,7 +16,7 @@ std::string FindingSubject::toString() const {
 
 const Citation* mainCitation(const Finding& finding) {
     const auto rank = [](const Citation& citation) {
-        return std::tuple(citation.place.line != nullptr, !citation.field.empty(),
+        return std::tuple(citation.isLatest, citation.place.line != nullptr, !citation.field.empty(),
                           citation.place.exchange != ExchangeId::None);
     };
     const Citation* best = nullptr;

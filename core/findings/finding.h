@@ -26,6 +26,7 @@ struct Citation {
     EventEvidence place;
     // In an exchange: "response.topics[0].partitions[2].errorCode". Empty: the evidence is the whole of it.
     std::string field = {};
+    bool isLatest = false;  // of the occurrence that the message describes
 
     bool operator==(const Citation&) const = default;
 };
@@ -56,8 +57,8 @@ struct Finding {
     bool operator==(const Finding&) const = default;
 };
 
-// The citation that shows the problem best: the latest log line, else the latest field, exchange or record. Null: the
-// finding has no evidence.
+// The citation that shows the problem best: of the latest occurrence a log line, else a field, exchange or record.
+// Null: the finding has no evidence.
 const Citation* mainCitation(const Finding& finding);
 
 }  // namespace brokerscope

@@ -24,7 +24,11 @@ bool isSamePlace(const Citation& one, const Citation& other) {
 
 // Keeps the first and the latest few.
 void addCitation(std::vector<Citation>& all, Citation citation) {
-    if (std::ranges::any_of(all, [&citation](const Citation& known) { return isSamePlace(known, citation); })) {
+    citation.isLatest = true;
+    const auto known =
+        std::ranges::find_if(all, [&citation](const Citation& one) { return isSamePlace(one, citation); });
+    if (known != all.end()) {
+        *known = std::move(citation);
         return;
     }
     if (all.size() == kMaxEvidence) {
@@ -147,6 +151,9 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         return;
     }
     ++tally->count;
+    for (std::vector<Citation>* list : {&tally->exchanges, &tally->records, &tally->lines}) {
+        std::ranges::for_each(*list, [](Citation& earlier) { earlier.isLatest = false; });
+    }
     bool isAltered = false;
     for (Citation& citation : citationsOf(kind, occurrence)) {
         if (citation.place.exchange != ExchangeId::None) {

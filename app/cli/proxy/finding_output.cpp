@@ -13,8 +13,8 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
     if (!isJson) {
         const auto safe = [](const std::string& text) { return escapedControls(text, LineBreaks::Escaped); };
         context.line(fmt::format("{} {}: {}\n  {}{}.\n  {}\n  Evidence: {}", severityName(finding.severity),
-                                 finding.code, safe(finding.subject.toString()), safe(finding.message),
-                                 finding.certainty == Certainty::Inferred ? " (inferred)" : "", finding.advice,
+                                 safe(finding.code), safe(finding.subject.toString()), safe(finding.message),
+                                 finding.certainty == Certainty::Inferred ? " (inferred)" : "", safe(finding.advice),
                                  findingEvidenceText(finding)));
         return;
     }

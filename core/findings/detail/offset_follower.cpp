@@ -255,7 +255,8 @@ void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& 
     reader.sweptMs = seen.sentMs;
     for (const auto& [partition, cursor] : reader.cursors) {
         if (Followed& one = followed(seen, cursor.group, partition); one.reader == seen.exchange.connection) {
-            one.progress.passedOver({seen.sentMs, seen.number}, cursor.isInSession);
+            const PartitionField lacking{cursor.isInSession ? FieldKind::None : FieldKind::Topics};
+            one.progress.passedOver({seen.sentMs, seen.number, lacking}, cursor.isInSession);
         }
     }
 }

@@ -105,7 +105,7 @@ auto storedFields(Is<Finding> auto& v) {
                     v.advice, v.evidence, v.records, v.certainty, v.cause, v.timeMs, v.memberId, v.lines);
 }
 auto storedFields(Is<Citation> auto& v) {
-    return std::tie(v.place, v.field);
+    return std::tie(v.place, v.field, v.isLatest);
 }
 auto storedFields(Is<StoredFinding> auto& v) {
     return std::tie(v.finding, v.finding.title, v.finding.effectOf, v.finding.effects, v.finding.citations);

@@ -14,6 +14,7 @@ std::string PartitionField::path() const {
         "request.topics[{1}].partitions[{2}].fetchOffset",
         "response.responses[{1}].partitions[{2}].records",
         "response.responses[{1}].partitions[{2}].lastStableOffset",
+        "request.topics",
     });
     return fmt::format(fmt::runtime(kPaths.at(static_cast<std::size_t>(kind))), group, topic, partition);
 }

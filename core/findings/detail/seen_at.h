@@ -9,7 +9,16 @@ namespace brokerscope {
 // A field of one partition in an exchange. It is kept for every partition, so its path is written only when it is
 // cited.
 struct PartitionField {
-    enum class Kind : std::uint8_t { None, Fetched, FetchedOfGroup, Committed, FetchOffset, Records, StableOffset };
+    enum class Kind : std::uint8_t {
+        None,
+        Fetched,
+        FetchedOfGroup,
+        Committed,
+        FetchOffset,
+        Records,
+        StableOffset,
+        Topics
+    };
 
     Kind kind = Kind::None;
     // Positions in their arrays.
