@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/uuid.h"
+#include "core/groups/detail/member_lookup.h"
 #include "core/groups/event_evidence.h"
 #include "core/groups/member_saying.h"
 #include "core/groups/shared_list.h"
@@ -130,6 +131,7 @@ struct GroupLanes {
     SharedList<BlindInterval, 64> blind;
     SharedList<LaneMark, 256> marks;
     std::map<std::string, SharedNames> expressions;  // regular expressions as resolved now; absent: not resolved yet
+    MemberLookup lookup = {};                        // a cache for member_names.h
 };
 
 // The first interval of a lane that ends after `ms`; size() where there is none. By halving; of lanes whose

@@ -1,6 +1,8 @@
 #include "core/groups/member_names.h"
 
 #include <algorithm>
+#include <tuple>
+#include <unordered_map>
 
 namespace brokerscope {
 namespace {
@@ -31,7 +33,70 @@ std::string withoutStreamThread(const std::string& name) {
     return name.substr(0, at) + " #" + name.substr(number, name.size() - kEnd.size() - number);
 }
 
+// How much of `own` tells it from the distinct part of another member with the same name.
+std::size_t lengthToDiffer(std::string_view own, std::string_view other) {
+    const auto shared = std::ranges::mismatch(own, other).in1 - own.begin();
+    return std::max(kMinSuffixLength, static_cast<std::size_t>(shared) + 1);
+}
+
+// 0: no other member has its name.
+std::size_t scanSuffixLength(const GroupLanes& lanes, const MemberLane& lane) {
+    std::size_t length = 0;
+    for (const MemberLane& other : lanes.members) {
+        if (&other != &lane && givenName(other) == lane.clientId) {
+            length = std::max(length, lengthToDiffer(distinctPart(lane), distinctPart(other)));
+        }
+    }
+    return length;
+}
+
+// The same for all members: in sorted order, a neighbour has the longest common prefix.
+std::vector<std::size_t> allSuffixLengths(const GroupLanes& lanes) {
+    std::vector<std::tuple<std::string_view, std::string_view, std::size_t>> sorted;
+    sorted.reserve(lanes.members.size());
+    for (const MemberLane& lane : lanes.members) {
+        sorted.emplace_back(givenName(lane), distinctPart(lane), sorted.size());
+    }
+    std::ranges::sort(sorted);
+    std::vector<std::size_t> lengths(sorted.size());
+    for (std::size_t at = 1; at < sorted.size(); ++at) {
+        const auto& [previousName, previousPart, previous] = sorted[at - 1];
+        const auto& [name, part, member] = sorted[at];
+        if (name == previousName) {
+            lengths[member] = lengthToDiffer(part, previousPart);
+            lengths[previous] = std::max(lengths[previous], lengths[member]);
+        }
+    }
+    return lengths;
+}
+
 }  // namespace
+
+struct MemberTable {
+    std::vector<std::size_t> suffixLengths;                  // by MemberIndex
+    std::unordered_map<std::string_view, MemberIndex> byId;  // the keys point into the lanes
+};
+
+std::shared_ptr<const MemberTable> MemberLookup::table(const GroupLanes& holder) const {
+    if (holder.members.size() <= kScansBeforeIndex) {
+        return nullptr;
+    }
+    const std::scoped_lock lock(m_mutex);
+    if (m_revision != holder.members.revision()) {
+        m_revision = holder.members.revision();
+        m_scans = 0;
+        m_table = nullptr;
+    }
+    if (m_table == nullptr && ++m_scans > kScansBeforeIndex) {
+        MemberTable table{.suffixLengths = allSuffixLengths(holder), .byId = {}};
+        table.byId.reserve(holder.members.size());
+        for (std::uint32_t index = 0; index < holder.members.size(); ++index) {
+            table.byId[holder.members[index].memberId] = MemberIndex{index};
+        }
+        m_table = std::make_shared<const MemberTable>(std::move(table));
+    }
+    return m_table;
+}
 
 std::string shortMemberName(const GroupLanes& lanes, MemberIndex member) {
     if (static_cast<std::size_t>(member) >= lanes.members.size()) {
@@ -42,13 +107,8 @@ std::string shortMemberName(const GroupLanes& lanes, MemberIndex member) {
         return lane.instanceId.empty() ? lane.memberId : lane.instanceId;
     }
     const std::string_view own = distinctPart(lane);
-    std::size_t length = 0;
-    for (const MemberLane& other : lanes.members) {
-        if (&other != &lane && givenName(other) == lane.clientId) {
-            const auto shared = std::ranges::mismatch(own, distinctPart(other)).in1 - own.begin();
-            length = std::max({length, kMinSuffixLength, static_cast<std::size_t>(shared) + 1});
-        }
-    }
+    const auto table = lanes.lookup.table(lanes);
+    std::size_t length = table ? table->suffixLengths[static_cast<std::size_t>(member)] : scanSuffixLength(lanes, lane);
     while (length < own.size() && (static_cast<unsigned char>(own[length]) & 0xc0U) == 0x80U) {
         ++length;  // to the end of a UTF-8 character
     }
@@ -69,6 +129,10 @@ std::string shortMemberId(const std::string& memberId, const std::string& client
 }
 
 MemberIndex findMember(const GroupLanes& lanes, std::string_view memberId) {
+    if (const auto table = lanes.lookup.table(lanes)) {
+        const auto found = table->byId.find(memberId);
+        return found == table->byId.end() ? MemberIndex::None : found->second;
+    }
     for (std::size_t at = lanes.members.size(); at-- > 0;) {
         if (lanes.members[at].memberId == memberId) {
             return static_cast<MemberIndex>(at);

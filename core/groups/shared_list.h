@@ -67,13 +67,14 @@ public:
     SharedList(const SharedList& other)
         : m_chunks(other.m_chunks), m_size(other.m_size), m_copies(other.m_copies.fetch_add(1) + 1) {}
     SharedList(SharedList&& other) noexcept
-        : m_chunks(std::move(other.m_chunks))
-        , m_size(std::exchange(other.m_size, 0))
-        , m_copies(other.m_copies.load()) {}
+        : m_chunks(std::move(other.m_chunks)), m_size(std::exchange(other.m_size, 0)), m_copies(other.m_copies.load()) {
+        ++other.m_revision;
+    }
     SharedList& operator=(SharedList other) noexcept {
         m_chunks.swap(other.m_chunks);
         m_size = other.m_size;
         m_copies = other.m_copies.load();
+        ++m_revision;
         return *this;
     }
     ~SharedList() = default;
@@ -85,6 +86,8 @@ public:
     const T& back() const { return (*this)[m_size - 1]; }
     Iterator begin() const { return {this, 0}; }
     Iterator end() const { return {this, m_size}; }
+    // Rises whenever this object may have changed. A copy counts on its own.
+    std::uint64_t revision() const { return m_revision; }
 
     // For being changed now; another copy, or change, ends that.
     T& change(std::size_t at) { return own(at / Each)[at % Each]; }
@@ -122,6 +125,7 @@ private:
     };
 
     std::vector<T>& own(std::size_t number) {
+        ++m_revision;
         Chunk& chunk = m_chunks[number];
         if (chunk.copies != m_copies.load()) {
             auto values = std::make_shared<std::vector<T>>();
@@ -134,6 +138,7 @@ private:
 
     std::vector<Chunk> m_chunks;
     std::size_t m_size = 0;
+    std::uint64_t m_revision = 0;
     mutable std::atomic<std::uint64_t> m_copies = 0;  // that were made of it, or of what it was made of
 };
 

@@ -37,5 +37,53 @@ TEST(MemberNames, GetAsMuchOfTheMemberIdAsTellsThemApart) {
     EXPECT_THAT(shortNamesOf({{"1", "c", "web"}, {"web-7be0ff", "web"}}), ElementsAre("web", "web·7be0"));
 }
 
+// So many that the later searches use the index.
+constexpr std::size_t kManyMembers = 4 * MemberLookup::kScansBeforeIndex;
+
+std::vector<NamedMember> manyMembers() {
+    std::vector<NamedMember> members;
+    for (std::size_t number = 0; number < kManyMembers; ++number) {
+        members.push_back({"id-" + std::to_string(number), "client-" + std::to_string(number)});
+    }
+    return members;
+}
+
+TEST(MemberNames, AreTheSameInALargeGroup) {
+    std::vector<NamedMember> members = manyMembers();
+    members.insert(members.end(), {{"web-49a5d2", "web"},
+                                   {"Qx7_bbbb", "web"},
+                                   {"web-49a5c1", "web"},
+                                   {"web-aäää", "web"},
+                                   {"web-49a5c", "web"},
+                                   {"1", "c", "db"},
+                                   {"db-7be0ff", "db"},
+                                   {"alone-1", "alone"}});
+    const std::vector<std::string> names = shortNamesOf(members);
+    EXPECT_THAT(std::vector(names.begin() + kManyMembers, names.end()),
+                ElementsAre("web·49a5d", "web·Qx7_", "web·49a5c1", "web·aää", "web·49a5c", "db", "db·7be0", "alone"));
+}
+
+TEST(MemberNames, FollowChangesOfALargeGroup) {
+    GroupLanes lanes;
+    for (const NamedMember& member : manyMembers()) {
+        lanes.members.push_back({member.memberId, member.clientId, {}, {}, MemberIndex::None, {}});
+    }
+    const auto expectName = [](const GroupLanes& of, std::string_view memberId, std::string_view name) {
+        for (std::size_t search = 0; search < kManyMembers; ++search) {
+            ASSERT_EQ(shortMemberName(of, findMember(of, memberId)), name);
+        }
+    };
+    expectName(lanes, "id-0", "client-0");
+    const GroupLanes before = lanes;
+    lanes.members.change(1).clientId = "client-0";
+    expectName(lanes, "id-0", "client-0·id-0");
+    expectName(before, "id-0", "client-0");
+    lanes.members.push_back({"id-0", "again", {}, {}, MemberIndex::None, {}});
+    expectName(lanes, "id-0", "again");
+    lanes = before;
+    expectName(lanes, "id-0", "client-0");
+    expectName(lanes, "absent", "");
+}
+
 }  // namespace
 }  // namespace brokerscope
