@@ -93,22 +93,54 @@ struct Leaver {
     std::int16_t errorCode = 0;
 };
 
-std::string idOfInstance(const FollowedGroup& group, std::string_view instanceId) {
-    const auto found = std::ranges::find_if(
-        group.members, [&](const auto& entry) { return !instanceId.empty() && entry.second.instanceId == instanceId; });
-    return found == group.members.end() ? std::string() : found->first;
+void setAssignors(FollowedGroup& group, FollowedGroup::Member& member, std::vector<std::string> assignors) {
+    const auto before = group.assignorLists.find(member.assignors);
+    if (before != group.assignorLists.end() && --before->second == 0) {
+        group.assignorLists.erase(before);
+    }
+    if (!assignors.empty()) {
+        ++group.assignorLists[assignors];
+    }
+    member.assignors = std::move(assignors);
+}
+
+void setInstanceId(FollowedGroup& group, const std::string& id, const std::string& instanceId) {
+    group.instances.erase({std::exchange(group.members[id].instanceId, instanceId), id});
+    if (!instanceId.empty()) {
+        group.instances.emplace(instanceId, id);
+    }
+}
+
+void removeMember(FollowedGroup& group, const std::string& id) {
+    if (const auto member = group.members.find(id); member != group.members.end()) {
+        setAssignors(group, member->second, {});
+        setInstanceId(group, id, {});
+        group.members.erase(member);
+    }
+}
+
+std::vector<std::string> idsOfInstance(const FollowedGroup& group, const std::string& instanceId) {
+    std::vector<std::string> ids;
+    for (auto entry = group.instances.lower_bound({instanceId, {}});
+         entry != group.instances.end() && entry->first == instanceId; ++entry) {
+        ids.push_back(entry->second);
+    }
+    return ids;
+}
+
+std::string idOfInstance(const FollowedGroup& group, const std::string& instanceId) {
+    const std::vector<std::string> ids = idsOfInstance(group, instanceId);
+    return ids.empty() ? std::string() : ids.front();
 }
 
 // A static member that comes back has another id: the one before is not in the group any more.
 void sayReplaced(FollowedGroup& group, const std::string& id, EventList& events) {
-    const std::string instanceId = group.members[id].instanceId;
-    std::erase_if(group.members, [&](const auto& entry) {
-        const bool isReplaced = !instanceId.empty() && entry.first != id && entry.second.instanceId == instanceId;
-        if (isReplaced) {
-            events.say(MemberGone{entry.first, GroupReason::StaticReplaced, {}, id});
+    for (const std::string& other : idsOfInstance(group, group.members[id].instanceId)) {
+        if (other != id) {
+            events.say(MemberGone{other, GroupReason::StaticReplaced, {}, id});
+            removeMember(group, other);
         }
-        return isReplaced;
-    });
+    }
 }
 
 std::vector<Leaver> leaversIn(const GroupExchange& exchange, const FollowedGroup& group) {
@@ -182,12 +214,13 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
         return;
     }
     FollowedGroup::Member& member = group.members[id];
-    member.assignors = assignorsIn(exchange.request);
+    std::vector<std::string> assignors = assignorsIn(exchange.request);
     // A Connect worker lists the eager protocol only as a fallback.
-    if (group.protocolType == "connect" && !member.assignors.empty()) {
-        member.assignors.resize(1);
+    if (group.protocolType == "connect" && !assignors.empty()) {
+        assignors.resize(1);
     }
-    member.instanceId = textField(exchange.request, "groupInstanceId").value_or("");
+    setAssignors(group, member, std::move(assignors));
+    setInstanceId(group, id, textField(exchange.request, "groupInstanceId").value_or(""));
     MemberStatus status;
     status.memberId = id;
     status.clientId = exchange.clientId;
@@ -212,8 +245,8 @@ void ClassicSteps::sayJoining(const GroupExchange& exchange, FollowedGroup& grou
 
 void ClassicSteps::sayMode(const GroupExchange& exchange, FollowedGroup& group, EventList& events) const {
     std::vector<std::vector<std::string>> lists;
-    for (const auto& [id, member] : group.members) {
-        lists.push_back(member.assignors);
+    for (const auto& [assignors, members] : group.assignorLists) {
+        lists.push_back(assignors);
     }
     const std::string mode(rebalanceModeName(rebalanceMode(lists).mode));
     const auto timeout = static_cast<std::int32_t>(integerField(exchange.request, "rebalanceTimeoutMs", -1));
@@ -266,14 +299,19 @@ void ClassicSteps::sayListed(const GroupExchange& exchange, FollowedGroup& group
         putData(status, said, unsaid);
         ids.push_back(status.memberId);
         group.members[status.memberId].owned = said.owned;
-        group.members[status.memberId].instanceId = status.instanceId.value_or("");
+        setInstanceId(group, status.memberId, status.instanceId.value_or(""));
         events.say(std::move(status));
     }
     if (ids.empty()) {
         return;
     }
     std::ranges::sort(ids);
-    std::erase_if(group.members, [&](const auto& entry) { return !std::ranges::binary_search(ids, entry.first); });
+    for (auto next = group.members.begin(); next != group.members.end();) {
+        const std::string& id = next++->first;
+        if (!std::ranges::binary_search(ids, id)) {
+            removeMember(group, id);
+        }
+    }
     events.say(MemberRoster{std::make_shared<const std::vector<std::string>>(std::move(ids))});
 }
 
@@ -348,7 +386,7 @@ void ClassicSteps::leave(const GroupExchange& exchange, FollowedGroup& group, Ev
         }
         events.at(exchange.endMs());
         events.say(MemberGone{leaver.memberId, leaveReason(leaver.words), leaver.words, {}});
-        group.members.erase(leaver.memberId);
+        removeMember(group, leaver.memberId);
     }
 }
 

@@ -36,6 +36,9 @@ struct FollowedGroup {
     std::set<std::string, std::less<>> givenIds;         // by error 79, to those that have not joined with them yet
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> committed;  // by topic and partition
     std::set<std::string> unnamed;  // members whose assignment has a topic id without a name
+    // Indexes of `members`, which ClassicSteps maintains.
+    std::map<std::vector<std::string>, std::size_t> assignorLists = {};  // how many members have each list
+    std::set<std::pair<std::string, std::string>> instances = {};        // instance id and member id
 };
 
 // A request about a group with its answer, opened. Times in ms since 1970.

@@ -179,6 +179,28 @@ TEST(ExchangeEvents, ACooperativeMemberKeepsWhatItNames) {
     EXPECT_EQ(said[2], "1000 group protocolType=consumer mode=cooperative rebalanceTimeout=300000");
 }
 
+TEST(ExchangeEvents, TheModeIsEagerUntilTheLastEagerMemberIsGone) {
+    Wire wire;
+    std::int64_t timeMs = 0;
+    const auto modeAfterJoin = [&](std::string_view id, std::string_view assignor) {
+        const std::string request =
+            fmt::format(R"({{"groupId":"g","memberId":"{}","protocolType":"consumer","protocols":[{{"name":"{}"}}]}})",
+                        id, assignor);
+        for (const std::string& event : wire.take(exchangeOf("JoinGroup", 9, request, "", timeMs += 1000, 0))) {
+            if (const std::size_t at = event.find("mode="); at != std::string::npos) {
+                return event.substr(at, event.find(' ', at) - at);
+            }
+        }
+        return std::string("unchanged");
+    };
+    EXPECT_EQ(modeAfterJoin("a", "range"), "mode=eager");
+    EXPECT_EQ(modeAfterJoin("b", "range"), "unchanged");
+    EXPECT_EQ(modeAfterJoin("a", "cooperative-sticky"), "unchanged");
+    timeMs += 1000;
+    wire.take(exchangeOf("LeaveGroup", 2, R"({"groupId":"g","memberId":"b"})", "{}", timeMs, timeMs + 1));
+    EXPECT_EQ(modeAfterJoin("c", "cooperative-sticky"), "mode=cooperative");
+}
+
 TEST(ExchangeEvents, SameGenerationOfAStaticMemberThatComesBackIsNoRebalance) {
     Wire wire;
     const auto join = [&](std::string_view id, std::int64_t ms) {
