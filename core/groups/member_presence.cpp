@@ -8,6 +8,27 @@
 #include <utility>
 
 namespace brokerscope {
+namespace {
+
+// Of a member that was touched.
+void setSuccessor(TimelineState& state, MemberIndex member, const std::string& successorId) {
+    state.member(member).replacedBy = successorId;
+    if (!successorId.empty()) {
+        state.predecessors.emplace(successorId, member);
+    }
+}
+
+MemberIndex touchedPredecessor(TimelineState& state, const std::string& memberId) {
+    for (auto entry = state.predecessors.lower_bound({memberId, MemberIndex{0}});
+         entry != state.predecessors.end() && entry->first == memberId; ++entry) {
+        if (state.touched.contains(entry->second) && state.member(entry->second).replacedBy == memberId) {
+            return entry->second;
+        }
+    }
+    return MemberIndex::None;
+}
+
+}  // namespace
 
 MemberIndex SourceViews::find(const std::string& memberId) const {
     const auto known = m_state.memberIds.find(memberId);
@@ -117,10 +138,7 @@ void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const
         }
     }
     if (before == MemberIndex::None && isNew && !instance.empty()) {
-        const auto unseen = std::ranges::find_if(m_state.touched, [&](MemberIndex other) {
-            return m_state.member(other).replacedBy == m_state.lane(index).memberId;
-        });
-        before = unseen != m_state.touched.end() ? *unseen : before;
+        before = touchedPredecessor(m_state, m_state.lane(index).memberId);
     }
     const bool isReplacing = before != MemberIndex::None && m_state.present.contains(before);
     const bool wasReplaced = before != MemberIndex::None && m_state.member(before).presence.timeMs == event.timeMs &&
@@ -131,7 +149,7 @@ void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const
     }
     if (isReplacing || wasReplaced) {
         MemberCell& old = m_state.touch(before);
-        old.replacedBy = m_state.lane(index).memberId;
+        setSuccessor(m_state, before, m_state.lane(index).memberId);
         old.goneWhy = GroupReason::StaticReplaced;
         correctDeparture(m_state, before);
         std::erase_if(m_state.group.hints,
@@ -244,7 +262,7 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
     cell.goneWhy = why.reason;
     cell.goneCertainty = certainty;
     cell.goneWords = why.words;
-    cell.replacedBy = gone.replacedBy;
+    setSuccessor(m_state, index, gone.replacedBy);
     cell.hadPending = cell.pendingSinceMs >= 0;
     cell.activity.wasStalled = mayHaveStalled(m_state, cell, event.timeMs);
     recordDeparture(m_state, index, why.isTimeout);
@@ -271,7 +289,7 @@ void SourceViews::departUnseen(const GroupEvent& event, const MemberGone& gone) 
     cell = MemberCell();
     cell.presence = saidBy(event);
     cell.goneWhy = gone.reason;
-    cell.replacedBy = gone.replacedBy;
+    setSuccessor(m_state, index, gone.replacedBy);
     m_state.conclude(MemberDeparted{gone, {}, {}}, event.evidence);
     if (gone.reason != GroupReason::StaticReplaced) {
         hint(event, gone.reason, index);

@@ -25,6 +25,28 @@ void compare(const SharedAssignment& before, const SharedAssignment& now, Assign
     }
 }
 
+void updateIndex(TimelineState& state, std::set<MemberIndex>& members, MemberIndex index, bool belongs) {
+    if (belongs) {
+        state.insert(members, index);
+    } else {
+        state.erase(members, index);
+    }
+}
+
+void indexTouchedMembers(TimelineState& state) {
+    for (const MemberIndex index : state.touched) {
+        const MemberCell& cell = state.member(index);
+        updateIndex(state, state.joining, index, cell.isJoining);
+        updateIndex(state, state.withRawAssignment, index, cell.isPresent && cell.now.isAssignmentRaw);
+        updateIndex(state, state.unrecorded, index, cell.isPresent && !cell.isRecorded);
+    }
+}
+
+// The epoch that a settled member has.
+std::int32_t settledEpoch(const GroupStatus& group) {
+    return group.assignmentEpoch >= 0 ? group.assignmentEpoch : group.epoch;
+}
+
 }  // namespace
 
 void MomentEnd::conclude() {
@@ -60,14 +82,13 @@ void MomentEnd::conclude() {
         endPartition(index);
     }
     countSettled();
-    const std::map<PartitionIndex, MovedPartition> loose = m_state.loose;
+    m_state.untaken.clear();
     m_tracker.end();
-    if (!group.open.isOpen) {
-        for (const auto& [index, moved] : loose) {
-            m_state.touch(index);
-            tellOwners(index);
-        }
+    for (const PartitionIndex index : m_state.untaken) {
+        m_state.touch(index);
+        tellOwners(index);
     }
+    indexTouchedMembers(m_state);
     inferState();
     writeState();
     group.isMigrating = false;
@@ -261,8 +282,7 @@ bool MomentEnd::isMemberSettled(const MemberCell& cell) const {
         return !cell.isJoining &&
                (migrated.evidence.source != EventSource::Exchange || cell.arrivedMs >= migrated.timeMs);
     }
-    const std::int32_t epoch = group.assignmentEpoch >= 0 ? group.assignmentEpoch : group.epoch;
-    if (cell.now.epoch != epoch || !contents(cell.now.pendingRevocation).empty()) {
+    if (cell.now.epoch != settledEpoch(group) || !contents(cell.now.pendingRevocation).empty()) {
         return false;
     }
     if (cell.now.stateCode.has_value()) {
@@ -271,31 +291,36 @@ bool MomentEnd::isMemberSettled(const MemberCell& cell) const {
     return !cell.now.target || !cell.now.assigned || assignmentMinus(*cell.now.target, *cell.now.assigned).empty();
 }
 
+// A rising epoch changes nothing for the members that were behind already.
 void MomentEnd::countSettled() {
     GroupCell& group = m_state.group;
     if (m_state.isClassic()) {
         return;
     }
-    if (group.isRecounted) {
-        group.isRecounted = false;
-        group.unsettled = 0;
-        for (const MemberIndex index : m_state.present) {
-            const bool isSettled = isMemberSettled(m_state.member(index));
-            if (isSettled != m_state.member(index).isSettled) {
-                m_state.touch(index).isSettled = isSettled;
-            }
-            group.unsettled += isSettled ? 0 : 1;
+    const std::int32_t epoch = settledEpoch(group.now);
+    std::set<MemberIndex> due = m_state.touched;
+    const bool isAnew = epoch < m_state.countedEpoch || group.typeTold.timeMs != m_state.countedTypeMs;
+    if (std::exchange(group.isRecounted, false) && (isAnew || epoch > m_state.countedEpoch)) {
+        due.insert(m_state.upToDate.begin(), m_state.upToDate.end());
+        if (isAnew) {
+            due.insert(m_state.present.begin(), m_state.present.end());
+            due.insert(m_state.unsettled.begin(), m_state.unsettled.end());
         }
-        return;
+        m_state.journal.keep(m_state.countedEpoch);
+        m_state.journal.keep(m_state.countedTypeMs);
+        m_state.countedEpoch = epoch;
+        m_state.countedTypeMs = group.typeTold.timeMs;
     }
-    for (const MemberIndex index : m_state.touched) {
-        MemberCell& cell = m_state.member(index);
-        const bool isSettled = isMemberSettled(cell);
-        if (cell.isPresent && isSettled != cell.isSettled) {
-            group.unsettled += isSettled ? -1 : 1;
-            cell.isSettled = isSettled;
+    for (const MemberIndex index : due) {
+        const MemberCell& cell = m_state.member(index);
+        if (cell.isPresent && isMemberSettled(cell) != cell.isSettled) {
+            m_state.touch(index).isSettled = !cell.isSettled;
         }
+        updateIndex(m_state, m_state.unsettled, index, cell.isPresent && !cell.isSettled);
+        updateIndex(m_state, m_state.upToDate, index,
+                    cell.isPresent && cell.now.epoch >= std::max(m_state.countedEpoch, 0));
     }
+    group.unsettled = static_cast<std::int32_t>(m_state.unsettled.size());
 }
 
 // The wire has no states of groups: they follow from what its members do.
@@ -311,7 +336,7 @@ void MomentEnd::inferState() {
     if (group.open.isOpen && m_state.isClassic()) {
         const bool isWaiting =
             m_state.joiners.empty() || group.open.lastJoinMs == m_state.momentMs ||
-            std::ranges::any_of(m_state.joiners, [this](MemberIndex index) { return m_state.member(index).isJoining; });
+            std::ranges::any_of(m_state.joining, [this](MemberIndex index) { return m_state.joiners.contains(index); });
         // A record or a description may tell the end before the last member has its answer.
         const bool isOver = !m_state.lanes.states.empty() && m_state.lanes.states.back().state == "Stable";
         word = isWaiting ? "PreparingRebalance" : isOver ? "Stable" : "CompletingRebalance";

@@ -38,7 +38,7 @@ RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& trig
 // Of those who are there, or went in this moment.
 bool hasRawAssignments(TimelineState& state) {
     const auto isRaw = [&state](MemberIndex index) { return state.member(index).now.isAssignmentRaw; };
-    return std::ranges::any_of(state.present, isRaw) || std::ranges::any_of(state.touched, isRaw);
+    return std::ranges::any_of(state.withRawAssignment, isRaw) || std::ranges::any_of(state.touched, isRaw);
 }
 
 // The longest wait of a member that was the last to join its round. The phases are sorted by start.
@@ -367,6 +367,7 @@ void RebalanceTracker::finish(bool isInterrupted) {
     while (!m_state.loose.empty()) {
         const auto [partition, moved] = *m_state.loose.begin();
         m_state.erase(m_state.loose, partition);
+        m_state.untaken.push_back(partition);
         addMoved(moved);
     }
     Rebalance& rebalance = edit();

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace brokerscope {
@@ -275,15 +276,19 @@ void ReplayEvents::sayClassic(const ClassicGroupFact& fact, const ClassicGroupFa
     events.say(std::move(status));
     std::vector<std::string> ids;
     std::map<std::string, std::string> byInstance;
+    std::set<const ClassicMemberFact*> unchanged;
+    if (before != nullptr && before->generation == fact.generation) {
+        for (const auto& member : before->members) {
+            unchanged.insert(member.get());
+        }
+    }
     for (std::size_t i = 0; i < fact.members.size(); ++i) {
         const auto& member = fact.members[i];
         ids.push_back(member->memberId);
         if (member->instanceId) {
             byInstance.emplace(*member->instanceId, member->memberId);
         }
-        const bool isSameObject = before != nullptr && before->generation == fact.generation &&
-                                  std::ranges::find(before->members, member) != before->members.end();
-        if (!isSameObject) {
+        if (!unchanged.contains(member.get())) {
             events.from(fact.record, kFirstMember + static_cast<std::uint32_t>(i));
             events.say(classicMember(fact, *member));
         }

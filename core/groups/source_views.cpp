@@ -272,10 +272,15 @@ std::string SourceViews::stateOfAll(const GroupStatus& status) const {
     const GroupStatus& now = m_state.group.now;
     bool hasOthers = status.state.empty();
     bool isReconciling = status.state == "Reconciling";
-    for (const MemberIndex index : m_state.present) {
-        const MemberCell& cell = m_state.member(index);
-        hasOthers = hasOthers || !cell.isRecorded;
-        isReconciling = isReconciling || (!cell.isRecorded && cell.now.epoch != now.assignmentEpoch);
+    const auto isUnrecorded = [this](MemberIndex index) {
+        return m_state.member(index).isPresent && !m_state.member(index).isRecorded;
+    };
+    const auto isBehind = [&](MemberIndex index) {
+        return isUnrecorded(index) && m_state.member(index).now.epoch != now.assignmentEpoch;
+    };
+    for (const std::set<MemberIndex>* members : {&m_state.unrecorded, &m_state.touched}) {
+        hasOthers = hasOthers || std::ranges::any_of(*members, isUnrecorded);
+        isReconciling = isReconciling || std::ranges::any_of(*members, isBehind);
     }
     if (!hasOthers || now.epoch < 0) {
         return status.state;

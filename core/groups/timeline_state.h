@@ -43,6 +43,18 @@ struct TimelineState {
     // Of this moment.
     std::set<MemberIndex> touched;
     std::set<PartitionIndex> touchedPartitions;
+    std::vector<PartitionIndex> untaken = {};  // were still loose when their rebalance ended
+    // Members by a property, as of the last moment that ended, so that a moment costs only what it changes.
+    std::set<MemberIndex> joining = {};
+    std::set<MemberIndex> withRawAssignment = {};
+    std::set<MemberIndex> unrecorded = {};
+    std::set<MemberIndex> unsettled = {};
+    std::set<MemberIndex> upToDate = {};  // at countedEpoch or beyond
+    // The epoch, and the time of GroupCell::typeTold, for which `unsettled` was last counted.
+    std::int32_t countedEpoch = -1;
+    std::int64_t countedTypeMs = -1;
+    // Who was ever said to be replaced by a member id. It is not rolled back: the cell decides.
+    std::set<std::pair<std::string, MemberIndex>> predecessors = {};
 
     MemberCell& member(MemberIndex index) { return members[static_cast<std::size_t>(index)]; }
     const MemberLane& lane(MemberIndex index) const { return lanes.members[static_cast<std::size_t>(index)]; }

@@ -109,22 +109,30 @@ private:
 
     // Of the members that were active when this one fell silent. Those that a new generation lacks are no witnesses.
     bool haveOthersPaused(bool isOneEnough) const {
+        // Members of one process die together, and an eager group stops committing while it waits for a dead member.
+        if (!isOneEnough && m_session.timeoutMs > 0 && fitsSessionTimeout()) {
+            return false;
+        }
         const std::int64_t sinceMs = m_member.aliveMs;
-        std::size_t paused = 0;
-        std::size_t active = 0;
+        bool hasAnyPaused = false;
         for (const MemberIndex index : m_state.present) {
             const MemberCell& other = m_state.members[static_cast<std::size_t>(index)];
             const bool isDropped = isOneEnough && other.now.epoch < m_state.group.now.epoch;
-            if (&other != &m_member && !isDropped && other.signs >= kMinSigns &&
-                other.lastSignMs >= sinceMs - m_maxMs) {
-                const std::int64_t pauseMs = std::max(other.longestSilenceEndMs > sinceMs ? other.longestSilenceMs : 0,
-                                                      sinceMs + m_maxMs - other.lastSignMs);
-                ++(pauseMs > m_maxMs * 3 / 4 ? paused : active);
+            if (&other == &m_member || isDropped || other.signs < kMinSigns || other.lastSignMs < sinceMs - m_maxMs) {
+                continue;
             }
+            const std::int64_t pauseMs = std::max(other.longestSilenceEndMs > sinceMs ? other.longestSilenceMs : 0,
+                                                  sinceMs + m_maxMs - other.lastSignMs);
+            const bool hasPaused = pauseMs > m_maxMs * 3 / 4;
+            if (hasPaused && isOneEnough) {
+                return true;
+            }
+            if (!hasPaused && !isOneEnough) {
+                return false;
+            }
+            hasAnyPaused = hasAnyPaused || hasPaused;
         }
-        // Members of one process die together, and an eager group stops committing while it waits for a dead member.
-        const bool isExact = !isOneEnough && m_session.timeoutMs > 0 && fitsSessionTimeout();
-        return paused > 0 && !isExact && (isOneEnough || active == 0);
+        return hasAnyPaused;
     }
 
     std::string sessionText() const {
