@@ -121,10 +121,9 @@ Conclusions::TakenBack::const_iterator Conclusions::findTakenBack(std::int64_t t
 }
 
 void Conclusions::tell(TimelineEvent event, std::int64_t momentMs) {
-    Entry entry{std::move(event), momentMs, {}, false};
-    // Only what may be taken back, or was, needs to be known again.
-    entry.key = conclusionKey(entry.event);
-    const auto known = findTakenBack(entry.event.timeMs, entry.key);
+    Entry entry{std::move(event), momentMs, false};
+    const auto known =
+        m_takenBack.empty() ? m_takenBack.end() : findTakenBack(entry.event.timeMs, conclusionKey(entry.event));
     if (known != m_takenBack.end()) {
         m_takenBack.erase(known);
         entry.isTaken = true;
@@ -137,7 +136,7 @@ void Conclusions::tell(TimelineEvent event, std::int64_t momentMs) {
     m_journal.add([this] {
         Entry& last = m_entries.back();
         if (last.isTaken) {
-            m_takenBack.emplace(last.event.timeMs, std::move(last.key));
+            m_takenBack.emplace(last.event.timeMs, conclusionKey(last.event));
         }
         m_entries.pop_back();
     });

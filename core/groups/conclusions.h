@@ -33,7 +33,6 @@ private:
     struct Entry {
         TimelineEvent event;
         std::int64_t momentMs = 0;
-        std::string key;
         bool isTaken = false;
     };
 

@@ -68,7 +68,7 @@ struct GroupTimeline::Fold {
     void foldFrom(std::int64_t timeMs);
     void foldMoment(std::span<const GroupEvent> moment);
     void mark(std::int64_t timeMs, bool isForced);
-    void settle();
+    void settle(bool isInOrder = false);
     void bound();
     void publish();
 
@@ -88,6 +88,7 @@ struct GroupTimeline::Fold {
     std::map<std::int64_t, std::pair<EventEvidence, std::string>> clockJumps;  // by moment, in words
     bool hasMoment = false;
     bool hasUndated = false;
+    bool hasOnlyLogs = true;
     bool isFinished = false;
 };
 
@@ -150,9 +151,9 @@ void GroupTimeline::Fold::foldMoment(std::span<const GroupEvent> said) {
     end.conclude();
 }
 
-// Drops what can not be taken back any more.
-void GroupTimeline::Fold::settle() {
-    while (checkpoints.size() > 1 && order.isSettled(checkpoints[1].timeMs)) {
+// Drops what can not be taken back any more. `isInOrder`: no event will come before the latest moment.
+void GroupTimeline::Fold::settle(bool isInOrder) {
+    while (checkpoints.size() > 1 && (isInOrder || order.isSettled(checkpoints[1].timeMs))) {
         checkpoints.pop_front();
         state.journal.forget(checkpoints.front().mark);
         order.settle(checkpoints.front().timeMs);
@@ -221,6 +222,7 @@ void GroupTimeline::Fold::append(std::span<const GroupEvent> events) {
     order.beginBatch();
     for (const GroupEvent* event : sorted) {
         ++status.events;
+        hasOnlyLogs = hasOnlyLogs && isTextLog(event->evidence.source);
         const EventOrder::Put put = order.put(*event);
         if (put.place == EventOrder::Place::Duplicate) {
             ++status.duplicates;
@@ -259,8 +261,10 @@ void GroupTimeline::Fold::finish() {
     };
     const auto closeLanes = [endMs](auto& lanes) {
         for (std::size_t i = 0; i < lanes.size(); ++i) {
-            for (auto& interval : lanes.change(i).intervals) {
-                interval.span.toMs = interval.span.toMs == kStillGoing ? endMs : interval.span.toMs;
+            for (std::size_t at = 0; at < lanes[i].intervals.size(); ++at) {
+                if (lanes[i].intervals[at].span.toMs == kStillGoing) {
+                    lanes.change(i).intervals[at].span.toMs = endMs;
+                }
             }
         }
     };
@@ -309,6 +313,9 @@ GroupTimeline::GroupTimeline(GroupTimeline&&) noexcept = default;
 GroupTimeline& GroupTimeline::operator=(GroupTimeline&&) noexcept = default;
 
 void GroupTimeline::append(std::span<const GroupEvent> events) {
+    if (m_final != nullptr) {
+        return;
+    }
     Fold& fold = awake();
     if (fold.isFinished) {
         return;
@@ -321,11 +328,20 @@ void GroupTimeline::append(std::span<const GroupEvent> events) {
 }
 
 void GroupTimeline::hibernate() {
-    if (m_seed == nullptr || m_fold == nullptr) {
+    if (m_fold == nullptr) {
+        return;
+    }
+    if (m_seed == nullptr && !m_fold->isFinished) {
+        m_fold->settle(m_fold->hasOnlyLogs);
         return;
     }
     m_concluded = takeEvents();
     m_concluded.shrink_to_fit();
+    if (m_seed == nullptr) {
+        m_final = snapshot();
+        m_fold = nullptr;
+        return;
+    }
     m_seed->events.shrink_to_fit();
     m_seed->status = m_fold->status;
     m_seed->firstMs = m_fold->firstMs;
@@ -358,47 +374,60 @@ void GroupTimeline::advance(std::int64_t nowMs) {
             ++known.revision;
         }
     };
-    m_fold != nullptr ? advanceTo(*m_fold) : advanceTo(*m_seed);
+    if (m_fold != nullptr) {
+        advanceTo(*m_fold);
+    } else if (isHibernating()) {
+        advanceTo(*m_seed);
+    }
 }
 
 void GroupTimeline::finish() {
     if (m_fold != nullptr) {
         m_fold->finish();
-    } else if (!std::exchange(m_seed->isFinished, true)) {
+    } else if (isHibernating() && !std::exchange(m_seed->isFinished, true)) {
         ++m_seed->revision;
     }
 }
 
 const std::string& GroupTimeline::group() const {
-    return awake().state.id;
+    return m_final ? m_final->group : awake().state.id;
 }
 GroupType GroupTimeline::type() const {
-    return awake().state.group.type;
+    return m_final ? m_final->type : awake().state.group.type;
 }
 const GroupLanes& GroupTimeline::lanes() const {
-    return awake().state.lanes;
+    return m_final ? m_final->lanes : awake().state.lanes;
 }
 const RebalanceList& GroupTimeline::rebalances() const {
     static const RebalanceList s_none;
+    if (m_final) {
+        return m_final->rebalances;
+    }
     return isHibernating() ? s_none : m_fold->state.rebalances;
 }
 const ViolationList& GroupTimeline::violations() const {
-    return awake().state.violations;
+    return m_final ? m_final->violations : awake().state.violations;
 }
 const TimelineStatus& GroupTimeline::status() const {
-    return awake().status;
+    return m_final ? m_final->status : awake().status;
 }
 std::int64_t GroupTimeline::firstMs() const {
-    return awake().firstMs;
+    return m_final ? m_final->firstMs : awake().firstMs;
 }
 std::int64_t GroupTimeline::lastMs() const {
-    return awake().lastMs;
+    return m_final ? m_final->lastMs : awake().lastMs;
 }
 std::uint64_t GroupTimeline::revision() const {
+    if (m_final) {
+        return m_final->revision;
+    }
     return isHibernating() ? m_seed->revision : m_fold->revision;
 }
 
 SharedTimeline GroupTimeline::snapshot() const {
+    if (m_final) {
+        return m_final;
+    }
     Fold& fold = awake();
     if (fold.published == nullptr || fold.published->revision != fold.revision) {
         const TimelineState& state = fold.state;
@@ -411,7 +440,7 @@ SharedTimeline GroupTimeline::snapshot() const {
 
 std::vector<TimelineEvent> GroupTimeline::takeEvents() {
     std::vector<TimelineEvent> events = std::exchange(m_concluded, {});
-    if (!isHibernating()) {
+    if (m_fold != nullptr) {
         std::ranges::move(m_fold->state.conclusions.take(), std::back_inserter(events));
     }
     return events;

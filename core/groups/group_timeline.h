@@ -78,19 +78,22 @@ public:
     // What was concluded since the last call, by time.
     std::vector<TimelineEvent> takeEvents();
 
-    // Frees most of the memory of a group with few events and no rebalance; otherwise does nothing. The timeline
-    // stays the same: it is folded again when needed. Invalidates references.
+    // Frees what memory it can, and invalidates references. The timeline stays the same.
+    //   few events, no rebalance   only the events stay, and are folded again when needed: it is hibernating
+    //   finished                   only its snapshot stays
+    //   text logs alone            their events come in order, so none is expected before the latest any more
     void hibernate();
-    bool isHibernating() const { return m_fold == nullptr; }
+    bool isHibernating() const { return m_fold == nullptr && m_final == nullptr; }
 
 private:
     struct Fold;
     struct Seed;
     Fold& awake() const;
 
-    mutable std::unique_ptr<Fold> m_fold;    // null: hibernating
+    mutable std::unique_ptr<Fold> m_fold;    // null: hibernating, or m_final has it all
     std::unique_ptr<Seed> m_seed;            // null: too much has happened to fold it again
     std::vector<TimelineEvent> m_concluded;  // before it hibernated, and not yet taken
+    SharedTimeline m_final;
 };
 
 }  // namespace brokerscope

@@ -5,6 +5,26 @@
 #include <utility>
 
 namespace brokerscope {
+namespace {
+
+// The events are large and may be millions, so each is moved once.
+std::vector<TimelineEvent> mergedByTime(std::vector<std::vector<TimelineEvent>> ofGroups) {
+    std::vector<TimelineEvent*> order;
+    for (std::vector<TimelineEvent>& ofGroup : ofGroups) {
+        for (TimelineEvent& event : ofGroup) {
+            order.push_back(&event);
+        }
+    }
+    std::ranges::stable_sort(order, {}, &TimelineEvent::timeMs);
+    std::vector<TimelineEvent> events;
+    events.reserve(order.size());
+    for (TimelineEvent* event : order) {
+        events.push_back(std::move(*event));
+    }
+    return events;
+}
+
+}  // namespace
 
 void TimelineSet::append(std::span<const GroupEvent> events) {
     std::map<std::string_view, std::vector<const GroupEvent*>> batches;
@@ -55,28 +75,29 @@ void TimelineSet::finish() {
     for (auto& [group, timeline] : m_timelines) {
         timeline.finish();
         m_changed.insert(group);
+        rest(timeline);
     }
 }
 
 std::vector<TimelineEvent> TimelineSet::takeEvents() {
-    std::vector<TimelineEvent> events;
+    std::vector<std::vector<TimelineEvent>> concluded;
     for (const std::string& group : std::exchange(m_untaken, {})) {
-        std::ranges::move(m_timelines.find(group)->second.takeEvents(), std::back_inserter(events));
+        concluded.push_back(m_timelines.find(group)->second.takeEvents());
     }
-    std::ranges::stable_sort(events, {}, &TimelineEvent::timeMs);
-    return events;
+    return mergedByTime(std::move(concluded));
 }
 
 TimelineNews TimelineSet::takeNews() {
     TimelineNews news;
+    std::vector<std::vector<TimelineEvent>> concluded;
     m_untaken.clear();
     for (const std::string& group : std::exchange(m_changed, {})) {
         GroupTimeline& timeline = m_timelines.find(group)->second;
         news.changed.push_back(timeline.snapshot());
-        std::ranges::move(timeline.takeEvents(), std::back_inserter(news.concluded));
+        concluded.push_back(timeline.takeEvents());
         rest(timeline);
     }
-    std::ranges::stable_sort(news.concluded, {}, &TimelineEvent::timeMs);
+    news.concluded = mergedByTime(std::move(concluded));
     return news;
 }
 

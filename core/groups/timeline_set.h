@@ -29,7 +29,7 @@ class TimelineSet {
 public:
     // More groups than this have no timeline: what a peer sends must not fill the memory.
     static constexpr std::size_t kMost = 100'000;
-    // With more groups than this, those that can hibernate do.
+    // With more groups than this, each frees what it can after a change (GroupTimeline::hibernate).
     static constexpr std::size_t kMaxAwake = 1'000;
 
     explicit TimelineSet(const TimelineLimits& limits = {}, std::size_t mostGroups = kMost)

@@ -1,5 +1,6 @@
 #include "core/groups/timeline_set.h"
 
+#include "core/groups/conclusions.h"
 #include "group_story.h"
 #include "known_rebalances.h"
 
@@ -126,6 +127,59 @@ TEST(TimelineSet, idleGroupsOfALargeClusterHibernate) {
     ASSERT_EQ(timeline.lanes().states.size(), 1U);
     EXPECT_EQ(timeline.lanes().states[0].span.toMs, event.timeMs + 1);
     EXPECT_EQ(timeline.status().events, 21U);
+}
+
+std::vector<std::string> keysOf(const std::vector<TimelineEvent>& events) {
+    std::vector<std::string> keys;
+    std::ranges::transform(events, std::back_inserter(keys), conclusionKey);
+    return keys;
+}
+
+TEST(TimelineSet, aFinishedTimelineIsTheSameWithoutItsFold) {
+    GroupTimeline whole = timelineOf(consumerInRecords());
+    GroupTimeline lean = timelineOf(consumerInRecords());
+    whole.finish();
+    lean.finish();
+    const SharedTimeline before = lean.snapshot();
+    lean.hibernate();
+    lean.append(classicInRecords());
+    lean.advance(whole.lastMs() + 1);
+    lean.finish();
+    EXPECT_EQ(lean.snapshot(), before);
+    EXPECT_EQ(dump(lean), dump(whole));
+    EXPECT_EQ(lean.revision(), whole.revision());
+    EXPECT_EQ(lean.lastMs(), whole.lastMs());
+    const std::vector<std::string> concluded = keysOf(whole.takeEvents());
+    EXPECT_FALSE(concluded.empty());
+    EXPECT_EQ(keysOf(lean.takeEvents()), concluded);
+}
+
+TEST(TimelineSet, aRestingTimelineOfLogsStillTakesTheRestOfItsLatestMoment) {
+    GroupStory story(GroupType::Classic, EventSource::BrokerLog);
+    story.at(1000).group("PreparingRebalance", 0).member(has("a", -1, {}));
+    story.at(2000).group("Stable", 1).member(has("a", 1, {0, 1}));
+    story.at(3000).group("PreparingRebalance", 1).member(has("b", -1, {}));
+    story.at(4000).group("Stable", 2).member(has("a", 2, {0})).member(has("b", 2, {1}));
+    GroupTimeline resting("g");
+    for (const GroupEvent& event : story.events()) {
+        resting.append({&event, 1});
+        resting.hibernate();
+    }
+    EXPECT_EQ(resting.status().tooLate, 0U);
+    EXPECT_EQ(laneText(resting, 1, 0), "a 2000-4000 | b 4000-");
+    EXPECT_EQ(dump(resting), dump(timelineOf(story.events())));
+}
+
+TEST(TimelineSet, aRestingTimelineOfRecordsStillTakesLateEvents) {
+    GroupStory story(GroupType::Classic);
+    story.at(1000).group("PreparingRebalance", 0);
+    story.at(2000).group("Stable", 1).member(has("a", 1, {0}));
+    story.at(4000).group("Stable", 3).member(has("a", 3, {0}));
+    GroupTimeline resting = timelineOf(story.events());
+    resting.hibernate();
+    resting.append(GroupStory(GroupType::Classic, EventSource::Offsets, 1).at(3000).group("Stable", 2).events());
+    EXPECT_EQ(resting.status().tooLate, 0U);
+    EXPECT_EQ(resting.rebalances().size(), 3U);
 }
 
 }  // namespace
