@@ -308,9 +308,15 @@ void OffsetFollower::observeShareFetch(const ObservedExchange& seen) {
 }
 
 void OffsetFollower::report(const std::map<std::string, SharedTimeline>& timelines, FindingTallies& tallies) const {
+    std::map<std::string, PartitionLanes> lanesOfGroups;
     for (const auto& [key, one] : m_followed) {
-        const auto timeline = timelines.find(std::get<0>(key).value_or(""));
-        one.progress.report(timeline != timelines.end() ? timeline->second.get() : nullptr, tallies);
+        const auto [lanes, isNew] = lanesOfGroups.try_emplace(std::get<0>(key).value_or(""));
+        if (const auto timeline = timelines.find(lanes->first); isNew && timeline != timelines.end()) {
+            for (const PartitionLane& lane : timeline->second->lanes.partitions) {
+                lanes->second.insert({{lane.partition, lane.topic}, &lane});
+            }
+        }
+        one.progress.report(lanes->second, tallies);
     }
 }
 

@@ -171,18 +171,21 @@ void PartitionProgress::passedOver(SeenAt at, bool isInSession) {
     }
 }
 
-bool PartitionProgress::wasOwnedDuring(const TimelineSnapshot& timeline, const Period& period) const {
-    return std::ranges::any_of(timeline.lanes.partitions, [&](const PartitionLane& lane) {
-        return lane.partition == m_partition && lane.topic == m_subject.topic &&
-               std::ranges::any_of(lane.intervals, [&](const OwnershipInterval& one) {
-                   // An owner that got it since may be one whose fetches are not seen.
-                   return one.ownership == Ownership::Owned && one.span.fromMs < period.from.timeMs - kLagSampleMs &&
-                          one.span.toMs >= period.from.timeMs + kMinStalledMs;
-               });
-    });
+bool PartitionProgress::wasOwnedDuring(const PartitionLanes& lanes, const Period& period) const {
+    if (!m_subject.topic) {
+        return false;
+    }
+    // An owner that got it since may be one whose fetches are not seen.
+    const auto covers = [&period](const OwnershipInterval& one) {
+        return one.ownership == Ownership::Owned && one.span.fromMs < period.from.timeMs - kLagSampleMs &&
+               one.span.toMs >= period.from.timeMs + kMinStalledMs;
+    };
+    const auto [first, last] = lanes.equal_range({m_partition, *m_subject.topic});
+    return std::any_of(first, last,
+                       [&](const auto& lane) { return std::ranges::any_of(lane.second->intervals, covers); });
 }
 
-void PartitionProgress::report(const TimelineSnapshot* timeline, FindingTallies& tallies) const {
+void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tallies) const {
     const auto hit = [&](std::string_view code, const Period& period, std::string detail) {
         tallies.hit(code, m_subject, occurrenceOf(period.from.timeMs, {period.from, period.to}, std::move(detail)));
     };
@@ -206,7 +209,7 @@ void PartitionProgress::report(const TimelineSnapshot* timeline, FindingTallies&
     // A consumer that fetches rarely is busy with what it has.
     if (const Period& one = m_unfetched.longest; one.lengthMs() >= kMinStalledMs && one.count >= kMinRefetches &&
                                                  one.lengthMs() / static_cast<std::int64_t>(one.count) < kMinStuckMs &&
-                                                 timeline != nullptr && wasOwnedDuring(*timeline, one)) {
+                                                 wasOwnedDuring(lanes, one)) {
         hit("PARTITION_NOT_FETCHED", one,
             fmt::format("{} was assigned but not fetched for {}", label(), secondsText(one.lengthMs())));
     }

@@ -14,6 +14,9 @@ struct PartitionFetch {
     std::int64_t logStart = -1;
 };
 
+// The lanes of one timeline by partition and topic; it borrows them.
+using PartitionLanes = std::multimap<std::pair<std::int32_t, std::string_view>, const PartitionLane*>;
+
 // How one group, or one consumer of an unknown group, advances through one partition.
 //
 // Fetched does not mean delivered: clients prefetch, and discard what they have when a partition is revoked. So records
@@ -39,8 +42,8 @@ public:
     // A Fetch on its connection that did not name it.
     void passedOver(SeenAt at, bool isInSession);
 
-    // Counts the conditions that last for a while. `timeline` is the group's, or null.
-    void report(const TimelineSnapshot* timeline, FindingTallies& tallies) const;
+    // Counts the conditions that last for a while. `lanes` are those of its group.
+    void report(const PartitionLanes& lanes, FindingTallies& tallies) const;
     std::int64_t lastFetchMs() const { return m_lastFetch.timeMs; }
     bool awaitsResume(std::int64_t sentMs) const { return m_offsetFetch.timeMs >= 0 && sentMs >= m_offsetFetch.timeMs; }
 
@@ -67,7 +70,7 @@ private:
     void sampleLag(SeenAt at, std::int64_t offset);
     void sampleBacklog(SeenAt at, const PartitionFetch& fetch);
     void reportLag(FindingTallies& tallies) const;
-    bool wasOwnedDuring(const TimelineSnapshot& timeline, const Period& period) const;
+    bool wasOwnedDuring(const PartitionLanes& lanes, const Period& period) const;
 
     FindingSubject m_subject;
     std::int32_t m_partition;

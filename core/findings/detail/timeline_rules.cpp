@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fmt/ranges.h>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -18,6 +19,23 @@ constexpr std::int64_t kMinUnseenWaitMs = 6'500;
 // A new member of a consumer group waits for a target, a revocation and its own next heartbeat.
 constexpr std::int64_t kMaxReconciliationMs = 20'000;
 constexpr std::size_t kMaxComparedRebalances = 50;
+
+// By the start of each member interval: the latest end of all that have started by then.
+std::map<std::int64_t, std::int64_t> occupiedUntil(const GroupLanes& lanes) {
+    std::map<std::int64_t, std::int64_t> ends;
+    for (const MemberLane& lane : lanes.members) {
+        for (const MemberInterval& interval : lane.intervals) {
+            std::int64_t& toMs = ends.try_emplace(interval.span.fromMs, interval.span.toMs).first->second;
+            toMs = std::max(toMs, interval.span.toMs);
+        }
+    }
+    std::int64_t latestMs = INT64_MIN;
+    for (auto& [fromMs, toMs] : ends) {
+        latestMs = std::max(latestMs, toMs);
+        toMs = latestMs;
+    }
+    return ends;
+}
 
 class TimelineRules {
 public:
@@ -45,6 +63,12 @@ public:
 
 private:
     using Kind = GroupIncident::Kind;
+
+    // What became of a member's partitions in a rebalance.
+    struct Handover {
+        bool isTakenOver = true;
+        std::int64_t unreadMs = INT64_MIN;
+    };
 
     const MemberLane& lane(MemberIndex member) const {
         static const MemberLane kNobody;
@@ -106,8 +130,26 @@ private:
         }
     }
 
+    // Departures come in order, so each rebalance is indexed once.
+    Handover handoverOf(const GroupIncident& departure) {
+        const RebalanceList& all = m_timeline.rebalances;
+        const std::size_t at = firstEndingAfter(all, departure.timeMs - 1);
+        if (at == all.size()) {
+            return {};
+        }
+        if (std::exchange(m_handoversOf, &all[at]) != &all[at]) {
+            m_handovers.clear();
+            for (const MovedPartition& moved : all[at].moved) {
+                Handover& handover = m_handovers[moved.from];
+                handover.isTakenOver = handover.isTakenOver && moved.to != MemberIndex::None;
+                handover.unreadMs = std::max(handover.unreadMs, moved.unreadMs);
+            }
+        }
+        return m_handovers[departure.member];
+    }
+
     // Until its partitions had a new owner, or else until it was removed.
-    std::string costOf(const GroupIncident& departure) const {
+    std::string costOf(const GroupIncident& departure) {
         if (departure.silentSinceMs < 0) {
             return {};
         }
@@ -118,17 +160,11 @@ private:
             }
             return fmt::format(" after {} of silence", secondsText(unreadMs));
         }
-        bool isTakenOver = true;
-        const RebalanceList& all = m_timeline.rebalances;
-        if (const std::size_t at = firstEndingAfter(all, departure.timeMs - 1); at < all.size()) {
-            for (const MovedPartition& moved : all[at].moved) {
-                isTakenOver = isTakenOver && (moved.from != departure.member || moved.to != MemberIndex::None);
-                unreadMs = moved.from == departure.member ? std::max(unreadMs, moved.unreadMs) : unreadMs;
-            }
-        }
+        const Handover handover = handoverOf(departure);
+        unreadMs = std::max(unreadMs, handover.unreadMs);
         return fmt::format(", leaving {} {} unread for {} {}", departure.partitions,
-                           departure.partitions == 1 ? "partition" : "partitions", isTakenOver ? "about" : "at least",
-                           secondsText(unreadMs));
+                           departure.partitions == 1 ? "partition" : "partitions",
+                           handover.isTakenOver ? "about" : "at least", secondsText(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {
@@ -225,6 +261,14 @@ private:
                               : states[std::min(firstEndingAfter(states, timeMs), states.size() - 1)].evidence;
     }
 
+    bool hasMembersAt(std::int64_t timeMs) {
+        if (!m_occupiedUntil) {
+            m_occupiedUntil = occupiedUntil(m_timeline.lanes);
+        }
+        const auto later = m_occupiedUntil->upper_bound(timeMs);
+        return later != m_occupiedUntil->begin() && std::prev(later)->second > timeMs && !isBlindAt(m_timeline, timeMs);
+    }
+
     void checkWaits(const Rebalance& rebalance) {
         const RebalancePhase* previous = nullptr;
         for (const RebalancePhase& phase : rebalance.phases) {
@@ -248,8 +292,7 @@ private:
         });
         if (rebalance.unseenWaitMs >= kMinUnseenWaitMs && rebalance.epochAfter > 1 && !hasTimeout) {
             // An empty group is at generation 0, or at 2 and above.
-            const bool hadMembers =
-                rebalance.epochAfter == 2 || !membersAt(m_timeline, rebalance.span.fromMs - 1).empty();
+            const bool hadMembers = rebalance.epochAfter == 2 || hasMembersAt(rebalance.span.fromMs - 1);
             m_tallies.hit(hadMembers ? "SLOW_REJOIN/unseen" : "SLOW_REJOIN/unseenOrDelay", subject(),
                           occurrence(rebalance.span.fromMs, MemberIndex::None,
                                      {stateEvidenceAt(rebalance.span.toMs - 1), stateEvidenceAt(rebalance.span.toMs)},
@@ -324,6 +367,9 @@ private:
     std::set<MemberIndex> m_churning;
     std::set<MemberIndex> m_resubscribed;
     std::set<std::string> m_duplicates;
+    const Rebalance* m_handoversOf = nullptr;
+    std::map<MemberIndex, Handover> m_handovers;
+    std::optional<std::map<std::int64_t, std::int64_t>> m_occupiedUntil;
 };
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "core/findings/finding_analysis.h"
 
 #include "core/capture/capture_files.h"
+#include "core/findings/group_findings.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 
@@ -55,6 +56,37 @@ TEST(MembershipDetectors, CountsATimeoutOnce) {
     ASSERT_EQ(findings.size(), 1U);
     EXPECT_EQ(findings[0].code, "SESSION_TIMEOUT");
     EXPECT_EQ(findings[0].count, 1U);
+}
+
+constexpr std::int64_t kNoonMs = 1'800'014'400'000;
+
+void addMember(TimelineSnapshot& timeline, const std::string& id, std::int64_t fromMs, std::int64_t toMs) {
+    MemberLane lane;
+    lane.memberId = id;
+    lane.intervals.emplace_back().span = {kNoonMs + fromMs, kNoonMs + toMs};
+    timeline.lanes.members.push_back(std::move(lane));
+}
+
+TEST(TimelineRules, ALongWaitMayBeTheInitialDelayOnlyInAnEmptyGroup) {
+    const auto causeOfWaitAt = [](std::int64_t fromMs) {
+        TimelineSnapshot timeline;
+        timeline.firstMs = kNoonMs;
+        addMember(timeline, "long", 0, 50'000);
+        addMember(timeline, "short", 10'000, 20'000);
+        addMember(timeline, "late", 90'000, 99'000);
+        Rebalance rebalance;
+        rebalance.span = {kNoonMs + fromMs, kNoonMs + fromMs + 30'000};
+        rebalance.epochAfter = 5;
+        rebalance.unseenWaitMs = 30'000;
+        timeline.rebalances.push_back(rebalance);
+        const std::vector<Finding> findings = groupFindings(timeline);
+        return findings.size() == 1 ? findings[0].cause : "no single finding";
+    };
+    EXPECT_EQ(causeOfWaitAt(0), "unseenOrDelay");
+    EXPECT_EQ(causeOfWaitAt(15'000), "unseen");
+    EXPECT_EQ(causeOfWaitAt(30'000), "unseen");
+    EXPECT_EQ(causeOfWaitAt(50'000), "unseen");
+    EXPECT_EQ(causeOfWaitAt(50'001), "unseenOrDelay");
 }
 
 TEST(FindingTallies, EveryKindHasAMessageThatFormats) {
