@@ -177,7 +177,7 @@ private:
         }
         if (!isFollowed) {
             m_writer.write(Unchanged(), {.hasUnknownOwners = true});
-            for (const auto& [member, partitions] : m_writer.present()) {
+            for (const std::string& member : m_writer.assigned()) {
                 m_writer.assign(member, nullptr, entry);
             }
         }
@@ -326,15 +326,18 @@ private:
             }
             m_writer.assign(member, share.partitions, *share.source);
         }
+        if (!generation.hasRoster && generation.members != 0) {
+            for (const std::string& member : m_writer.assigned()) {
+                if (!generation.shares.contains(member)) {
+                    m_writer.assign(member, nullptr, entry);
+                }
+            }
+            return;
+        }
         for (auto next = m_writer.present().begin(); next != m_writer.present().end();) {
             const std::string& member = next++->first;
-            if (generation.shares.contains(member)) {
-                continue;
-            }
-            if (generation.hasRoster || generation.members == 0) {
+            if (!generation.shares.contains(member)) {
                 m_writer.depart({member, GroupReason::Unknown, "add the coordinator's log to see which", {}});
-            } else {
-                m_writer.assign(member, nullptr, entry);
             }
         }
     }

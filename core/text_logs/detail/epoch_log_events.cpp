@@ -100,8 +100,8 @@ private:
         status.epoch = epoch;
         status.state = isEmpty ? "Empty" : isObserved(entry) ? "" : "Assigning";
         m_writer.write(std::move(status), std::move(details));
-        for (const auto& [member, partitions] : m_writer.present()) {
-            if (partitions && m_lastLinesMs[member] < entry.timeMs) {
+        for (const std::string& member : m_writer.assigned()) {
+            if (m_lastLinesMs[member] < entry.timeMs) {
                 m_writer.assign(member, nullptr, entry);
             }
         }

@@ -126,16 +126,26 @@ void LogEventWriter::writeGap(const std::string& reason) {
     m_stableMs = 0;
 }
 
+void LogEventWriter::removePredecessors(const std::string& member, const std::string& instance) {
+    std::set<std::string>& ids = m_ofInstance[instance];
+    for (const std::string& other : ids) {
+        if (other != member && m_present.contains(other) && m_identities[other].instanceId == instance &&
+            m_gone.insert(other).second) {
+            m_present.erase(other);
+            m_assigned.erase(other);
+        }
+    }
+    std::erase_if(ids, [this](const std::string& id) { return !m_present.contains(id); });
+    ids.insert(member);
+}
+
 bool LogEventWriter::arrive(const std::string& member, bool isNew) {
     if (member.empty() || hasGone(member) || !m_present.try_emplace(member).second) {
         return false;
     }
     const MemberStatus& status = identity(member);
     if (status.instanceId) {
-        std::erase_if(m_present, [&](const auto& other) {
-            return other.first != member && m_identities[other.first].instanceId == status.instanceId &&
-                   m_gone.insert(other.first).second;
-        });
+        removePredecessors(member, *status.instanceId);
     }
     const auto seen = m_observed.members.find(member);
     if (isNew) {
@@ -164,6 +174,7 @@ void LogEventWriter::depart(const LogEntry& entry) {
 
 void LogEventWriter::depart(MemberGone gone, LogDetails details) {
     if (m_present.erase(gone.memberId) > 0) {
+        m_assigned.erase(gone.memberId);
         m_gone.insert(details.memberId = gone.memberId);
         write(std::move(gone), std::move(details));
     }
@@ -173,6 +184,11 @@ void LogEventWriter::assign(const std::string& member, const SharedAssignment& p
     const auto known = m_present.find(member);
     if (known == m_present.end() || std::exchange(known->second, partitions) == partitions) {
         return;
+    }
+    if (partitions) {
+        m_assigned.insert(member);
+    } else {
+        m_assigned.erase(member);
     }
     MemberStatus status;
     status.memberId = member;
@@ -199,6 +215,7 @@ void LogEventWriter::replace(const LogEntry& entry) {
     const auto old = m_present.find(entry.member);
     const SharedAssignment partitions = old != m_present.end() ? old->second : nullptr;
     m_identities[successor].instanceId = instance;
+    m_ofInstance[instance].insert(successor);
     m_ofCoordinator.insert(successor);
     arrive(successor, true);
     assign(successor, partitions, entry);

@@ -35,6 +35,8 @@ public:
     void writeCommon(const LogEntry& entry);
 
     const std::map<std::string, SharedAssignment>& present() const { return m_present; }
+    // The present members whose partitions are known; a copy, so that the caller can assign() to them.
+    std::vector<std::string> assigned() const { return {m_assigned.begin(), m_assigned.end()}; }
     bool isStatic(const std::string& member) const;
     bool hasGone(const std::string& member) const { return m_gone.contains(member) && !memberIdPrefix(member).empty(); }
     bool isKnownToCoordinator(const std::string& member) const {
@@ -44,6 +46,7 @@ public:
 private:
     MemberStatus& identity(const std::string& member);
     void learn(const LogEntry& entry);
+    void removePredecessors(const std::string& member, const std::string& instance);
     void replace(const LogEntry& entry);
     void refuse(const LogEntry& entry);
     void reset(const LogEntry& entry);
@@ -62,6 +65,8 @@ private:
         m_unjoined;  // ids without a join, by prefix and first mention
     std::set<std::string> m_ofCoordinator;
     std::map<std::string, SharedAssignment> m_present;
+    std::set<std::string> m_assigned;
+    std::map<std::string, std::set<std::string>> m_ofInstance;  // the ids that may be present with an instance id
     std::set<std::string> m_gone;
     std::map<std::string, std::int64_t> m_refusedMs;  // by member and API
     bool m_hasCoordinator = false;

@@ -1,3 +1,4 @@
+#include "core/groups/detail/log_details.h"
 #include "core/text_logs/log_excerpt.h"
 #include "core/text_logs/text_logs.h"
 
@@ -27,6 +28,31 @@ TEST(TextLogs, ClockTimesPassMidnightAndLeadToTheirLines) {
     EXPECT_EQ(excerpt->lines.size(), 3U);
     EXPECT_EQ(excerpt->values.at(0).text, "b");
     EXPECT_FALSE(readLogExcerpt(logOf("it\nwas\nrotated\n"), *events[1].evidence.line));
+}
+
+TEST(TextLogs, AnAssignmentIsForgottenOnceWhenAGenerationLacksIt) {
+    std::string log;
+    for (const std::string generation : {"1", "2", "3"}) {
+        const std::string start = "2026-12-20 14:0" + generation + ":00,000 ";
+        log += start + "Stabilized group g generation " + generation + " with 1 members.\n";
+        log += start + "Assignment received from leader c-1 for group g for generation " + generation +
+               ". The group has 1 members, 0 of which are static.\n";
+        if (generation == "1") {
+            const std::string client = start + "[Consumer clientId=c, groupId=g] ";
+            log += client + "Successfully synced group in generation Generation{generationId=1, memberId='c-1', "
+                            "protocol='range'}\n";
+            log += client + "Notifying assignor about the new Assignment(partitions=[t-0])\n";
+        }
+    }
+    TextLogs logs;
+    ASSERT_TRUE(logs.read("a.log", logOf(log), [](std::uint64_t) { return true; }));
+    std::vector<std::uint64_t> lines;
+    for (const GroupEvent& event : logs.takeEvents()) {
+        if (event.log && event.log->forgetsAssignment) {
+            lines.push_back(event.evidence.line->number);
+        }
+    }
+    EXPECT_EQ(lines, std::vector<std::uint64_t>{6});
 }
 
 TEST(TextLogs, CancellingKeepsWhatWasRead) {
