@@ -136,7 +136,8 @@ Result<void> TextLogs::read(const std::string& file, const ByteSource& source,
         return failure(
             MessageId::FileUnreadable,
             {file,
-             fmt::format("stopped at line {}: the logs have over {} lines about groups. Filter them by group or time",
+             fmt::format("stopped at line {}: the logs have over {} lines about groups, and only those read so far "
+                         "are used. Filter them by group or time",
                          counts->lines, kMaxEntries)});
     }
     return counts.map([](const LogLineCounts&) {});
