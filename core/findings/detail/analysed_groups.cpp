@@ -1,9 +1,13 @@
 #include "core/findings/detail/analysed_groups.h"
 
+#include "core/schema/api_keys.h"
+
 namespace brokerscope {
 namespace {
 
 constexpr std::size_t kEventsPerFold = 1000;
+// The requests of a rebalance are seen with their responses, so each fold among those repeats the whole rebalance.
+constexpr std::size_t kEventsPerFoldInRebalance = TimelineLimits().reorderEvents;
 
 }  // namespace
 
@@ -14,7 +18,8 @@ void AnalysedGroups::add(const Exchange& exchange, std::uint64_t number) {
     Exchange numbered = exchange;
     numbered.id = exchangeInPacket(number, m_serial++);
     m_sources.exchange(numbered, m_pending);
-    if (m_pending.size() >= kEventsPerFold) {
+    const bool isInRebalance = exchange.apiKey == api_key::kJoinGroup || exchange.apiKey == api_key::kSyncGroup;
+    if (m_pending.size() >= (isInRebalance ? kEventsPerFoldInRebalance : kEventsPerFold)) {
         fold();
     }
 }
