@@ -3,7 +3,7 @@
 # scripts/bench.sh records [--release R] [--bytes N], scripts/bench.sh capture [--bytes N], scripts/bench.sh ui [--bytes N] [--records N],
 # scripts/bench.sh offsets [--records N], scripts/bench.sh timeline, scripts/bench.sh identify, scripts/bench.sh proxy,
 # scripts/bench.sh commits [--records N], scripts/bench.sh bulk, scripts/bench.sh startup, scripts/bench.sh logdir,
-# scripts/bench.sh groups [--baseline BSCOPE], scripts/bench.sh diagnosis [--seed N], scripts/bench.sh logs
+# scripts/bench.sh groups [--baseline BSCOPE], scripts/bench.sh diagnosis [--seed N], scripts/bench.sh logs, scripts/bench.sh growth
 #   codec   decode and encode of the stored vectors: Kafka's warm Java classes, then ours; prints the ratios.
 #   fetch   reads a topic of N records (2000000) of 100 bytes from a local broker: kcat and ours in turns; prints the ratio. --secure: over SASL_SSL.
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
@@ -26,13 +26,15 @@
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
 #   logs    the timelines of a text log of 1 GB, beside grep -cF for the same statements.
+#   growth  processor time for ten times the members, restarts, groups or partitions, from each kind of source; fails above 15 times.
+#   loglimit memory of findings for a text log beyond the limits on lines and groups, under the cap of docs/limits.md.
 # Generated segments and captures stay in build/bench.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,29s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,31s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -90,6 +92,15 @@ bench_logs() {
     bscope_logs=(build/release/app/cli/bscope groups watch --file build/bench/server.log)
   side_by_side "text log" 1000 grep_lines bscope_logs "grep -cF" "bscope"
 }
+
+bench_growth() {
+  scripts/install.sh build >&2
+  cmake --preset release >/dev/null
+  cmake --build build/release --target bscope >&2
+  PYTHONPATH=tests/faults python3 tests/bench/growth.py "${1:-ratios}" build/release/app/cli/bscope build/bench/growth
+}
+
+bench_loglimit() { bench_growth limit; }
 
 # Seconds that a command takes, its output thrown away.
 seconds_of() {
@@ -535,7 +546,7 @@ bench_avro() {
 }
 
 case $what in
-  avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|logs) "bench_$what" ;;
+  avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;
