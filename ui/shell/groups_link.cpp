@@ -180,7 +180,7 @@ bool GroupsLink::addTo(SaveContent& content) const {
     }
     view.origin = feed->name().toStdString();
     view.nowMs = feed->nowMs();
-    view.groups = snapshot.groups ? *snapshot.groups : view.groups;
+    view.groups = snapshot.groupsWithLag();
     view.timelines = snapshot.timelinesByName();
     if (snapshot.findings != nullptr) {
         view.findings.emplace();

@@ -63,9 +63,8 @@ void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
         m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused.api,
                                      escapedName(refused.words)));
     }
-    if (snapshot.isFinished && snapshot.omittedEvents > 0) {
-        printOnce(fmt::format("omitted {} of groups beyond the first {}",
-                              counted(snapshot.omittedEvents, "event", "events"), TimelineSet::kMost));
+    for (const std::string& limit : snapshot.isFinished ? snapshot.exceededLimits() : std::vector<std::string>()) {
+        printOnce(limit);
     }
     printEvents(snapshot.news.concluded);
     for (const std::string& notice : snapshot.cluster.notices) {
@@ -110,16 +109,10 @@ void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
     }
     EventTextOptions text;
     text.groupWidth = m_printing.groupWidth;
-    // Once for each batch of lines: a name costs a pass over the group's members.
-    std::map<std::pair<std::string, std::string>, std::string> names;
-    text.memberName = [&](const std::string& group, const std::string& memberId) {
-        const auto [entry, isNew] = names.try_emplace({group, memberId}, memberId);
-        if (isNew) {
-            const GroupLanes& lanes = m_timelines.at(group)->lanes;
-            const MemberIndex member = findMember(lanes, memberId);
-            entry->second = member == MemberIndex::None ? memberId : shortMemberName(lanes, member);
-        }
-        return entry->second;
+    text.memberName = [this](const std::string& group, const std::string& memberId) {
+        const GroupLanes& lanes = m_timelines.at(group)->lanes;
+        const MemberIndex member = findMember(lanes, memberId);
+        return member == MemberIndex::None ? memberId : shortMemberName(lanes, member);
     };
     std::string out;
     for (const TimelineEvent& event : concluded) {

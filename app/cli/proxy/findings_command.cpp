@@ -59,6 +59,9 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
     for (const Finding& finding : *snapshot.findings) {
         printFinding(context, finding, isJson);
     }
+    for (const std::string& limit : snapshot.exceededLimits()) {
+        status = std::max(status, context.fail(kDataError, limit));
+    }
     if (status != kDone) {
         return status;
     }

@@ -265,8 +265,7 @@ void Investigation::listGroups() {
     std::vector<GroupListing> listings;
     listings.reserve(m_rows.rows().size());
     for (const auto& [group, row] : m_rows.rows()) {
-        const bool hasLag = m_next.lags != nullptr && m_next.lags->contains(group);
-        listings.push_back({group, row, hasLag ? m_next.lags->at(group).back().lag : -1});
+        listings.push_back({group, row});
     }
     m_next.groups = std::make_shared<const std::vector<GroupListing>>(std::move(listings));
     m_areRowsStale = false;
@@ -274,7 +273,9 @@ void Investigation::listGroups() {
 
 void Investigation::analyse() {
     const Clock::time_point began = Clock::now();
-    setFindings(m_analysis.findings());
+    std::vector<Finding> findings = m_analysis.findings();
+    m_next.hasOmittedFindings = findings.size() >= FindingTallies::kMaxTallies;
+    setFindings(std::move(findings));
     m_areFindingsStale = false;
     const Clock::time_point ended = Clock::now();
     m_nextAnalysis = ended + std::max<Clock::duration>(kMinAnalysisPause, kAnalysisPauseFactor * (ended - began));

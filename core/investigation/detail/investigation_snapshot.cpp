@@ -1,6 +1,9 @@
 #include "core/investigation/detail/investigation_snapshot.h"
 
+#include "core/findings/finding_tallies.h"
+
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace brokerscope {
 
@@ -10,8 +13,48 @@ std::vector<SharedTimeline> InvestigationSnapshot::timelinesByName() const {
     return sorted;
 }
 
+std::vector<GroupListing> InvestigationSnapshot::groupsWithLag() const {
+    std::vector<GroupListing> listings = groups != nullptr ? *groups : std::vector<GroupListing>();
+    for (GroupListing& listing : listings) {
+        if (lags != nullptr && lags->contains(listing.group)) {
+            listing.lag = lags->at(listing.group).back().lag;
+        }
+    }
+    return listings;
+}
+
+std::vector<Finding> InvestigationSnapshot::findingsOf(const std::string& group) const {
+    std::vector<Finding> ofGroup;
+    if (findings != nullptr && !group.empty()) {
+        std::ranges::copy_if(*findings, std::back_inserter(ofGroup),
+                             [&group](const Finding& finding) { return finding.subject.group == group; });
+    }
+    return ofGroup;
+}
+
+LagHistory InvestigationSnapshot::lagOf(const std::string& group) const {
+    return lags != nullptr && lags->contains(group) ? lags->at(group) : LagHistory();
+}
+
+std::string InvestigationSnapshot::failure() const {
+    return isFinished && files.progress.failure ? files.progress.failure->text() : cluster.failure;
+}
+
+std::vector<std::string> InvestigationSnapshot::exceededLimits() const {
+    std::vector<std::string> all;
+    if (omittedEvents > 0) {
+        all.push_back(fmt::format("omitted {} {} of groups beyond the first {}", omittedEvents,
+                                  omittedEvents == 1 ? "event" : "events", TimelineSet::kMost));
+    }
+    if (hasOmittedFindings) {
+        all.push_back(fmt::format("omitted any findings beyond the first {}", FindingTallies::kMaxTallies));
+    }
+    return all;
+}
+
 std::vector<std::string> InvestigationSnapshot::problems() const {
-    std::vector<std::string> all = cluster.notices;
+    std::vector<std::string> all = exceededLimits();
+    all.insert(all.end(), cluster.notices.begin(), cluster.notices.end());
     all.insert(all.end(), files.notices.begin(), files.notices.end());
     all.push_back(files.progress.failure ? files.progress.failure->text() : "");
     all.push_back(cluster.failure);

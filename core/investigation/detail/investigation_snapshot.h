@@ -25,7 +25,7 @@ struct FilesStatus {
 // What an investigation knows at one moment. It never changes, and shares most of its memory with the previous one. A
 // pointer changes only with its content.
 struct InvestigationSnapshot {
-    std::shared_ptr<const std::vector<GroupListing>> groups;        // by name; null: not listed yet
+    std::shared_ptr<const std::vector<GroupListing>> groups;        // by name, without lag; null: not listed yet
     SharedList<SharedTimeline, 256> timelines;                      // in the order in which the groups appeared
     std::shared_ptr<const std::map<std::string, LagHistory>> lags;  // null: none
     std::shared_ptr<const std::vector<Finding>> findings;           // null: the sources are not read far enough for any
@@ -34,6 +34,7 @@ struct InvestigationSnapshot {
     std::int64_t lastMs = 0;            // of the latest event
     std::uint64_t omittedEvents = 0;    // of groups beyond TimelineSet::kMost
     std::uint64_t missedExchanges = 0;  // that the store evicted before they were analysed
+    bool hasOmittedFindings = false;    // beyond FindingTallies::kMaxTallies
     bool isFinished = false;
 
     // Since the previous snapshot.
@@ -42,7 +43,14 @@ struct InvestigationSnapshot {
     std::vector<GroupEvent> refusals;  // of members: the first of each group and error code
 
     std::vector<SharedTimeline> timelinesByName() const;
-    // Everything that was not seen or read, as messages.
+    std::vector<GroupListing> groupsWithLag() const;
+    std::vector<Finding> findingsOf(const std::string& group) const;
+    LagHistory lagOf(const std::string& group) const;
+
+    // These are messages. Why the cluster cannot be asked, or a file could not be read; empty: neither.
+    std::string failure() const;
+    std::vector<std::string> exceededLimits() const;
+    // Those, and everything else that was not seen or read.
     std::vector<std::string> problems() const;
 };
 using SharedSnapshot = std::shared_ptr<const InvestigationSnapshot>;

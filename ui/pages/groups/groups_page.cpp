@@ -22,11 +22,11 @@
 #include "ui/pages/groups/source_texts.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
+#include "ui/pages/groups/unlisted_findings_bar.h"
 #include "ui/pages/groups/why_panel.h"
 #include "ui/pages/parts/cited_field.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/timeline_view.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
@@ -56,18 +56,13 @@ constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
 constexpr std::int64_t kNewsMs = 60'000;  // what is older is told by a watch of the past
 
-std::string failureOfFeed(const InvestigationSnapshot& snapshot) {
-    const std::optional<Error>& ofFiles = snapshot.files.progress.failure;
-    return snapshot.isFinished && ofFiles ? ofFiles->text() : snapshot.cluster.failure;
-}
-
 }  // namespace
 
 GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent)
     , m_timelines(new GroupTimelines(this))
     , m_messages(new MessageBar(this))
-    , m_otherFindings(new MessageBar(this))
+    , m_unlisted(new UnlistedFindingsBar(this))
     , m_tables(new GroupTables(registry, this))
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
@@ -88,12 +83,14 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_messages);
-    layout->addWidget(m_otherFindings);
+    layout->addWidget(m_unlisted);
     layout->addWidget(m_columns, 1);
     layout->addWidget(m_empty, 1);
     setUpTimeline();
     setUpTables();
-    setUpTicking();
+    m_ticker->setInterval(kTickMs);
+    connect(m_ticker, &QTimer::timeout, this, &GroupsPage::tick);
+    connect(m_unlisted, &UnlistedFindingsBar::findingsWanted, this, &GroupsPage::allFindingsWanted);
     updateShown();
 }
 
@@ -227,11 +224,6 @@ void GroupsPage::setUpTables() {
     connect(m_timelines, &GroupTimelines::concluded, this, &GroupsPage::takeConclusions);
 }
 
-void GroupsPage::setUpTicking() {
-    m_ticker->setInterval(kTickMs);
-    connect(m_ticker, &QTimer::timeout, this, &GroupsPage::tick);
-}
-
 void GroupsPage::setFeed(InvestigationFeed* feed) {
     if (m_feed) {
         m_feed->disconnect(this);
@@ -254,19 +246,16 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
         m_feed->start();
         const InvestigationSnapshot& known = m_feed->snapshot();
         m_timelines->take({known.timelinesByName(), {}});
-        showFailure(failureOfFeed(known));
+        showFailure(known.failure());
         if (known.groups != nullptr) {
-            takeListings(*known.groups);
+            takeListings(known.groupsWithLag());
             showSources();
-        }
-        for (const auto& [group, history] : known.lags ? *known.lags : std::map<std::string, LagHistory>()) {
-            model().setLag(group, history.back().lag);
         }
         if (known.isFinished) {
             showFinished();
         }
     }
-    showOtherFindings();
+    m_unlisted->setSnapshot(m_feed ? m_feed->snapshot() : InvestigationSnapshot());
     m_tables->sequence().setExchanges(m_feed ? m_feed->exchanges() : nullptr);
     updateShown();
 }
@@ -274,18 +263,18 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
 void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     const InvestigationSnapshot& now = m_feed->snapshot();
     if (now.groups != before.groups) {
-        takeListings(*now.groups);
+        takeListings(now.groupsWithLag());
     }
     m_timelines->take(now.news);
     if (!now.newLags.empty()) {
         takeLags(now.newLags);
     }
     if (now.findings != before.findings || now.groups != before.groups) {
-        showFindings();
-        showOtherFindings();
+        m_findings->setFindings(now.findingsOf(m_group));
+        m_unlisted->setSnapshot(now);
     }
-    if (failureOfFeed(now) != failureOfFeed(before)) {
-        showFailure(failureOfFeed(now));
+    if (now.failure() != before.failure()) {
+        showFailure(now.failure());
     }
     if (now.isFinished) {
         showFinished();
@@ -302,37 +291,6 @@ void GroupsPage::showFinished() {
         m_view->selectMoment(timeout->timeMs, timeout->member);
     }
     m_view->showAll();
-}
-
-void GroupsPage::showFindings() {
-    std::vector<Finding> findings;
-    if (m_feed && m_feed->snapshot().findings != nullptr && !m_group.empty()) {
-        std::ranges::copy_if(*m_feed->snapshot().findings, std::back_inserter(findings),
-                             [this](const Finding& finding) { return finding.subject.group == m_group; });
-    }
-    m_findings->setFindings(std::move(findings));
-}
-
-void GroupsPage::showOtherFindings() {
-    const auto all = m_feed ? m_feed->snapshot().findings : nullptr;
-    const auto isUnlisted = [this](const Finding& finding) {
-        const auto& groups = m_feed->snapshot().groups;
-        return !finding.subject.group ||
-               (groups != nullptr &&
-                !std::ranges::binary_search(*groups, *finding.subject.group, {}, &GroupListing::group));
-    };
-    const auto count = static_cast<std::size_t>(all != nullptr ? std::ranges::count_if(*all, isUnlisted) : 0);
-    if (count == std::exchange(m_otherFindingCount, count)) {
-        return;
-    }
-    m_otherFindings->clear();
-    if (count > 0) {
-        m_otherFindings->showMessage(StatusKind::Info, count == 1
-                                                           ? tr("1 finding is about no listed group.")
-                                                           : tr("%L1 findings are about no listed group.").arg(count));
-        connect(m_otherFindings->addAction(tr("Show all findings")), &QPushButton::clicked, this,
-                &GroupsPage::allFindingsWanted);
-    }
 }
 
 void GroupsPage::showSources() {
@@ -410,13 +368,12 @@ void GroupsPage::showGroup() {
     m_view->setTimeline(current(), isLive);
     m_view->refresh(current(), nowMs());
     m_tables->setTimeline(current());
-    const auto lags = m_feed ? m_feed->snapshot().lags : nullptr;
-    const LagHistory history = lags != nullptr && lags->contains(m_group) ? lags->at(m_group) : LagHistory();
+    const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_group) : LagHistory();
     showLags(*m_lag, history);
     if (!history.empty()) {
         m_tables->takeLag(history.back());
     }
-    showFindings();
+    m_findings->setFindings(m_feed ? m_feed->snapshot().findingsOf(m_group) : std::vector<Finding>());
     m_bar->setLive(isLive);
     m_problem.clear();
     refreshAll();
@@ -476,9 +433,8 @@ void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
 void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
     for (const TimelineEvent& event : events) {
         const auto* began = std::get_if<RebalanceBegan>(&event.fact);
-        if (began != nullptr && m_timelines->timeline(event.group) != nullptr && !event.isCorrection && m_feed &&
-            m_feed->isLive() && m_feed->nowMs() - event.timeMs < kNewsMs) {
-            const SharedTimeline timeline = m_timelines->timeline(event.group);
+        const SharedTimeline timeline = began != nullptr ? m_timelines->timeline(event.group) : nullptr;
+        if (timeline && !event.isCorrection && m_feed && m_feed->isLive() && m_feed->nowMs() - event.timeMs < kNewsMs) {
             const GroupLanes& lanes = timeline->lanes;
             const QString words = triggerText(lanes, {began->why, findMember(lanes, began->memberId), 0, {}, {}, {}});
             const QString group = QString::fromStdString(event.group);

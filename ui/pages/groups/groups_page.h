@@ -1,6 +1,5 @@
 #pragma once
 
-#include "core/groups/timeline_snapshot.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/pages/parts/investigation_feed.h"
 #include "ui/timeline/timeline_scene.h"
@@ -18,7 +17,6 @@ class QTreeView;
 
 namespace brokerscope {
 
-class ElidedLabel;
 class EmptyPage;
 class GroupFindingsList;
 class GroupListModel;
@@ -31,8 +29,8 @@ class MessageBar;
 class OpenDocument;
 class SchemaRegistry;
 class TimelineView;
+class UnlistedFindingsBar;
 class WhyPanel;
-struct TimelineEvent;
 
 // The groups of a feed at the left; of the chosen one a timeline, why it rebalanced, who has what, and the raw things
 // behind it. GUI thread. The registry must outlive it.
@@ -93,13 +91,10 @@ private:
     QWidget* makeGroupSide();
     void setUpTimeline();
     void setUpTables();
-    void setUpTicking();
     void showSnapshot(const InvestigationSnapshot& before);
     void showFinished();
     void showSources();
     void showFailure(const std::string& message);  // empty: it is over
-    void showFindings();
-    void showOtherFindings();
     void takeListings(const std::vector<GroupListing>& groups);
     void takeLags(const std::vector<GroupLag>& lags);
     void takeConclusions(const std::vector<TimelineEvent>& events);
@@ -133,8 +128,7 @@ private:
     GroupsSourceBar* m_sourceBar = nullptr;
     TimelineBar* m_bar = nullptr;
     MessageBar* m_messages = nullptr;
-    MessageBar* m_otherFindings = nullptr;
-    std::size_t m_otherFindingCount = 0;  // that are about no listed group
+    UnlistedFindingsBar* m_unlisted = nullptr;
     TimelineView* m_view = nullptr;
     LineChart* m_lag = nullptr;     // hidden where no lag was told
     EmptyPage* m_noNews = nullptr;  // in place of the timeline

@@ -85,6 +85,7 @@ QString sourceNoticesText(const InvestigationFeed& feed) {
     }
     std::ranges::transform(snapshot.cluster.notices, std::back_inserter(sentences), noticeSentence);
     std::ranges::transform(snapshot.files.notices, std::back_inserter(sentences), noticeSentence);
+    std::ranges::transform(snapshot.exceededLimits(), std::back_inserter(sentences), noticeSentence);
     if (feed.isLive()) {
         const std::optional<Error>& failure = snapshot.files.progress.failure;
         sentences.append(logSourcesText(snapshot.files.logs));

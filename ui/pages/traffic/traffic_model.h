@@ -74,8 +74,7 @@ public:
     void sort(int column, Qt::SortOrder order) override;
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
     bool isGrouped() const { return m_isGrouped; }
-    // Marks stay with their store as long as it is open; a recording brings its own. A note stands before the summary;
-    // empty: none.
+    // Marks stay with their store while it is open; a recording brings its own. A note precedes the summary.
     void setPinned(const QModelIndex& index, bool pinned);
     void setNote(const QModelIndex& index, const QString& note);
     QString note(ExchangeId id) const;
@@ -85,7 +84,6 @@ public:
     std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
     std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in store order
     std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
-    // `to` has, or will have, the same exchanges.
     void copyMarks(const std::shared_ptr<const ExchangeStore>& from, const std::shared_ptr<const ExchangeStore>& to);
     bool hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const;
     std::shared_ptr<const Exchange> withMarks(const std::shared_ptr<const Exchange>& exchange) const;

@@ -4,6 +4,7 @@
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/parts/assumed_request.h"
+#include "ui/pages/traffic/findings_panel.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -23,7 +24,6 @@ namespace brokerscope {
 class AssumedRequestBox;
 class ElidedLabel;
 class FilterField;
-class FindingsPanel;
 class Inspector;
 class ListPlaceholder;
 class MessageBar;
@@ -33,7 +33,6 @@ class TrafficExporter;
 class TrafficModel;
 class TrafficSources;
 class TrafficTools;
-struct Citation;
 enum class ExchangeForm : std::uint8_t;
 
 // Every exchange of this run, or of a packet capture that was opened; the chosen one opens below, request or answer.
@@ -56,11 +55,10 @@ public:
     void showWarnings();                      // filters for them, background requests included
     QCheckBox& background() const { return *m_internal; }
     FilterField& filter() const { return *m_filter; }
-    void choose(ExchangeId id);        // shows it at once, and selects its row as soon as the list has it
-    void showEvidence(ExchangeId id);  // the same, or says that it is gone
-    // The same, with its field selected. A filter that would hide its row is cleared.
-    void showCitation(const Citation& citation);
-    void chooseAt(std::int64_t timeMs);  // the row that is nearest in time
+    void choose(ExchangeId id);                   // shows it at once, and selects its row as soon as the list has it
+    void showEvidence(ExchangeId id);             // the same, or says that it is gone
+    void showCitation(const Citation& citation);  // the same with its field; clears a filter that hides it
+    void chooseAt(std::int64_t timeMs);           // the row that is nearest in time
     const std::shared_ptr<const Exchange>& chosen() const { return m_chosen; }
     // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
     std::shared_ptr<const Exchange> chosenAsShown() const;

@@ -106,7 +106,8 @@ TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return findings.count() > 0 && !m_window.groupsLink().file()->isReading(); },
                                 kFrameWaitMs));
     EXPECT_EQ(m_window.page(), Page::Groups);
-    EXPECT_TRUE(findings.item(0)->text().startsWith(u"label-printer did not poll in time, leaving 2 partitions"));
+    EXPECT_TRUE(
+        findings.item(0)->text().startsWith(u"Poll timeout: label-printer did not poll in time, leaving 2 partitions"));
     EXPECT_TRUE(findings.item(0)->text().contains(u"raise max.poll.interval.ms"));
 
     auto& why = *m_window.groups().findChild<WhyPanel*>();

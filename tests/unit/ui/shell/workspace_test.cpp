@@ -9,6 +9,7 @@
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/groups/sequence_view.h"
+#include "ui/pages/groups/unlisted_findings_bar.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/topics/topics_page.h"
@@ -145,7 +146,7 @@ TEST_F(OneWorkspace, AFindingLeadsToTimelineTrafficAndBytesAndBack) {
     Q_EMIT links.clicked(FindingLinks::Link::Traffic);
     ASSERT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
     EXPECT_EQ(clientIdText(*m_traffic.chosen()).toStdString(), finding.subject.clientId);
-    EXPECT_GT(m_traffic.model().hiddenCount(), 0U);
+    EXPECT_TRUE(eventually([this] { return m_traffic.model().hiddenCount() > 0; }));
     m_workspace.step(-1);
     EXPECT_EQ(m_window.page(), Page::Groups);
     EXPECT_EQ(m_groups.timeline().selection().timeMs, finding.timeMs);
@@ -209,6 +210,28 @@ TEST_F(OneWorkspace, AViewOfVersion1Opens) {
     EXPECT_THAT(m_groups.findings().selected().message,
                 ::testing::HasSubstr("did not poll in time, leaving 2 partitions"));
     EXPECT_GT(m_groups.timeline().selection().timeMs, 0);
+}
+
+TEST_F(OneWorkspace, AViewOfVersion3Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-3.bsrec")});
+    const std::vector<Finding> findings = m_groups.findings().findings();
+    ASSERT_EQ(findings.size(), 2U);
+    EXPECT_EQ(findings[0].title, "Request failing");
+    EXPECT_EQ(mainCitation(findings[0])->field, "response.errorCode");
+    EXPECT_EQ(findings[1].effectOf, "REQUEST_FAILING");
+}
+
+TEST_F(OneWorkspace, AFindingWithoutAGroupLeadsFromGroupsToItsLogLine) {
+    openTimelines(m_window, {inProject("tests/unit/core/investigation/logged/RECORD_TOO_LARGE.logged.log")});
+    auto& bar = *m_groups.findChild<UnlistedFindingsBar*>();
+    EXPECT_EQ(bar.cause(), u"1 finding concerns no listed group.");
+    Q_EMIT bar.findingsWanted();
+    ASSERT_EQ(m_window.page(), Page::Traffic);
+    EXPECT_EQ(m_traffic.findings().selected().code, "RECORD_TOO_LARGE");
+    Q_EMIT m_traffic.findings().links().clicked(FindingLinks::Link::Evidence);
+    const auto* excerpt = m_traffic.findChild<LogExcerptView*>();
+    ASSERT_NE(excerpt, nullptr);
+    EXPECT_TRUE(eventually([&] { return excerpt->toPlainText().contains(u"RecordTooLargeException"); }));
 }
 
 TEST_F(OneWorkspace, RecordContentsAreSavedOnlyOnRequest) {

@@ -1,0 +1,26 @@
+#include "ui/pages/groups/unlisted_findings_bar.h"
+
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace brokerscope {
+
+void UnlistedFindingsBar::setSnapshot(const InvestigationSnapshot& snapshot) {
+    const auto isUnlisted = [&groups = snapshot.groups](const Finding& finding) {
+        const std::optional<std::string>& group = finding.subject.group;
+        return !group || (groups != nullptr && !std::ranges::binary_search(*groups, *group, {}, &GroupListing::group));
+    };
+    const std::ptrdiff_t count = snapshot.findings ? std::ranges::count_if(*snapshot.findings, isUnlisted) : 0;
+    if (count == std::exchange(m_count, count)) {
+        return;
+    }
+    clear();
+    if (count > 0) {
+        showMessage(StatusKind::Info, count == 1 ? tr("1 finding concerns no listed group.")
+                                                 : tr("%L1 findings concern no listed group.").arg(count));
+        connect(addAction(tr("Show all findings")), &QPushButton::clicked, this, &UnlistedFindingsBar::findingsWanted);
+    }
+}
+
+}  // namespace brokerscope
