@@ -60,5 +60,7 @@ struct Finding {
 // The citation that shows the problem best: of the latest occurrence a log line, else a field, exchange or record.
 // Null: the finding has no evidence.
 const Citation* mainCitation(const Finding& finding);
+// The same among its exchanges.
+const Citation* mainExchangeCitation(const Finding& finding);
 
 }  // namespace brokerscope

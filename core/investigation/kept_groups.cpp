@@ -62,11 +62,15 @@ public:
         for (const std::string& note : m_inputs.notes) {
             noteDiagnostic({}, {Severity::Note, MessageId::Other, {note}, {}, {}});
         }
+        auto recording = m_inputs.recordings.begin();
+        if (m_inputs.firstSaved != nullptr) {
+            m_files.addStream({*recording++});
+        }
         if (!m_inputs.captures.empty()) {
             m_files.addStream(m_inputs.captures);
         }
-        for (const std::string& recording : m_inputs.recordings) {
-            m_files.addStream({recording});
+        for (; recording != m_inputs.recordings.end(); ++recording) {
+            m_files.addStream({*recording});
         }
         std::vector<std::string> others = inOrderOfOffsets(m_inputs.offsets, m_kept.m_limits, m_cancel);
         others.insert(others.end(), m_inputs.unknown.begin(), m_inputs.unknown.end());

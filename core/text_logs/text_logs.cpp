@@ -127,7 +127,7 @@ Result<void> TextLogs::read(const std::string& file, const ByteSource& source,
             fmt::format("skipped {} over 1 MiB and {} with binary data", counts->overlong, counts->binary));
     }
     if (std::ranges::all_of(entries, [](const LogEntry& entry) {
-            return entry.isOneOf({LogFact::Context, LogFact::PartitionAdded, LogFact::Started});
+            return entry.isOneOf({LogFact::Context, LogFact::PartitionAdded, LogFact::Started, LogFact::Finding});
         })) {
         report.notes.emplace_back(kNoGroupEvents);
     }

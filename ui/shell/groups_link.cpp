@@ -178,6 +178,10 @@ bool GroupsLink::addTo(SaveContent& content) const {
         view = *saved;
         return !feed->isReading();
     }
+    if (const auto& saved = feed->sources().files.firstSaved) {
+        view.batches = saved->batches;
+        view.logLines = saved->logLines;
+    }
     view.origin = feed->name().toStdString();
     view.nowMs = feed->nowMs();
     view.groups = snapshot.groupsWithLag();
@@ -200,12 +204,11 @@ void GroupsLink::showEvidence(const EventEvidence& evidence, std::optional<bool>
     if (feed == nullptr) {
         return;
     }
-    const std::shared_ptr<const SavedView>& saved = feed->sources().files.saved;
+    const std::shared_ptr<const SavedView>& saved = feed->sources().files.firstSaved;
     m_evidence->cancel();
     m_evidence->preferRequest(isRequest);
     if (evidence.line) {
-        m_page.tables().showEvidence(*evidence.line,
-                                     saved ? std::optional(saved->lineOf(*evidence.line)) : std::nullopt);
+        m_page.tables().showEvidence(*evidence.line, saved ? saved->lineOf(*evidence.line) : std::nullopt);
     } else if (!feed->isLive() || evidence.feed > 0) {
         m_evidence->findKept(feed->files(), evidence, saved);
     } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {

@@ -173,11 +173,11 @@ Location findingLocation(const Finding& finding, const SharedTimeline& timeline)
 
 Location linkOf(const Finding& finding, const SharedTimeline& timeline, FindingLinks::Link link, Page shown) {
     if (link == FindingLinks::Link::Traffic) {
-        Finding onTheWire = finding;
-        std::erase_if(onTheWire.citations, [](const Citation& one) { return one.place.exchange == ExchangeId::None; });
-        const Location found = findingLocation(onTheWire, timeline);
-        Location target = trafficOf(found);
-        target.object.evidence = found.object.evidence;
+        Location target = trafficOf(findingLocation(finding, timeline));
+        if (const Citation* cited = mainExchangeCitation(finding)) {
+            target.object.evidence = cited->place;
+            target.object.field = QString::fromStdString(cited->field);
+        }
         return target;
     }
     const Location found = findingLocation(finding, timeline);

@@ -130,7 +130,7 @@ void TrafficController::replaceFeed(SourceId source, const InvestigationFeed* be
 }
 
 void TrafficController::showLogLine(const LogPlace& line) {
-    const std::shared_ptr<const SavedView>& saved = context().workspace.source().files.saved;
+    const std::shared_ptr<const SavedView>& saved = context().workspace.source().files.firstSaved;
     auto* dialog = new QDialog(m_page);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(QString::fromStdString(line.toString()).section(u'/', -1));
@@ -138,7 +138,7 @@ void TrafficController::showLogLine(const LogPlace& line) {
     (new QVBoxLayout(dialog))->addWidget(excerpt);
     dialog->resize(m_page->width(), m_page->height() / 2);
     dialog->show();
-    excerpt->showLine(line, saved ? std::optional(saved->lineOf(line)) : std::nullopt);
+    excerpt->showLine(line, saved ? saved->lineOf(line) : std::nullopt);
 }
 
 Location TrafficController::location() const {

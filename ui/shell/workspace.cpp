@@ -103,7 +103,7 @@ void Workspace::adopt(const Request& request, Source found) {
     const bool isReadAnew = !isKnown || request.into || known->second.files.hasUnreadable || found.files.saved;
     found.revision = isKnown ? known->second.revision + (isReadAnew ? 1 : 0) : 0;
     if (found.isLive()) {
-        found.files.saved = nullptr;
+        found.files.saved = found.files.firstSaved = nullptr;
     }
     m_openLogs = found.hasLogs && !request.page && !request.into ? found.id : m_openLogs;
     const Page best = request.paths.isEmpty() ? m_page : found.isLive() ? Page::Groups : found.firstPage(m_page);

@@ -338,7 +338,10 @@ std::shared_ptr<const ByteBuffer> SavedView::batchOf(const RecordPlace& record) 
     return std::make_shared<const ByteBuffer>(batch->second.begin(), batch->second.end());
 }
 
-std::string SavedView::lineOf(const LogPlace& line) const {
+std::optional<std::string> SavedView::lineOf(const LogPlace& line) const {
+    if (line.hash != 0) {
+        return std::nullopt;
+    }
     const auto found = logLines.find({line.file, line.number});
     return found != logLines.end() ? found->second : std::string();
 }

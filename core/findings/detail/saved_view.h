@@ -40,7 +40,8 @@ struct SavedView {
     // As the window showed them.
     std::vector<Finding> allFindings() const;
     std::shared_ptr<const ByteBuffer> batchOf(const RecordPlace& record) const;  // null: not among `batches`
-    std::string lineOf(const LogPlace& line) const;                              // empty: not among `logLines`
+    // Nothing: it was read from a log just now. Empty: it is not among `logLines`.
+    std::optional<std::string> lineOf(const LogPlace& line) const;
 };
 
 // `rewrite` sees each evidence before it is written; it may be empty.

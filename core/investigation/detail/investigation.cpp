@@ -20,10 +20,12 @@ constexpr std::size_t kMaxDeletedGroupsListed = 20;  // of a cluster
 constexpr std::chrono::milliseconds kMinAnalysisPause{200};
 constexpr int kAnalysisPauseFactor = 10;
 
-const SavedView* savedConclusions(const InvestigationSources& sources, Goal goal) {
-    const SavedView* saved = sources.files.saved.get();
-    const bool hasAny = saved != nullptr && saved->hasConclusions();
-    return hasAny && !sources.isLive() && goal != Goal::Events ? saved : nullptr;
+std::optional<SavedConclusions> savedConclusions(const InvestigationSources& sources, Goal goal) {
+    const std::shared_ptr<const SavedView>& saved = sources.files.firstSaved;
+    if (saved == nullptr || !saved->hasConclusions() || sources.isLive() || goal == Goal::Events) {
+        return std::nullopt;
+    }
+    return SavedConclusions(saved);
 }
 
 bool hasClientExchanges(const InvestigationSources& sources) {
@@ -150,7 +152,11 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
     if (!chunk.damage.empty()) {
         m_next.files.notices.push_back(std::move(chunk.damage));
     }
-    if (m_saved == nullptr) {
+    if (m_saved) {
+        m_saved->noteOtherSources(chunk.events);
+        chunk.offsets.clear();
+    }
+    if (!readsOnlyEvidence()) {
         for (const LoggedProblem& problem : chunk.loggedProblems) {
             m_analysis.count(
                 problem.finding,
@@ -165,7 +171,7 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
 }
 
 void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
-    if (m_setup.goal != Goal::Events && m_saved == nullptr && !exchange.internal) {
+    if (m_setup.goal != Goal::Events && !readsOnlyEvidence() && !exchange.internal) {
         m_analysis.observe(exchange, feed);
         m_areFindingsStale = true;
     }
@@ -228,24 +234,25 @@ const SharedSnapshot& Investigation::finish() {
     }
     m_timelines.finish();
     m_next.isFinished = true;
-    m_areFindingsStale = m_saved == nullptr;
-    if (m_saved != nullptr) {
-        restore(*m_saved);
-    }
+    m_areFindingsStale = true;
     publish();
     return m_published;
 }
 
-void Investigation::restore(const SavedView& saved) {
-    TimelineNews news;
-    std::ranges::copy_if(saved.timelines, std::back_inserter(news.changed), [this](const SharedTimeline& timeline) {
-        return m_setup.options.groups.empty() || m_setup.options.groups.contains(timeline->group);
+void Investigation::restore(const SavedConclusions& saved) {
+    std::vector<SharedTimeline> timelines = saved.timelinesWith(m_next.timelinesByName());
+    std::erase_if(timelines, [&groups = m_setup.options.groups](const SharedTimeline& timeline) {
+        return !groups.empty() && !groups.contains(timeline->group);
     });
-    takeTimelines(std::move(news));
-    addLags(saved.lags);
-    setFindings(saved.allFindings());
-    m_next.groups = std::make_shared<const std::vector<GroupListing>>(saved.groups);
-    m_next.lastMs = saved.nowMs;
+    takeTimelines({std::move(timelines), {}});
+    addLags(saved.view().lags);
+    setFindings(saved.findingsWith(*m_next.findings));
+    m_next.groups = std::make_shared<const std::vector<GroupListing>>(saved.groupsWith(*m_next.groups));
+    m_next.lastMs = std::max(m_next.lastMs, saved.view().nowMs);
+    if (std::string notice = saved.notice(); !notice.empty()) {
+        m_setup.problems.diagnostic({}, {Severity::Note, MessageId::Other, {notice}, {}, {}});
+        m_next.files.notices.push_back(std::move(notice));
+    }
 }
 
 void Investigation::takeTimelines(TimelineNews news) {
@@ -302,7 +309,7 @@ void Investigation::publish() {
     const bool analyses = goal != Goal::Events && m_areFindingsStale && isDue;
     // Logs state their causes. What other files seem to show, a later event may correct.
     const bool areEventsFinal = !m_next.files.isReading || m_next.files.exchanges + m_next.files.batches == 0;
-    if (m_saved == nullptr && (analyses || goal == Goal::Views || (goal == Goal::Events && areEventsFinal))) {
+    if (analyses || goal == Goal::Views || (goal == Goal::Events && areEventsFinal)) {
         takeTimelines(m_timelines.takeNews());
     }
     if (analyses) {
@@ -310,6 +317,9 @@ void Investigation::publish() {
     }
     if (m_areRowsStale || (m_next.groups == nullptr && (m_next.cluster.isListed || m_next.isFinished))) {
         listGroups();
+    }
+    if (m_saved && m_next.isFinished) {
+        restore(*m_saved);
     }
     auto news = std::exchange(m_next.news, {});
     auto snapshot = std::make_shared<InvestigationSnapshot>(m_next);

@@ -2,6 +2,7 @@
 
 #include "core/findings/finding_analysis.h"
 #include "core/investigation/detail/investigation_snapshot.h"
+#include "core/investigation/detail/saved_conclusions.h"
 #include "core/investigation/detail/source_files.h"
 #include "core/investigation/investigate_files.h"
 #include "core/investigation/kept_groups.h"
@@ -68,7 +69,8 @@ private:
     void noteRefusals(const std::vector<GroupEvent>& events);
     void addLags(std::vector<GroupLag> lags);
     void addOffsets(const std::vector<TimedOffsets>& rounds);
-    void restore(const SavedView& saved);
+    bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
+    void restore(const SavedConclusions& saved);
     void takeTimelines(TimelineNews news);
     void listGroups();
     void analyse();
@@ -78,7 +80,7 @@ private:
     const SchemaRegistry& m_registry;
     InvestigationSources m_sources;
     InvestigationSetup m_setup;
-    const SavedView* m_saved;  // not null: its conclusions are shown, and the file is read only for their evidence
+    std::optional<SavedConclusions> m_saved;
     std::shared_ptr<KeptGroups> m_reader;
     GroupSources m_storeEvents;  // without a cluster
     ExchangeId m_lastStored;

@@ -89,10 +89,17 @@ public:
     SourceFiles finish() {
         dropContainedPaths(m_files.segments);
         dropContainedPaths(m_files.offsets);
-        if (m_files.recordings.size() == 1 && m_files.captures.empty() && m_files.logs.empty() &&
-            m_files.segments.empty()) {
-            m_files.saved =
-                openInput(m_files.recordings.front(), m_limits, m_cancel).and_then(savedViewOf).value_or(nullptr);
+        for (auto path = m_files.recordings.begin(); path != m_files.recordings.end(); ++path) {
+            auto view = openInput(*path, m_limits, m_cancel).and_then(savedViewOf).value_or(nullptr);
+            if (view != nullptr && m_files.firstSaved == nullptr) {
+                m_files.firstSaved = std::move(view);
+                std::rotate(m_files.recordings.begin(), path, std::next(path));
+            } else if (view != nullptr && view->hasConclusions()) {
+                m_files.notes.push_back(*path + ": only its exchanges are used. Open it alone for its saved timelines");
+            }
+        }
+        if (m_files.exchangeFiles().size() == 1 && m_files.logs.empty() && m_files.segments.empty()) {
+            m_files.saved = m_files.firstSaved;
         }
         return std::move(m_files);
     }

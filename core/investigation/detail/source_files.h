@@ -19,6 +19,8 @@ struct SourceFiles {
     bool hasOffsets = false;                      // segments in a folder that is named after that topic
     bool hasUnreadable = false;                   // among `unknown`
     std::shared_ptr<const SavedView> saved = {};  // if the only file is a saved workspace
+    // Of the first recording, beside other files too. That recording is read first, so that its ids are the saved ones.
+    std::shared_ptr<const SavedView> firstSaved = {};
 
     std::vector<std::string> exchangeFiles() const;  // captures, then recordings
     bool hasExchanges() const { return !captures.empty() || !recordings.empty(); }

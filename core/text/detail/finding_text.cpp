@@ -10,7 +10,7 @@ namespace brokerscope {
 
 std::string findingEvidenceText(const Finding& finding) {
     std::string text = finding.evidence.empty() ? "" : fmt::format("frame {}; ", fmt::join(finding.evidence, ", "));
-    if (const Citation* cited = mainCitation(finding); cited != nullptr && !cited->field.empty()) {
+    if (const Citation* cited = mainExchangeCitation(finding); cited != nullptr && !cited->field.empty()) {
         text += fmt::format("{} in frame {}; ", escapedName(cited->field), exchangeNumber(cited->place.exchange));
     }
     for (std::size_t i = 0; i < finding.records.size(); ++i) {

@@ -114,6 +114,25 @@ TEST(Investigation, AStoreThatGrowsGivesTheFindingsOfItsRecording) {
     }
 }
 
+// This workspace was saved from logs, so its file has no exchange to conclude anything from.
+TEST(Investigation, ASavedWorkspaceKeepsItsFindingsBesideUnrelatedFiles) {
+    const std::string saved = BROKERSCOPE_SOURCE_DIR "/tests/unit/ui/shell/view-1.bsrec";
+    const InvestigationResult alone = investigate({saved});
+    ASSERT_FALSE(alone.findings.empty());
+    const InvestigationResult both = investigate({kSyncRefused, saved});
+    EXPECT_THAT(both.problems, IsEmpty());
+    EXPECT_EQ(both.findings.size(), alone.findings.size() + 2);
+    EXPECT_THAT(both.findings, ::testing::Contains(Field(&Finding::message, alone.findings[0].message)));
+    EXPECT_EQ(both.timelines.size(), alone.timelines.size() + 1);
+}
+
+TEST(Investigation, ASavedTimelineThatIsRebuiltIsReported) {
+    const InvestigationResult both =
+        investigate({BROKERSCOPE_SOURCE_DIR "/tests/unit/ui/shell/view-3.bsrec", kSyncRefused});
+    EXPECT_THAT(both.problems, ElementsAre(HasSubstr("saved timelines that were rebuilt")));
+    EXPECT_EQ(both.timelines.size(), 1U);
+}
+
 TEST(Investigation, WhatCannotBeReadIsAProblem) {
     const InvestigationResult result = investigate({"/nowhere/at/all.pcap", kSyncRefused});
     EXPECT_THAT(result.problems, ElementsAre(HasSubstr("/nowhere/at/all.pcap")));
