@@ -258,13 +258,17 @@ private:
             std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
         }
         std::vector<GroupEvent> events = std::exchange(m_events, {});
-        pass(m_inputs.logs.empty() ? std::move(events) : passWithLogs(std::move(events), isLast),
-             std::exchange(m_offsets, {}));
+        if (!m_inputs.logs.empty() || m_piece.exchanges > 0) {
+            events = passInChunks(std::move(events), isLast);
+        }
+        pass(std::move(events), std::exchange(m_offsets, {}));
     }
 
-    // Returns the last chunk.
-    std::vector<GroupEvent> passWithLogs(std::vector<GroupEvent> others, bool isLast) {
-        if (!m_logEvents) {
+    // Merged with the events of logs. Returns the last chunk.
+    std::vector<GroupEvent> passInChunks(std::vector<GroupEvent> others, bool isLast) {
+        if (!m_logEvents && m_inputs.logs.empty()) {
+            m_logEvents.emplace();
+        } else if (!m_logEvents) {
             readLogs();
             m_logEvents = m_logs.takeEvents(others, m_kept.m_options.groups);
             m_loggedProblems = m_logs.takeProblems();
