@@ -338,7 +338,8 @@ private:
     std::uint64_t m_givenBytes = 0;
 };
 
-KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits) : KeptGroups(registry, limits, {}) {}
+KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits)
+    : KeptGroups(registry, limits, KeptGroupsOptions()) {}
 
 KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options)
     : m_registry(registry)
