@@ -15,8 +15,22 @@ TEST(WatchedGroups, WhoIsInAGroupAtFirstSight) {
     const CliStreams streams{in, out, err};
     CommandContext context(streams);
     ASSERT_TRUE(context.prepare());
-    WatchedGroups watched(context, {false, {EventSource::Describe}, 0});
-    EXPECT_EQ(watched.sightOf("g", true), "");
+    WatchedGroups watched(context, {});
+    GroupPollOptions poll;
+    poll.groups = {"g"};
+    TimelineSet timelines;
+    const auto statusAfter = [&](const GroupEvent& one, std::int64_t nowMs) {
+        timelines.append({&one, 1});
+        timelines.advance(nowMs);
+        InvestigationSnapshot snapshot;
+        snapshot.news = timelines.takeNews();
+        watched.print(snapshot);
+        err.str("");
+        watched.printLiveStatus(poll, false);
+        return err.str();
+    };
+    watched.printLiveStatus(poll, true);
+    EXPECT_EQ(err.str(), "bscope: group g does not exist yet\n");
     GroupEvent event;
     event.group = "g";
     event.type = GroupType::Classic;
@@ -26,17 +40,13 @@ TEST(WatchedGroups, WhoIsInAGroupAtFirstSight) {
     GroupStatus status;
     status.state = "Stable";
     event.said = status;
-    watched.take({event});
-    watched.advance(5000);
-    EXPECT_EQ(watched.sightOf("g", false), "") << "its members may be told yet";
+    EXPECT_EQ(statusAfter(event, 5000), "") << "its members may be told yet";
     MemberStatus member;
     member.memberId = "c-1";
     event.said = member;
     event.timeMs = 6000;
     event.evidence.exchange = ExchangeId{2};
-    watched.take({event});
-    watched.advance(60'000);
-    EXPECT_EQ(watched.sightOf("g", false), "g: classic, Stable, 1 member: c-1");
+    EXPECT_EQ(statusAfter(event, 60'000), "bscope: g: classic, Stable, 1 member: c-1\n");
 }
 
 }  // namespace
