@@ -95,13 +95,14 @@ Result<void> CaptureFiles::addPath(const std::string& path) {
 }
 
 Result<void> CaptureFiles::loadKeyLog(const std::string& firstPath) {
+    const auto contentOf = [](const auto& file) { return file->bytes(0, kMaxArchivedKeyLog); };
     return KeyLog::forCapture(firstPath, m_options.keyLog).map([&](KeyLog keys) {
         const Limits& limits = m_options.capture.messageLimits;
         // Beside each capture: under its own name if it is compressed, or with it in the archive.
         for (const std::string& path : m_options.keyLog.empty() ? m_paths : std::vector<std::string>()) {
             if (path != firstPath || inspectInput(path, limits, m_options.cancel).value_or(InputInfo()).isUnpacked) {
-                const auto text = openInput(std::string(withoutCompressionSuffix(path)) + ".keylog", limits)
-                                      .and_then([](const auto& file) { return file->bytes(0, kMaxArchivedKeyLog); });
+                const auto text =
+                    openInput(std::string(withoutCompressionSuffix(path)) + ".keylog", limits).and_then(contentOf);
                 keys.add(text ? asText(*text) : "");
             }
         }
