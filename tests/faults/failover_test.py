@@ -29,6 +29,7 @@ SETTINGS = (
 )
 # Clients leave a frozen broker soon, and no member is lost however slow the machine is.
 QUICK = {"request.timeout.ms": "3000", "socket.connection.setup.timeout.ms": "1000", "metadata.max.age.ms": "1000"}
+PATIENT = QUICK | {"max.block.ms": "120000", "delivery.timeout.ms": "120000"}
 CLASSIC = QUICK | {"session.timeout.ms": "300000", "heartbeat.interval.ms": "300"}
 
 
@@ -161,9 +162,12 @@ class Cluster(unittest.TestCase):
         def rebalances():
             return {(event["group"], event["number"]): event["why"] for event in events("rebalanceEnded")}
 
-        def produce():
+        def produce(lost=None):
+            # A new producer may pick a frozen bootstrap server again and again.
+            config = PATIENT | {"bootstrap.servers": ",".join(self.addresses[node] for node in NODES if node != lost)}
             for partition in range(3):
-                self.assertTrue(producer.do("produce", topic="orders", partition=partition, count=5, config=QUICK)["ok"])
+                result = producer.do("produce", topic="orders", partition=partition, count=5, config=config)
+                self.assertTrue(result["ok"], result)
             produced = 15 * next(rounds)
             records.wait_until(lambda: len(records.objects) >= produced, f"{produced} records")
 
@@ -174,7 +178,7 @@ class Cluster(unittest.TestCase):
             produce()
             self.signal(node, signal.SIGSTOP)
             self.wait_for_failover(node)
-            produce()
+            produce(node)
             join()
             count = 2 * (len(joined["classic"]) - 1)
             watch.wait_until(lambda count=count: len(rebalances()) >= count, "the rebalances of a join", 240)
@@ -186,7 +190,7 @@ class Cluster(unittest.TestCase):
             written = subprocess.run(arguments, input="a\n", capture_output=True, text=True)
             self.assertEqual(written.returncode, 0, written.stderr)
             self.wait_for_failover(node)
-            produce()
+            produce(node)
             self.restart(node)
         self.wait_for_health()
         produce()
