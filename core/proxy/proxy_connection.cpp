@@ -13,6 +13,8 @@ namespace {
 constexpr qint64 kSocketBufferBytes = 1'048'576;
 constexpr std::int64_t kLoginPollNs = 5'000'000;
 constexpr std::chrono::seconds kMaxLinger{30};  // for the last bytes to a peer that does not read
+// A client backs off when its connection is refused, but may retry at once when we accept it and then close it.
+constexpr std::chrono::seconds kUnreachableHold{1};
 
 ConnectionSettings upstreamSettings(const ClusterSettings& cluster, const ProxyRoute& route) {
     ConnectionSettings settings;
@@ -175,8 +177,9 @@ bool ProxyConnection::readBroker(StreamTime now) {
 }
 
 bool ProxyConnection::writeBroker(StreamTime now) {
-    if (m_broker == nullptr || !isOpen(*m_broker) || !hasRoom(*m_broker) || !m_machine.hasRequestsToForward() ||
-        !m_upstream.prepareToSend(now, m_machine.awaitsBroker()) || !m_guard->admitsNext(now)) {
+    if (m_isUnreachable || m_broker == nullptr || !isOpen(*m_broker) || !hasRoom(*m_broker) ||
+        !m_machine.hasRequestsToForward() || !m_upstream.prepareToSend(now, m_machine.awaitsBroker()) ||
+        !m_guard->admitsNext(now)) {
         return false;
     }
     const FrameBytes frame = m_machine.takeForBroker(now);
@@ -200,7 +203,7 @@ void ProxyConnection::scheduleNext(StreamTime now) {
     if (m_isEnding) {
         return;
     }
-    const bool isOpening = m_broker == nullptr || m_upstream.isOpening();
+    const bool isOpening = !m_isUnreachable && (m_broker == nullptr || m_upstream.isOpening());
     m_openingSinceNs = isOpening ? std::optional(m_openingSinceNs.value_or(now.steadyNs)) : std::nullopt;
     std::int64_t dueNs = m_machine.nextDueNs(now).value_or(INT64_MAX);
     if (m_openingSinceNs) {
@@ -245,7 +248,9 @@ void ProxyConnection::failToConnect(const Error& error) {
     if (const auto& dialled = m_policy.options().dialled) {
         dialled(m_brokerAddress, reason);
     }
-    fail(reason);
+    m_policy.options().notify(reason);
+    m_isUnreachable = true;
+    QTimer::singleShot(kUnreachableHold, this, [this, reason] { end(reason); });
 }
 
 void ProxyConnection::fail(const std::string& reason) {

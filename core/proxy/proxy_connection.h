@@ -55,6 +55,7 @@ private:
     std::optional<std::int64_t> m_openingSinceNs;
     bool m_isClientDone = false;  // it has closed, and all its bytes are read
     bool m_isBrokerDone = false;
+    bool m_isUnreachable = false;  // the broker is; the client is closed after a moment
     bool m_isPumping = false;
     bool m_isEnding = false;
 };
