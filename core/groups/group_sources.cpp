@@ -253,8 +253,12 @@ void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
     BatchIterator batches(set);
     for (BatchEntry entry; batches.next(entry);) {
         if (records.open(entry)) {
+            const std::size_t firstOfBatch = out->size();
             replay->second.entry(records, entry.bytes.size());
             const BatchHeader& header = records.header();
+            for (GroupEvent& event : std::span(*out).subspan(firstOfBatch)) {
+                event.leaderEpoch = header.partitionLeaderEpoch;
+            }
             lastMs[partition] = std::max(lastMs[partition], header.maxTimestamp);
         }
     }

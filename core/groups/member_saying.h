@@ -117,6 +117,7 @@ struct OffsetsCommitted {
     std::int16_t errorCode = 0;                                    // the first one above 0: a stale commit
     std::shared_ptr<const std::vector<Position>> offsets = {};     // null: not known
     std::vector<std::pair<Position, std::int64_t>> backward = {};  // those below the previous commit, with its offset
+    std::vector<std::int64_t> recordOffsets = {};  // of `offsets` in __consumer_offsets; empty: of another source
 };
 
 // A request of a member was refused: stale epochs and generations, fenced ids, wrong coordinators.

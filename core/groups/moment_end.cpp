@@ -268,6 +268,11 @@ void MomentEnd::tellMember(const MemberDelta& delta) {
     AssignmentChanged change{lane.memberId, share(assignmentMinus(delta.gained, delta.lostPending)),
                              share(assignmentMinus(assignmentMinus(normalized(gone), kept), delta.gained)),
                              share(kept)};
+    if (m_state.isClassic() && m_state.group.now.mode == "eager" && cell.isPresent && cell.hasOpen) {
+        if (Assignment regained = assignmentMinus(contents(cell.now.assigned), delta.gained); !regained.empty()) {
+            change.regained = share(std::move(regained));
+        }
+    }
     m_state.conclude(std::move(change), cell.isPresent ? cell.assignment.evidence : cell.presence.evidence);
 }
 

@@ -383,6 +383,7 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
                                   {change.key.partition},
                                   {}});
             offsets.push_back({std::string(change.key.topic), change.key.partition, change.commitAfter->offset});
+            committed.recordOffsets.push_back(change.record.offset);
             if (change.isBackwardCommit()) {
                 committed.backward.emplace_back(offsets.back(), change.commitBefore->offset);
             }

@@ -412,6 +412,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     }
     if (member != MemberIndex::None && commit.errorCode == 0) {
         m_triggers.sign(member, event.timeMs);
+        m_state.group.pending.lastCommitMs = event.timeMs;
         m_state.member(member).activity.last = event.evidence;
         // Who is heard tells its commits itself, and with its name. Those of transactions are a producer's.
         const std::int64_t heardMs = m_state.member(member).heardMs;

@@ -75,6 +75,8 @@ struct AssignmentChanged {
     SharedAssignment added;  // never null
     SharedAssignment removed;
     SharedAssignment pending;
+    // In an eager rebalance whose steps were not seen: what it revoked too, and was assigned again. Null: nothing.
+    SharedAssignment regained = {};
 };
 struct CoordinatorMoved {
     std::int32_t from = -1;

@@ -74,6 +74,9 @@ public:
         addAssignment(m_object, m_out, "added", fact.added);
         addAssignment(m_object, m_out, "removed", fact.removed);
         addAssignment(m_object, m_out, "pending", fact.pending);
+        if (fact.regained != nullptr) {
+            addAssignment(m_object, m_out, "regained", fact.regained);
+        }
     }
     void operator()(const CoordinatorMoved& fact) const {
         m_object.add("from", knownNumber(fact.from));

@@ -1,5 +1,6 @@
 #include "core/text/group_event_text.h"
 
+#include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
 #include "core/base/utc_time.h"
 #include "core/groups/rebalance.h"
@@ -147,6 +148,14 @@ public:
     }
     std::string operator()(const AssignmentChanged& fact) const {
         std::string text = name(fact.memberId);
+        if (fact.regained != nullptr) {
+            const auto withRegained = [&fact](Assignment some) {
+                some.insert(some.end(), fact.regained->begin(), fact.regained->end());
+                return std::make_shared<const Assignment>(normalized(std::move(some)));
+            };
+            return fmt::format("{} revoked {} (eager), assigned {}", text, partitions(withRegained(*fact.removed)),
+                               partitions(withRegained(*fact.added)));
+        }
         for (const auto& [word, change] : {std::pair("assigned", fact.added), std::pair("revoked", fact.removed),
                                            std::pair("must revoke", fact.pending)}) {
             if (change != nullptr && !change->empty()) {
@@ -247,24 +256,7 @@ std::string withMemberName(std::string text, const std::string& memberId, const 
 }
 
 std::string millisecondsText(std::int64_t ms) {
-    struct Unit {
-        std::int64_t ms;
-        std::string_view name;
-    };
-    constexpr Unit kSecond{1000, "s"};
-    constexpr std::array kUnits{Unit{86'400'000, "d"}, Unit{3'600'000, "h"}, Unit{60'000, "min"}, kSecond};
-    for (std::size_t i = 0; i + 1 < kUnits.size(); ++i) {
-        if (const Unit& large = kUnits.at(i); ms >= large.ms) {
-            const Unit& next = kUnits.at(i + 1);
-            const std::int64_t rest = ms % large.ms / next.ms;
-            return fmt::format("{} {}{}", ms / large.ms, large.name,
-                               rest == 0 ? "" : fmt::format(" {} {}", rest, next.name));
-        }
-    }
-    if (ms >= kSecond.ms) {
-        return fmt::format("{}.{} s", ms / kSecond.ms, ms % kSecond.ms * 10 / kSecond.ms);
-    }
-    return ms < 0 ? "unknown" : fmt::format("{} ms", ms);
+    return roundedDuration(ms);
 }
 
 std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs) {

@@ -17,6 +17,7 @@ struct MemberActivity {
     std::int64_t stallEndMs = -1;     // its latest commit after about max.poll.interval.ms without one
     std::int64_t silentSinceMs = -1;  // once it has timed out
     bool wasStalled = false;          // when it departed
+    bool repeatsCommits = false;      // so it commits on a quiet topic too
     bool isSyncRefused = false;
     bool hasRevoked = false;  // Connect: in the latest generation
 };
@@ -36,6 +37,7 @@ struct PendingCauses {
     std::optional<std::int64_t> configOffset;  // Connect: the highest so far
     std::string lostOffsets;                   // describes the deletion, until the group returns
     EventEvidence deletion;
+    std::int64_t lastCommitMs = -1;  // by any member: until then there was something to read
 };
 
 }  // namespace brokerscope

@@ -9,6 +9,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::uint32_t kMinSigns = 3;
+constexpr std::uint32_t kJoinSigns = 6;
+constexpr std::int64_t kDefaultHeartbeatMs = 5'000;  // group.consumer.heartbeat.interval.ms
 constexpr std::int64_t kMuchLonger = 3;
 // Two thirds of the default group.min.session.timeout.ms. A client stops committing a moment before it leaves.
 constexpr std::int64_t kMinSessionSilenceMs = 4'000;
@@ -47,10 +49,11 @@ public:
         m_minMs = m_maxMs;
         const std::int64_t intervalMs =
             (m_member.lastSignMs - m_member.firstSignMs) / std::max<std::int64_t>(std::int64_t{m_member.signs} - 1, 1);
-        const bool isExpired =
-            m_session.timeoutMs > 0
-                ? m_maxMs >= minSessionMs()
-                : m_maxMs > m_gapMs && m_maxMs >= kMuchLonger * std::max<std::int64_t>(intervalMs, 1);
+        // A new member acknowledges its assignment at once, which says nothing about its heartbeat interval.
+        const std::int64_t minMs = m_member.signs <= kJoinSigns && m_gapMs < kJitterMs
+                                       ? kDefaultHeartbeatMs * 3 / 2
+                                       : std::max(kMuchLonger * intervalMs, m_gapMs * 3 / 2);
+        const bool isExpired = m_maxMs >= (m_session.timeoutMs > 0 ? minSessionMs() : minMs);
         return isExpired && m_member.signs >= kMinSigns ? timeout(GroupReason::SessionTimeout, sessionText())
                                                         : TriggerFinder::Guess();
     }
@@ -75,7 +78,10 @@ public:
         }
         const std::string poll = fmt::format("max.poll.interval.ms {}", m_pollMs);
         const bool isPoll = mayBePoll && fitsPollTimeout();
-        if (fitsSessionTimeout()) {
+        if (fitsSessionTimeout() || (isPoll && fitsSessionAfterLull())) {
+            if (mayBeQuietTopic()) {
+                return {};
+            }
             return isPoll
                        ? timeout(GroupReason::Unknown,
                                  fmt::format("which fits both its session timeout and its rebalance timeout of {} ms",
@@ -100,6 +106,25 @@ private:
         return m_gapMs < m_session.timeoutMs && m_maxMs >= minSessionMs() &&
                m_minMs + m_session.timeoutMs / 4 >= minSessionMs() &&
                m_minMs <= m_session.timeoutMs + 2 * m_gapMs + kJitterMs;
+    }
+
+    // It commits only what it has read, and no other member shows that there was anything to read.
+    bool mayBeQuietTopic() const {
+        const bool isLast = m_state.isClassic() ? m_state.group.now.state == "Empty" : m_state.present.size() == 1;
+        return isLast && m_member.activity.offsetSum != 0 && !m_member.activity.repeatsCommits &&
+               m_state.group.pending.lastCommitMs - m_member.aliveMs < m_maxMs / 2;
+    }
+
+    // On a bursty topic it may have lived on without anything to commit, for as long as the others paused.
+    bool fitsSessionAfterLull() const {
+        if (m_session.timeoutMs <= 0 || m_member.activity.repeatsCommits) {
+            return false;
+        }
+        return std::ranges::any_of(m_state.present, [this](MemberIndex index) {
+            const MemberCell& other = m_state.members[static_cast<std::size_t>(index)];
+            return other.longestSilenceEndMs > m_member.aliveMs && other.longestSilenceMs > 2 * m_gapMs &&
+                   m_minMs > m_session.timeoutMs && m_minMs <= m_session.timeoutMs + other.longestSilenceMs;
+        });
     }
 
     bool fitsPollTimeout() const {
@@ -206,14 +231,16 @@ MemberIndex committerOf(TimelineState& state, const Assignment& partitions) {
 
 void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs) {
     MemberActivity& activity = member.activity;
-    // Some classic clients repeat their commit from a background task while the application hangs.
-    if (commit.offsets && state.isClassic() && member.heardMs >= 0) {
+    if (commit.offsets) {
         std::uint64_t sum = 1;
         for (const OffsetsCommitted::Position& position : *commit.offsets) {
             sum +=
                 static_cast<std::uint64_t>(position.offset) + (static_cast<std::uint64_t>(position.partition) << 32U);
         }
-        if (std::exchange(activity.offsetSum, sum) == sum) {
+        const bool isRepeated = std::exchange(activity.offsetSum, sum) == sum;
+        activity.repeatsCommits = activity.repeatsCommits || isRepeated;
+        // Some classic clients repeat their commit from a background task while the application hangs.
+        if (isRepeated && state.isClassic() && member.heardMs >= 0) {
             return;
         }
     }

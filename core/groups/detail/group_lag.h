@@ -9,6 +9,8 @@
 
 namespace brokerscope {
 
+struct LagStatus;
+
 // One line of a list of groups.
 struct GroupListing {
     std::string group;
@@ -36,6 +38,8 @@ struct GroupLag {
     std::int64_t lag = -1;                                        // -1: not known then, a gap
     std::shared_ptr<const std::vector<PartitionLag>> partitions;  // ascending; null: only the sum is known
     std::string problem;                                          // why nothing is known; empty: it is
+    std::shared_ptr<const LagStatus> status = {};                 // null: it was not judged
+    bool isInferred = false;  // rebuilt from the commits and the timestamps in the logs
 };
 
 }  // namespace brokerscope

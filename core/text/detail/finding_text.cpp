@@ -14,7 +14,8 @@ std::string findingEvidenceText(const Finding& finding) {
         text += fmt::format("{} in frame {}; ", escapedName(cited->field), exchangeNumber(cited->place.exchange));
     }
     for (std::size_t i = 0; i < finding.records.size(); ++i) {
-        text += i == 0 ? fmt::format("__consumer_offsets-{} @ ", finding.records[i].partition) : "";
+        const bool isNewPartition = i == 0 || finding.records[i].partition != finding.records[i - 1].partition;
+        text += isNewPartition ? fmt::format("__consumer_offsets-{} @ ", finding.records[i].partition) : "";
         text += std::to_string(finding.records[i].offset) + (i + 1 < finding.records.size() ? ", " : "; ");
     }
     for (const LogPlace& line : finding.lines) {

@@ -63,8 +63,7 @@ std::string findingHtml(const Finding& finding) {
                        "<p class=\"muted\">{0} · {3} · <code>{1}</code>{4}</p>\n"
                        "<p>{5}{6}.</p>\n<p class=\"advice\">{7}</p>\n{8}</article>\n",
                        severityName(finding.severity), htmlText(finding.code),
-                       htmlText(finding.title.empty() ? finding.code : finding.title),
-                       htmlText(finding.subject.toString()),
+                       htmlText(finding.title.empty() ? finding.code : finding.title), htmlText(subjectText(finding)),
                        finding.effectOf.empty() ? "" : " · effect of " + htmlText(finding.effectOf),
                        htmlText(finding.message), finding.certainty == Certainty::Inferred ? " (inferred)" : "",
                        htmlText(finding.advice), mutedParagraph("Evidence: " + findingEvidenceText(finding)));
