@@ -68,7 +68,7 @@ Result<ValueDraft> listOffsetsBody(const SchemaRegistry& registry, int version, 
             DraftStruct one = newElement(topic, "Partitions");
             setField(one, "PartitionIndex", std::int64_t{partition.partition});
             setKnownField(one, "CurrentLeaderEpoch", std::int64_t{partition.leaderEpoch});
-            setField(one, "Timestamp", timestamp);
+            setField(one, "Timestamp", partition.timestamp.value_or(timestamp));
             wanted.push_back(std::move(one));
         }
         setField(topic, "Name", DraftText{name});

@@ -23,6 +23,7 @@ inline constexpr int kListOffsetsIsolationSince = 2;
 struct OffsetWanted {
     std::int32_t partition = 0;
     std::int32_t leaderEpoch = -1;
+    std::optional<std::int64_t> timestamp = {};  // in place of that of the request
 };
 
 // Bodies of the requests that read one topic. Fields that the version lacks are left out. Each wants a layout that

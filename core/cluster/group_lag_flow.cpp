@@ -116,7 +116,7 @@ void GroupLagFlow::planTopics() {
     for (GroupOffsets& told : m_outcome) {
         if (told.problem.empty()) {
             addAlsoPartitions(told);
-            isWanted = isWanted || !told.partitions.empty();
+            isWanted = isWanted || !told.partitions.empty() || !m_options.subscribedTopics[told.group].empty();
         }
     }
     if (isWanted) {
@@ -143,6 +143,20 @@ void GroupLagFlow::addAlsoPartitions(GroupOffsets& told) const {
             }
         }
     }
+}
+
+void GroupLagFlow::addSubscribedPartitions(GroupOffsets& group, const ClusterSnapshot& snapshot) {
+    if (!group.problem.empty()) {
+        return;
+    }
+    for (const std::string& name : m_options.subscribedTopics[group.group]) {
+        if (const TopicInfo* topic = snapshot.topic(name)) {
+            for (const PartitionInfo& partition : topic->partitions) {
+                m_options.assignedPartitions[group.group][name].insert(partition.index);
+            }
+        }
+    }
+    addAlsoPartitions(group);
 }
 
 std::int16_t GroupLagFlow::versionOf(std::int16_t apiKey, const BrokerVersions* versions) const {
@@ -259,6 +273,9 @@ Result<ValueDraft> GroupLagFlow::topicsBody(std::int16_t version) const {
             topics.insert(partition.topic);
         }
     }
+    for (const auto& [group, subscribed] : m_options.subscribedTopics) {
+        topics.insert(subscribed.begin(), subscribed.end());
+    }
     return topicMetadataBody(m_context.registry, version, m_context.choice, {topics.begin(), topics.end()});
 }
 
@@ -371,13 +388,20 @@ void GroupLagFlow::offsetsAnswered(const Question& question, std::vector<GroupOf
 void GroupLagFlow::planEnds(const ClusterSnapshot& snapshot) {
     std::map<Endpoint, std::map<std::string, std::map<std::int32_t, std::int32_t>>> leaders;
     for (GroupOffsets& told : m_outcome) {
+        addSubscribedPartitions(told, snapshot);
         for (PartitionOffsets& offsets : told.partitions) {
             const TopicInfo* topic = snapshot.topic(offsets.topic);
             const auto none = std::vector<PartitionInfo>();
             const auto& known = topic != nullptr ? topic->partitions : none;
             const auto partition = std::ranges::find(known, offsets.partition, &PartitionInfo::index);
             const BrokerInfo* leader = partition != known.end() ? snapshot.broker(partition->leader) : nullptr;
+            if (partition != known.end()) {
+                std::ranges::copy_if(partition->replicas, std::inserter(told.offlineBrokers, told.offlineBrokers.end()),
+                                     [&snapshot](std::int32_t id) { return snapshot.broker(id) == nullptr; });
+            }
             if (leader != nullptr) {
+                offsets.leader = leader->id;
+                m_leaders[leader->id] = leader->endpoint;
                 leaders[leader->endpoint][offsets.topic][offsets.partition] = partition->leaderEpoch;
             } else if (topic != nullptr && topic->errorCode != 0) {
                 offsets.endProblem = m_context.registry.errorName(topic->errorCode);

@@ -48,6 +48,7 @@ public:
 
     // After Done: each group of the options once, in their order.
     const std::vector<GroupOffsets>& outcome() const { return m_outcome; }
+    const std::map<std::int32_t, Endpoint>& leaders() const { return m_leaders; }  // by broker id
 
 private:
     struct Step;  // one API that is asked
@@ -83,6 +84,7 @@ private:
     // The coordinator is looked for again; where it is too late the group ends with that error.
     bool lookAgain(GroupOffsets& group, std::int16_t errorCode);
     void addAlsoPartitions(GroupOffsets& group) const;
+    void addSubscribedPartitions(GroupOffsets& group, const ClusterSnapshot& snapshot);
     GroupOffsets& group(const std::string& name);
     template <class Tell>
     void tellPartitions(const OffsetsWanted& partitions, Tell tell);
@@ -95,7 +97,8 @@ private:
     std::shared_ptr<const BrokerVersions> m_versions;             // of the first one's broker
     std::map<Endpoint, std::vector<std::string>> m_coordinators;  // found, and not asked yet
     std::map<Endpoint, std::string> m_failedBrokers;              // are not asked again; with the reason
-    bool m_isPaused = false;                                      // before the next question
+    std::map<std::int32_t, Endpoint> m_leaders;
+    bool m_isPaused = false;  // before the next question
     bool m_areTopicsAsked = false;
 };
 

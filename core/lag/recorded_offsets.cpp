@@ -1,5 +1,6 @@
 #include "core/lag/recorded_offsets.h"
 
+#include "core/lag/detail/log_probes.h"
 #include "core/lag/listed_offsets.h"
 #include "core/lag/offset_fetch.h"
 #include "core/lag/share_offsets.h"
@@ -33,10 +34,26 @@ void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& 
         begin(exchange, shareOffsets(m_registry, exchange, {}, m_limits), told);
     } else if (exchange.apiKey == api_key::kListOffsets) {
         takeEnds(exchange);
+        if (m_probes == nullptr && !m_polled.empty()) {
+            m_probes = std::make_shared<LogProbes>(m_registry, SchemaChoice(), m_limits);
+        }
+    }
+    if (m_probes != nullptr) {
+        m_probes->take(exchange);
+    }
+}
+
+void RecordedOffsets::endProbes() {
+    if (const auto probes = std::exchange(m_probes, nullptr)) {
+        for (const std::string& group : std::exchange(m_polled, {})) {
+            probes->addLogs(m_rounds.at(group).offsets);
+        }
     }
 }
 
 void RecordedOffsets::finish(std::vector<TimedOffsets>& told) {
+    endProbes();
+    m_polled.clear();
     for (auto& [group, round] : std::exchange(m_rounds, {})) {
         told.push_back(std::move(round));
     }
@@ -44,6 +61,7 @@ void RecordedOffsets::finish(std::vector<TimedOffsets>& told) {
 
 void RecordedOffsets::begin(const Exchange& exchange, std::vector<GroupOffsets> groups,
                             std::vector<TimedOffsets>& told) {
+    endProbes();
     for (GroupOffsets& offsets : groups) {
         if (isCoordinatorTrouble(offsets.errorCode)) {
             continue;  // it was asked again
@@ -51,6 +69,7 @@ void RecordedOffsets::begin(const Exchange& exchange, std::vector<GroupOffsets> 
         if (offsets.group.empty()) {
             offsets.group = textField(bodyOf(requestTree(m_registry, exchange, {}, m_limits)), "groupId").value_or("");
         }
+        m_polled.insert(offsets.group);
         const auto [round, isFirst] = m_rounds.try_emplace(offsets.group);
         if (!isFirst) {
             told.push_back(std::move(round->second));

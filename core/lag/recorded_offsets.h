@@ -9,6 +9,8 @@
 
 namespace brokerscope {
 
+class LogProbes;
+
 struct TimedOffsets {
     std::int64_t timeMs = 0;  // when the committed offsets were asked for, since 1970
     GroupOffsets offsets;
@@ -32,10 +34,13 @@ public:
 private:
     void begin(const Exchange& exchange, std::vector<GroupOffsets> groups, std::vector<TimedOffsets>& told);
     void takeEnds(const Exchange& exchange);
+    void endProbes();
 
     const SchemaRegistry& m_registry;
     Limits m_limits;
     std::map<std::string, TimedOffsets> m_rounds;  // the last one of each group
+    std::set<std::string> m_polled;                // the groups of the latest poll
+    std::shared_ptr<LogProbes> m_probes;           // of that poll; null: it has listed no offsets yet
 };
 
 }  // namespace brokerscope

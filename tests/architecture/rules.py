@@ -37,7 +37,7 @@ MAY_INCLUDE = {
     "core/conversations": (EXCHANGE + ["core/exchange", "core/collections"], ["nlohmann"]),
     "core/text": ([folder for folder in OFFLINE if folder not in ("core/topic_files", "core/investigation")], ["nlohmann"]),
     "core/text_logs": (EXCHANGE + ["core/groups", "core/text"], ["nlohmann"]),
-    "core/lag": (EXCHANGE + ["core/exchange"], []),
+    "core/lag": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
     "core/topic_files": (EXCHANGE + ["core/exchange", "core/input", "core/log_files", "core/capture", "core/text"], []),
     "core/investigation": (OFFLINE, []),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
@@ -69,7 +69,8 @@ SUBFOLDERS = {
 }
 # Only core/investigation drives the analysis: the front ends print or paint its snapshots.
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
-            "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "groupFindings", "applyTimelineRules", "linkCauses"]
+            "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
+            "groupFindings", "applyTimelineRules", "linkCauses"]
 # Classes (a header and its source count once) in one folder of those above, or of app/.
 MAX_CLASSES = 30
 # Every folder may use these.

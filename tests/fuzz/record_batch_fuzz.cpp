@@ -1,6 +1,7 @@
 // Any bytes as a record set: the bulk path and the trees see the same records, every byte is named, and a batch that is
 // read without a fault is written again byte for byte.
 #include "core/codec/encoder.h"
+#include "core/lag/detail/unread_record.h"
 #include "core/records/batch_crc.h"
 #include "core/records/control_record.h"
 #include "core/records/record_formats.h"
@@ -80,6 +81,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         if (number < batches.childCount()) {
             useEntry(batches.child(number), reader, entry);
         }
+    }
+    if (const RecordScan scan = scanForUnread(*bytes, 1, {}, recordLimits()); scan.record && scan.record->offset < 1) {
+        std::abort();
     }
     return 0;
 }

@@ -1,0 +1,76 @@
+#include "core/lag/detail/partition_owners.h"
+
+#include "core/groups/group_moment.h"
+
+namespace brokerscope {
+namespace {
+
+// `current` is the index of a state with members.
+std::int64_t activeSince(const GroupLanes& lanes, std::size_t current) {
+    for (std::size_t at = current; at > 0; --at) {
+        if (lanes.states[at - 1].state == "Empty") {
+            return lanes.states[at].span.fromMs;
+        }
+    }
+    const StateInterval& first = lanes.states.front();
+    const bool wasRunning = first.evidence.source == EventSource::Describe && first.state == "Stable";
+    return wasRunning ? 0 : first.span.fromMs;
+}
+
+}  // namespace
+
+std::vector<TopicAndPartition> assignedPartitionKeys(const TimelineSnapshot& timeline, const Assignment& assignment) {
+    std::vector<TopicAndPartition> keys;
+    for (const AssignedTopic& assigned : assignment) {
+        const auto add = [&](const std::string& topic) {
+            for (const std::int32_t partition : assigned.partitions) {
+                keys.emplace_back(topic, partition);
+            }
+        };
+        if (timeline.type != GroupType::Streams && timeline.protocolType != "connect") {
+            add(assigned.name);
+        } else if (timeline.topology != nullptr && assigned.role == TaskRole::Active) {
+            for (const auto& [topic, subtopology] : *timeline.topology) {
+                if (subtopology == assigned.name) {
+                    add(topic);
+                }
+            }
+        }
+    }
+    return keys;
+}
+
+PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t timeMs) {
+    timeMs = std::min(timeMs, timeline.lastMs);
+    const GroupLanes& lanes = timeline.lanes;
+    const std::size_t current = firstEndingAfter(lanes.states, timeMs);
+    if (current == lanes.states.size() || lanes.states[current].state.empty() || isBlindAt(timeline, timeMs)) {
+        return {};
+    }
+    const std::string& state = lanes.states[current].state;
+    const bool isRebalancing = !timeline.rebalances.empty() && timeline.rebalances.back().span.contains(timeMs);
+    PartitionOwners result{.isKnown = true,
+                           .hasMembers = state != "Empty",
+                           .isSettled = state == "Stable" && !isRebalancing,
+                           .activeSinceMs = activeSince(lanes, current)};
+    for (const MemberAt& at : membersAt(timeline, timeMs)) {
+        const MemberLane& lane = lanes.members[static_cast<std::size_t>(at.member)];
+        const MemberInterval& member = lane.intervals[at.interval];
+        if (member.topics != nullptr) {
+            result.topics.insert(member.topics->begin(), member.topics->end());
+        }
+        if (member.assigned == nullptr || !lane.undecoded.empty()) {
+            result.isSettled = false;
+            continue;
+        }
+        for (TopicAndPartition& key : assignedPartitionKeys(timeline, *member.assigned)) {
+            result.topics.insert(key.first);
+            result.owners.try_emplace(std::move(key), at.member);
+        }
+    }
+    const bool hasUnnamedTopic = result.topics.erase("") > 0;
+    result.isSettled = result.isSettled && !hasUnnamedTopic && !result.topics.empty();
+    return result;
+}
+
+}  // namespace brokerscope
