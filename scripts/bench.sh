@@ -25,6 +25,7 @@
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
+#   lag     findings of 200 groups that lag in 3 000 partitions, beside kafka-consumer-groups --describe --all-groups.
 #   logs    the timelines of a text log of 1 GB, beside grep -cF for the same statements.
 #   growth  processor time for ten times the members, restarts, groups or partitions, from each kind of source; fails above 15 times.
 #   loglimit memory of findings for a text log beyond the limits on lines and groups, under the cap of docs/limits.md.
@@ -34,7 +35,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,31s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,32s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -501,6 +502,17 @@ bench_groups() {
   scripts/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
 }
 
+bench_lag() {
+  build_targets bscope
+  start_broker --set group.coordinator.append.linger.ms=0 --set log.index.size.max.bytes=4096
+  /usr/bin/python3 tests/bench/lagging_groups.py "$bootstrap"
+  # shellcheck disable=SC2034  # used by name
+  local describe_groups=(java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*"
+    org.apache.kafka.tools.consumer.group.ConsumerGroupCommand --bootstrap-server "$bootstrap" --describe --all-groups) \
+    cluster_findings=(build/release/app/cli/bscope -b "$bootstrap" findings --since 1h)
+  side_by_side "200 groups, 3 000 partitions" 0 describe_groups cluster_findings "consumer-groups" "bscope" 2>/dev/null
+}
+
 bench_memory() {
   build_targets bscope brokerscope
   start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=1 --set group.consumer.assignment.interval.ms=0
@@ -546,7 +558,7 @@ bench_avro() {
 }
 
 case $what in
-  avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|logs|growth|loglimit) "bench_$what" ;;
+  avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|lag|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

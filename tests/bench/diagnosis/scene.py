@@ -23,12 +23,14 @@ PROGRAMS = {
     "kafka-python": [sys.executable, HERE / "member.py"],
     "kafkajs": ["node", HERE / "member.js"],
 }
+PRODUCTION_PROGRAMS = {"spring": [*PROGRAMS["java"][:-1], "SpringMember"]}
+PRODUCTION_PROGRAMS |= dict.fromkeys(("franz-go", "sarama", "kafka-go"), (os.environ["GO_MEMBER"],))
 
 
 class Member:
     def __init__(self, options, log):
         self.name = options["name"]
-        command = [*PROGRAMS[options["client"]], json.dumps(options)]
+        command = [*(PROGRAMS | PRODUCTION_PROGRAMS)[options["client"]], json.dumps(options)]
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
         self.consumes = threading.Event()
         threading.Thread(target=lambda: [self.consumes.set() for _ in self.process.stdout], daemon=True).start()
@@ -44,7 +46,7 @@ class Scene:
         self.poll = self.session + random.randint(12, 18)
         self.partitions = random.randint(4, 8)
         self.departures = []  # client id and reason
-        topic = {"name": self.group, "numPartitions": self.partitions, "replicationFactor": 1}
+        topic = {"name": self.group, "numPartitions": self.partitions, "replicationFactor": -1}
         self.request("CreateTopics", {"topics": [topic], "timeoutMs": 20000})
         proxy = stack.enter_context(Proxy("-b", self.broker, "--findings", "--record", folder / f"{self.group}.bsrec"))
         self.logs = folder / self.group
@@ -52,16 +54,19 @@ class Scene:
         self.options = options | {"bootstrap": proxy.address, "topic": self.group, "pollMs": int(self.poll * 1000)}
         self.options |= {"commits": True, "commitMs": random.choice((1000, 2000, 3000)), "reset": "earliest"}
         self.options |= {"delayMs": 0, "poison": -1, "instance": None, "debugs": random.random() < 0.5}
+        self.traffic = lambda _round, _partition: 1  # how many records are written
         ended = threading.Event()
         stack.callback(ended.set)
-        threading.Thread(target=self.produce, args=(ended, random.uniform(0.5, 0.9), random.random() < 0.3)).start()
+        interval = random.uniform(0.5, 0.9)
+        uses_transactions = random.random() < 0.3 and "," not in self.broker  # they would not survive a failing broker
+        threading.Thread(target=self.produce, args=(ended, interval, uses_transactions), daemon=True).start()
 
     def request(self, api, body):
         result = bscope("-b", self.broker, "send", api, "--yes", "--body", json.dumps(body))
         assert result.returncode == 0, result.stdout + result.stderr
 
     def produce(self, ended, interval, uses_transactions):
-        """One record per partition and interval; with transactions, every fifth is aborted."""
+        """One round per interval; with transactions, every fifth is aborted."""
         settings = {"transactional.id": self.group} if uses_transactions else {}
         producer = Producer({"bootstrap.servers": self.broker, "log_level": 0} | settings)
         if uses_transactions:
@@ -72,8 +77,9 @@ class Scene:
             if uses_transactions:
                 producer.begin_transaction()
             for partition in range(self.partitions):
-                producer.produce(self.group, b"x", partition=partition)
-            producer.flush()
+                for _ in range(self.traffic(rounds, partition)):
+                    producer.produce(self.group, b"x", partition=partition)
+            producer.flush(1)
             if uses_transactions:
                 producer.commit_transaction() if rounds % 5 else producer.abort_transaction()
 
