@@ -18,6 +18,10 @@ std::optional<ByteBuffer> withEmptyItem(ByteView view) {
     return longer;
 }
 
+std::optional<ByteBuffer> withTwoEmptyItems(ByteView view) {
+    return withEmptyItem(withEmptyItem(view).value_or(ByteBuffer()));
+}
+
 // The next version adds what a flag announces that was never set before.
 std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
     return ByteBuffer(payload.begin(), payload.end());
@@ -32,7 +36,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                 {{RecordingKind::Exchange, 1, keptAsItIs},
                                                  {RecordingKind::Exchange, 2, keptAsItIs},
                                                  {RecordingKind::View, 1, withEmptyItem},
-                                                 {RecordingKind::View, 2, withEmptyItem}});
+                                                 {RecordingKind::View, 2, withEmptyItem},
+                                                 {RecordingKind::View, 3, withTwoEmptyItems}});
     return migrations;
 }
 

@@ -9,7 +9,10 @@ namespace brokerscope {
 
 // The version of a kind that is written.
 constexpr std::uint16_t presentVersion(RecordingKind kind) {
-    return kind == RecordingKind::Exchange || kind == RecordingKind::View ? 3 : 1;
+    if (kind == RecordingKind::View) {
+        return 4;
+    }
+    return kind == RecordingKind::Exchange ? 3 : 1;
 }
 
 ByteBuffer runHeadPayload(const RecordingRun& run);

@@ -1,17 +1,30 @@
 #include "core/findings/finding.h"
 
+#include <algorithm>
 #include <tuple>
 
 namespace brokerscope {
 
 std::string FindingSubject::toString() const {
-    std::string text;
+    std::string text = broker ? "broker " + std::to_string(*broker) : "";
     for (const auto& [label, part] : {std::pair{"client ", &clientId}, {"group ", &group}, {"topic ", &topic}}) {
         if (*part) {
-            text.append(text.empty() ? "" : ", ").append(label).append(**part);
+            text.append(text.empty() ? "" : ", ").append(label).append((*part)->empty() ? "\"\"" : **part);
         }
     }
     return text.empty() ? "a client without an id" : text;
+}
+
+std::string subjectText(const Finding& finding) {
+    if (finding.subject == FindingSubject() && finding.code == "BROKER_UNRESPONSIVE") {
+        return "a broker";
+    }
+    return finding.subject == FindingSubject() && finding.code == "NOT_OBSERVED" ? "this source"
+                                                                                 : finding.subject.toString();
+}
+
+bool concernsGroup(const Finding& finding, const std::string& group) {
+    return finding.subject.group == group || std::ranges::binary_search(finding.affectedGroups, group);
 }
 
 namespace {

@@ -15,6 +15,7 @@ struct FindingSubject {
     std::optional<std::string> clientId = {};
     std::optional<std::string> group = {};
     std::optional<std::string> topic = {};
+    std::optional<std::int32_t> broker = {};
 
     auto operator<=>(const FindingSubject&) const = default;
     // "client billing-1, group billing"
@@ -29,6 +30,15 @@ struct Citation {
     bool isLatest = false;  // of the occurrence that the message describes
 
     bool operator==(const Citation&) const = default;
+};
+
+// A record of any topic.
+struct TopicRecordPlace {
+    std::string topic;
+    std::int32_t partition = -1;
+    std::int64_t offset = -1;
+
+    bool operator==(const TopicRecordPlace&) const = default;
 };
 
 // A problem in clients' traffic or in a group. docs/findings.md lists the codes.
@@ -50,12 +60,21 @@ struct Finding {
     std::vector<LogPlace> lines = {};  // evidence in text logs
 
     std::string title = {};                 // "Poll timeout"
-    std::string effectOf = {};              // the code of the group's finding that explains it; empty: none does
-    std::vector<std::string> effects = {};  // the codes of the group's findings that it explains
+    std::string effectOf = {};              // the code of the finding that explains it; empty: none does
+    std::vector<std::string> effects = {};  // the codes of the findings that it explains
     std::vector<Citation> citations = {};   // `evidence`, `records` and `lines` in that order, down to the field
+
+    std::int64_t firstMs = 0;                            // of the first occurrence
+    std::vector<std::string> affectedGroups = {};        // of a finding about a broker, ascending
+    std::vector<TopicRecordPlace> blockingRecords = {};  // at which the group is stuck
 
     bool operator==(const Finding&) const = default;
 };
+
+// As FindingSubject::toString(); a finding without a subject may be about a broker or the source instead of a client.
+std::string subjectText(const Finding& finding);
+// Whether it is about that group, or about a broker that affected it.
+bool concernsGroup(const Finding& finding, const std::string& group);
 
 // The citation that shows the problem best: of the latest occurrence a log line, else a field, exchange or record.
 // Null: the finding has no evidence.

@@ -2,10 +2,13 @@
 
 #include "core/findings/detail/analysed_groups.h"
 #include "core/findings/detail/client_libraries.h"
+#include "core/findings/detail/coordinator_activity.h"
 #include "core/findings/detail/evidence_key.h"
 #include "core/findings/detail/finding_causes.h"
+#include "core/findings/detail/lag_findings.h"
 #include "core/findings/detail/offset_follower.h"
 #include "core/findings/detail/timeline_rules.h"
+#include "core/findings/detail/unanswered_requests.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -62,6 +65,9 @@ struct FindingAnalysis::Consumers {
     OffsetFollower offsets;
     std::map<std::string, SharedTimeline> timelines = {};
     ClientLibraries libraries = {};
+    UnansweredRequests unanswered = {};
+    CoordinatorActivity coordinators = {};
+    LagFindings lags = {};
 };
 
 FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaChoice& choice, const Limits& limits)
@@ -74,6 +80,19 @@ FindingAnalysis::~FindingAnalysis() = default;
 
 void FindingAnalysis::add(std::span<const GroupEvent> events) {
     m_consumers->groups.add(events);
+    observeEvents(events);
+}
+
+void FindingAnalysis::observeEvents(std::span<const GroupEvent> events) {
+    m_consumers->coordinators.observe(events);
+}
+
+void FindingAnalysis::setLag(const GroupLag& lag) {
+    m_consumers->lags.set(lag);
+}
+
+void FindingAnalysis::setUsualCoordinators(std::vector<std::int32_t> brokers) {
+    m_consumers->coordinators.setPreferredLeaders(std::move(brokers));
 }
 
 void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
@@ -91,7 +110,11 @@ void FindingAnalysis::setTimeline(SharedTimeline timeline) {
 }
 
 void FindingAnalysis::count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
-    m_tallies.hit(code, subject, occurrence);
+    if (code == kOutageCode && subject.broker) {
+        m_consumers->coordinators.addFencing(*subject.broker, occurrence);
+    } else {
+        m_tallies.hit(code, subject, occurrence);
+    }
 }
 
 void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
@@ -128,6 +151,7 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     m_producers.observe(seen);
     m_consumers->offsets.observe(seen);
     m_consumers->libraries.observe(seen);
+    m_consumers->unanswered.observe(seen);
 }
 
 bool FindingAnalysis::hasGroup(const std::string& group) const {
@@ -139,18 +163,28 @@ std::vector<Finding> FindingAnalysis::findings() const {
         m_consumers->timelines[group] = timeline.snapshot();
     }
     FindingTallies tallies = m_tallies;
+    BrokerOutages outages;
+    m_consumers->unanswered.addOutages(outages);
+    m_consumers->lags.addOutages(outages);
+    m_consumers->coordinators.addOutages(m_consumers->timelines, outages);
+    m_consumers->unanswered.reportProducers(tallies);
+    m_consumers->lags.report(tallies);
     for (const auto& [group, timeline] : m_consumers->timelines) {
-        applyTimelineRules(*timeline, tallies);
+        applyTimelineRules(*timeline, tallies, outages);
     }
     m_consumers->offsets.report(m_consumers->timelines, tallies);
+    outages.report(tallies);
     std::vector<Finding> findings = tallies.findings();
     for (Finding& finding : findings) {
         if (finding.cause == "streams" && m_consumers->offsets.hasAbandonedSession(finding.subject.clientId)) {
             finding.severity = findingCatalog().at(finding.code).severity;
             finding.advice = findingCatalog().at(finding.code).advice;
         }
-        m_consumers->libraries.translate(finding);
+        const auto timeline = m_consumers->timelines.find(finding.subject.group.value_or(""));
+        m_consumers->libraries.translate(finding,
+                                         timeline != m_consumers->timelines.end() ? timeline->second.get() : nullptr);
     }
+    outages.linkEffects(findings);
     linkCauses(findings);
     return findings;
 }

@@ -7,6 +7,8 @@
 
 namespace brokerscope {
 
+struct GroupLag;
+
 // Finds problems in clients' exchanges and in groups' events, from any source. Streaming, in bounded memory. Borrows
 // the registry. Not thread safe.
 class FindingAnalysis {
@@ -24,7 +26,12 @@ public:
 
     // Instead of add(), for a caller that folds the timelines itself. The evidence has the exchange's id and `feed`.
     void observe(const Exchange& exchange, std::uint32_t feed);
+    void observeEvents(std::span<const GroupEvent> events);
     void setTimeline(SharedTimeline timeline);
+    // The group's latest reading, with its verdicts or its problem. One with neither withdraws the previous.
+    void setLag(const GroupLag& lag);
+    // The preferred leader of each partition of __consumer_offsets.
+    void setUsualCoordinators(std::vector<std::int32_t> brokers);
     // What any other source shows, such as a line of a log. `code` must be in findingKinds().
     void count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);
 

@@ -25,6 +25,7 @@ FindingKind readFindingKind(const nlohmann::json& entry) {
     kind.explains = entry.value("explains", kind.explains);
     kind.title = entry.value("title", "");
     kind.field = entry.value("field", "");
+    kind.adviceForSeveral = entry.value("adviceForSeveral", "");
     return kind;
 }
 

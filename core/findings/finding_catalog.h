@@ -27,6 +27,7 @@ struct FindingKind {
     std::vector<std::string> explains = {};  // codes of its usual effects
     std::string title = {};                  // a cause without its own has that of its code
     std::string field = {};                  // of the cited exchanges, unless the detector names one
+    std::string adviceForSeveral = {};  // replaces `advice` where there are several occurrences; then all are listed
 };
 
 // By code. Thread safe.

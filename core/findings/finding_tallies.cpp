@@ -10,6 +10,8 @@ namespace {
 
 constexpr std::size_t kMaxEvidence = 10;
 constexpr std::size_t kMaxDetailBytes = 400;
+constexpr std::size_t kMaxListBytes = 1'000;
+constexpr std::size_t kMaxBlockingRecords = 1'000;
 
 std::uint64_t citedKey(const Citation& citation) {
     return evidenceKey(citation.place.feed, citation.place.exchange);
@@ -73,6 +75,14 @@ void FindingTallies::retract(std::string_view code, const FindingSubject& subjec
         tally.isReached = false;
         tally.recentMs.resize(std::min<std::size_t>(tally.recentMs.size(), tally.count));
         m_unreached.insert(found->first);
+    }
+}
+
+void FindingTallies::withdraw(std::string_view code, const FindingSubject& subject, std::int64_t maxMs) {
+    const auto found = m_tallies.find({code, subject, {}});
+    if (found != m_tallies.end() && found->second.count > 0 && found->second.lastMs - found->second.firstMs <= maxMs) {
+        m_unreached.erase(found->first);
+        m_tallies.erase(found);
     }
 }
 
@@ -166,12 +176,15 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     }
     tally->altered += isAltered ? 1 : 0;
     tally->sum += occurrence.value;
-    tally->firstMs = std::min(tally->firstMs, occurrence.timeMs);
+    tally->firstMs = std::min(tally->firstMs, occurrence.timeMs - occurrence.lastedMs);
     tally->lastMs = std::max(tally->lastMs, occurrence.timeMs);
     tally->latest = occurrence;
     tally->latest.detail = occurrence.detail.substr(0, kMaxDetailBytes);
-    if (tally->details.size() < kMaxDetailBytes / 2) {
-        tally->details += (tally->details.empty() ? "" : ", ") + tally->latest.detail;
+    if (occurrence.blockingRecord && tally->blockingRecords.size() < kMaxBlockingRecords) {
+        tally->blockingRecords.push_back(*occurrence.blockingRecord);
+    }
+    if (tally->details.size() < (kind.adviceForSeveral.empty() ? kMaxDetailBytes / 2 : kMaxListBytes)) {
+        tally->details += (tally->details.empty() || occurrence.detail.empty() ? "" : ", ") + tally->latest.detail;
     } else if (!tally->details.ends_with(" and more")) {
         tally->details += " and more";
     }
@@ -218,7 +231,9 @@ Finding FindingTallies::findingOf(const Key& key, const Tally& tally) {
                     .timeMs = latest.timeMs,
                     .memberId = latest.memberId,
                     .title = kind.title,
-                    .citations = tally.exchanges};
+                    .citations = tally.exchanges,
+                    .firstMs = tally.firstMs,
+                    .blockingRecords = tally.blockingRecords};
     std::ranges::sort(finding.citations, {}, citedKey);
     std::set<std::uint64_t> numbers;
     for (const Citation& citation : tally.exchanges) {

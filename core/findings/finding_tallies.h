@@ -25,6 +25,8 @@ struct Occurrence {
     std::vector<LogPlace> lines = {};
     std::vector<std::string> fields = {};    // of `evidence`, in its order; see Citation
     std::vector<EventEvidence> events = {};  // of a timeline: further evidence of any kind
+    std::int64_t lastedMs = 0;               // before `timeMs`
+    std::optional<TopicRecordPlace> blockingRecord = {};
 };
 
 // Counts occurrences by code and subject, and turns those that reach the catalog's thresholds into findings. A finding
@@ -40,6 +42,8 @@ public:
     void miss(std::string_view code, const FindingSubject& subject);
     // An earlier hit turned out to be fine.
     void retract(std::string_view code, const FindingSubject& subject);
+    // All earlier hits did, if they span at most `maxMs`.
+    void withdraw(std::string_view code, const FindingSubject& subject, std::int64_t maxMs);
     // For detectors that count from the start each time: `other` replaces all tallies that came by this function.
     void replaceRecounted(const FindingTallies& other);
     // The proxy altered this exchange: findings that cite it say so.
@@ -64,6 +68,7 @@ private:
         std::vector<Citation> exchanges;
         std::vector<Citation> records;
         std::vector<Citation> lines;
+        std::vector<TopicRecordPlace> blockingRecords;
         Occurrence latest;
         std::string details;  // of the first occurrences
         bool isReached = false;

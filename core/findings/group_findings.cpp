@@ -1,5 +1,6 @@
 #include "core/findings/group_findings.h"
 
+#include "core/findings/detail/client_libraries.h"
 #include "core/findings/detail/finding_causes.h"
 #include "core/findings/detail/timeline_rules.h"
 
@@ -9,6 +10,9 @@ std::vector<Finding> groupFindings(const TimelineSnapshot& timeline) {
     FindingTallies tallies;
     applyTimelineRules(timeline, tallies);
     std::vector<Finding> findings = tallies.findings();
+    for (Finding& finding : findings) {
+        ClientLibraries().translate(finding, &timeline);
+    }
     linkCauses(findings);
     return findings;
 }

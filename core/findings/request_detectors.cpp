@@ -13,6 +13,8 @@ namespace {
 constexpr std::uint64_t kStartupMetadataRequests = 3;
 
 constexpr std::int64_t kMaxShortConnectionMs = 2'000;
+constexpr std::size_t kMaxMetadataTimes = 1'000;
+constexpr std::int64_t kMaxTopicCreationMs = 60'000;
 
 std::size_t partitionsWithRecords(const NodeRef& response) {
     std::size_t count = 0;
@@ -40,7 +42,8 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
     const ApiInfo& api = *m_registry.api(*exchange.apiKey);
     const bool isNew = api.key == api_key::kApiVersions && !m_connections.contains(exchange.connection);
     ConnectionState& connection = boundedEntry(m_connections, exchange.connection);
-    if (isNew) {
+    // A client has to try again while its broker is down.
+    if (isNew && exchange.response != nullptr) {
         connection.openedMs = seen.sentMs;
         m_tallies.hit("RECONNECT_STORM", {seen.clientId}, seen.occurrence());
     } else if (connection.openedMs && seen.doneMs - *connection.openedMs > kMaxShortConnectionMs) {
@@ -49,6 +52,13 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
     }
     if (api.key == api_key::kMetadata && ++connection.metadataRequests > kStartupMetadataRequests) {
         m_tallies.hit("METADATA_STORM", {seen.clientId}, seen.occurrence());
+        std::vector<std::int64_t>& times = boundedEntry(m_metadataTimes, seen.clientId);
+        if (times.size() == kMaxMetadataTimes) {
+            times.erase(times.begin());
+        }
+        times.push_back(seen.sentMs);
+    } else if (api.key == api_key::kJoinGroup) {
+        excuseMetadataDuringJoin(seen);
     }
     if (exchange.throttleMs > 0) {
         m_tallies.hit("THROTTLED", {seen.clientId}, seen.occurrence(api.name, *exchange.throttleMs));
@@ -67,6 +77,26 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
         observeFetch(seen, connection);
     } else if (api.key == api_key::kOffsetCommit && seen.succeeded()) {
         observeCommit(seen);
+    } else if (api.key == api_key::kMetadata || api.key == api_key::kCreateTopics) {
+        excuseCreatedTopics(seen);
+    }
+}
+
+// A Java consumer with a pattern refreshes its metadata at every poll until it has joined.
+void RequestDetectors::excuseMetadataDuringJoin(const ObservedExchange& seen) {
+    std::vector<std::int64_t>& times = boundedEntry(m_metadataTimes, seen.clientId);
+    for (; !times.empty() && times.back() >= seen.sentMs; times.pop_back()) {
+        m_tallies.retract("METADATA_STORM", {seen.clientId});
+    }
+}
+
+// Kafka Streams asks for its internal topics before it creates them.
+void RequestDetectors::excuseCreatedTopics(const ObservedExchange& seen) {
+    for (const NodeRef& topic : elementsField(seen.response, "topics")) {
+        if (integerField(topic, "errorCode", 0) == 0) {
+            m_tallies.withdraw("UNKNOWN_TOPIC_POLLING", {seen.clientId, {}, textField(topic, "name")},
+                               kMaxTopicCreationMs);
+        }
     }
 }
 

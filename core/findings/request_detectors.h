@@ -23,6 +23,8 @@ private:
 
     void observeFetch(const ObservedExchange& seen, ConnectionState& connection);
     void observeCommit(const ObservedExchange& seen);
+    void excuseMetadataDuringJoin(const ObservedExchange& seen);
+    void excuseCreatedTopics(const ObservedExchange& seen);
 
     const SchemaRegistry& m_registry;
     FindingTallies& m_tallies;
@@ -31,6 +33,7 @@ private:
     std::map<ConnectionId, ConnectionState> m_connections;
     std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> m_committed;  // group, topic, partition
     std::map<std::optional<std::string>, std::size_t> m_uncommittedFetches;  // partitions with records, by client
+    std::map<std::optional<std::string>, std::vector<std::int64_t>> m_metadataTimes;  // the latest, by client
 };
 
 }  // namespace brokerscope

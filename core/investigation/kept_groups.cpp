@@ -192,8 +192,10 @@ private:
         m_highest = {std::max(m_highest.frame, frame), std::max(m_highest.connection, connection)};
         const Exchange* numbered = &exchange;
         std::shared_ptr<const Exchange> stored;
-        if (options.keepsExchanges) {
+        if (options.keepsExchanges || options.observer) {
             m_recordedOffsets->take(exchange, m_offsets);
+        }
+        if (options.keepsExchanges) {
             stored = m_kept.m_exchanges->append(std::move(exchange));
             numbered = stored.get();
         } else if (options.observer) {

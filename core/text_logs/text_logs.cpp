@@ -81,7 +81,8 @@ LoggedProblem problemOfEntry(const LogEntry& entry) {
             .group = entry.group,
             .topic = entry.text(LogField::Topic),
             .detail = reason.substr(0, reason.find_last_not_of(". ") + 1),
-            .evidence = entry.evidence()};
+            .evidence = entry.evidence(),
+            .broker = entry.number(LogField::Broker)};
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ struct LoggedProblem {
     std::string topic;
     std::string detail;
     EventEvidence evidence;
+    std::int32_t broker = -1;  // that the line names
 };
 
 // Whether its start is text with timestamps, log levels or statements about groups.

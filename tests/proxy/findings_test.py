@@ -7,6 +7,7 @@ from pathlib import Path
 
 from bscope import bscope, objects
 from diagnosis_test import PROBLEMS
+from production_test import RUNS
 
 PROJECT = Path(__file__).resolve().parents[2]
 RECORDINGS = Path(__file__).parent / "recordings"
@@ -25,6 +26,9 @@ def code_of(path):
 class Findings(unittest.TestCase):
     def test_every_finding_has_a_recording_and_is_documented(self):
         covered = {code_of(path) for path in RECORDINGS.glob("*.bad.*")} | {codes.split()[0] for codes, _ in PROBLEMS.values()}
+        covered |= {code for codes, _ in RUNS.values() for code in codes.split()} | {"MEMBER_DEPARTED"}
+        # These need a cluster: see lag_test.py and tests/unit/core/lag.
+        covered |= {"PARTITION_UNASSIGNED", "RECORDS_EXPIRED", "HOT_PARTITION", "GROUP_STOPPED", "NOT_OBSERVED"}
         self.assertEqual(covered | {"OFFSET_RESET"}, CATALOG)  # only text logs show it: see tests/logs
         manual = (PROJECT / "docs/findings.md").read_text()
         self.assertEqual([code for code in CATALOG if f"`{code}`" not in manual], [])
@@ -51,7 +55,7 @@ class Findings(unittest.TestCase):
     def test_a_killed_member_is_named_with_its_last_heartbeat(self):
         capture = PROJECT / "tests/kafka/data/groups/classic-range.pcap"
         timeout = findings(capture)[1]["SESSION_TIMEOUT"]
-        self.assertEqual(timeout["subject"], {"clientId": "b", "group": "classic-range", "topic": None})
+        self.assertEqual(timeout["subject"], {"clientId": "b", "group": "classic-range", "topic": None, "broker": None})
         shown = [
             bscope("capture", capture, "--filter", f"frame:{n}", "--fields", "api,clientId").stdout for n in timeout["evidence"]
         ]

@@ -35,7 +35,11 @@ QString shownNumber(double value) {
 }  // namespace
 
 LineChart::LineChart(const QString& title, QWidget* parent)
-    : QWidget(parent), m_title(title), m_plot(new QCustomPlot(this)), m_graph(m_plot->addGraph()) {
+    : QWidget(parent)
+    , m_title(title)
+    , m_plot(new QCustomPlot(this))
+    , m_graph(m_plot->addGraph())
+    , m_inferred(m_plot->addGraph()) {
     setAccessibleName(title);
     m_plot->setFocusPolicy(Qt::NoFocus);
     m_plot->setMinimumSize(1, 1);  // it cannot paint on nothing, and paints when it is resized
@@ -57,6 +61,8 @@ LineChart::LineChart(const QString& title, QWidget* parent)
 
 void LineChart::clear() {
     m_graph->data()->clear();
+    m_inferred->data()->clear();
+    setToolTip({});
     m_latest.clear();
     updateRange();
 }
@@ -75,6 +81,12 @@ void LineChart::append(std::int64_t timeMs, std::int64_t value) {
         m_isStale = true;
         QTimer::singleShot(0, this, [this] { updateRange(); });
     }
+}
+
+void LineChart::appendInferred(std::int64_t timeMs, std::int64_t value) {
+    m_inferred->addData(static_cast<double>(timeMs) / kSecond, static_cast<double>(value));
+    setToolTip(tr("The dashed part is inferred."));
+    updateRange();
 }
 
 void LineChart::showTime(std::int64_t fromMs, std::int64_t toMs, int left, int right) {
@@ -101,9 +113,13 @@ int LineChart::pointCount() const {
 }
 
 double LineChart::top() const {
-    bool found = false;
-    const QCPRange values = m_graph->data()->valueRange(found, QCP::sdBoth, m_plot->xAxis->range());
-    return std::max(1.0, found ? values.upper : 0);
+    double highest = 1;
+    for (const QCPGraph* graph : {m_graph, m_inferred}) {
+        bool found = false;
+        const QCPRange values = graph->data()->valueRange(found, QCP::sdBoth, m_plot->xAxis->range());
+        highest = std::max(highest, found ? values.upper : 0);
+    }
+    return highest;
 }
 
 void LineChart::updateColours() {
@@ -111,6 +127,8 @@ void LineChart::updateColours() {
     m_plot->setBackground(QBrush(colours.surface));
     m_graph->setPen(QPen(colours.accent, 1));
     m_graph->setBrush(QBrush(colours.blend(colours.accent, kFillStrength)));
+    m_inferred->setPen(QPen(colours.accent, 1, Qt::DashLine));
+    m_inferred->setBrush(QBrush(colours.blend(colours.accent, kFillStrength / 2)));
     const QPen grid(colours.blend(colours.border, 0.6), 1);
     m_plot->xAxis->grid()->setVisible(false);
     m_plot->yAxis->grid()->setPen(grid);

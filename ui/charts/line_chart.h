@@ -24,6 +24,8 @@ public:
     // Times ascending, in ms since 1970; an earlier one is put in its place. Below 0: not known then, a gap. Only the
     // last `kMostPoints` are kept.
     void append(std::int64_t timeMs, std::int64_t value);
+    // A value that was not measured, from before those that were. It is drawn dashed.
+    void appendInferred(std::int64_t timeMs, std::int64_t value);
     // The moments at the left and right edge of the plot, which begins `left` pixels from the widget's left edge and
     // ends `right` pixels before its right one.
     void showTime(std::int64_t fromMs, std::int64_t toMs, int left, int right);
@@ -50,6 +52,7 @@ private:
     QString m_latest;
     QCustomPlot* m_plot = nullptr;
     QCPGraph* m_graph = nullptr;
+    QCPGraph* m_inferred = nullptr;
     bool m_isStale = false;  // the range is to be looked at again
     int m_left = 0;
     int m_right = 0;

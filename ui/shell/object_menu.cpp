@@ -159,7 +159,12 @@ Location findingLocation(const Finding& finding, const SharedTimeline& timeline)
         object = memberObject(*timeline, finding.memberId.empty() ? MemberIndex::None
                                                                   : findMember(timeline->lanes, finding.memberId));
     }
-    object.group = QString::fromStdString(finding.subject.group.value_or(""));
+    std::string group = finding.subject.group.value_or("");
+    if (!finding.affectedGroups.empty()) {
+        group = timeline != nullptr && concernsGroup(finding, timeline->group) ? timeline->group
+                                                                               : finding.affectedGroups.front();
+    }
+    object.group = QString::fromStdString(group);
     object.member = QString::fromStdString(finding.memberId);
     object.topic = QString::fromStdString(finding.subject.topic.value_or(""));
     object.clientId =
@@ -172,8 +177,17 @@ Location findingLocation(const Finding& finding, const SharedTimeline& timeline)
 }
 
 Location linkOf(const Finding& finding, const SharedTimeline& timeline, FindingLinks::Link link, Page shown) {
+    if (link == FindingLinks::Link::Record && !finding.blockingRecords.empty()) {
+        const TopicRecordPlace& record = finding.blockingRecords.front();
+        return {
+            Page::Topics,
+            {.topic = QString::fromStdString(record.topic), .partition = record.partition, .offset = record.offset}};
+    }
     if (link == FindingLinks::Link::Traffic) {
         Location target = trafficOf(findingLocation(finding, timeline));
+        if (!finding.subject.clientId && !finding.subject.group && !finding.subject.topic) {
+            target.view = filterView({});
+        }
         if (const Citation* cited = mainExchangeCitation(finding)) {
             target.object.evidence = cited->place;
             target.object.field = QString::fromStdString(cited->field);

@@ -48,47 +48,17 @@ int tellProblems(const CommandContext& context, const GroupSurveyResult& survey,
     return status;
 }
 
-void addAssignedPartitions(const SurveyedGroup& group, GroupOffsetsOptions& wanted) {
-    for (const MemberStatus& member : group.members) {
-        // Tasks of streams groups are counted by subtopology, and connectors are no topics.
-        if (group.type == GroupType::Streams || group.status.protocolType == "connect" || member.assigned == nullptr) {
-            continue;
-        }
-        for (const AssignedTopic& topic : *member.assigned) {
-            if (!topic.name.empty()) {
-                wanted.assignedPartitions[group.group][topic.name].insert(topic.partitions.begin(),
-                                                                          topic.partitions.end());
-            }
-        }
-    }
-}
-
 // Reports what is missing, and raises `status` for it.
 OffsetsByGroup readGroupOffsets(const CommandContext& context, LiveCluster& cluster, const GroupSurveyResult& survey,
-                                bool isDetailed, int& status) {
-    GroupOffsetsOptions wanted;
-    wanted.isReadingCommitted = isDetailed;
-    for (const SurveyedGroup& group : survey.groups) {
-        if (!group.isThere) {
-            continue;
-        }
-        wanted.groups.push_back(group.group);
-        if (group.type == GroupType::Share) {
-            wanted.shareGroups.insert(group.group);
-        }
-        if (isDetailed) {
-            addAssignedPartitions(group, wanted);
-        }
-    }
-    OffsetsByGroup byGroup;
-    auto result = wanted.groups.empty() ? std::vector<GroupOffsets>()
-                                        : cluster.workbench().groupOffsets(std::move(wanted)).result();
+                                bool wantsRates, int& status) {
+    auto result = surveyLag(cluster.workbench(), context.registry(), survey, wantsRates);
     if (!result) {
         status = context.fail(kNoAnswer, result.error().text());
-        return byGroup;
+        return {};
     }
     std::set<std::string> endProblems;
-    for (GroupOffsets& offsets : *result) {
+    for (const auto& [group, lag] : *result) {
+        const GroupOffsets& offsets = lag.offsets;
         if (!offsets.problem.empty()) {
             const std::string subject = survey.groups.size() > 1 ? " of " + escapedName(offsets.group) : "";
             status = std::max(status, context.fail(kDataError, fmt::format("offsets{}: {}", subject, offsets.problem)));
@@ -97,10 +67,8 @@ OffsetsByGroup readGroupOffsets(const CommandContext& context, LiveCluster& clus
         if (unanswered != offsets.partitions.end() && endProblems.insert(unanswered->endProblem).second) {
             status = context.fail(kNoAnswer, "log end offsets are missing: " + unanswered->endProblem);
         }
-        const std::string name = offsets.group;
-        byGroup.emplace(name, std::move(offsets));
     }
-    return byGroup;
+    return std::move(*result);
 }
 
 // Where its records are not found in time, the partition that it hashes to, unless another broker leads that.
@@ -149,14 +117,17 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
         return status;
     }
     status = tellProblems(context, *found, status);
-    const OffsetsByGroup offsets = readGroupOffsets(context, cluster, *found, true, status);
+    const OffsetsByGroup offsets = readGroupOffsets(context, cluster, *found, !names.empty(), status);
     std::string_view separator;
     for (const SurveyedGroup& group : found->groups) {
         if (!group.isThere && !isJson) {
             continue;
         }
-        const auto own = offsets.find(group.group);
-        DescribedForPrint printed{group, -1, own != offsets.end() ? &own->second : nullptr};
+        DescribedForPrint printed{group};
+        if (const auto own = offsets.find(group.group); own != offsets.end()) {
+            printed.offsets = &own->second.offsets;
+            printed.status = own->second.status.get();
+        }
         findRecords(cluster, *found, printed);
         context.streams.out << separator << (isJson ? groupJson(printed) + '\n' : groupText(printed));
         separator = isJson ? "" : "\n";

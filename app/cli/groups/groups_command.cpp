@@ -27,10 +27,11 @@ constexpr const char* kGroupsFooter =
 
 list      every group in the cluster, as described by its coordinator. --lag adds the sum over the partitions that it
           has committed offsets for, with 0 for an offset beyond the log end; it is unknown (null) if there are none,
-          or a log end offset is missing
+          or a log end offset is missing. It also adds the worst verdict and the highest age of its partitions
 describe  each GROUP: members, current and target assignments, committed offsets and lag (log end offset minus
           committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
-          coordinator reports
+          coordinator reports. Each partition has the age of its oldest unread record, the rates of writing and
+          reading, and a verdict: ok, growing, stuck, unassigned, blocked, expired or unknown
 watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
           joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
           unassigned, commits, and observation gaps. Times are UTC
@@ -194,6 +195,20 @@ std::int64_t wallMs() {
     return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
 }
 
+void readLagForReport(const CommandContext& context, WatchedCluster& source, Investigation& investigation) {
+    constexpr std::chrono::milliseconds kStep{20};
+    constexpr std::chrono::seconds kMaxWait{5};  // the user may have pressed Ctrl+C
+    source.readAllLag();
+    const auto deadline = std::chrono::steady_clock::now() + kMaxWait;
+    while (!investigation.snapshot()->cluster.hasAllLag) {
+        if (std::chrono::steady_clock::now() >= deadline) {
+            context.remark("bscope: the report lacks the lag: the brokers did not respond in time");
+            return;
+        }
+        investigation.step(kStep);
+    }
+}
+
 int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
                  InvestigationSetup setup) {
     std::optional<std::chrono::milliseconds> duration;
@@ -242,6 +257,8 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     }
     if (investigation.snapshot()->cluster.isCatchingUp) {
         context.remark("bscope: the watch ended before all earlier records were read");
+    } else if (options.report) {
+        readLagForReport(context, *source, investigation);
     }
     investigation.finish();
     return kDone;

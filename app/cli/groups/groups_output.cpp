@@ -1,5 +1,6 @@
 #include "app/cli/groups/groups_output.h"
 
+#include "app/cli/groups/lag_output.h"
 #include "app/cli/support/text_columns.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_event_json.h"
@@ -51,9 +52,10 @@ void addProblem(JsonObject& object, std::string& out, const SurveyedGroup& group
     error.add("message", shownName(group.problem));
 }
 
-std::optional<std::int64_t> totalLag(const OffsetsByGroup& offsets, const SurveyedGroup& group) {
+const SurveyedLag& lagOfGroup(const OffsetsByGroup& offsets, const SurveyedGroup& group) {
+    static const SurveyedLag kUnknown;
     const auto found = offsets.find(group.group);
-    return found != offsets.end() ? found->second.totalLag() : std::nullopt;
+    return found != offsets.end() ? found->second : kUnknown;
 }
 
 void addListed(std::string& out, const SurveyedGroup& group, const OffsetsByGroup* lag) {
@@ -66,7 +68,9 @@ void addListed(std::string& out, const SurveyedGroup& group, const OffsetsByGrou
     object.add("members", memberCount(group));
     object.add("coordinator", knownNumber(group.coordinator));
     if (lag != nullptr) {
-        object.add("lag", totalLag(*lag, group));
+        const SurveyedLag& own = lagOfGroup(*lag, group);
+        object.add("lag", own.offsets.totalLag());
+        addGroupVerdictJson(object, own.status.get());
     }
     addProblem(object, out, group);
 }
@@ -111,9 +115,19 @@ bool isHeldBack(const PartitionOffsets& partition) {
     return partition.lastStable >= 0 && partition.lastStable < partition.logEnd;
 }
 
-void addOffsets(std::string& out, const GroupOffsets& offsets, GroupType type) {
+// A partition that a member is assigned, but has not committed, is in both lists. Streams members are assigned tasks.
+void addOffsets(std::string& out, const DescribedForPrint& described, bool isUncommitted) {
+    const GroupType type = described.group.type;
     JsonArray array(out);
-    for (const PartitionOffsets& partition : offsets.partitions) {
+    for (std::size_t at = 0; at < described.offsets->partitions.size(); ++at) {
+        const PartitionOffsets& partition = described.offsets->partitions[at];
+        const PartitionVerdict* verdict = described.status != nullptr ? &described.status->partitions[at] : nullptr;
+        const bool lacksCommit = partition.position() < 0 && partition.errorCode == 0;
+        const bool lacksOwner =
+            verdict != nullptr && type != GroupType::Share && (verdict->ownerId.empty() || type == GroupType::Streams);
+        if (isUncommitted ? !lacksCommit : lacksCommit && lacksOwner) {
+            continue;
+        }
         array.next();
         JsonObject object(out);
         object.add("topic", shownName(partition.topic));
@@ -137,6 +151,9 @@ void addOffsets(std::string& out, const GroupOffsets& offsets, GroupType type) {
         }
         if (!partition.endProblem.empty()) {
             object.add("endProblem", shownName(partition.endProblem));
+        }
+        if (verdict != nullptr) {
+            addVerdictJson(object, *verdict);
         }
     }
 }
@@ -174,7 +191,7 @@ std::string membersText(const SurveyedGroup& group) {
     return table.text();
 }
 
-std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
+std::string offsetsText(const GroupOffsets& offsets, const LagStatus* status, GroupType type) {
     const bool isShare = type == GroupType::Share;
     const std::string what = isShare ? "start offsets" : "committed offsets";
     if (!offsets.problem.empty()) {
@@ -183,21 +200,25 @@ std::string offsetsText(const GroupOffsets& offsets, GroupType type) {
     if (offsets.partitions.empty()) {
         return "no " + what + '\n';
     }
-    TextColumns table({"TOPIC", "PARTITION", isShare ? "START" : "COMMITTED", "LOG-END", "LAG", "METADATA"});
+    std::vector<PartitionLag> rows;
+    std::vector<std::string> notes;
     std::string heldBack;
     for (const PartitionOffsets& partition : offsets.partitions) {
         if (isHeldBack(partition)) {
             heldBack += fmt::format("{}-{}: read_committed consumers are blocked at the last stable offset {}\n",
                                     escapedName(partition.topic), partition.partition, partition.lastStable);
         }
-        const auto lag = partition.lag();
-        table.add({escapedName(partition.topic), std::to_string(partition.partition),
-                   numberText(isShare ? partition.shareStart : partition.committed), numberText(partition.logEnd),
-                   lag ? std::to_string(*lag) : "-",
-                   partition.endProblem.empty() ? escapedName(partition.metadata)
-                                                : "(no log end offset: " + partition.endProblem + ')'});
+        rows.push_back({partition.topic,
+                        partition.partition,
+                        partition.position(),
+                        partition.logEnd,
+                        partition.lastStable,
+                        partition.lag(),
+                        {}});
+        notes.push_back(partition.endProblem.empty() ? escapedName(partition.metadata)
+                                                     : "(no log end offset: " + partition.endProblem + ')');
     }
-    return table.text() + heldBack;
+    return lagTable(rows, status, isShare, notes) + heldBack;
 }
 
 }  // namespace
@@ -207,14 +228,26 @@ std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup*
     if (!hasAny) {
         return survey.unanswered.empty() ? "no groups\n" : "";
     }
-    TextColumns table(
-        {"GROUP", "TYPE", "STATE", "PROTOCOL", "ASSIGNOR", "MEMBERS", "COORDINATOR", lag != nullptr ? "LAG" : ""});
+    std::vector<std::string> head{"GROUP", "TYPE", "STATE", "PROTOCOL", "ASSIGNOR", "MEMBERS", "COORDINATOR"};
+    if (lag != nullptr) {
+        head.insert(head.end(), {"LAG", "VERDICT", "AGE"});
+    }
+    TextColumns table(std::move(head));
     for (const SurveyedGroup& group : survey.groups) {
-        if (group.isThere) {
-            table.add({escapedName(group.group), std::string(groupTypeName(group.type)), orDash(group.status.state),
-                       orDash(group.status.protocolType), orDash(group.status.assignor), numberText(memberCount(group)),
-                       numberText(group.coordinator), lag != nullptr ? numberText(totalLag(*lag, group)) : ""});
+        if (!group.isThere) {
+            continue;
         }
+        std::vector<std::string> cells{escapedName(group.group),      std::string(groupTypeName(group.type)),
+                                       orDash(group.status.state),    orDash(group.status.protocolType),
+                                       orDash(group.status.assignor), numberText(memberCount(group)),
+                                       numberText(group.coordinator)};
+        if (lag != nullptr) {
+            const auto& [offsets, status] = lagOfGroup(*lag, group);
+            cells.insert(cells.end(), {numberText(offsets.totalLag()),
+                                       std::string(lagVerdict(status ? status->worst : LagState::Unknown)),
+                                       durationCell(status ? status->ageMs : -1)});
+        }
+        table.add(std::move(cells));
     }
     return table.text();
 }
@@ -251,7 +284,8 @@ std::string groupText(const DescribedForPrint& described) {
                                           described.isPartitionInferred ? " (inferred)" : "")});
     }
     std::string text = facts.text() + '\n' + membersText(group);
-    return described.offsets != nullptr ? text + '\n' + offsetsText(*described.offsets, group.type) : text;
+    return described.offsets != nullptr ? text + '\n' + offsetsText(*described.offsets, described.status, group.type)
+                                        : text;
 }
 
 std::string groupJson(const DescribedForPrint& described) {
@@ -284,7 +318,11 @@ std::string groupJson(const DescribedForPrint& described) {
             object.addNull("offsets");
         } else {
             object.addKey("offsets");
-            addOffsets(out, *described.offsets, group.type);
+            addOffsets(out, described, false);
+            if (described.status != nullptr) {
+                object.addKey("uncommitted");
+                addOffsets(out, described, true);
+            }
         }
         addProblem(object, out, group);
         if (described.offsets != nullptr && !described.offsets->problem.empty()) {

@@ -1,5 +1,6 @@
 #include "app/cli/groups/watched_groups.h"
 
+#include "app/cli/groups/lag_output.h"
 #include "app/cli/output/log_reports.h"
 #include "app/cli/support/counted.h"
 #include "core/groups/member_names.h"
@@ -49,6 +50,17 @@ std::string sightOf(const TimelineSnapshot& timeline, bool isEnough) {
     return text + (more > 0 ? fmt::format(" and {} more", more) : "");
 }
 
+std::string lagReport(const GroupLag& lag, GroupType type) {
+    if (lag.partitions == nullptr) {
+        return "\nLag unknown: " + escapedName(lag.problem) + '\n';
+    }
+    if (lag.partitions->empty()) {
+        return {};
+    }
+    return "\nLag at " + eventTime(lag.timeMs) + ", judged by the commits of this watch (--since adds earlier ones)\n" +
+           lagTable(*lag.partitions, lag.status.get(), type == GroupType::Share);
+}
+
 }  // namespace
 
 void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
@@ -57,6 +69,9 @@ void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
     }
     for (const SharedTimeline& timeline : snapshot.news.changed) {
         m_timelines[timeline->group] = timeline;
+    }
+    for (const GroupLag& lag : snapshot.newLags) {
+        m_lags[lag.group] = lag;
     }
     for (const GroupEvent& event : snapshot.refusals) {
         const auto& refused = std::get<MemberRefused>(event.said);
@@ -135,10 +150,16 @@ void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
 void WatchedGroups::printReports() const {
     std::string out;
     for (const auto& [group, timeline] : m_timelines) {
+        const auto lag = m_lags.find(group);
         if (m_printing.isJson) {
-            out += timelineJson(*timeline) + '\n';
+            out += timelineJson(*timeline);
+            if (lag != m_lags.end()) {
+                out.insert(out.size() - 1, ",\"lag\":" + lagJson(lag->second));
+            }
+            out += '\n';
         } else {
-            out += '\n' + timelineReport(*timeline);
+            out +=
+                '\n' + timelineReport(*timeline) + (lag != m_lags.end() ? lagReport(lag->second, timeline->type) : "");
         }
     }
     m_context.streams.out << out << std::flush;

@@ -13,7 +13,7 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
     if (!isJson) {
         const auto safe = [](const std::string& text) { return escapedControls(text, LineBreaks::Escaped); };
         context.line(fmt::format("{} {}: {}\n  {}{}.\n  {}\n  Evidence: {}", severityName(finding.severity),
-                                 safe(finding.code), safe(finding.subject.toString()), safe(finding.message),
+                                 safe(finding.code), safe(subjectText(finding)), safe(finding.message),
                                  finding.certainty == Certainty::Inferred ? " (inferred)" : "", safe(finding.advice),
                                  findingEvidenceText(finding)));
         return;
@@ -35,23 +35,31 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
             fields.push_back({{"frame", exchangeNumber(citation.place.exchange)}, {"path", citation.field}});
         }
     }
-    const OrderedJson object{
-        {"code", finding.code},
-        {"severity", severityName(finding.severity)},
-        {"subject",
-         {{"clientId", part(subject.clientId)}, {"group", part(subject.group)}, {"topic", part(subject.topic)}}},
-        {"count", finding.count},
-        {"message", finding.message},
-        {"advice", finding.advice},
-        {"evidence", finding.evidence},
-        {"records", records},
-        {"lines", lines},
-        {"certainty", certaintyName(finding.certainty)},
-        {"time", eventTime(finding.timeMs)},
-        {"title", finding.title},
-        {"effectOf", finding.effectOf.empty() ? OrderedJson() : OrderedJson(finding.effectOf)},
-        {"effects", finding.effects},
-        {"fields", fields}};
+    OrderedJson blocking = OrderedJson::array();
+    for (const auto& [topic, partition, offset] : finding.blockingRecords) {
+        blocking.push_back({{"topic", topic}, {"partition", partition}, {"offset", offset}});
+    }
+    const OrderedJson object{{"code", finding.code},
+                             {"severity", severityName(finding.severity)},
+                             {"subject",
+                              {{"clientId", part(subject.clientId)},
+                               {"group", part(subject.group)},
+                               {"topic", part(subject.topic)},
+                               {"broker", subject.broker ? OrderedJson(*subject.broker) : OrderedJson()}}},
+                             {"count", finding.count},
+                             {"message", finding.message},
+                             {"advice", finding.advice},
+                             {"evidence", finding.evidence},
+                             {"records", records},
+                             {"lines", lines},
+                             {"certainty", certaintyName(finding.certainty)},
+                             {"time", eventTime(finding.timeMs)},
+                             {"title", finding.title},
+                             {"effectOf", finding.effectOf.empty() ? OrderedJson() : OrderedJson(finding.effectOf)},
+                             {"effects", finding.effects},
+                             {"fields", fields},
+                             {"affectedGroups", finding.affectedGroups},
+                             {"blockingRecords", blocking}};
     context.line(object.dump(-1, ' ', true, OrderedJson::error_handler_t::replace));
 }
 

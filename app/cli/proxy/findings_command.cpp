@@ -29,8 +29,8 @@ namespace {
 constexpr const char* kFindingsFooter =
     R"(Reports problems of clients and groups, such as a poll timeout, skipped records or a new producer per record, with
 the setting to change. It reads text logs, captures, recordings and segments of __consumer_offsets. Without FILE it reads that
-topic from the cluster and describes the groups; it changes nothing there. The topic shows members and commits, but no
-fetches, producers or error codes.
+topic from the cluster and explains each group's lag; it changes nothing there. A cluster shows members, commits and
+unread records, but no fetches, producers or error codes.
 
 The evidence is frames (show one with capture --filter frame:N), log lines or records of __consumer_offsets.
 
@@ -77,9 +77,6 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
         }
     }
     const bool hasCaptures = snapshot.files.captures.progress.size > 0;
-    if (snapshot.findings->empty() && found.empty() && !hasCaptures && !snapshot.files.logs.empty()) {
-        return kDataError;  // the report of each log says what it lacks
-    }
     if (snapshot.findings->empty() && status == kDone) {
         context.remark("no findings in " + (hasCaptures ? counted(snapshot.files.exchanges, "exchange", "exchanges")
                                                         : counted(found.size(), "group", "groups")));
@@ -158,7 +155,10 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     const Interruption interruption;
     CancelToken done;
     const auto stopWhenCurrent = [&](const SharedSnapshot& snapshot) {
-        if (snapshot->cluster.isCurrent || !snapshot->cluster.failure.empty() || interruption.isAsked()) {
+        if (snapshot->cluster.isCurrent) {
+            watched->readAllLag();
+        }
+        if (snapshot->cluster.hasAllLag || !snapshot->cluster.failure.empty() || interruption.isAsked()) {
             done.cancel();
         }
     };
@@ -173,6 +173,8 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     } else if (!missing.empty()) {
         status =
             context.fail(kDataError, "not all of __consumer_offsets was read, so findings may be missing: " + missing);
+    } else if (!snapshot.cluster.hasAllLag) {
+        status = context.fail(kDataError, "interrupted before the lag was read, so findings may be missing");
     }
     status = reportFindings(context, options, snapshot, isJson, status);
     const std::string source = cluster.workbench().settings().bootstrap.front().toString();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/findings/observed_exchange.h"
+#include "core/groups/timeline_snapshot.h"
 
 namespace brokerscope {
 
@@ -9,10 +10,14 @@ namespace brokerscope {
 class ClientLibraries {
 public:
     void observe(const ObservedExchange& seen);
-    // Adds the library's name for each Java setting in the advice: "session.timeout.ms (kafkajs: sessionTimeout)".
-    void translate(Finding& finding) const;
+    // Replaces each Java setting in the advice with the one that the library and the group's type have, such as "the
+    // session timeout (kafkajs: sessionTimeout)", and drops the clauses about those that they lack. `group` may be
+    // null.
+    void translate(Finding& finding, const TimelineSnapshot* group) const;
 
 private:
+    std::string libraryFor(const FindingSubject& subject, const TimelineSnapshot* group) const;
+
     std::map<FindingSubject, std::string> m_libraries;  // by client id or group; empty: unknown, or several
 };
 

@@ -3,6 +3,7 @@
 #include "core/findings/finding_catalog.h"
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -10,6 +11,7 @@ namespace {
 using GroupAndCode = std::pair<std::string, std::string>;
 
 constexpr std::string_view kLoggedCause = "logged";
+constexpr std::string_view kClusterCause = "cluster";
 
 void dropLoggedRepeats(std::vector<Finding>& findings) {
     std::map<GroupAndCode, std::uint64_t> onTheWire;
@@ -24,10 +26,73 @@ void dropLoggedRepeats(std::vector<Finding>& findings) {
     });
 }
 
+// The cluster's own figures are the later ones.
+void dropRepeatsOfCluster(std::vector<Finding>& findings) {
+    std::set<std::pair<FindingSubject, std::string>> ofCluster;
+    for (const Finding& finding : findings) {
+        if (finding.cause == kClusterCause) {
+            ofCluster.emplace(finding.subject, finding.code);
+        }
+    }
+    std::erase_if(findings, [&ofCluster](const Finding& finding) {
+        return finding.cause != kClusterCause && ofCluster.contains({finding.subject, finding.code});
+    });
+}
+
+// One bad record holds up all partitions of its consumer, in every topic, so none of them may be singled out.
+void adviseOnSeveral(std::vector<Finding>& findings) {
+    const auto adviceOf = [](const Finding& finding) {
+        const auto kind = findingKinds().find(finding.code + (finding.cause.empty() ? "" : '/' + finding.cause));
+        return kind != findingKinds().end() && finding.effectOf.empty() ? kind->second.adviceForSeveral : std::string();
+    };
+    const auto keyOf = [](const Finding& finding) {
+        return std::pair(FindingSubject{finding.subject.clientId, finding.subject.group}, finding.code);
+    };
+    std::map<std::pair<FindingSubject, std::string>, std::uint64_t> counts;
+    for (const Finding& finding : findings) {
+        if (!adviceOf(finding).empty()) {
+            counts[keyOf(finding)] += finding.count;
+        }
+    }
+    for (Finding& finding : findings) {
+        if (std::string advice = adviceOf(finding); !advice.empty() && counts[keyOf(finding)] > 1) {
+            finding.advice = std::move(advice);
+        }
+    }
+}
+
+// The commit that follows a seek goes backwards too.
+void linkSeeks(std::vector<Finding>& findings) {
+    constexpr std::int64_t kMaxCommitDistanceMs = 60'000;
+    std::map<std::optional<std::string>, Finding*> seeks;  // by group
+    for (Finding& finding : findings) {
+        if (finding.code == "RECORDS_REPEATED" && (finding.cause == "seek" || finding.cause == "replay")) {
+            seeks[finding.subject.group] = &finding;
+        }
+    }
+    for (Finding& finding : findings) {
+        const auto found = seeks.find(finding.subject.group);
+        if (found == seeks.end() || finding.code != "COMMIT_BACKWARDS" || !finding.cause.empty() ||
+            !finding.effectOf.empty()) {
+            continue;
+        }
+        Finding& seek = *found->second;
+        if (finding.firstMs >= seek.firstMs - kMaxCommitDistanceMs &&
+            finding.timeMs <= seek.timeMs + kMaxCommitDistanceMs) {
+            finding.effectOf = seek.code;
+            finding.severity = seek.severity;
+            finding.advice = "An effect of the seek that this group's " + seek.code + " describes.";
+            seek.effects.push_back(finding.code);
+        }
+    }
+}
+
 }  // namespace
 
 void linkCauses(std::vector<Finding>& findings) {
     dropLoggedRepeats(findings);
+    dropRepeatsOfCluster(findings);
+    adviseOnSeveral(findings);
     std::map<GroupAndCode, Finding*> causes;  // by their effect
     for (Finding& finding : findings) {
         const auto kind = findingKinds().find(finding.code);
@@ -40,7 +105,7 @@ void linkCauses(std::vector<Finding>& findings) {
     }
     for (Finding& finding : findings) {
         const auto found = finding.subject.group ? causes.find({*finding.subject.group, finding.code}) : causes.end();
-        if (found == causes.end()) {
+        if (found == causes.end() || !finding.effectOf.empty()) {
             continue;
         }
         Finding& cause = *found->second;
@@ -50,6 +115,7 @@ void linkCauses(std::vector<Finding>& findings) {
             cause.effects.push_back(finding.code);
         }
     }
+    linkSeeks(findings);
     std::ranges::stable_sort(findings, std::greater(), [](const Finding& finding) {
         return std::pair(finding.severity, finding.effectOf.empty());
     });

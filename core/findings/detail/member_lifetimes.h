@@ -14,6 +14,9 @@ using Departures = std::vector<const GroupIncident*>;  // ascending by time
 std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& timeline,
                                                       const std::function<std::string(const MemberLane&)>& identityOf);
 
+// Whether the memberships of such a run began at regular intervals, ended without a timeout, and left the group empty.
+bool isScheduledJob(const TimelineSnapshot& timeline, const Departures& run);
+
 // What stays the same when a client restarts: its instance id, or its host and client id.
 std::string clientIdentity(const MemberLane& member);
 

@@ -26,17 +26,21 @@ std::int32_t partitionField(const NodeRef& structure, std::string_view name = "p
     return static_cast<std::int32_t>(integerField(structure, name, -1));
 }
 
-std::int64_t offsetAfterRecords(const NodeRef& partition, std::int64_t offset) {
+void readRecordEnds(const NodeRef& partition, PartitionFetch& fetch) {
     const auto records = partition.findField("records");
+    const bool hasAborted = !elementsField(partition, "abortedTransactions").empty();
     BatchIterator batches(records ? records->content() : ByteView());
     for (BatchEntry entry; batches.next(entry);) {
         const bool isBatch = entry.kind == EntryKind::Batch && entry.bytes.size() >= BatchHeader::kSize;
         if (isBatch || entry.kind == EntryKind::Message) {
-            offset = std::max(
-                offset, std::min(isBatch ? BatchHeader::read(entry.bytes).lastOffset() : entry.offset, kMaxOffset) + 1);
+            const BatchHeader header =
+                isBatch ? BatchHeader::read(entry.bytes) : BatchHeader{.baseOffset = entry.offset};
+            fetch.next = std::max(fetch.next, std::min(header.lastOffset(), kMaxOffset) + 1);
+            if (!hasAborted && !header.isControl()) {
+                fetch.dataEnd = fetch.next;
+            }
         }
     }
-    return offset;
 }
 
 using FieldKind = PartitionField::Kind;
@@ -92,6 +96,9 @@ void OffsetFollower::observe(const ObservedExchange& seen) {
         observeJoin(seen);
     } else if (api == api_key::kShareFetch) {
         observeShareFetch(seen);
+    } else if ((api == api_key::kHeartbeat || api == api_key::kConsumerGroupHeartbeat) && seen.succeeded()) {
+        boundedEntry(m_members, textField(seen.request, "memberId").value_or("")).heartbeat = {seen.sentMs,
+                                                                                               seen.number};
     }
 }
 
@@ -189,6 +196,8 @@ void OffsetFollower::observeCommit(const ObservedExchange& seen) {
                              followed(seen, group, {topic, partitionField(partition)})
                                  .progress.commitRepeated({seen.doneMs, seen.number, field});
                          });
+    } else if (isMember) {
+        boundedEntry(m_members, textField(seen.request, "memberId").value_or("")).progress = {seen.doneMs, seen.number};
     }
 }
 
@@ -243,10 +252,10 @@ void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& 
                              return;
                          }
                          PartitionFetch& fetch = entry->second.fetch;
-                         fetch = {fetch.offset, offsetAfterRecords(partition, fetch.offset),
-                                  offsetField(partition, "highWatermark"),
+                         fetch = {fetch.offset, fetch.offset, offsetField(partition, "highWatermark"),
                                   readsCommitted ? offsetField(partition, "lastStableOffset") : -1,
                                   offsetField(partition, "logStartOffset")};
+                         readRecordEnds(partition, fetch);
                          advance(seen, entry->first, entry->second, field);
                      });
     if (seen.sentMs - reader.sweptMs < kSweepMs) {
@@ -311,12 +320,36 @@ void OffsetFollower::report(const std::map<std::string, SharedTimeline>& timelin
     std::map<std::string, PartitionLanes> lanesOfGroups;
     for (const auto& [key, one] : m_followed) {
         const auto [lanes, isNew] = lanesOfGroups.try_emplace(std::get<0>(key).value_or(""));
-        if (const auto timeline = timelines.find(lanes->first); isNew && timeline != timelines.end()) {
+        const auto timeline = timelines.find(lanes->first);
+        if (isNew && timeline != timelines.end()) {
             for (const PartitionLane& lane : timeline->second->lanes.partitions) {
                 lanes->second.insert({{lane.partition, lane.topic}, &lane});
             }
         }
         one.progress.report(lanes->second, tallies);
+        if (timeline != timelines.end()) {
+            one.progress.reportSilentOwner(lanes->second, timeline->second->lanes, m_members, tallies);
+        }
+    }
+    reportSeeks(tallies);
+}
+
+// A consumer that seeks back once in each of its partitions does so on purpose.
+void OffsetFollower::reportSeeks(FindingTallies& tallies) const {
+    std::map<std::pair<FindingSubject, ConnectionId>, std::vector<const PartitionProgress*>> readers;
+    for (const auto& [key, one] : m_followed) {
+        if (one.progress.hasCommitted() || !one.progress.seeks().empty()) {
+            readers[{one.progress.subject(), one.reader}].push_back(&one.progress);
+        }
+    }
+    for (const auto& [reader, partitions] : readers) {
+        const auto seeksOnce = [](const PartitionProgress* one) { return one->seeks().size() == 1; };
+        const bool isReplay = partitions.size() > 1 && std::ranges::all_of(partitions, seeksOnce);
+        for (const PartitionProgress* partition : partitions) {
+            for (const Occurrence& seek : partition->seeks()) {
+                tallies.hit(isReplay ? "RECORDS_REPEATED/replay" : "RECORDS_REPEATED/seek", reader.first, seek);
+            }
+        }
     }
 }
 

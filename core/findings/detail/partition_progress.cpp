@@ -1,6 +1,8 @@
 #include "core/findings/detail/partition_progress.h"
 
+#include "core/base/utc_time.h"
 #include "core/findings/detail/finding_text.h"
+#include "core/groups/member_names.h"
 
 #include <algorithm>
 
@@ -16,6 +18,9 @@ constexpr std::uint64_t kMinLagSamples = 5;
 constexpr std::int64_t kMinLagGrowth = 20;
 // With more than this fetched ahead of its commits, a client may simply have a full buffer.
 constexpr std::int64_t kMaxBuffered = 500;
+constexpr std::int64_t kMinHeartbeatOnlyMs = 60'000;
+constexpr std::int64_t kUnusualWaitFactor = 4;
+constexpr std::size_t kMaxSeeks = 20;
 
 }  // namespace
 
@@ -41,6 +46,8 @@ void PartitionProgress::offsetFetched(SeenAt at, std::int64_t offset, FindingTal
     }
     m_lastCommit = offset != m_committed ? at : m_lastCommit;
     m_committed = offset;
+    m_acknowledged = offset;
+    m_waiting = {};
     m_offsetFetch = at;
     m_unfetched.current = {};
 }
@@ -60,6 +67,11 @@ void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
         m_processed = kind == Commit::Reset ? offset : std::max(m_processed, offset);
         m_committed = kind == Commit::Rejected ? m_committed : offset;
         m_lastCommit = at;
+    }
+    if (kind != Commit::Rejected && std::exchange(m_acknowledged, offset) != offset && m_waiting.timeMs >= 0) {
+        m_lastWaitMs = at.timeMs - m_waiting.timeMs;
+        m_hasCaughtUp = m_hasCaughtUp || offset >= m_dataEnd;
+        m_waiting = offset < m_dataEnd ? at : SeenAt();
     }
     if (kind != Commit::Rejected) {
         sampleLag(at, offset);
@@ -114,13 +126,13 @@ void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingT
     m_uncommitted = {};
 }
 
-void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const {
+void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
     // A retry of one record may follow its automatic commit.
-    if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark) {
-        tallies.hit("RECORDS_REPEATED", m_subject,
-                    occurrenceOf(at.timeMs, {m_lastCommit, at},
-                                 fmt::format("{} offsets {} to {}", label(), fetch.offset, m_committed - 1),
-                                 m_committed - fetch.offset));
+    if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark &&
+        m_seeks.size() < kMaxSeeks) {
+        m_seeks.push_back(occurrenceOf(at.timeMs, {m_lastCommit, at},
+                                       fmt::format("{} offsets {} to {}", label(), fetch.offset, m_committed - 1),
+                                       m_committed - fetch.offset));
     }
     const bool wasDeleted = fetch.logStart > std::max(m_committed, m_fetchedEnd);
     const std::int64_t from =
@@ -141,6 +153,12 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
 
 void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
     sampleBacklog(at, fetch);
+    if (fetch.dataEnd > std::max(fetch.offset, m_acknowledged)) {
+        m_dataEnd = fetch.dataEnd;
+        if (m_waiting.timeMs < 0) {
+            m_waiting = at;
+        }
+    }
     if (fetch.next > fetch.offset) {
         m_uncommitted.extend(at, 0, 0);
         if (fetch.offset < m_last.next) {
@@ -185,16 +203,70 @@ bool PartitionProgress::wasOwnedDuring(const PartitionLanes& lanes, const Period
                        [&](const auto& lane) { return std::ranges::any_of(lane.second->intervals, covers); });
 }
 
+bool PartitionProgress::isRefetching() const {
+    return m_refetched.longest.count >= kMinRefetches && m_refetched.longest.lengthMs() >= kMinStuckMs;
+}
+
+bool PartitionProgress::isRepeatingCommit() const {
+    return m_hanging.longest.lengthMs() >= kMinStalledMs && m_unfetched.longest.lengthMs() < kMinStalledMs;
+}
+
+void PartitionProgress::reportSilentOwner(const PartitionLanes& lanes, const GroupLanes& group,
+                                          const SignsOfMembers& members, FindingTallies& tallies) const {
+    const auto lane = m_subject.topic ? lanes.find({m_partition, *m_subject.topic}) : lanes.end();
+    // Some applications commit the offset of their last record instead of the next one.
+    if (lane == lanes.end() || m_waiting.timeMs < 0 || m_acknowledged < 0 ||
+        (m_dataEnd - m_acknowledged <= 1 && !m_hasCaughtUp) || isRefetching() || isRepeatingCommit()) {
+        return;
+    }
+    const auto& intervals = lane->second->intervals;
+    const auto owned = std::find_if(intervals.rbegin(), intervals.rend(),
+                                    [](const OwnershipInterval& one) { return one.owner != MemberIndex::None; });
+    const auto member = owned != intervals.rend()
+                            ? members.find(group.members[static_cast<std::size_t>(owned->owner)].memberId)
+                            : members.end();
+    if (member == members.end() || member->second.progress.timeMs < 0) {
+        return;
+    }
+    const auto& [heartbeat, progress] = member->second;
+    const std::int64_t untilMs = std::min(heartbeat.timeMs, owned->span.toMs);
+    const std::int64_t silentMs = untilMs - std::max(m_waiting.timeMs, progress.timeMs);
+    if (silentMs >= std::max(kMinHeartbeatOnlyMs, kUnusualWaitFactor * m_lastWaitMs)) {
+        Occurrence silence = occurrenceOf(untilMs, {m_waiting, heartbeat},
+                                          fmt::format("{} at offset {} for {} (owner {})", label(), m_acknowledged,
+                                                      secondsText(silentMs), shortMemberName(group, owned->owner)));
+        silence.fields.back() = "request.memberId";
+        silence.memberId = member->first;
+        silence.lastedMs = silentMs;
+        tallies.hit("CONSUMER_STUCK/silent", m_subject, silence);
+    }
+}
+
 void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tallies) const {
-    const auto hit = [&](std::string_view code, const Period& period, std::string detail) {
-        tallies.hit(code, m_subject, occurrenceOf(period.from.timeMs, {period.from, period.to}, std::move(detail)));
+    // An automatic commit may pass the record that is being retried.
+    const auto isOver = [this](const Period& period) {
+        return m_last.offset > period.offset && m_acknowledged > period.offset + 1 &&
+               m_lastFetch.timeMs > period.to.timeMs;
     };
-    if (const Period& one = m_refetched.longest; one.count >= kMinRefetches && one.lengthMs() >= kMinStuckMs) {
-        hit("CONSUMER_STUCK", one,
+    const auto hit = [&](std::string_view code, const Period& period, std::string detail) {
+        if (isOver(period)) {
+            detail += " (until " + utcTime(period.to.timeMs) + ')';
+        }
+        Occurrence occurrence = occurrenceOf(period.to.timeMs, {period.from, period.to}, std::move(detail));
+        occurrence.lastedMs = period.lengthMs();
+        if (code == "CONSUMER_STUCK") {
+            occurrence.blockingRecord = TopicRecordPlace{m_subject.topic.value_or(""), m_partition, period.offset};
+        }
+        tallies.hit(code, m_subject, occurrence);
+    };
+    if (isRefetching()) {
+        const Period& current = m_refetched.current;
+        const bool isStuckNow = current.count >= kMinRefetches && current.lengthMs() >= kMinStuckMs;
+        const Period& one = isStuckNow ? current : m_refetched.longest;
+        hit(isOver(one) ? "CONSUMER_STUCK/recovered" : "CONSUMER_STUCK", one,
             fmt::format("{} was fetched {} times at offset {} in {}", label(), one.count, one.offset,
                         secondsText(one.lengthMs())));
-    } else if (const Period& hanging = m_hanging.longest;
-               hanging.lengthMs() >= kMinStalledMs && m_unfetched.longest.lengthMs() < kMinStalledMs) {
+    } else if (const Period& hanging = m_hanging.longest; isRepeatingCommit()) {
         hit("CONSUMER_STUCK/hanging", hanging,
             fmt::format("{} stayed committed at offset {} for {}", label(), hanging.offset,
                         secondsText(hanging.lengthMs())));
@@ -224,13 +296,15 @@ void PartitionProgress::reportLag(FindingTallies& tallies) const {
             tallies.hit(
                 "LAG_GROWING", m_subject,
                 occurrenceOf(m_backlog.to.timeMs, {m_backlog.from, m_backlog.to},
-                             fmt::format("The lag of {} grew from {} to {} in the {} between two fetches", label(),
-                                         m_backlog.offset, m_backlog.end, secondsText(m_backlog.lengthMs()))));
+                             fmt::format("The lag of {} grew from {} to {} in the {} between two fetches, as of {}",
+                                         label(), m_backlog.offset, m_backlog.end, secondsText(m_backlog.lengthMs()),
+                                         utcTime(m_backlog.to.timeMs))));
         }
         return;
     }
-    const std::string growth = fmt::format("grew from {} to {} in {}", m_lagStart.end - m_lagStart.offset,
-                                           m_lag.end - m_lag.offset, secondsText(m_lag.lengthMs()));
+    const std::string growth =
+        fmt::format("grew from {} to {} in the {} up to {}", m_lagStart.end - m_lagStart.offset,
+                    m_lag.end - m_lag.offset, secondsText(m_lag.lengthMs()), utcTime(m_lag.to.timeMs));
     tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject,
                 occurrenceOf(m_lag.from.timeMs, {m_lag.from, m_lag.to},
                              consumed == 0 ? fmt::format("{} stayed committed at offset {} while its lag {}", label(),

@@ -12,10 +12,18 @@ struct PartitionFetch {
     std::int64_t highWatermark = -1;
     std::int64_t stableOffset = -1;  // only of read_committed consumers
     std::int64_t logStart = -1;
+    std::int64_t dataEnd = -1;  // as `next`, of the records that the application gets for certain
 };
 
 // The lanes of one timeline by partition and topic; it borrows them.
 using PartitionLanes = std::multimap<std::pair<std::int32_t, std::string_view>, const PartitionLane*>;
+
+// What the traffic last showed of a member.
+struct MemberSigns {
+    SeenAt heartbeat = {};
+    SeenAt progress = {};  // a commit of new offsets
+};
+using SignsOfMembers = std::map<std::string, MemberSigns>;  // by member id
 
 // How one group, or one consumer of an unknown group, advances through one partition.
 //
@@ -36,7 +44,7 @@ public:
     void commitRepeated(SeenAt at);
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
     void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
-    void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const;
+    void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
     // Each Fetch, after the above.
     void fetched(SeenAt at, const PartitionFetch& fetch);
     // A Fetch on its connection that did not name it.
@@ -44,6 +52,13 @@ public:
 
     // Counts the conditions that last for a while. `lanes` are those of its group.
     void report(const PartitionLanes& lanes, FindingTallies& tallies) const;
+    // Counts it if its owner sends heartbeats, and has stopped committing although it has fetched records.
+    void reportSilentOwner(const PartitionLanes& lanes, const GroupLanes& group, const SignsOfMembers& members,
+                           FindingTallies& tallies) const;
+    // The seeks below its committed offset.
+    const std::vector<Occurrence>& seeks() const { return m_seeks; }
+    const FindingSubject& subject() const { return m_subject; }
+    bool hasCommitted() const { return m_acknowledged > 0; }
     std::int64_t lastFetchMs() const { return m_lastFetch.timeMs; }
     bool awaitsResume(std::int64_t sentMs) const { return m_offsetFetch.timeMs >= 0 && sentMs >= m_offsetFetch.timeMs; }
 
@@ -67,6 +82,8 @@ private:
     };
 
     std::string label() const;
+    bool isRefetching() const;
+    bool isRepeatingCommit() const;
     void sampleLag(SeenAt at, std::int64_t offset);
     void sampleBacklog(SeenAt at, const PartitionFetch& fetch);
     void reportLag(FindingTallies& tallies) const;
@@ -77,6 +94,12 @@ private:
     std::int64_t m_committed = -1;
     std::int64_t m_processed = -1;  // the highest offset that a member tried to commit
     std::int64_t m_fetchedEnd = -1;
+    std::int64_t m_acknowledged = -1;  // as m_committed, or in a transaction
+    std::int64_t m_dataEnd = -1;
+    SeenAt m_waiting;  // since when fetched records have waited for a commit
+    std::int64_t m_lastWaitMs = 0;
+    bool m_hasCaughtUp = false;  // a commit has covered all that was fetched
+    std::vector<Occurrence> m_seeks;
     PartitionFetch m_last;
     SeenAt m_lastFetch;
     SeenAt m_lastRecords;  // of m_last; a fetch session has later fetches without news

@@ -7,6 +7,7 @@
 #include "core/findings/detail/finding_causes.h"
 #include "core/findings/finding_catalog.h"
 #include "core/findings/group_findings.h"
+#include "core/groups/detail/lag_status.h"
 #include "core/records/batch_iterator.h"
 
 #include <set>
@@ -114,8 +115,25 @@ auto storedFields(Is<SavedView> auto& v) {
     return std::tie(v.origin, v.selection, v.nowMs, v.hasRecordContents, v.groups, v.timelines, v.lags,
                     v.trafficFindings, v.batches, v.logLines, v.schemas, v.findings);
 }
+auto storedFields(Is<PartitionVerdict> auto& v) {
+    return std::tie(v.state, v.reason, v.owner, v.ownerId, v.logStart, v.hasUnread, v.unreadOffset, v.ageMs, v.oddity,
+                    v.ageProblem, v.stalledMs, v.writtenPerHour, v.readPerHour, v.catchUpMs, v.lastCommit);
+}
+auto storedFields(Is<LagStatus> auto& v) {
+    return std::tie(v.partitions, v.worst, v.ageMs);
+}
+auto storedFields(Is<TopicRecordPlace> auto& v) {
+    return std::tie(v.topic, v.partition, v.offset);
+}
+auto furtherFields(Is<GroupLag> auto& v) {
+    return std::tie(v.status, v.isInferred);
+}
+auto furtherFields(Is<StoredFinding> auto& v) {
+    return std::tie(v.finding.subject.broker, v.finding.firstMs, v.finding.affectedGroups, v.finding.blockingRecords);
+}
 
-constexpr std::tuple kLastStoredValues{EventSource::ClientLog,
+constexpr std::tuple kLastStoredValues{LagState::Expired,
+                                       EventSource::ClientLog,
                                        Certainty::Thinned,
                                        GroupType::Streams,
                                        TaskRole::Warmup,
@@ -178,6 +196,12 @@ public:
             m_rewrite(evidence);
         }
         putFields(evidence);
+    }
+    void putFurtherFields(const auto& items) {
+        put(items.size());
+        for (const auto& item : items) {
+            std::apply([this](const auto&... field) { (this->put(field), ...); }, furtherFields(item));
+        }
     }
 
     ByteWriter out;
@@ -242,6 +266,14 @@ public:
         m_left = m_left.subspan(size);
     }
     void get(Uuid& id) { std::ranges::copy(next<std::string>().substr(0, id.bytes.size()), id.bytes.begin()); }
+    void getFurtherFields(auto& items) {
+        if (const std::size_t size = count(); size > 0 && require(size == items.size())) {
+            for (auto& item : items) {
+                std::apply([this](auto&... field) { (this->get(field), ...); }, furtherFields(item));
+                check(item);
+            }
+        }
+    }
 
 private:
     static constexpr std::int64_t kMaxNumber = std::int64_t{1} << 56;  // differences of times must not overflow
@@ -280,6 +312,10 @@ private:
     }
     void check(const GroupIncident& incident) {
         require(incident.kind != GroupIncident::Kind::Departure || incident.member != MemberIndex::None);
+    }
+    void check(const GroupLag& lag) {
+        require(lag.status == nullptr ||
+                (lag.partitions != nullptr && lag.partitions->size() == lag.status->partitions.size()));
     }
     void check(const SavedView& view) { require(std::ranges::count(view.timelines, nullptr) == 0); }
     void check(const TimelineSnapshot& timeline) {
@@ -349,6 +385,8 @@ std::optional<std::string> SavedView::lineOf(const LogPlace& line) const {
 ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(EventEvidence&)>& rewrite) {
     ViewWriter writer(rewrite);
     writer.put(view);
+    writer.putFurtherFields(view.lags);
+    writer.putFurtherFields(view.findings.value_or(std::vector<StoredFinding>()));
     return writer.out.finish();
 }
 
@@ -356,6 +394,9 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
     auto view = std::make_shared<SavedView>();
     ViewReader reader(payload);
     reader.get(*view);
+    reader.getFurtherFields(view->lags);
+    std::vector<StoredFinding> none;
+    reader.getFurtherFields(view->findings ? *view->findings : none);
     return reader.isValid() ? view : nullptr;
 }
 

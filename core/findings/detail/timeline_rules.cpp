@@ -39,8 +39,8 @@ std::map<std::int64_t, std::int64_t> occupiedUntil(const GroupLanes& lanes) {
 
 class TimelineRules {
 public:
-    TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies)
-        : m_timeline(timeline), m_tallies(tallies) {}
+    TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const BrokerOutages& outages)
+        : m_timeline(timeline), m_tallies(tallies), m_outages(outages) {}
 
     void apply() {
         indexTimeline();
@@ -125,6 +125,9 @@ private:
             const std::string& instance = lane(incident.member).instanceId;
             m_tallies.hit("DUPLICATE_INSTANCE_ID", subject(),
                           occurrence(incident, (instance.empty() ? "one" : instance) + " got " + incident.details));
+        } else if (incident.kind == Kind::BackwardCommit && m_timeline.lanes.members.empty() &&
+                   !m_timeline.lanes.states.empty() && m_timeline.lanes.states.back().state == "Empty") {
+            m_tallies.hit(kCodes.at(Kind::OffsetsReset), subject(), occurrence(incident, incident.details));
         } else if (const auto code = kCodes.find(incident.kind); code != kCodes.end()) {
             m_tallies.hit(code->second, subject(), occurrence(incident, incident.details));
         }
@@ -179,6 +182,7 @@ private:
         } else if (departure.silentSinceMs < 0 && departure.reason != GroupReason::SessionTimeout &&
                    !(departure.isLogged && departure.reason == GroupReason::Unknown &&
                      m_survivors.contains(departure.member))) {
+            checkUnexplained(departure);
             return;
         } else if (departure.reason == GroupReason::SessionTimeout &&
                    std::ranges::any_of(departure.evidence, [](const EventEvidence& one) {
@@ -198,9 +202,24 @@ private:
         } else if (m_timeline.type != GroupType::Classic) {
             code = "SESSION_TIMEOUT/brokerSession";
         }
-        m_tallies.hit(
-            code, subject(departure.member),
-            occurrence(departure, fmt::format("{} {}{}", shortName(departure.member), what, costOf(departure))));
+        hitDeparture(code, subject(departure.member), departure,
+                     fmt::format("{} {}{}", shortName(departure.member), what, costOf(departure)));
+    }
+
+    // An inferred one is known to have been harmless.
+    void checkUnexplained(const GroupIncident& departure) {
+        if (departure.reason == GroupReason::Unknown && departure.certainty == Certainty::Observed) {
+            hitDeparture("MEMBER_DEPARTED", subject(), departure, shortName(departure.member));
+        }
+    }
+
+    void hitDeparture(std::string_view code, const FindingSubject& about, const GroupIncident& departure,
+                      std::string detail) {
+        Occurrence one = occurrence(departure, std::move(detail));
+        if (m_outages.explains(about, departure.timeMs)) {
+            one.cause = "outage";  // so that a departure at another time stays a finding of its own
+        }
+        m_tallies.hit(code, about, one);
     }
 
     void checkRestarts() {
@@ -209,9 +228,14 @@ private:
                 continue;
             }
             const MemberIndex last = run.back()->member;
-            const bool isReplaced = run.front()->reason == GroupReason::StaticReplaced;
+            std::string_view code = "RESTART_LOOP";
+            if (run.front()->reason == GroupReason::StaticReplaced) {
+                code = "RESTART_LOOP/static";
+            } else if (isScheduledJob(m_timeline, run)) {
+                code = "RESTART_LOOP/job";
+            }
             for (const GroupIncident* departure : run) {
-                m_tallies.hit(isReplaced ? "RESTART_LOOP/static" : "RESTART_LOOP", subject(last),
+                m_tallies.hit(code, subject(last),
                               occurrence(*departure, name(last), (departure->timeMs - departure->joinedMs) / 1000));
             }
         }
@@ -362,6 +386,7 @@ private:
 
     const TimelineSnapshot& m_timeline;
     FindingTallies& m_tallies;
+    const BrokerOutages& m_outages;
     bool m_isStreams = false;  // with the classic protocol
     std::set<MemberIndex> m_survivors;
     std::set<MemberIndex> m_churning;
@@ -374,8 +399,8 @@ private:
 
 }  // namespace
 
-void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies) {
-    TimelineRules(timeline, tallies).apply();
+void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const BrokerOutages& outages) {
+    TimelineRules(timeline, tallies, outages).apply();
 }
 
 }  // namespace brokerscope

@@ -11,16 +11,19 @@ namespace brokerscope {
 struct InvestigationSnapshot;
 
 struct ClusterStatus {
-    std::int64_t wallBehindMs = 0;           // to be added to this machine's clock for that of the events
-    std::uint64_t records = 0;               // of __consumer_offsets, so far
-    bool isListed = false;                   // a broker has reported which groups it has
-    bool isCatchingUp = false;               // the events are of the past
-    bool isWatching = false;                 // the events are of the present
-    bool isCurrent = false;                  // and have been for long enough to describe the groups
-    std::string failure = {};                // why nothing can be asked; empty: it can
-    std::string missingPast = {};            // why not all of the history was read; empty: it was
-    std::vector<std::string> activity = {};  // "Lag: every 5 s"
-    std::vector<std::string> notices = {};   // what is not seen, and why
+    std::int64_t wallBehindMs = 0;                     // to be added to this machine's clock for that of the events
+    std::uint64_t records = 0;                         // of __consumer_offsets, so far
+    bool isListed = false;                             // a broker has reported which groups it has
+    bool isCatchingUp = false;                         // the events are of the past
+    bool isWatching = false;                           // the events are of the present
+    bool isCurrent = false;                            // and have been for long enough to describe the groups
+    std::string failure = {};                          // why nothing can be asked; empty: it can
+    std::string missingPast = {};                      // why not all of the history was read; empty: it was
+    std::vector<std::string> activity = {};            // "Lag: every 5 s"
+    std::vector<std::string> notices = {};             // what is not seen, and why
+    std::int64_t commitsSinceMs = -1;                  // the events have every commit since then; -1: they may lack any
+    std::vector<std::int32_t> usualCoordinators = {};  // the preferred leaders of __consumer_offsets
+    bool hasAllLag = false;                            // every group's offsets were read on request
 
     bool operator==(const ClusterStatus&) const = default;
 };
@@ -29,6 +32,7 @@ struct ClusterNews {
     std::vector<GroupEvent> events;  // those of the proxy's clients too
     std::vector<TimedOffsets> offsets;
     ClusterStatus status;
+    std::vector<TimedOffsets> gaps = {};  // groups whose lag is no longer polled, with the reason as their problem
 };
 
 // A live cluster, as an investigation sees it: core/workbench has the sockets.

@@ -15,6 +15,7 @@ using Goal = InvestigationGoal;
 constexpr std::chrono::milliseconds kStepTimeout{100};
 constexpr std::size_t kMaxExchangesPerStep = 2'000;
 constexpr std::size_t kMaxHeldHistory = 500'000;     // events
+constexpr std::size_t kMaxUnnamedGroups = 1'000;     // that are analysed beside named ones
 constexpr std::size_t kMaxDeletedGroupsListed = 20;  // of a cluster
 // The rules look at whole timelines, so a live analysis gets a share of the time.
 constexpr std::chrono::milliseconds kMinAnalysisPause{200};
@@ -72,7 +73,10 @@ KeptGroupsOptions Investigation::readerOptions() {
     KeptGroupsOptions options;
     options.files.capture.schemas = m_setup.options.choice;
     options.files.keyLog = m_setup.options.keyLog;
-    options.groups = m_setup.options.groups;
+    // Only the other groups show that a broker was at fault.
+    if (m_setup.goal != Goal::Findings) {
+        options.groups = m_setup.options.groups;
+    }
     options.keepsExchanges = m_setup.goal == Goal::Views;
     options.problems = m_setup.problems;
     options.logs = m_setup.options.logs;
@@ -120,7 +124,7 @@ bool Investigation::takeStored(std::vector<GroupEvent>& events) {
 // the files and with what the proxy has seen.
 void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel) {
     m_next.cluster = std::move(news.status);
-    addOffsets(news.offsets);
+    m_analysis.setUsualCoordinators(m_next.cluster.usualCoordinators);
     if (!m_history) {
         fold(std::move(news.events));
     } else {
@@ -129,6 +133,13 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
             readFiles(std::exchange(m_history, std::nullopt), cancel);
         }
     }
+    addOffsets(news.offsets);
+    std::vector<GroupLag> gaps;
+    for (const TimedOffsets& gap : news.gaps) {
+        m_readings.erase(gap.offsets.group);
+        gaps.push_back(lagOf(gap, m_registry));
+    }
+    addLags(std::move(gaps));
     if (m_next.cluster.isWatching) {
         const auto now = std::chrono::system_clock::now().time_since_epoch();
         m_timelines.advance(now / std::chrono::milliseconds(1) + m_next.cluster.wallBehindMs);
@@ -160,8 +171,10 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
         for (const LoggedProblem& problem : chunk.loggedProblems) {
             m_analysis.count(
                 problem.finding,
-                {unlessEmpty(problem.clientId), unlessEmpty(problem.group), unlessEmpty(problem.topic)},
+                {unlessEmpty(problem.clientId), unlessEmpty(problem.group), unlessEmpty(problem.topic),
+                 problem.broker >= 0 ? std::optional(problem.broker) : std::nullopt},
                 {.timeMs = problem.timeMs, .evidence = {}, .detail = problem.detail, .events = {problem.evidence}});
+            m_hasLoggedProblems = true;
             m_areFindingsStale = true;
         }
         fold(std::move(chunk.events));
@@ -177,14 +190,26 @@ void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
     }
 }
 
+bool Investigation::isWanted(const std::string& group) const {
+    return m_setup.options.groups.empty() || m_setup.options.groups.contains(group);
+}
+
 void Investigation::fold(std::vector<GroupEvent> events) {
-    std::erase_if(events,
-                  [this](const GroupEvent& one) { return m_setup.ignoredSources.contains(one.evidence.source); });
+    std::erase_if(events, [this, &known = m_timelines.timelines()](const GroupEvent& one) {
+        const bool isSurplus = known.size() >= kMaxUnnamedGroups && !isWanted(one.group) && !known.contains(one.group);
+        return isSurplus || m_setup.ignoredSources.contains(one.evidence.source);
+    });
     if (events.empty()) {
         return;
     }
     m_next.lastMs = std::max(m_next.lastMs, std::ranges::max(events, {}, &GroupEvent::timeMs).timeMs);
     m_timelines.append(events);
+    if (m_setup.goal != Goal::Events) {
+        m_analysis.observeEvents(events);
+    }
+    if (m_sources.cluster != nullptr || !m_sources.files.recordings.empty()) {
+        m_lag.addEvents(events);
+    }
     m_next.omittedEvents = m_timelines.leftOut();
     m_areFindingsStale = true;
     if (m_setup.goal == Goal::Findings) {
@@ -209,10 +234,42 @@ void Investigation::noteRefusals(const std::vector<GroupEvent>& events) {
 }
 
 void Investigation::addOffsets(const std::vector<TimedOffsets>& rounds) {
-    std::vector<GroupLag> lags;
-    lags.reserve(rounds.size());
+    std::vector<GroupLag> superseded;
     for (const TimedOffsets& round : rounds) {
-        lags.push_back(lagOf(round, m_registry));
+        // Half of the commits would date the others wrongly.
+        if (!m_next.cluster.isCatchingUp) {
+            m_lag.addReading(round, m_next.cluster.commitsSinceMs);
+        }
+        if (auto past = m_setup.goal == Goal::Views ? m_lag.pastLags(round) : std::vector<GroupLag>(); !past.empty()) {
+            m_pastLags[round.offsets.group] = std::move(past);
+        }
+        if (const auto [known, isFirst] = m_readings.try_emplace(round.offsets.group, round); !isFirst) {
+            superseded.push_back(lagOf(std::exchange(known->second, round), m_registry));
+        }
+    }
+    addLags(std::move(superseded));
+}
+
+void Investigation::judgeReadings() {
+    static const auto kUnknownGroup = std::make_shared<const TimelineSnapshot>();
+    std::vector<GroupLag> lags;
+    for (const auto& [group, reading] : std::exchange(m_readings, {})) {
+        GroupLag& lag = lags.emplace_back(lagOf(reading, m_registry));
+        if (m_next.cluster.isCatchingUp) {
+            continue;
+        }
+        const auto position = m_positions.find(group);
+        const SharedTimeline timeline =
+            position != m_positions.end() ? m_next.timelines[position->second] : kUnknownGroup;
+        lag.status = m_lag.judge(reading, *timeline);
+        m_analysis.setLag(lag);
+        if (const SharedTimeline corrected = m_lag.corrected(timeline); corrected != timeline) {
+            setTimeline(corrected);
+            std::vector<SharedTimeline>& changed = m_next.news.changed;
+            std::erase(changed, timeline);
+            changed.insert(std::ranges::lower_bound(changed, group, {}, &TimelineSnapshot::group), corrected);
+        }
+        m_areFindingsStale = true;
     }
     addLags(std::move(lags));
 }
@@ -224,6 +281,10 @@ void Investigation::addLags(std::vector<GroupLag> lags) {
     auto histories = m_next.lags ? *m_next.lags : std::map<std::string, LagHistory>();
     for (GroupLag& lag : lags) {
         addLag(histories, lag);
+        if (auto past = m_pastLags.extract(lag.group)) {
+            std::ranges::move(addPastLags(histories[lag.group], std::move(past.mapped())),
+                              std::back_inserter(m_next.newLags));
+        }
         m_next.newLags.push_back(std::move(lag));
     }
     m_next.lags = std::make_shared<const std::map<std::string, LagHistory>>(std::move(histories));
@@ -233,18 +294,31 @@ const SharedSnapshot& Investigation::finish() {
     while (m_sources.store != nullptr && m_sources.cluster == nullptr && step(std::chrono::milliseconds(0))) {
     }
     m_timelines.finish();
+    countUnobserved();
     m_next.isFinished = true;
     m_areFindingsStale = true;
     publish();
     return m_published;
 }
 
+void Investigation::countUnobserved() {
+    const bool isEmpty = m_timelines.timelines().empty() && m_next.files.exchanges == 0 && !m_hasLoggedProblems;
+    const bool hasFailed = m_next.files.progress.failure || !m_next.cluster.failure.empty();
+    std::string missing;
+    if (!m_next.cluster.missingPast.empty()) {
+        missing = "The groups' history could not be read from __consumer_offsets: " + m_next.cluster.missingPast;
+    } else if (isEmpty && m_sources.cluster != nullptr) {
+        missing = "The cluster lists no groups. It has none, or this user lacks DESCRIBE on them";
+    } else if (isEmpty && !m_sources.isLive() && !m_saved) {
+        missing = "The input has no readable Kafka request, group record or known log line";
+    }
+    if (!missing.empty() && !hasFailed) {
+        m_analysis.count("NOT_OBSERVED", {}, {.timeMs = m_next.lastMs, .evidence = {}, .detail = missing});
+    }
+}
+
 void Investigation::restore(const SavedConclusions& saved) {
-    std::vector<SharedTimeline> timelines = saved.timelinesWith(m_next.timelinesByName());
-    std::erase_if(timelines, [&groups = m_setup.options.groups](const SharedTimeline& timeline) {
-        return !groups.empty() && !groups.contains(timeline->group);
-    });
-    takeTimelines({std::move(timelines), {}});
+    takeTimelines({saved.timelinesWith(m_next.timelinesByName()), {}});
     addLags(saved.view().lags);
     setFindings(saved.findingsWith(*m_next.findings));
     m_next.groups = std::make_shared<const std::vector<GroupListing>>(saved.groupsWith(*m_next.groups));
@@ -256,16 +330,30 @@ void Investigation::restore(const SavedConclusions& saved) {
 }
 
 void Investigation::takeTimelines(TimelineNews news) {
-    for (const SharedTimeline& timeline : news.changed) {
-        const auto [position, isNew] = m_positions.try_emplace(timeline->group, m_next.timelines.size());
-        if (isNew) {
-            m_next.timelines.push_back(timeline);
-        } else {
-            m_next.timelines.change(position->second) = timeline;
-        }
-        m_analysis.setTimeline(timeline);
+    for (SharedTimeline& timeline : news.changed) {
+        timeline = m_lag.corrected(timeline);
+        setTimeline(timeline);
     }
+    std::erase_if(news.changed, [this](const SharedTimeline& timeline) { return !isWanted(timeline->group); });
     m_next.news = std::move(news);
+}
+
+void Investigation::setTimeline(const SharedTimeline& timeline) {
+    m_analysis.setTimeline(timeline);
+    if (isDeletedGroup(*timeline)) {
+        GroupLag none;
+        none.group = timeline->group;
+        m_analysis.setLag(none);
+    }
+    if (!isWanted(timeline->group)) {
+        return;
+    }
+    const auto [position, isNew] = m_positions.try_emplace(timeline->group, m_next.timelines.size());
+    if (isNew) {
+        m_next.timelines.push_back(timeline);
+    } else {
+        m_next.timelines.change(position->second) = timeline;
+    }
 }
 
 void Investigation::listGroups() {
@@ -290,8 +378,11 @@ void Investigation::analyse() {
 
 void Investigation::setFindings(std::vector<Finding> findings) {
     if (const std::set<std::string>& groups = m_setup.options.groups; !groups.empty()) {
-        std::erase_if(findings,
-                      [&groups](const Finding& one) { return !groups.contains(one.subject.group.value_or("")); });
+        std::erase_if(findings, [&groups](const Finding& one) {
+            const bool isOfSource = one.code == "NOT_OBSERVED" && !one.subject.group;
+            return !isOfSource &&
+                   std::ranges::none_of(groups, [&one](const std::string& group) { return concernsGroup(one, group); });
+        });
     }
     if (m_sources.cluster != nullptr && m_sources.store == nullptr) {
         std::ranges::for_each(findings, dropClusterExchanges);
@@ -309,8 +400,11 @@ void Investigation::publish() {
     const bool analyses = goal != Goal::Events && m_areFindingsStale && isDue;
     // Logs state their causes. What other files seem to show, a later event may correct.
     const bool areEventsFinal = !m_next.files.isReading || m_next.files.exchanges + m_next.files.batches == 0;
-    if (analyses || goal == Goal::Views || (goal == Goal::Events && areEventsFinal)) {
+    if (analyses || goal == Goal::Views || (goal == Goal::Events ? areEventsFinal : m_next.cluster.isWatching)) {
         takeTimelines(m_timelines.takeNews());
+    }
+    if (!m_next.files.isReading) {
+        judgeReadings();
     }
     if (analyses) {
         analyse();

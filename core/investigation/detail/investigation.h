@@ -6,6 +6,7 @@
 #include "core/investigation/detail/source_files.h"
 #include "core/investigation/investigate_files.h"
 #include "core/investigation/kept_groups.h"
+#include "core/lag/detail/lag_analysis.h"
 
 namespace brokerscope {
 
@@ -68,10 +69,14 @@ private:
     void fold(std::vector<GroupEvent> events);
     void noteRefusals(const std::vector<GroupEvent>& events);
     void addLags(std::vector<GroupLag> lags);
+    void judgeReadings();
+    bool isWanted(const std::string& group) const;
+    void countUnobserved();
     void addOffsets(const std::vector<TimedOffsets>& rounds);
     bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
     void restore(const SavedConclusions& saved);
     void takeTimelines(TimelineNews news);
+    void setTimeline(const SharedTimeline& timeline);
     void listGroups();
     void analyse();
     void setFindings(std::vector<Finding> findings);
@@ -87,6 +92,9 @@ private:
 
     TimelineSet m_timelines;
     FindingAnalysis m_analysis;
+    LagAnalysis m_lag;
+    std::map<std::string, TimedOffsets> m_readings;           // the latest of each group, until it is judged
+    std::map<std::string, std::vector<GroupLag>> m_pastLags;  // until their group has a history
     GroupRows m_rows;
     std::map<std::string, std::size_t> m_positions;  // in the snapshot's timelines
     std::set<std::pair<std::string, std::int16_t>> m_refusals;
@@ -94,6 +102,7 @@ private:
 
     InvestigationSnapshot m_next;
     SharedSnapshot m_published = std::make_shared<const InvestigationSnapshot>();
+    bool m_hasLoggedProblems = false;
     bool m_areRowsStale = false;
     bool m_areFindingsStale = true;
     Clock::time_point m_nextAnalysis;

@@ -27,7 +27,7 @@ std::vector<Finding> InvestigationSnapshot::findingsOf(const std::string& group)
     std::vector<Finding> ofGroup;
     if (findings != nullptr && !group.empty()) {
         std::ranges::copy_if(*findings, std::back_inserter(ofGroup),
-                             [&group](const Finding& finding) { return finding.subject.group == group; });
+                             [&group](const Finding& finding) { return concernsGroup(finding, group); });
     }
     return ofGroup;
 }
@@ -60,6 +60,12 @@ std::vector<std::string> InvestigationSnapshot::problems() const {
     all.push_back(cluster.failure);
     std::erase(all, "");
     return all;
+}
+
+bool isDeletedGroup(const TimelineSnapshot& timeline) {
+    const GroupLanes& lanes = timeline.lanes;
+    return !lanes.marks.empty() && lanes.marks.back().kind == LaneMark::Kind::Deleted &&
+           (lanes.states.empty() || lanes.states.back().span.fromMs <= lanes.marks.back().timeMs);
 }
 
 bool hasGroupData(const TimelineSnapshot& timeline) {

@@ -39,7 +39,7 @@ struct InvestigationSnapshot {
 
     // Since the previous snapshot.
     TimelineNews news;
-    std::vector<GroupLag> newLags;
+    std::vector<GroupLag> newLags;     // inferred ones are older than the others
     std::vector<GroupEvent> refusals;  // of members: the first of each group and error code
 
     std::vector<SharedTimeline> timelinesByName() const;
@@ -57,5 +57,6 @@ using SharedSnapshot = std::shared_ptr<const InvestigationSnapshot>;
 
 // Whether any source has shown that the group exists.
 bool hasGroupData(const TimelineSnapshot& timeline);
+bool isDeletedGroup(const TimelineSnapshot& timeline);
 
 }  // namespace brokerscope

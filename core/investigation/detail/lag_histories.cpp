@@ -2,37 +2,33 @@
 
 namespace brokerscope {
 
-GroupLag lagOf(const TimedOffsets& round, const SchemaRegistry& registry) {
-    const GroupOffsets& offsets = round.offsets;
-    GroupLag lag;
-    lag.group = offsets.group;
-    lag.timeMs = round.timeMs;
-    if (!offsets.problem.empty() || offsets.errorCode != 0) {
-        lag.problem = offsets.errorCode != 0 ? registry.errorName(offsets.errorCode) : offsets.problem;
-        return lag;
-    }
-    auto partitions = std::make_shared<std::vector<PartitionLag>>();
-    for (const PartitionOffsets& one : offsets.partitions) {
-        const std::string refused = one.errorCode != 0 ? registry.errorName(one.errorCode) : std::string();
-        partitions->push_back({one.topic, one.partition, one.shareStart >= 0 ? one.shareStart : one.committed,
-                               one.logEnd, one.lastStable, one.lag(), refused.empty() ? one.endProblem : refused});
-    }
-    lag.lag = offsets.totalLag().value_or(-1);
-    lag.partitions = std::move(partitions);
-    return lag;
-}
-
 void addLag(std::map<std::string, LagHistory>& histories, const GroupLag& lag) {
     constexpr std::size_t kMaxLags = 20'000;
     constexpr std::size_t kDroppedAtOnce = 1'000;
     LagHistory& history = histories[lag.group];
     if (!history.empty()) {
         history.changeBack().partitions = nullptr;
+        history.changeBack().status = nullptr;
     }
     history.push_back(lag);
     if (history.size() > kMaxLags + kDroppedAtOnce) {
         history.eraseFront(kDroppedAtOnce);
     }
+}
+
+std::vector<GroupLag> addPastLags(LagHistory& history, std::vector<GroupLag> past) {
+    std::erase_if(past,
+                  [&history](const GroupLag& lag) { return history.empty() || lag.timeMs >= history.front().timeMs; });
+    if (!past.empty()) {
+        if (const GroupLag& measured = history.front(); measured.lag >= 0) {
+            past.push_back({measured.group, measured.timeMs - 1, measured.lag, {}, {}, {}, true});  // joins the two
+        }
+        LagHistory longer;
+        std::ranges::for_each(past, [&longer](const GroupLag& lag) { longer.push_back(lag); });
+        std::ranges::for_each(history, [&longer](const GroupLag& lag) { longer.push_back(lag); });
+        history = std::move(longer);
+    }
+    return past;
 }
 
 }  // namespace brokerscope

@@ -308,6 +308,10 @@ void GroupWatch::followRecords() {
     m_status.isTopicRefused = false;
     m_status.offsetsPartitions = static_cast<std::int32_t>(topic->partitions.size());
     m_status.recordsProblem.clear();
+    m_status.preferredLeaders.clear();
+    for (const PartitionInfo& partition : topic->partitions) {
+        m_status.preferredLeaders.push_back(partition.replicas.empty() ? -1 : partition.replicas.front());
+    }
     FetchOptions fetch;
     m_passBeganMs = currentTime().wallMs;
     const FetchFrom now = m_isTopicNew ? FetchFrom::Beginning : FetchFrom::End;

@@ -44,6 +44,7 @@ struct GroupWatchStatus {
     bool isCatchingUp = false;           // events are of the past: the present must not be folded yet
     std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted
     std::string pastProblem;             // why not all of the past was read; empty: it was, or is not wanted
+    std::vector<std::int32_t> preferredLeaders = {};  // by partition of __consumer_offsets; -1: none
 };
 
 // Groups of a live cluster as events: describe answers at a pace, and the records of __consumer_offsets as the

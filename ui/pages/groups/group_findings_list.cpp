@@ -13,6 +13,7 @@ GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent), m_l
     setAccessibleName(tr("Findings of the group"));
     setWordWrap(true);
     setResizeMode(Adjust);
+    setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     hide();
@@ -76,11 +77,12 @@ void GroupFindingsList::fitRows() {
 
 QSize GroupFindingsList::sizeHint() const {
     constexpr int kMaxRows = 3;
+    constexpr int kMaxLines = 8;  // the rest scrolls, so that the window fits a small screen
     int height = 0;
     for (int at = 0; at < std::min(count(), kMaxRows); ++at) {
         height += item(at)->sizeHint().height();
     }
-    return {QListWidget::sizeHint().width(), height + 2 * frameWidth()};
+    return {QListWidget::sizeHint().width(), std::min(height, kMaxLines * fontMetrics().height()) + 2 * frameWidth()};
 }
 
 void GroupFindingsList::resizeEvent(QResizeEvent* event) {

@@ -6,11 +6,19 @@
 
 namespace brokerscope {
 
+void addLagPoint(LineChart& chart, const GroupLag& lag) {
+    if (lag.isInferred) {
+        chart.appendInferred(lag.timeMs, lag.lag);
+    } else {
+        chart.append(lag.timeMs, lag.lag);
+    }
+}
+
 void showLags(LineChart& chart, const LagHistory& history) {
     chart.clear();
     chart.setVisible(std::ranges::any_of(history, [](const GroupLag& lag) { return lag.lag > 0; }));
     for (const GroupLag& lag : history) {
-        chart.append(lag.timeMs, lag.lag);
+        addLagPoint(chart, lag);
     }
 }
 

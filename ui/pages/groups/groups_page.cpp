@@ -388,7 +388,8 @@ SharedTimeline GroupsPage::current() const {
 std::int64_t GroupsPage::nowMs() const {
     const SharedTimeline shown = current();
     const std::int64_t last = shown != nullptr ? shown->lastMs : 0;
-    return m_feed ? std::max(last, m_feed->nowMs()) : last;
+    // What other files cover says nothing about this group.
+    return m_feed && (m_feed->isLive() || shown == nullptr) ? std::max(last, m_feed->nowMs()) : last;
 }
 
 std::int64_t GroupsPage::shownMoment() const {
@@ -399,8 +400,7 @@ std::int64_t GroupsPage::shownMoment() const {
     if (told != nullptr && told->span.toMs != kStillGoing) {
         return told->span.toMs;
     }
-    // A file goes on with other groups after its last word about this one.
-    return m_feed && !m_feed->isLive() && current() != nullptr ? current()->lastMs : nowMs();
+    return nowMs();
 }
 
 // The chosen one, else the latest: it may be going on. Good until the next news.
@@ -447,10 +447,12 @@ void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
 
 void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
     for (const GroupLag& lag : lags) {
-        model().setLag(lag.group, lag.lag);
+        if (!lag.isInferred) {
+            model().setLag(lag.group, lag.lag);
+        }
         if (lag.group == m_group) {
             m_tables->takeLag(lag);
-            m_lag->append(lag.timeMs, lag.lag);
+            addLagPoint(*m_lag, lag);
             m_lag->setVisible(!m_lag->isHidden() || lag.lag > 0);
         }
     }

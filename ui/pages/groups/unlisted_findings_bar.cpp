@@ -9,7 +9,10 @@ namespace brokerscope {
 void UnlistedFindingsBar::setSnapshot(const InvestigationSnapshot& snapshot) {
     const auto isUnlisted = [&groups = snapshot.groups](const Finding& finding) {
         const std::optional<std::string>& group = finding.subject.group;
-        return !group || (groups != nullptr && !std::ranges::binary_search(*groups, *group, {}, &GroupListing::group));
+        if (!group) {
+            return finding.affectedGroups.empty();
+        }
+        return groups != nullptr && !std::ranges::binary_search(*groups, *group, {}, &GroupListing::group);
     };
     const std::ptrdiff_t count = snapshot.findings ? std::ranges::count_if(*snapshot.findings, isUnlisted) : 0;
     if (count == std::exchange(m_count, count)) {

@@ -32,10 +32,11 @@ void FindingLinks::setFinding(const Finding& finding) {
         }
     };
     add(finding.subject.group.has_value(), Link::Timeline, tr("Timeline"));
-    add(finding.subject != FindingSubject() && (finding.lines.empty() || !finding.evidence.empty()), Link::Traffic,
-        tr("Traffic"));
+    const bool hasFilter = finding.subject.clientId || finding.subject.group || finding.subject.topic;
+    add(!finding.evidence.empty() || (hasFilter && finding.lines.empty()), Link::Traffic, tr("Traffic"));
     add(finding.evidence.size() + finding.records.size() + finding.lines.size() > 0, Link::Evidence,
         finding.lines.empty() ? tr("Bytes") : tr("Log line"));
+    add(finding.blockingRecords.size() == 1, Link::Record, tr("Record"));
     setText(links.join(QStringLiteral(" · ")));
     setVisible(!links.isEmpty());
 }

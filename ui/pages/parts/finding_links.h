@@ -11,7 +11,7 @@ class FindingLinks : public QLabel {
     Q_OBJECT
 
 public:
-    enum class Link : int { Timeline, Traffic, Evidence };
+    enum class Link : int { Timeline, Traffic, Evidence, Record };
 
     explicit FindingLinks(QWidget* parent);
 

@@ -69,7 +69,7 @@ void FindingsPanel::setFindings(const std::shared_ptr<const std::vector<Finding>
     m_findings = std::move(findings);
     std::vector<QStringList> rows;
     for (const Finding& finding : m_findings) {
-        rows.push_back({QString::fromStdString(finding.title), QString::fromStdString(finding.subject.toString()),
+        rows.push_back({QString::fromStdString(finding.title), QString::fromStdString(subjectText(finding)),
                         QString::fromStdString(finding.message) +
                             (finding.certainty == Certainty::Inferred ? tr(" (inferred)") : QString())});
     }

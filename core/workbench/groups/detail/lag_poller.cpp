@@ -10,90 +10,140 @@ namespace {
 constexpr std::size_t kGroupsPerTurn = 20;  // beside the selected one
 // With more groups, those on the screen would wait too long for their turn: only they are asked about.
 constexpr std::size_t kMaxGroupsWithLag = 200;
+// Looking into the logs costs the brokers more than listing offsets.
+constexpr std::chrono::seconds kProbeInterval{60};
 
 }  // namespace
 
-std::vector<GroupOffsets> LagPoller::poll(const std::vector<GroupListing>& groups, const GroupAttention& attention) {
-    std::vector<GroupOffsets> offsets = takeResponse();
-    const bool isVisibleOnly = groups.size() > kMaxGroupsWithLag;
+void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& attention, std::int64_t nowMs,
+                     ClusterNews& news) {
+    takeResponse(news);
+    const bool isVisibleOnly = latest.groups->size() > kMaxGroupsWithLag;
     const bool hasScrolled = isVisibleOnly && attention.visible != m_attention.visible && !attention.visible.empty();
-    const bool isDue = Clock::now() >= m_due || attention.selected != m_attention.selected || hasScrolled;
-    if (isDue && m_asked.empty()) {
-        m_attention = attention;
-        m_due = Clock::now() + kInterval;
-        if (isVisibleOnly) {
-            dropHidden(offsets);
-        }
-        ask(groups);
+    const bool isDue = Clock::now() >= m_due || attention.selected != m_attention.selected || hasScrolled ||
+                       latest.cluster.isCurrent != m_wasCurrent;
+    if (!isDue || !m_asked.empty()) {
+        return;
     }
-    return offsets;
+    m_attention = attention;
+    m_wasCurrent = latest.cluster.isCurrent;
+    m_due = Clock::now() + kInterval;
+    if (isVisibleOnly) {
+        dropHidden(nowMs, news);
+    }
+    LagQuery query(nowMs, kPollBudget);
+    for (const std::string& group : nextTurn(*latest.groups)) {
+        if (const auto timeline = std::ranges::find(latest.timelines, group, &TimelineSnapshot::group);
+            timeline != latest.timelines.end()) {
+            query.add(**timeline);
+            if (latest.cluster.isCurrent) {
+                addProbes(**timeline, query);
+            }
+        }
+    }
+    ask(query, nowMs);
 }
 
-std::vector<GroupOffsets> LagPoller::takeResponse() {
+// After the first probe, the polls themselves supply the log ends for the rates.
+void LagPoller::addProbes(const TimelineSnapshot& group, LagQuery& query) {
+    const bool isSelected = group.group == m_attention.selected;
+    const auto [probed, isFirst] = m_probed.try_emplace(group.group);
+    if (isFirst || Clock::now() - probed->second >= kProbeInterval) {
+        probed->second = Clock::now();
+        query.probeDepartures(group);
+    } else if (isSelected) {
+        query.probe(group.group);
+    }
+    if (isFirst) {
+        query.probeRates(group.group);
+    }
+    if (isSelected && m_rebuilt.insert(group.group).second) {
+        query.probePastLag(group);
+    }
+}
+
+bool LagPoller::readAll(const InvestigationSnapshot& latest, std::int64_t nowMs, ClusterNews& news) {
+    takeResponse(news);
+    if (m_asked.empty() && !std::exchange(m_hasAskedAll, true)) {
+        LagQuery query(nowMs, kOneOffBudget);
+        for (const SharedTimeline& group : latest.timelines) {
+            if (!isDeletedGroup(*group) && (hasGroupData(*group) || !group->lanes.blind.empty())) {
+                query.add(*group);
+                query.probeDepartures(*group);
+                query.probeRates(group->group);
+            }
+        }
+        ask(query, nowMs);
+    }
+    return m_hasAskedAll && m_asked.empty();
+}
+
+void LagPoller::ask(const LagQuery& query, std::int64_t nowMs) {
+    GroupOffsetsOptions options = query.options();
+    m_asked = options.groups;
+    m_askedMs = nowMs;
+    if (!m_asked.empty()) {
+        m_response = m_workbench.groupOffsets(std::move(options));
+    }
+}
+
+void LagPoller::takeResponse(ClusterNews& news) {
     if (m_asked.empty() || !m_response.isFinished()) {
-        return {};
+        return;
     }
     const std::vector<std::string> asked = std::exchange(m_asked, {});
     if (m_response.resultCount() == 0) {
-        return {};
+        return;
     }
     auto response = m_response.result();
-    if (response) {
-        m_known.insert(asked.begin(), asked.end());
-        return std::move(*response);
+    if (!response) {
+        for (const std::string& group : asked) {
+            news.offsets.push_back({m_askedMs, {group, 0, response.error().text(), {}}});
+        }
+        return;
     }
-    std::vector<GroupOffsets> gaps;
-    gaps.reserve(asked.size());
-    for (const std::string& group : asked) {
-        gaps.push_back({group, 0, response.error().text(), {}});
+    m_known.insert(asked.begin(), asked.end());
+    for (GroupOffsets& offsets : *response) {
+        news.offsets.push_back({m_askedMs, std::move(offsets)});
     }
-    return gaps;
 }
 
 // A lag that is no longer polled would look current when its group is scrolled back to.
-void LagPoller::dropHidden(std::vector<GroupOffsets>& gaps) {
+void LagPoller::dropHidden(std::int64_t nowMs, ClusterNews& news) {
     std::erase_if(m_known, [&](const std::string& group) {
         const bool isHidden = group != m_attention.selected && !m_attention.visible.contains(group);
         if (isHidden) {
-            gaps.push_back({group, 0, "The group was off the screen.", {}});
+            news.gaps.push_back({nowMs, {group, 0, "The group was off the screen.", {}}});
+            m_probed.erase(group);
         }
         return isHidden;
     });
 }
 
-void LagPoller::ask(const std::vector<GroupListing>& groups) {
-    if (!m_attention.selected.empty()) {
-        m_asked.push_back(m_attention.selected);
-    }
-    for (std::size_t count = 0; count < groups.size() && m_asked.size() <= kGroupsPerTurn; ++count) {
+std::vector<std::string> LagPoller::nextTurn(const std::vector<GroupListing>& groups) {
+    std::vector<std::string> turn;
+    for (std::size_t count = 0; count < groups.size() && turn.size() < kGroupsPerTurn; ++count) {
         const GroupListing& listing = groups[m_turn++ % groups.size()];
         const bool isWanted = groups.size() <= kMaxGroupsWithLag || m_attention.visible.contains(listing.group);
         if (isWanted && listing.row.state != kDeletedGroup && listing.group != m_attention.selected) {
-            m_asked.push_back(listing.group);
+            turn.push_back(listing.group);
         }
     }
-    if (m_asked.empty()) {
-        return;
+    std::ranges::stable_partition(turn,
+                                  [this](const std::string& group) { return m_attention.visible.contains(group); });
+    if (!m_attention.selected.empty()) {
+        turn.insert(turn.begin(), m_attention.selected);
     }
-    GroupOffsetsOptions options;
-    options.groups = m_asked;
-    options.isReadingCommitted = true;
-    for (const GroupListing& listing : groups) {
-        if (listing.row.type == GroupType::Share && std::ranges::count(m_asked, listing.group) > 0) {
-            options.shareGroups.insert(listing.group);
-        }
-    }
-    m_response = m_workbench.groupOffsets(std::move(options));
+    return turn;
 }
 
-std::vector<GroupOffsets> LagPoller::stop() {
+void LagPoller::stop(std::int64_t nowMs, ClusterNews& news) {
     m_asked.clear();
+    m_probed.clear();
     m_due = {};
-    std::vector<GroupOffsets> gaps;
     for (const std::string& group : std::exchange(m_known, {})) {
-        gaps.push_back({group, 0, "Watching is stopped.", {}});
+        news.gaps.push_back({nowMs, {group, 0, "Watching is stopped.", {}}});
     }
-    return gaps;
 }
 
 }  // namespace brokerscope

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/detail/group_lag.h"
-#include "core/lag/recorded_offsets.h"
+#include "core/investigation/detail/investigation_snapshot.h"
+#include "core/lag/detail/lag_query.h"
 
 #include <QFuture>
 
@@ -24,17 +24,22 @@ public:
 
     explicit LagPoller(Workbench& workbench) : m_workbench(workbench) {}
 
-    // Asks if it is time, and returns what has arrived. Never waits.
-    std::vector<GroupOffsets> poll(const std::vector<GroupListing>& groups, const GroupAttention& attention);
-    // Returns a gap for each group whose lag is known.
-    std::vector<GroupOffsets> stop();
+    // These ask if it is time, and add what has arrived to `news`. They never wait. `nowMs` is by the events' clock.
+    void poll(const InvestigationSnapshot& latest, const GroupAttention& attention, std::int64_t nowMs,
+              ClusterNews& news);
+    // Asks about all groups, once. True: that is done.
+    bool readAll(const InvestigationSnapshot& latest, std::int64_t nowMs, ClusterNews& news);
+    // Adds a gap for each group whose lag is known.
+    void stop(std::int64_t nowMs, ClusterNews& news);
 
 private:
     using Clock = std::chrono::steady_clock;
 
-    std::vector<GroupOffsets> takeResponse();
-    void dropHidden(std::vector<GroupOffsets>& gaps);
-    void ask(const std::vector<GroupListing>& groups);
+    void takeResponse(ClusterNews& news);
+    void dropHidden(std::int64_t nowMs, ClusterNews& news);
+    std::vector<std::string> nextTurn(const std::vector<GroupListing>& groups);
+    void addProbes(const TimelineSnapshot& group, LagQuery& query);
+    void ask(const LagQuery& query, std::int64_t nowMs);
 
     Workbench& m_workbench;
     GroupAttention m_attention;
@@ -43,6 +48,11 @@ private:
     std::vector<std::string> m_asked;  // empty: no response is awaited
     QFuture<Result<std::vector<GroupOffsets>>> m_response;
     std::set<std::string> m_known;  // groups with a lag since their last gap
+    std::int64_t m_askedMs = 0;
+    std::map<std::string, Clock::time_point> m_probed;  // when each group last was
+    std::set<std::string> m_rebuilt;                    // groups whose past lag was asked for
+    bool m_wasCurrent = false;
+    bool m_hasAskedAll = false;
 };
 
 }  // namespace brokerscope

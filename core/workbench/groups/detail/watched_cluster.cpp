@@ -20,6 +20,7 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
                                const Limits& limits)
     : m_poll(options.poll)
     , m_paceMs(options.poll.calmMs)
+    , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
     , m_watch(workbench, registry, options, limits)
     , m_lag(workbench) {}
 
@@ -55,7 +56,7 @@ void WatchedCluster::setRunning(bool isRunning) {
         m_isRunning = true;
     } else {
         std::ranges::move(m_watch.suspend(), std::back_inserter(m_news.events));
-        addLag(m_lag.stop());
+        m_lag.stop(nowMs(), m_news);
     }
 }
 
@@ -76,9 +77,10 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     const bool isAsking = m_isRunning && !m_watch.problem();
     std::ranges::move(isAsking ? m_watch.next(timeout) : m_watch.nextProxied(), std::back_inserter(m_news.events));
     if (isAsking && attention && latest.groups) {
-        addLag(m_lag.poll(*latest.groups, *attention));
+        m_lag.poll(latest, *attention, nowMs(), m_news);
     }
     m_news.status = status(latest.timelines.size());
+    m_news.status.hasAllLag = isAsking && m_wantsAllLag && m_lag.readAll(latest, nowMs(), m_news);
     return std::exchange(m_news, {});
 }
 
@@ -102,10 +104,8 @@ void WatchedCluster::markBusyGroups(const InvestigationSnapshot& latest, const s
     m_busy = std::move(busy);
 }
 
-void WatchedCluster::addLag(std::vector<GroupOffsets> offsets) {
-    for (GroupOffsets& ofGroup : offsets) {
-        m_news.offsets.push_back({currentTime().wallMs + m_watch.status().wallBehindMs, std::move(ofGroup)});
-    }
+std::int64_t WatchedCluster::nowMs() const {
+    return currentTime().wallMs + m_watch.status().wallBehindMs;
 }
 
 ClusterStatus WatchedCluster::status(std::size_t groupCount) {
@@ -117,7 +117,11 @@ ClusterStatus WatchedCluster::status(std::size_t groupCount) {
                          .records = watch.records,
                          .isListed = watch.isListed,
                          .isCatchingUp = watch.isCatchingUp,
-                         .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem};
+                         .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,
+                         .usualCoordinators = watch.preferredLeaders};
+    if (watch.pastProblem.empty() && watch.recordsProblem.empty()) {
+        status.commitsSinceMs = m_recordsSinceMs;
+    }
     if (!m_isRunning) {
         status.notices = {"watching is stopped"};
         return status;

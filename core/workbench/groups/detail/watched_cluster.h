@@ -19,6 +19,8 @@ public:
     // Those are asked about most often. Lag is polled from the first call on.
     void select(const std::string& group);
     void setVisible(std::set<std::string> groups);
+    // Reads the lag of all groups once; ClusterStatus::hasAllLag then says so. From any thread.
+    void readAllLag() { m_wantsAllLag = true; }
     void setPace(std::chrono::milliseconds interval);  // of stable groups
     // Asks at once for what is asked only now and then, such as session timeouts.
     void askAnew() { m_watch.setPace(m_paceMs); }
@@ -30,13 +32,15 @@ private:
     using Clock = std::chrono::steady_clock;
 
     void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
-    void addLag(std::vector<GroupOffsets> offsets);
+    std::int64_t nowMs() const;
     ClusterStatus status(std::size_t groupCount);
     std::vector<std::string> activity(const GroupWatchStatus& watch, std::size_t groupCount);
     std::vector<std::string> notices(const GroupWatchStatus& watch) const;
 
     GroupPollOptions m_poll;
     std::atomic<std::int64_t> m_paceMs;
+    std::int64_t m_recordsSinceMs;  // -1: none are read
+    std::atomic<bool> m_wantsAllLag = false;
     std::atomic<bool> m_isRunning = true;
     std::mutex m_attentionMutex;
     std::optional<GroupAttention> m_attention;

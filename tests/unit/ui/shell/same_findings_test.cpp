@@ -186,7 +186,8 @@ protected:
             SCOPED_TRACE(listing.group);
             FindingList ofGroup;
             std::ranges::copy_if(printed, std::back_inserter(ofGroup), [&listing](const nlohmann::json& one) {
-                return one.at("subject").at("group") == listing.group;
+                const auto affected = one.at("affectedGroups").get<std::set<std::string>>();
+                return one.at("subject").at("group") == listing.group || affected.contains(listing.group);
             });
             m_groups.chooseGroup(QString::fromStdString(listing.group));
             expectSame(m_groups.findings().findings(), ofGroup);

@@ -1,4 +1,5 @@
 #include "core/base/output_file.h"
+#include "core/groups/detail/lag_status.h"
 #include "core/text/group_report_json.h"
 #include "tests/support/open_source.h"
 #include "ui/inspector/field_tree.h"
@@ -219,6 +220,25 @@ TEST_F(OneWorkspace, AViewOfVersion3Opens) {
     EXPECT_EQ(findings[0].title, "Request failing");
     EXPECT_EQ(mainCitation(findings[0])->field, "response.errorCode");
     EXPECT_EQ(findings[1].effectOf, "REQUEST_FAILING");
+}
+
+TEST_F(OneWorkspace, AViewOfVersion4Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-4.bsrec")});
+    const LagHistory lags = m_groups.feed()->snapshot().lagOf("billing");
+    ASSERT_TRUE(!lags.empty() && lags.back().status != nullptr);
+    EXPECT_TRUE(lags.front().isInferred);
+    EXPECT_EQ(lags.back().status->partitions.at(1).state, LagState::Stuck);
+    EXPECT_THAT(m_groups.findings().selected().blockingRecords,
+                ::testing::ElementsAre(TopicRecordPlace{"payments", 1, 40}));
+    Q_EMIT m_groups.findings().links().clicked(FindingLinks::Link::Record);
+    EXPECT_EQ(m_window.page(), Page::Topics);
+}
+
+TEST_F(OneWorkspace, ALaterLogDoesNotProlongARebalance) {
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/problem-sync-refused.pcap.xz"),
+                             inProject("resources/samples/broker.log")});
+    m_groups.chooseGroup(QString::fromStdString(m_groups.feed()->snapshot().findings->at(0).subject.group.value()));
+    EXPECT_LT(m_groups.timeline().scale().toMs() - m_groups.timeline().shown()->lastMs, 60'000);
 }
 
 TEST_F(OneWorkspace, AFindingWithoutAGroupLeadsFromGroupsToItsLogLine) {

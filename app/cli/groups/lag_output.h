@@ -1,0 +1,21 @@
+#pragma once
+
+#include "core/groups/detail/lag_status.h"
+#include "core/text/json_object.h"
+
+namespace brokerscope {
+
+// How `groups describe` and `groups watch --report` print the verdicts on partitions.
+
+// `notes` has a last cell for each partition, or is empty. Below the table stand the reasons of the verdicts.
+std::string lagTable(const std::vector<PartitionLag>& partitions, const LagStatus* status, bool isShare,
+                     const std::vector<std::string>& notes = {});
+void addVerdictJson(JsonObject& object, const PartitionVerdict& verdict);
+// {"time","lag","ageMs","verdict","partitions":[…]}, or with "problem" in place of the last three.
+std::string lagJson(const GroupLag& lag);
+// "ageMs" and "verdict" of a whole group; `status` may be null.
+void addGroupVerdictJson(JsonObject& object, const LagStatus* status);
+// "-" below 0.
+std::string durationCell(std::int64_t ms);
+
+}  // namespace brokerscope

@@ -1,0 +1,266 @@
+#include "core/findings/detail/coordinator_activity.h"
+
+#include "core/base/detail/rounded_duration.h"
+#include "core/base/utc_time.h"
+#include "core/groups/timeline_set.h"
+#include "core/groups/undated_time.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+// A dead broker is fenced after broker.session.timeout.ms (9 s); a clean handover takes far less.
+constexpr std::int64_t kMinPauseMs = 9'000;
+constexpr std::int64_t kMaxPauseMs = 900'000;  // compaction leaves longer ones
+constexpr std::int64_t kUsualPauseMemoryMs = 300'000;
+constexpr std::uint64_t kMinSteadyWrites = 5;
+constexpr std::size_t kMaxPauses = 50;                            // per partition
+constexpr std::int64_t kMaxRecordTimeMs = std::int64_t{1} << 52;  // differences of foreign times must not overflow
+
+// The members of a killed process expire up to a heartbeat interval apart.
+constexpr std::int64_t kMaxExpirySpreadMs = 500;
+constexpr std::int64_t kMaxThawMs = 2'000;  // from a coordinator's first record to the expiry
+constexpr std::int64_t kMaxRejoinMs = 12'000;
+constexpr std::size_t kMinExpiredGroups = 3;
+constexpr std::int64_t kAssumedStallMs = 120'000;  // logs do not show when it began
+
+std::optional<std::int32_t> onlyBroker(const std::set<std::optional<std::int32_t>>& candidates) {
+    return candidates.size() == 1 ? *candidates.begin() : std::nullopt;
+}
+
+bool hasJoinSoonAfter(const MemberLane& lane, std::int64_t timeMs) {
+    const std::size_t at = firstEndingAfter(lane.intervals, timeMs);
+    return at < lane.intervals.size() && lane.intervals[at].span.fromMs >= timeMs &&
+           lane.intervals[at].span.fromMs <= timeMs + kMaxRejoinMs;
+}
+
+bool hasMovedBefore(const TimelineSnapshot& timeline, std::int64_t timeMs) {
+    return std::ranges::any_of(timeline.lanes.marks, [timeMs](const LaneMark& mark) {
+        return mark.kind == LaneMark::Kind::CoordinatorMoved && mark.timeMs >= timeMs - kAssumedStallMs;
+    });
+}
+
+}  // namespace
+
+void CoordinatorActivity::observe(std::span<const GroupEvent> events) {
+    for (const GroupEvent& event : events) {
+        const auto* coordinator = std::get_if<CoordinatorSeen>(&event.said);
+        if (coordinator != nullptr && event.evidence.source == EventSource::BrokerLog) {
+            boundedEntry(m_groups, event.group, TimelineSet::kMost).loggedCoordinator = coordinator->brokerId;
+        } else if (event.leaderEpoch >= 0 && event.timeMs > 0 && event.timeMs < kMaxRecordTimeMs &&
+                   !isUndated(event.timeMs)) {
+            observeRecord(event);
+        }
+    }
+}
+
+void CoordinatorActivity::addFencing(std::int32_t broker, Occurrence line) {
+    if (m_fencings.size() < BrokerOutages::kMaxOutages) {
+        const std::int64_t timeMs = line.timeMs;
+        line.detail = fmt::format(
+            "Broker {} sent no heartbeats for broker.session.timeout.ms, and the controller fenced it", broker);
+        m_fencings.push_back({.broker = broker,
+                              .fromMs = timeMs - kMinPauseMs,
+                              .toMs = timeMs,
+                              .occurrence = std::move(line),
+                              .mayAffectAll = true});
+    }
+}
+
+void CoordinatorActivity::observeRecord(const GroupEvent& event) {
+    boundedEntry(m_groups, event.group, TimelineSet::kMost).partition = event.evidence.record.partition;
+    Partition& partition = boundedEntry(m_partitions, event.evidence.record.partition);
+    const std::int64_t pauseMs = event.timeMs - partition.lastMs;
+    if (pauseMs <= 0) {
+        return;
+    }
+    const bool wasSteady = partition.writes >= kMinSteadyWrites && partition.isLastCommit;
+    const bool isUnusual =
+        wasSteady && pauseMs >= std::max(kMinPauseMs, partition.usualPauseMs * 3 / 2) && pauseMs <= kMaxPauseMs;
+    const bool hasNewLeader = partition.writes > 0 && event.leaderEpoch > partition.leaderEpoch;
+    std::deque<Pause>& pauses = partition.pauses;
+    if (hasNewLeader && !pauses.empty() && partition.lastMs - pauses.back().toMs <= kMaxThawMs &&
+        pauses.back().isUnusual) {
+        pauses.back().hasNewLeader = true;  // a broker that thaws writes the waiting commits before it is fenced
+    } else if (isUnusual || hasNewLeader) {
+        pauses.push_back({partition.lastMs, event.timeMs, partition.last, event.evidence, isUnusual, hasNewLeader});
+    }
+    if (pauses.size() > kMaxPauses) {
+        pauses.pop_front();
+    }
+    const bool isUsual = partition.isLastCommit && event.leaderEpoch == partition.leaderEpoch &&
+                         std::holds_alternative<OffsetsCommitted>(event.said);
+    if (isUsual &&
+        (pauseMs >= partition.usualPauseMs || event.timeMs - partition.usualPauseEndMs > kUsualPauseMemoryMs)) {
+        partition.usualPauseMs = pauseMs;
+        partition.usualPauseEndMs = event.timeMs;
+    }
+    ++partition.writes;
+    partition.lastMs = event.timeMs;
+    partition.leaderEpoch = event.leaderEpoch;
+    partition.last = event.evidence;
+    partition.isLastCommit = std::holds_alternative<OffsetsCommitted>(event.said);
+}
+
+std::optional<std::int32_t> CoordinatorActivity::preferredLeader(std::int32_t partition) const {
+    const auto at = static_cast<std::size_t>(partition);
+    return at < m_preferredLeaders.size() && m_preferredLeaders[at] >= 0 ? std::optional(m_preferredLeaders[at])
+                                                                         : std::nullopt;
+}
+
+std::set<std::string> CoordinatorActivity::groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const {
+    // One without a record since the thaw does not show its new leader yet.
+    const auto overlaps = [fromMs, toMs](const Pause& pause) {
+        const bool endsAtThaw = std::abs(pause.toMs - toMs) <= kMaxThawMs;
+        return (pause.hasNewLeader || endsAtThaw) && pause.fromMs <= toMs + kMaxThawMs && pause.toMs > fromMs;
+    };
+    std::set<std::string> groups;
+    for (const auto& [name, group] : m_groups) {
+        const auto partition = m_partitions.find(group.partition);
+        if (partition != m_partitions.end() && std::ranges::any_of(partition->second.pauses, overlaps)) {
+            groups.insert(name);
+        }
+    }
+    return groups;
+}
+
+void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
+    std::vector<const Pause*> pauses;
+    for (const auto& [index, partition] : m_partitions) {
+        for (const Pause& pause : partition.pauses) {
+            if (pause.hasNewLeader && pause.isUnusual) {
+                pauses.push_back(&pause);
+            }
+        }
+    }
+    std::ranges::stable_sort(pauses, {}, &Pause::toMs);
+    for (auto next = pauses.begin(); next != pauses.end();) {
+        const Pause& first = **next;
+        const auto end =
+            std::find_if(next, pauses.end(), [&first](const Pause* one) { return one->fromMs >= first.toMs; });
+        BrokerOutage outage{.fromMs = (*std::ranges::max_element(next, end, {}, &Pause::fromMs))->fromMs,
+                            .toMs = first.toMs};
+        // Groups that had fallen silent earlier are no witnesses.
+        std::size_t witnesses = 0;
+        std::set<std::optional<std::int32_t>> leaders;
+        for (; next != end; ++next) {
+            if (outage.fromMs - (*next)->fromMs <= kMinPauseMs) {
+                ++witnesses;
+                leaders.insert(preferredLeader((*next)->after.record.partition));
+            }
+        }
+        const std::int64_t silentMs = outage.toMs - outage.fromMs;
+        if (silentMs < kMinPauseMs || (witnesses == 1 && silentMs > kAssumedStallMs)) {
+            continue;
+        }
+        outage.groups = groupsWithNewLeader(outage.fromMs, outage.toMs);
+        outage.broker = onlyBroker(leaders);
+        outage.occurrence = {
+            .timeMs = outage.fromMs,
+            .evidence = {},
+            .detail = fmt::format("A coordinator wrote nothing for {}, until {}, and was restarted or fenced",
+                                  roundedDuration(silentMs), utcTime(first.toMs)),
+            .isInferred = true,
+            .events = {first.before, first.after}};
+        outages.add(std::move(outage));
+    }
+}
+
+std::optional<CoordinatorActivity::Expiry> CoordinatorActivity::expiryOf(const TimelineSnapshot& timeline,
+                                                                         const GroupIncident& incident) const {
+    const bool isOtherCause = incident.certainty == Certainty::Observed && incident.reason != GroupReason::Unknown &&
+                              incident.reason != GroupReason::SessionTimeout;
+    if (incident.kind != GroupIncident::Kind::Departure || isOtherCause || isUndated(incident.timeMs) ||
+        incident.timeMs <= 0 || incident.timeMs >= kMaxRecordTimeMs) {
+        return std::nullopt;
+    }
+    if (incident.reason == GroupReason::SessionTimeout &&
+        std::ranges::count(incident.evidence, EventSource::BrokerLog, &EventEvidence::source) > 0) {
+        return Expiry{&timeline, &incident, nullptr};
+    }
+    const auto group = m_groups.find(timeline.group);
+    const auto partition = m_partitions.find(group != m_groups.end() ? group->second.partition : -1);
+    if (partition != m_partitions.end()) {
+        for (const Pause& pause : partition->second.pauses) {
+            if (pause.isUnusual && std::abs(incident.timeMs - pause.toMs) <= kMaxThawMs) {
+                return Expiry{&timeline, &incident, &pause};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+void CoordinatorActivity::addMassExpiry(std::span<const Expiry> expiries, BrokerOutages& outages) const {
+    constexpr std::size_t kClientKindLength = 3;  // of a client id's start
+    const Expiry& first = expiries.front();
+    BrokerOutage outage{.toMs = first.departure->timeMs};
+    std::set<std::optional<std::int32_t>> brokers;
+    std::set<std::string> applications;
+    std::size_t returnedGroups = 0;
+    bool isExpiry = false;  // records alone look the same if one application on quiet topics restarts
+    for (const auto& [timeline, departure, pause] : expiries) {
+        const MemberLane& lane = timeline->lanes.members[static_cast<std::size_t>(departure->member)];
+        applications.insert(lane.host + lane.clientId.substr(0, kClientKindLength));
+        isExpiry = isExpiry || pause == nullptr || applications.size() > 1 || hasJoinSoonAfter(lane, departure->timeMs);
+        outage.fromMs = std::max(outage.fromMs, pause != nullptr ? pause->fromMs : outage.toMs - kAssumedStallMs);
+        if (!outage.groups.insert(timeline->group).second) {
+            continue;
+        }
+        const auto returns = [&outage](const MemberLane& one) { return hasJoinSoonAfter(one, outage.toMs); };
+        returnedGroups += std::ranges::any_of(timeline->lanes.members, returns) ? 1 : 0;
+        // A coordinator that has just taken over removes the members that its predecessor kept waiting.
+        if (const auto group = m_groups.find(timeline->group);
+            group != m_groups.end() && !hasMovedBefore(*timeline, outage.toMs)) {
+            brokers.insert(pause != nullptr ? preferredLeader(group->second.partition)
+                                            : group->second.loggedCoordinator);
+        }
+    }
+    if (!isExpiry || returnedGroups < kMinExpiredGroups || 2 * returnedGroups < outage.groups.size()) {
+        return;
+    }
+    const std::string stall =
+        first.pause != nullptr ? "wrote nothing for " + roundedDuration(outage.toMs - outage.fromMs) : "stalled";
+    outage.broker = onlyBroker(brokers);
+    outage.occurrence = {
+        .timeMs = outage.toMs,
+        .evidence = {},
+        .detail = fmt::format(
+            "A coordinator {}: at {} it removed {} members of {} groups within {}, and the groups formed again", stall,
+            utcTime(outage.toMs), expiries.size(), outage.groups.size(),
+            roundedDuration(expiries.back().departure->timeMs - outage.toMs)),
+        .isInferred = true,
+        .events = first.departure->evidence};
+    outages.add(std::move(outage));
+}
+
+void CoordinatorActivity::addOutages(const std::map<std::string, SharedTimeline>& timelines,
+                                     BrokerOutages& outages) const {
+    for (const BrokerOutage& fencing : m_fencings) {
+        outages.add(fencing);
+    }
+    addFailovers(outages);
+    std::vector<Expiry> expiries;
+    for (const auto& [group, timeline] : timelines) {
+        for (const GroupIncident& incident : timeline->incidents) {
+            if (const auto expiry = expiryOf(*timeline, incident)) {
+                expiries.push_back(*expiry);
+            }
+        }
+    }
+    const auto timeOf = [](const Expiry& expiry) { return expiry.departure->timeMs; };
+    std::ranges::stable_sort(expiries, {}, timeOf);
+    for (auto first = expiries.begin(); first != expiries.end();) {
+        const auto end =
+            std::ranges::upper_bound(first, expiries.end(), timeOf(*first) + kMaxExpirySpreadMs, {}, timeOf);
+        std::set<const TimelineSnapshot*> groups;
+        std::ranges::transform(first, end, std::inserter(groups, groups.end()), &Expiry::timeline);
+        if (groups.size() >= kMinExpiredGroups) {
+            addMassExpiry({first, end}, outages);
+        }
+        first = end;
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,69 @@
+#pragma once
+
+#include "core/findings/detail/broker_outages.h"
+#include "core/groups/timeline_snapshot.h"
+
+#include <span>
+
+namespace brokerscope {
+
+// Finds the outages of coordinators without the clients' traffic, in three ways:
+//
+//   failover     partitions of __consumer_offsets get no record for unusually long, and then one of a new leader epoch
+//   mass expiry  a coordinator that was frozen removes the members of several groups at once, and they return
+//   fencing      a controller logs that a broker's session has timed out
+//
+// Not thread safe.
+class CoordinatorActivity {
+public:
+    void observe(std::span<const GroupEvent> events);
+    void addFencing(std::int32_t broker, Occurrence line);
+    // By partition of __consumer_offsets; records do not say who wrote them.
+    void setPreferredLeaders(std::vector<std::int32_t> leaders) { m_preferredLeaders = std::move(leaders); }
+
+    void addOutages(const std::map<std::string, SharedTimeline>& timelines, BrokerOutages& outages) const;
+
+private:
+    // Between two records.
+    struct Pause {
+        std::int64_t fromMs = 0;
+        std::int64_t toMs = 0;
+        EventEvidence before;
+        EventEvidence after;
+        bool isUnusual = false;
+        bool hasNewLeader = false;
+    };
+    struct Partition {
+        std::int64_t lastMs = 0;
+        std::int32_t leaderEpoch = -1;
+        EventEvidence last = {};
+        bool isLastCommit = false;
+        std::uint64_t writes = 0;
+        std::int64_t usualPauseMs = 0;  // the longest of late
+        std::int64_t usualPauseEndMs = 0;
+        std::deque<Pause> pauses = {};  // those that are unusual or have a new leader
+    };
+    struct Group {
+        std::int32_t partition = -1;
+        std::optional<std::int32_t> loggedCoordinator = {};
+    };
+    struct Expiry {
+        const TimelineSnapshot* timeline;
+        const GroupIncident* departure;
+        const Pause* pause;  // that it ended; null: a broker's log has it
+    };
+
+    void observeRecord(const GroupEvent& event);
+    std::optional<std::int32_t> preferredLeader(std::int32_t partition) const;
+    void addFailovers(BrokerOutages& outages) const;
+    std::set<std::string> groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const;
+    std::optional<Expiry> expiryOf(const TimelineSnapshot& timeline, const GroupIncident& incident) const;
+    void addMassExpiry(std::span<const Expiry> expiries, BrokerOutages& outages) const;
+
+    std::map<std::int32_t, Partition> m_partitions;
+    std::map<std::string, Group> m_groups;
+    std::vector<std::int32_t> m_preferredLeaders;
+    std::vector<BrokerOutage> m_fencings;
+};
+
+}  // namespace brokerscope

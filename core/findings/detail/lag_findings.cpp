@@ -1,0 +1,286 @@
+#include "core/findings/detail/lag_findings.h"
+
+#include "core/base/detail/rounded_duration.h"
+#include "core/base/saturated.h"
+#include "core/base/utc_time.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMinPartitionsForHot = 3;
+constexpr std::size_t kMaxSpelledOut = 4;  // stuck partitions of a topic
+constexpr std::int64_t kMinUnexplainedMs = 60'000;
+constexpr double kMinHotShare = 0.6;
+// At low rates a sticky partitioner stays with one partition for long.
+constexpr std::int64_t kMinHotPerHour = 50 * std::int64_t{3'600};
+constexpr std::int64_t kUnnoticedAbsenceMs = 120'000;  // a broker may have been away before the first reading
+
+// Advice is pasted into a shell, so a name that Kafka would refuse gets no command.
+std::string fetchCommand(const TopicRecordPlace& record) {
+    constexpr std::string_view kLegal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+    if (record.topic.find_first_not_of(kLegal) != std::string::npos || record.topic.starts_with('-')) {
+        return {};
+    }
+    return fmt::format(" To see the record, run bscope -b BROKER fetch {}:{} --from {} --max 1", record.topic,
+                       record.partition, record.offset);
+}
+
+// "0-3,7" of ascending numbers.
+std::string numberRanges(const std::vector<std::int32_t>& numbers) {
+    std::string text;
+    for (auto first = numbers.begin(); first != numbers.end();) {
+        const auto gap = std::adjacent_find(first, numbers.end(),
+                                            [](std::int64_t one, std::int64_t next) { return next != one + 1; });
+        const auto last = std::min(gap, numbers.end() - 1);
+        text += (text.empty() ? "" : ",") + std::to_string(*first) + (last != first ? '-' + std::to_string(*last) : "");
+        first = last + 1;
+    }
+    return text;
+}
+
+// The partitions [first, end) of a reading, which are those of one topic.
+class TopicLagRules {
+public:
+    TopicLagRules(const GroupLag& lag, std::size_t first, std::size_t end, FindingTallies& tallies)
+        : m_lag(lag), m_first(first), m_end(end), m_subject{{}, lag.group, row(first).topic}, m_tallies(tallies) {}
+
+    void apply() {
+        for (std::size_t at = m_first; at < m_end; ++at) {
+            checkPartition(at);
+            checkCoverage(at);
+        }
+        checkStuck();
+        checkHotPartition();
+        checkSum(LagState::Growing, "LAG_GROWING/cluster");
+        checkSum(LagState::Stopped, "GROUP_STOPPED");
+        checkSum(LagState::Inactive, "GROUP_STOPPED/inactive");
+    }
+
+private:
+    const PartitionLag& row(std::size_t at) const { return (*m_lag.partitions)[at]; }
+    const PartitionVerdict& verdict(std::size_t at) const { return m_lag.status->partitions[at]; }
+    std::int64_t unread(std::size_t at) const {
+        return verdict(at).hasUnread ? row(at).logEnd - verdict(at).unreadOffset : 0;
+    }
+
+    Occurrence occurrence(std::size_t at, std::string detail, std::int64_t value = 0) const {
+        Occurrence one{.timeMs = m_lag.timeMs,
+                       .evidence = {},
+                       .detail = std::move(detail),
+                       .value = static_cast<double>(value),
+                       .memberId = verdict(at).ownerId,
+                       .lastedMs = std::max<std::int64_t>({verdict(at).stalledMs, verdict(at).ageMs, 0})};
+        if (verdict(at).lastCommit.offset >= 0) {
+            one.records = {verdict(at).lastCommit};
+        }
+        return one;
+    }
+
+    std::string stuckText(std::size_t at) const {
+        const PartitionVerdict& one = verdict(at);
+        return fmt::format("{} at offset {} for {} (lag {}, {}{})", partitionOfLag(row(at)), one.unreadOffset,
+                           roundedDuration(one.stalledMs), unread(at),
+                           one.owner.empty() ? "no owner" : "owner " + one.owner,
+                           one.oddity.empty() ? "" : "; that record " + one.oddity);
+    }
+
+    std::string stuckSummary(const std::vector<std::size_t>& ofOwner) const {
+        std::vector<std::int32_t> numbers;
+        std::int64_t stalledMs = INT64_MAX;
+        for (const std::size_t at : ofOwner) {
+            numbers.push_back(row(at).partition);
+            stalledMs = std::min(stalledMs, verdict(at).stalledMs);
+        }
+        const std::string& owner = verdict(ofOwner.front()).owner;
+        return fmt::format("{} partitions{} for {} ({})", numbers.size(), owner.empty() ? "" : " of " + owner,
+                           roundedDuration(stalledMs), numberRanges(numbers));
+    }
+
+    void checkStuck() {
+        std::map<std::string, std::vector<std::size_t>> byOwner;
+        std::size_t count = 0;
+        for (std::size_t at = m_first; at < m_end; ++at) {
+            if (verdict(at).state == LagState::Stuck) {
+                byOwner[verdict(at).owner].push_back(at);
+                ++count;
+            }
+        }
+        for (const auto& [owner, partitions] : byOwner) {
+            const bool isSummed = count > kMaxSpelledOut && partitions.size() > 1;
+            for (const std::size_t at : partitions) {
+                Occurrence stuck = occurrence(at, !isSummed || !verdict(at).oddity.empty() ? stuckText(at) : "");
+                if (isSummed && at == partitions.front()) {
+                    stuck.detail.insert(0, stuckSummary(partitions) + (stuck.detail.empty() ? "" : ", "));
+                }
+                stuck.blockingRecord = TopicRecordPlace{row(at).topic, row(at).partition, verdict(at).unreadOffset};
+                stuck.advice = findingKinds().at("CONSUMER_STUCK/cluster").advice + fetchCommand(*stuck.blockingRecord);
+                m_tallies.hit("CONSUMER_STUCK/cluster", m_subject, stuck);
+            }
+        }
+    }
+
+    void checkPartition(std::size_t at) {
+        const PartitionVerdict& one = verdict(at);
+        const std::string name = partitionOfLag(row(at));
+        if (one.state == LagState::Expired) {
+            const std::int64_t lost = one.logStart - row(at).done;
+            m_tallies.hit(lost == 1 ? "RECORDS_EXPIRED/marker" : "RECORDS_EXPIRED", m_subject,
+                          occurrence(at,
+                                     fmt::format("{} is committed at {}, and its log starts at {}", name, row(at).done,
+                                                 one.logStart),
+                                     lost));
+        } else if (one.state == LagState::Unassigned) {
+            m_tallies.hit("PARTITION_UNASSIGNED", m_subject, occurrence(at, name, unread(at)));
+        } else if (one.state == LagState::Blocked) {
+            m_tallies.hit("BLOCKED_BY_TRANSACTION/cluster", m_subject,
+                          occurrence(at, fmt::format("In {}, {}", name, one.reason)));
+        }
+    }
+
+    void checkCoverage(std::size_t at) {
+        const PartitionVerdict& one = verdict(at);
+        const std::string name = partitionOfLag(row(at));
+        std::string missing;
+        if (!row(at).problem.empty()) {
+            missing = fmt::format("The lag of {} is not known: {}", name, row(at).problem);
+        } else if (!one.ageProblem.empty()) {
+            missing = fmt::format("The oldest unread record of {} could not be fetched: {}", name, one.ageProblem);
+        } else if (one.state == LagState::Unknown &&
+                   (one.ageMs >= kMinUnexplainedMs || (one.stalledMs >= kMinUnexplainedMs && one.writtenPerHour > 0))) {
+            missing = fmt::format("Whether the group keeps up with {} is not known: {}", name, one.reason);
+        }
+        if (!missing.empty() && one.state != LagState::Unsubscribed) {
+            m_tallies.hit("NOT_OBSERVED/lag", {{}, m_lag.group},
+                          {.timeMs = m_lag.timeMs, .evidence = {}, .detail = missing});
+        }
+    }
+
+    void checkHotPartition() {
+        double total = 0;
+        std::size_t hottest = m_first;
+        for (std::size_t at = m_first; at < m_end; ++at) {
+            if (verdict(at).writtenPerHour < 0) {
+                return;
+            }
+            total += static_cast<double>(verdict(at).writtenPerHour);
+            if (verdict(at).writtenPerHour > verdict(hottest).writtenPerHour) {
+                hottest = at;
+            }
+        }
+        const PartitionVerdict& hot = verdict(hottest);
+        const double share = static_cast<double>(hot.writtenPerHour) / std::max(total, 1.0);
+        const bool isGrowing = hot.state == LagState::Growing;
+        const bool matters = isGrowing || (!hot.owner.empty() && hot.writtenPerHour >= kMinHotPerHour);
+        if (m_end - m_first >= kMinPartitionsForHot && share >= kMinHotShare && matters) {
+            m_tallies.hit(
+                isGrowing ? "HOT_PARTITION" : "HOT_PARTITION/keepsUp", m_subject,
+                occurrence(hottest, fmt::format("{} gets {:.0f} % of the records of the topic's {} partitions ({})",
+                                                partitionOfLag(row(hottest)), 100 * share, m_end - m_first,
+                                                hourlyRateText(hot.writtenPerHour))));
+        }
+    }
+
+    void checkSum(LagState state, std::string_view code) {
+        std::size_t count = 0;
+        std::size_t oldest = m_first;
+        std::int64_t lag = 0;
+        std::int64_t written = 0;
+        std::int64_t read = 0;
+        for (std::size_t at = m_first; at < m_end; ++at) {
+            if (verdict(at).state == state) {
+                if (++count == 1 || verdict(at).ageMs > verdict(oldest).ageMs) {
+                    oldest = at;
+                }
+                lag = saturatedSum(lag, unread(at));
+                written = saturatedSum(written, std::max<std::int64_t>(verdict(at).writtenPerHour, 0));
+                read = saturatedSum(read, std::max<std::int64_t>(verdict(at).readPerHour, 0));
+            }
+        }
+        if (count == 0 || (state == LagState::Inactive && written == 0)) {
+            return;
+        }
+        const PartitionVerdict& worst = verdict(oldest);
+        const std::string cause =
+            state == LagState::Growing
+                ? fmt::format("Records are written at {} and read at {}", hourlyRateText(written), hourlyRateText(read))
+                : "The group has " + worst.reason;
+        const std::string where = count == 1 ? partitionOfLag(row(oldest)) : fmt::format("{} partitions", count);
+        const std::string age =
+            worst.ageMs < 0 ? ""
+                            : fmt::format(", and the oldest unread record is {} old", roundedDuration(worst.ageMs));
+        m_tallies.hit(code, m_subject,
+                      occurrence(oldest, fmt::format("{}. The lag is {} in {}{}", cause, lag, where, age)));
+    }
+
+    const GroupLag& m_lag;
+    std::size_t m_first;
+    std::size_t m_end;
+    FindingSubject m_subject;
+    FindingTallies& m_tallies;
+};
+
+}  // namespace
+
+void LagFindings::set(const GroupLag& lag) {
+    if (lag.status == nullptr && lag.problem.empty()) {
+        m_lags.erase(lag.group);
+        return;
+    }
+    m_lags[lag.group] = lag;
+    if (lag.status == nullptr) {
+        return;
+    }
+    for (auto& [broker, absence] : m_absences) {
+        if (absence.backMs < 0 && absence.groups.contains(lag.group) && !lag.status->failedBrokers.contains(broker)) {
+            absence.backMs = lag.timeMs;
+        }
+    }
+    for (const std::int32_t broker : lag.status->failedBrokers) {
+        Absence& absence = boundedEntry(m_absences, broker);
+        if (absence.groups.empty() || absence.backMs >= 0) {
+            absence = {.firstMs = lag.timeMs};
+        }
+        absence.lastMs = lag.timeMs;
+        absence.groups.insert(lag.group);
+    }
+}
+
+void LagFindings::addOutages(BrokerOutages& outages) const {
+    for (const auto& [broker, absence] : m_absences) {
+        const std::string detail =
+            absence.backMs < 0
+                ? fmt::format("Broker {} holds partitions, but is missing from Metadata or does not respond, as of {}",
+                              broker, utcTime(absence.lastMs))
+                : fmt::format("Broker {} was missing from Metadata or did not respond, and was back at {}", broker,
+                              utcTime(absence.backMs));
+        outages.add({.broker = broker,
+                     .fromMs = absence.firstMs - kUnnoticedAbsenceMs,
+                     .toMs = std::min(absence.lastMs, absence.firstMs + kUnnoticedAbsenceMs),
+                     .occurrence = {.timeMs = absence.firstMs, .evidence = {}, .detail = detail},
+                     .groups = absence.groups});
+    }
+}
+
+void LagFindings::report(FindingTallies& tallies) const {
+    for (const auto& [group, lag] : m_lags) {
+        if (lag.status == nullptr || lag.partitions == nullptr) {
+            tallies.hit("NOT_OBSERVED/lag", {{}, group},
+                        {.timeMs = lag.timeMs,
+                         .evidence = {},
+                         .detail = "The group's offsets could not be read: " + lag.problem});
+            continue;
+        }
+        const std::vector<PartitionLag>& rows = *lag.partitions;
+        for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
+            while (end < rows.size() && rows[end].topic == rows[first].topic) {
+                ++end;
+            }
+            TopicLagRules(lag, first, end, tallies).apply();
+        }
+    }
+}
+
+}  // namespace brokerscope

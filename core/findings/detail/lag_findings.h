@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/findings/detail/broker_outages.h"
+#include "core/groups/detail/lag_status.h"
+
+namespace brokerscope {
+
+// Turns the latest verdicts on each group's lag into findings, and notes the brokers that the readings missed. Not
+// thread safe.
+class LagFindings {
+public:
+    void set(const GroupLag& lag);
+
+    void addOutages(BrokerOutages& outages) const;
+    void report(FindingTallies& tallies) const;
+
+private:
+    struct Absence {
+        std::int64_t firstMs = 0;
+        std::int64_t lastMs = 0;
+        std::int64_t backMs = -1;  // -1: it lasts
+        std::set<std::string> groups = {};
+    };
+
+    std::map<std::string, GroupLag> m_lags;
+    std::map<std::int32_t, Absence> m_absences;  // the latest of each broker
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,208 @@
+#include "core/findings/detail/unanswered_requests.h"
+
+#include "core/base/detail/rounded_duration.h"
+#include "core/base/utc_time.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kMinOutageMs = 10'000;
+constexpr std::int64_t kMinProducerStallMs = 60'000;
+constexpr std::int64_t kMaxRetryGapMs = 65'000;       // twice request.timeout.ms, and a backoff
+constexpr std::int64_t kCommitReplicationMs = 5'000;  // offsets.commit.timeout.ms
+constexpr std::int64_t kMaxFailoverMs = 180'000;
+constexpr std::size_t kMaxBrokers = 1'000;
+constexpr std::size_t kMaxSilences = 20;  // per broker
+constexpr std::size_t kMaxWaitingClients = 1'000;
+constexpr std::size_t kMaxMemberships = 100'000;
+
+bool isChangedByRule(const Exchange& exchange) {
+    return std::ranges::any_of(exchange.notes,
+                               [](const Diagnostic& note) { return messageCode(note.id) == "PROXY_ALTERED"; });
+}
+
+}  // namespace
+
+void UnansweredRequests::Wait::add(std::uint64_t number, std::int64_t fromMs, std::int64_t toMs) {
+    if (++requests == 1 || fromMs < first.timeMs) {
+        first = {fromMs, number};
+    }
+    if (toMs >= last.timeMs) {
+        last = {toMs, number};
+    }
+}
+
+Occurrence UnansweredRequests::Wait::occurrence(std::string detail) const {
+    return {.timeMs = first.timeMs, .evidence = {first.number, last.number}, .detail = std::move(detail)};
+}
+
+void UnansweredRequests::observe(const ObservedExchange& seen) {
+    if (seen.exchange.noResponseByDesign) {
+        return;
+    }
+    if (seen.exchange.response != nullptr) {
+        m_lastResponseMs = std::max(m_lastResponseMs, seen.doneMs);
+    }
+    learnNames(seen);
+    observeBroker(seen);
+    observeProducer(seen);
+}
+
+void UnansweredRequests::learnNames(const ObservedExchange& seen) {
+    if (const auto group = textField(seen.request, "groupId"); group && m_memberships.size() < kMaxMemberships) {
+        m_memberships.emplace(seen.clientId.value_or(""), *group);
+    }
+    if (seen.exchange.brokerId >= 0) {
+        boundedEntry(m_brokers, seen.exchange.broker, kMaxBrokers).id = seen.exchange.brokerId;
+    }
+    if (seen.exchange.apiKey == api_key::kMetadata && seen.response.isValid()) {
+        const std::vector<NodeRef> brokers = elementsField(seen.response, "brokers");
+        for (const NodeRef& broker : brokers) {
+            const Endpoint advertised{textField(broker, "host").value_or(""), portField(broker)};
+            const Endpoint& address = brokers.size() == 1 ? seen.exchange.broker : advertised;
+            boundedEntry(m_brokers, address, kMaxBrokers).id =
+                static_cast<std::int32_t>(integerField(broker, "nodeId", -1));
+        }
+    }
+}
+
+// A broker serves the requests of a connection one after the other, and may hold some. Nothing: it may take any time.
+std::optional<std::int64_t> UnansweredRequests::dueTime(const ObservedExchange& seen) {
+    const Exchange& exchange = seen.exchange;
+    std::int64_t& busyUntilMs = boundedEntry(m_busyUntilMs, exchange.connection);
+    if (exchange.apiKey == api_key::kJoinGroup || exchange.apiKey == api_key::kSyncGroup || isChangedByRule(exchange)) {
+        busyUntilMs = exchange.response != nullptr ? seen.doneMs : INT64_MAX;
+        return std::nullopt;
+    }
+    if (busyUntilMs == INT64_MAX) {
+        return std::nullopt;
+    }
+    const auto heldMs = std::max<std::int64_t>(
+        {integerField(seen.request, "maxWaitMs", 0), integerField(seen.request, "timeoutMs", 0),
+         exchange.apiKey == api_key::kOffsetCommit ? kCommitReplicationMs : 0, exchange.throttleMs.value_or(0)});
+    const std::int64_t dueMs = std::max(seen.sentMs, busyUntilMs) + heldMs;
+    busyUntilMs = exchange.response != nullptr ? std::min(dueMs, seen.doneMs) + exchange.throttleMs.value_or(0) : dueMs;
+    return dueMs;
+}
+
+void UnansweredRequests::observeBroker(const ObservedExchange& seen) {
+    const Exchange& exchange = seen.exchange;
+    std::deque<Silence>& silences = boundedEntry(m_brokers, exchange.broker, kMaxBrokers).silences;
+    if (exchange.response != nullptr && seen.doneMs > silences.back().fromMs) {
+        silences.back().toMs = seen.doneMs;
+        if (seen.doneMs - silences.back().fromMs < kMinOutageMs) {
+            silences.pop_back();
+        } else if (silences.size() >= kMaxSilences) {
+            silences.erase(std::ranges::min_element(silences.begin(), silences.end() - 1, {},
+                                                    [](const Silence& one) { return one.wait.lengthMs(); }));
+        }
+        silences.push_back({.fromMs = seen.doneMs});
+    }
+    // When a request was given up is not recorded, so one without a response counts only if it was due at once.
+    const std::optional<std::int64_t> dueMs = dueTime(seen);
+    if (!dueMs || *dueMs > seen.doneMs) {
+        return;
+    }
+    for (Silence& silence : silences) {
+        if (seen.doneMs > silence.fromMs && *dueMs < silence.toMs) {
+            // An attempt long after the previous one does not show that the broker was away in between.
+            if (*dueMs - silence.wait.last.timeMs > kMaxRetryGapMs && silence.wait.lengthMs() < kMinOutageMs) {
+                silence.wait = {};
+            }
+            const bool isPrompt = exchange.response != nullptr && seen.doneMs - *dueMs < kMinOutageMs;
+            if (!isPrompt || silence.wait.requests > 2) {
+                silence.wait.add(seen.number, std::max(*dueMs, silence.fromMs), std::min(seen.doneMs, silence.toMs));
+            }
+            silence.isRefused =
+                silence.isRefused ||
+                (exchange.failure && exchange.failure->text().find("cannot connect") != std::string::npos);
+            if (silence.clientIds.size() < kMaxWaitingClients) {
+                silence.clientIds.insert(seen.clientId.value_or(""));
+            }
+        }
+    }
+}
+
+// While a producer cannot connect it sends no Produce, so its other unanswered requests show that it still tries.
+void UnansweredRequests::observeProducer(const ObservedExchange& seen) {
+    const bool isProduce = seen.exchange.apiKey == api_key::kProduce;
+    const bool isAnswered = seen.exchange.response != nullptr;
+    if (!isProduce && (isAnswered || !m_producers.contains(seen.clientId))) {
+        return;
+    }
+    Producer& producer = boundedEntry(m_producers, seen.clientId);
+    Wait& wait = producer.current;
+    if (seen.sentMs - wait.last.timeMs > kMaxRetryGapMs) {
+        wait = {};
+    }
+    const bool isAfterOneLoss = isAnswered && wait.requests == 1;
+    if (isAfterOneLoss) {
+        wait = {};
+    }
+    if (isProduce || (wait.requests > 0 && seen.sentMs > wait.first.timeMs)) {
+        wait.add(seen.number, seen.sentMs, seen.doneMs);
+    }
+    if (wait.lengthMs() > producer.longest.lengthMs()) {
+        producer.longest = wait;
+        producer.resumedMs = -1;
+    }
+    if (isAnswered) {
+        wait = {};
+        if (producer.resumedMs < 0) {
+            producer.resumedMs = seen.doneMs;
+        }
+    }
+}
+
+void UnansweredRequests::addOutages(BrokerOutages& outages) const {
+    const auto responding =
+        std::ranges::count_if(m_brokers, [](const auto& one) { return one.second.silences.back().fromMs >= 0; });
+    for (const auto& [address, broker] : m_brokers) {
+        for (const Silence& silence : broker.silences) {
+            const Wait& wait = silence.wait;
+            // A client may soon turn to another broker, or wait without sending anything.
+            const bool isBrief = wait.lengthMs() < kMinOutageMs;
+            const bool isSuspect =
+                wait.requests > 1 && (silence.isRefused || m_lastResponseMs - wait.last.timeMs >= kMinOutageMs);
+            if ((isBrief && !isSuspect) || (m_lastResponseMs < 0 && !silence.isRefused)) {
+                continue;
+            }
+            const std::string end = silence.toMs == INT64_MAX ? "no later response from it was seen"
+                                                              : "responded again at " + utcTime(silence.toMs);
+            BrokerOutage outage{.broker = broker.id,
+                                .address = address.toString(),
+                                .fromMs = wait.first.timeMs,
+                                .toMs = responding > 1 ? std::min(wait.last.timeMs, wait.first.timeMs + kMaxFailoverMs)
+                                                       : wait.last.timeMs,
+                                .occurrence = wait.occurrence(
+                                    fmt::format("The broker at {} {} for at least {}, and {}", address.toString(),
+                                                silence.isRefused ? "was unreachable" : "left all requests unanswered",
+                                                roundedDuration(wait.lengthMs()), end)),
+                                .clientIds = silence.clientIds,
+                                .isBrief = isBrief};
+            for (const auto& [clientId, group] : m_memberships) {
+                if (silence.clientIds.contains(clientId)) {
+                    outage.groups.insert(group);
+                }
+            }
+            outages.add(std::move(outage));
+        }
+    }
+}
+
+void UnansweredRequests::reportProducers(FindingTallies& tallies) const {
+    for (const auto& [clientId, producer] : m_producers) {
+        if (m_lastResponseMs >= 0 && producer.longest.lengthMs() >= kMinProducerStallMs) {
+            const std::string end = producer.resumedMs < 0 ? "" : ", until " + utcTime(producer.resumedMs);
+            tallies.hit("PRODUCER_STALLED", {clientId},
+                        producer.longest.occurrence(roundedDuration(producer.longest.lengthMs()) + end));
+        }
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "core/lag/detail/lag_verdicts.h"
+#include "core/lag/detail/waiting_records.h"
+
+#include <span>
+
+namespace brokerscope {
+
+// The plain numbers of a reading.
+GroupLag lagOf(const TimedOffsets& round, const SchemaRegistry& registry);
+
+// The times in the hour before `nowMs` at which a group's lag is rebuilt; the log ends then should be probed.
+std::set<std::int64_t> pastLagTimes(std::int64_t nowMs);
+
+// Remembers groups' commits and log ends, and explains their lag with them. Its memory is bounded (docs/limits.md). Not
+// thread safe.
+class LagAnalysis {
+public:
+    // Takes the commits among the records of __consumer_offsets.
+    void addEvents(std::span<const GroupEvent> events);
+    // `commitsSinceMs`: addEvents() got every commit since then; -1: it may have missed any.
+    void addReading(const TimedOffsets& reading, std::int64_t commitsSinceMs);
+
+    // These are about the group's latest reading.
+    std::shared_ptr<const LagStatus> judge(const TimedOffsets& reading, const TimelineSnapshot& timeline);
+    // Its lag at those of pastLagTimes() that were probed, ascending.
+    std::vector<GroupLag> pastLags(const TimedOffsets& reading) const;
+
+    // With the causes of departures that judge() has settled.
+    SharedTimeline corrected(const SharedTimeline& timeline) const;
+
+private:
+    OffsetHistory* historyOf(GroupHistory& group, const std::string& topic, std::int32_t partition);  // null: too many
+
+    std::map<std::string, GroupHistory> m_groups;
+    std::map<std::string, SettledDepartures> m_departures;
+    std::size_t m_partitions = 0;
+};
+
+}  // namespace brokerscope

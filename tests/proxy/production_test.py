@@ -1,0 +1,72 @@
+#!/usr/bin/env python3
+"""Whose fault it is, in stored runs with franz-go, sarama, kafka-go, aiokafka, Spring and Streams."""
+
+import unittest
+
+from diagnosis_test import departures, events, findings
+
+# The warnings of a run, and a pattern for the messages and advice of all its findings.
+RUNS = {
+    "broker-stall-wire": ("BROKER_UNRESPONSIVE", "left all requests unanswered for at least 1 min .* responded again"),
+    "broker-stall-logs": ("BROKER_UNRESPONSIVE", "members of 7 groups"),
+    "broker-stall-records": ("BROKER_UNRESPONSIVE", "wrote nothing for 1 min 10 s.*17 members of 7 groups"),
+    "broker-restart": ("BROKER_UNRESPONSIVE", "was unreachable for"),
+    "producer-stall": ("BROKER_UNRESPONSIVE PRODUCER_STALLED", "Produce requests went unanswered for 1 min"),
+    "hung-consumer": ("CONSUMER_STUCK", "sends heartbeats.*-3 at offset 69"),
+    "hung-consumer-prefetching": ("CONSUMER_STUCK RECORDS_REPEATED SLOW_REJOIN COMMIT_PER_RECORD", "stopped committing"),
+    "crash-loop-wrong-record": ("RESTART_LOOP SESSION_TIMEOUT CONSUMER_STUCK", "-0 was .*-1 was .*-2 was .*skip none"),
+    "crash-loop-logs": ("RESTART_LOOP SESSION_TIMEOUT", "invoices keeps leaving"),
+    "retry-after-auto-commit": ("CONSUMER_STUCK", "73 times at offset 56"),
+    "killed-coordinator": ("BROKER_UNRESPONSIVE", "was unreachable.*timed out.*effect of BROKER_UNRESPONSIVE"),
+    "thawed-kafka-3-9": ("BROKER_UNRESPONSIVE", "wrote nothing for 1 min 1. s"),
+    "kafka-go-advice": ("SLOW_REJOIN RECORDS_REPEATED", "lower MaxWait"),
+    "stale-lag": ("LAG_GROWING", "as of 2026-12-30T08:16:45"),
+    "kip848-scale-up": ("", "^$"),
+    "streams-first-start": ("", "^$"),
+    "regex-start": ("", "^$"),
+    "cron": ("", "scheduled job"),
+    "bounded-retry": ("", "retried a record and recovered"),
+    "replay": ("", "222 committed offsets.*deliberate seek"),
+}
+
+
+def text_of(found):
+    return " ".join(f"{one['message']} {one['advice']}" for one in found)
+
+
+class Production(unittest.TestCase):
+    def test_each_run_has_its_warnings_and_no_others(self):
+        for name, (codes, pattern) in RUNS.items():
+            with self.subTest(name):
+                found = findings(f"production-{name}")
+                self.assertCountEqual([one["code"] for one in found if one["severity"] != "note"], codes.split())
+                self.assertRegex(text_of(found), pattern)
+
+    def test_timeouts_are_the_effects_of_the_broker_for_a_named_group_too(self):
+        for name in ("wire", "logs"):
+            broker, *others = findings(f"production-broker-stall-{name}", "--group", "f05-spring")
+            self.assertEqual((broker["subject"]["broker"], "SESSION_TIMEOUT" in broker["effects"]), (1, True))
+            self.assertEqual({one["effectOf"] for one in others if one["code"] != "OFFSET_RESET"}, {"BROKER_UNRESPONSIVE"})
+
+    def test_records_of_a_quiet_topic_do_not_show_why_a_member_departed(self):
+        for name, group in (("kill", "p05-spring-kill"), ("clean-close", "h41-spring-quiet44")):
+            found = findings(f"production-{name}-on-quiet-topic", "--group", group)
+            self.assertEqual([(one["severity"], one["code"]) for one in found], [("note", "MEMBER_DEPARTED")])
+
+    def test_an_eager_member_revokes_what_it_keeps_too(self):
+        changes = events("production-thawed-kafka-3-9", "assignment", "eager")
+        kept = next(one for one in changes if one["removed"] and "regained" in one)
+        revoked = [number for key in ("removed", "regained") for numbers in kept[key].values() for number in numbers]
+        self.assertCountEqual(revoked, range(4))
+
+    def test_nobody_departs_in_a_scale_up(self):
+        self.assertEqual(departures("production-kip848-scale-up"), [])
+
+    def test_go_clients_get_no_java_settings(self):
+        text = text_of(findings("production-hung-consumer-prefetching") + findings("production-crash-loop-wrong-record"))
+        self.assertIn("lower the session timeout (franz-go: SessionTimeout)", text)
+        self.assertNotRegex(text, r"session\.timeout|group\.protocol|enable\.auto")
+
+
+if __name__ == "__main__":
+    unittest.main()

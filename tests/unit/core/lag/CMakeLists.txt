@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/lag LINKS core_lag core_findings)

@@ -1,0 +1,225 @@
+#include "core/findings/finding_analysis.h"
+#include "core/lag/detail/lag_analysis.h"
+#include "core/lag/detail/lag_query.h"
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using Curve = std::function<std::int64_t(std::int64_t second)>;  // an offset over time
+
+constexpr std::int64_t kStartMs = 1'800'000'000'000;
+constexpr std::int64_t kLastSecond = 600;
+
+constexpr std::int64_t msAt(std::int64_t second) {
+    return kStartMs + second * 1000;
+}
+
+Curve perSecond(std::int64_t rate, std::int64_t untilSecond = kLastSecond) {
+    return [=](std::int64_t second) { return rate * std::clamp<std::int64_t>(second, 0, untilSecond); };
+}
+
+// Ten minutes of one member that commits what it has read.
+class LagOfAGroup : public ::testing::Test {
+protected:
+    struct Partition {
+        Curve written;
+        Curve read;
+    };
+
+    void play(const std::vector<Partition>& partitions) {
+        makeTimeline(partitions.size());
+        for (std::int64_t second = 1; second < std::min(kLastSecond, m_departureSecond); second += m_commitSeconds) {
+            commit(partitions, second);
+        }
+        LagQuery query(m_reading.timeMs, kOneOffBudget);
+        query.probeDepartures(*m_timeline);
+        query.probeRates("g");
+        query.probePastLag(*m_timeline);
+        for (const Partition& partition : partitions) {
+            read(partition, query.options().probes->pastTimes.at("g"));
+        }
+        m_lag.addReading(m_reading, kStartMs);
+        GroupLag lag = lagOf(m_reading, SchemaRegistry::embedded());
+        lag.status = m_lag.judge(m_reading, *m_timeline);
+        m_verdicts = lag.status->partitions;
+        FindingAnalysis analysis(SchemaRegistry::embedded(), {}, {});
+        analysis.setTimeline(m_lag.corrected(m_timeline));
+        analysis.setLag(lag);
+        m_findings = analysis.findings();
+    }
+
+    std::vector<std::string> codes() const {
+        std::vector<std::string> all;
+        std::ranges::transform(m_findings, std::back_inserter(all), [](const Finding& one) {
+            return one.code + (one.severity == Severity::Note ? " (note)" : "");
+        });
+        return all;
+    }
+
+    std::int64_t m_commitSeconds = 5;
+    std::int64_t m_departureSecond = INT32_MAX;
+    bool m_mayRead = true;
+    LagAnalysis m_lag;
+    TimedOffsets m_reading{msAt(kLastSecond), {"g", 0, {}, {}}};
+    std::vector<PartitionVerdict> m_verdicts;
+    std::vector<Finding> m_findings;
+
+private:
+    void makeTimeline(std::size_t partitions) {
+        m_timeline->group = "g";
+        m_timeline->type = GroupType::Classic;
+        m_timeline->firstMs = kStartMs;
+        m_timeline->lastMs = m_reading.timeMs;
+        Assignment assigned{{"t", {}, TaskRole::Active, {}, {}}};
+        for (std::size_t partition = 0; partition < partitions; ++partition) {
+            assigned[0].partitions.push_back(static_cast<std::int32_t>(partition));
+        }
+        MemberInterval member;
+        member.span = {kStartMs, msAt(m_departureSecond)};
+        member.assigned = std::make_shared<const Assignment>(assigned);
+        m_timeline->lanes.members.push_back({"a-1", "a", {}, {}, MemberIndex::None, {member}});
+        m_timeline->lanes.states.push_back({member.span, "Stable", GroupType::Classic, 1, -1, {}, {}});
+        if (m_departureSecond < kLastSecond) {
+            m_timeline->lanes.states.push_back({{member.span.toMs}, "Empty", GroupType::Classic, 2, -1, {}, {}});
+            m_timeline->incidents.push_back(
+                {.timeMs = member.span.toMs, .member = MemberIndex{0}, .partitions = partitions});
+        }
+    }
+
+    void commit(const std::vector<Partition>& partitions, std::int64_t second) {
+        std::vector<OffsetsCommitted::Position> positions;
+        for (std::int32_t index = 0; index < std::ssize(partitions); ++index) {
+            const std::int64_t offset = partitions[static_cast<std::size_t>(index)].read(second);
+            if (std::exchange(m_committed[index], offset) != offset) {
+                positions.push_back({"t", index, offset});
+            }
+        }
+        if (!positions.empty()) {
+            OffsetsCommitted committed;
+            committed.offsets = std::make_shared<const std::vector<OffsetsCommitted::Position>>(positions);
+            const GroupEvent event{"g",          GroupType::Classic, {EventSource::Offsets, 0, {}, {0, second}},
+                                   msAt(second), msAt(second),       committed};
+            m_lag.addEvents({&event, 1});
+        }
+    }
+
+    void read(const Partition& partition, const std::set<std::int64_t>& pastTimes) {
+        PartitionOffsets offsets;
+        offsets.topic = "t";
+        offsets.partition = static_cast<std::int32_t>(m_reading.offsets.partitions.size());
+        offsets.committed = m_committed[offsets.partition];
+        offsets.lastStable = offsets.logEnd = partition.written(kLastSecond);
+        PartitionLog log{.logStart = 0, .problem = m_mayRead ? "" : "TOPIC_AUTHORIZATION_FAILED"};
+        for (std::int64_t second = kLastSecond;
+             m_mayRead && second >= 0 && partition.written(second) > offsets.committed; --second) {
+            log.oldest = UnreadRecord{offsets.committed, msAt(second)};
+        }
+        for (const std::int64_t timeMs : pastTimes) {
+            log.pastEnds[timeMs] = partition.written((timeMs - kStartMs) / 1000);
+        }
+        offsets.log = std::make_shared<const PartitionLog>(log);
+        m_reading.offsets.partitions.push_back(offsets);
+    }
+
+    std::shared_ptr<TimelineSnapshot> m_timeline = std::make_shared<TimelineSnapshot>();
+    std::map<std::int32_t, std::int64_t> m_committed;
+};
+
+TEST_F(LagOfAGroup, RareCommitsAreHealthy) {
+    m_commitSeconds = 120;
+    play({{perSecond(10), perSecond(10)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
+    EXPECT_EQ(m_verdicts[0].ageMs, 118'000);
+    EXPECT_THAT(codes(), ElementsAre());
+}
+
+TEST_F(LagOfAGroup, OneStuckPartitionLeadsToItsRecord) {
+    play({{perSecond(10), perSecond(10)}, {perSecond(10), perSecond(10, 551)}});
+    ASSERT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
+    EXPECT_EQ(m_findings[0].message, "No progress in t-1 at offset 5510 for 48.0 s (lag 490, owner a)");
+    EXPECT_THAT(m_findings[0].advice, HasSubstr("fetch t:1 --from 5510 --max 1"));
+}
+
+TEST_F(LagOfAGroup, OfSeveralStuckPartitionsNoneIsSingledOut) {
+    play({{perSecond(1), perSecond(1, 400)}, {perSecond(2), perSecond(2, 400)}});
+    ASSERT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
+    EXPECT_THAT(m_findings[0].blockingRecords,
+                ElementsAre(TopicRecordPlace{"t", 0, 400}, TopicRecordPlace{"t", 1, 800}));
+    EXPECT_THAT(m_findings[0].advice, HasSubstr("skip none"));
+}
+
+TEST_F(LagOfAGroup, ManyStuckPartitionsAreSummedUpByOwner) {
+    std::vector<Partition> partitions(100, {perSecond(1), perSecond(1, 401)});
+    partitions[98].written = perSecond(1, 401);
+    play(partitions);
+    ASSERT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
+    EXPECT_EQ(m_findings[0].message, "No progress in 99 partitions of a for 3 min 18 s (0-97,99)");
+    EXPECT_EQ(m_findings[0].blockingRecords.size(), 99U);
+}
+
+TEST_F(LagOfAGroup, TheTimeUntilTheFirstCommitIsAnInterval) {
+    play({{perSecond(1), [](std::int64_t second) { return second < 400 ? 0 : 400; }}});
+    EXPECT_THAT(codes(), ElementsAre("NOT_OBSERVED (note)"));
+}
+
+TEST_F(LagOfAGroup, WithoutReadTheRestIsKnown) {
+    m_mayRead = false;
+    play({{perSecond(1), perSecond(1, 400)}});
+    EXPECT_EQ(m_verdicts[0].ageMs, -1);
+    EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK", "NOT_OBSERVED (note)"));
+}
+
+TEST_F(LagOfAGroup, ASlowConsumerHasRatesAndAPast) {
+    play({{perSecond(10), perSecond(4)}});
+    ASSERT_THAT(codes(), ElementsAre("LAG_GROWING"));
+    EXPECT_THAT(m_findings[0].message, HasSubstr("written at 10/s and read at 4/s"));
+    const std::vector<GroupLag> past = m_lag.pastLags(m_reading);
+    ASSERT_EQ(past.size(), 10U);
+    EXPECT_TRUE(past[4].isInferred);
+    EXPECT_EQ(past[4].lag, 10 * 300 - 4 * 296);
+}
+
+TEST_F(LagOfAGroup, ABacklogThatShrinksHasAnEnd) {
+    play({{[](std::int64_t second) { return 5000 + second; }, perSecond(5)}});
+    EXPECT_THAT(codes(), ElementsAre());
+    EXPECT_EQ(m_verdicts[0].catchUpMs, (5600 - 5 * 596) * 1000 / 4);
+}
+
+TEST_F(LagOfAGroup, AHotPartitionExplainsItsLag) {
+    play({{perSecond(1), perSecond(1)}, {perSecond(18), perSecond(9)}, {perSecond(1), perSecond(1)}});
+    ASSERT_THAT(codes(), ElementsAre("HOT_PARTITION", "LAG_GROWING"));
+    EXPECT_THAT(m_findings[0].message, HasSubstr("t-1 gets 90 %"));
+    EXPECT_EQ(m_findings[1].effectOf, "HOT_PARTITION");
+}
+
+TEST_F(LagOfAGroup, WaitingRecordsShowThatAMemberWasDead) {
+    m_departureSecond = 445;
+    play({{perSecond(1), perSecond(1, 400)}});
+    EXPECT_THAT(codes(), ElementsAre("GROUP_STOPPED", "SESSION_TIMEOUT"));
+}
+
+TEST_F(LagOfAGroup, AMemberThatHungAndWasClosedDidNotTimeOut) {
+    m_departureSecond = 590;
+    play({{perSecond(1), perSecond(1, 400)}});
+    EXPECT_THAT(codes(), ElementsAre("GROUP_STOPPED", "MEMBER_DEPARTED (note)"));
+}
+
+TEST_F(LagOfAGroup, ACloseOnAQuietTopicIsHealthy) {
+    m_departureSecond = 445;
+    play({{perSecond(1, 400), perSecond(1, 400)}});
+    EXPECT_THAT(codes(), ElementsAre());
+}
+
+TEST_F(LagOfAGroup, AJobBetweenTwoRunsHasNotStopped) {
+    m_commitSeconds = 120;
+    m_departureSecond = 482;
+    play({{perSecond(1), perSecond(1)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
+}
+
+}  // namespace
+}  // namespace brokerscope
