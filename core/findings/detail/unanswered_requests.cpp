@@ -16,6 +16,7 @@ constexpr std::int64_t kMinProducerStallMs = 60'000;
 constexpr std::int64_t kMaxRetryGapMs = 65'000;       // twice request.timeout.ms, and a backoff
 constexpr std::int64_t kCommitReplicationMs = 5'000;  // offsets.commit.timeout.ms
 constexpr std::int64_t kMaxFailoverMs = 180'000;
+constexpr std::uint64_t kMinIgnoredRequests = 2;  // a client that exits may abandon one
 constexpr std::size_t kMaxBrokers = 1'000;
 constexpr std::size_t kMaxSilences = 20;  // per broker
 constexpr std::size_t kMaxWaitingClients = 1'000;
@@ -39,6 +40,41 @@ void UnansweredRequests::Wait::add(std::uint64_t number, std::int64_t fromMs, st
 
 Occurrence UnansweredRequests::Wait::occurrence(std::string detail) const {
     return {.timeMs = first.timeMs, .evidence = {first.number, last.number}, .detail = std::move(detail)};
+}
+
+// When a request was given up is not recorded, so one that was not due at once counts only beside one that was.
+void UnansweredRequests::Silence::add(const ObservedExchange& seen, std::int64_t dueMs) {
+    const Exchange& exchange = seen.exchange;
+    if (dueMs > seen.doneMs) {
+        if (exchange.response == nullptr && (held.timeMs < 0 || dueMs < held.timeMs)) {
+            held = {dueMs, seen.number};
+        }
+    } else {
+        // An attempt long after the previous one does not show that the broker was away in between.
+        if (dueMs - wait.last.timeMs > kMaxRetryGapMs && wait.lengthMs() < kMinOutageMs) {
+            wait = {};
+        }
+        const bool isPrompt = exchange.response != nullptr && seen.doneMs - dueMs < kMinOutageMs;
+        if (!isPrompt || wait.requests > kMinIgnoredRequests) {
+            wait.add(seen.number, std::max(dueMs, fromMs), std::min(seen.doneMs, toMs));
+        }
+        isRefused =
+            isRefused || (exchange.failure && exchange.failure->text().find("cannot connect") != std::string::npos);
+        if (clientIds.size() < kMaxWaitingClients) {
+            clientIds.insert(seen.clientId.value_or(""));
+        }
+    }
+    const std::int64_t leadMs = wait.first.timeMs - held.timeMs;
+    if (wait.requests >= kMinIgnoredRequests && held.timeMs >= 0 && leadMs > 0 && leadMs <= kMaxRetryGapMs) {
+        wait.first = held;
+    }
+}
+
+std::string UnansweredRequests::Silence::describe(const Endpoint& address) const {
+    return fmt::format("The broker at {} {} for at least {}, and {}", address.toString(),
+                       isRefused ? "was unreachable" : "left all requests unanswered", roundedDuration(wait.lengthMs()),
+                       toMs == INT64_MAX ? "no later response from it was seen"
+                                         : "responded again at " + utcTime(toMs));
 }
 
 void UnansweredRequests::observe(const ObservedExchange& seen) {
@@ -103,27 +139,10 @@ void UnansweredRequests::observeBroker(const ObservedExchange& seen) {
         }
         silences.push_back({.fromMs = seen.doneMs});
     }
-    // When a request was given up is not recorded, so one without a response counts only if it was due at once.
     const std::optional<std::int64_t> dueMs = dueTime(seen);
-    if (!dueMs || *dueMs > seen.doneMs) {
-        return;
-    }
     for (Silence& silence : silences) {
-        if (seen.doneMs > silence.fromMs && *dueMs < silence.toMs) {
-            // An attempt long after the previous one does not show that the broker was away in between.
-            if (*dueMs - silence.wait.last.timeMs > kMaxRetryGapMs && silence.wait.lengthMs() < kMinOutageMs) {
-                silence.wait = {};
-            }
-            const bool isPrompt = exchange.response != nullptr && seen.doneMs - *dueMs < kMinOutageMs;
-            if (!isPrompt || silence.wait.requests > 2) {
-                silence.wait.add(seen.number, std::max(*dueMs, silence.fromMs), std::min(seen.doneMs, silence.toMs));
-            }
-            silence.isRefused =
-                silence.isRefused ||
-                (exchange.failure && exchange.failure->text().find("cannot connect") != std::string::npos);
-            if (silence.clientIds.size() < kMaxWaitingClients) {
-                silence.clientIds.insert(seen.clientId.value_or(""));
-            }
+        if (dueMs && std::max(seen.doneMs, *dueMs) > silence.fromMs && *dueMs < silence.toMs) {
+            silence.add(seen, *dueMs);
         }
     }
 }
@@ -167,22 +186,17 @@ void UnansweredRequests::addOutages(BrokerOutages& outages) const {
             const Wait& wait = silence.wait;
             // A client may soon turn to another broker, or wait without sending anything.
             const bool isBrief = wait.lengthMs() < kMinOutageMs;
-            const bool isSuspect =
-                wait.requests > 1 && (silence.isRefused || m_lastResponseMs - wait.last.timeMs >= kMinOutageMs);
+            const bool isSuspect = wait.requests >= kMinIgnoredRequests &&
+                                   (silence.isRefused || m_lastResponseMs - wait.last.timeMs >= kMinOutageMs);
             if ((isBrief && !isSuspect) || (m_lastResponseMs < 0 && !silence.isRefused)) {
                 continue;
             }
-            const std::string end = silence.toMs == INT64_MAX ? "no later response from it was seen"
-                                                              : "responded again at " + utcTime(silence.toMs);
             BrokerOutage outage{.broker = broker.id,
                                 .address = address.toString(),
                                 .fromMs = wait.first.timeMs,
                                 .toMs = responding > 1 ? std::min(wait.last.timeMs, wait.first.timeMs + kMaxFailoverMs)
                                                        : wait.last.timeMs,
-                                .occurrence = wait.occurrence(
-                                    fmt::format("The broker at {} {} for at least {}, and {}", address.toString(),
-                                                silence.isRefused ? "was unreachable" : "left all requests unanswered",
-                                                roundedDuration(wait.lengthMs()), end)),
+                                .occurrence = wait.occurrence(silence.describe(address)),
                                 .clientIds = silence.clientIds,
                                 .isBrief = isBrief};
             for (const auto& [clientId, group] : m_memberships) {

@@ -34,6 +34,11 @@ private:
         Wait wait = {};
         std::set<std::string> clientIds = {};
         bool isRefused = false;
+        SeenAt held =
+            {};  // the first unanswered request that the broker might hold, such as a Fetch, and when it was due
+
+        void add(const ObservedExchange& seen, std::int64_t dueMs);
+        std::string describe(const Endpoint& address) const;
     };
     struct Broker {
         std::optional<std::int32_t> id = {};

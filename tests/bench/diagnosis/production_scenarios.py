@@ -74,7 +74,7 @@ def hang(scene):
 
 @scenario
 def poison(scene):
-    running_one(scene, poison=scene.random.randint(50, 60))
+    running_one(scene, poison=scene.random.choice((50, 52, 54, 56)))  # neither markers nor aborted
     scene.wait(100)
     return "CONSUMER_STUCK", "LAG_GROWING", "PARTITION_NOT_FETCHED"
 
