@@ -75,11 +75,11 @@ void LogProbeFlow::planLookups(const Lookups& lookups) {
     for (const auto& [leader, partitions] : lookups) {
         const std::size_t first = m_requests.size();
         for (const auto& [partition, timestamps] : partitions) {
+            while (m_requests.size() < first + timestamps.size()) {
+                m_requests.push_back({.leader = leader});
+            }
             std::size_t at = first;
             for (const std::int64_t timestamp : timestamps) {
-                if (at == m_requests.size()) {
-                    m_requests.push_back({.leader = leader});
-                }
                 m_requests[at++].lookups[partition.first].push_back(
                     {.partition = partition.second, .timestamp = timestamp});
             }

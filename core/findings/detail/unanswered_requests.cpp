@@ -27,6 +27,17 @@ bool isChangedByRule(const Exchange& exchange) {
                                [](const Diagnostic& note) { return messageCode(note.id) == "PROXY_ALTERED"; });
 }
 
+std::set<std::string> groupsOfClients(const std::set<std::pair<std::string, std::string>>& memberships,
+                                      const std::set<std::string>& clientIds) {
+    std::set<std::string> groups;
+    for (const auto& [clientId, group] : memberships) {
+        if (clientIds.contains(clientId)) {
+            groups.insert(group);
+        }
+    }
+    return groups;
+}
+
 }  // namespace
 
 void UnansweredRequests::Wait::add(std::uint64_t number, std::int64_t fromMs, std::int64_t toMs) {
@@ -199,11 +210,7 @@ void UnansweredRequests::addOutages(BrokerOutages& outages) const {
                                 .occurrence = wait.occurrence(silence.describe(address)),
                                 .clientIds = silence.clientIds,
                                 .isBrief = isBrief};
-            for (const auto& [clientId, group] : m_memberships) {
-                if (silence.clientIds.contains(clientId)) {
-                    outage.groups.insert(group);
-                }
-            }
+            outage.groups = groupsOfClients(m_memberships, silence.clientIds);
             outages.add(std::move(outage));
         }
     }

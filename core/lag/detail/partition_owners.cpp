@@ -17,23 +17,30 @@ std::int64_t activeSince(const GroupLanes& lanes, std::size_t current) {
     return wasRunning ? 0 : first.span.fromMs;
 }
 
+// A task reads the topics of its subtopology, and a connector is no topic.
+std::vector<std::string> topicsReadBy(const TimelineSnapshot& timeline, const AssignedTopic& assigned) {
+    if (timeline.type != GroupType::Streams && timeline.protocolType != "connect") {
+        return {assigned.name};
+    }
+    std::vector<std::string> topics;
+    if (timeline.topology != nullptr && assigned.role == TaskRole::Active) {
+        for (const auto& [topic, subtopology] : *timeline.topology) {
+            if (subtopology == assigned.name) {
+                topics.push_back(topic);
+            }
+        }
+    }
+    return topics;
+}
+
 }  // namespace
 
 std::vector<TopicAndPartition> assignedPartitionKeys(const TimelineSnapshot& timeline, const Assignment& assignment) {
     std::vector<TopicAndPartition> keys;
     for (const AssignedTopic& assigned : assignment) {
-        const auto add = [&](const std::string& topic) {
+        for (const std::string& topic : topicsReadBy(timeline, assigned)) {
             for (const std::int32_t partition : assigned.partitions) {
                 keys.emplace_back(topic, partition);
-            }
-        };
-        if (timeline.type != GroupType::Streams && timeline.protocolType != "connect") {
-            add(assigned.name);
-        } else if (timeline.topology != nullptr && assigned.role == TaskRole::Active) {
-            for (const auto& [topic, subtopology] : *timeline.topology) {
-                if (subtopology == assigned.name) {
-                    add(topic);
-                }
             }
         }
     }
