@@ -77,6 +77,9 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
         }
     }
     const bool hasCaptures = snapshot.files.captures.progress.size > 0;
+    if (snapshot.findings->empty() && found.empty() && !hasCaptures && !snapshot.files.logs.empty()) {
+        return kDataError;  // the report of each log says what it lacks
+    }
     if (snapshot.findings->empty() && status == kDone) {
         context.remark("no findings in " + (hasCaptures ? counted(snapshot.files.exchanges, "exchange", "exchanges")
                                                         : counted(found.size(), "group", "groups")));
