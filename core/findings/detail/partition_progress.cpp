@@ -128,8 +128,11 @@ void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingT
 
 void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
     // A retry of one record may follow its automatic commit.
-    if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark &&
-        m_seeks.size() < kMaxSeeks) {
+    if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark) {
+        if (m_seeks.size() == kMaxSeeks) {
+            tallies.hit("RECORDS_REPEATED/seek", m_subject, m_seeks.front());  // so many are no replay
+            m_seeks.erase(m_seeks.begin());
+        }
         m_seeks.push_back(occurrenceOf(at.timeMs, {m_lastCommit, at},
                                        fmt::format("{} offsets {} to {}", label(), fetch.offset, m_committed - 1),
                                        m_committed - fetch.offset));
