@@ -10,7 +10,8 @@ namespace brokerscope {
 //   ListOffsets for the log starts -> Fetch of the oldest unread records -> ListOffsets for past log ends
 //
 // A partition may appear once per request, so each step may take several. Groups are served in their order, and within
-// the limits of the options. The flow has no failure: what it could not read stays unknown.
+// the limits of the options. The flow has no failure: what it could not read stays unknown. Borrows the context's
+// registry. Not thread safe.
 class LogProbeFlow : public Flow {
 public:
     LogProbeFlow(GroupLagFlow::Context context, LogProbeOptions options, std::vector<GroupOffsets> groups,

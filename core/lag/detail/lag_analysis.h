@@ -22,7 +22,7 @@ public:
     // `commitsSinceMs`: addEvents() got every commit since then; -1: it may have missed any.
     void addReading(const TimedOffsets& reading, std::int64_t commitsSinceMs);
 
-    // These are about the group's latest reading.
+    // These are about the group's latest reading. Null: its offsets could not be read.
     std::shared_ptr<const LagStatus> judge(const TimedOffsets& reading, const TimelineSnapshot& timeline);
     // Its lag at those of pastLagTimes() that were probed, ascending.
     std::vector<GroupLag> pastLags(const TimedOffsets& reading) const;

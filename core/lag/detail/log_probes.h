@@ -9,7 +9,7 @@ namespace brokerscope {
 
 using TopicAndPartition = std::pair<std::string, std::int32_t>;  // topic and partition
 
-// Later versions of Fetch have no topic names.
+// Later versions of Fetch have no topic names (KIP-516).
 inline constexpr std::int16_t kMaxProbeFetchVersion = 12;
 
 struct LogProbeOptions {

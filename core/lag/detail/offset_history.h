@@ -38,7 +38,6 @@ public:
     const PartitionLog& log() const { return m_log; }
 
     // These count a repeated offset as a commit too.
-    std::int64_t lastCommitMs() const { return m_lastCommitMs; }
     const RecordPlace& lastCommit() const { return m_lastCommit; }
     std::int64_t usualIntervalMs() const;
     // The latest interval if each is longer than the one before, as with a consumer whose polls grow; else -1.
