@@ -15,6 +15,7 @@ namespace brokerscope {
 class Inspector;
 class MessageNavigator;
 class PayloadSetup;
+struct RecordView;
 struct SaveContent;
 
 // What a window shares with its pages.
@@ -29,6 +30,8 @@ struct PageContext {
     QBoxLayout& notices;                             // above every page
     std::function<ByteBuffer()> composedFrame = {};  // set by Compose; empty bytes: its input is invalid
     std::shared_ptr<PayloadSetup> payloads = {};
+    // Set by Compose. Opens the Produce dialog, with a copy of `original` from `partition` unless that is null.
+    std::function<void(const QString& topic, int partition, const RecordView* original)> produce = {};
 };
 
 // Connects one page to the workspace: it registers the page's actions, gives it the source, and translates between its
