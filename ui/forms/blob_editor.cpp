@@ -127,16 +127,8 @@ void BlobEditor::setInvalidInput(const InvalidInput& input) {
     m_outline->setProblem(input.reason);
 }
 
-// A text document changes some line ends and spaces.
 bool BlobEditor::staysAsText() const {
-    if (isLong()) {
-        return false;
-    }
-    const QByteArray bytes = m_bytes.toByteArray();
-    static constexpr std::array kChanged{u'\r', u'\u00a0', u'\u2028', u'\u2029', u'\ufdd0', u'\ufdd1'};
-    const QString text = QString::fromUtf8(bytes);
-    return isReadableText(viewOf(bytes)) &&
-           std::ranges::none_of(kChanged, [&text](char16_t changed) { return text.contains(QChar(changed)); });
+    return !isLong() && isEditableText(viewOf(m_bytes.toByteArray()));
 }
 
 void BlobEditor::showBytes() {

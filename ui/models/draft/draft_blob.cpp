@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <array>
 
 namespace brokerscope {
 namespace {
@@ -79,6 +80,13 @@ QString blobText(const DraftValue& value) {
                                : QString::fromStdString(distinctText(text.toStdString()));
     text = visibleText(text, true).replace(QLatin1Char('\n'), QChar(0x21b5));
     return isCut ? text + QChar(0x2026) : text;
+}
+
+bool isEditableText(ByteView bytes) {
+    static constexpr std::array kChanged{u'\r', u'\u00a0', u'\u2028', u'\u2029', u'\ufdd0', u'\ufdd1'};
+    const QString text = textOf(bytes);
+    return isReadableText(bytes) &&
+           std::ranges::none_of(kChanged, [&text](char16_t changed) { return text.contains(QChar(changed)); });
 }
 
 }  // namespace brokerscope

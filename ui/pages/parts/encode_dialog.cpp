@@ -2,10 +2,10 @@
 
 #include "core/base/text_scan.h"
 #include "core/payloads/detail/payload_decoder.h"
-#include "core/payloads/detail/payload_encoder.h"
 #include "core/text/indented_json.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/pages/parts/format_field.h"
+#include "ui/pages/parts/payload_text.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/message_bar.h"
 
@@ -77,14 +77,9 @@ void EncodeDialog::accept() {
     m_messages->showMessage(StatusKind::Info, tr("Encoding…"));
     m_work.start(
         this,
-        [context = m_context, side = m_side, choice = m_format->choice(), topic = m_topic->text().toStdString(),
+        [codec = PayloadTextCodec(m_context, m_topic->text().toStdString(), m_side), choice = m_format->choice(),
          text = m_text->toPlainText().toStdString()](const CancelToken& cancel) {
-            return choice
-                .and_then([&](const PayloadChoice& valid) {
-                    return PayloadEncoder::create(*context.payloads()->schemas, valid, topic, side, context.limits(),
-                                                  cancel);
-                })
-                .and_then([&](const PayloadEncoder& encoder) { return encoder.encode(text); });
+            return choice.and_then([&](const PayloadChoice& valid) { return codec.encode({text, valid}, cancel); });
         },
         [this](const Result<ByteBuffer>& bytes) {
             if (!bytes) {

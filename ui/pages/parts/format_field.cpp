@@ -31,6 +31,7 @@ FormatField::FormatField(const QString& name, const PayloadChoice& choice, QWidg
             m_text->setCurrentText(path);
         }
     });
+    connect(m_text, &QComboBox::editTextChanged, this, &FormatField::edited);
     setFocusProxy(m_text);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins({});

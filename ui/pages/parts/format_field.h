@@ -17,6 +17,9 @@ public:
     void setChoice(const PayloadChoice& choice);
     Result<PayloadChoice> choice() const;
 
+Q_SIGNALS:
+    void edited();
+
 private:
     QComboBox* m_text;
 };

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "core/topology/cluster_snapshot.h"
+#include "ui/models/draft/draft_header_table_model.h"
+#include "ui/pages/parts/payload_editor.h"
+
+#include <QDialog>
+
+class QComboBox;
+
+namespace brokerscope {
+
+// Asks for one record: its key, headers, value and partition. It sends nothing, and deletes itself when it is closed.
+// GUI thread.
+class ProduceDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    // The context has the cluster's payload settings, and the topic has partitions. `original` is copied; null: a new
+    // record. A `partition` that the topic lacks, such as -1, leaves the choice to the key.
+    ProduceDialog(const ReadingContext& context, TopicInfo topic, int partition, const NewRecord* original,
+                  QWidget* parent);
+
+    MessageBar& messages() const { return *m_messages; }
+    void accept() override;  // stays open if the input cannot be encoded
+
+Q_SIGNALS:
+    void composed(const QJsonObject& body);  // of a Produce request, with the fields of all versions
+
+private:
+    void setUpPartitions(int partition);
+    QWidget* makeHeaders();
+    QWidget* makeButtons();
+    void finish(const PayloadEditor::Bytes& key, const PayloadEditor::Bytes& value);
+
+    TopicInfo m_topic;
+    DraftRecordSet m_batch;  // one record, which holds the headers
+    DraftHeaderTableModel m_headers;
+    QComboBox* m_partition;
+    MessageBar* m_messages;
+    PayloadEditor* m_key = nullptr;
+    PayloadEditor* m_value = nullptr;
+};
+
+}  // namespace brokerscope
