@@ -35,7 +35,7 @@ constexpr std::size_t kMostSets = 200;
 constexpr int kMostSpans = 1000;  // rows of remarks that are drawn over several columns
 constexpr int kTableShare = 3;
 // Texts as wide as those of the columns usually are.
-constexpr std::array kUsualTexts{"000000000000", "0000-00-00 00:00:00.000 UTC", "a key of some length",
+constexpr std::array kUsualTexts{"000000000", "0000-00-00 00:00:00.000 UTC", "customer-000000",
                                  "a value of a record that says what happened, and where"};
 
 void fitColumns(QTableView& table) {
@@ -85,6 +85,7 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->addWidget(m_table);
     splitter->addWidget(m_text);
+    splitter->setSizes({kTableShare * height(), height()});
     splitter->setStretchFactor(0, kTableShare);
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
@@ -101,6 +102,7 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
 void RecordsPane::setUpBar(TitleBar& bar) {
     m_chooser->setAccessibleName(tr("Record set"));
     m_chooser->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_chooser->setMinimumWidth(controlHeight());  // a long topic name must not widen the window
     m_form->setAccessibleName(tr("Key and value format"));
     bar.addBefore(m_chooser);
     m_controls->setToolTip(tr("Show transaction markers and other control records"));
@@ -151,6 +153,27 @@ void RecordsPane::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!m_isRead) {
         findSets();
+    }
+}
+
+void RecordsPane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fitToWidth();
+}
+
+// A narrow pane gives its width to the values, and the name of the partition a row of its own.
+void RecordsPane::fitToWidth() {
+    constexpr int kLettersOfAllColumns = 125;
+    const bool isNarrow = width() < kLettersOfAllColumns * fontMetrics().averageCharWidth();
+    m_table->setColumnHidden(RecordTableModel::TimestampColumn, isNarrow);
+    m_table->setColumnHidden(RecordTableModel::HeadersColumn, isNarrow);
+    m_table->setColumnHidden(RecordTableModel::SizeColumn, isNarrow);
+    const RecordTableModel::Counts& counts = m_model->counts();
+    m_table->setColumnHidden(RecordTableModel::StateColumn,
+                             counts.aborted + (isNarrow ? 0 : counts.controls + counts.remarks) == 0);
+    if (std::exchange(m_isNarrow, isNarrow) != isNarrow) {
+        isNarrow ? static_cast<QVBoxLayout*>(layout())->insertWidget(0, m_chooser) : m_bar->addBefore(m_chooser);
+        m_chooser->setVisible(m_sets.size() > 1);
     }
 }
 
@@ -277,7 +300,7 @@ void RecordsPane::showFacts() {
     }
     m_bar->setFacts(facts.join(QStringLiteral(" · ")));
     m_controls->setVisible(counts.controls > 0);
-    m_table->setColumnHidden(RecordTableModel::StateColumn, counts.controls + counts.aborted + counts.remarks == 0);
+    fitToWidth();
 }
 
 void RecordsPane::chooseRecord() {

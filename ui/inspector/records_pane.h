@@ -45,6 +45,7 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct Wanted {
@@ -54,6 +55,7 @@ private:
     };
 
     void setUpBar(TitleBar& bar);
+    void fitToWidth();
     void findSets();
     void readSet(int set);
     MaskRecord maskOfSet() const;  // of the records that are shown
@@ -71,6 +73,7 @@ private:
     std::shared_ptr<OpenDocument> m_document;
     std::vector<NodeRef> m_sets;
     bool m_isRead = true;
+    bool m_isNarrow = false;
     int m_set = -1;
     LatestWork m_reading;            // of that set
     std::optional<Wanted> m_wanted;  // being opened
