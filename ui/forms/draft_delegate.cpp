@@ -136,8 +136,13 @@ QString helpOf(DraftDelegate::Button button) {
 
 bool DraftDelegate::helpEvent(QHelpEvent* event, QAbstractItemView* view, const QStyleOptionViewItem& option,
                               const QModelIndex& index) {
-    const QString help =
-        event->type() == QEvent::ToolTip ? helpOf(buttonAt(event->pos(), option.rect, index)) : QString();
+    QString help = event->type() == QEvent::ToolTip ? helpOf(buttonAt(event->pos(), option.rect, index)) : QString();
+    // A long value leaves no room for its origin.
+    const QString note = index.data().toString().section(QChar(FieldCell::kPartSeparator), 1);
+    if (const QString tip = index.data(Qt::ToolTipRole).toString();
+        help.isEmpty() && !note.isEmpty() && !tip.contains(note)) {
+        help = tip + u'\n' + note;
+    }
     if (help.isEmpty()) {
         return QStyledItemDelegate::helpEvent(event, view, option, index);
     }
@@ -223,7 +228,8 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 }
 
 QSize DraftDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    return {QStyledItemDelegate::sizeHint(option, index).width() + kButtonSize, rowHeight()};
+    const int buttons = index.column() == TreeColumn::Field ? 0 : kButtonSize;
+    return {QStyledItemDelegate::sizeHint(option, index).width() + buttons, rowHeight()};
 }
 
 QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem& /*option*/,

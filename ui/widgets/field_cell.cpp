@@ -79,11 +79,36 @@ int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFon
     return area.left();
 }
 
+// An editable value has the room that it needs. Its note is at the right edge, if that leaves enough to read.
+void paintFramedParts(QPainter& painter, const QRect& area, const Palette& palette, const QFont& font,
+                      const FieldCell& cell, ShapedTexts& texts) {
+    constexpr int kMinNoteLetters = 20;
+    const QChar separator(FieldCell::kPartSeparator);
+    const QString value = cell.text.section(separator, 0, 0);
+    const QString note = cell.text.section(separator, 1);
+    const QFont noteFont = smallFont();
+    const QFontMetrics noteMetrics(noteFont);
+    const int valueWidth = texts.width(value, font);
+    const int noteWidth = texts.width(note, noteFont);
+    const bool isFarTooLong = valueWidth > area.width() * 5 / 4;
+    const int noteRoom = isFarTooLong ? area.width() * 2 / 5 : area.width() - valueWidth - kPartGap;
+    int valueRoom = area.width();
+    if (!note.isEmpty() && noteRoom > std::min(noteWidth, kMinNoteLetters * noteMetrics.averageCharWidth())) {
+        painter.setPen(partColour(palette, cell, 1));
+        texts.paint(painter, area, Qt::AlignRight,
+                    noteWidth < noteRoom ? note : noteMetrics.elidedText(note, Qt::ElideRight, noteRoom), noteFont);
+        valueRoom -= std::min(noteWidth, noteRoom) + kPartGap;
+    }
+    painter.setPen(partColour(palette, cell, 0));
+    texts.paint(painter, area, Qt::AlignLeft,
+                valueWidth <= valueRoom ? value : QFontMetrics(font).elidedText(value, Qt::ElideMiddle, valueRoom),
+                font);
+}
+
 }  // namespace
 
 int roomOfFieldPart(int room, int wanted, int wantedByNext) {
-    const bool isShort = wanted <= room * 3 / 4;
-    return isShort ? room : room - std::min(wantedByNext, room * 2 / 5);
+    return wanted < room ? room : room - std::min(wantedByNext, room * 2 / 5);
 }
 
 void paintFieldGround(QPainter& painter, const QStyleOptionViewItem& option, const FieldCell& cell) {
@@ -111,6 +136,9 @@ void paintFieldContents(QPainter& painter, const QRect& area, const QStyleOption
         painter.setPen(palette.border);
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(frame, Metrics::SmallRadius, Metrics::SmallRadius);
+        paintFramedParts(painter, rest.adjusted(0, 0, -kPadding / 2, 0), palette, font, cell, texts);
+        painter.restore();
+        return;
     }
     const int badgeRoom = cell.badge.isEmpty() ? 0 : QFontMetrics(smallFont()).horizontalAdvance(cell.badge) + 20;
     const int end = paintParts(painter, rest.adjusted(0, 0, -badgeRoom, 0), palette, font, cell, texts);

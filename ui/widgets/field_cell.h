@@ -35,7 +35,7 @@ struct FieldCell {
 };
 
 // Of `room` pixels, those for a part that wants `wanted` where another follows that wants `wantedByNext` (0: none). A
-// short value, such as a timestamp, is never cut for what is known about it; a long one leaves that some room.
+// value that fits is never cut for what is known about it; a longer one leaves that some room.
 int roomOfFieldPart(int room, int wanted, int wantedByNext);
 
 // Ground and hairline of a whole cell, selection included.

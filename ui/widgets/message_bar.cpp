@@ -13,6 +13,8 @@
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QShortcut>
+#include <QStyleOptionButton>
+#include <QStylePainter>
 #include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -22,6 +24,24 @@ namespace brokerscope {
 namespace {
 
 constexpr int kMessageBarWidth = 3;
+
+class MessageButton : public QPushButton {
+public:
+    using QPushButton::QPushButton;
+
+protected:
+    // The first click may have been for another button, which made this one appear.
+    void mouseDoubleClickEvent(QMouseEvent* /*event*/) override {}
+
+    void paintEvent(QPaintEvent* /*event*/) override {
+        QStyleOptionButton option;
+        initStyleOption(&option);
+        if (isFlat() && isEnabled()) {
+            option.palette.setBrush(QPalette::ButtonText, option.palette.link());
+        }
+        QStylePainter(this).drawControl(QStyle::CE_PushButton, option);
+    }
+};
 
 QLabel* makeSentence(QWidget* parent) {
     auto* label = new QLabel(parent);
@@ -74,6 +94,7 @@ void MessageBar::hideCloseButton() {
 void MessageBar::setNarrow() {
     layout()->removeItem(m_actions);
     m_actions->setParent(nullptr);
+    m_actions->setSpacing(Metrics::Spacing);
     m_sentences->addLayout(m_actions);
     m_sentences->setAlignment(m_actions, Qt::AlignLeft);
 }
@@ -104,11 +125,18 @@ void MessageBar::showMessage(StatusKind kind, const QString& cause, const QStrin
 }
 
 QPushButton* MessageBar::addAction(const QString& text) {
-    auto* button = new QPushButton(text, this);
+    auto* button = new MessageButton(text, this);
     button->setAutoDefault(false);
     m_actions->addWidget(button);
     setTabOrder(m_close->previousInFocusChain(), button);  // before the cross
     return button;
+}
+
+QPushButton* MessageBar::addLink(const QString& text) {
+    QPushButton* link = addAction(text);
+    link->setFlat(true);
+    link->show();
+    return link;
 }
 
 QCheckBox* MessageBar::addOption(const QString& text) {
@@ -175,6 +203,9 @@ QString MessageBar::nextStep() const {
 }
 
 void MessageBar::updateLook() {
+    QFont weight;
+    weight.setWeight(m_emphasizesErrors && m_kind == StatusKind::Error ? QFont::DemiBold : QFont::Normal);
+    m_cause->setFont(weight);
     const QString name = statusIconName(m_kind);
     m_icon->setVisible(!name.isEmpty());
     m_icon->setPixmap(

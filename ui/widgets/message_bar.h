@@ -23,12 +23,14 @@ public:
 
     // For narrow places: buttons stand below the sentences.
     void setNarrow();
+    void emphasizeErrors() { m_emphasizesErrors = true; }  // their cause is bold
     // For a message that needs one of its buttons pressed: neither the cross nor Escape dismisses it.
     void hideCloseButton();
     // Shows a message and forgets the buttons of the one before. `nextStep` may be empty.
     void showMessage(StatusKind kind, const QString& cause, const QString& nextStep = {});
     // Adds a button that offers the next step; the caller connects to its clicked().
     QPushButton* addAction(const QString& text);
+    QPushButton* addLink(const QString& text);  // the same, less prominent
     QCheckBox* addOption(const QString& text);  // beside the buttons, and removed with them
     // As addAction(), for taking back what the message tells of.
     QPushButton* addUndo();
@@ -66,6 +68,7 @@ private:
     QHBoxLayout* m_actions;
     QToolButton* m_close;
     QPushButton* m_undo = nullptr;
+    bool m_emphasizesErrors = false;
     StatusKind m_kind = StatusKind::Neutral;
 };
 
