@@ -6,19 +6,27 @@
 #include "core/topology/node_values.h"
 #include "core/value/draft_json.h"
 #include "ui/forms/draft_tree.h"
+#include "ui/inspector/inspector.h"
+#include "ui/inspector/records_pane.h"
+#include "ui/models/message/record_table_model.h"
 #include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/api_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/holding_bar.h"
+#include "ui/pages/compose/join_bar.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/timeline/timeline_view.h"
 
+#include <QApplication>
 #include <QCheckBox>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QUuid>
@@ -145,10 +153,14 @@ protected:
                waitUntil([this] { return bar() == nullptr; });
     }
 
+    void enterGroupAndTopic() {
+        for (QLineEdit* field : m_page.conversation().joinBar().findChildren<QLineEdit*>()) {
+            field->setText(name());
+        }
+    }
     void joinByHeartbeats(int apiKey, const char* confirmation) {
         m_page.chooseApi(apiKey);
-        set("groupId", name());
-        set("subscribedTopicNames[0]", name());
+        enterGroupAndTopic();
         EXPECT_THAT(send(confirmation), HasSubstr(": join, epoch "));
         ASSERT_NE(bar(), nullptr);
         bar()->findChild<QCheckBox*>()->setChecked(true);
@@ -172,7 +184,7 @@ protected:
         EXPECT_THAT(at("topics[0].partitions[0].committedOffset").siblingAtColumn(1).data().toString().toStdString(),
                     EndsWith("from Fetch"));
         m_page.send();
-        EXPECT_TRUE(waitUntil([this] { return m_page.messages().cause().endsWith(u"-0: none → 2."); }));
+        EXPECT_TRUE(waitUntil([this] { return m_page.messages().cause().endsWith(u"Partition 0: none → 2."); }));
         EXPECT_THAT(send("Send OffsetCommit"), EndsWith("-0 → 2"));
         EXPECT_EQ(askFor("topics[0].partitions[0].committedOffset", api_key::kOffsetFetch, 3,
                          R"({"groupId": "@", "topics": null})"),
@@ -211,9 +223,7 @@ protected:
 
 TEST_F(ComposeConversation, AClassicMemberJoinsCommitsLeavesAndIsReplayed) {
     m_page.chooseApi(api_key::kJoinGroup);
-    set("groupId", name());
-    set("protocols[0].metadata",
-        QByteArray(QByteArray::fromHex("000000000001000f") + name().toUtf8() + QByteArray::fromHex("ffffffff")));
+    enterGroupAndTopic();
     EXPECT_THAT(send("Send JoinGroup"), EndsWith("MEMBER_ID_REQUIRED"));
     EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Info);
     EXPECT_EQ(next("Next: JoinGroup"), m_name + ": generation 1, leader, 1 member");
@@ -226,6 +236,117 @@ TEST_F(ComposeConversation, AClassicMemberJoinsCommitsLeavesAndIsReplayed) {
     m_page.chooseApi(api_key::kJoinGroup);
     EXPECT_THAT(outcome(), EndsWith("leader, 1 member"));
     EXPECT_EQ(replay(), "8 of 8 requests passed.");
+}
+
+class ComposeByMouse : public ComposeConversation {
+protected:
+    void SetUp() override {
+        ASSERT_NO_FATAL_FAILURE(ComposeConversation::SetUp());
+        m_window.activateWindow();
+        ASSERT_TRUE(waitUntil([this] { return m_window.isActiveWindow(); }));
+    }
+    void click(QWidget& widget, QPoint at) {
+        m_clicked = &widget;
+        m_clickedArea = areaOf(widget);
+        ++m_clicks;
+        QTest::mouseClick(&widget, Qt::LeftButton, {}, at);
+    }
+    QRect areaOf(const QWidget& widget) { return {widget.mapTo(&m_window, QPoint()), widget.size()}; }
+    // Waits for it to get the focus. By then no other button may be where the previous click was.
+    bool clickFocused(const char* text) {
+        const bool hasFocus = waitUntil([&] {
+            return m_window.focusWidget() != nullptr && m_window.focusWidget()->property("text") == QLatin1String(text);
+        });
+        if (hasFocus) {
+            QCoreApplication::processEvents();
+            for (const QPushButton* button : m_page.findChildren<QPushButton*>()) {
+                EXPECT_FALSE(button != m_clicked && button->isVisible() && areaOf(*button).intersects(m_clickedArea))
+                    << button->text().toStdString();
+            }
+            click(*m_window.focusWidget(), {});
+        }
+        return hasFocus;
+    }
+
+    int m_clicks = 0;
+    QPointer<QWidget> m_clicked;
+    QRect m_clickedArea;
+};
+
+TEST_F(ComposeByMouse, JoiningOnesOwnGroupAndTopicUpToTheCommitTakesFifteenClicks) {
+    auto* apis = m_page.findChild<ApiPanel*>()->findChild<QTreeView*>();
+    const QModelIndex join =
+        apis->model()
+            ->match(apis->model()->index(0, 0), Qt::DisplayRole, QStringLiteral("JoinGroup"), 1, Qt::MatchRecursive)
+            .value(0);
+    apis->scrollTo(join);
+    click(*apis->viewport(), apis->visualRect(join).center());
+    QTest::keyClicks(m_window.focusWidget(), name());
+    QTest::keyClick(m_window.focusWidget(), Qt::Key_Tab);
+    QTest::keyClicks(m_window.focusWidget(), name());
+    // On a desktop, the completions never become the active window, and the next click closes them.
+    QCoreApplication::processEvents();
+    ASSERT_NE(QApplication::activePopupWidget(), nullptr);
+    QApplication::activePopupWidget()->close();
+    m_window.activateWindow();
+    ASSERT_TRUE(waitUntil([this] { return QApplication::activeWindow() == &m_window; }));
+    click(*m_page.findChild<QPushButton*>(QStringLiteral("send")), {});
+    for (const char* button :
+         {"Send JoinGroup", "Next: JoinGroup", "Send", "Next: SyncGroup", "Send", "Next: OffsetFetch", "Send",
+          "Next: ListOffsets", "Send", "Next: Fetch", "Send", "Next: OffsetCommit", "Send OffsetCommit"}) {
+        ASSERT_TRUE(clickFocused(button)) << button << " after " << outcome();
+    }
+    EXPECT_TRUE(waitUntil([this] { return outcome() == m_name + ": " + m_name + "-0 → 2"; })) << outcome();
+    EXPECT_EQ(m_clicks, 15);
+}
+
+TEST_F(ComposeByMouse, TheShortcutOfNextLeadsToAFetchThatShowsItsValues) {
+    m_page.chooseApi(api_key::kListOffsets);
+    set("topics[0].name", name());
+    set("topics[0].partitions[0].timestamp", -2);
+    send();
+    QTest::keyClick(&m_window, Qt::Key_Return, Qt::AltModifier);
+    ASSERT_TRUE(clickFocused("Send"));
+    Inspector& inspector = m_page.response().inspector();
+    const QTableView& records = inspector.recordsPane().table();
+    ASSERT_TRUE(waitUntil([&] { return records.isVisible() && records.model()->rowCount() == 2; }));
+    const QModelIndex value = records.model()->index(1, RecordTableModel::ValueColumn);
+    EXPECT_EQ(value.data().toString().toStdString(), "b");
+    EXPECT_TRUE(waitUntil(
+        [&] { return (records.visualRect(value) & records.viewport()->rect()).width() > records.width() / 2; }));
+    inspector.setView(Inspector::View::TreeAndHex);
+    send();
+    EXPECT_EQ(inspector.view(), Inspector::View::TreeAndHex);
+}
+
+TEST_F(ComposeConversation, ARefusedCommitNamesItsErrorOnce) {
+    m_page.chooseApi(api_key::kOffsetCommit);
+    m_page.setVersion(8);
+    set("groupId", name());
+    set("topics[0].name", name());
+    set("topics[0].partitions[0].partitionIndex", 1);
+    m_page.draft().duplicate(at("topics[0].partitions[0]"));
+    set("topics[0].partitions[1].partitionIndex", 2);
+    EXPECT_EQ(send("Send OffsetCommit"), "Not committed: " + m_name + " 1,2, UNKNOWN_TOPIC_OR_PARTITION");
+    EXPECT_TRUE(m_page.messages().isHidden());
+}
+
+TEST_F(ComposeConversation, AFailedHeartbeatLeavesOneNextButton) {
+    connectThroughProxy("api:Heartbeat => error REBALANCE_IN_PROGRESS");
+    m_page.chooseApi(api_key::kJoinGroup);
+    enterGroupAndTopic();
+    send("Send JoinGroup");
+    next("Next: JoinGroup");
+    bar()->findChild<QCheckBox*>()->setChecked(true);
+    const auto offersJoin = [](const MessageBar& message) {
+        return std::ranges::any_of(message.findChildren<QPushButton*>(), [](const QPushButton* button) {
+            return button->isVisible() && button->text() == u"Next: JoinGroup";
+        });
+    };
+    ASSERT_TRUE(waitUntil([&] { return offersJoin(m_page.messages()); }));
+    EXPECT_FALSE(offersJoin(m_page.response().outcome()));
+    m_page.messages().clear();
+    EXPECT_TRUE(waitUntil([&] { return offersJoin(m_page.response().outcome()); }));
 }
 
 TEST_F(ComposeConversation, AConsumerMemberCommitsAndLeavesOnDisconnect) {
@@ -319,7 +440,7 @@ TEST_F(ComposeConversation, TheUsersDraftReturnsAfterACommitAndIsTheOneThatIsSav
     m_page.chooseApi(api_key::kProduce);
     EXPECT_EQ(formJson(), own);
     EXPECT_TRUE(m_page.response().isOfEarlierRequest());
-    EXPECT_THAT(advice(), StartsWith("sent "));
+    EXPECT_EQ(advice(), "");
     ASSERT_TRUE(transactionBecomes("CompleteCommit"));
     EXPECT_THAT(send("Send Produce"), EndsWith("-0 @ 4, 1 record"));
     EXPECT_EQ(bar(), nullptr);
@@ -352,7 +473,7 @@ TEST_F(ComposeConversation, ALostCommitIsUnknownUntilTheCoordinatorReportsIt) {
     connectThroughProxy("api:EndTxn => close response\napi:DescribeTransactions => error NOT_COORDINATOR");
     beginTransaction();
     next("Next: EndTxn (commit)", "Send EndTxn");
-    EXPECT_EQ(advice(), "Outcome unknown: the request was sent and may have been applied.");
+    EXPECT_EQ(outcome(), "Outcome unknown: the request was sent and may have been applied.");
     ASSERT_NE(bar(), nullptr);
     EXPECT_THAT(bar()->cause().toStdString(), HasSubstr("may be committed or still open"));
     m_proxy->setRules({});
@@ -419,9 +540,9 @@ TEST_F(ComposeConversation, AdviceStaysWithItsResponseAndClaimsNoRebalance) {
     EXPECT_THAT(send("Send SyncGroup"), HasSubstr("ILLEGAL_GENERATION"));
     EXPECT_THAT(advice(), AllOf(HasSubstr("generation"), Not(HasSubstr("rebalanc"))));
     m_page.chooseApi(api_key::kJoinGroup);
-    EXPECT_THAT(advice(), StartsWith("sent "));
+    EXPECT_EQ(advice(), "");
     EXPECT_NE(formJson(), own);
-    m_page.conversation().ownDraftButton().click();
+    chooseEntry(m_page, "Back to my draft");
     EXPECT_EQ(formJson(), own);
 }
 

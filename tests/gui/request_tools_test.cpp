@@ -137,7 +137,7 @@ TEST_F(ToolsOfARequest, TwoFramesInPiecesWithoutApiVersionsAreTwoAnsweredExchang
         EXPECT_EQ(*exchange->request, *sent->request);
         EXPECT_NE(exchange->response, nullptr);
     }
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("Sent 2 frames in one write."));
+    EXPECT_TRUE(m_page.response().outcome().nextStep().startsWith(u"Sent 2 frames in one write."));
 }
 
 TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
@@ -418,9 +418,7 @@ TEST_F(ToolsOfARequest, AnEditorTakesAChoiceByItsNameAndATextOfAnyLength) {
 
 TEST_F(ToolsOfARequest, EditedBytesAreToldAsWhatTheyAre) {
     const auto says = [this](const char16_t* words) {
-        return std::ranges::any_of(m_page.findChildren<ElidedLabel*>(), [words](const ElidedLabel* label) {
-            return label->text().contains(QStringView(words));
-        });
+        return m_page.findChild<ComposeHeader*>()->toolTip().contains(QStringView(words));
     };
     m_tools.malform(FrameFault::Twice);
     EXPECT_TRUE(m_page.request().messages().cause().startsWith(u"These bytes contain 2 complete frames"));
@@ -431,12 +429,13 @@ TEST_F(ToolsOfARequest, EditedBytesAreToldAsWhatTheyAre) {
 }
 
 TEST_F(ToolsOfARequest, AFrameThatLacksBytesIsSaidToBeWaitedFor) {
-    m_page.findChild<ComposeHeader*>()->findChild<WholeNumberBox*>()->setValue(1);
+    m_tools.delivery().findChild<WholeNumberBox*>()->setValue(1);
     m_page.request().editFrame(*fromHex("00000015 0003 0004 00000007 0000 ffffffff"));
     m_page.send();
     clickLast(m_page, QStringLiteral("Send Metadata"));
-    EXPECT_TRUE(waitUntil([this] { return m_page.messages().nextStep().contains(u"7 bytes more"); }))
-        << m_page.messages().cause().toStdString();
+    EXPECT_TRUE(waitUntil([this] {
+        return m_page.response().outcome().accessibleDescription().contains(u"7 bytes more");
+    })) << m_page.messages().cause().toStdString();
 }
 
 TEST_F(ToolsOfARequest, TheChosenBytesGoWithAnElementThatIsMovedOrTakesAnothersPlace) {
@@ -570,10 +569,11 @@ TEST_F(ToolsOfARequest, AnAnswerOfTheWrongLeaderOffersToSendAgain) {
     constexpr std::int16_t kUnknownLeaderEpoch = 75;
     ASSERT_TRUE(waitUntil([&] { return sendAndWait()->errors.findings.at(0).code == kUnknownLeaderEpoch; }));
     QSignalSpy answers(&m_page, &ComposePage::answered);
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Refresh and send again")));
+    EXPECT_TRUE(m_page.messages().isHidden());
+    ASSERT_TRUE(clickLast(m_page.response(), QStringLiteral("Send to the right broker")));
     ASSERT_TRUE(answers.wait());
-    EXPECT_EQ(m_page.target().value(), QStringLiteral("any"));
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send to the right broker")));
+    EXPECT_EQ(m_page.target().value(), QStringLiteral("auto"));
+    ASSERT_TRUE(clickLast(m_page.response(), QStringLiteral("Refresh and send again")));
     ASSERT_TRUE(answers.wait());
     EXPECT_THAT(answers.last().first().value<SendResult>().routing, ::testing::HasSubstr("led-by-another"));
 }

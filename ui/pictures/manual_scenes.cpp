@@ -65,7 +65,7 @@ void addConversationScene(PictureTour& tour, MainWindow& window) {
         if (outcome.isHidden() || page.apiKey() == api_key::kOffsetCommit) {
             return !outcome.isHidden();
         }
-        if (auto* next = outcome.findChild<QPushButton*>(QStringLiteral("step"))) {
+        if (auto* next = page.conversation().nextButton()) {
             next->click();
             QTimer::singleShot(0, &page, [&page] { page.sendNow(true); });
         }

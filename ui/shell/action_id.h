@@ -43,6 +43,7 @@ enum class ActionId : int {
     SwitchOffsets,
     EditShortcuts,
     Send,
+    NextStep,
     FilterApis,
     ShowHistory,
     ShowCollection,

@@ -122,6 +122,7 @@ constexpr std::array kActionSpecs{
     ActionSpec{ActionId::Refresh, &kConnectionMenu, QT_TR_NOOP("Refresh metadata"), "refresh", "F5", kNewSection},
     ActionSpec{ActionId::ReadOnly, &kConnectionMenu, QT_TR_NOOP("Read-only"), "lock", "Ctrl+L", kCheckable},
     ActionSpec{ActionId::Send, &kRequestMenu, QT_TR_NOOP("Send"), "send", "Ctrl+Return"},
+    ActionSpec{ActionId::NextStep, &kRequestMenu, QT_TR_NOOP("Next step"), "", "Alt+Return"},
     ActionSpec{ActionId::SendAtAllVersions, &kRequestMenu, QT_TR_NOOP("Send at all versions"), "compare",
                "Ctrl+Shift+Return"},
     ActionSpec{ActionId::RepeatRequest, &kRequestMenu, QT_TR_NOOP("Repeat…"), "timing", "Ctrl+Shift+Y", 0,

@@ -17,6 +17,7 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/history/history_panel.h"
 #include "ui/pages/history/request_history.h"
+#include "ui/shell/produce_launcher.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>
@@ -37,6 +38,7 @@ ComposeController::ComposeController(PageContext& context)
     : PageController(Page::Compose, ActionId::ShowCompose, context)
     , m_page(new ComposePage(context.workbench, context.reading, &context.window))
     , m_directory(new EntityDirectory(context.workbench, m_page->draft())) {
+    new ProduceLauncher(context, *m_page);
     followSession();
     addRequestActions();
     addCollectionActions();
@@ -86,11 +88,17 @@ void ComposeController::followSession() {
 void ComposeController::addRequestActions() {
     // Only a request that is on screen can be sent.
     connect(&context().workspace, &Workspace::changed, this, [this] {
-        for (const ActionId action : {ActionId::Send, ActionId::SendAtAllVersions, ActionId::RepeatRequest}) {
+        for (const ActionId action :
+             {ActionId::Send, ActionId::NextStep, ActionId::SendAtAllVersions, ActionId::RepeatRequest}) {
             context().actions.action(action)->setEnabled(isShown());
         }
     });
     whenShown(ActionId::Send, [this] { m_page->send(); });
+    whenShown(ActionId::NextStep, [this] {
+        if (QPushButton* next = m_page->conversation().nextButton()) {
+            next->click();
+        }
+    });
     whenShown(ActionId::SendAtAllVersions, [this] { m_page->tools().sendAtAllVersions(); });
     whenShown(ActionId::RepeatRequest, [this] { m_page->tools().askToRepeat(); });
     whenShown(ActionId::NextVersion, [this] { m_page->stepVersion(1); });

@@ -3,7 +3,6 @@
 #include "ui/models/base/roles.h"
 #include "ui/pages/parts/api_delegate.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/search_field.h"
 
@@ -15,9 +14,7 @@ namespace brokerscope {
 
 namespace {
 
-constexpr int kWidestName = 222;  // longer ones give way
 constexpr int kLeastWidth = 210;
-constexpr int kScrollBarWidth = 11;
 
 }  // namespace
 
@@ -35,7 +32,6 @@ ApiPanel::ApiPanel(const SchemaRegistry& registry, QWidget* parent)
     margins->addWidget(m_filter);
     layout->addLayout(margins);
     layout->addWidget(m_view, 1);
-    followFont(*this, [this] { fitVersions(); });
 }
 
 void ApiPanel::setUpFilter() {
@@ -59,10 +55,10 @@ void ApiPanel::setUpView() {
     m_view->setExpandsOnDoubleClick(true);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_view->header()->setSectionResizeMode(1, QHeaderView::Fixed);
-    m_view->header()->setMinimumSectionSize(1);
+    m_view->hideColumn(1);  // the tooltip has the key and the versions
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->expandAll();
+    connect(m_view, &QTreeView::clicked, this, &ApiPanel::apiClicked);
     new ListPlaceholder(*m_view, tr("No matching APIs."));
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& current) {
         const QVariant key = current.data(Role::ApiKeyRole);
@@ -71,22 +67,6 @@ void ApiPanel::setUpView() {
             Q_EMIT apiChosen(*m_chosen);
         }
     });
-}
-
-// Of the widest text of a column.
-int ApiPanel::widthOf(int column) const {
-    int widest = 0;
-    for (int family = 0; family < m_model->rowCount(); ++family) {
-        const QModelIndex above = m_model->index(family, 0);
-        for (int row = 0; row < m_model->rowCount(above); ++row) {
-            QStyleOptionViewItem option;
-            option.font = m_view->font();
-            option.fontMetrics = m_view->fontMetrics();
-            widest =
-                std::max(widest, m_view->itemDelegate()->sizeHint(option, m_model->index(row, column, above)).width());
-        }
-    }
-    return widest;
 }
 
 void ApiPanel::markResponse(int apiKey, bool hasFailed) {
@@ -100,7 +80,9 @@ void ApiPanel::clearMarks() {
 }
 
 QSize ApiPanel::sizeHint() const {
-    return {m_wantedWidth, QWidget::sizeHint().height()};
+    const int longName = fontMetrics().horizontalAdvance(QStringLiteral("AlterPartitionReassignments"));
+    return {longName + Metrics::CellRoom + style()->pixelMetric(QStyle::PM_ScrollBarExtent),
+            QWidget::sizeHint().height()};
 }
 
 void ApiPanel::setVersions(const BrokerVersions* versions) {
@@ -144,16 +126,8 @@ void ApiPanel::showWithHeading(const QModelIndex& index) {
     }
 }
 
-// Fonts and paddings are known now, and may change later.
-void ApiPanel::fitVersions() {
-    const int versions = widthOf(1);
-    m_view->header()->resizeSection(1, versions);
-    m_wantedWidth = std::min(kWidestName, widthOf(0)) + versions + kScrollBarWidth;
-}
-
 void ApiPanel::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    fitVersions();
     showWithHeading(m_view->currentIndex());
 }
 

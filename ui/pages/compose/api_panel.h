@@ -30,6 +30,7 @@ public:
     QSize sizeHint() const override;  // wide enough for the names of almost all requests
 
 Q_SIGNALS:
+    void apiClicked();  // after apiChosen(), if the mouse selected it
     void apiChosen(int apiKey);
 
 protected:
@@ -40,8 +41,6 @@ private:
     void setUpView();
     void goToList();
     void keepChoice(const std::function<void()>& change);
-    int widthOf(int column) const;
-    void fitVersions();
     void showWithHeading(const QModelIndex& index);
 
     ApiListModel* m_model = nullptr;
@@ -49,7 +48,6 @@ private:
     SearchField* m_filter = nullptr;
     QTreeView* m_view = nullptr;
     std::optional<int> m_chosen;
-    int m_wantedWidth = 0;  // layouts ask at each keystroke in the form
     bool m_isKeepingChoice = false;
 };
 

@@ -34,20 +34,25 @@ NodeRef goodResponse(const Result<SendResult>& result) {
 }
 
 // Those that change come first. An invalid `current`: the old offsets are unknown.
-QString offsetChanges(const QString& group, const std::vector<PartitionEntry>& wanted, const NodeRef& current) {
+QString offsetChanges(const std::vector<PartitionEntry>& wanted, const NodeRef& current) {
     constexpr qsizetype kMaxListed = 4;
     std::map<std::string, std::int64_t> committed;
     for (const PartitionEntry& entry : messageEntities(current, {}).partitions) {
         committed[entry.name()] = integerField(entry.node, "committedOffset", -1);
     }
+    // The question names the topic.
+    const bool isOneTopic =
+        std::ranges::count(wanted, wanted.front().topic, &PartitionEntry::topic) == std::ssize(wanted);
     QStringList changes;
     qsizetype changed = 0;
     for (const PartitionEntry& entry : wanted) {
         const std::int64_t before = committed.try_emplace(entry.name(), -1).first->second;
         const std::int64_t after = integerField(entry.node, "committedOffset", -1);
         const bool isKnown = current.isValid() && entry.topic != entry.topicId.toString();
+        const QString name =
+            isOneTopic ? EffectTexts::tr("Partition %1").arg(entry.partition) : QString::fromStdString(entry.name());
         changes.insert(before != after ? changed++ : changes.size(), QStringLiteral("%1: %2 → %3")
-                                                                         .arg(QString::fromStdString(entry.name()),
+                                                                         .arg(name,
                                                                               !isKnown     ? EffectTexts::tr("unknown")
                                                                               : before < 0 ? EffectTexts::tr("none")
                                                                                            : QString::number(before),
@@ -55,7 +60,7 @@ QString offsetChanges(const QString& group, const std::vector<PartitionEntry>& w
     }
     const QString more =
         changes.size() > kMaxListed ? EffectTexts::tr(" and %1 more").arg(changes.size() - kMaxListed) : QString();
-    return QStringLiteral("%1, %2%3.").arg(group, changes.mid(0, kMaxListed).join(QStringLiteral(", ")), more);
+    return QStringLiteral("%1%2.").arg(changes.mid(0, kMaxListed).join(QStringLiteral(", ")), more);
 }
 
 }  // namespace
@@ -73,7 +78,7 @@ void findChangeEffect(Workbench& workbench, const std::shared_ptr<const ValueTre
         whenDone(askCoordinator(workbench, api_key::kOffsetFetch, 3,
                                 {{QStringLiteral("groupId"), group}, {QStringLiteral("topics"), QJsonValue()}}),
                  context,
-                 [=](const Result<SendResult>& result) { report(offsetChanges(group, wanted, goodResponse(result))); });
+                 [=](const Result<SendResult>& result) { report(offsetChanges(wanted, goodResponse(result))); });
     }
     const bool isShare = message == "ShareGroupHeartbeatRequest";
     if (message != "JoinGroupRequest" &&

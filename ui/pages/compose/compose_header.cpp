@@ -7,7 +7,6 @@
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/shortcut_tip.h"
@@ -23,12 +22,9 @@ namespace brokerscope {
 
 namespace {
 
-constexpr int kLongestTimeout = 3600;  // s
-constexpr int kUsualTimeout = 30;      // s
 constexpr int kSliderWidth = 230;
 constexpr int kSliderStretch = 100;  // before the gap beside it
 constexpr int kLeastTitle = 170;
-constexpr int kRoomForCaptions = 760;
 
 void markVersions(VersionSlider& slider, const SchemaRegistry& registry, const ApiInfo& api) {
     const auto differs = [](const auto& before, const auto& now) {
@@ -57,8 +53,7 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     , m_title(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
-    , m_target(new TargetBox(this))
-    , m_timeout(new WholeNumberBox(1, kLongestTimeout, this)) {
+    , m_target(new TargetBox(this)) {
     followFont(*this, [this] { m_version->setFont(headingFont()); });
     m_slider->setMaximumWidth(kSliderWidth);
     connect(m_slider, &VersionSlider::versionChanged, this, [this](int version) {
@@ -66,16 +61,6 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
         Q_EMIT versionChosen(version);
     });
     setUpSend();
-    m_factsRow = new QWidget(parent);
-    m_chips = new ChipRow(m_factsRow);
-    m_story = new ElidedLabel({}, ElidedLabel::Rank::Muted, m_factsRow);
-    m_story->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* facts = new QHBoxLayout(m_factsRow);
-    facts->setContentsMargins(0, 0, 0, 0);
-    facts->addWidget(m_chips);
-    facts->addWidget(m_story, 1);
-    m_cluster = new ElidedLabel({}, ElidedLabel::Rank::Muted, m_factsRow);
-    facts->addWidget(m_cluster);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -85,59 +70,51 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_version);
     layout->addSpacing(Metrics::Spacing);
     layout->addStretch(1);
-    layout->addWidget(caption(tr("Target"), *m_target));
+    layout->addWidget(m_cancel);
     layout->addWidget(m_target);
-    layout->addWidget(caption(tr("Timeout"), *m_timeout));
-    layout->addWidget(m_timeout);
-    layout->addSpacing(Metrics::Spacing);
     layout->addWidget(m_send);
 }
 
-QLabel* ComposeHeader::caption(const QString& text, QWidget& buddy) {
-    auto* label = new QLabel(text, this);
-    label->setForegroundRole(QPalette::PlaceholderText);
-    label->setBuddy(&buddy);
-    m_captions.append(label);
-    return label;
-}
-
-// The fields say by their texts what they are; where room is short their captions go first.
-void ComposeHeader::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    for (QLabel* label : m_captions) {
-        label->setVisible(width() >= kRoomForCaptions);
-    }
+void ComposeHeader::addTools(QWidget& tools) {
+    static_cast<QHBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_send), &tools);
+    setTabOrder(m_target, &tools);
 }
 
 void ComposeHeader::setUpSend() {
-    m_timeout->setUnit(tr("s"));
-    m_timeout->setValue(kUsualTimeout);
-    m_timeout->setAccessibleName(tr("Timeout in seconds"));
-    m_timeout->setAlignment(Qt::AlignRight);
     m_send = new QPushButton(this);
     m_send->setDefault(true);
     m_send->setObjectName(QStringLiteral("send"));
     addShortcutToTip(*m_send, "Ctrl+Return");
-    connect(m_send, &QPushButton::clicked, this, [this] {
-        if (m_state == SendState::InFlight) {
-            Q_EMIT cancelRequested();
-        } else {
-            Q_EMIT sendRequested();
-        }
-    });
+    connect(m_send, &QPushButton::clicked, this, &ComposeHeader::sendRequested);
+    m_cancel = new QPushButton(icon(QStringLiteral("stop")), tr("Cancel"), this);
+    m_cancel->setToolTip(tr("Cancel the request"));
+    addShortcutToTip(*m_cancel, "Ctrl+Return");
+    connect(m_cancel, &QPushButton::clicked, this, &ComposeHeader::cancelRequested);
     setSendState(SendState::Ready);
 }
 
 void ComposeHeader::setSendState(SendState state) {
     m_state = state;
     const bool inFlight = state == SendState::InFlight;
-    m_send->setText(inFlight ? tr("Cancel") : state == SendState::Problems ? tr("Send anyway") : tr("Send"));
-    m_send->setIcon(icon(inFlight ? QStringLiteral("stop") : QStringLiteral("send"),
-                         m_send->isDefault() ? IconRole::OnAccent : IconRole::Text));
-    m_send->setToolTip(inFlight ? tr("Cancel the request")
-                       : state == SendState::Problems
+    // The header holds the focus while Send is disabled, so that a repeated key presses no other button.
+    const QWidget* focused = window()->focusWidget();
+    if (inFlight && focused == m_send) {
+        setFocus(Qt::OtherFocusReason);
+    }
+    m_send->setEnabled(!inFlight);
+    if (!inFlight && (focused == this || focused == m_cancel)) {
+        m_send->setFocus(Qt::OtherFocusReason);
+    }
+    m_cancel->setVisible(inFlight);
+    if (inFlight) {
+        return;
+    }
+    m_send->setText(state == SendState::Problems ? tr("Send anyway") : tr("Send"));
+    m_send->setIcon(icon(QStringLiteral("send"), m_send->isDefault() ? IconRole::OnAccent : IconRole::Text));
+    const QString destination = m_clusterName.isEmpty() ? tr("Send the request") : tr("Send to %1").arg(m_clusterName);
+    m_send->setToolTip(state == SendState::Problems
                            ? tr("Kafka clients would not send this request. See the problems below the form")
-                           : tr("Send the request"));
+                           : destination);
 }
 
 void ComposeHeader::beginQuestion(const QObject* button) {
@@ -215,10 +192,6 @@ void ComposeHeader::setVersion(int version) {
     updateVersion();
 }
 
-std::chrono::milliseconds ComposeHeader::timeout() const {
-    return std::chrono::seconds(m_timeout->value().value_or(kUsualTimeout));
-}
-
 void ComposeHeader::updateVersion() {
     const ApiInfo* api = m_registry.api(m_apiKey);
     const bool isPreview = !m_bytesVersion && api != nullptr && version() > api->request.max;
@@ -226,25 +199,25 @@ void ComposeHeader::updateVersion() {
 }
 
 void ComposeHeader::setClusterName(const QString& name) {
-    m_cluster->setText(name.isEmpty() ? tr("Not connected") : tr("Sends to %1").arg(name));
+    m_clusterName = name;
+    setSendState(m_state);
 }
 
 void ComposeHeader::showFacts(int apiKey, const VersionStory& story) {
-    QStringList chips{tr("API key %1").arg(apiKey)};
+    QStringList facts{tr("API key %1").arg(apiKey)};
     if (m_view.versions) {
         const ApiUsability usable = apiUsability(m_registry, *m_view.versions, apiKey);
         const VersionRange& advertised = usable.advertised;
         const int min = usable.state == ApiState::RefusedBelow ? usable.servedFrom : advertised.min;
-        chips.append(advertised.isEmpty()    ? tr("Not supported by the broker")
+        facts.append(advertised.isEmpty()    ? tr("Not supported by the broker")
                      : min == advertised.max ? tr("Broker supports v%1").arg(min)
                                              : tr("Broker supports v%1–%2").arg(min).arg(advertised.max));
     }
     if (Workbench::isMutating(apiKey)) {
-        chips.append(tr("Modifies the cluster"));
+        facts.append(tr("Modifies the cluster"));
     }
-    m_chips->setChips(chips);
-    m_story->setText(story.headline);
-    m_factsRow->setToolTip(story.details.isEmpty() ? story.line : story.details);
+    setToolTip(QStringList{facts.join(QStringLiteral(" · ")), story.headline, story.details}.join(u'\n').trimmed());
+    setAccessibleDescription(toolTip());
 }
 
 }  // namespace brokerscope

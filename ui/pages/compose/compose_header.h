@@ -1,19 +1,14 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
-#include "ui/forms/whole_number_box.h"
 
-#include <QList>
 #include <QWidget>
-
-#include <chrono>
 
 class QLabel;
 class QPushButton;
 
 namespace brokerscope {
 
-class ChipRow;
 class ElidedLabel;
 struct VersionStory;
 class TargetBox;
@@ -36,26 +31,22 @@ public:
     void setVersion(int version);
     // What the edited bytes ask for in place of the form; nothing: no bytes are edited, or they say nothing.
     void setBytesFacts(std::optional<std::int16_t> apiKey, std::optional<std::int16_t> version);
-    // Chips about the API and a line about the version, for the owner to place. `apiKey` is that of the bytes to send.
-    QWidget& factsRow() const { return *m_factsRow; }
+    // Describes the API and the version in the tooltip. `apiKey` is that of the bytes to send.
     void showFacts(int apiKey, const VersionStory& story);
     // A question about this request is open elsewhere, whose button is the one to press; until that question ends, or
     // another one has begun. The button is not looked into.
     void beginQuestion(const QObject* button);
     void endQuestion(const QObject* button);
+    void addTools(QWidget& tools);  // before Send
+    QPushButton& sendButton() const { return *m_send; }
     TargetBox& target() const { return *m_target; }
-    std::chrono::milliseconds timeout() const;
 
 Q_SIGNALS:
     void versionChosen(int version);
     void sendRequested();
     void cancelRequested();
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
-    QLabel* caption(const QString& text, QWidget& buddy);
     void setUpSend();
     void updateSlider();
     void updateVersion();
@@ -72,13 +63,9 @@ private:
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;
     TargetBox* m_target = nullptr;
-    WholeNumberBox* m_timeout = nullptr;
-    QList<QLabel*> m_captions;
     QPushButton* m_send = nullptr;
-    QWidget* m_factsRow = nullptr;
-    ChipRow* m_chips = nullptr;
-    ElidedLabel* m_story = nullptr;
-    ElidedLabel* m_cluster = nullptr;
+    QPushButton* m_cancel = nullptr;
+    QString m_clusterName;
 };
 
 }  // namespace brokerscope

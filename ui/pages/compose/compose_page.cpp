@@ -14,6 +14,7 @@
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/input_guard.h"
+#include "ui/pages/compose/join_bar.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
@@ -73,10 +74,10 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_response(new ResponsePanel(context, this)) {
     m_confirmation = new SendConfirmation(*this, *m_header, workbench, context,
                                           [this](RequestTarget target) { return requestTo(std::move(target)); });
-    m_conversation = new ConversationPanel(*this, workbench, context.registry());
+    m_conversation = new ConversationPanel(*this, m_header->sendButton(), workbench, context.registry());
     connect(m_conversation, &ConversationPanel::responded, m_apis, &ApiPanel::markResponse);
     connect(m_conversation, &ConversationPanel::cleared, m_apis, &ApiPanel::clearMarks);
-    m_guard = new InputGuard(*this, *m_header);
+    m_guard = new InputGuard(*this);
     m_collection->setSaveCheck([this] { return !m_guard->blocks(tr("The request was not saved.")); });
     setUpLayout();
     setUpConnections();
@@ -85,10 +86,6 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
 
 ComposePage::~ComposePage() {
     m_kept.flush();
-}
-
-bool ComposePage::isAsking() const {
-    return m_confirmation->isAsking();
 }
 
 // Side by side, above the explanation of whichever has the latest selection.
@@ -124,27 +121,24 @@ QWidget* ComposePage::makeMessages() {
 }
 
 void ComposePage::setUpLayout() {
-
+    m_header->addTools(*m_tools);
+    m_messages->setNarrow();  // its buttons are then never where those of a holding bar appear
     auto* work = new QWidget(this);
     auto* workLayout = new QVBoxLayout(work);
-    workLayout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
+    workLayout->setContentsMargins(Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing, Metrics::Spacing);
     workLayout->setSpacing(Metrics::Spacing / 2);
     workLayout->addWidget(m_header);
-    auto* story = new QHBoxLayout;
-    story->addWidget(&m_header->factsRow(), 1);
-    story->addWidget(&m_conversation->ownDraftButton());
-    story->addWidget(m_tools);
-    workLayout->addLayout(story);
     workLayout->addWidget(&m_tools->delivery());
     workLayout->addWidget(m_conversation);
     workLayout->addWidget(m_messages);
+    workLayout->addWidget(&m_conversation->joinBar());
     workLayout->addWidget(makeMessages(), 1);
 
     auto* columns = new QSplitter(Qt::Horizontal, this);
     columns->addWidget(m_side);
     columns->addWidget(work);
-    columns->setStretchFactor(0, 1);
-    columns->setStretchFactor(1, kComposeShare);
+    columns->setStretchFactor(0, 0);
+    columns->setStretchFactor(1, 1);
     columns->setChildrenCollapsible(false);
     columns->setHandleWidth(1);
     keepSizes(*columns, "compose/columns");
@@ -156,6 +150,7 @@ void ComposePage::setUpLayout() {
 
 void ComposePage::setUpConnections() {
     connect(m_apis, &ApiPanel::apiChosen, this, &ComposePage::chooseApi);
+    connect(m_apis, &ApiPanel::apiClicked, &m_conversation->joinBar(), &JoinBar::focusGroup);
     connect(m_historyPanel, &HistoryPanel::exchangeWanted, this, &ComposePage::restoreExchange);
     connect(&m_workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
     connect(m_collection, &CollectionPanel::requestOpened, this,
@@ -199,7 +194,6 @@ void ComposePage::setUpConnections() {
             [this](const QString& sentence) { m_messages->showMessage(StatusKind::Warning, sentence); });
     connect(m_request, &RequestPane::pathHovered, this, &ComposePage::pathHovered);
     connect(m_response, &ResponsePanel::pathHovered, this, &ComposePage::pathHovered);
-    connect(m_response, &ResponsePanel::nextStepWanted, this, &ComposePage::send);
 }
 
 void ComposePage::setCluster(const ClusterView& view) {
@@ -276,7 +270,7 @@ void ComposePage::openDraft(int apiKey, DraftSource source) {
     m_apis->choose(apiKey);
     m_messages->clear();
     if (isOtherRequest && !m_conversation->showLastResponse(apiKey)) {
-        m_response->clear(tr("Send the request to see its response."), tr("Send"));
+        m_response->clear(tr("Send the request to see its response."));
     }
     if (kept) {
         takeDrafts({std::move(*kept->header), std::move(*kept->body)}, version);
@@ -433,8 +427,7 @@ void ComposePage::showVersion() {
 
 void ComposePage::openExchange(const std::shared_ptr<const Exchange>& exchange) {
     openFrame(exchange, [this, exchange](const OpenedRequest& /*opened*/) {
-        m_response->clear(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)),
-                          tr("Send again"));
+        m_response->clear(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
         if (exchange->isRequestMasked) {
             m_messages->showMessage(StatusKind::Warning, tr("Secrets in this request are masked with *."),
                                     tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
@@ -504,7 +497,7 @@ void ComposePage::openComposed(const ComposedRequest& request, const QString& or
     m_opening = nullptr;
     m_header->target().setValue(QString::fromStdString(request.target));
     m_tools->delivery().showDelivery(request.delivery);
-    m_response->clear(origin, tr("Send"));
+    m_response->clear(origin);
     if (request.raw) {
         const ByteBuffer aside = ownBytesOf(*m_request);
         m_request->editFrame(*request.raw);

@@ -8,7 +8,6 @@
 
 #include <QPointer>
 #include <QPushButton>
-
 #include <set>
 
 namespace brokerscope {
@@ -55,7 +54,8 @@ public:
     void openComposed(const ComposedRequest& request, const QString& origin);  // `origin` is shown for a response
     std::optional<ComposedRequest> composed() const;                           // what is being made, for a request file
 
-    void send();
+    void send();  // asks first if it modifies the cluster; while a request is in flight, cancels that
+    void sendUnlessBusy();
     void sendNow(bool isConfirmed);            // without that question
     std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
     QString whatIsChanged() const;             // which topics and groups, where, and of which cluster
@@ -73,7 +73,7 @@ public:
     DraftModel& draft() { return m_draft; }
     KeptDrafts& keptDrafts() { return m_kept; }
     ConversationPanel& conversation() const { return *m_conversation; }
-    bool isAsking() const;  // for a confirmation
+    SendConfirmation& confirmation() const { return *m_confirmation; }
     InputGuard& inputGuard() const { return *m_guard; }
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }

@@ -45,8 +45,7 @@ QString writeOutcomeLine(const ReadingContext& context, const ByteBuffer& frame,
 }
 
 void showCancelled(ResponsePanel& response, const QString& writeOutcome) {
-    response.clear(ComposePage::tr("The request was cancelled. Any response appears in Traffic."),
-                   ComposePage::tr("Send again"));
+    response.clear(ComposePage::tr("The request was cancelled. Any response appears in Traffic."));
     if (!writeOutcome.isEmpty()) {
         response.showWarning(writeOutcome, {});
     }
@@ -64,7 +63,6 @@ void ComposePage::updateSendState() {
                                                  return one.severity != Severity::Note;
                                              });
     m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
-    m_response->setAnyway(problems);
 }
 
 // What the edited bytes ask for may be another API, or another version, than the form's.
@@ -93,7 +91,7 @@ SendRequest ComposePage::requestTo(RequestTarget target) const {
     SendRequest request;
     request.apiKey = static_cast<std::int16_t>(m_apiKey);
     request.target = std::move(target);
-    request.timeout = m_header->timeout();
+    request.timeout = m_tools->delivery().timeout();
     request.delivery = m_tools->delivery().delivery();
     if (isSentAsBytes()) {
         request.rawFrame = m_request->frame();
@@ -119,6 +117,14 @@ void ComposePage::send() {
         m_confirmation->sendOrAsk();
     } else {
         sendNow(false);
+    }
+}
+
+void ComposePage::sendUnlessBusy() {
+    if (m_sending.isRunning()) {
+        report(tr("The request was not sent: the previous request is still in flight."));
+    } else {
+        send();
     }
 }
 
@@ -283,10 +289,8 @@ void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, boo
         if (exchange->isRequestMasked || exchange->saslMechanism) {
             report(tr("The request was not sent: its secrets are masked or belong to another login. To resend secrets "
                       "from this session, turn on Show secrets in Traffic."));
-        } else if (m_sending.isRunning()) {
-            report(tr("The request was not sent: the previous request is still in flight."));
         } else {
-            send();
+            sendUnlessBusy();
         }
     });
 }

@@ -1,13 +1,14 @@
 #include "ui/pages/compose/conversation_panel.h"
 
 #include "core/workbench/detail/write_outcome.h"
-#include "ui/forms/draft_form.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/holding_bar.h"
+#include "ui/pages/compose/join_bar.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/history/history_model.h"
 #include "ui/pages/parts/exchange_texts.h"
 
@@ -17,18 +18,27 @@
 
 namespace brokerscope {
 
-ConversationPanel::ConversationPanel(ComposePage& page, Workbench& workbench, const SchemaRegistry& registry)
+ConversationPanel::ConversationPanel(ComposePage& page, QPushButton& send, Workbench& workbench,
+                                     const SchemaRegistry& registry)
     : QWidget(&page)
     , m_page(page)
     , m_conversations(workbench, registry)
     , m_drafts(page)
-    , m_ownDraft(new QPushButton(tr("Back to my draft"), &page)) {
+    , m_send(send)
+    , m_join(new JoinBar(page.draft(), &page)) {
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
     hide();
-    m_ownDraft->setToolTip(tr("The conversation filled in this request. Discard it and show your own draft"));
-    m_ownDraft->hide();
-    connect(m_ownDraft, &QPushButton::clicked, this, [this] { m_page.openDraft(m_page.apiKey(), DraftSource::User); });
-    connect(&m_drafts, &ConversationDrafts::formChanged, m_ownDraft, &QWidget::setVisible);
+    const auto offerJoin = [this] { m_join->setOffered(!m_drafts.isInForm() && !m_page.isEditingBytes()); };
+    connect(&m_drafts, &ConversationDrafts::formChanged, this, offerJoin);
+    connect(&page, &ComposePage::editingBytesChanged, this, offerJoin);
+    connect(&m_steps, &StepButtons::selected, this, &ConversationPanel::openStep);
+    // Steps that went with a dismissed message return to the response.
+    const auto restoreSteps = [this] {
+        if (const LastResponse* shown = shownResponse(); shown != nullptr && m_steps.next() == nullptr) {
+            offerSteps(shown->reply);
+        }
+    };
+    connect(&page.messages(), &MessageBar::cleared, this, restoreSteps, Qt::QueuedConnection);
     connect(&page, &ComposePage::sendStarted, this, &ConversationPanel::followSending);
     connect(&page, &ComposePage::answered, this, &ConversationPanel::takeResponse);
     connect(&m_conversations, &Conversations::ended, this, &ConversationPanel::showEnd);
@@ -59,6 +69,10 @@ void ConversationPanel::takeResponse(const SendResult& result) {
     m_failure.clear();
     if (m_page.response().isShowing(*result.exchange)) {
         showReply(reply);
+        // An editor keeps the focus.
+        if (m_steps.next() != nullptr && window()->focusWidget() == &m_send) {
+            m_steps.next()->setFocus(Qt::OtherFocusReason);
+        }
     } else if (reply.note.isNotWritten) {
         m_page.messages().showMessage(StatusKind::Warning, tr("Produce: not written."),
                                       QString::fromStdString(reply.note.text));
@@ -68,9 +82,7 @@ void ConversationPanel::takeResponse(const SendResult& result) {
 void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
     m_responses.clear();
     m_drafts.end(nullptr, m_sender != nullptr);
-    for (QPushButton* step : m_page.findChildren<QPushButton*>(QStringLiteral("step"))) {
-        step->hide();
-    }
+    m_steps.withdraw();
     if (!unconfirmedEnds.isEmpty()) {
         m_page.messages().showMessage(StatusKind::Warning, unconfirmedEnds.join(u'\n'),
                                       tr("What is still open ends with its timeout."));
@@ -90,15 +102,14 @@ void ConversationPanel::showEnd(const SendResult& result, const ConversationRepl
     bar.showMessage(StatusKind::Ok,
                     group.isEmpty() ? tr("The transaction is aborted.") : tr("You have left %1.").arg(group));
     if (!group.isEmpty()) {
-        connect(bar.addAction(tr("Show in timeline")), &QPushButton::clicked, this,
+        connect(bar.addLink(tr("Show in timeline")), &QPushButton::clicked, this,
                 [this, group] { Q_EMIT timelineWanted(group); });
     }
-    connect(bar.addAction(tr("Save as collection…")), &QPushButton::clicked, this,
-            &ConversationPanel::saveAsCollection);
+    connect(bar.addLink(tr("Save as collection…")), &QPushButton::clicked, this, &ConversationPanel::saveAsCollection);
 }
 
 void ConversationPanel::showEndElsewhere(const SharedConversation& conversation) {
-    if (m_page.isAsking()) {
+    if (m_page.confirmation().isAsking()) {
         return;
     }
     const std::string state = conversation->state();
@@ -109,7 +120,7 @@ void ConversationPanel::showEndElsewhere(const SharedConversation& conversation)
     m_page.messages().showMessage(state == "committed" ? StatusKind::Info : StatusKind::Warning,
                                   wording.arg(QString::fromStdString(conversation->value("transaction"))),
                                   tr("Reported by its coordinator (DescribeTransactions)."));
-    offerSteps(m_page.messages(), conversation);
+    m_steps.offer(m_page.messages(), conversation);
 }
 
 void ConversationPanel::keep(LastResponse response) {
@@ -146,40 +157,29 @@ void ConversationPanel::showReply(const ConversationReply& reply) {
     } else if (!note.isEmpty()) {
         bar.setNextStep(note);
     }
+    offerSteps(reply);
+}
+
+void ConversationPanel::offerSteps(const ConversationReply& reply) {
     // Once it holds nothing, what follows belongs to its last response alone.
-    if (const SharedConversation& conversation = reply.conversation;
-        conversation != nullptr && (!conversation->holding().empty() || conversation->turnCount() == reply.turnCount)) {
-        offerSteps(bar, conversation);
+    const SharedConversation& conversation = reply.conversation;
+    if (MessageBar& bar = m_page.response().outcome();
+        conversation != nullptr && !bar.isHidden() &&
+        (!conversation->holding().empty() || conversation->turnCount() == reply.turnCount)) {
+        m_steps.offer(bar, conversation);
     }
+}
+
+const ConversationPanel::LastResponse* ConversationPanel::shownResponse() const {
+    const auto last = m_responses.find(m_page.apiKey());
+    const bool isShown = last != m_responses.end() && m_page.response().isShowing(*last->second.result.exchange);
+    return isShown ? &last->second : nullptr;
 }
 
 // Only the buttons: the text is about the response.
 void ConversationPanel::renewSteps(const SharedConversation& conversation) {
-    const auto last = m_responses.find(m_page.apiKey());
-    if (MessageBar& bar = m_page.response().outcome();
-        last != m_responses.end() && last->second.reply.conversation == conversation && !bar.isHidden() &&
-        m_page.response().isShowing(*last->second.result.exchange)) {
-        bar.showMessage(bar.kind(), bar.cause(), bar.nextStep());
-        offerSteps(bar, conversation->holding().empty() ? nullptr : conversation);
-    }
-}
-
-void ConversationPanel::offerSteps(MessageBar& bar, const SharedConversation& conversation) {
-    constexpr std::size_t kMaxButtons = 3;
-    if (conversation == nullptr) {
-        return;
-    }
-    const std::vector<Conversation::Step> steps = conversation->nextSteps();
-    for (std::size_t at = 0, letters = 0;
-         at < std::min(steps.size(), kMaxButtons) && (letters += steps[at].label.size()) < 45; ++at) {
-        const QString label = QString::fromStdString(steps[at].label);
-        QPushButton* button = bar.addAction(at == 0 ? tr("Next: %1").arg(label) : label);
-        button->setObjectName(QStringLiteral("step"));
-        button->setDefault(at == 0);
-        button->setToolTip(tr("Fill in this request. It is sent when you click Send"));
-        connect(
-            button, &QPushButton::clicked, this,
-            [this, conversation, step = steps[at].id] { openStep(conversation, step); }, Qt::QueuedConnection);
+    if (const LastResponse* shown = shownResponse(); shown != nullptr && shown->reply.conversation == conversation) {
+        conversation->holding().empty() ? m_steps.withdraw() : offerSteps(shown->reply);
     }
 }
 
@@ -191,18 +191,27 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
     }
     m_page.collection().forgetFile();
     m_drafts.open(conversation, std::move(*request));
-    m_page.response().clear(tr("Filled in from the conversation. Check it, then send it."), tr("Send"));
-    m_page.request().form().setFocus(Qt::OtherFocusReason);  // the button that had it is gone
+    m_page.response().clear(tr("Filled in from the conversation. Check it, then send it."));
+    if (!m_send.isEnabled() || !m_page.confirmation().askIfNeeded()) {
+        m_send.setFocus(Qt::OtherFocusReason);
+    }
 }
 
 void ConversationPanel::showFailure(const SharedConversation& conversation, const QString& message) {
+    if (const LastResponse* shown = shownResponse(); shown != nullptr && shown->reply.conversation == conversation) {
+        const auto& errors = shown->result.exchange->errors.findings;
+        const ErrorCodeInfo* error = errors.empty() ? nullptr : m_page.draft().registry().errorCode(errors[0].code);
+        if (error != nullptr && message.contains(QString::fromStdString(error->name)) && m_steps.next() != nullptr) {
+            return;  // the response on screen has this error and its advice
+        }
+    }
     // A question that is open is not replaced under the user's pointer.
-    if (!m_page.isAsking() && std::exchange(m_failure, message) != message) {
+    if (!m_page.confirmation().isAsking() && std::exchange(m_failure, message) != message) {
         const QString ended = conversation->value("group").empty() ? tr("Your producer has no open transaction.")
                                                                    : tr("You are no longer a member of the group.");
         m_page.messages().showMessage(StatusKind::Warning, message,
                                       conversation->holding().empty() ? ended : QString());
-        offerSteps(m_page.messages(), conversation);
+        m_steps.offer(m_page.messages(), conversation);
     }
 }
 

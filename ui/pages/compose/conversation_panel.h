@@ -1,17 +1,16 @@
 #pragma once
 
 #include "ui/pages/compose/conversation_drafts.h"
+#include "ui/pages/compose/step_buttons.h"
 
 #include <QWidget>
 
 #include <map>
 
-class QPushButton;
-
 namespace brokerscope {
 
 class ComposePage;
-class MessageBar;
+class JoinBar;
 
 // Makes Compose a conversation: it keeps each API's last response, offers the next requests beside it and fills them
 // in, and is itself the bars of what the user holds. GUI thread. Workbench and registry must outlive it.
@@ -19,12 +18,12 @@ class ConversationPanel : public QWidget {
     Q_OBJECT
 
 public:
-    ConversationPanel(ComposePage& page, Workbench& workbench, const SchemaRegistry& registry);
+    ConversationPanel(ComposePage& page, QPushButton& send, Workbench& workbench, const SchemaRegistry& registry);
 
     bool showLastResponse(int apiKey);  // false: there is none
     ConversationDrafts& drafts() { return m_drafts; }
-    // For the page to place. It is visible while the form has a conversation's draft.
-    QPushButton& ownDraftButton() const { return *m_ownDraft; }
+    JoinBar& joinBar() const { return *m_join; }                // for the page to place
+    QPushButton* nextButton() const { return m_steps.next(); }  // null: no step is offered
 
     void saveAsCollection();  // the latest conversation
 
@@ -44,8 +43,9 @@ private:
     void takeResponse(const SendResult& result);
     void keep(LastResponse response);
     void showReply(const ConversationReply& reply);
+    void offerSteps(const ConversationReply& reply);
+    const LastResponse* shownResponse() const;  // null: none of them
     void renewSteps(const SharedConversation& conversation);
-    void offerSteps(MessageBar& bar, const SharedConversation& conversation);
     void openStep(const SharedConversation& conversation, const std::string& step);
     void showFailure(const SharedConversation& conversation, const QString& message);
     void showEnd(const SendResult& result, const ConversationReply& reply);
@@ -56,7 +56,9 @@ private:
     ComposePage& m_page;
     Conversations m_conversations;
     ConversationDrafts m_drafts;
-    QPushButton* m_ownDraft;
+    StepButtons m_steps;
+    QPushButton& m_send;
+    JoinBar* m_join;
     std::map<int, LastResponse> m_responses;
     SharedConversation m_sender;  // whose draft is in flight; null: the user's own, or none
     SharedConversation m_latest;

@@ -17,9 +17,11 @@ public:
     explicit DeliveryBar(QWidget* parent = nullptr);  // hidden
 
     Delivery delivery() const;
-    void showDelivery(const Delivery& delivery);  // the usual one hides it
+    void showDelivery(const Delivery& delivery);  // hides it if all is as usual
+    std::chrono::milliseconds timeout() const;
 
 private:
+    WholeNumberBox* m_timeout;
     WholeNumberBox* m_piece;
     WholeNumberBox* m_pause;
     QCheckBox* m_first;

@@ -1,6 +1,8 @@
 #include "ui/pages/compose/holding_bar.h"
 
+#include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
+#include "ui/style/metrics.h"
 
 #include <QCheckBox>
 #include <QLayout>
@@ -34,7 +36,8 @@ HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversa
     hideCloseButton();
     showMessage(holdingKind(*m_conversation),
                 isMember ? tr("You are joining a group.") : tr("You have a transaction."));
-    layout()->setContentsMargins(layout()->contentsMargins().left(), 2, 4, 2);
+    // The message that takes its place has a close button at the right end.
+    layout()->setContentsMargins(layout()->contentsMargins().left(), 2, controlHeight(), 2);
     const auto heartbeat = [this, &conversations] { conversations.heartbeat(m_conversation); };
     connect(&m_heartbeats, &QTimer::timeout, this, heartbeat);
     if (isMember) {
@@ -47,12 +50,12 @@ HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversa
                 heartbeat();
             }
         });
-        connect(addAction(tr("Show in timeline")), &QPushButton::clicked, this,
+        connect(addLink(tr("Show in timeline")), &QPushButton::clicked, this,
                 [this] { Q_EMIT timelineWanted(QString::fromStdString(m_conversation->value("group"))); });
     } else {
         m_heartbeats.start(kHeartbeatMs);  // a timeout or another client may end the transaction
     }
-    connect(addAction(isMember ? tr("Leave group") : tr("Abort")), &QPushButton::clicked, this,
+    connect(addLink(isMember ? tr("Leave group") : tr("Abort")), &QPushButton::clicked, this,
             [this, &conversations] { conversations.end(m_conversation); });
     connect(&conversations, &Conversations::changed, this, &HoldingBar::showState);
     showState();
@@ -82,11 +85,12 @@ void HoldingBar::showState() {
         assigned.empty()
             ? tr("no partitions")
             : QString::fromStdString(assignmentText(std::make_shared<const Assignment>(normalized(assigned)), 12));
+    const QString member = QString::fromStdString(shortMemberId(m_conversation->value("member")));
     setCause(value("generation").isEmpty()
                  ? tr("You are joining %1").arg(value("group"))
-                 : (m_conversation->holding() == "classic" ? tr("You are in %1, generation %2, with %3")
-                                                           : tr("You are in %1, epoch %2, with %3"))
-                       .arg(value("group"), value("generation"), partitions));
+                 : (m_conversation->holding() == "classic" ? tr("You are %1 in %2, generation %3, with %4")
+                                                           : tr("You are %1 in %2, epoch %3, with %4"))
+                       .arg(member, value("group"), value("generation"), partitions));
     setToolTip(tr("Member ID: %1").arg(value("member")));
 }
 

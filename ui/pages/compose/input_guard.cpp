@@ -3,7 +3,6 @@
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
-#include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/request_pane.h"
@@ -20,7 +19,7 @@ constexpr int kTopicTypingPauseMs = 250;
 
 }  // namespace
 
-InputGuard::InputGuard(ComposePage& page, ComposeHeader& header) : QObject(&page), m_page(page), m_header(header) {
+InputGuard::InputGuard(ComposePage& page) : QObject(&page), m_page(page) {
     m_refreshDelay.setSingleShot(true);
     m_refreshDelay.setInterval(kTopicTypingPauseMs);
     m_refreshDelay.callOnTimeout(this, &InputGuard::metadataWanted);
@@ -46,10 +45,8 @@ InputGuard::Problem InputGuard::firstProblem() const {
     if (TargetBox& target = m_page.target(); !target.target()) {
         return {tr("Invalid value for Target. %1").arg(target.explanation()), &target};
     }
-    for (WholeNumberBox* box : {firstInvalidBox(m_header), firstInvalidBox(m_page.tools().delivery())}) {
-        if (box != nullptr) {
-            return {box->problem(), box};
-        }
+    if (WholeNumberBox* box = firstInvalidBox(m_page.tools().delivery())) {
+        return {box->problem(), box};
     }
     return {};
 }

@@ -7,7 +7,6 @@
 
 namespace brokerscope {
 
-class ComposeHeader;
 class ComposePage;
 
 // Keeps the request of the Compose page from being sent, saved or exported while any of its editors has invalid input.
@@ -16,7 +15,7 @@ class InputGuard : public QObject {
     Q_OBJECT
 
 public:
-    InputGuard(ComposePage& page, ComposeHeader& header);
+    explicit InputGuard(ComposePage& page);
 
     QString problem() const;  // names the first invalid field and what it takes; empty: there is none
     // If there is a problem, shows it after the sentence `outcome`, and selects its field.
@@ -41,7 +40,6 @@ private:
     void followEdit();
 
     ComposePage& m_page;
-    ComposeHeader& m_header;
     QHash<int, InvalidFields> m_stashed;
     QStringList m_unknownTopics;
     QTimer m_refreshDelay;

@@ -138,8 +138,12 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     , m_workbench(workbench)
     , m_context(context)
     , m_delivery(new DeliveryBar(&page)) {
-    setToolTip(tr("Paste, copy, malform or repeat the request"));
+    setToolTip(tr("Paste, copy, malform or repeat the request, or set its timeout"));
     auto* all = new QMenu(this);
+    QAction* ownDraft =
+        all->addAction(tr("Back to my draft"), this, [this] { m_page.openDraft(m_page.apiKey(), DraftSource::User); });
+    connect(all, &QMenu::aboutToShow, this,
+            [this, ownDraft] { ownDraft->setEnabled(m_page.conversation().drafts().isInForm()); });
     all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
@@ -235,7 +239,7 @@ void RequestTools::resetToExample() {
     const auto before = std::make_shared<const std::optional<ComposedRequest>>(m_page.composed());
     m_page.collection().forgetFile();
     m_page.openDraft(m_page.apiKey(), DraftSource::Example);
-    m_page.response().clear(tr("Send the request to see its response."), tr("Send"));
+    m_page.response().clear(tr("Send the request to see its response."));
     if (!*before) {
         return;
     }
@@ -289,7 +293,6 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
 }
 
 void RequestTools::remarkOn(const SendResult& result) {
-    MessageBar& messages = m_page.messages();
     if (changesTopics(m_context.registry(), *result.exchange)) {
         QTimer::singleShot(kMetadataSpreadsIn, this, [this] {
             if (m_view.snapshot != nullptr) {
@@ -301,23 +304,22 @@ void RequestTools::remarkOn(const SendResult& result) {
     if (!m_page.response().isShowing(*result.exchange)) {
         return;
     }
+    ResponsePanel& response = m_page.response();
     if (result.followers > 0) {
-        messages.showMessage(StatusKind::Info, tr("Sent %1 frames in one write.").arg(result.followers + 1),
-                             tr("The result below is for the first frame. All are in Traffic."));
+        response.addNote(tr("Sent %1 frames in one write. This is the result of the first; all are in Traffic.")
+                             .arg(result.followers + 1));
     } else if (const std::uint64_t missing = bytesWaitedFor(*result.exchange); missing > 0) {
-        messages.showMessage(
-            StatusKind::Info, tr("The broker was probably waiting for the rest of the frame."),
-            tr("The size prefix declares %1 more than were sent.").arg(countText(missing, tr("byte"), tr("bytes"))));
+        response.addNote(tr("The broker was probably waiting for the rest of the frame: the size prefix declares %1 "
+                            "more than were sent.")
+                             .arg(countText(missing, tr("byte"), tr("bytes"))));
     } else if (isOfOtherBroker(m_context.registry(), *result.exchange)) {
-        messages.showMessage(StatusKind::Info, tr("This broker is not, or not yet, the right target for the request."));
-        connect(messages.addAction(tr("Refresh and send again")), &QPushButton::clicked, this,
-                &RequestTools::refreshAndSend);
-        if (const auto chosen = m_page.target().target(); chosen && chosen->kind != TargetKind::Auto) {
-            connect(messages.addAction(tr("Send to the right broker")), &QPushButton::clicked, this, [this] {
-                m_page.target().setValue(QStringLiteral("auto"));
-                refreshAndSend();
-            });
-        }
+        const bool isRouted = m_page.target().value() == u"auto";
+        const QPushButton* again =
+            response.outcome().addLink(isRouted ? tr("Refresh and send again") : tr("Send to the right broker"));
+        connect(again, &QPushButton::clicked, this, [this] {
+            m_page.target().setValue(QStringLiteral("auto"));
+            refreshAndSend();
+        });
     }
 }
 

@@ -4,22 +4,28 @@
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/answer_views.h"
 
-#include "core/exchange/exchange_info.h"
 #include "core/schema/api_keys.h"
 #include "core/text/error_texts.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/inspector/field_tree.h"
+#include "ui/models/message/open_document.h"
+#include "ui/models/message/record_sets.h"
+#include "ui/pages/compose/response_headline.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/failure_notice.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/font_follower.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QVBoxLayout>
 
 namespace brokerscope {
 namespace {
+
+constexpr int kViewSwitchPadding = 18;  // pixels, for all items together
 
 // For the first error code of a response.
 QString errorAdvice(const ReadingContext& context, const SendResult& result) {
@@ -53,77 +59,87 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     m_meaning = new MessageBar(this);
     m_meaning->setNarrow();
     m_meaning->hideCloseButton();
+    m_meaning->emphasizeErrors();
+    // Six views would leave no room for the broker and the latency.
+    auto* views = m_inspector->titleBar().findChild<SegmentedControl*>();
+    followFont(*views, [views] { views->setMaximumWidth(views->minimumSizeHint().width() + kViewSwitchPadding); });
     m_inspector->addBelowTitle(m_meaning);
     m_inspector->fieldTree().setHeaderHidden(true);
     showTitle();
     connect(m_inspector, &Inspector::pathHovered, this, &ResponsePanel::pathHovered);
-    connect(m_inspector, &Inspector::emptyActionWanted, this, &ResponsePanel::nextStepWanted);
 }
 
 void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     const Exchange& exchange = *result.exchange;
-    QString facts = QStringLiteral("%1 v%2 · %3")
-                        .arg(apiText(m_context.registry(), exchange))
-                        .arg(exchange.apiVersion.value_or(-1))
-                        .arg(factsText(exchange));
-    if (!result.routing.empty()) {
-        facts += QStringLiteral(" · ") + QString::fromStdString(result.routing);
-    }
-    if (!when.isEmpty()) {
-        facts = QStringLiteral("%1 · %2").arg(when, facts);
-    }
     m_answered = Request{exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(-1)};
     m_exchange = result.exchange;
     m_isPrevious = false;
-    m_outcome = outcomeText(m_context.registry(), exchange);
-
-    m_outcomeKind = outcomeKind(exchange);
-    // The name of an error code is in the line below, and too long for the title.
-    m_status = exchange.failure             ? tr("failed")
-               : exchange.errors.count != 1 ? m_outcome
-               : hasRealErrors(exchange)    ? tr("1 error")
-                                            : QString();
+    m_when = when;
     showTitle();
-    m_inspector->titleBar().setFacts(facts);
-    showMeaning(result, when.isEmpty() ? factsText(exchange) : facts);
-    m_meaning->setToolTip(facts);
-    m_nextStep.clear();
-    showNextStep();
+    showMeaning(result);
+    m_meaning->setToolTip(
+        QStringList{factsText(exchange), QString::fromStdString(result.routing)}.join(u'\n').trimmed());
     m_inspector->setEmptyText(tr("No response is expected (acks=0)."));
     showFailure(m_inspector->emptyPage(), exchange,
                 when.isEmpty() ? tr("The request is kept in the form.") : QString());
     const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
     m_views->take(exchange, answer);
-    m_inspector->setDocument(answer);
+    showDocument(answer);
 }
 
-void ResponsePanel::showMeaning(const SendResult& result, const QString& details) {
+// In the tree, the values of records are several levels down.
+void ResponsePanel::showDocument(const std::shared_ptr<OpenDocument>& document) {
+    using enum Inspector::View;
+    const Inspector::View before = m_inspector->view();
+    if (m_hasRecords) {
+        m_opensRecords = before == Records;
+    }
+    m_hasRecords = document != nullptr && document->errors().empty() && !recordSetsOf(document->message(), 1).empty();
+    m_inspector->setDocument(document);
+    if (before == TreeAndHex || before == Records) {
+        m_inspector->setView(m_hasRecords && m_opensRecords ? Records : TreeAndHex);
+    }
+}
+
+void ResponsePanel::showMeaning(const SendResult& result) {
     const SchemaRegistry& registry = m_context.registry();
     const Exchange& exchange = *result.exchange;
-    QString info =
-        QString::fromStdString(exchangeInfoOfTrees(registry, exchange, result.request, result.response)).simplified();
-    if (info.isEmpty()) {
-        info = m_outcome;
-    }
+    const QString info = responseHeadline(registry, result, m_names);
+    const QString outcome = outcomeText(registry, exchange);
     const WriteOutcome write = writeOutcomeOf(registry, result);
     const QString writeText = QString::fromUtf8(writeOutcomeText(write));
-    if (write == WriteOutcome::PossibleDuplicate) {
+    if (exchange.failure) {
+        // The failure itself is explained in place of the response.
+        write == WriteOutcome::Unknown ? showWarning(writeText, {}) : m_meaning->clear();
+    } else if (write == WriteOutcome::PossibleDuplicate) {
         showWarning(info, writeText);
     } else if (write == WriteOutcome::Unknown && exchange.errors.isEmpty()) {
         m_meaning->showMessage(exchange.noResponseByDesign ? StatusKind::Info : StatusKind::Warning, info, writeText);
     } else {
-        const QString advice = exchange.errors.isEmpty() ? details : errorAdvice(m_context, result);
-        m_meaning->showMessage(m_outcomeKind == StatusKind::Neutral ? StatusKind::Info : m_outcomeKind, info,
+        const StatusKind kind = outcomeKind(exchange);
+        const QString advice = exchange.errors.isEmpty() ? QString() : errorAdvice(m_context, result);
+        m_meaning->showMessage(kind == StatusKind::Neutral ? StatusKind::Info : kind, info,
                                (writeText + u' ' + advice).trimmed());
-        m_meaning->setVisible(!exchange.failure);
+    }
+    const bool hasDiagnostics = exchange.unread > 0 || (exchange.errors.isEmpty() && exchange.responseDiagnostics > 0);
+    if (hasDiagnostics && !exchange.failure && !info.contains(outcome)) {
+        addNote(outcome);
+    }
+    if (exchange.throttleMs.value_or(0) > 0) {
+        addNote(tr("Throttled for %1.").arg(millisText(*exchange.throttleMs)));
     }
 }
 
 void ResponsePanel::showWarning(const QString& cause, const QString& detail) {
-    m_status = tr("warning");
-    m_outcomeKind = StatusKind::Warning;
-    showTitle();
     m_meaning->showMessage(StatusKind::Warning, cause, detail);
+}
+
+void ResponsePanel::addNote(const QString& note) {
+    if (m_meaning->isHidden()) {
+        m_meaning->showMessage(StatusKind::Info, note);
+    } else {
+        m_meaning->setNextStep((m_meaning->nextStep() + u' ' + note).trimmed());
+    }
 }
 
 void ResponsePanel::markAsPrevious() {
@@ -136,28 +152,15 @@ void ResponsePanel::showWaiting(const QString& what) {
     m_inspector->titleBar().setFacts(what);
 }
 
-void ResponsePanel::clear(const QString& reason, const QString& nextStep) {
+void ResponsePanel::clear(const QString& reason) {
     m_answered.reset();
     m_exchange = nullptr;
-    m_outcome.clear();
-    m_status.clear();
     showTitle();
     m_inspector->titleBar().setFacts({});
     m_meaning->clear();
     m_inspector->emptyPage().clearProblem();
     m_inspector->setEmptyText(reason);
-    m_nextStep = nextStep;
-    showNextStep();
-    m_inspector->clear();
-}
-
-void ResponsePanel::setAnyway(bool anyway) {
-    m_anyway = anyway;
-    showNextStep();
-}
-
-void ResponsePanel::showNextStep() {
-    m_inspector->setEmptyAction(m_anyway && !m_nextStep.isEmpty() ? tr("Send anyway") : m_nextStep);
+    showDocument(nullptr);
 }
 
 void ResponsePanel::setFormRequest(int apiKey, int version) {
@@ -172,11 +175,23 @@ bool ResponsePanel::isOfEarlierRequest() const {
 void ResponsePanel::showTitle() {
     const bool isEarlier = isOfEarlierRequest();
     m_inspector->titleBar().setHeading(isEarlier ? tr("Previous response") : tr("Response"));
-    m_inspector->titleBar().setStatus(m_status, isEarlier ? StatusKind::Neutral : m_outcomeKind);
+    if (m_exchange == nullptr) {
+        return;
+    }
+    QStringList facts{m_when};
+    if (*m_answered != m_inForm) {
+        facts.append(tr("%1 v%2").arg(apiText(m_context.registry(), *m_exchange)).arg(m_answered->version));
+    }
+    facts.append(brokerText(*m_exchange));
+    if (const double latency = timingOf(m_exchange->times).totalMs; latency >= 0) {
+        facts.append(millisText(latency));
+    }
+    facts.removeAll(QString());
+    m_inspector->titleBar().setFacts(facts.join(QStringLiteral(" · ")));
 }
 
 void ResponsePanel::setNames(const EntityNames& names) {
-
+    m_names = names;
     m_inspector->setNames(names);
 }
 

@@ -3,7 +3,6 @@
 #include "core/workbench/send_request.h"
 #include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/widgets/status_kind.h"
 
 #include <QFrame>
 
@@ -14,6 +13,7 @@ namespace brokerscope {
 class AnswerViews;
 class Inspector;
 class MessageBar;
+class OpenDocument;
 
 // What came of the last request: one line of result, and the answer in an inspector; or why there is none. GUI thread.
 class ResponsePanel : public QFrame {
@@ -25,16 +25,15 @@ public:
     // `when` it was sent, where that was not just now.
     void showResult(const SendResult& result, const QString& when = {});
     void showWarning(const QString& cause, const QString& detail);  // overrules what the error codes suggest
+    void addNote(const QString& note);                              // to the outcome
     void markAsPrevious();  // the form has another draft than the one that got this response
     bool isShowing(const Exchange& exchange) const { return m_exchange.get() == &exchange; }
     void showWaiting(const QString& what);  // the request is on its way
-    // There is no answer to show, and why; `nextStep` is on a button (empty: none).
-    void clear(const QString& reason, const QString& nextStep = {});
+    // There is no answer to show, and why.
+    void clear(const QString& reason);
     void setNames(const EntityNames& names);
     // What would be sent now. An answer to something else is still shown, but steps back and says so.
     void setFormRequest(int apiKey, int version);
-    // The request that is being made has problems: the next step is to send it anyway.
-    void setAnyway(bool anyway);
     bool isOfEarlierRequest() const;
     Inspector& inspector() const { return *m_inspector; }
     MessageBar& outcome() const { return *m_meaning; }  // what the response means; the next steps go here
@@ -42,7 +41,6 @@ public:
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
-    void nextStepWanted();
 
 private:
     struct Request {
@@ -50,23 +48,22 @@ private:
         int version = -1;
         bool operator==(const Request&) const = default;
     };
-    void showMeaning(const SendResult& result, const QString& details);
+    void showMeaning(const SendResult& result);
     void showTitle();
-    void showNextStep();
+    void showDocument(const std::shared_ptr<OpenDocument>& document);
 
     ReadingContext m_context;
     Inspector* m_inspector = nullptr;
     AnswerViews* m_views = nullptr;
     MessageBar* m_meaning = nullptr;
+    EntityNames m_names;
     Request m_inForm;
     std::optional<Request> m_answered;           // nothing: there is no result
     std::shared_ptr<const Exchange> m_exchange;  // of that result
     bool m_isPrevious = false;
-    QString m_outcome;
-    QString m_status;
-    QString m_nextStep;  // empty: none
-    bool m_anyway = false;
-    StatusKind m_outcomeKind = StatusKind::Neutral;
+    QString m_when;
+    bool m_opensRecords = true;  // until the user leaves that view
+    bool m_hasRecords = false;
 };
 
 }  // namespace brokerscope

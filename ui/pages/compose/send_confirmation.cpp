@@ -76,14 +76,21 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
     return Change{api, isOneRequest ? QString() : tr("These bytes contain %1, which modifies the cluster.").arg(api)};
 }
 
-void SendConfirmation::sendOrAsk() {
+bool SendConfirmation::askIfNeeded() {
     const auto found = change();
-    if (found && !(found->caveat.isEmpty() &&
-                   (m_waivedApis.contains(found->api) || m_page.conversation().drafts().isRoutineStep()))) {
-        m_reason.clear();
-        ask(*found);
-    } else {
-        m_page.sendNow(found || m_waivedApis.contains(m_page.sentApiName()));
+    if (!found || m_workbench.settings().readOnly ||
+        (found->caveat.isEmpty() &&
+         (m_waivedApis.contains(found->api) || m_page.conversation().drafts().isRoutineStep()))) {
+        return false;
+    }
+    m_reason.clear();
+    ask(*found);
+    return true;
+}
+
+void SendConfirmation::sendOrAsk() {
+    if (!askIfNeeded()) {
+        m_page.sendNow(change() || m_waivedApis.contains(m_page.sentApiName()));
     }
 }
 
@@ -96,11 +103,11 @@ void SendConfirmation::ask(const Change& asked) {
     m_asked = asked;
     MessageBar& bar = m_page.messages();
     bar.showMessage(StatusKind::Warning, question(-1), destination());
+    m_button = bar.addAction(tr("Send %1").arg(asked.api));
     QCheckBox* waive = asked.caveat.isEmpty() ? bar.addOption(tr("Don't ask again for this API")) : nullptr;
     if (waive != nullptr) {
         waive->setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
     }
-    m_button = bar.addAction(tr("Send %1").arg(asked.api));
     m_button->setDefault(true);
     m_button->setFocus(Qt::OtherFocusReason);
     m_header.beginQuestion(m_button);
@@ -108,6 +115,7 @@ void SendConfirmation::ask(const Change& asked) {
         if (waive != nullptr && waive->isChecked()) {
             m_waivedApis.insert(m_asked.api);
         }
+        m_header.sendButton().setFocus(Qt::OtherFocusReason);
         m_page.messages().clear();
         m_page.sendNow(true);
     });

@@ -29,8 +29,9 @@ public:
     void setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot) { m_snapshot = std::move(snapshot); }
     void leaveCluster();  // withdraws the question, and asks about every API again
     // Sends the page's request: at once if it changes nothing or the user has waived the question, else after asking.
-    bool isAsking() const { return m_button != nullptr; }
     void sendOrAsk();
+    bool askIfNeeded();  // only the question of sendOrAsk(); false: it has none
+    bool isAsking() const { return m_button != nullptr; }
     // For a change that only the cluster could reveal, such as an internal topic that would be created.
     void askBecause(const QString& reason);
     // The cluster, and `target` or else the selected one, as sentences.

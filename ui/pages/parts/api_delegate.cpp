@@ -60,10 +60,10 @@ void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     text.backgroundBrush = Qt::NoBrush;
     text.rect.adjust(index.column() == 0 ? kInset : 0, 0, index.column() == 0 ? 0 : -kInset, 0);
     if (const auto failed = m_failures.find(index.data(ApiKeyRole).toInt());
-        index.column() == 1 && !isFamily(index) && failed != m_failures.end()) {
+        !isFamily(index) && failed != m_failures.end()) {
         icon(*failed ? QStringLiteral("error") : QStringLiteral("ok"), *failed ? IconRole::Error : IconRole::Ok)
-            .paint(painter, text.rect.adjusted(0, 4, 0, -4), Qt::AlignRight | Qt::AlignVCenter);
-        return;
+            .paint(painter, text.rect.adjusted(text.rect.width() - kInset - Metrics::IconSize, 4, -kInset, -4));
+        text.rect.adjust(0, 0, -Metrics::IconSize, 0);
     }
     style->drawControl(QStyle::CE_ItemViewItem, &text, painter, option.widget);
 }

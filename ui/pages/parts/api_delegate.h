@@ -14,7 +14,7 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
-    // By API key: whether its last response was a failure. Those that have one get a mark instead of their versions.
+    // By API key: whether its last response was a failure. Those that have one get a mark after their name.
     QHash<int, bool>& failures() { return m_failures; }
 
 protected:

@@ -9,8 +9,6 @@
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QPushButton>
-
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -54,22 +52,6 @@ TEST_F(ResponsePanelTest, AClosedConnectionIsExplainedWhereTheAnswerWouldBe) {
     EXPECT_EQ(page.text(), QStringLiteral("Nothing was sent."));
 }
 
-TEST_F(ResponsePanelTest, TheNextStepIsAnywayWhereTheRequestHasProblems) {
-    panel.clear(QStringLiteral("Nothing was sent."), QStringLiteral("Send"));
-    const auto* button = panel.inspector().emptyPage().findChild<QPushButton*>();
-    ASSERT_NE(button, nullptr);
-    EXPECT_EQ(button->text(), QStringLiteral("Send"));
-    EXPECT_FALSE(button->isDefault()) << "the page has a more important one";
-    panel.setAnyway(true);
-    EXPECT_EQ(button->text(), QStringLiteral("Send anyway"));
-    panel.setAnyway(false);
-    EXPECT_EQ(button->text(), QStringLiteral("Send"));
-    panel.clear(QStringLiteral("Nothing was sent."));
-    panel.setAnyway(true);
-    EXPECT_TRUE(button->isHidden());
-}
-
-// The answer's error is counted on the way to it, and is a click away.
 TEST_F(ResponsePanelTest, AnErrorIsLedTo) {
     Exchange rejected = testing::withErrors(testing::heartbeat(), {{"errorCode", 25}});
     rejected.response = std::make_shared<const ByteBuffer>(*fromHex("00000006 00000007 0019"));
@@ -83,7 +65,8 @@ TEST_F(ResponsePanelTest, AnErrorIsLedTo) {
     inspector.goToPath(QStringLiteral("errorCode"));
     EXPECT_TRUE(inspector.fieldTree().currentIndex().data(Role::IsErrorRole).toBool());
     inspector.goToPath(QStringLiteral("header.correlationId"));
-    Q_EMIT inspector.titleBar().statusClicked();
+    EXPECT_EQ(inspector.titleBar().status(), QString()) << "the outcome below it names the error";
+    inspector.goToFirstError();
     EXPECT_EQ(inspector.fieldTree().currentIndex().data(Role::PathRole).toString(), QStringLiteral("errorCode"));
 }
 
