@@ -1,13 +1,12 @@
 #include "core/exchange/exchange_info.h"
 
-#include "core/base/utf8.h"
+#include "core/exchange/detail/info_template.h"
 #include "core/exchange/detail/message_entities.h"
 #include "core/exchange/topic_names.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/embedded_text.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
-#include "core/value/overlay_values.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -17,67 +16,10 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMaxInfoItems = 3;
-
 const nlohmann::json& infoTable() {
     static const auto kTable = nlohmann::json::parse(embeddedText("resources/exchange_info.json").value_or(""));
     return kTable;
 }
-
-void addInfoPart(std::string& text, std::string_view separator, const std::string& part) {
-    if (!part.empty()) {
-        text.append(text.empty() ? "" : separator).append(part);
-    }
-}
-
-// `total` may exceed the items; `isComplete`: no more than that exist.
-std::string infoList(const std::vector<std::string>& items, std::size_t total, bool isComplete = true,
-                     std::string_view separator = ", ") {
-    std::string text;
-    for (std::size_t at = 0; at < std::min(items.size(), kMaxInfoItems); ++at) {
-        addInfoPart(text, separator, items[at]);
-    }
-    return text.empty()            ? text
-           : !isComplete           ? text + " and more"
-           : total > kMaxInfoItems ? fmt::format("{} and {} more", text, total - kMaxInfoItems)
-                                   : text;
-}
-
-// The values at a path through arrays. Structures with an error code have none.
-struct InfoValues {
-    void collect(const NodeRef& node, std::string_view path) {
-        if (!node.isValid() || node.isNull() || node.isUnread()) {
-            return;
-        }
-        if (node.kind() == NodeKind::Array) {
-            isFound = isFound || path.empty();
-            for (std::size_t at = 0; at < node.childCount(); ++at) {
-                collect(node.child(at), path);
-            }
-        } else if (node.kind() != NodeKind::Struct || integerField(node, "errorCode", 0) == 0) {
-            const std::size_t dot = std::min(path.find('.'), path.size());
-            path.empty() ? add(node)
-                         : collect(node.findField(path.substr(0, dot)).value_or(NodeRef()),
-                                   path.substr(std::min(dot + 1, path.size())));
-        }
-    }
-
-    void add(const NodeRef& node) {
-        isFound = true;
-        count +=
-            node.kind() == NodeKind::Records ? static_cast<std::size_t>(recordSetExtent(node.content()).records) : 1;
-        if (texts.size() < kMaxInfoItems &&
-            (node.kind() == NodeKind::Scalar || (node.kind() == NodeKind::String && !isHidden(node)))) {
-            texts.push_back(node.kind() == NodeKind::Scalar ? std::to_string(node.node().integer) : node.text());
-            isSentinel = isSentinel || (node.kind() == NodeKind::Scalar && node.node().integer < 0);
-        }
-    }
-
-    std::vector<std::string> texts;
-    std::size_t count = 0;
-    bool isFound = false;
-    bool isSentinel = false;
-};
 
 class InfoWriter {
 public:
@@ -115,51 +57,13 @@ private:
     }
 
     std::string fillAll(const nlohmann::json& parts, const Scope& scope, std::string text) const {
+        const InfoScope values{
+            [&scope](std::string_view root) { return root == "request" ? scope.request : scope.response; },
+            [this](std::string_view name) { return derived(name); }};
         for (const auto& part : parts) {
-            const std::string filled = fill(part.get_ref<const std::string&>(), scope);
-            addInfoPart(text, part.get_ref<const std::string&>().starts_with(' ') ? "" : ", ", filled);
+            appendInfoTemplate(text, part.get_ref<const std::string&>(), values);
         }
         return text;
-    }
-
-    // Empty if a placeholder has no value, or a condition fails.
-    std::string fill(std::string_view part, const Scope& scope) const {
-        std::string text;
-        for (std::size_t open = 0; (open = part.find('{')) != std::string_view::npos;) {
-            const std::string_view name = part.substr(open + 1, part.find('}') - open - 1);
-            const auto value = valueOf(name, scope);
-            if (!value) {
-                return {};
-            }
-            text.append(part.substr(0, open)).append(*value);
-            part.remove_prefix(open + name.size() + 2);
-        }
-        return text.append(part);
-    }
-
-    static InfoValues valuesAt(std::string_view path, const Scope& scope) {
-        InfoValues values;
-        values.collect(path.starts_with("request.") ? scope.request : scope.response, path.substr(path.find('.') + 1));
-        return values;
-    }
-
-    std::optional<std::string> valueOf(std::string_view name, const Scope& scope) const {
-        const std::size_t mark = std::min(name.find_first_of(":=!"), name.size());
-        const std::string_view argument = name.substr(std::min(mark + 1, name.size()));
-        const bool isPath = name.find('.') != std::string_view::npos;
-        const InfoValues values = isPath ? valuesAt(name.substr(0, mark), scope) : InfoValues();
-        if (mark < name.size() && name[mark] != ':') {
-            const bool isEqual = !values.texts.empty() && values.texts == (argument.starts_with("response.")
-                                                                               ? valuesAt(argument, scope).texts
-                                                                               : std::vector{std::string(argument)});
-            return isEqual == (name[mark] == '=') ? std::optional<std::string>("") : std::nullopt;
-        }
-        const std::string text = !isPath                                ? derived(name)
-                                 : !values.isFound || values.isSentinel ? ""
-                                 : argument.empty()
-                                     ? infoList(values.texts, values.count)
-                                     : fmt::format("{} {}{}", values.count, argument, values.count == 1 ? "" : "s");
-        return text.empty() ? std::nullopt : std::optional(text);
     }
 
     std::string derived(std::string_view name) const {
@@ -255,7 +159,6 @@ std::string exchangeInfo(const SchemaRegistry& registry, const Exchange& exchang
 std::string exchangeInfoOfTrees(const SchemaRegistry& registry, const Exchange& exchange,
                                 const std::shared_ptr<const ValueTree>& request,
                                 const std::shared_ptr<const ValueTree>& response) {
-    constexpr std::size_t kMaxBytes = 1000;
     const ApiInfo* api = registry.api(exchange.apiKey.value_or(-1));
     const auto body = [](const std::shared_ptr<const ValueTree>& tree) {
         return tree != nullptr && !tree->hasErrors() ? bodyOf(tree) : NodeRef();
@@ -263,7 +166,7 @@ std::string exchangeInfoOfTrees(const SchemaRegistry& registry, const Exchange& 
     const std::string line = api == nullptr || exchange.saslMechanism
                                  ? ""
                                  : InfoWriter(registry, exchange, body(request), body(response)).write(api->name);
-    return displayUtf8(asBytes(std::string_view(line).substr(0, kMaxBytes))) + (line.size() > kMaxBytes ? "…" : "");
+    return boundedInfo(line);
 }
 
 bool isRoutineError(int apiKey, int errorCode) {

@@ -33,7 +33,9 @@ Text output has one line per record (PARTITION:OFFSET, timestamp in epoch millis
 and value. JSON has one object per record:
   {"topic":"__consumer_offsets","partition":18,"offset":41,"timestamp":...,"type":"OffsetCommit","typeId":1,
    "group":"payments","about":"offset payments/orders/3","key":{...},"value":{...},"tombstone":false,"deletes":null,
-   "transactional":false,"diagnostics":[]}
+   "transactional":false,"diagnostics":[],"info":"orders-3: 120 → 134"}
+"info" says what happened, with the previous value if it was read and no record is missing since. --oneline prints only
+PARTITION:OFFSET, the time in UTC, the group ("-" if there is none) and that line.
 "deletes" is what a tombstone deletes. A transactional commit is "pending" until the marker of its "producerId". A
 marker is an object with "control" and "decides", the number of earlier records that it commits or aborts. A record from
 a __cluster_metadata snapshot has the snapshot's end offset as "checkpoint".
@@ -79,7 +81,7 @@ The exit status is 1 if bytes are malformed, records are missing or a response c
 read, and 3 if a broker cannot be reached within --timeout. Ctrl+C ends --follow with status 0.
 
 Examples:
-  bscope --bootstrap 127.0.0.1:9092 offsets --group payments
+  bscope --bootstrap 127.0.0.1:9092 offsets --group payments --oneline
   bscope --bootstrap 127.0.0.1:9092 offsets --type OffsetCommit --from @2026-11-30T12:00:00Z --format json
   bscope --bootstrap 127.0.0.1:9092 offsets --topic __transaction_state --follow
   bscope offsets --file /var/lib/kafka/__consumer_offsets-18 --filter 'group:payments key.topic:orders key.partition:3'
@@ -158,7 +160,8 @@ Result<OffsetsPrinting> printingOf(const CommandContext& context, const OffsetsO
                            std::move(*types),
                            std::move(*filter),
                            options.most,
-                           options.decode == "auto" && reader.topic(name) == nullptr};
+                           options.decode == "auto" && reader.topic(name) == nullptr,
+                           options.oneline};
 }
 
 int printRecords(const CommandContext& context, OffsetsSource& source, OffsetsPrinting printing) {
@@ -252,6 +255,9 @@ int run(const CommandContext& context, OffsetsOptions options) {
     if (const std::string sentence = misuse(options); !sentence.empty()) {
         return context.fail(kUsageError, sentence);
     }
+    if (options.oneline && (options.isOfState() || *format == "json")) {
+        return context.fail(kUsageError, "--oneline applies only to record listings in text format");
+    }
     PipeCopies copies(context);
     auto files = copies.replacePipes(options.files);
     if (!files) {
@@ -322,6 +328,8 @@ void addOffsetsCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->type_name("WHERE")
         ->capture_default_str();
     command->add_option("--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
+    command->add_flag("--oneline", options->oneline,
+                      "Print one line per record: position, time, group and what happened");
     command->add_flag("--state", options->state, "Print the state rebuilt from the records instead of the records");
     command->add_option("--at", options->at, "Print the state after this record, or at this time")
         ->type_name("PARTITION:OFFSET|@TIME");

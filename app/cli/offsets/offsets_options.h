@@ -21,6 +21,7 @@ struct OffsetsOptions {
     std::string from = "beginning";
     std::optional<std::uint64_t> most;
     bool follow = false;
+    bool oneline = false;
     bool state = false;
     bool diffBroker = false;
     bool answers = false;

@@ -21,6 +21,13 @@ std::optional<BatchHeader> headerOf(const BatchEntry& entry) {
     return entry.kind == EntryKind::Batch ? std::optional(BatchHeader::read(entry.bytes)) : std::nullopt;
 }
 
+// A small compressed entry may hold so many records that their info would not fit into memory.
+bool canPrepareInfo(const BatchEntry& entry) {
+    constexpr std::int32_t kMaxRecords = 10'000;
+    const auto header = headerOf(entry);
+    return header && header->recordsCount <= kMaxRecords;
+}
+
 }  // namespace
 
 OffsetsPrinter::OffsetsPrinter(const CommandContext& context, OffsetsPrinting printing, TopicNameOf nameOf,
@@ -29,7 +36,7 @@ OffsetsPrinter::OffsetsPrinter(const CommandContext& context, OffsetsPrinting pr
     , m_printing(std::move(printing))
     , m_nameOf(std::move(nameOf))
     // What --max cuts off, and what a filter asks of the records before, is known in order only.
-    , m_workers(m_printing.most || !m_printing.filter.isEmpty() || workers < 2 ? 0 : workers)
+    , m_workers(m_printing.most || m_printing.isOneLine || !m_printing.filter.isEmpty() || workers < 2 ? 0 : workers)
     , m_text(context, m_printing, m_nameOf) {}
 
 OffsetsPrinter::~OffsetsPrinter() {
@@ -49,7 +56,8 @@ bool OffsetsPrinter::print(const TopicEntry& entry) {
         return tryEntry(entry);
     }
     const std::uint64_t decided = decidedBy(entry);
-    if (m_workers > 0 && entry.entry.bytes.size() <= kLargestKept) {
+    if (m_workers > 0 && entry.entry.bytes.size() <= kLargestKept &&
+        (!m_printing.hasInfo() || canPrepareInfo(entry.entry))) {
         keep(entry, decided);
     } else {
         flushWork();
@@ -116,7 +124,10 @@ void OffsetsPrinter::keep(const TopicEntry& entry, std::uint64_t decided) {
     m_chunk->parts.push_back(
         {entry.entry, m_chunk->bytes.size(), entry.partition, entry.first, entry.end, entry.checkpoint, decided});
     m_chunk->bytes.insert(m_chunk->bytes.end(), bytes.begin(), bytes.end());
-    if (m_chunk->bytes.size() >= kOffsetsChunk) {
+    if (m_printing.hasInfo()) {
+        m_text.prepareInfo(entry, m_chunk->info);
+    }
+    if (std::max(m_chunk->bytes.size(), m_chunk->info.texts.size()) >= kOffsetsChunk) {
         giveChunk();
     }
 }
@@ -143,10 +154,11 @@ void OffsetsPrinter::appendChunk(OffsetsText& text, Chunk& chunk, std::string& o
     for (Chunk::Part& part : chunk.parts) {
         part.entry.bytes = ByteView(chunk.bytes).subspan(part.start, part.entry.bytes.size());
         text.append(out, {part.partition, part.entry, part.first, part.end, part.checkpoint}, part.decided, chunk.told,
-                    spill);
+                    spill, &chunk.info);
     }
     chunk.bytes = ByteBuffer();
     chunk.parts.clear();
+    chunk.info = {};
     chunk.isDone = true;
 }
 

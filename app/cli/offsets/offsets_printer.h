@@ -43,6 +43,7 @@ private:
 
         ByteBuffer bytes;
         std::vector<Part> parts;
+        PreparedInfo info;
         std::string told;
         std::atomic<bool> isDone = false;
     };

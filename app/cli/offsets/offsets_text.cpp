@@ -3,6 +3,7 @@
 #include "app/cli/support/counted.h"
 #include "core/base/ascii.h"
 #include "core/base/control_characters.h"
+#include "core/base/utc_time.h"
 #include "core/internal_topics/group_type.h"
 #include "core/records/control_record.h"
 #include "core/text/diagnostic_json.h"
@@ -26,7 +27,8 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
     , m_reader(context.limits)
     , m_filter(m_printing.filter,
                {&context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf},
-               {m_printing.decodedAs, m_nameOf, context.choice(), context.limits}) {}
+               {m_printing.decodedAs, m_nameOf, context.choice(), context.limits})
+    , m_infoWriter({m_texts.reader(), m_topic, m_nameOf, context.limits}) {}
 
 template <typename Take>
 void OffsetsText::forEachRecord(const TopicEntry& entry, Take take) {
@@ -39,7 +41,7 @@ void OffsetsText::forEachRecord(const TopicEntry& entry, Take take) {
 }
 
 std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std::uint64_t decided, std::string& told,
-                                  const Spill& spill) {
+                                  const Spill& spill, PreparedInfo* prepared) {
     m_out = &out;
     if (m_partition != entry.partition || m_checkpoint != entry.checkpoint) {
         m_jsonPlace.clear();
@@ -49,6 +51,9 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
     m_filter.open(entry.partition, entry.entry);
     std::uint64_t printed = 0;
     forEachRecord(entry, [&](const RecordView& record) {
+        if (m_printing.hasInfo()) {
+            takeInfo(record, prepared);
+        }
         if (m_reader.header().isControl()) {
             appendMarker(record, std::exchange(decided, 0));
         } else if (m_filter.matches(record.offset) && appendData(record)) {
@@ -58,6 +63,40 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
     });
     tell(told, entry.entry.offset);
     return printed;
+}
+
+void OffsetsText::prepareInfo(const TopicEntry& entry, PreparedInfo& prepared) {
+    forEachRecord(entry, [&](const RecordView& record) {
+        prepared.texts += m_infoWriter.describe(entry.partition, m_reader.header(), record).text;
+        prepared.bounds.push_back(prepared.texts.size());
+    });
+    m_reader.takeRemarks();  // reported when the entry is printed
+}
+
+void OffsetsText::takeInfo(const RecordView& record, PreparedInfo* prepared) {
+    if (prepared != nullptr) {
+        const std::size_t start = prepared->bounds.at(prepared->taken++);
+        m_info = std::string_view(prepared->texts).substr(start, prepared->bounds.at(prepared->taken) - start);
+        return;
+    }
+    const RecordInfo& info = m_infoWriter.describe(m_partition, m_reader.header(), record);
+    m_info = info.text;
+    m_markerGroup = &info.markerGroup;
+}
+
+void OffsetsText::appendOneLine(const RecordView& record, const std::string* group) {
+    const std::string time = record.timestamp < 0 ? "" : utcTime(record.timestamp);
+    appendPlace();
+    *m_out += escapedControls(fmt::format("{}  {}  {}  {}", record.offset, time.empty() ? "-" : time,
+                                          group == nullptr || group->empty() ? "-" : *group, m_info),
+                              LineBreaks::Escaped);
+    *m_out += '\n';
+}
+
+void OffsetsText::endFlatObject() {
+    *m_out += R"(,"diagnostics":[],"info":)";
+    appendJsonString(*m_out, m_info);
+    *m_out += "}\n";
 }
 
 std::uint64_t OffsetsText::countPrinted(const TopicEntry& entry) {
@@ -142,6 +181,10 @@ bool OffsetsText::appendData(const RecordView& record) {
     ++m_printed;
     if (m_printing.isJson) {
         appendObject(read, subject, record);
+    } else if (m_printing.isOneLine) {
+        appendOneLine(record, subject.group());
+        const bool isWellFormed = m_texts.writeTrees(read, record, trees, 0, [](std::string_view) {});
+        m_status = isWellFormed ? m_status : kDataError;
     } else {
         appendLines(read, trees, subject, record);
     }
@@ -155,6 +198,8 @@ bool OffsetsText::appendFlat(const RecordView& record) {
     ++m_printed;
     if (m_printing.isJson) {
         appendFlatObject(record);
+    } else if (m_printing.isOneLine) {
+        appendOneLine(record, m_flat.phrase().group());
     } else {
         appendPlace();
         appendHeading(record, m_flat.heading());
@@ -198,10 +243,11 @@ void OffsetsText::appendFlatObject(const RecordView& record) {
     addText(R"(,"about":)"sv, subject.text.empty() ? nullptr : &subject.text);
     if (m_reader.header().isTransactional()) {
         appendNumber(R"(,"deletes":null,"transactional":true,"producerId":)"sv, m_reader.header().producerId);
-        out += ",\"pending\":true,\"diagnostics\":[]}\n"sv;
+        out += ",\"pending\":true"sv;
     } else {
-        out += ",\"deletes\":null,\"transactional\":false,\"diagnostics\":[]}\n"sv;
+        out += ",\"deletes\":null,\"transactional\":false"sv;
     }
+    endFlatObject();
 }
 
 void OffsetsText::appendLines(const TopicRecord& read, const TopicRecordTrees& trees, const RecordPhrase& subject,
@@ -254,6 +300,7 @@ void OffsetsText::appendObject(const TopicRecord& read, const RecordPhrase& subj
         }
         object.addKey("diagnostics");
         appendDiagnosticsJson(*m_out, remarks);
+        object.add("info", m_info);
     }
     *m_out += '\n';
     if (std::ranges::any_of(remarks, [](const Diagnostic& remark) { return remark.severity == Severity::Error; })) {
@@ -286,6 +333,10 @@ void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) 
         return;
     }
     ++m_printed;
+    if (m_printing.isOneLine) {
+        appendOneLine(record, m_markerGroup);
+        return;
+    }
     const ControlText& control = controlOf(record);
     const std::int64_t producer = m_reader.header().producerId;
     if (!m_printing.isJson) {
@@ -304,7 +355,7 @@ void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) 
     m_out->append(R"(,"tombstone":false,"deletes":null,"transactional":)")
         .append(m_reader.header().isTransactional() ? "true" : "false");
     appendNumber(R"(,"producerId":)", producer);
-    *m_out += ",\"diagnostics\":[]}\n";
+    endFlatObject();
 }
 
 void OffsetsText::tell(std::string& told, std::int64_t offset) {

@@ -4,6 +4,7 @@
 #include "app/cli/support/command_context.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/records/record_reader.h"
+#include "core/text/detail/record_info.h"
 #include "core/text/flat_record_text.h"
 #include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
@@ -31,14 +32,23 @@ struct OffsetsPrinting {
     Filter filter;                      // over the columns of a record (topicRowVocabulary)
     std::optional<std::uint64_t> most;  // records
     bool isGuessed = false;             // nothing but the records can tell whether they are of that internal topic
+    bool isOneLine = false;
 
+    bool hasInfo() const { return isJson || isOneLine; }
     bool isChoosing() const { return !groups.empty() || !types.empty() || !filter.isEmpty(); }
+};
+
+// The info of consecutive records. It depends on earlier records, so one thread writes it for those that print.
+struct PreparedInfo {
+    std::string texts;
+    std::vector<std::size_t> bounds{0};  // of each record's text
+    std::size_t taken = 0;
 };
 
 // Makes the text of entries of an internal topic, one object a record or a line with its trees below it:
 //
 //   {"topic","partition","offset","timestamp","type","typeId","version","key","value","tombstone","group","about",
-//    "deletes","transactional","producerId","pending","control","decides","diagnostics"}
+//    "deletes","transactional","producerId","pending","control","decides","diagnostics","info"}
 //
 //   about    what the record is about: "group payments: member c-3"; null: nobody knows
 //   deletes  the same of a tombstone, else null
@@ -46,7 +56,7 @@ struct OffsetsPrinting {
 //   checkpoint  of a record in a snapshot of __cluster_metadata: the end offset in its name
 //   control  of a marker: as in `dump`; "decides" is then the number of printed commits that it decides
 //
-// Without a filter it depends on the entry alone, but for `most`. Not thread safe: one a thread.
+// Without a filter it depends on the entry alone, but for `most` and the info. Not thread safe: one a thread.
 class OffsetsText {
 public:
     // Called while an entry is written, with all the text so far; may take it and leave it empty.
@@ -57,7 +67,9 @@ public:
     // `decided` is the number of printed records that a marker in the entry decides. What is wrong with the entry
     // itself is added to `told`, a line each. Gives the number of records of data that were printed.
     std::uint64_t append(std::string& out, const TopicEntry& entry, std::uint64_t decided, std::string& told,
-                         const Spill& spill);
+                         const Spill& spill, PreparedInfo* prepared = nullptr);
+    // For a later append() of this entry by any OffsetsText. Entries are prepared, or appended unprepared, in order.
+    void prepareInfo(const TopicEntry& entry, PreparedInfo& prepared);
     // Records of data that append() would print of it. Without a filter and `most`.
     std::uint64_t countPrinted(const TopicEntry& entry);
 
@@ -77,6 +89,9 @@ private:
     template <typename Take>
     void forEachRecord(const TopicEntry& entry, Take take);
     void appendMarker(const RecordView& record, std::uint64_t decided);
+    void takeInfo(const RecordView& record, PreparedInfo* prepared);
+    void appendOneLine(const RecordView& record, const std::string* group);
+    void endFlatObject();
     bool appendData(const RecordView& record);
     bool isWanted(const TopicRecord& read, const RecordPhrase& subject) const;
     void appendPlace() const;
@@ -102,6 +117,9 @@ private:
     FlatRecordText m_flat;
     RecordReader m_reader;
     EntryFilter m_filter;
+    RecordInfoWriter m_infoWriter;
+    std::string_view m_info;  // of the current record
+    const std::string* m_markerGroup = nullptr;
     std::map<std::array<std::string, 2>, ControlText> m_controls;  // by key and value
     std::string* m_out = nullptr;                                  // of the entry under way
     std::string m_jsonPlace;  // of that entry, as an object that ends after the key "offset"; empty: not made yet

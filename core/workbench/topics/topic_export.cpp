@@ -128,6 +128,9 @@ private:
         } else {
             addDecoded(object, piece, row, view);
         }
+        if (row.info.size > 0) {
+            object.add("info", piece.text(row.info));
+        }
         object.add("transactional", batch.isTransactional);
         if (batch.isTransactional) {
             object.add("producerId", batch.producerId);

@@ -37,6 +37,10 @@ struct TopicRow {
     PieceText member;
     bool isTombstone = false;  // of internal topics, and of others a null value with a key
     bool isFaulty = false;     // the bytes do not fit, in part or as a whole
+    // These three are set for internal topics, with TopicRowOptions::hasInfo.
+    bool isOrdinaryCommit = false;  // outside a transaction, and not known to go backwards
+    bool isBackwardCommit = false;
+    PieceText info = {};  // what happened, in one line
 };
 
 // Who told of a batch.
@@ -79,6 +83,7 @@ struct TopicBatch {
     std::int64_t missingBefore = 0;  // offsets between the batch before it in the partition and this one
     std::int64_t missingWithin = 0;  // offsets that it spans and has no records for; 0 where faulty
     BatchPlace place;
+    std::uint32_t records = 0;  // that were read of it, wanted or not
 };
 
 struct DecidedTransaction {

@@ -4,6 +4,7 @@
 #include "core/records/control_record.h"
 #include "core/records/detail/masked_batch.h"
 #include "core/text/detail/payload_text.h"
+#include "core/text/detail/record_info.h"
 #include "core/text/value_summary.h"
 #include "core/topic_files/offset_distance.h"
 #include "core/workbench/topics/record_preview.h"
@@ -62,6 +63,10 @@ TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions
     m_readable.registry = &registry;
     m_readable.mask = true;
     m_readable.longest = 40;
+    if (m_topic != nullptr && m_options.hasInfo) {
+        m_info = std::make_shared<RecordInfoWriter>(
+            RecordInfoContext{m_reader, *m_topic, m_options.nameOf, m_options.limits});
+    }
     m_piece->typeNames.emplace_back();
 }
 
@@ -114,6 +119,7 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
             endTransaction(batch, record);
         }
     }
+    batch.records = number;
     const auto crc = checkCrc(entry);
     const bool isBroken = hasError(m_entry.takeRemarks()) || (crc && !crc->isGood());
     batch.isFaulty = (!isOpen || batch.isCut || isBroken) && !maskedBatchNote(entry.bytes, 0);
@@ -165,9 +171,22 @@ void TopicRowBuilder::addRow(TopicBatch& batch, const RecordView& record, std::u
     } else {
         describeOrdinary(row, record);
     }
+    if (m_info != nullptr) {
+        addInfo(row, batch, record);
+    }
     m_faults += row.isFaulty ? 1 : 0;
     m_piece->rows.push_back(row);
     ++batch.rows;
+}
+
+void TopicRowBuilder::addInfo(TopicRow& row, const TopicBatch& batch, const RecordView& record) {
+    const RecordInfo& info = m_info->describe(batch.partition, m_entry.header(), record);
+    row.info = keep(info.text);
+    row.isOrdinaryCommit = info.isOrdinaryCommit;
+    row.isBackwardCommit = info.isBackwardCommit;
+    if (batch.isControl) {
+        row.group = keep(info.markerGroup);
+    }
 }
 
 void TopicRowBuilder::describeControl(TopicRow& row, TopicBatch& batch, const RecordView& record) {

@@ -17,6 +17,7 @@
 namespace brokerscope {
 
 class PayloadDecoder;
+class RecordInfoWriter;
 struct Payload;
 struct PayloadSettings;
 
@@ -32,6 +33,7 @@ struct TopicRowOptions {
     std::uint32_t mostRowsOfBatch = kMostRowsOfBatch;  // the batch is faulty beyond them
     std::string topic = {};
     std::shared_ptr<const PayloadSettings> payloads = {};  // null: no schemas
+    bool hasInfo = false;                                  // rows get TopicRow::info, and markers their group
 };
 
 // Which rows of a batch are wanted: offsets in [first, end), records from that time on.
@@ -81,6 +83,7 @@ private:
     void endTransaction(TopicBatch& batch, const RecordView& record);
     std::optional<UndecidedTransaction> ended(TopicBatch& batch, std::int16_t controlType);
     void describeInternal(TopicRow& row, const RecordView& record);
+    void addInfo(TopicRow& row, const TopicBatch& batch, const RecordView& record);
     void describeOrdinary(TopicRow& row, const RecordView& record);
     PieceText describeContent(TopicRow& row, const RecordView& record, bool isKey);
     PieceText keep(std::string_view text);
@@ -94,6 +97,7 @@ private:
     CancelToken m_lookups;
     std::shared_ptr<PayloadDecoder> m_decoder;
     std::shared_ptr<Payload> m_payload;
+    std::shared_ptr<RecordInfoWriter> m_info;  // null: rows have no info
     std::optional<Diagnostic> m_schemaProblem;
     std::shared_ptr<TopicPiece> m_piece = std::make_shared<TopicPiece>();
     std::map<std::string, std::uint32_t, std::less<>> m_types;                     // of the piece

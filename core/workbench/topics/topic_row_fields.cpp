@@ -113,7 +113,11 @@ constexpr std::array kRowColumns{
     RowColumn{"about", FilterKind::Text, "summary of the key",
               [](Fields f, Visitor v) { visitPieceText(f, f.row().about, v); }},
     RowColumn{"says", FilterKind::Text, "start of the value",
-              [](Fields f, Visitor v) { visitPieceText(f, f.row().says, v); }},
+              [](Fields f, Visitor v) {
+                  if (f.row().info.size == 0 || !v({f.piece().text(f.row().info), {}})) {
+                      visitPieceText(f, f.row().says, v);
+                  }
+              }},
     RowColumn{"tombstone", FilterKind::Flag, "the record deletes its key",
               [](Fields f, Visitor v) {
                   v({f.row().isTombstone, {}});

@@ -67,7 +67,7 @@ TEST(OffsetsCommand, TombstonesSayWhatTheyDelete) {
     EXPECT_EQ(records[0], Json::parse(R"({"topic":"__consumer_offsets","partition":18,"offset":0,
         "timestamp":1700000000000,"type":"OffsetCommit","typeId":1,"version":null,"group":"g",
         "about":"offset g/t/3","deletes":"offset g/t/3","key":{"group":"g","topic":"t","partition":3},"value":null,
-        "tombstone":true,"transactional":false,"diagnostics":[]})"));
+        "tombstone":true,"transactional":false,"diagnostics":[],"info":"Offset of t-3 deleted"})"));
     EXPECT_EQ(records[1]["deletes"], "group g");
     EXPECT_EQ(runBscope({"offsets", "--file", log.partition(), "--format", "json"}).out, run.out);
 }

@@ -1,0 +1,101 @@
+#include "core/text/detail/commit_info.h"
+
+#include <fmt/format.h>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kCommitEntryBytes = 100;
+
+void appendCommitNumber(std::string& text, std::string_view before, std::int64_t number) {
+    const fmt::format_int digits(number);
+    text.append(before).append(digits.data(), digits.size());
+}
+
+void appendCommitChange(const GroupRecord& record, std::optional<std::int64_t> previous, RecordInfo& info) {
+    const std::int64_t offset = record.commit.offset;
+    appendCommitNumber(info.text, ": ", previous.value_or(offset));
+    if (previous == offset) {
+        info.text += ", unchanged";
+    } else if (previous) {
+        appendCommitNumber(info.text, " → ", offset);
+    }
+    info.isBackwardCommit = previous && offset < *previous;
+    info.isOrdinaryCommit = !info.isBackwardCommit && !record.isTransactional;
+    if (info.isBackwardCommit && offset >= 0) {
+        appendCommitNumber(info.text, ", back by ", *previous - offset);
+    }
+}
+
+}  // namespace
+
+void CommitInfo::describeCommit(const GroupRecord& record, RecordInfo& info) {
+    appendCommitNumber(info.text.append(record.key.topic), "-", record.key.partition);
+    // The length keeps keys apart whatever characters the names have.
+    appendCommitNumber(m_key.assign(record.key.group).append(info.text), " ", std::ssize(record.key.group));
+    const auto [entry, isNew] = m_commits.try_emplace(m_key);
+    m_footprint += isNew ? kCommitEntryBytes + m_key.size() : 0;
+    const std::optional<std::int64_t> previous = entry->second.offset;
+    Commit commit{std::nullopt, record.place.offset};
+    if (record.isDoubtful) {
+        info.text += ": the committed offset cannot be decoded";
+    } else if (record.isTombstone) {
+        info.text =
+            fmt::format("Offset of {} deleted{}", info.text, previous ? fmt::format("; it was {}", *previous) : "");
+    } else {
+        commit.offset = record.commit.offset;
+        appendCommitChange(record, previous, info);
+    }
+    if (record.isTransactional) {
+        appendCommitNumber(info.text, ", pending in transaction of producer ", record.producerId);
+        addPending(record, commit);
+    } else {
+        entry->second = commit;
+    }
+}
+
+CommitInfo::Transaction& CommitInfo::transactionOf(std::int64_t producerId) {
+    const auto [entry, isNew] = m_transactions.try_emplace(producerId);
+    m_footprint += isNew ? kCommitEntryBytes : 0;
+    return entry->second;
+}
+
+void CommitInfo::addPending(const GroupRecord& record, const Commit& commit) {
+    Transaction& transaction = transactionOf(record.producerId);
+    if (transaction.commits.empty()) {
+        transaction.group = record.key.group;
+    } else if (transaction.group != record.key.group) {
+        transaction.group.clear();
+    }
+    if (transaction.commits.insert_or_assign(m_key, commit).second) {
+        m_footprint += kCommitEntryBytes + m_key.size();
+    }
+}
+
+void CommitInfo::describeMarker(std::int64_t producerId, bool isCommit, RecordInfo& info) {
+    const Transaction ended = std::exchange(transactionOf(producerId), {{}, {}, true});
+    std::int64_t count = isCommit ? 0 : std::ssize(ended.commits);
+    for (const auto& [key, commit] : ended.commits) {
+        m_footprint -= kCommitEntryBytes + key.size();
+        // As in the coordinator, the later record wins, wherever the marker is.
+        if (Commit& current = m_commits[key]; isCommit && current.recordOffset < commit.recordOffset) {
+            current = commit;
+            ++count;
+        }
+    }
+    info.markerGroup = ended.group;
+    appendCommitNumber(info.text, "Producer ", producerId);
+    info.text += isCommit ? " committed its transaction" : " aborted its transaction";
+    if (count == 0) {
+        return;
+    }
+    appendCommitNumber(info.text, m_isFromStart || ended.followsMarker ? ": " : ": at least ", count);
+    if (isCommit) {
+        info.text += count == 1 ? " offset applies" : " offsets apply";
+    } else {
+        info.text += count == 1 ? " offset is discarded" : " offsets are discarded";
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,75 @@
+#include "core/text/detail/record_info.h"
+
+#include "core/exchange/detail/info_template.h"
+#include "core/internal_topics/fact_slot.h"
+#include "core/internal_topics/group_type.h"
+#include "core/records/control_record.h"
+#include "core/text/record_texts.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+
+RecordInfoWriter::RecordInfoWriter(RecordInfoContext context)
+    : m_context(std::move(context))
+    , m_groupRecords(m_context.reader, m_context.limits)
+    , m_hasCommits(m_context.topic.topic == kOffsetsTopic) {}
+
+const RecordInfo& RecordInfoWriter::describe(std::int32_t partition, const BatchHeader& batch,
+                                             const RecordView& record) {
+    constexpr std::size_t kMaxFootprint = std::size_t{48} << 20;
+    if (m_footprint > kMaxFootprint) {
+        m_partitions.clear();
+        m_footprint = 0;
+    }
+    Partition& state = m_partitions[partition];
+    m_footprint -= state.footprint();
+    if (record.offset <= 0 || record.offset - 1 != state.lastOffset) {
+        state.commits = CommitInfo(record.offset == 0);
+        state.members.ofClassicGroups.clear();
+    }
+    state.lastOffset = record.offset;
+    m_info.text.clear();
+    m_info.markerGroup.clear();
+    m_info.isOrdinaryCommit = m_info.isBackwardCommit = false;
+    if (batch.isControl()) {
+        describeControl(state, batch, record);
+    } else {
+        describeData(state, batch, record);
+    }
+    m_footprint += state.footprint();
+    return m_info;
+}
+
+void RecordInfoWriter::describeControl(Partition& state, const BatchHeader& batch, const RecordView& record) {
+    if (const auto control = readControlRecord(record); control && control->isMarker()) {
+        state.commits.describeMarker(batch.producerId, control->type == ControlRecord::kCommit, m_info);
+        return;
+    }
+    state.commits = CommitInfo();  // it may be a damaged marker
+    m_info.text = boundedInfo(controlText(m_context.reader.registry(), record, m_context.limits).line());
+}
+
+void RecordInfoWriter::describeData(Partition& state, const BatchHeader& batch, const RecordView& record) {
+    constexpr std::size_t kMaxTopicLength = 249;
+    GroupRecord commit;
+    const RecordOutcome outcome = m_hasCommits ? m_groupRecords.read(record, 0, commit) : RecordOutcome::UnknownType;
+    if (outcome == RecordOutcome::NoSubject) {
+        state.commits = CommitInfo();  // it may have changed any offset
+    }
+    if (outcome == RecordOutcome::NoSubject || outcome == RecordOutcome::UnknownType ||
+        !isOffsetCommit(commit.key.type)) {
+        m_info.text = boundedInfo(templatedInfo(m_context, record, state.members));
+        return;
+    }
+    commit.isTransactional = batch.isTransactional();
+    commit.producerId = batch.producerId;
+    state.commits.describeCommit(commit, m_info);
+    // A legal topic name needs no second pass.
+    if (commit.key.topic.size() > kMaxTopicLength ||
+        std::ranges::any_of(commit.key.topic, [](char letter) { return letter < ' ' || letter > '~'; })) {
+        m_info.text = boundedInfo(m_info.text);
+    }
+}
+
+}  // namespace brokerscope
