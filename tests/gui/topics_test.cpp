@@ -6,12 +6,14 @@
 #include "tests/support/open_source.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/models/groups/group_timelines.h"
+#include "ui/pages/compose/produce_dialog.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/topic_state/broker_comparison_window.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topic_tabs.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/shell/groups_link.h"
 #include "ui/widgets/message_bar.h"
@@ -21,6 +23,7 @@
 #include <QDateTime>
 #include <QDeadlineTimer>
 #include <QFile>
+#include <QPushButton>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
@@ -153,6 +156,30 @@ TEST_F(TopicsOfTheWindow, AGroupThatIsNotInThePartitionOfItsHashIsLookedForInAll
     EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("reading all partitions"));
 }
 
+TEST_F(TopicsOfTheWindow, TheNewestRecordsAreCountedFollowedAndLeftForALocation) {
+    WrittenBatch batch;
+    batch.timestamp = QDateTime::currentMSecsSinceEpoch();
+    batch.records.assign(600, plainRecord("k", "v"));
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    showTopics();
+    ASSERT_TRUE(page().chooseTopic(topic()));
+    ASSERT_TRUE(waitUntil([&] { return page().bar().facts() == u"newest 500 of 600 offsets"; }));
+    page().bar().follow().click();
+    ASSERT_TRUE(waitUntil([&] { return rowCount() == 500; }));
+    batch.records.resize(1);
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    EXPECT_TRUE(waitUntil([&] { return rowCount() == 501; }));
+    page().tabs().setCurrent(TopicTabs::Tab::Partitions);
+    m_window.showPage(Page::Cluster);
+    m_window.workspace().go({Page::Topics, {.topic = topic(), .partition = 0, .offset = 7}});
+    ASSERT_TRUE(waitUntil([&] { return page().detail().inspector().document() != nullptr; }));
+    EXPECT_EQ(page().rows().selected().row->offset, 7);
+    EXPECT_TRUE(page().detail().inspector().isVisible());
+    EXPECT_EQ(m_window.focusWidget(), &page().rows().table());
+    trigger(m_window, ActionId::ResendRecord);
+    EXPECT_TRUE(waitUntil([&] { return m_window.findChild<ProduceDialog*>() != nullptr; }));
+}
+
 TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
     const std::string id = m_topic + "-tx";
     const NodeRef producer = [&] {
@@ -196,7 +223,7 @@ TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
     EXPECT_TRUE(waitUntil([&] { return stability().find(id) != std::string::npos; })) << stability();
     EXPECT_TRUE(waitUntil([&] {
         const QModelIndex row = page().picker().model().indexOf(topic(), TopicOrigin::Cluster);
-        return row.siblingAtColumn(TopicListModel::SizeColumn).data().toString() != QStringLiteral("–");
+        return row.siblingAtColumn(TopicListModel::SizeColumn).data().toString() != QString();
     })) << "the broker tells how large the topic is";
 }
 

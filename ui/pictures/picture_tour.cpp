@@ -27,6 +27,7 @@
 #include "ui/pages/reference/reference_primitives.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topic_tabs.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
@@ -266,10 +267,10 @@ void PictureTour::makeTopicSteps() {
     addStep(read(QStringLiteral("__consumer_offsets")));
     addScene(QStringLiteral("topics"), [this] { chooseTopicRow(1); });
     addScene(QStringLiteral("topics-bytes"),
-             [this] { m_window.topics().detail().setView(TopicRecordPanel::View::Bytes); });
-    addScene(QStringLiteral("topics-state"),
-             [this] { m_window.topics().detail().setView(TopicRecordPanel::View::State); });
+             [this] { m_window.topics().detail().setView(TopicRecordPanel::View::Batch); });
+    addScene(QStringLiteral("topics-state"), [this] { m_window.topics().tabs().setCurrent(TopicTabs::Tab::State); });
     addScene(QStringLiteral("topics-history"), [this] {
+        m_window.topics().tabs().setCurrent(TopicTabs::Tab::Records);
         m_window.topics().detail().setView(TopicRecordPanel::View::History);
         const TopicRowsModel& rows = m_window.topics().rows().model();
         for (int row = rows.rowCount() - 1; row >= 0; --row) {
@@ -282,10 +283,10 @@ void PictureTour::makeTopicSteps() {
         }
     });
     addScene(QStringLiteral("topics-answers"),
-             [this] { m_window.topics().detail().setView(TopicRecordPanel::View::Answers); });
+             [this] { m_window.topics().tabs().setCurrent(TopicTabs::Tab::Diagnostics); });
     addStep(read(QStringLiteral("orders")));
     addScene(QStringLiteral("topics-ordinary"), [this] {
-        m_window.topics().detail().setView(TopicRecordPanel::View::Record);
+        m_window.topics().detail().setView(TopicRecordPanel::View::Fields);
         chooseTopicRow(2);
     });
 }

@@ -103,6 +103,8 @@ enum class ActionId : int {
     GroupOfRecord,
     CompareWithBrokers,
     DecodeAs,
+    ProduceRecord,
+    ResendRecord,
     OpenLogFolder,
     OpenTopicFile,
     OpenFiles,

@@ -198,6 +198,8 @@ constexpr std::array kActionSpecs{
     ActionSpec{ActionId::CompareWithBrokers, &kToolsTopicsMenu, QT_TR_NOOP("Compare state with brokers…"), "compare",
                "", 0, "Compare the state with the brokers…"},
     ActionSpec{ActionId::DecodeAs, &kToolsTopicsMenu, QT_TR_NOOP("Decode as…"), "", ""},
+    ActionSpec{ActionId::ProduceRecord, &kToolsTopicsMenu, QT_TR_NOOP("Produce…"), "", ""},
+    ActionSpec{ActionId::ResendRecord, &kToolsTopicsMenu, QT_TR_NOOP("Edit and resend record…"), "", ""},
     ActionSpec{ActionId::ChooseForComparison, &kToolsMenu, QT_TR_NOOP("Select for comparison"), "", "Ctrl+M",
                kNewSection, "Choose for comparison"},
     ActionSpec{ActionId::CompareWithChosen, &kToolsMenu, QT_TR_NOOP("Compare with selected message"), "",

@@ -5,11 +5,13 @@
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topic_tabs.h"
 #include "ui/shell/decode_as_dialog.h"
 #include "ui/shell/object_menu.h"
 #include "ui/shell/payload_setup.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QMenu>
 #include <QTableView>
 
 namespace brokerscope {
@@ -23,21 +25,68 @@ TopicsController::TopicsController(PageContext& context)
     on(ActionId::FilterRecords, [this] { m_page->focusFilter(); });
     on(ActionId::CompareWithBrokers, [this] { m_page->compareWithBrokers(); });
     on(ActionId::DecodeAs, [this] { askForFormats(); });
-    connect(m_page, &TopicsPage::formatsRequested, this, &TopicsController::askForFormats);
+    connect(&m_page->tabs(), &TopicTabs::formatsRequested, this, &TopicsController::askForFormats);
     connect(m_page, &TopicsPage::schemaReloadRequested, context.payloads.get(), &PayloadSetup::reload);
     whenShown(ActionId::GroupOfRecord, [this] { m_page->wantGroup(); });
     connect(&context.session, &ClusterSession::clusterChanged, m_page, &TopicsPage::setCluster);
     connect(m_page, &TopicsPage::connectWanted, this, &TopicsController::requestConnect);
-    connect(m_page, &TopicsPage::pathHovered, &context.status, &StatusLine::setPath);
+    connect(&m_page->detail().inspector(), &Inspector::pathHovered, &context.status, &StatusLine::setPath);
+    connect(m_page, &TopicsPage::boundsChanged, &context.status, &StatusLine::setActivity);
+    connect(&m_page->detail(), &TopicRecordPanel::committedRecordRequested, this,
+            [this](const CommittedRecord& record) {
+                go({Page::Topics, {.topic = record.topic, .partition = record.partition, .offset = record.offset}});
+            });
     connect(m_page, &TopicsPage::groupWanted, this, [this](const QString& group) {
         const Location record = selectedRecord();
         go(record.object.group == group ? timelineOf(record) : Location{Page::Groups, {group}});
     });
-    addObjectMenu(m_page->rows().table(), context, [this] { return selectedRecord(); });
-    addObjectMenu(m_page->picker().table(), context, [this] {
-        return Location{
-            .object = {.topic = m_page->picker().chosen() != nullptr ? m_page->picker().chosen()->name : QString()}};
-    });
+    setUpProducing();
+    const auto selectedTopic = [this] { return Location{.object = {.topic = selectedRecord().object.topic}}; };
+    addObjectMenu(m_page->picker().table(), context, selectedTopic, &m_page->picker().menu());
+}
+
+void TopicsController::setUpProducing() {
+    on(ActionId::ProduceRecord, [this] { produce(); });
+    on(ActionId::ResendRecord, [this] { resend(); });
+    connect(&m_page->tabs(), &TopicTabs::produceRequested, this, &TopicsController::produce);
+    auto* menu = new QMenu(m_page);
+    QAction* action = menu->addAction(tr("Edit and resend…"), this, &TopicsController::resend);
+    const auto selected = [this, action] {
+        action->setVisible(canResend());
+        return selectedRecord();
+    };
+    addObjectMenu(m_page->rows().table(), context(), selected, menu);
+}
+
+bool TopicsController::canProduce() const {
+    return m_page->picker().chosen() != nullptr && m_page->picker().chosen()->acceptsRecords();
+}
+
+bool TopicsController::canResend() const {
+    const TopicRowsModel::Place& place = m_page->rows().selected();
+    return canProduce() && place.isValid() && !place.batch().isControl;
+}
+
+void TopicsController::produce() {
+    if (canProduce()) {
+        context().produce(m_page->picker().chosen()->name, -1, nullptr);
+    } else {
+        context().status.setActivity(tr("Select a topic of a connected cluster that is not internal."));
+    }
+}
+
+void TopicsController::resend() {
+    if (!canResend()) {
+        context().status.setActivity(tr("Select a data record in a connected cluster's topic that is not internal."));
+        return;
+    }
+    const TopicRowsModel::Place place = m_page->rows().selected();
+    TopicRecordCursor cursor(context().reading.limits());
+    if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
+        context().produce(m_page->picker().chosen()->name, place.batch().partition, record);
+    } else {
+        m_page->messages().showMessage(StatusKind::Warning, tr("The record is no longer readable."));
+    }
 }
 
 void TopicsController::askForFormats() {
@@ -85,7 +134,7 @@ Location TopicsController::selectedRecord() const {
 Location TopicsController::location() const {
     Location here = selectedRecord();
     if (!here.isPageOnly()) {
-        here.view[u"filter"] = m_page->rows().filter().text();
+        here.view[u"filter"] = m_page->rows().filterBar().query();
     }
     return here;
 }
@@ -105,7 +154,10 @@ Inspector* TopicsController::inspector() const {
 }
 
 void TopicsController::beforeFind() {
-    m_page->detail().setView(TopicRecordPanel::View::Bytes);
+    m_page->tabs().setCurrent(TopicTabs::Tab::Records);
+    if (m_page->detail().view() != TopicRecordPanel::View::Batch) {
+        m_page->detail().setView(TopicRecordPanel::View::Fields);
+    }
 }
 
 }  // namespace brokerscope

@@ -24,6 +24,11 @@ protected:
 private:
     Location selectedRecord() const;
     void askForFormats();
+    void setUpProducing();
+    bool canProduce() const;
+    bool canResend() const;
+    void produce();
+    void resend();
 
     TopicsPage* m_page;
 };

@@ -70,10 +70,12 @@ FieldColumns::FieldColumns(QTreeView& view) : QObject(&view), m_view(view) {
     connect(view.model(), &QAbstractItemModel::layoutChanged, this, &FieldColumns::refit);
     connect(&view, &QTreeView::expanded, this, &FieldColumns::refit);
     connect(view.model(), &QAbstractItemModel::rowsInserted, this, &FieldColumns::refit);
-    connect(view.model(), &QAbstractItemModel::modelReset, this, [this] {
-        m_names = m_types = 0;
-        refit();
-    });
+    connect(view.model(), &QAbstractItemModel::modelReset, this, &FieldColumns::forgetWidths);
+}
+
+void FieldColumns::forgetWidths() {
+    m_names = m_types = 0;
+    refit();
 }
 
 // Once the rows have their places.

@@ -38,6 +38,7 @@ public:
 
     // `bytesWidth` is that of the widest offset or length.
     void fit(int bytesWidth);
+    void forgetWidths();  // the columns may shrink, as for another message
     QByteArray handState() const override;
     void restoreHandState(const QByteArray& state) override;
 

@@ -35,7 +35,8 @@ void MinorRows::updateBelow(const QModelIndex& parent) {
     }
     for (int row = 0; row < std::min(m_view.model()->rowCount(parent), kMaxRows); ++row) {
         const QModelIndex index = m_view.model()->index(row, 0, parent);
-        const bool isHidden = !m_showAll.isChecked() && row != current.row() && index.data(m_role).toBool();
+        const bool isHidden = !m_showAll.isChecked() && row != current.row() &&
+                              (index.data(m_role).toBool() || (m_isAlsoMinor && m_isAlsoMinor(index)));
         if (isHidden != m_view.isRowHidden(row, parent)) {
             m_view.setRowHidden(row, parent, isHidden);
         }

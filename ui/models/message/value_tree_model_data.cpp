@@ -1,3 +1,4 @@
+#include "core/base/text_scan.h"
 #include "core/document/nested_opener.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/field_tint.h"
@@ -96,7 +97,12 @@ QString ValueTreeModel::valueText(const Row& row) const {
         return hiddenText(row);
     }
     if (row.opened == nullptr || row.opened->tree == nullptr) {
-        return m_texts.value(row.node);
+        constexpr std::size_t kMaxTextBytes = 65'536;
+        const bool isOfRecord =
+            row.within->kind == PartKind::Records && row.node.kind() == NodeKind::Bytes && !row.node.isUnread();
+        const ByteView content = isOfRecord ? row.node.content() : ByteView();
+        const bool isText = !content.empty() && content.size() <= kMaxTextBytes && isPlainText(content);
+        return isText ? shownText(QString::fromUtf8(asText(content))) : m_texts.value(row.node);
     }
     const QString size = countText(row.node.content().size(), tr("byte"), tr("bytes"));
     switch (row.opened->kind) {

@@ -2,6 +2,7 @@
 
 #include "core/capture/capture_paths.h"
 #include "core/input/input_path.h"
+#include "core/schema/api_keys.h"
 #include "core/topic_files/file_metadata.h"
 #include "core/topology/node_values.h"
 #include "ui/models/base/pool_work.h"
@@ -158,6 +159,20 @@ struct TopicDirectory::HangingAsking {
     std::size_t next = 0;
     ToldState told;
 };
+
+void TopicDirectory::askGroups() {
+    const auto report = [this](const std::shared_ptr<const ValueTree>& response) {
+        QStringList groups;
+        for (const NodeRef& group :
+             response != nullptr ? elementsField(bodyOf(response), "groups") : std::vector<NodeRef>()) {
+            groups.append(QString::fromStdString(textField(group, "groupId").value_or("")));
+        }
+        Q_EMIT groupsListed(groups);
+    };
+    for (std::size_t broker = 0; m_snapshot != nullptr && broker < m_snapshot->brokers.size(); ++broker) {
+        ask(broker, api_key::kListGroups, "{}", report);
+    }
+}
 
 void TopicDirectory::askHanging() {
     if (m_snapshot == nullptr || m_snapshot->fromController) {

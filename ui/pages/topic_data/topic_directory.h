@@ -41,6 +41,7 @@ public:
     // The transactional id of a producer, asked once: empty until it is known, and for those that have none.
     QString transactionalId(std::int64_t producerId);
     void askHanging();
+    void askGroups();  // groupsListed() follows for each broker that responds
     // A partition's folder, a log directory, a segment, a packet capture or a recording, told by its content. One
     // capture is read at a time: another one cancels it.
     void open(const QString& path);
@@ -55,6 +56,7 @@ public:
 Q_SIGNALS:
     void sizesCame(const brokerscope::TopicSizes& sizes);
     void transactionNamed();
+    void groupsListed(const QStringList& groups);
     void hangingFound(const brokerscope::HangingFound& found);
     void archiveDamaged(const QString& message);  // after what could be read of it was listed
     void filesListed(const QString& path, const std::vector<brokerscope::FileTopic>& topics);

@@ -4,7 +4,6 @@
 #include "core/workbench/topics/metadata_log_reading.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
-#include "ui/style/icons.h"
 
 #include <algorithm>
 #include <set>
@@ -12,34 +11,31 @@
 namespace brokerscope {
 namespace {
 
-bool isNumberOfTopic(int column) {
-    return column != TopicListModel::NameColumn;
-}
-
-QVariant sortKey(const ListedTopic& topic, int column) {
-    switch (column) {
-        case TopicListModel::PartitionsColumn:
-            return topic.partitions;
-        case TopicListModel::SizeColumn:
-            return static_cast<qlonglong>(topic.bytes);
-        default:
-            return topic.name;
-    }
-}
-
-QString topicText(const ListedTopic& topic, int column) {
-    switch (column) {
-        case TopicListModel::NameColumn:
-            return topic.name;
-        case TopicListModel::PartitionsColumn:
-            return QString::number(topic.partitions);
-        default:
-            return topic.bytes < 0 ? QStringLiteral("–") : bytesCountText(static_cast<std::uint64_t>(topic.bytes));
-    }
+std::vector<TableColumn<const ListedTopic*>> topicListColumns() {
+    const auto sortedBy = [](auto key) {
+        return [key](const ListedTopic* topic, int role) {
+            return role == TopicListModel::SortRole ? QVariant(key(topic)) : QVariant();
+        };
+    };
+    const auto name = [](const ListedTopic* topic) { return topic->name; };
+    const auto partitions = [](const ListedTopic* topic) { return QString::number(topic->partitions); };
+    const auto size = [](const ListedTopic* topic) {
+        return topic->bytes < 0 ? QString() : bytesCountText(static_cast<std::uint64_t>(topic->bytes));
+    };
+    // The largest come first.
+    return {{TopicListModel::tr("Name"), name, false, {}, sortedBy(name)},
+            {TopicListModel::tr("Partitions"), partitions, true, {}, sortedBy([](const ListedTopic* topic) {
+                 return -topic->partitions;
+             })},
+            {TopicListModel::tr("Size"), size, true, {}, sortedBy([](const ListedTopic* topic) {
+                 return -qlonglong{topic->bytes};
+             })}};
 }
 
 QString topicTip(const ListedTopic& topic) {
-    QString tip = topic.name;
+    QString tip = topic.name + u'\n' +
+                  countText(static_cast<std::uint64_t>(topic.partitions), TopicListModel::tr("partition"),
+                            TopicListModel::tr("partitions"));
     if (topic.isInternal) {
         tip += TopicListModel::tr("\ninternal topic: records are decoded");
     }
@@ -57,18 +53,6 @@ std::vector<TopicSegment> segmentsWithBeginning(const FileTopic& topic) {
         return topic.segments;
     }
     return segmentsOfState(topic, {}, {}, StateBeginning::WholeLog);
-}
-
-QString iconOf(TopicOrigin origin) {
-    switch (origin) {
-        case TopicOrigin::Cluster:
-            return QStringLiteral("topics");
-        case TopicOrigin::Files:
-            return QStringLiteral("files");
-        case TopicOrigin::Capture:
-            return QStringLiteral("traffic");
-    }
-    return {};
 }
 
 }  // namespace
@@ -108,6 +92,8 @@ std::vector<int> ListedTopic::partitionNumbers() const {
     }
     return {numbers.begin(), numbers.end()};
 }
+
+TopicListModel::TopicListModel(QObject* parent) : ColumnModel(topicListColumns(), parent) {}
 
 void TopicListModel::setCluster(const ClusterSnapshot* snapshot) {
     beginResetModel();
@@ -188,46 +174,20 @@ int TopicListModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_topics.size());
 }
 
-int TopicListModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
+QVariant TopicListModel::rowData(const ListedTopic* const& topic, int role) const {
+    if (role == InternalRole) {
+        return topic->isInternal;
+    }
+    return role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole ? topicTip(*topic) : QVariant();
 }
 
-QVariant TopicListModel::data(const QModelIndex& index, int role) const {
-    const ListedTopic* found = topic(index);
-    if (found == nullptr) {
-        return {};
-    }
-    switch (role) {
-        case Qt::DisplayRole:
-            return topicText(*found, index.column());
-        case Qt::ToolTipRole:
-            return topicTip(*found);
-        case Qt::DecorationRole:
-            if (index.column() != NameColumn) {
-                return {};
-            }
-            return icon(iconOf(found->origin()), found->isInternal ? IconRole::Accent : IconRole::Muted);
-        case Qt::AccessibleDescriptionRole:
-            return topicTip(*found);
-        case Qt::TextAlignmentRole:
-            return isNumberOfTopic(index.column()) ? QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter)
-                                                   : QVariant();
-        case SortRole:
-            return sortKey(*found, index.column());
-        default:
-            return {};
-    }
-}
-
-QVariant TopicListModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isNumberOfTopic(section)) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    const QStringList titles{tr("Topic"), tr("Part."), tr("Size")};
-    return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
+bool TopicFilterModel::lessThan(const QModelIndex& left, const QModelIndex& right) const {
+    const auto section = [this](const QModelIndex& index) {
+        const ListedTopic& topic = *static_cast<const TopicListModel*>(sourceModel())->topic(index);
+        return std::pair(!topic.isInternal, topic.name == QLatin1String(kMetadataTopic.data(), kMetadataTopic.size()));
+    };
+    return section(left) != section(right) ? section(left) < section(right)
+                                           : QSortFilterProxyModel::lessThan(left, right);
 }
 
 TopicFilterModel::TopicFilterModel(QObject* parent) : QSortFilterProxyModel(parent) {

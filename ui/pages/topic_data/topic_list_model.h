@@ -4,8 +4,8 @@
 #include "core/topology/cluster_snapshot.h"
 #include "core/workbench/topics/captured_topics.h"
 #include "core/workbench/topics/topic_sizes.h"
+#include "ui/models/base/column_model.h"
 
-#include <QAbstractTableModel>
 #include <QSortFilterProxyModel>
 
 #include <map>
@@ -32,6 +32,7 @@ struct ListedTopic {
                                    : TopicOrigin::Files;
     }
     bool isOfCluster() const { return origin() == TopicOrigin::Cluster; }
+    bool acceptsRecords() const { return isOfCluster() && !isInternal; }
     // What was opened: folder, segment, capture; empty: of the cluster. Origin, path and name are what it is told by.
     QString path() const;
     // Ascending; of files and captures there may be some of the topic's partitions only.
@@ -40,14 +41,14 @@ struct ListedTopic {
 };
 
 // The topics of the cluster, and of files and captures that were opened. GUI thread.
-class TopicListModel : public QAbstractTableModel {
+class TopicListModel : public ColumnModel<const ListedTopic*> {
     Q_OBJECT
 
 public:
     enum Column : int { NameColumn, PartitionsColumn, SizeColumn, ColumnCount };
-    enum Role : int { SortRole = Qt::UserRole + 1 };
+    enum Role : int { SortRole = Qt::UserRole + 1, InternalRole };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit TopicListModel(QObject* parent = nullptr);
 
     // Null: no cluster. Topics of files and captures stay.
     void setCluster(const ClusterSnapshot* snapshot);
@@ -62,20 +63,24 @@ public:
     QModelIndex indexOf(const QString& name, TopicOrigin origin, const QString& path = {}) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+
+protected:
+    const ListedTopic* rowAt(int row) const override { return &m_topics[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const ListedTopic* const& topic, int role) const override;
 
 private:
     std::vector<ListedTopic> m_topics;
 };
 
-// By any column; a text that the name has, in any case.
+// Internal topics first, then by any column; a text that the name has, in any case.
 class TopicFilterModel : public QSortFilterProxyModel {
     Q_OBJECT
 
 public:
     explicit TopicFilterModel(QObject* parent = nullptr);
+
+protected:
+    bool lessThan(const QModelIndex& left, const QModelIndex& right) const override;
 };
 
 }  // namespace brokerscope

@@ -51,31 +51,27 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
     options.partition = start.partition;
     options.from = start.from;
     constexpr int kNewestRecords = 500;
+    constexpr int kNewestInternalRecords = 50'000;  // most of them fold
     constexpr int kMinNewestOfPartition = 20;
     const bool isNewest = start.from == FetchFrom::BeforeEnd;
-    options.value = isNewest ? std::max(kMinNewestOfPartition,
-                                        kNewestRecords / (start.partition ? 1 : std::max(topic.partitions, 1)))
-                             : start.value;
+    options.value = isNewest
+                        ? std::max(kMinNewestOfPartition, (topic.isInternal ? kNewestInternalRecords : kNewestRecords) /
+                                                              (start.partition ? 1 : std::max(topic.partitions, 1)))
+                        : start.value;
     options.follow = start.follow;
     options.isInternal = true;
     // The state of an internal topic includes its open transactions.
     if (internalTopicOf(context.registry(), options.topic).empty()) {
         options.isolation = workbench.settings().isolation;
     }
-    return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)), isNewest && !start.follow);
+    return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)));
 }
 
 FetchFrom firstStartOf(const ListedTopic& topic) {
-    return topic.isOfCluster() && !topic.isInternal ? FetchFrom::BeforeEnd : FetchFrom::Beginning;
-}
-
-std::uint64_t offsetsInLog(const TopicReadingStatus& status) {
-    std::uint64_t count = 0;
-    for (const TopicPartitionStatus& partition : status.partitions) {
-        count +=
-            static_cast<std::uint64_t>(partition.highWatermark) - static_cast<std::uint64_t>(partition.logStartOffset);
-    }
-    return count;
+    constexpr std::int64_t kMaxUnaskedBytes = 64 << 20;
+    const bool isSmallState = topic.isInternal && topic.bytes >= 0 && topic.bytes <= kMaxUnaskedBytes;
+    return topic.isOfCluster() && !isSmallState && topic.name.toStdString() != kMetadataTopic ? FetchFrom::BeforeEnd
+                                                                                              : FetchFrom::Beginning;
 }
 
 }  // namespace brokerscope

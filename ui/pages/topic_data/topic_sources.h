@@ -27,9 +27,7 @@ TopicNameOf topicNamesOf(std::shared_ptr<const ClusterSnapshot> snapshot);
 std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
                                          const ReadingStart& start);
 
-// The newest records, except that the state of an internal topic needs all of them.
+// The newest records, except for files and small internal topics.
 FetchFrom firstStartOf(const ListedTopic& topic);
-// Between the log start offsets and the high watermarks.
-std::uint64_t offsetsInLog(const TopicReadingStatus& status);
 
 }  // namespace brokerscope

@@ -39,7 +39,8 @@ QString recordsSentence(const TopicBatch& batch) {
                    ? TopicWords::tr("records unreadable")
                    : TopicWords::tr("no records: retained by compaction to preserve the producer's sequence");
     }
-    const QString count = countText(batch.rows, TopicWords::tr("record"), TopicWords::tr("records"));
+    const QString count =
+        countText(batch.isCut ? batch.rows : batch.records, TopicWords::tr("record"), TopicWords::tr("records"));
     return batch.isCut ? TopicWords::tr("first %1 (per-batch limit reached)").arg(count) : count;
 }
 
@@ -76,6 +77,36 @@ QString capturedText(std::int32_t partition, const TopicPartitionStatus& status)
                 .arg(countText(range.unplaced, TopicWords::tr("produced batch"), TopicWords::tr("produced batches")));
     }
     return text;
+}
+
+// Compaction and aborted transactions leave fewer records than this.
+std::uint64_t offsetsInLog(const TopicReadingStatus& status) {
+    std::uint64_t count = 0;
+    for (const TopicPartitionStatus& partition : status.partitions) {
+        if (partition.logStartOffset >= 0 && partition.highWatermark > partition.logStartOffset) {
+            count += static_cast<std::uint64_t>(partition.highWatermark - partition.logStartOffset);
+        }
+    }
+    return count;
+}
+
+QString extentText(const TopicReadingStatus& status, const ReadingStart& start) {
+    const std::uint64_t offsets = offsetsInLog(status);
+    const QString where = start.partition ? TopicWords::tr(" in partition %1").arg(*start.partition) : QString();
+    // A partition reports its bounds with its first records.
+    const bool hasAllBounds = std::ssize(status.partitions) >= status.partitionsWanted ||
+                              (start.from == FetchFrom::BeforeEnd && status.isCaughtUp());
+    if (!isPartialReading(status, start) || offsets <= status.records || !hasAllBounds) {
+        return countText(status.records, TopicWords::tr("record"), TopicWords::tr("records")) + where;
+    }
+    const QString share =
+        TopicWords::tr("%1 of %2 offsets")
+            .arg(grouped(static_cast<std::int64_t>(status.records)), grouped(static_cast<std::int64_t>(offsets)));
+    if (start.from != FetchFrom::BeforeEnd) {
+        return share + where;
+    }
+    return status.partitions.size() > 1 ? TopicWords::tr("newest %1, by partition").arg(share)
+                                        : TopicWords::tr("newest %1").arg(share + where);
 }
 
 }  // namespace
@@ -130,26 +161,38 @@ QString batchSentence(const TopicBatch& batch, TransactionState state) {
     return parts.join(kBetween);
 }
 
-QString progressText(const TopicReadingStatus& status, bool inBytes) {
-    QStringList parts;
-    if (status.wanted > 0 && !status.isCaughtUp()) {
-        parts.append(inBytes
-                         ? TopicWords::tr("%1 of %2").arg(bytesCountText(status.done), bytesCountText(status.wanted))
-                         : TopicWords::tr("%1 of %2 offsets")
-                               .arg(grouped(static_cast<std::int64_t>(status.done)),
-                                    grouped(static_cast<std::int64_t>(status.wanted))));
+bool isPartialReading(const TopicReadingStatus& status, const ReadingStart& start) {
+    // A fetch runs ahead of the rows, so a stopped one may have fetched all and listed only some.
+    if (status.isOver && (status.isCancelled ? status.records : status.done) < status.wanted) {
+        return true;
     }
-    parts.append(countText(status.records, TopicWords::tr("record"), TopicWords::tr("records")));
-    parts.append(bytesCountText(status.bytes));
+    return start.from == FetchFrom::BeforeEnd ? std::max(status.wanted, status.records) < offsetsInLog(status)
+                                              : start.from != FetchFrom::Beginning;
+}
+
+QString boundsText(const QString& topic, const TopicReadingStatus& status, std::int32_t partition) {
+    const auto found = std::ranges::find(status.partitions, partition, &TopicPartitionStatus::partition);
+    if (found == status.partitions.end() || found->highWatermark < 0 || found->logStartOffset < 0) {
+        return {};
+    }
+    return TopicWords::tr("%1-%2 · log start %3 · high watermark %4")
+        .arg(topic, QString::number(partition), grouped(found->logStartOffset), grouped(found->highWatermark));
+}
+
+QString progressText(const TopicReadingStatus& status, const ReadingStart& start) {
+    QStringList parts{extentText(status, start)};
     if (status.faults > 0) {
         parts.append(countText(status.faults, TopicWords::tr("error"), TopicWords::tr("errors")));
     }
     if (status.isCancelled) {
-        parts.append(TopicWords::tr("cancelled"));
+        parts.append(TopicWords::tr("stopped"));
     } else if (status.isPaused) {
         parts.append(TopicWords::tr("paused"));
-    } else if (status.isOver) {
-        parts.append(status.problem ? TopicWords::tr("failed") : TopicWords::tr("end reached"));
+    } else if (status.problem) {
+        parts.append(TopicWords::tr("failed"));
+    } else if (!status.isOver && (!start.follow || status.done < status.wanted)) {
+        parts.append(status.isCaughtUp() ? TopicWords::tr("decoding")
+                                         : TopicWords::tr("reading %1 %").arg(status.percent()));
     }
     return parts.join(kBetween);
 }
@@ -165,13 +208,6 @@ QString stabilityText(const TopicReadingStatus& status, const QString& transacti
         if (partition.captured && parts.size() < kMostNamed) {
             parts.append(capturedText(partition.partition, partition));
         }
-    }
-    if (parts.isEmpty() && status.partitions.size() == 1 && status.partitions.front().highWatermark >= 0) {
-        const TopicPartitionStatus& only = status.partitions.front();
-        const QString offsets =
-            TopicWords::tr("Log start %1 · HWM %2")
-                .arg(grouped(std::max<std::int64_t>(only.logStartOffset, 0)), grouped(only.highWatermark));
-        return only.lastStableOffset < 0 ? offsets : TopicWords::tr("%1 · no open transactions").arg(offsets);
     }
     return parts.join(QStringLiteral("; "));
 }

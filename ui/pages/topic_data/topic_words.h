@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workbench/topics/reading_start.h"
 #include "core/workbench/topics/topic_source.h"
 #include "core/workbench/topics/transaction_states.h"
 
@@ -15,11 +16,15 @@ QString transactionWord(TransactionState state);  // "pending"; empty for None
 // are gone"
 QString batchSentence(const TopicBatch& batch, TransactionState state);
 
-// "1 204 of 5 000 offsets · 12 records · 3 kB", as far as it is; `inBytes` where done and wanted count those.
-QString progressText(const TopicReadingStatus& status, bool inBytes);
+// How much of the topic was read: "newest 500 of 200 000 offsets in partition 3", "12 records · reading 40 %".
+QString progressText(const TopicReadingStatus& status, const ReadingStart& start);
+// Whether the log has records that the reading has skipped or given up on.
+bool isPartialReading(const TopicReadingStatus& status, const ReadingStart& start);
+// "orders-3 · log start 0 · high watermark 289"; empty: they are not known.
+QString boundsText(const QString& topic, const TopicReadingStatus& status, std::int32_t partition);
 
 // Where committed readers are held up: "partition 3: last stable offset 1 180 of 1 204, held back by producer 5 from
-// offset 1 180 on". Of captures how much of each partition they have. Else the ends of the only partition.
+// offset 1 180 on". Of captures how much of each partition they have.
 // `transactionalId` of the producer where it is known. Empty: nothing to say.
 QString stabilityText(const TopicReadingStatus& status, const QString& transactionalId);
 

@@ -4,7 +4,7 @@
 
 namespace brokerscope {
 
-// Draws bold what a role of the model says has changed.
+// Draws bold what a role of the model says has changed. Long names are shortened so that nearby rows stay distinct.
 class ChangeDelegate : public QStyledItemDelegate {
     Q_OBJECT
 

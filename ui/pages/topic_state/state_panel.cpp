@@ -22,8 +22,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kStateObjectsWidth = 370;
-constexpr int kStateFactsWidth = 770;
+constexpr int kStateObjectsHeight = 130;
+constexpr int kStateFactsHeight = 390;
 
 // What is worked out for one request.
 struct MadeMoment {
@@ -47,12 +47,12 @@ StatePanel::StatePanel(QWidget* parent)
     m_comparison->setAccessibleName(tr("Compare with"));
     m_comparison->setItemEnabled(static_cast<int>(ComparedWith::Mark), false);
     m_bar->addAfter(m_comparison);
-    auto* tables = new QSplitter(Qt::Horizontal, this);
+    auto* tables = new QSplitter(Qt::Vertical, this);
     tables->addWidget(m_objectTable);
     tables->addWidget(m_factTable);
     tables->setChildrenCollapsible(false);
-    keepSizes(*tables, "statePanel/tables");
-    tables->setSizes({kStateObjectsWidth, kStateFactsWidth});
+    keepSizes(*tables, "statePanel/rows");
+    tables->setSizes({kStateObjectsHeight, kStateFactsHeight});
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

@@ -54,6 +54,31 @@ void TopicMessageBar::forgetProblems() {
     m_hasSchemaProblem = false;
 }
 
+void TopicMessageBar::showMissingRecord(const TopicReadingStatus& status, int partition, qint64 offset, bool hasNext) {
+    if (!status.isCancelled && problemsText(status).isEmpty()) {
+        showMessage(StatusKind::Info,
+                    tr("Partition %1 has no readable record at offset %2.").arg(partition).arg(offset),
+                    hasNext ? tr("The next record is selected.") : tr("There is no later record either."));
+    }
+}
+
+void TopicMessageBar::showMissingOffsets(const QString& topic, const QString& files) {
+    if (files.isEmpty()) {
+        showMessage(StatusKind::Warning,
+                    tr("%1 does not exist on the cluster, or is not visible to this user.").arg(topic),
+                    tr("It is created with the first group, and reading it requires READ permission."));
+    } else {
+        showMessage(StatusKind::Warning, tr("%1 has no records of %2.").arg(files, topic));
+    }
+}
+
+void TopicMessageBar::showDecoding(const std::string& topic, const std::string& decodedAs) {
+    if (!decodedAs.empty() && decodedAs != topic) {
+        showMessage(StatusKind::Info,
+                    tr("Decoded as a copy of %1, based on its name.").arg(QString::fromStdString(decodedAs)));
+    }
+}
+
 void TopicMessageBar::showSchemaProblem(const Diagnostic& problem) {
     if (problem.severity == Severity::Note) {
         showMessage(StatusKind::Info, tr("Some records seem to have a schema ID."),

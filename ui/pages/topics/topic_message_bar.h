@@ -18,6 +18,10 @@ public:
     // Each problem is shown once until forgetProblems(), so that it can be dismissed.
     void showProblems(const TopicReadingStatus& status);
     void forgetProblems();
+    // Unless the reading failed or was stopped, which proves nothing about the record.
+    void showMissingRecord(const TopicReadingStatus& status, int partition, qint64 offset, bool hasNext);
+    void showMissingOffsets(const QString& topic, const QString& files);        // no files: of the cluster
+    void showDecoding(const std::string& topic, const std::string& decodedAs);  // only of a mirrored copy
 
 Q_SIGNALS:
     void schemaRetryRequested();

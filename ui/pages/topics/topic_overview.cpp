@@ -5,6 +5,7 @@
 #include "core/workbench/topics/log_bounds.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
+#include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text_table.h"
 
@@ -106,7 +107,7 @@ TopicOverview::TopicOverview(Kind kind, Workbench& workbench, ReadingContext con
     connect(view, &QTableView::activated, this,
             [this](const QModelIndex& cell) { Q_EMIT activated(cell.siblingAtColumn(0).data().toString()); });
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
+    layout->setContentsMargins(Metrics::Spacing, Metrics::Spacing, Metrics::Spacing, Metrics::Spacing);
     layout->addWidget(m_status);
     layout->addWidget(view, 1);
 }

@@ -1,5 +1,7 @@
 #include "ui/pages/topics/topic_picker.h"
 
+#include "ui/models/base/value_format.h"
+#include "ui/pages/topics/topic_list_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
@@ -7,7 +9,9 @@
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
 
+#include <QActionGroup>
 #include <QHeaderView>
+#include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScopedValueRollback>
@@ -23,8 +27,8 @@ TopicPicker::TopicPicker(QWidget* parent)
     , m_filter(new SearchField(tr("Filter topics…"), this)) {
     m_filtered->setSourceModel(m_model);
     m_table = makePlainTable(*m_filtered, tr("Topics"), this);
-    m_table->setSortingEnabled(true);
-    m_table->sortByColumn(TopicListModel::NameColumn, Qt::AscendingOrder);
+    setUpList();
+    setUpSorting();
     m_table->horizontalHeader()->setStretchLastSection(false);
     m_table->horizontalHeader()->setSectionResizeMode(TopicListModel::NameColumn, QHeaderView::Stretch);
     followFont(*this, [this] { fitColumns(); });
@@ -40,11 +44,51 @@ TopicPicker::TopicPicker(QWidget* parent)
     layout->addWidget(makeOpening());
 }
 
+void TopicPicker::setUpList() {
+    auto* delegate = new TopicListDelegate(m_table);
+    m_table->setItemDelegate(delegate);
+    m_table->horizontalHeader()->hide();
+    connect(m_model, &QAbstractItemModel::modelReset, this, [this, delegate] {
+        QStringList names;
+        for (int row = 0; row < m_model->rowCount(); ++row) {
+            names.append(m_model->index(row, TopicListModel::NameColumn).data().toString());
+        }
+        m_filter->setPlaceholderText(
+            tr("Filter %1").arg(countText(static_cast<std::uint64_t>(names.size()), tr("topic"), tr("topics"))));
+        delegate->setNames(std::move(names));
+        fitColumns();
+    });
+    connect(m_filtered, &QAbstractItemModel::layoutChanged, this, &TopicPicker::fitSections);
+}
+
+void TopicPicker::setUpSorting() {
+    m_menu = new QMenu(this);
+    QMenu* sorting = m_menu->addMenu(tr("Sort by"));
+    auto* choices = new QActionGroup(sorting);
+    for (int column = 0; column < m_model->columnCount(); ++column) {
+        QAction* choice =
+            sorting->addAction(m_model->headerData(column, Qt::Horizontal).toString(), this, [this, column] {
+                m_filtered->sort(column);
+                fitColumns();
+            });
+        choices->addAction(choice)->setCheckable(true);
+    }
+    choices->actions().constFirst()->trigger();
+}
+
+void TopicPicker::fitSections() {
+    const int height = rowHeight();
+    for (int row = 0; row < m_filtered->rowCount(); ++row) {
+        m_table->setRowHeight(row, TopicListDelegate::startsSection(m_filtered->index(row, 0)) ? 2 * height : height);
+    }
+}
+
 // The table's row moves on when it is hidden; the chosen topic does not.
 void TopicPicker::setFilter(const QString& text) {
     {
         const QScopedValueRollback quiet(m_isFiltering, true);
         m_filtered->setFilterFixedString(text);
+        fitSections();
     }
     m_table->setCurrentIndex(m_filtered->mapFromSource(indexOfChosen()));
 }
@@ -57,6 +101,9 @@ void TopicPicker::followTable() {
         m_chosen = now->name;
         m_origin = now->origin();
         m_path = now->path();
+        // A table that gets the focus makes a row current without selecting it.
+        m_table->selectionModel()->select(m_table->currentIndex(),
+                                          QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
         Q_EMIT chosenChanged();
     }
 }
@@ -85,6 +132,10 @@ void TopicPicker::showReading(const QString& name, int percent) {
 }
 
 void TopicPicker::fitColumns() {
+    const bool isByPartitions = m_filtered->sortColumn() == TopicListModel::PartitionsColumn;
+    m_table->setColumnHidden(TopicListModel::PartitionsColumn, !isByPartitions);
+    m_table->setColumnHidden(TopicListModel::SizeColumn, isByPartitions);
+    fitSections();
     const QFontMetrics metrics = m_table->fontMetrics();
     m_table->setColumnWidth(TopicListModel::PartitionsColumn,
                             metrics.horizontalAdvance(QLatin1String("9 999")) + Metrics::CellRoom);

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+class QMenu;
 class QProgressBar;
 class QTableView;
 
@@ -30,6 +31,7 @@ public:
     const ListedTopic* chosen() const;
     TopicListModel& model() const { return *m_model; }
     QTableView& table() const { return *m_table; }
+    const QMenu& menu() const { return *m_menu; }  // for the context menu of the list
     SearchField& filter() const { return *m_filter; }
 
 Q_SIGNALS:
@@ -40,6 +42,9 @@ Q_SIGNALS:
 private:
     QWidget* makeOpening();
     void fitColumns();
+    void setUpList();
+    void setUpSorting();
+    void fitSections();
     void setFilter(const QString& text);
     void followTable();
     void showRow(const QModelIndex& source);
@@ -49,6 +54,7 @@ private:
     TopicFilterModel* m_filtered = nullptr;
     SearchField* m_filter = nullptr;
     QTableView* m_table = nullptr;
+    QMenu* m_menu = nullptr;
     QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;
     QString m_chosen;

@@ -3,25 +3,19 @@
 #include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
-#include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/topic_data/topic_list_model.h"
+#include "ui/pages/topic_data/topic_sources.h"
 #include "ui/pages/topic_data/topic_words.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
-#include "ui/widgets/job_marker.h"
-#include "ui/widgets/shortcut_tip.h"
+#include "ui/widgets/job_board.h"
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMenu>
-#include <QProgressBar>
 #include <QPushButton>
-#include <QSignalBlocker>
-#include <QStandardItemModel>
 
 #include <algorithm>
 
@@ -29,7 +23,24 @@ namespace brokerscope {
 namespace {
 
 constexpr int kValueWidth = 170;
-constexpr int kAllPartitions = -1;
+constexpr int kOffsetFieldWidth = 100;
+constexpr int kStartButtonWidth = 90;            // fixed, so that Follow stays under the pointer
+constexpr std::size_t kMaxMenuPartitions = 100;  // the Partitions tab has all
+
+QString startName(FetchFrom from) {
+    const QStringList names{TopicReadingBar::tr("Oldest"), TopicReadingBar::tr("End"), TopicReadingBar::tr("Offset"),
+                            TopicReadingBar::tr("Time"), TopicReadingBar::tr("Newest")};
+    return names.at(static_cast<int>(from));
+}
+
+bool needsStartValue(FetchFrom from) {
+    return from == FetchFrom::Offset || from == FetchFrom::Timestamp;
+}
+
+void markChoice(QAction* action, bool isSelected) {
+    action->setCheckable(true);
+    action->setChecked(isSelected);
+}
 
 std::optional<std::int64_t> offsetOf(const QString& text) {
     bool isNumber = false;
@@ -63,43 +74,89 @@ TopicReadingBar::TopicReadingBar(QWidget* parent)
     addChoices();
     addButtons();
     showPlace();
-    showButtons();
+    followFont(*this, [this] { showPlace(); });
 }
 
 void TopicReadingBar::addChoices() {
-    m_partition = new QComboBox(this);
-    m_partition->setAccessibleName(tr("Partition"));
-    m_partition->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_partition->setMinimumWidth(PageMetrics::kProgressWidth / 2);
-    m_from = new QComboBox(this);
+    m_follow = new QPushButton(icon(QStringLiteral("play")), tr("Follow"), this);
+    m_follow->setCheckable(true);
+    m_follow->setToolTip(tr("Show new records as they arrive"));
+    m_from = new QPushButton(this);
     m_from->setAccessibleName(tr("Start position"));
-    m_from->addItems({tr("From beginning"), tr("From end"), tr("From offset"), tr("From time"), tr("Newest")});
+    m_from->setMenu(new QMenu(m_from));
+    m_from->setToolTip(tr("Where reading starts"));
+    followFont(*m_from, [this] { m_from->setMinimumWidth(scaledToFont(kStartButtonWidth)); });
     m_value = new QLineEdit(this);
-    followFontWidth(*m_value, kValueWidth);
-    m_follow = new QCheckBox(tr("Follow"), this);
-    m_follow->setToolTip(tr("Keep consuming new records until cancelled"));
-    connect(m_from, &QComboBox::currentIndexChanged, this, &TopicReadingBar::showPlace);
+    connect(m_follow, &QPushButton::clicked, this, &TopicReadingBar::setFollowing);
+    connect(m_from->menu(), &QMenu::aboutToShow, this, &TopicReadingBar::fillMenu);
     connect(m_value, &QLineEdit::returnPressed, this, &TopicReadingBar::readWanted);
-    for (QWidget* widget : {static_cast<QWidget*>(m_partition), static_cast<QWidget*>(m_from),
-                            static_cast<QWidget*>(m_value), static_cast<QWidget*>(m_follow)}) {
-        layout()->addWidget(widget);
+    layout()->addWidget(m_follow);
+    layout()->addWidget(m_from);
+    layout()->addWidget(m_value);
+}
+
+void TopicReadingBar::fillMenu() {
+    QMenu& menu = *m_from->menu();
+    qDeleteAll(menu.findChildren<QMenu*>());
+    menu.clear();
+    menu.addAction(tr("Start at"))->setEnabled(false);
+    for (const FetchFrom from :
+         {FetchFrom::BeforeEnd, FetchFrom::Beginning, FetchFrom::End, FetchFrom::Offset, FetchFrom::Timestamp}) {
+        QAction* action = menu.addAction(needsStartValue(from) ? startName(from) + u'…' : startName(from), this,
+                                         [this, from] { chooseFrom(from); });
+        markChoice(action, from == m_position);
+        action->setVisible(from == FetchFrom::BeforeEnd ? m_isLive && m_name->text() != u"__cluster_metadata"
+                                                        : m_isLive || from != FetchFrom::End);
+    }
+    menu.addSeparator();
+    addPartitions(*menu.addMenu(tr("Partition")));
+    menu.addSeparator();
+    menu.addAction(tr("Reload"), this, &TopicReadingBar::readWanted);
+    menu.addAction(m_isPaused ? tr("Resume") : tr("Pause"), this, &TopicReadingBar::pauseWanted)
+        ->setEnabled(m_isReading);
+    menu.addAction(tr("Stop"), this, &TopicReadingBar::cancelWanted)->setEnabled(m_isReading);
+}
+
+void TopicReadingBar::addPartitions(QMenu& menu) {
+    const auto add = [&](const QString& name, std::optional<std::int32_t> partition) {
+        QAction* action = menu.addAction(name, this, [this, partition] {
+            m_partition = partition;
+            Q_EMIT readWanted();
+        });
+        markChoice(action, partition == m_partition);
+    };
+    add(tr("All"), std::nullopt);
+    for (std::size_t at = 0; at < std::min(m_partitions.size(), kMaxMenuPartitions); ++at) {
+        add(QString::number(m_partitions[at]), m_partitions[at]);
+    }
+    if (m_partitions.size() > kMaxMenuPartitions) {
+        menu.addAction(tr("More in the Partitions tab"))->setEnabled(false);
+    }
+}
+
+void TopicReadingBar::chooseFrom(FetchFrom from) {
+    m_position = from;
+    m_follow->setChecked(m_follow->isChecked() || from == FetchFrom::End);
+    showPlace();
+    if (needsStartValue(from)) {
+        m_value->setFocus();
+        m_value->selectAll();
+    } else {
+        Q_EMIT readWanted();
+    }
+}
+
+// New records must not wait until a long log has been read again.
+void TopicReadingBar::setFollowing(bool isFollowing) {
+    if (isFollowing) {
+        chooseFrom(m_position == FetchFrom::BeforeEnd ? m_position : m_firstPosition);
+    } else {
+        Q_EMIT cancelWanted();
     }
 }
 
 void TopicReadingBar::addButtons() {
-    m_progress = new QProgressBar(this);
-    m_progress->setMinimumWidth(PageMetrics::kProgressWidth / 2);
-    m_progress->setMaximumWidth(PageMetrics::kProgressWidth);
-    m_progress->setAccessibleName(tr("Topic reading progress"));
-    m_read = new QPushButton(icon(QStringLiteral("play")), tr("Consume"), this);
-    m_read->setToolTip(tr("Consume records from the start position"));
-    addShortcutToTip(*m_read, "Ctrl+R");
-    m_pause = new QPushButton(icon(QStringLiteral("pause")), tr("Pause"), this);
-    m_pause->setCheckable(true);
-    m_pause->setToolTip(tr("Pause consuming; no records are lost"));
-    m_cancel = new QPushButton(icon(QStringLiteral("stop")), tr("Cancel"), this);
-    m_cancel->setToolTip(tr("Stop consuming and keep the records listed so far"));
-    m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);
+    m_export = new QPushButton(tr("Export"), this);
     auto* menu = new QMenu(m_export);
     m_exports = {menu->addAction(tr("Shown records as JSON lines…")), menu->addAction(tr("Shown records as CSV…"))};
     connect(m_exports[0], &QAction::triggered, this, [this] { Q_EMIT exportWanted(TopicExportForm::JsonLines); });
@@ -109,38 +166,19 @@ void TopicReadingBar::addButtons() {
     connect(m_cancelExport, &QAction::triggered, this, &TopicReadingBar::exportCancelWanted);
     m_export->setMenu(menu);
     showExporting(false);
-    connect(m_read, &QPushButton::clicked, this, &TopicReadingBar::readWanted);
-    connect(m_pause, &QPushButton::clicked, this, &TopicReadingBar::pauseWanted);
-    connect(m_cancel, &QPushButton::clicked, this, &TopicReadingBar::cancelWanted);
-    new JobMarker(tr("reading the topic"), *m_progress, *m_cancel);
-    for (QWidget* widget :
-         {static_cast<QWidget*>(m_progress), static_cast<QWidget*>(m_read), static_cast<QWidget*>(m_pause),
-          static_cast<QWidget*>(m_cancel), static_cast<QWidget*>(m_export)}) {
-        layout()->addWidget(widget);
-    }
+    layout()->addWidget(m_export);
 }
 
 void TopicReadingBar::setTopic(const ListedTopic* topic) {
     m_isLive = topic != nullptr && topic->isOfCluster();
     m_name->setText(topic != nullptr ? topic->name : QString());
-    m_partition->clear();
-    m_partition->addItem(tr("All partitions"), kAllPartitions);
-    for (const int partition : topic != nullptr ? topic->partitionNumbers() : std::vector<int>()) {
-        m_partition->addItem(tr("Partition %1").arg(partition), partition);
-    }
+    m_partitions = topic != nullptr ? topic->partitionNumbers() : std::vector<int>();
+    m_partition.reset();
+    m_position = m_firstPosition = topic != nullptr ? firstStartOf(*topic) : FetchFrom::Beginning;
+    m_follow->setChecked(false);
     showSize(topic);
-    if (auto* places = qobject_cast<QStandardItemModel*>(m_from->model())) {
-        places->item(static_cast<int>(FetchFrom::End))->setEnabled(m_isLive);
-        places->item(static_cast<int>(FetchFrom::BeforeEnd))
-            ->setEnabled(m_isLive && topic->name != u"__cluster_metadata");
-    }
-    if (const auto from = static_cast<FetchFrom>(m_from->currentIndex());
-        from == FetchFrom::BeforeEnd || (!m_isLive && from == FetchFrom::End)) {
-        m_from->setCurrentIndex(static_cast<int>(FetchFrom::Beginning));
-    }
     setEnabled(topic != nullptr);
     showPlace();
-    showButtons();
 }
 
 void TopicReadingBar::showSize(const ListedTopic* topic) {
@@ -150,32 +188,22 @@ void TopicReadingBar::showSize(const ListedTopic* topic) {
         if (topic->bytes >= 0) {
             facts += QStringLiteral(" · ") + bytesCountText(static_cast<std::uint64_t>(topic->bytes));
         }
-        const auto sizes = topic->bytesByPartition();
-        for (int row = 0; row < m_partition->count(); ++row) {
-            if (const auto size = sizes.find(m_partition->itemData(row).toInt()); size != sizes.end()) {
-                m_partition->setItemText(row, tr("Partition %1 · %2")
-                                                  .arg(size->first)
-                                                  .arg(bytesCountText(static_cast<std::uint64_t>(size->second))));
-            }
-        }
     }
     m_facts->setText(facts);
 }
 
 void TopicReadingBar::setStart(const ReadingStart& start) {
-    m_partition->setCurrentIndex(std::max(0, m_partition->findData(start.partition.value_or(kAllPartitions))));
-    m_from->setCurrentIndex(static_cast<int>(start.from));
-    m_value->setText(start.from == FetchFrom::Offset || start.from == FetchFrom::Timestamp
-                         ? QString::number(start.value)
-                         : QString());
+    m_partition = start.partition;
+    m_position = start.from;
+    m_value->setText(needsStartValue(start.from) ? QString::number(start.value) : QString());
+    showPlace();
     m_follow->setChecked(start.follow);
 }
 
 std::optional<ReadingStart> TopicReadingBar::start() const {
     ReadingStart start;
-    const int partition = m_partition->currentData().toInt();
-    start.partition = partition == kAllPartitions ? std::nullopt : std::optional<std::int32_t>(partition);
-    start.from = static_cast<FetchFrom>(m_from->currentIndex());
+    start.partition = m_partition;
+    start.from = m_position;
     start.follow = m_follow->isChecked() && m_isLive;
     const bool isOffset = start.from == FetchFrom::Offset;
     if (isOffset || start.from == FetchFrom::Timestamp) {
@@ -192,32 +220,33 @@ QString TopicReadingBar::problem() const {
     if (start()) {
         return {};
     }
-    return static_cast<FetchFrom>(m_from->currentIndex()) == FetchFrom::Offset
-               ? tr("Enter an offset of 0 or more, such as 1204.")
-               : tr("Enter a time such as 2026-11-30 10:41:07, or epoch milliseconds.");
+    return m_position == FetchFrom::Offset ? tr("Enter an offset of 0 or more, such as 1204.")
+                                           : tr("Enter a time such as 2026-11-30 10:41:07, or epoch milliseconds.");
 }
 
 void TopicReadingBar::showPlace() {
-    const auto from = static_cast<FetchFrom>(m_from->currentIndex());
-    const bool isTime = from == FetchFrom::Timestamp;
-    m_value->setVisible(isTime || from == FetchFrom::Offset);
+    const bool isTime = m_position == FetchFrom::Timestamp;
+    m_from->setText(startName(m_position));
+    m_value->setFixedWidth(scaledToFont(isTime ? kValueWidth : kOffsetFieldWidth));
+    m_value->setVisible(needsStartValue(m_position));
     m_value->setPlaceholderText(isTime ? QStringLiteral("2026-11-30 10:41:07") : QStringLiteral("0"));
     m_value->setAccessibleName(isTime ? tr("Start time") : tr("Start offset"));
     m_follow->setVisible(m_isLive);
 }
 
-void TopicReadingBar::showStatus(const TopicReadingStatus* status) {
+void TopicReadingBar::showStatus(const TopicReadingStatus* status, const ReadingStart& start) {
     m_isReading = status != nullptr && !status->isOver;
     if (status != nullptr) {
-        m_facts->setText(progressText(*status, !m_isLive));
-        m_progress->setValue(status->percent());
-        const QSignalBlocker quiet(m_pause);
-        m_pause->setChecked(status->isPaused);
+        m_facts->setText(progressText(*status, start));
+        m_follow->setChecked(start.follow && m_isReading && !status->isCancelled);
     }
-    m_progress->setVisible(m_isReading && !status->isCaughtUp());
+    m_isPaused = m_isReading && status->isPaused;
+    tellJob(*this,
+            m_isReading && status->done < status->wanted ? tr("reading the topic %1 %").arg(status->percent())
+                                                         : QString(),
+            [this] { Q_EMIT cancelWanted(); });
     m_hasRecords = status != nullptr && status->records > 0;
     m_export->setEnabled(m_hasRecords || m_cancelExport->isEnabled());
-    showButtons();
 }
 
 void TopicReadingBar::showExporting(bool isExporting) {
@@ -227,13 +256,6 @@ void TopicReadingBar::showExporting(bool isExporting) {
     m_cancelExport->setEnabled(isExporting);
     m_export->setText(isExporting ? tr("Exporting…") : tr("Export"));
     m_export->setEnabled(m_hasRecords || isExporting);
-}
-
-void TopicReadingBar::showButtons() {
-    m_read->setVisible(!m_isReading);
-    m_pause->setVisible(m_isReading);
-    m_cancel->setVisible(m_isReading);
-    m_progress->setVisible(m_isReading && m_progress->isVisibleTo(this));
 }
 
 const QString& TopicReadingBar::facts() const {

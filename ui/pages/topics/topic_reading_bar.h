@@ -10,10 +10,8 @@
 #include <optional>
 
 class QAction;
-class QCheckBox;
-class QComboBox;
 class QLineEdit;
-class QProgressBar;
+class QMenu;
 class QPushButton;
 
 namespace brokerscope {
@@ -21,8 +19,7 @@ namespace brokerscope {
 class ElidedLabel;
 struct ListedTopic;
 
-// The line above the records of a topic: what it is, where reading is to begin, how far it is, and the buttons that
-// begin, hold and end it. GUI thread.
+// The line above a topic: its name, how much was read, and where reading starts. A choice applies at once. GUI thread.
 class TopicReadingBar : public QWidget {
     Q_OBJECT
 
@@ -35,17 +32,17 @@ public:
     // Nothing: the offset or time that is written cannot be read; problem() says why.
     std::optional<ReadingStart> start() const;
     QString problem() const;
-    // Null: nothing was begun.
-    void showStatus(const TopicReadingStatus* status);
+    // Of the reading that began at `start`. Null: nothing was begun.
+    void showStatus(const TopicReadingStatus* status, const ReadingStart& start = {});
     // An export is being written, which may be cancelled; another one waits for its end.
     void showExporting(bool isExporting);
     const QString& facts() const;
-    QComboBox& from() const { return *m_from; }
+    QPushButton& follow() const { return *m_follow; }
     QAction& cancelExport() const { return *m_cancelExport; }
 
 Q_SIGNALS:
     void readWanted();
-    void pauseWanted(bool isPaused);
+    void pauseWanted();
     void cancelWanted();
     void exportWanted(brokerscope::TopicExportForm form);
     void exportCancelWanted();
@@ -53,22 +50,25 @@ Q_SIGNALS:
 private:
     void addChoices();
     void addButtons();
+    void fillMenu();
+    void addPartitions(QMenu& menu);
+    void chooseFrom(FetchFrom from);
+    void setFollowing(bool isFollowing);
     void showPlace();
-    void showButtons();
 
     ElidedLabel* m_name = nullptr;
     ElidedLabel* m_facts = nullptr;
-    QComboBox* m_partition = nullptr;
-    QComboBox* m_from = nullptr;
+    QPushButton* m_from = nullptr;
     QLineEdit* m_value = nullptr;  // offset or time
-    QCheckBox* m_follow = nullptr;
-    QPushButton* m_read = nullptr;
-    QPushButton* m_pause = nullptr;
-    QPushButton* m_cancel = nullptr;
+    QPushButton* m_follow = nullptr;
     QPushButton* m_export = nullptr;
     std::array<QAction*, 2> m_exports{};  // that begin one
     QAction* m_cancelExport = nullptr;
-    QProgressBar* m_progress = nullptr;
+    std::vector<int> m_partitions;
+    std::optional<std::int32_t> m_partition;
+    FetchFrom m_position = FetchFrom::Beginning;
+    FetchFrom m_firstPosition = FetchFrom::Beginning;  // of this topic
+    bool m_isPaused = false;
     bool m_isLive = false;  // of the cluster, which has more records later
     bool m_isReading = false;
     bool m_hasRecords = false;

@@ -1,65 +1,64 @@
 #include "ui/pages/topics/topic_record_panel.h"
 
-#include "ui/inspector/field_tree.h"
-#include "ui/inspector/inspector.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
-#include "ui/models/message/record_sets.h"
 #include "ui/pages/topic_data/topic_words.h"
 #include "ui/pages/topic_state/key_history_panel.h"
-#include "ui/pages/topic_state/state_panel.h"
-#include "ui/pages/topic_state/topic_answers_panel.h"
-#include "ui/style/icons.h"
+#include "ui/pages/topics/ruler_batches.h"
+#include "ui/pages/topics/tab_row.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/segmented_control.h"
-#include "ui/widgets/title_bar.h"
 
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QStackedWidget>
-#include <QTimer>
-#include <QVBoxLayout>
 
 namespace brokerscope {
 
-TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, QWidget* parent)
-    : QFrame(parent)
-    , m_registry(registry)
-    , m_stack(new QStackedWidget(this))
-    , m_inspector(new Inspector(registry))
-    , m_state(new StatePanel)
-    , m_history(new KeyHistoryPanel)
-    , m_answers(new TopicAnswersPanel) {
-    setFrameShape(QFrame::StyledPanel);
-    QWidget* text = makeTextSide();
-    addView(View::Record, text, *m_bar);
-    addView(View::Bytes, m_inspector, m_inspector->titleBar());
-    addView(View::State, m_state, m_state->titleBar());
-    addView(View::History, m_history, m_history->titleBar());
-    addView(View::Answers, m_answers, m_answers->titleBar());
-    m_inspector->setEmptyText(tr("Select a record to see its bytes."));
-    connect(m_inspector, &Inspector::pathHovered, this, &TopicRecordPanel::pathHovered);
-    connect(m_state, &StatePanel::recordWanted, this, &TopicRecordPanel::recordWanted);
-    connect(m_history, &KeyHistoryPanel::recordWanted, this, &TopicRecordPanel::recordWanted);
-    connect(m_answers, &TopicAnswersPanel::recordWanted, this, &TopicRecordPanel::recordWanted);
-    connect(m_answers, &TopicAnswersPanel::filterWanted, this, &TopicRecordPanel::filterWanted);
+TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, const TopicRowsModel& rows, QWidget* parent)
+    : QWidget(parent)
+    , m_rows(rows)
+    , m_tabs(new TabRow({tr("Fields"), tr("JSON"), tr("Batch"), tr("History of this key")}, tr("Record view"), this))
+    , m_writing(new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, m_tabs))
+    , m_location(new ElidedLabel({}, ElidedLabel::Rank::Muted, m_tabs))
+    , m_ruler(new BatchRuler(this))
+    , m_inspector(new RecordInspector(registry, this))
+    , m_text(new QPlainTextEdit(this))
+    , m_history(new KeyHistoryPanel(this)) {
+    setUpText();
+    m_location->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    m_tabs->row().addWidget(m_writing);
+    m_tabs->row().addWidget(m_location);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(1, 1, 1, 1);
-    layout->addWidget(m_stack);
-    show({}, {}, TransactionState::None);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_tabs);
+    layout->addWidget(m_ruler);
+    for (QWidget* view : QWidgetList{m_inspector, m_text, m_history}) {
+        view->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);  // or the tabs would move with the view
+        layout->addWidget(view, 1);
+    }
+    layout->addWidget(makeFooter());
+    connect(&m_tabs->tabs(), &QTabBar::currentChanged, this, &TopicRecordPanel::showView);
+    connect(m_inspector, &RecordInspector::batchNeeded, this, [this] { setView(View::Batch); });
+    connect(m_inspector, &RecordInspector::fieldSelected, this,
+            [this](const QString& name, const QString& description) {
+                m_field = {name, description};
+                showFooter();
+            });
+    connect(m_ruler, &BatchRuler::batchChosen, this, [this](const SharedTopicPiece& piece, quint32 row) {
+        if (row < piece->rows.size()) {
+            Q_EMIT placeRequested({piece, &piece->rows[row]});
+        }
+    });
+    show({});
 }
 
-QWidget* TopicRecordPanel::makeTextSide() {
-    auto* side = new QWidget(this);
-    m_bar = new TitleBar({}, TitleBar::Height::Panel, side);
-    m_writing = new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, m_bar);
+void TopicRecordPanel::setUpText() {
     m_writing->setAccessibleName(tr("Key and value format"));
-    m_toGroup = new QPushButton(icon(QStringLiteral("groups")), tr("Group"), m_bar);
-    m_toGroup->setToolTip(tr("Show this record's group"));
-    m_bar->addAfter(m_toGroup);
-    m_bar->addAfter(m_writing);
-    m_text = new QPlainTextEdit(side);
     m_text->setReadOnly(true);
     m_text->setFrameShape(QFrame::NoFrame);
     followMonospaceFont(*m_text);
@@ -68,108 +67,118 @@ QWidget* TopicRecordPanel::makeTextSide() {
     m_text->setPlaceholderText(tr("Select a record to see its key, value and headers."));
     connect(m_writing, &SegmentedControl::currentIndexChanged, this, &TopicRecordPanel::showText);
     connect(m_writing, &SegmentedControl::currentIndexChanged, this, [this] { m_isWritingChosen = true; });
-    connect(m_toGroup, &QPushButton::clicked, this, [this] { Q_EMIT groupWanted(m_group); });
-    auto* layout = new QVBoxLayout(side);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_bar);
-    layout->addWidget(m_text, 1);
-    return side;
 }
 
-// Every view has a bar of its own, and the choice of views stands at the left of each.
-void TopicRecordPanel::addView(View view, QWidget* widget, TitleBar& bar) {
-    auto* choice =
-        new SegmentedControl({tr("Record"), tr("Inspector"), tr("State"), tr("History"), tr("Diagnostics")}, widget);
-    choice->setAccessibleName(tr("Record view"));
-    choice->setCurrentIndex(static_cast<int>(view));
-    bar.addBefore(choice);
-    connect(choice, &SegmentedControl::currentIndexChanged, this, [this](int chosen) {
-        m_isViewChosen = true;
-        setView(View(chosen));
-    });
-    m_choices[static_cast<std::size_t>(view)] = choice;
-    m_stack->addWidget(widget);
+QWidget* TopicRecordPanel::makeFooter() {
+    m_footer = new QWidget(this);
+    m_footer->setBackgroundRole(QPalette::Window);
+    m_footer->setAutoFillBackground(true);
+    followFont(*m_footer, [this] { m_footer->setFixedHeight(controlHeight() + (Metrics::Spacing / 2)); });
+    m_name = new QLabel(m_footer);
+    m_name->setTextFormat(Qt::PlainText);
+    QFont bold;
+    bold.setBold(true);
+    m_name->setFont(bold);
+    m_description = new ElidedLabel({}, ElidedLabel::Rank::Muted, m_footer);
+    m_openCommitted = new QPushButton(m_footer);
+    m_openCommitted->setAccessibleName(tr("Open the record at the committed offset"));
+    connect(m_openCommitted, &QPushButton::clicked, this,
+            [this] { Q_EMIT committedRecordRequested(CommittedRecord(*m_reading.committed)); });
+    auto* layout = new QHBoxLayout(m_footer);
+    layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing, 0);
+    layout->addWidget(m_name);
+    layout->addWidget(m_description, 1);
+    layout->addWidget(m_openCommitted);
+    return m_footer;
 }
 
-// All choices show the view that they stand in, so that each is right when its bar comes up.
 void TopicRecordPanel::setView(View view) {
-    m_stack->setCurrentIndex(static_cast<int>(view));
-    for (std::size_t i = 0; i < m_choices.size(); ++i) {
-        const QSignalBlocker quiet(m_choices[i]);
-        m_choices[i]->setCurrentIndex(static_cast<int>(i));
-    }
-    openBytes();
+    m_tabs->tabs().setCurrentIndex(static_cast<int>(view));
 }
 
 TopicRecordPanel::View TopicRecordPanel::view() const {
-    return static_cast<View>(m_stack->currentIndex());
+    return static_cast<View>(m_tabs->tabs().currentIndex());
 }
 
-void TopicRecordPanel::setNames(const EntityNames& names) {
-    m_inspector->setNames(names);
-}
-
-void TopicRecordPanel::setTopicNames(const TopicNameOf& nameOf) {
-    m_history->setTopicNames(nameOf);
-}
-
-void TopicRecordPanel::setRecords(const TopicRowContext& context, const std::deque<SharedTopicPiece>& pieces,
-                                  bool isOver) {
-    m_answers->setRecords(context, pieces, isOver);
-}
-
-std::shared_ptr<SharedHistory> TopicRecordPanel::historyOf(const TopicRowsModel::Place& place,
-                                                           const TopicRowContext& context,
-                                                           const std::deque<SharedTopicPiece>& pieces) {
-    if (!place.isValid() || context.decodedAs.empty()) {
-        return nullptr;
+void TopicRecordPanel::showView() {
+    const bool isBatch = view() == View::Batch;
+    const bool hasBytes = isBatch || view() == View::Fields;
+    m_inspector->setVisible(hasBytes);
+    m_footer->setVisible(hasBytes);
+    m_ruler->setVisible(isBatch);
+    m_text->setVisible(view() == View::Json);
+    m_writing->setVisible(view() == View::Json);
+    m_history->setVisible(view() == View::History);
+    m_inspector->setWholeBatch(isBatch);
+    RulerBatches around = isBatch ? batchesAround(m_rows, m_place) : RulerBatches();
+    m_ruler->setBatches(std::move(around.batches), around.current);
+    // The batch is opened when it is looked at.
+    if (hasBytes && m_reading.batch != nullptr && m_inspector->document() == nullptr) {
+        const TopicRowContext& topic = m_rows.context();
+        DocumentContext context{.registry = topic.registry, .limits = topic.limits};
+        context.topic = topic.decodedAs.empty() ? topic.topic : topic.decodedAs;
+        context.payloads = topic.payloads;
+        m_inspector->showRecord(std::make_shared<OpenDocument>(m_reading.batch, context), m_place.row->record,
+                                !topic.decodedAs.empty());
     }
-    return m_shared != nullptr && m_shared->holds(place, context, pieces)
-               ? m_shared
-               : std::make_shared<SharedHistory>(context, place.batch().partition, pieces);
+    showFooter();
+}
+
+void TopicRecordPanel::showFooter() {
+    constexpr int kMaxNameWidth = 330;
+    const auto shortened = [this](const QString& name) {
+        return fontMetrics().elidedText(visibleText(name), Qt::ElideMiddle, scaledToFont(kMaxNameWidth));
+    };
+    const bool isBatch = m_place.isValid() && (view() == View::Batch || m_place.batch().isFaulty);
+    m_name->setText(isBatch ? tr("Batch") : shortened(m_field.first));
+    m_description->setText(isBatch ? batchSentence(m_place.batch(), m_rows.state(m_place.batch())) : m_field.second);
+    m_openCommitted->setVisible(m_reading.committed && !isBatch);
+    if (const auto& record = m_reading.committed) {
+        m_openCommitted->setText(tr("Open %1-%2 @ %3")
+                                     .arg(shortened(record->topic).replace(u'&', QStringLiteral("&&")),
+                                          QString::number(record->partition), QString::number(record->offset)));
+    }
+}
+
+std::shared_ptr<SharedHistory> TopicRecordPanel::historyOf(const TopicRowsModel::Place& place) {
+    if (!place.isValid() || m_rows.context().decodedAs.empty()) {
+        m_shared.reset();
+    } else if (m_shared == nullptr || !m_shared->holds(place, m_rows.context(), m_rows.pieces())) {
+        m_shared = std::make_shared<SharedHistory>(m_rows.context(), place.batch().partition, m_rows.pieces());
+    }
+    return m_shared;
+}
+
+QString TopicRecordPanel::group() const {
+    return m_place.isValid() ? QString::fromUtf8(m_place.piece->text(m_place.row->group)) : QString();
 }
 
 QString TopicRecordPanel::text() const {
     return m_text->toPlainText();
 }
 
-void TopicRecordPanel::show(const TopicRowsModel::Place& place, const TopicRowContext& context, TransactionState state,
-                            const std::deque<SharedTopicPiece>& pieces) {
+void TopicRecordPanel::show(const TopicRowsModel::Place& place) {
+    const TopicRowContext& context = m_rows.context();
     m_work.cancel();
-    const bool isOtherKind = context.decodedAs.empty() != m_context.decodedAs.empty();
-    m_isViewChosen = m_isViewChosen && context.topic == m_context.topic;
-    m_isWritingChosen = m_isWritingChosen && context.topic == m_context.topic;
+    m_isWritingChosen = std::exchange(m_topic, context.topic) == context.topic && m_isWritingChosen;
     m_place = place;
-    m_context = context;
     m_reading = {};
-    m_document.reset();
-    if (isOtherKind) {
-        setView(context.decodedAs.empty() ? View::Record : View::Bytes);
-    }
-    m_inspector->clear();
+    m_inspector->showRecord(nullptr, 0, false);
+    m_inspector->setEmptyText(place.isValid() ? QString() : tr("Select a record to see its fields and bytes."));
     m_text->clear();
-    m_shared = historyOf(place, context, pieces);
-    m_state->show(place, context, m_shared);
-    m_history->show(place, m_shared);
-    if (!place.isValid()) {
-        m_answers->setRecords(context, pieces, false);
+    m_history->show(place, historyOf(place));
+    constexpr int kHistoryTab = static_cast<int>(View::History);
+    if (const bool hasHistory = !context.decodedAs.empty(); hasHistory != m_tabs->tabs().isTabVisible(kHistoryTab)) {
+        setView(View::Fields);
+        m_tabs->tabs().setTabVisible(kHistoryTab, hasHistory);
+        m_tabs->tabs().updateGeometry();
     }
-    const std::string_view group = place.isValid() ? place.piece->text(place.row->group) : std::string_view();
-    m_group = QString::fromUtf8(group.data(), static_cast<qsizetype>(group.size()));
-    m_toGroup->setVisible(!m_group.isEmpty());
-    m_writing->setVisible(place.isValid());
-    const QString heading = place.isValid() ? QStringLiteral("%1-%2 @ %3")
-                                                  .arg(QString::fromStdString(context.topic))
-                                                  .arg(place.batch().partition)
-                                                  .arg(place.row->offset)
-                                            : QString();
-    const QString facts =
-        place.isValid() ? batchSentence(place.batch(), state).section(QStringLiteral(" · "), 1) : QString();
-    for (TitleBar* bar : {m_bar, &m_inspector->titleBar()}) {
-        bar->setHeading(heading);
-        bar->setFacts(facts);
-    }
+    m_location->setText(place.isValid()
+                            ? QStringLiteral("%1-%2 @ %3")
+                                  .arg(QString::fromStdString(context.topic), QString::number(place.batch().partition),
+                                       QString::number(place.row->offset))
+                            : QString());
+    showView();
     if (place.isValid()) {
         m_work.start(
             this, [place, context](const CancelToken& cancel) { return readTopicRecord(place, context, cancel); },
@@ -181,66 +190,18 @@ void TopicRecordPanel::showReading(const TopicRecordReading& reading) {
     m_reading = reading;
     if (!m_isWritingChosen) {
         const QSignalBlocker detected(m_writing);
-        m_writing->setCurrentIndex(static_cast<int>(reading.isJson ? RecordWriting::Json : RecordWriting::Text));
+        const bool isStructured = reading.isJson || reading.hasSchema || !m_rows.context().decodedAs.empty();
+        m_writing->setCurrentIndex(static_cast<int>(isStructured ? RecordWriting::Json : RecordWriting::Text));
     }
-    if (reading.hasSchema && !std::exchange(m_isViewChosen, true)) {
-        setView(View::Bytes);
-    }
+    m_inspector->setEmptyText(reading.failure);
     showText();
-    openBytes();
+    showView();
 }
 
 void TopicRecordPanel::showText() {
     m_text->setPlainText(m_reading.failure.isEmpty()
                              ? m_reading.texts[static_cast<std::size_t>(m_writing->currentIndex())]
                              : m_reading.failure);
-}
-
-// The batch is opened when it is looked at.
-void TopicRecordPanel::openBytes() {
-    if (view() != View::Bytes || m_reading.batch == nullptr || m_document != nullptr) {
-        return;
-    }
-    DocumentContext context{.registry = &m_registry, .limits = m_context.limits};
-    context.topic = m_context.decodedAs.empty() ? m_context.topic : m_context.decodedAs;
-    context.payloads = m_context.payloads;
-    m_document = std::make_shared<OpenDocument>(m_reading.batch, context);
-    m_isSelected = false;
-    m_inspector->setDocument(m_document);
-    connect(m_document.get(), &OpenDocument::opened, this, &TopicRecordPanel::selectRecord);
-    selectRecord();
-}
-
-// Again and again, until everything on the way to the record is open, and its key and value with it.
-void TopicRecordPanel::selectRecord() {
-    if (m_isSelected || m_document == nullptr || !m_place.isValid()) {
-        return;
-    }
-    const NodeRef record = recordNode(*m_document, NodeRef::root(m_document->message()), 0, m_place.row->record);
-    if (!record.isValid()) {
-        return;
-    }
-    m_isSelected = true;
-    NodeRef shown = record;
-    for (const char* name : {"key", "value"}) {
-        const auto field = record.findField(name);
-        if (field && !field->isNull()) {
-            m_document->open(*field);
-            shown = *field;
-        }
-    }
-    m_inspector->link()->select(m_document->linkedTo(shown), this);
-    if (m_document->mayOpen(shown)) {
-        FieldTree& tree = m_inspector->fieldTree();
-        tree.expand(tree.currentIndex().siblingAtColumn(0));
-        // Once the value's rows are laid out.
-        const auto scroll = [&tree, value = QPersistentModelIndex(tree.currentIndex().siblingAtColumn(0))] {
-            if (value.isValid() && value == tree.currentIndex().siblingAtColumn(0)) {
-                tree.scrollTo(tree.indexAbove(value), QAbstractItemView::PositionAtTop);
-            }
-        };
-        connect(m_document.get(), &OpenDocument::opened, &tree, scroll, Qt::QueuedConnection);
-    }
 }
 
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #include "ui/pages/topics/topic_record_reading.h"
 
+#include "core/internal_topics/group_record_reader.h"
+#include "core/internal_topics/group_type.h"
 #include "core/records/record_trees.h"
 #include "core/text/detail/payload_text.h"
 #include "core/text/hex_dump.h"
@@ -121,6 +123,13 @@ void writeDecoded(TopicRecordReading& reading, const TopicRowContext& context, c
     const TopicRecordText texts(*context.registry, {}, context.limits, options);
     const InternalTopicFacts* topic = texts.reader().topic(context.decodedAs);
     const TopicRecord read = texts.reader().read(*topic, record.key, record.value);
+    if (GroupRecord commit;
+        context.decodedAs == kOffsetsTopic &&
+        GroupRecordReader(texts.reader(), context.limits).read(record, 0, commit) == RecordOutcome::Read &&
+        commit.commit.offset >= 0) {
+        reading.committed =
+            CommittedRecord{QString::fromUtf8(commit.key.topic), commit.key.partition, commit.commit.offset};
+    }
     std::vector<Diagnostic> remarks;
     QString text;
     texts.writeTrees(read, record, 0, [&text](std::string_view line) {

@@ -2,6 +2,7 @@
 
 #include "ui/pages/topic_data/topic_rows_model.h"
 #include "ui/pages/topics/fate_colour.h"
+#include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
 #include <QApplication>
@@ -21,8 +22,14 @@ QColor rowColour(const Palette& palette, const QModelIndex& index) {
     if (index.data(TopicRowsModel::FaultyRole).toBool()) {
         return palette.error;
     }
+    if (index.column() == TopicRowsModel::InfoColumn) {
+        if (index.data(TopicRowsModel::BackwardRole).toBool()) {
+            return palette.warning;
+        }
+        return index.data(TopicRowsModel::ExpandedRole).isValid() ? palette.muted : palette.text;
+    }
     const bool isSecondRank =
-        index.column() == TopicRowsModel::TimeColumn || index.data(TopicRowsModel::ControlRole).toBool() ||
+        index.column() == TopicRowsModel::TypeColumn || index.data(TopicRowsModel::ControlRole).toBool() ||
         (index.column() == TopicRowsModel::SaysColumn && index.data(TopicRowsModel::TombstoneRole).toBool());
     return isSecondRank ? palette.muted : palette.text;
 }
@@ -89,10 +96,16 @@ void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     if (index.data(TopicRowsModel::TombstoneRole).toBool() && index.column() == TopicRowsModel::AboutColumn) {
         option->font.setStrikeOut(true);
     }
-    // A decoded key repeats its type at the start, and differs at the end. Highlights are measured from the start.
-    if (index.column() == TopicRowsModel::AboutColumn && !m_matches.contains(index.column()) &&
-        !index.siblingAtColumn(TopicRowsModel::TypeColumn).data().toString().isEmpty()) {
-        option->textElideMode = Qt::ElideLeft;
+    if (index.column() == TopicRowsModel::GroupColumn) {
+        option->text = m_groups.elided(option->text, option->fontMetrics, option->rect.width() - Metrics::CellRoom);
+    } else if (index.column() == TopicRowsModel::InfoColumn && index.data(TopicRowsModel::InRunRole).toBool()) {
+        option->text.prepend(QStringLiteral("\u2003\u2002"));
+    }
+    // These differ at both ends. Highlights are measured from the start.
+    const bool isCommit = index.column() == TopicRowsModel::InfoColumn &&
+                          index.siblingAtColumn(TopicRowsModel::TypeColumn).data().toString().endsWith(u"OffsetCommit");
+    if (isCommit || (index.column() == TopicRowsModel::AboutColumn && !m_matches.contains(index.column()))) {
+        option->textElideMode = Qt::ElideMiddle;
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/query/filter.h"
 #include "ui/widgets/line_delegate.h"
+#include "ui/widgets/name_elider.h"
 
 #include <QRegularExpression>
 
@@ -19,6 +20,7 @@ public:
 
     // Marks in keys and values what the filter looks for.
     void highlight(const Filter& filter);
+    void setGroups(QStringList groups) { m_groups = NameElider(std::move(groups)); }
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
@@ -26,6 +28,7 @@ protected:
 
 private:
     std::map<int, QRegularExpression> m_matches;  // by column
+    NameElider m_groups;
 };
 
 }  // namespace brokerscope

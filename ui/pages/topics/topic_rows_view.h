@@ -1,74 +1,72 @@
 #pragma once
 
-#include "ui/pages/topic_data/topic_rows_model.h"
+#include "ui/pages/topics/record_filter_bar.h"
 
-#include <QTimer>
-#include <QWidget>
-
-class QPushButton;
+class QLabel;
 class QTableView;
 
 namespace brokerscope {
 
-class BatchRuler;
-class ElidedLabel;
 class EndFollower;
-class FilterField;
 
-// The records of a topic: a filter, how many there are, the batches around the chosen one, and the list. GUI thread.
+// The records of a topic below their filter, and which of them is selected. GUI thread.
 class TopicRowsView : public QWidget {
     Q_OBJECT
 
 public:
     explicit TopicRowsView(QWidget* parent = nullptr);
 
-    // Rows of another topic follow.
+    // Rows of another reading follow.
     void begin(TopicRowContext context, bool isFollowing);
-    void append(const std::vector<SharedTopicPiece>& pieces);
-    void setFilterText(const QString& text);
+    // `isComplete`: the reading has ended, or has caught up with the log.
+    void append(const std::vector<SharedTopicPiece>& pieces, bool isComplete = false);
+    void setFilterText(const QString& text) { m_filter->setFilter(text); }
     void focusFilter();
-    // Only the newest records are loaded, which a filter must not hide.
-    void setPartial(bool isPartial);
-    // False: it was not read. Nothing happens where the filter hides it.
+    // Selects the record, clearing a filter that hides it. False: it was not read.
     bool chooseRecord(int partition, qint64 offset);
-    // What stands beside the count: why committed readers get no further.
+    void choose(const TopicRowsModel::Place& place);
+    // These select a row as soon as it is listed, unless the user selects another first. Call them after begin().
+    void awaitRecord(int partition, qint64 offset);
+    void awaitFirst();
+    void awaitLast();
+    // A line above the list: why committed readers get no further.
     void setStability(const QString& text);
 
     TopicRowsModel& model() const { return *m_model; }
     QTableView& table() const { return *m_table; }
-    FilterField& filter() const { return *m_filter; }
-    BatchRuler& ruler() const { return *m_ruler; }
-    QString countText() const;
-    const QString& stability() const;
+    RecordFilterBar& filterBar() const { return *m_filter; }
+    FilterField& filter() const { return m_filter->field(); }
+    const TopicRowsModel::Place& selected() const { return m_selected; }
+    QString countText() const { return m_filter->countText(); }
+    QString stability() const;
 
 Q_SIGNALS:
-    void wholeTopicRequested();
-    void groupFiltered(const QString& group);  // the filter now admits the records of this group only
     void placeChosen(const brokerscope::TopicRowsModel::Place& place);  // invalid: none
+    void recordMissing(int partition, qint64 offset);  // an awaited one; the next is selected, if there is one
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    enum class Awaited : std::uint8_t { Nothing, First, Last, Record };
+
     void setUpTable();
     void fitColumns();
-    void readFilter();
-    void showCount();
-    void takeOffer();
-    void drawRulerSoon();
-    void showBatches();
-    void chooseRow(const SharedTopicPiece& piece, quint32 row);
+    void selectAwaited();
+    void reportSelection();
+    void toggleRun(const QModelIndex& heading);
 
-    TopicRowsModel* m_model = nullptr;
-    FilterField* m_filter = nullptr;
-    ElidedLabel* m_count = nullptr;
-    ElidedLabel* m_stability = nullptr;
-    BatchRuler* m_ruler = nullptr;
-    QTableView* m_table = nullptr;
-    QTimer m_typing;  // the filter is looked for once typing pauses
-    QTimer m_rulerDue;
+    TopicRowsModel* m_model;
+    RecordFilterBar* m_filter;
+    QLabel* m_stability;
+    QTableView* m_table;
     EndFollower* m_follower = nullptr;
-    QString m_group;
-    QString m_bareColumn;  // of the filter
-    bool m_isPartial = false;
-    QPushButton* m_offer = nullptr;  // a search that may be meant instead
+    QTimer m_fitting;
+    std::map<int, int> m_widths;  // by column; they only grow during a reading
+    TopicRowsModel::Place m_selected;
+    Awaited m_awaited = Awaited::Nothing;
+    std::pair<int, qint64> m_awaitedRecord;
+    bool m_isComplete = false;
 };
 
 }  // namespace brokerscope

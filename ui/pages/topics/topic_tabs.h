@@ -2,41 +2,56 @@
 
 #include "ui/pages/topics/topic_overview.h"
 
-#include <QWidget>
-
-#include <array>
+#include <QFrame>
 
 class QPushButton;
+class QStackedWidget;
 
 namespace brokerscope {
 
-class SegmentedControl;
+class StatePanel;
+class TabRow;
+class TopicAnswersPanel;
 
-// The row that switches between a topic's records, partitions and groups.
-class TopicTabs : public QWidget {
+// The views of a topic, each on the full page. Only the tabs that apply to the topic are shown. GUI thread.
+class TopicTabs : public QFrame {
     Q_OBJECT
 
 public:
-    // The overviews become children of `parent`, which lays them out.
+    enum class Tab : std::uint8_t { Records, State, Diagnostics, Partitions, Groups };
+
     TopicTabs(Workbench& workbench, const ReadingContext& context, QWidget* parent);
 
     void setTopic(const ListedTopic* topic);  // null: none is selected
-    void showRecords();
-    // Null while the records are shown.
-    TopicOverview* current() const;
-    const std::array<TopicOverview*, 2>& overviews() const { return m_overviews; }
+    void setCurrent(Tab tab);
+    Tab current() const;
+    bool has(Tab tab) const;
+    bool needsWholeLog() const { return current() == Tab::State || current() == Tab::Diagnostics; }
+    void clearOverviews();
+    TopicOverview* currentOverview() const;  // null: the tab is about records
+    QWidget& records() const;                // empty, for the page to fill
+    StatePanel& state() const { return *m_state; }
+    TopicAnswersPanel& answers() const { return *m_answers; }
 
 Q_SIGNALS:
     void currentChanged();
     void formatsRequested();
+    void produceRequested();
+    void comparisonRequested();
     void partitionActivated(const QString& partition);
     void groupActivated(const QString& group);
 
 private:
+    void showCurrent();
+
     ReadingContext m_context;
-    SegmentedControl* m_tabs;
+    TabRow* m_row;
     QPushButton* m_decodeAs;
-    std::array<TopicOverview*, 2> m_overviews;
+    QPushButton* m_produce;
+    QPushButton* m_compare;
+    QStackedWidget* m_pages;
+    StatePanel* m_state;
+    TopicAnswersPanel* m_answers;
 };
 
 }  // namespace brokerscope

@@ -2,30 +2,26 @@
 
 #include "core/internal_topics/group_type.h"
 #include "core/workbench/groups/group_location.h"
-#include "core/workbench/topics/captured_topics.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/cluster_names.h"
-#include "ui/pages/parts/filter_field.h"
-#include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/topic_data/topic_directory.h"
 #include "ui/pages/topic_data/topic_sources.h"
 #include "ui/pages/topic_data/topic_words.h"
 #include "ui/pages/topic_state/broker_comparison_window.h"
+#include "ui/pages/topic_state/key_history_panel.h"
+#include "ui/pages/topic_state/state_panel.h"
 #include "ui/pages/topic_state/topic_answers_panel.h"
 #include "ui/pages/topics/topic_exporter.h"
+#include "ui/pages/topics/topic_opener.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topic_tabs.h"
-#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/title_bar.h"
 
-#include <QFileInfo>
-#include <QPushButton>
 #include <QSplitter>
 #include <QTableView>
 #include <QTimer>
@@ -37,8 +33,12 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kPickerWidth = 315;
-constexpr int kRecordsWidth = 950;
+constexpr int kPickerWidth = 270;
+constexpr int kRecordsWidth = 1000;
+constexpr int kRecordRowsHeight = 315;
+constexpr int kRecordDetailHeight = 285;
+// Reading on to the end of a long log would push the requested record out of memory.
+constexpr std::uint64_t kMaxOffsetsAfterRecord = 50'000;
 constexpr std::chrono::seconds kSizesInterval{30};
 
 // Stepping through the list reads nothing.
@@ -68,6 +68,7 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     layout->addWidget(m_empty, 1);
     connectTabs();
     connectParts();
+    connectRecords();
     auto* sizes = new QTimer(this);
     sizes->callOnTimeout(this, [this] {
         if (isVisible()) {
@@ -88,31 +89,29 @@ QWidget* TopicsPage::makeRecordSide() {
     m_messages = new TopicMessageBar(side);
     connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::schemaReloadRequested);
     connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::read);
+    m_opener = new TopicOpener(*m_directory, *m_picker, *m_messages);
     m_rows = new TopicRowsView(side);
     m_nothingRead = new EmptyPage(QStringLiteral("topics"), {}, {}, {}, side);
-    m_detail = new TopicRecordPanel(m_context.registry(), side);
-    auto* compare = new QPushButton(icon(QStringLiteral("compare")), tr("Compare with brokers…"), side);
-    compare->setToolTip(tr("Compare the state built from the records with what the brokers report now"));
-    connect(compare, &QPushButton::clicked, this, &TopicsPage::compareWithBrokers);
-    m_detail->answers().titleBar().addAfter(compare);
+    m_detail = new TopicRecordPanel(m_context.registry(), m_rows->model(), side);
     m_parts = new QSplitter(Qt::Vertical, side);
     m_parts->addWidget(m_rows);
     m_parts->addWidget(m_detail);
     m_parts->setChildrenCollapsible(false);
     m_parts->setHandleWidth(Metrics::Spacing);
+    m_parts->handle(1)->setBackgroundRole(QPalette::Window);
+    m_parts->handle(1)->setAutoFillBackground(true);
     keepSizes(*m_parts, "topics/parts");
-    m_parts->setSizes({PageMetrics::kDetailsShare, PageMetrics::kDetailsShare});
+    m_parts->setSizes({kRecordRowsHeight, kRecordDetailHeight});
+    auto* records = new QVBoxLayout(&m_tabs->records());
+    records->setContentsMargins({});
+    records->addWidget(m_parts);
+    records->addWidget(m_nothingRead);
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_bar);
-    layout->addWidget(m_tabs);
     layout->addWidget(m_messages);
-    layout->addWidget(m_parts, 1);
-    layout->addWidget(m_nothingRead, 1);
-    for (TopicOverview* overview : m_tabs->overviews()) {
-        layout->addWidget(overview, 1);
-    }
+    layout->addWidget(m_tabs, 1);
     return side;
 }
 
@@ -121,11 +120,16 @@ void TopicsPage::connectTabs() {
     m_settled->setSingleShot(true);
     m_settled->callOnTimeout(this, &TopicsPage::readNewest);
     connect(m_tabs, &TopicTabs::currentChanged, this, &TopicsPage::showTab);
-    connect(m_tabs, &TopicTabs::formatsRequested, this, &TopicsPage::formatsRequested);
     connect(m_tabs, &TopicTabs::groupActivated, this, &TopicsPage::groupWanted);
     connect(m_tabs, &TopicTabs::partitionActivated, this, [this](const QString& partition) {
-        m_bar->setStart({partition.toInt(), firstStartOf(*m_picker->chosen())});
-        read();
+        readFrom({partition.toInt(), firstStartOf(*m_picker->chosen())});
+    });
+    connect(m_tabs, &TopicTabs::comparisonRequested, this, &TopicsPage::compareWithBrokers);
+    connect(&m_tabs->state(), &StatePanel::recordWanted, this, &TopicsPage::showLoadedRecord);
+    connect(&m_tabs->answers(), &TopicAnswersPanel::recordWanted, this, &TopicsPage::showLoadedRecord);
+    connect(&m_tabs->answers(), &TopicAnswersPanel::filterWanted, this, [this](const QString& filter) {
+        m_tabs->setCurrent(TopicTabs::Tab::Records);
+        m_rows->setFilterText(filter);
     });
 }
 
@@ -138,26 +142,16 @@ void TopicsPage::setUpEmpty() {
 void TopicsPage::connectParts() {
     connect(m_picker, &TopicPicker::chosenChanged, this, &TopicsPage::showTopic);
     connect(m_picker, &TopicPicker::readWanted, this, &TopicsPage::read);
-    connect(m_picker, &TopicPicker::cancelWanted, m_directory, &TopicDirectory::cancelCapture);
     connect(m_bar, &TopicReadingBar::readWanted, this, &TopicsPage::read);
     connect(m_bar, &TopicReadingBar::pauseWanted, this, &TopicsPage::togglePause);
     connect(m_bar, &TopicReadingBar::cancelWanted, this, &TopicsPage::cancel);
-    connect(m_bar, &TopicReadingBar::exportWanted, this, &TopicsPage::askForExport);
+    connect(m_bar, &TopicReadingBar::exportWanted, this, [this](TopicExportForm form) {
+        const QString path = askForExportPath(this, form, QString::fromStdString(m_rows->model().context().topic));
+        if (!path.isEmpty()) {
+            saveAs(form, path);
+        }
+    });
     connect(m_bar, &TopicReadingBar::exportCancelWanted, m_exporter, &TopicExporter::cancel);
-    connect(m_rows, &TopicRowsView::placeChosen, this, [this](const TopicRowsModel::Place& place) {
-        const TopicRowsModel& model = m_rows->model();
-        m_detail->show(place, model.context(), place.isValid() ? model.state(place.batch()) : TransactionState::None,
-                       model.pieces());
-    });
-    connect(m_rows, &TopicRowsView::wholeTopicRequested, this, [this] {
-        m_bar->from().setCurrentIndex(static_cast<int>(FetchFrom::Beginning));
-        read();
-    });
-    connect(m_rows, &TopicRowsView::groupFiltered, this, &TopicsPage::followGroupFilter, Qt::QueuedConnection);
-    connect(m_detail, &TopicRecordPanel::groupWanted, this, &TopicsPage::groupWanted);
-    connect(m_detail, &TopicRecordPanel::recordWanted, m_rows, &TopicRowsView::chooseRecord);
-    connect(m_detail, &TopicRecordPanel::filterWanted, m_rows, &TopicRowsView::setFilterText);
-    connect(m_detail, &TopicRecordPanel::pathHovered, this, &TopicsPage::pathHovered);
     connect(m_directory, &TopicDirectory::sizesCame, this, [this](const TopicSizes& sizes) {
         m_picker->model().setSizes(sizes);
         if (m_reading == nullptr) {
@@ -165,27 +159,15 @@ void TopicsPage::connectParts() {
         }
     });
     connect(m_directory, &TopicDirectory::transactionNamed, this, &TopicsPage::showStatus);
-    connect(&m_detail->answers(), &TopicAnswersPanel::hangingWanted, m_directory, &TopicDirectory::askHanging);
-    connect(m_directory, &TopicDirectory::hangingFound, &m_detail->answers(), &TopicAnswersPanel::setHanging);
-    connect(m_directory, &TopicDirectory::filesListed, this,
-            [this](const QString& path, const std::vector<FileTopic>& topics) {
-                m_picker->addFiles(path, topics);
-                openNext();
-            });
-    connect(m_directory, &TopicDirectory::filesFailed, this, [this](const QString& sentence) {
-        m_messages->showMessage(StatusKind::Error, sentence,
-                                tr("Open a segment, a partition folder or a log directory."));
-        openNext();
+    connect(&m_tabs->answers(), &TopicAnswersPanel::hangingWanted, m_directory, &TopicDirectory::askHanging);
+    connect(m_directory, &TopicDirectory::hangingFound, &m_tabs->answers(), &TopicAnswersPanel::setHanging);
+    connect(m_opener, &TopicOpener::progressed, this, &TopicsPage::updateShown);
+    connect(m_opener, &TopicOpener::finished, this, [this] {
+        if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
+            read();
+            m_rows->awaitFirst();
+        }
     });
-    connect(m_directory, &TopicDirectory::archiveDamaged, this, [this](const QString& message) {
-        m_messages->showMessage(StatusKind::Error, message, tr("Records after the damage are missing."));
-    });
-    connect(m_directory, &TopicDirectory::captureGrew, this,
-            [this](const QString& path, const CapturedTopicsPiece& piece) {
-                m_picker->showReading(QFileInfo(path).fileName(), piece.progress.percent());
-                updateShown();
-            });
-    connect(m_directory, &TopicDirectory::captureRead, this, &TopicsPage::takeCapture);
     connect(m_exporter, &TopicExporter::finished, this, [this](bool isGood, const QString& sentence) {
         m_bar->showExporting(false);
         m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, sentence);
@@ -193,18 +175,40 @@ void TopicsPage::connectParts() {
     });
 }
 
+void TopicsPage::connectRecords() {
+    connect(m_rows, &TopicRowsView::placeChosen, m_detail, &TopicRecordPanel::show);
+    connect(m_rows, &TopicRowsView::placeChosen, this, &TopicsPage::showState);
+    connect(m_rows, &TopicRowsView::placeChosen, this, &TopicsPage::showBounds);
+    connect(m_rows, &TopicRowsView::recordMissing, this, [this](int partition, qint64 offset) {
+        m_messages->showMissingRecord(m_reading->status(), partition, offset, m_rows->selected().isValid());
+    });
+    const RecordFilterBar* filter = &m_rows->filterBar();
+    connect(filter, &RecordFilterBar::wholeTopicRequested, this,
+            [this, filter] { readFrom({filter->group().isEmpty() ? std::nullopt : m_start.partition}); });
+    connect(filter, &RecordFilterBar::groupSelected, this, &TopicsPage::followGroupFilter, Qt::QueuedConnection);
+    connect(m_directory, &TopicDirectory::groupsListed, filter, &RecordFilterBar::addGroups);
+    connect(m_detail, &TopicRecordPanel::placeRequested, m_rows, &TopicRowsView::choose);
+    connect(&m_detail->history(), &KeyHistoryPanel::recordWanted, m_rows, &TopicRowsView::chooseRecord);
+}
+
+void TopicsPage::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    showBounds();
+}
+
 void TopicsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
+    showBounds();
     m_settled->start(kSettleTime);
     m_directory->askSizes();
 }
 
 void TopicsPage::setCluster(const ClusterView& view) {
     m_snapshot = view.snapshot;
-    m_detail->setNames(entityNames(m_snapshot.get()));
+    m_detail->inspector().setNames(entityNames(m_snapshot.get()));
     m_picker->setCluster(m_files.isEmpty() ? m_snapshot.get() : nullptr);
     m_directory->setCluster(m_snapshot);
-    m_detail->setTopicNames(m_directory->topicNames());
+    m_detail->history().setTopicNames(m_directory->topicNames());
     if (isVisible()) {
         m_directory->askSizes();
     }
@@ -236,41 +240,9 @@ void TopicsPage::followConnection() {
     }
 }
 
-void TopicsPage::takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled) {
-    if (!m_directory->isReadingCapture()) {
-        m_picker->showReading({});
-    }
-    m_picker->addCaptured(piece.topics);
-    m_unopened = isCancelled ? QStringList() : m_unopened;
-    openNext();
-    m_messages->showCapture(path, piece, isCancelled);
-    updateShown();
-}
-
 void TopicsPage::open(const QString& path) {
     m_messages->clear();
-    m_unopened.append(path);
-    if (!m_isOpening) {
-        openNext();
-    }
-}
-
-void TopicsPage::openNext() {
-    m_isOpening = !m_unopened.isEmpty();
-    if (m_isOpening) {
-        m_directory->open(m_unopened.takeFirst());
-    } else if (m_whenOpened) {
-        std::exchange(m_whenOpened, {})();
-    } else if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
-        read();
-        m_wantedRecord = WantedRecord();
-    }
-    updateShown();
-}
-
-bool TopicsPage::defers(std::function<void()> action) {
-    m_whenOpened = m_isOpening ? std::move(action) : nullptr;
-    return m_isOpening;
+    m_opener->add(path);
 }
 
 void TopicsPage::showCluster() {
@@ -283,12 +255,8 @@ void TopicsPage::showCluster() {
 void TopicsPage::showFiles(const QString& name, const QStringList& paths, const QString& note) {
     m_files = name;
     m_filesNote = note;
-    m_unopened = paths;
-    m_whenOpened = nullptr;
-    m_directory->closeFiles();
-    m_picker->clear();
     m_messages->clear();
-    openNext();
+    m_opener->replaceAll(paths);
 }
 
 bool TopicsPage::chooseTopic(const QString& topic) {
@@ -297,7 +265,7 @@ bool TopicsPage::chooseTopic(const QString& topic) {
 }
 
 void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead) {
-    if (defers([=, this] { showRecord(topic, partition, offset, filter, isRead); })) {
+    if (m_opener->defers([=, this] { showRecord(topic, partition, offset, filter, isRead); })) {
         return;
     }
     if ((m_picker->chosen() == nullptr || m_picker->chosen()->name != topic) && !chooseTopic(topic)) {
@@ -306,34 +274,41 @@ void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, 
         return;
     }
     if (offset >= 0) {
-        m_tabs->showRecords();
+        m_tabs->setCurrent(TopicTabs::Tab::Records);
+        m_detail->setView(TopicRecordPanel::View::Fields);
     }
-    if (filter != m_rows->filter().text()) {
+    if (filter != m_rows->filterBar().query()) {
         m_rows->setFilterText(filter);
     }
     if (isRead || (offset >= 0 && !m_rows->chooseRecord(partition, offset))) {
         // The state of an internal topic needs the records before.
         const bool isFromStart = offset < 0 || m_picker->chosen()->isInternal || !m_files.isEmpty();
-        m_bar->setStart({partition >= 0 ? std::optional(partition) : std::nullopt,
-                         isFromStart ? FetchFrom::Beginning : FetchFrom::Offset, isFromStart ? 0 : offset});
-        read();
-        m_wantedRecord = WantedRecord{partition, offset};
+        readFrom({partition >= 0 ? std::optional(partition) : std::nullopt,
+                  isFromStart ? FetchFrom::Beginning : FetchFrom::Offset, isFromStart ? 0 : offset});
+        m_isForOneRecord = offset >= 0 && !isFromStart;
+        offset >= 0 ? m_rows->awaitRecord(partition, offset) : m_rows->awaitFirst();
+    }
+    if (offset >= 0) {
+        m_rows->table().setFocus();
+    }
+}
+
+void TopicsPage::showLoadedRecord(int partition, qint64 offset) {
+    m_tabs->setCurrent(TopicTabs::Tab::Records);
+    if (!m_rows->chooseRecord(partition, offset)) {
+        m_messages->showMessage(StatusKind::Info, tr("That record is not loaded."),
+                                tr("Consume partition %1 from offset %2 or earlier.").arg(partition).arg(offset));
     }
 }
 
 // Files may have some partitions only, so that the group's cannot be worked out.
 void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
-    if (defers([=, this] { showRecordsOf(group, filter); })) {
+    if (m_opener->defers([=, this] { showRecordsOf(group, filter); })) {
         return;
     }
     const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
     if (!chooseTopic(topic)) {
-        m_messages->showMessage(
-            StatusKind::Warning,
-            m_files.isEmpty() ? tr("%1 does not exist on the cluster, or is not visible to this user.").arg(topic)
-                              : tr("%1 has no records of %2.").arg(m_files, topic),
-            m_files.isEmpty() ? tr("It is created with the first group, and reading it requires READ permission.")
-                              : QString());
+        m_messages->showMissingOffsets(topic, m_files);
         updateShown();
         return;
     }
@@ -341,11 +316,11 @@ void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
     const std::int32_t partition = groupPartition(group.toStdString(), m_picker->chosen()->partitions);
     start.partition = partition >= 0 && m_files.isEmpty() ? std::optional(partition) : std::nullopt;
     start.follow = m_files.isEmpty();
-    m_bar->setStart(start);
-    m_rows->setFilterText((QStringLiteral("group:") + quotedForFilter(group) + u' ' + filter).trimmed());
-    read();
+    m_tabs->setCurrent(TopicTabs::Tab::Records);
+    readFrom(start);
+    m_rows->filterBar().setFilter(filter, group);
     if (!filter.isEmpty()) {
-        m_wantedRecord = WantedRecord();
+        m_rows->awaitFirst();
         m_detail->setView(TopicRecordPanel::View::History);
     }
     if (start.partition) {
@@ -353,22 +328,25 @@ void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
     }
 }
 
-// While one partition of __consumer_offsets is read, it is that of the group in the filter.
+// A group's records are in one partition of __consumer_offsets. A typed name may be incomplete, so it does not narrow a
+// reading of all partitions.
 void TopicsPage::followGroupFilter(const QString& group) {
     const ListedTopic* topic = m_picker->chosen();
-    const auto start = m_bar->start();
+    const bool isTyped = group != m_rows->filterBar().group();
     if (m_reading == nullptr || topic == nullptr || !topic->isOfCluster() ||
-        topic->name.toStdString() != kOffsetsTopic || !start || !start->partition) {
+        topic->name.toStdString() != kOffsetsTopic || (isTyped && !m_start.partition)) {
         return;
     }
-    const std::int32_t partition = groupPartition(group.toStdString(), topic->partitions);
-    if (partition != *start->partition) {
-        ReadingStart moved;
-        moved.partition = partition;
-        moved.follow = start->follow;
-        m_bar->setStart(moved);
-        read();
-        widenUnlessFound(group, partition);
+    const auto partition =
+        group.isEmpty() ? std::nullopt : std::optional(groupPartition(group.toStdString(), topic->partitions));
+    if (partition != m_start.partition) {
+        readFrom({partition, isTyped ? FetchFrom::Beginning : firstStartOf(*topic), 0, m_start.follow && isReading()});
+        if (partition) {
+            widenUnlessFound(group, *partition);
+        }
+    }
+    if (!isTyped) {
+        m_rows->awaitLast();
     }
 }
 
@@ -380,10 +358,7 @@ void TopicsPage::widenUnlessFound(const QString& group, std::int32_t partition) 
         },
         [this, partition](bool isAbsent) {
             if (isAbsent) {
-                ReadingStart start;
-                start.follow = true;
-                m_bar->setStart(start);
-                read();
+                readFrom({std::nullopt, m_start.from, 0, m_start.follow});
                 m_messages->showMessage(
                     StatusKind::Info,
                     tr("Partition %1 has no records of this group: reading all partitions.").arg(partition));
@@ -398,36 +373,54 @@ void TopicsPage::showTopic() {
     m_rows->setFilterText({});
     m_rows->begin({&m_context.registry(), {}, {}, m_context.limits()}, false);
     m_rows->setStability({});
+    m_tabs->answers().setRecords(m_rows->model().context(), {}, false);
     m_bar->setTopic(m_picker->chosen());
     m_bar->showStatus(nullptr);
     showTab();
 }
 
 void TopicsPage::showTab() {
-    for (TopicOverview* overview : m_tabs->overviews()) {
-        overview->load(nullptr, nullptr);
-    }
+    m_tabs->clearOverviews();
     m_settled->start(kSettleTime);
     updateShown();
+    // State and diagnostics of the newest records alone would be wrong.
+    if (m_tabs->needsWholeLog() && m_reading != nullptr && m_start.from == FetchFrom::BeforeEnd &&
+        (!m_reading->status().isCaughtUp() || isPartialReading(m_reading->status(), m_start))) {
+        const TopicRowsModel::Place selected = m_rows->model().lastPlace(m_rows->table().currentIndex());
+        readFrom({m_start.partition});
+        selected.isValid() ? m_rows->awaitRecord(selected.batch().partition, selected.row->offset)
+                           : m_rows->awaitLast();
+    } else if (m_tabs->current() == TopicTabs::Tab::State && !m_rows->selected().isValid()) {
+        m_rows->awaitLast();
+    }
+    showState();
+}
+
+void TopicsPage::showState() {
+    const TopicRowsModel::Place place = m_rows->model().lastPlace(m_rows->table().currentIndex());
+    m_tabs->state().show(place, m_rows->model().context(), m_detail->historyOf(place));
 }
 
 void TopicsPage::readNewest() {
-    constexpr std::int64_t kMaxUnaskedBytes = 64 << 20;
     const ListedTopic* topic = m_picker->chosen();
     if (topic == nullptr || !isVisible()) {
         return;
     }
-    const auto start = m_bar->start();
-    const bool isLargeState =
-        topic->isOfCluster() && topic->isInternal && (topic->bytes < 0 || topic->bytes > kMaxUnaskedBytes);
-    if (TopicOverview* overview = m_tabs->current()) {
+    // The metadata log has no known size, and can only be read whole.
+    const bool isUnbounded =
+        topic->bytes < 0 && firstStartOf(*topic) == FetchFrom::Beginning && !m_tabs->needsWholeLog();
+    if (TopicOverview* overview = m_tabs->currentOverview()) {
         overview->load(topic, m_snapshot);
-    } else if (m_reading == nullptr && !isLargeState &&
+    } else if (m_reading == nullptr && !isUnbounded &&
                (m_messages->cause().isEmpty() || m_picker->table().hasFocus())) {
-        m_bar->setStart({{}, firstStartOf(*topic), 0, start && start->follow});
-        read();
-        m_showsNewest = true;
+        readFrom({{}, m_tabs->needsWholeLog() ? FetchFrom::Beginning : firstStartOf(*topic)});
+        m_rows->awaitLast();
     }
+}
+
+void TopicsPage::readFrom(const ReadingStart& start) {
+    m_bar->setStart(start);
+    read();
 }
 
 void TopicsPage::read() {
@@ -442,32 +435,38 @@ void TopicsPage::read() {
     m_filesNote.isEmpty() || m_picker->chosen()->isInternal ? m_messages->clear()
                                                             : m_messages->showMessage(StatusKind::Info, m_filesNote);
     m_isOfCluster = m_picker->chosen()->isOfCluster();
-    m_detail->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
+    m_tabs->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
+    m_start = *start;
     begin(topicSource(m_workbench, m_context, *m_picker->chosen(), *start), start->follow);
-    m_showsNewest = m_isNewest = start->from == FetchFrom::BeforeEnd;
-    m_tabs->showRecords();
+    if (!m_tabs->needsWholeLog() || start->from == FetchFrom::BeforeEnd) {
+        m_tabs->setCurrent(TopicTabs::Tab::Records);
+    }
+    if (start->from == FetchFrom::BeforeEnd || start->follow || m_tabs->needsWholeLog()) {
+        m_rows->awaitLast();
+    }
+    if (m_isOfCluster && m_rows->model().context().topic == kOffsetsTopic) {
+        m_directory->askGroups();
+    }
 }
 
 void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
     const std::string topic = m_picker->chosen()->name.toStdString();
     m_locating.cancel();
     m_reading.reset();
-    m_wantedRecord.reset();
+    m_isForOneRecord = false;
     TopicRowOptions options;
     options.decodedAs = internalTopicOf(m_context.registry(), topic);
     options.nameOf = m_directory->topicNames();
-    m_detail->setTopicNames(options.nameOf);
+    m_detail->history().setTopicNames(options.nameOf);
     options.limits = m_context.limits();
     options.topic = topic;
+    options.hasInfo = true;
     options.payloads = m_context.payloads();
-    if (!options.decodedAs.empty() && options.decodedAs != topic) {
-        m_messages->showMessage(
-            StatusKind::Info,
-            tr("Decoded as a copy of %1, based on its name.").arg(QString::fromStdString(options.decodedAs)));
-    }
+    m_messages->showDecoding(topic, options.decodedAs);
     m_rows->begin(
         {&m_context.registry(), topic, options.decodedAs, options.limits, {}, options.nameOf, options.payloads},
         isFollowing);
+    m_tabs->answers().setRecords(m_rows->model().context(), {}, false);
     m_reading = std::make_unique<TopicReading>(m_context.registry(), std::move(source), std::move(options));
     // Queued calls of a page that is gone are dropped; the reading goes before the page.
     m_reading->setNotice([this] { QMetaObject::invokeMethod(this, &TopicsPage::take, Qt::QueuedConnection); });
@@ -478,22 +477,29 @@ void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
 }
 
 void TopicsPage::take() {
-    if (m_reading != nullptr) {
-        const bool isOver = m_reading->status().isOver;
-        m_rows->append(m_reading->take());
-        if (isOver && std::exchange(m_showsNewest, false) && !m_rows->table().currentIndex().isValid()) {
-            m_rows->table().selectRow(m_rows->model().rowCount() - 1);
-            m_rows->table().scrollToBottom();
-        }
-        m_detail->setRecords(m_rows->model().context(), m_rows->model().pieces(), m_reading->status().isOver);
-        showStatus();
-        if (m_wantedRecord && m_wantedRecord->offset < 0 && m_rows->model().rowCount() > 0) {
-            m_rows->table().selectRow(0);
-        }
-        if (m_wantedRecord && (m_rows->table().currentIndex().isValid() ||
-                               m_rows->chooseRecord(m_wantedRecord->partition, m_wantedRecord->offset))) {
-            m_wantedRecord.reset();
-        }
+    if (m_reading == nullptr) {
+        return;
+    }
+    const TopicReadingStatus status = m_reading->status();
+    const std::vector<SharedTopicPiece> pieces = m_reading->take();
+    showStatus();
+    m_rows->append(pieces, status.isOver || (m_start.follow && status.isCaughtUp()));
+    m_tabs->answers().setRecords(m_rows->model().context(), m_rows->model().pieces(), status.isOver);
+    if (!status.isOver && m_reading->status().isOver) {
+        take();  // it ended meanwhile, and no further notice comes
+    } else if (m_isForOneRecord && status.records > kMaxOffsetsAfterRecord) {
+        m_reading->cancel();
+    }
+}
+
+void TopicsPage::showBounds() {
+    const TopicRowsModel::Place& place = m_rows->selected();
+    const std::int32_t partition = place.isValid() ? place.batch().partition : m_start.partition.value_or(-1);
+    const QString topic = QString::fromStdString(m_rows->model().context().topic);
+    const QString bounds =
+        m_reading != nullptr && isVisible() ? boundsText(topic, m_reading->status(), partition) : QString();
+    if (std::exchange(m_bounds, bounds) != bounds) {
+        Q_EMIT boundsChanged(bounds);
     }
 }
 
@@ -502,13 +508,15 @@ void TopicsPage::showStatus() {
         return;
     }
     const TopicReadingStatus status = m_reading->status();
-    m_bar->showStatus(&status);
+    m_bar->showStatus(&status, m_start);
+    showBounds();
     const auto heldBack = std::ranges::find_if(status.partitions, &TopicPartitionStatus::isHeldBack);
     // A cluster can only name the producers of its own topics: the ids of a file may be anybody's there.
     const bool canAsk = m_isOfCluster && heldBack != status.partitions.end() && heldBack->open;
     m_rows->setStability(
         stabilityText(status, canAsk ? m_directory->transactionalId(heldBack->open->producerId) : QString()));
-    m_rows->setPartial(m_isNewest && status.wanted < offsetsInLog(status));
+    RecordFilterBar& filter = m_rows->filterBar();
+    filter.setPartial(isPartialReading(status, m_start) || (m_start.partition && filter.group().isEmpty()));
     m_messages->showProblems(status);
 }
 
@@ -521,12 +529,7 @@ void TopicsPage::compareWithBrokers() {
     }
     delete findChild<BrokerComparisonWindow*>();
     auto* window = new BrokerComparisonWindow(this);
-    connect(window, &BrokerComparisonWindow::recordWanted, this, [this](int partition, qint64 offset) {
-        if (!m_rows->chooseRecord(partition, offset)) {
-            m_messages->showMessage(StatusKind::Info, tr("That record is not loaded."),
-                                    tr("Consume partition %1 from offset %2 or earlier.").arg(partition).arg(offset));
-        }
-    });
+    connect(window, &BrokerComparisonWindow::recordWanted, this, &TopicsPage::showLoadedRecord);
     connect(m_picker, &TopicPicker::chosenChanged, window, &QWidget::close);
     window->compare(m_workbench, m_context, *m_picker->chosen(), m_snapshot);
     window->show();
@@ -553,14 +556,8 @@ void TopicsPage::wantGroup() {
 }
 
 void TopicsPage::focusFilter() {
+    m_tabs->setCurrent(TopicTabs::Tab::Records);
     m_rows->focusFilter();
-}
-
-void TopicsPage::askForExport(TopicExportForm form) {
-    const QString path = askForExportPath(this, form, QString::fromStdString(m_rows->model().context().topic));
-    if (!path.isEmpty()) {
-        saveAs(form, path);
-    }
 }
 
 void TopicsPage::saveAs(TopicExportForm form, const QString& path) {
@@ -574,8 +571,8 @@ void TopicsPage::saveAs(TopicExportForm form, const QString& path) {
 }
 
 void TopicsPage::updateShown() {
-    const bool isAny =
-        m_isOpening || m_picker->model().rowCount() > 0 || m_reading != nullptr || !m_messages->cause().isEmpty();
+    const bool isAny = m_opener->isOpening() || m_picker->model().rowCount() > 0 || m_reading != nullptr ||
+                       !m_messages->cause().isEmpty();
     m_empty->setVisible(!isAny);
     m_empty->setAction(m_files.isEmpty() ? tr("Connect…") : QString());
     m_empty->setNextStep(
@@ -585,8 +582,8 @@ void TopicsPage::updateShown() {
             : tr("%1 has no segments, captures or recordings.").arg(m_files));
     m_columns->setVisible(isAny);
     const bool isRead = m_reading != nullptr;
-    m_parts->setVisible(isRead && m_tabs->current() == nullptr);
-    m_nothingRead->setVisible(!isRead && m_tabs->current() == nullptr);
+    m_parts->setVisible(isRead);
+    m_nothingRead->setVisible(!isRead);
     m_tabs->setTopic(m_picker->chosen());
     const bool isChosen = m_picker->chosen() != nullptr;
     m_nothingRead->setNextStep(isChosen ? tr("Select a start position, then consume this topic's records.")

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workbench/topics/reading_start.h"
 #include "core/workbench/topics/topic_reading.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
@@ -19,7 +20,7 @@ class QTimer;
 namespace brokerscope {
 
 class TopicTabs;
-struct CapturedTopicsPiece;
+class TopicOpener;
 class EmptyPage;
 class TopicRecordPanel;
 class TopicDirectory;
@@ -65,6 +66,7 @@ public:
     bool isReading() const { return m_reading != nullptr && !m_reading->status().isOver; }
     TopicPicker& picker() const { return *m_picker; }
     TopicReadingBar& bar() const { return *m_bar; }
+    TopicTabs& tabs() const { return *m_tabs; }
     TopicRowsView& rows() const { return *m_rows; }
     TopicRecordPanel& detail() const { return *m_detail; }
     MessageBar& messages() const { return *m_messages; }
@@ -72,13 +74,13 @@ public:
 Q_SIGNALS:
     void groupWanted(const QString& group);
     void connectWanted();
-    void formatsRequested();
     void schemaReloadRequested();
-    void pathHovered(const QString& text);
+    void boundsChanged(const QString& text);  // of the selected partition; empty while the page is hidden
     void saved(bool isGood);
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
     QWidget* makeRecordSide();
@@ -89,15 +91,16 @@ private:
     void readNewest();
     void showTab();
     void connectTabs();
-    void openNext();
-    bool defers(std::function<void()> action);
+    void connectRecords();
+    void showState();
+    void showBounds();
+    void showLoadedRecord(int partition, qint64 offset);
+    void readFrom(const ReadingStart& start);
     void followGroupFilter(const QString& group);
     void widenUnlessFound(const QString& group, std::int32_t partition);
-    void takeCapture(const QString& path, const CapturedTopicsPiece& piece, bool isCancelled);
     void begin(std::unique_ptr<TopicSource> source, bool isFollowing);
     void take();
     void showStatus();
-    void askForExport(TopicExportForm form);
     void updateShown();
 
     Workbench& m_workbench;
@@ -107,6 +110,7 @@ private:
     LatestWork m_locating;  // of a group in the partition that is read
     TopicDirectory* m_directory = nullptr;
     TopicExporter* m_exporter = nullptr;
+    TopicOpener* m_opener = nullptr;
     TopicPicker* m_picker = nullptr;
     TopicReadingBar* m_bar = nullptr;
     TopicTabs* m_tabs = nullptr;
@@ -120,19 +124,12 @@ private:
     QSplitter* m_parts = nullptr;
     QString m_files;  // the name of the source; empty: the cluster is shown
     QString m_filesNote;
-    QStringList m_unopened;
-    bool m_isOpening = false;
-    std::function<void()> m_whenOpened;
-    struct WantedRecord {
-        int partition = -1;
-        qint64 offset = -1;  // -1: the first
-    };
-    std::optional<WantedRecord> m_wantedRecord;
+    ReadingStart m_start;  // of the reading
+    QString m_bounds;
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
     bool m_isOfCluster = false;                           // what is read
-    bool m_showsNewest = false;                           // the last record is selected when the read ends
-    bool m_isNewest = false;
+    bool m_isForOneRecord = false;                        // the reading stops soon after it
 };
 
 }  // namespace brokerscope

@@ -86,12 +86,55 @@ TEST_F(TopicRowsModelTest, TheOldestPiecesGoWhenThereAreTooMany) {
     model.append({last});
     EXPECT_EQ(offsets(model), "3 4 5 6 7 8");
     EXPECT_EQ(model.evictedCount(), 3U);
-    EXPECT_EQ(model.indexOf(last, 1).row(), 4);
+    EXPECT_EQ(model.reveal({last, &last->rows[1]}).row(), 4);
     filter(model, "offset:8 or offset:3");
     model.append({nextPiece()});
     ASSERT_TRUE(QTest::qWaitFor([&] { return model.waitingCount() == 0; }));
     EXPECT_EQ(offsets(model), "8");
-    EXPECT_EQ(model.indexOf(last, 0).row(), 0) << "the next one that is shown";
+    EXPECT_FALSE(model.reveal({last, &last->rows[0]}).isValid());
+}
+
+TEST_F(TopicRowsModelTest, PartitionsAreMergedByTimeAndTheSelectionFollows) {
+    TopicRowsModel model;
+    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    model.begin(kRowsOfOrders);
+    const auto add = [&](std::int32_t partition, std::int64_t offset, std::int64_t time) {
+        WrittenBatch batch;
+        batch.timestamp = time;
+        batch.records = {plainRecord("k", "v")};
+        addBatch(m_builder, partition, sealed(batch, offset));
+        model.append({m_builder.take()});
+    };
+    add(0, 0, 100);
+    add(0, 1, 300);
+    const QPersistentModelIndex selected = model.index(1, 0);
+    add(0, 2, 50);  // a producer's clock is behind
+    add(1, 10, 200);
+    add(1, 11, 400);
+    EXPECT_EQ(offsets(model), "0 10 1 2 11");
+    EXPECT_EQ(selected.row(), 2);
+}
+
+TEST_F(TopicRowsModelTest, OrdinaryCommitsFoldAndABackwardOneDoesNot) {
+    TopicRowsModel model;
+    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    TopicRowBuilder builder(SchemaRegistry::embedded(), {.decodedAs = "__consumer_offsets", .hasInfo = true});
+    model.begin({&SchemaRegistry::embedded(), "__consumer_offsets", "__consumer_offsets"});
+    for (const int committed : {10, 11, 12, 13, 4, 15, 16, 17}) {
+        WrittenBatch batch;
+        batch.records = {commitRecord("g", "orders", committed % 2, committed)};
+        addBatch(builder, 0, sealed(batch, m_offset++));
+        model.append({builder.take()});
+    }
+    EXPECT_EQ(offsets(model), "0 4 5");
+    EXPECT_TRUE(
+        model.index(0, TopicRowsModel::InfoColumn).data().toString().startsWith(u"▸ 4 commits to 2 partitions"));
+    EXPECT_EQ(model.lastPlace(model.index(0, 0)).row->offset, 3);
+    EXPECT_EQ(model.shownRows().back().rows.size(), 1U);
+    model.toggleRun(model.index(0, 0));
+    EXPECT_EQ(offsets(model), "0 0 1 2 3 4 5");
+    model.setFolding(false);
+    EXPECT_EQ(offsets(model), "0 1 2 3 4 5 6 7");
 }
 
 TEST_F(TopicRowsModelTest, BytesAreALimitToo) {

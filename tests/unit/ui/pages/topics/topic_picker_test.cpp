@@ -85,6 +85,24 @@ TEST_F(TopicPickerTest, ALogThatBeginsBehindASnapshotBeginsWithThat) {
     EXPECT_EQ(picker.chosen()->segments.size(), 1U) << "the log says all of it";
 }
 
+TEST_F(TopicPickerTest, InternalTopicsComeFirstAndLongNamesLookDifferent) {
+    ClusterSnapshot snapshot;
+    for (const char* name :
+         {"Orders", "prod.eu-west.finance.billing.events.raw.v001", "prod.eu-west.finance.refunds.events.raw.v001"}) {
+        snapshot.topics.emplace_back().name = name;
+    }
+    picker.setCluster(&snapshot);
+    picker.resize(240, 400);
+    picker.show();
+    const QTableView& table = picker.table();
+    const auto painted = [&](int row) {
+        return table.viewport()->grab(table.visualRect(table.model()->index(row, 0))).toImage();
+    };
+    EXPECT_EQ(table.model()->index(0, 0).data().toString().toStdString(), "__cluster_metadata");
+    EXPECT_EQ(table.rowHeight(1), 2 * table.rowHeight(2)) << "it has the section's heading";
+    EXPECT_NE(painted(2), painted(3));
+}
+
 TEST_F(TopicPickerTest, AClusterHasItsMetadataToo) {
     const ClusterSnapshot snapshot;
     picker.setCluster(&snapshot);

@@ -6,7 +6,7 @@
 
 #include <QAction>
 #include <QApplication>
-#include <QComboBox>
+#include <QPushButton>
 #include <QSignalSpy>
 
 #include <gmock/gmock.h>
@@ -34,7 +34,6 @@ TEST_F(TopicReadingBarTest, TheEndIsNotChosenForFiles) {
     bar.setTopic(&topic);
     ASSERT_TRUE(bar.start());
     EXPECT_EQ(bar.start()->from, FetchFrom::Beginning);
-    EXPECT_EQ(bar.from().currentIndex(), static_cast<int>(FetchFrom::Beginning));
 }
 
 TEST_F(TopicReadingBarTest, AnExportCanBeCancelledWhileItIsWritten) {
@@ -48,14 +47,34 @@ TEST_F(TopicReadingBarTest, AnExportCanBeCancelledWhileItIsWritten) {
     EXPECT_EQ(cancelled.size(), 1);
 }
 
-TEST(TopicWords, NothingIsDecidedWhereTheLastStableOffsetWasNotTold) {
+TEST_F(TopicReadingBarTest, FollowStartsAtOnceWithTheNewestRecords) {
+    const ListedTopic topic{QStringLiteral("orders"), 1};
+    bar.setTopic(&topic);
+    bar.setStart({});
+    const QSignalSpy started(&bar, &TopicReadingBar::readWanted);
+    const QSignalSpy stopped(&bar, &TopicReadingBar::cancelWanted);
+    bar.follow().click();
+    EXPECT_EQ(started.size(), 1);
+    EXPECT_TRUE(bar.start()->follow);
+    EXPECT_EQ(bar.start()->from, FetchFrom::BeforeEnd);
+    bar.follow().click();
+    EXPECT_EQ(stopped.size(), 1);
+}
+
+TEST(TopicWords, CountsSayHowMuchOfTheLogWasRead) {
     TopicReadingStatus status;
+    status.records = status.done = status.wanted = 500;
+    status.isOver = true;
+    status.partitionsWanted = 2;  // the other one is empty
     status.partitions.resize(1);
     status.partitions[0].logStartOffset = 3;
-    status.partitions[0].highWatermark = 9;
-    EXPECT_EQ(stabilityText(status, {}).toStdString(), "Log start 3 · HWM 9");
-    status.partitions[0].lastStableOffset = 9;
-    EXPECT_EQ(stabilityText(status, {}).toStdString(), "Log start 3 · HWM 9 · no open transactions");
+    status.partitions[0].highWatermark = 903;
+    EXPECT_EQ(progressText(status, {{}, FetchFrom::BeforeEnd}).toStdString(), "newest 500 of 900 offsets");
+    EXPECT_EQ(progressText(status, {0}).toStdString(), "500 records in partition 0");
+    EXPECT_EQ(boundsText(QStringLiteral("t"), status, 0).toStdString(), "t-0 · log start 3 · high watermark 903");
+    status.isCancelled = true;
+    status.records = 200;
+    EXPECT_TRUE(isPartialReading(status, {})) << "all was fetched, but not all was listed";
 }
 
 }  // namespace

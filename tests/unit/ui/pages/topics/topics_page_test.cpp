@@ -6,6 +6,8 @@
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "tests/unit/ui/models/blocked_pool.h"
 #include "tests/unit/ui/models/reading.h"
+#include "ui/hexview/hex_view.h"
+#include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
@@ -17,10 +19,12 @@
 #include "ui/pages/topic_state/state_panel.h"
 #include "ui/pages/topic_state/topic_answer_models.h"
 #include "ui/pages/topic_state/topic_answers_panel.h"
+#include "ui/pages/topics/batch_ruler.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topic_tabs.h"
 #include "ui/style/application_style.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
@@ -34,6 +38,7 @@
 #include <QDateTime>
 #include <QFile>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QSlider>
 #include <QTableView>
@@ -156,12 +161,12 @@ TEST_F(TopicsPageTest, RecordsOfGroupsAreReadable) {
 TEST_F(TopicsPageTest, TheInspectorOpensKeyAndValueOfTheRecord) {
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
-    page.detail().setView(TopicRecordPanel::View::Bytes);
+    page.detail().setView(TopicRecordPanel::View::Fields);
     chooseRow(0);
     auto* tree = page.detail().inspector().findChild<FieldTree*>();
     ASSERT_TRUE(QTest::qWaitFor([&] { return tree->currentIndex().isValid(); }));
-    EXPECT_THAT(tree->currentIndex().data(Role::PathRole).toString().toStdString(), HasSubstr("records[0]"));
-    EXPECT_EQ(page.detail().view(), TopicRecordPanel::View::Bytes);
+    EXPECT_THAT(tree->currentIndex().data(Role::PathRole).toString().toStdString(), "offset");
+    EXPECT_EQ(page.detail().view(), TopicRecordPanel::View::Fields);
 }
 
 TEST_F(TopicsPageTest, OrdinaryRecordsAreTextJsonOrHex) {
@@ -190,7 +195,7 @@ TEST_F(TopicsPageTest, FiltersAreReadAsTheyAreTyped) {
     QTest::keyClicks(&filter, QStringLiteral("group:billing"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return rows().rowCount() == 1; }));
     EXPECT_EQ(cell(0, TopicRowsModel::OffsetColumn), QStringLiteral("1"));
-    EXPECT_THAT(page.rows().countText().toStdString(), HasSubstr("1 hidden by the filter"));
+    EXPECT_THAT(page.rows().countText().toStdString(), HasSubstr("1 match in 2 records searched"));
     filter.setText(QStringLiteral("groop:x"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !filter.problem().isEmpty(); }));
     EXPECT_THAT(page.rows().countText().toStdString(), HasSubstr("nearest: group"));
@@ -268,8 +273,8 @@ TEST_F(TopicsPageTest, TheStateThatARecordLeft) {
     logs.write("__consumer_offsets-18", sealed(batch, 2));
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
-    page.detail().setView(TopicRecordPanel::View::State);
-    StatePanel& state = page.detail().state();
+    page.tabs().setCurrent(TopicTabs::Tab::State);
+    StatePanel& state = page.tabs().state();
     page.rows().table().setCurrentIndex(rows().index(2, 0));
     const QAbstractItemModelTester objects(&state.objects(), QAbstractItemModelTester::FailureReportingMode::Fatal);
     const QAbstractItemModelTester facts(&state.facts(), QAbstractItemModelTester::FailureReportingMode::Fatal);
@@ -293,7 +298,7 @@ TEST_F(TopicsPageTest, TheStateThatARecordLeft) {
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return fact(committed, StateFactModel::ValueColumn).find("42") != std::string::npos; }));
     EXPECT_EQ(state.objects().index(0, StateObjectModel::ChangeColumn).data().toString(), QStringLiteral("added"));
-    Q_EMIT page.detail().recordWanted(18, 0);
+    Q_EMIT state.recordWanted(18, 0);
     EXPECT_EQ(page.rows().table().currentIndex().row(), 0);
 }
 
@@ -307,8 +312,8 @@ TEST_F(TopicsPageTest, TheStateIsComparedWithAMoment) {
     logs.write("__consumer_offsets-18", sealed(batch, 3));
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
-    page.detail().setView(TopicRecordPanel::View::State);
-    StatePanel& state = page.detail().state();
+    page.tabs().setCurrent(TopicTabs::Tab::State);
+    StatePanel& state = page.tabs().state();
     page.rows().table().setCurrentIndex(rows().index(0, 0));
     const auto facts = [&] { return state.titleBar().facts().toStdString(); };
     ASSERT_TRUE(QTest::qWaitFor([&] { return facts().find(" change") != std::string::npos; }));
@@ -373,8 +378,8 @@ TEST_F(TopicsPageTest, QuestionsAreAnsweredFromWhatWasRead) {
     logs.write("__consumer_offsets-18", sealed(batch, 2));
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
-    page.detail().setView(TopicRecordPanel::View::Answers);
-    TopicAnswersPanel& answers = page.detail().answers();
+    page.tabs().setCurrent(TopicTabs::Tab::Diagnostics);
+    TopicAnswersPanel& answers = page.tabs().answers();
     const QAbstractItemModelTester tester(&answers.answers(), QAbstractItemModelTester::FailureReportingMode::Fatal);
     ASSERT_TRUE(QTest::qWaitFor([&] { return answers.questions().rowCount() == 8; }));
     const auto choose = [&](TopicQuestion question) {
@@ -448,17 +453,78 @@ TEST_F(TopicsPageTest, TimesOfAFilterAreReadAsTheyAreShown) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return rows().rowCount() == 0; }));
 }
 
-TEST_F(TopicsPageTest, OrdinaryRecordsLeaveNoState) {
+TEST_F(TopicsPageTest, OnlyInternalTopicsHaveStateAndDiagnostics) {
     openLogs();
+    readTopic(QStringLiteral("__consumer_offsets"));
+    page.tabs().setCurrent(TopicTabs::Tab::State);
+    EXPECT_FALSE(page.rows().isVisible());
+    EXPECT_TRUE(QTest::qWaitFor([&] { return page.tabs().state().objects().rowCount() > 0; }));
     readTopic(QStringLiteral("orders"));
-    page.detail().setView(TopicRecordPanel::View::State);
-    chooseRow(0);
-    StatePanel& state = page.detail().state();
-    EXPECT_THAT(state.titleBar().facts().toStdString(), HasSubstr("State is available for internal topics only"));
-    EXPECT_FALSE(state.moments().isEnabled());
-    QThreadPool::globalInstance()->waitForDone();
-    QCoreApplication::processEvents();
-    EXPECT_EQ(state.objects().rowCount(), 0);
+    EXPECT_TRUE(page.rows().isVisible());
+    EXPECT_FALSE(page.tabs().has(TopicTabs::Tab::State));
+    EXPECT_FALSE(page.tabs().has(TopicTabs::Tab::Diagnostics));
+}
+
+TEST_F(TopicsPageTest, ALocationOpensAFoldedRecordWithItsBytesAndTheFocus) {
+    WrittenBatch batch;
+    for (int offset = 50; offset < 150; ++offset) {
+        batch.records.push_back(commitRecord("payments", "orders", 1, offset));
+    }
+    logs.write("__consumer_offsets-18", sealed(batch, 2));
+    page.activateWindow();
+    openLogs();
+    page.detail().setView(TopicRecordPanel::View::Json);
+    page.showRecord(QStringLiteral("__consumer_offsets"), 18, 60, {}, false);
+    const FieldTree& tree = page.detail().inspector().fieldTree();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return tree.rootIndex().isValid(); }));
+    QTableView& table = page.rows().table();
+    EXPECT_EQ(cell(table.currentIndex().row(), TopicRowsModel::InfoColumn).toStdString(), "orders-1: 107 → 108");
+    EXPECT_TRUE(table.viewport()->rect().contains(table.visualRect(table.currentIndex())));
+    EXPECT_EQ(page.focusWidget(), &table);
+    EXPECT_EQ(tree.indexAt({1, 1}).data().toString().toStdString(), "Key");
+    EXPECT_EQ(tree.currentIndex().siblingAtColumn(TreeColumn::Value).data().toString().toStdString(), "108");
+    EXPECT_TRUE(page.detail().inspector().bytesPane().hexView().isVisible());
+    EXPECT_FALSE(page.findChild<BatchRuler*>()->isVisible());
+    page.detail().setView(TopicRecordPanel::View::Batch);
+    EXPECT_FALSE(tree.rootIndex().isValid());
+    EXPECT_EQ(page.findChild<BatchRuler*>()->batches().size(), 2U);
+    table.selectRow(2);
+    QTest::keyClick(&table, Qt::Key_Left);
+    EXPECT_EQ(rows().rowCount(), 3);
+}
+
+TEST_F(TopicsPageTest, AMissingRecordIsReportedAndTheNextSelected) {
+    openLogs();
+    page.showRecord(QStringLiteral("orders"), 1, 3, {}, false);
+    const FieldTree& tree = page.detail().inspector().fieldTree();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return tree.rootIndex().isValid(); }));
+    EXPECT_EQ(tree.indexAt({1, 1}).siblingAtColumn(TreeColumn::Value).data().toString().toStdString(), "o-1");
+    EXPECT_EQ(page.messages().cause().toStdString(), "Partition 1 has no readable record at offset 3.");
+}
+
+TEST_F(TopicsPageTest, AGroupIsSelectedFromAList) {
+    openLogs();
+    readTopic(QStringLiteral("__consumer_offsets"));
+    QTest::keyClick(page.rows().findChild<QComboBox*>(), Qt::Key_Down);
+    ASSERT_EQ(rows().rowCount(), 1);
+    EXPECT_EQ(cell(0, TopicRowsModel::GroupColumn).toStdString(), "billing");
+    EXPECT_EQ(cell(0, TopicRowsModel::InfoColumn).toStdString(), "c-3 is gone");
+}
+
+TEST_F(TopicsPageTest, APartialSearchOffersTheWholeTopic) {
+    openLogs();
+    ASSERT_TRUE(page.chooseTopic(QStringLiteral("orders")));
+    page.bar().setStart({std::nullopt, FetchFrom::Offset, 6});
+    readTopic(QStringLiteral("orders"));
+    EXPECT_THAT(rows().index(0, TopicRowsModel::OffsetColumn).data(Qt::ToolTipRole).toString().toStdString(),
+                HasSubstr("offsets 5 to 6 · 2 records"));
+    page.rows().setFilterText(QStringLiteral("paid"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.rows().countText() == u"0 matches in 1 record searched"; }));
+    auto* offer = page.rows().findChild<QPushButton*>();
+    ASSERT_TRUE(offer->isVisible());
+    offer->click();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return page.rows().countText() == u"1 match in 2 records searched"; }));
+    EXPECT_FALSE(offer->isVisible());
 }
 
 }  // namespace

@@ -1,0 +1,207 @@
+#include "ui/pages/topics/record_filter_bar.h"
+
+#include "core/internal_topics/group_type.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/parts/filter_field.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
+
+#include <QAbstractItemView>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kTypingMs = 250;
+constexpr int kMaxGroupListWidth = 420;
+
+// The one group whose records can pass the filter; empty: there is no such group.
+QString requiredGroup(const FilterNode* node) {
+    if (node == nullptr) {
+        return {};
+    }
+    for (const FilterNode& child : node->children) {
+        if (QString group = node->kind == FilterNode::Kind::And ? requiredGroup(&child) : QString(); !group.isEmpty()) {
+            return group;
+        }
+    }
+    const FilterTest& test = node->test;
+    const bool isOfGroup = node->kind == FilterNode::Kind::Test && test.column && test.op == FilterOperator::Equal &&
+                           topicRowVocabulary().columns.at(*test.column).name == "group";
+    const QString text = QString::fromStdString(test.literal.text);
+    return isOfGroup && (test.literal.isQuoted || !text.contains(u'*')) ? text : QString();
+}
+
+}  // namespace
+
+RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
+    : QWidget(parent)
+    , m_model(model)
+    , m_groups(new QComboBox(this))
+    , m_field(new FilterField(tr("Filter records"), topicRowVocabulary(), this))
+    , m_folding(new QCheckBox(tr("Fold runs of commits"), this))
+    , m_count(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_offer(new QPushButton(this)) {
+    m_groups->setAccessibleName(tr("Group"));
+    m_groups->setToolTip(tr("Show the records of one group"));
+    m_groups->addItem(tr("All groups"));
+    m_folding->setChecked(true);
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(kTypingMs);
+    connect(m_field, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
+    connect(&m_typing, &QTimer::timeout, this, &RecordFilterBar::apply);
+    connect(m_groups, &QComboBox::activated, this, [this] {
+        setFilter(m_typedGroup.isEmpty() ? m_field->text() : QString(), group());
+        Q_EMIT groupSelected(group());
+    });
+    connect(m_folding, &QCheckBox::toggled, &model, &TopicRowsModel::setFolding);
+    connect(m_offer, &QPushButton::clicked, this, &RecordFilterBar::takeOffer);
+    connect(&model, &TopicRowsModel::lookedOn, this, &RecordFilterBar::listLoadedGroups);
+    connect(&model, &TopicRowsModel::lookedOn, this, &RecordFilterBar::showCount);
+    auto* controls = new QHBoxLayout;
+    controls->addWidget(m_groups);
+    controls->addWidget(m_field, 1);
+    controls->addWidget(m_folding);
+    auto* result = new QHBoxLayout;
+    result->addWidget(m_count, 1);
+    result->addWidget(m_offer);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(Metrics::Spacing, Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing / 2);
+    layout->addLayout(controls);
+    layout->addLayout(result);
+}
+
+void RecordFilterBar::begin() {
+    const TopicRowContext& context = m_model.context();
+    if (std::exchange(m_topic, context.topic) != context.topic) {
+        m_groups->setCurrentIndex(0);
+        m_groups->model()->removeRows(1, m_groups->count() - 1);
+        m_groupNames.clear();
+    }
+    const bool isOffsets = context.decodedAs == kOffsetsTopic;
+    m_groups->setVisible(isOffsets);
+    m_folding->setVisible(isOffsets);
+    const QString example =
+        isOffsets ? QStringLiteral("topic:orders value.offset>100") : QStringLiteral("topic:orders offset>100");
+    m_field->setPlaceholderText(
+        tr("Filter: %1, any text")
+            .arg(context.decodedAs.empty() ? QStringLiteral("value.status:FAILED key~17") : example));
+    m_isPartial = false;
+    apply();
+}
+
+void RecordFilterBar::setFilter(const QString& text, const QString& group) {
+    if (!group.isEmpty()) {
+        addGroups({group});
+    }
+    m_groups->setCurrentIndex(static_cast<int>(m_groupNames.indexOf(group)) + 1);
+    m_field->setText(text);
+    apply();
+}
+
+QString RecordFilterBar::group() const {
+    return m_groups->currentData().toString();
+}
+
+QString RecordFilterBar::query() const {
+    if (group().isEmpty()) {
+        return m_field->text();
+    }
+    const QString ofGroup = QStringLiteral("group:") + quotedForFilter(group());
+    return m_field->text().trimmed().isEmpty() ? ofGroup : QStringLiteral("%1 (%2)").arg(ofGroup, m_field->text());
+}
+
+void RecordFilterBar::addGroups(const QStringList& groups) {
+    int width = m_groups->view()->minimumWidth();
+    for (const QString& name : groups) {
+        const auto place = std::ranges::lower_bound(m_groupNames, name) - m_groupNames.begin();
+        if (!name.isEmpty() && m_groupNames.value(place) != name) {
+            m_groupNames.insert(place, name);
+            m_groups->insertItem(static_cast<int>(place) + 1, visibleText(name), name);
+            width = std::max(width, fontMetrics().horizontalAdvance(name) + (2 * controlHeight()));
+        }
+    }
+    m_groups->view()->setMinimumWidth(std::min(width, scaledToFont(kMaxGroupListWidth)));
+    Q_EMIT groupsChanged(m_groupNames);
+}
+
+void RecordFilterBar::listLoadedGroups() {
+    const auto& loaded = m_model.contents().groups;
+    if (std::exchange(m_loadedGroups, loaded.size()) != loaded.size()) {
+        QStringList names;
+        std::ranges::transform(loaded, std::back_inserter(names), &QString::fromStdString);
+        addGroups(names);
+    }
+}
+
+void RecordFilterBar::apply() {
+    m_typing.stop();
+    auto filter = parseRowFilter(m_field->text().toStdString(), m_model.context());
+    m_field->setProblem(filter ? nullptr : &filter.error());
+    m_bareColumn = filter ? QString::fromStdString(bareColumnOf(*filter)) : QString();
+    if (filter) {
+        const QString typed = requiredGroup(filter->root());
+        if (!typed.isEmpty()) {
+            m_groups->setCurrentIndex(0);
+        }
+        Q_EMIT applied(*filter);
+        m_model.setFilter(std::move(*filter), group().isEmpty() ? std::nullopt : std::optional(group().toStdString()));
+        if (typed != std::exchange(m_typedGroup, typed) && !typed.isEmpty()) {
+            Q_EMIT groupSelected(typed);
+        }
+    }
+    m_groups->setFixedWidth(std::min(fontMetrics().horizontalAdvance(m_groups->currentText()) + (2 * controlHeight()),
+                                     scaledToFont(kMaxGroupListWidth)));
+    showCount();
+}
+
+QString RecordFilterBar::countText() const {
+    return m_count->text();
+}
+
+void RecordFilterBar::setPartial(bool isPartial) {
+    m_isPartial = isPartial;
+    showCount();
+}
+
+void RecordFilterBar::takeOffer() {
+    if (m_bareColumn.isEmpty()) {
+        Q_EMIT wholeTopicRequested();
+        return;
+    }
+    const QRegularExpression word(QStringLiteral(R"((?<!\S)(%1)(?!\S))").arg(m_bareColumn),
+                                  QRegularExpression::CaseInsensitiveOption);
+    setFilter(m_field->text().replace(word, QStringLiteral("text~\\1")), group());
+}
+
+void RecordFilterBar::showCount() {
+    const bool isFiltered =
+        !m_field->text().isEmpty() || (!group().isEmpty() && (m_isPartial || m_model.matchCount() == 0));
+    const std::uint64_t waiting = m_model.waitingCount();
+    const auto records = [](std::uint64_t count) { return brokerscope::countText(count, tr("record"), tr("records")); };
+    QStringList parts;
+    if (isFiltered) {
+        parts.append(tr("%1 in %2 searched")
+                         .arg(brokerscope::countText(m_model.matchCount(), tr("match"), tr("matches")),
+                              records(m_model.keptCount() - waiting)));
+    }
+    if (waiting > 0) {
+        parts.append(tr("%1 to go").arg(records(waiting)));
+    }
+    if (!m_bareColumn.isEmpty()) {
+        parts.append(tr("\"%1\" is a column's name").arg(m_bareColumn));
+    }
+    if (m_model.evictedCount() > 0) {
+        parts.append(tr("the first %1 were dropped at the memory limit").arg(records(m_model.evictedCount())));
+    }
+    m_count->setText(m_field->problem().isEmpty() ? parts.join(QStringLiteral(" · ")) : m_field->problem());
+    m_count->setVisible(!m_count->text().isEmpty());
+    m_offer->setVisible(!m_bareColumn.isEmpty() || (m_isPartial && isFiltered));
+    m_offer->setText(m_bareColumn.isEmpty() ? tr("Search the whole topic") : tr("Search as text"));
+}
+
+}  // namespace brokerscope

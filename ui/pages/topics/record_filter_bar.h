@@ -1,0 +1,64 @@
+#pragma once
+
+#include "ui/pages/topic_data/topic_rows_model.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QCheckBox;
+class QComboBox;
+class QPushButton;
+
+namespace brokerscope {
+
+class ElidedLabel;
+class FilterField;
+
+// The row that narrows a topic's records by group, filter and folding, and says how much was searched. GUI thread; the
+// model outlives it.
+class RecordFilterBar : public QWidget {
+    Q_OBJECT
+
+public:
+    RecordFilterBar(TopicRowsModel& model, QWidget* parent);
+
+    void begin();  // after the model's begin()
+    // An empty `group` stands for all. It applies at once, without groupSelected().
+    void setFilter(const QString& text, const QString& group = {});
+    QString group() const;
+    QString query() const;  // the group and the text as one filter
+    // Groups to offer besides those of the loaded records, until another topic begins.
+    void addGroups(const QStringList& groups);
+    void setPartial(bool isPartial);  // the topic has more records than are read
+
+    FilterField& field() const { return *m_field; }
+    QString countText() const;
+
+Q_SIGNALS:
+    void applied(const brokerscope::Filter& filter);
+    void groupSelected(const QString& group);  // from the list or by a typed filter; empty: all
+    void groupsChanged(const QStringList& groups);
+    void wholeTopicRequested();
+
+private:
+    void apply();
+    void listLoadedGroups();
+    void showCount();
+    void takeOffer();
+
+    TopicRowsModel& m_model;
+    QComboBox* m_groups;
+    FilterField* m_field;
+    QCheckBox* m_folding;
+    ElidedLabel* m_count;
+    QPushButton* m_offer;  // a search that may be meant instead
+    QTimer m_typing;
+    std::string m_topic;
+    QStringList m_groupNames;  // sorted, as in the list after its first entry
+    std::size_t m_loadedGroups = 0;
+    QString m_typedGroup;
+    QString m_bareColumn;  // of the filter
+    bool m_isPartial = false;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "ui/widgets/line_delegate.h"
+#include "ui/widgets/name_elider.h"
+
+namespace brokerscope {
+
+// Paints the list of topics: shortened names that stay distinct, and the heading of a section in the upper half of its
+// first row, which the view makes twice as high. GUI thread.
+class TopicListDelegate : public LineDelegate {
+    Q_OBJECT
+
+public:
+    using LineDelegate::LineDelegate;
+
+    static bool startsSection(const QModelIndex& index);
+    void setNames(QStringList names) { m_elider = NameElider(std::move(names)); }
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
+
+private:
+    NameElider m_elider;
+};
+
+}  // namespace brokerscope
