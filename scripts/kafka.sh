@@ -11,7 +11,7 @@ Usage: scripts/kafka.sh COMMAND [options]
   stop     stops a broker that this script started and removes its data
   status   prints what runs: one broker with --port or --name, else all
   seed     creates topics, records and consumer groups to look at
-  workload runs a producer and two groups whose members join, leave and crash, until stdin ends (docs/building.md)
+  workload runs a producer and groups that rebalance or are stuck, until stdin ends (docs/building.md)
   peer     runs the Java client program that obeys JSON lines (tests/kafka/peers/README.md)
   members  runs one of the programs with members of groups (tests/kafka/members/README.md)
   write-state  lets a new broker write state of every kind into its internal topics (tests/kafka/state/README.md)
@@ -34,6 +34,8 @@ Options
   --feature F=N    feature level to format the storage with (may repeat)
   --timeout N      seconds to wait for the broker (default 60)
   --compact        write-state: the internal topics are compacted, too
+  --large          seed: also 2,000 topics and 50 groups with long names, and a topic of 200,000 records;
+                   workload: also two groups on 96 partitions
   --keep-data      stop: keeps data and settings, the next start on this port takes them up again
   --all            stop: every broker that this script started
   --bootstrap H:P  seed, peer, members: the broker to use instead of one on this machine
@@ -63,7 +65,7 @@ readonly apicurio=apicurio-registry-app apicurio_version=2.3.1.Final
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-})
 
 version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 registry=0 compact=() client=java
-settings=() features=() voters='' cluster_id='' client_java=(-Xmx256m)
+settings=() features=() large=() voters='' cluster_id='' client_java=(-Xmx256m)
 
 say() { echo "kafka.sh: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -84,6 +86,7 @@ parse_options() {
       --registry) registry=1; shift ;;
       --state-fast) state_fast=1; shift ;;
       --compact) compact=(--compact); shift ;;
+      --large) large=(--large); shift ;;
       --all) all=1; shift ;;
       -h|--help) usage; exit 0 ;;
       *) wrong_usage "Unknown option $1." ;;
@@ -715,7 +718,7 @@ run_peer() {
   require_java
   ensure_jars kafka $peer_version
   find_bootstrap
-  run_java peer org.brokerscope.peer.Main "$(jars_folder kafka $peer_version)/*" "$@"
+  run_java peer org.brokerscope.peer.Main "$(jars_folder kafka $peer_version)/*" "$@" ${large[@]+"${large[@]}"}
 }
 
 run_workload() {
@@ -723,6 +726,7 @@ run_workload() {
   [ -z "$bootstrap" ] || wrong_usage "workload runs only on a broker that this script started: use --name or --port."
   folder=$({ find_instance; cluster_nodes "$name"; } | sed -n 1p)
   client_java=(-Xms16m -Xmx64m -XX:+ExitOnOutOfMemoryError)
+  [ ${#large[@]} = 0 ] || client_java+=(-Xmx192m)
   run_peer --workload "$folder/workload.lock"
 }
 

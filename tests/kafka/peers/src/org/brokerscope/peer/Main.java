@@ -14,12 +14,15 @@ public final class Main {
     public static void main(String[] arguments) throws Exception {
         String bootstrap = null;
         boolean seed = false;
+        boolean large = false;
         Path workloadLock = null;
         for (int i = 0; i < arguments.length; ++i) {
             if (arguments[i].equals("--bootstrap") && i + 1 < arguments.length) {
                 bootstrap = arguments[++i];
             } else if (arguments[i].equals("--seed")) {
                 seed = true;
+            } else if (arguments[i].equals("--large")) {
+                large = true;
             } else if (arguments[i].equals("--workload") && i + 1 < arguments.length) {
                 workloadLock = Path.of(arguments[++i]);
             } else {
@@ -29,9 +32,9 @@ public final class Main {
         if (bootstrap == null)
             endWithUsage("--bootstrap HOST:PORT is missing");
         if (seed)
-            seed(bootstrap);
+            seed(bootstrap, large);
         else if (workloadLock != null)
-            runWorkload(bootstrap, workloadLock);
+            runWorkload(bootstrap, workloadLock, large);
         else
             obey(bootstrap);
     }
@@ -43,17 +46,19 @@ public final class Main {
         }
     }
 
-    private static void seed(String bootstrap) {
+    private static void seed(String bootstrap, boolean large) {
         try (var seed = new Seed(new ClientSettings(bootstrap))) {
             seed.run();
+            if (large)
+                LargeSeed.run(new ClientSettings(bootstrap));
         } catch (Exception error) {
             System.err.println("seed: " + LineWriter.describe(LineWriter.rootOf(error)));
             System.exit(1);
         }
     }
 
-    private static void runWorkload(String bootstrap, Path lockFile) {
-        var workload = new Workload(new ClientSettings(bootstrap));
+    private static void runWorkload(String bootstrap, Path lockFile, boolean large) {
+        var workload = new Workload(new ClientSettings(bootstrap), large);
         Runtime.getRuntime().addShutdownHook(new Thread(workload::stop));
         new Thread(Main::exitAtEndOfInput, "stdin").start();
         try {
@@ -75,7 +80,7 @@ public final class Main {
     }
 
     private static void endWithUsage(String reason) {
-        System.err.println("peer: " + reason + "; usage: Main --bootstrap HOST:PORT [--seed | --workload LOCK_FILE]");
+        System.err.println("peer: " + reason + "; usage: Main --bootstrap HOST:PORT [--seed | --workload LOCK_FILE] [--large]");
         System.exit(2);
     }
 }

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * A group of the workload. It starts with three members that share a client id; then the oldest one leaves or crashes,
+ * A group of the workload. Its members share a client id. The oldest one leaves or crashes,
  * in turn, and is replaced. When the thread is interrupted, all members leave.
  */
 final class WorkloadGroup extends Thread {
     static final int SESSION_TIMEOUT_MS = 10_000;
     static final int HEARTBEAT_INTERVAL_MS = 1_000;
 
-    private static final int MEMBERS = 3;
+    record Size(int members, int commitIntervalMs) {}
+
     private static final int FIRST_LEAVE_MS = 8_000;
     private static final int REBALANCE_INTERVAL_MS = 18_000;
     private static final LineWriter DISCARDED = new LineWriter(new PrintStream(OutputStream.nullOutputStream()));
@@ -24,19 +25,21 @@ final class WorkloadGroup extends Thread {
     private final ClientSettings settings;
     private final String protocol;
     private final String topic;
+    private final Size size;
     private final Deque<MemberThread> members = new ArrayDeque<>();
 
-    WorkloadGroup(ClientSettings settings, String group, String protocol, String topic) {
+    WorkloadGroup(ClientSettings settings, String group, String protocol, String topic, Size size) {
         super(group);
         this.settings = settings;
         this.protocol = protocol;
         this.topic = topic;
+        this.size = size;
     }
 
     @Override
     public void run() {
         try {
-            for (int i = 0; i < MEMBERS; ++i)
+            for (int i = 0; i < size.members(); ++i)
                 addMember();
             sleep(FIRST_LEAVE_MS);
             while (true)
@@ -71,7 +74,7 @@ final class WorkloadGroup extends Thread {
         var properties = settings.member(getName());
         properties.putAll(Map.of(
                 "client.id", getName(), "group.protocol", protocol, "metric.reporters", "",
-                "enable.auto.commit", "true", "auto.commit.interval.ms", "1000"));
+                "enable.auto.commit", "true", "auto.commit.interval.ms", size.commitIntervalMs()));
         // For the consumer protocol these are group configs.
         if (protocol.equals("classic")) {
             properties.put("session.timeout.ms", SESSION_TIMEOUT_MS);
