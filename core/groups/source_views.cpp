@@ -17,8 +17,6 @@ namespace {
 
 // How long a record may take to be replicated.
 constexpr std::int64_t kReplicationMs = 3'000;
-// Heartbeats are usually 3 or 5 s apart.
-constexpr std::int64_t kStillHeardMs = 6'000;
 // The sources that see members.
 constexpr std::array kEyes{EventSource::Offsets, EventSource::Exchange, EventSource::Describe, EventSource::BrokerLog};
 
@@ -408,19 +406,20 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
 void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& commit) {
     MemberIndex member = commit.memberId.empty() ? MemberIndex::None : find(commit.memberId);
     if (member == MemberIndex::None && commit.partitions && commit.memberId.empty() && commit.errorCode == 0) {
-        member = committerOf(m_state, *commit.partitions);
-    }
-    if (member != MemberIndex::None && commit.errorCode == 0) {
-        m_triggers.sign(member, event.timeMs);
-        m_state.group.pending.lastCommitMs = event.timeMs;
-        m_state.member(member).activity.last = event.evidence;
-        // Who is heard tells its commits itself, and with its name. Those of transactions are a producer's.
-        const std::int64_t heardMs = m_state.member(member).heardMs;
-        if (event.evidence.source == EventSource::Offsets && !commit.isTransactional && heardMs >= 0 &&
-            event.timeMs - heardMs <= kStillHeardMs) {
-            return;
+        std::vector<MemberIndex> others = committersOf(m_state, *commit.partitions);
+        if (!others.empty()) {
+            member = others.back();
+            others.pop_back();
         }
-        noteCommit(m_state, m_state.member(member), commit, event.timeMs);
+        for (const MemberIndex other : others) {
+            if (creditCommit(m_state, m_triggers, event, commit, other)) {
+                m_state.mark({.member = other, .words = {}, .evidence = event.evidence});
+            }
+        }
+    }
+    if (member != MemberIndex::None && commit.errorCode == 0 &&
+        !creditCommit(m_state, m_triggers, event, commit, member)) {
+        return;
     }
     LaneMark mark;
     mark.kind = commit.errorCode > 0 ? LaneMark::Kind::StaleCommit : LaneMark::Kind::Committed;

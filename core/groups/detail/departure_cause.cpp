@@ -1,5 +1,6 @@
 #include "core/groups/detail/departure_cause.h"
 
+#include "core/groups/trigger_finder.h"
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
@@ -203,7 +204,7 @@ bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::i
            (hasCommitPause(state, member, timeMs) || timeMs - member.activity.stallEndMs <= kJitterMs);
 }
 
-MemberIndex committerOf(TimelineState& state, const Assignment& partitions) {
+std::vector<MemberIndex> committersOf(TimelineState& state, const Assignment& partitions) {
     const SharedTopology& topology = state.group.now.topology;
     const auto assigned = [&](const AssignedTopic& topic) {
         AssignedTopic task;
@@ -212,7 +213,7 @@ MemberIndex committerOf(TimelineState& state, const Assignment& partitions) {
         }
         return task.name.empty() ? topic : task;
     };
-    MemberIndex member = MemberIndex::None;
+    std::vector<MemberIndex> members;
     for (const AssignedTopic& topic : partitions) {
         const PartitionDirectory::Topic number = state.directory.topic(assigned(topic));
         for (const std::int32_t partition : topic.partitions) {
@@ -221,12 +222,12 @@ MemberIndex committerOf(TimelineState& state, const Assignment& partitions) {
                 continue;
             }
             const PartitionCell& cell = state.partition(index);
-            if (cell.owners.size() == 1) {
-                member = cell.owners.front().member;
+            if (cell.owners.size() == 1 && std::ranges::count(members, cell.owners.front().member) == 0) {
+                members.push_back(cell.owners.front().member);
             }
         }
     }
-    return member;
+    return members;
 }
 
 void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs) {
@@ -247,6 +248,22 @@ void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCom
     activity.stallEndMs = hasCommitPause(state, member, timeMs) ? timeMs : activity.stallEndMs;
     activity.commitGapMs = timeMs - std::max(activity.commitMs, member.arrivedMs);
     activity.commitMs = timeMs;
+}
+
+bool creditCommit(TimelineState& state, TriggerFinder& triggers, const GroupEvent& event,
+                  const OffsetsCommitted& commit, MemberIndex member) {
+    // Heartbeats are usually 3 or 5 s apart.
+    constexpr std::int64_t kStillHeardMs = 6'000;
+    triggers.sign(member, event.timeMs);
+    state.group.pending.lastCommitMs = event.timeMs;
+    state.member(member).activity.last = event.evidence;
+    const std::int64_t heardMs = state.member(member).heardMs;
+    if (event.evidence.source == EventSource::Offsets && !commit.isTransactional && heardMs >= 0 &&
+        event.timeMs - heardMs <= kStillHeardMs) {
+        return false;
+    }
+    noteCommit(state, state.member(member), commit, event.timeMs);
+    return true;
 }
 
 }  // namespace brokerscope

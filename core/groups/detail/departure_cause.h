@@ -4,6 +4,8 @@
 
 namespace brokerscope {
 
+class TriggerFinder;
+
 // A coordinator writes the same records whether a member leaves or times out. What differs is the silence before:
 //
 //   left             too short for either timeout
@@ -18,8 +20,12 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
 
 // Whether the member's application may have stopped polling for max.poll.interval.ms before `timeMs`.
 bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::int64_t timeMs);
-// The owner of the partitions in one commit; None if unknown.
-MemberIndex committerOf(TimelineState& state, const Assignment& partitions);
+// The known owners of the partitions in one batch of commits. Since Kafka 4.0, the commits of several members may share
+// a batch.
+std::vector<MemberIndex> committersOf(TimelineState& state, const Assignment& partitions);
 void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs);
+// Counts a commit as the member's activity. False: its own traffic has shown that commit already.
+bool creditCommit(TimelineState& state, TriggerFinder& triggers, const GroupEvent& event,
+                  const OffsetsCommitted& commit, MemberIndex member);
 
 }  // namespace brokerscope
