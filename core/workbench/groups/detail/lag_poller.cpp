@@ -7,9 +7,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kGroupsPerTurn = 20;  // beside the selected one
-// With more groups, those on the screen would wait too long for their turn: only they are asked about.
-constexpr std::size_t kMaxGroupsWithLag = 200;
+constexpr std::size_t kGroupsPerTurn = 20;             // beside those on the screen
+constexpr std::chrono::seconds kEmptyGroupDelay{120};  // groups with members go first
 // Looking into the logs costs the brokers more than listing offsets.
 constexpr std::chrono::seconds kProbeInterval{60};
 
@@ -18,19 +17,16 @@ constexpr std::chrono::seconds kProbeInterval{60};
 void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& attention, std::int64_t nowMs,
                      ClusterNews& news) {
     takeResponse(news);
-    const bool isVisibleOnly = latest.groups->size() > kMaxGroupsWithLag;
-    const bool hasScrolled = isVisibleOnly && attention.visible != m_attention.visible && !attention.visible.empty();
-    const bool isDue = Clock::now() >= m_due || attention.selected != m_attention.selected || hasScrolled ||
-                       latest.cluster.isCurrent != m_wasCurrent;
+    const bool isDue =
+        Clock::now() >= m_due || attention.selected != m_attention.selected || latest.cluster.isCurrent != m_wasCurrent;
     if (!isDue || !m_asked.empty()) {
         return;
     }
     m_attention = attention;
-    m_wasCurrent = latest.cluster.isCurrent;
-    m_due = Clock::now() + kInterval;
-    if (isVisibleOnly) {
-        dropHidden(nowMs, news);
+    if (std::exchange(m_wasCurrent, latest.cluster.isCurrent) != latest.cluster.isCurrent) {
+        m_turns.clear();  // verdicts need a current timeline
     }
+    m_due = Clock::now() + kInterval;
     LagQuery query(nowMs, kPollBudget);
     for (const std::string& group : nextTurn(*latest.groups)) {
         if (const auto timeline = std::ranges::find(latest.timelines, group, &TimelineSnapshot::group);
@@ -108,29 +104,29 @@ void LagPoller::takeResponse(ClusterNews& news) {
     }
 }
 
-// A lag that is no longer polled would look current when its group is scrolled back to.
-void LagPoller::dropHidden(std::int64_t nowMs, ClusterNews& news) {
-    std::erase_if(m_known, [&](const std::string& group) {
-        const bool isHidden = group != m_attention.selected && !m_attention.visible.contains(group);
-        if (isHidden) {
-            news.gaps.push_back({nowMs, {group, 0, "The group was off the screen.", {}}});
-            m_probed.erase(group);
-        }
-        return isHidden;
-    });
-}
-
 std::vector<std::string> LagPoller::nextTurn(const std::vector<GroupListing>& groups) {
     std::vector<std::string> turn;
-    for (std::size_t count = 0; count < groups.size() && turn.size() < kGroupsPerTurn; ++count) {
-        const GroupListing& listing = groups[m_turn++ % groups.size()];
-        const bool isWanted = groups.size() <= kMaxGroupsWithLag || m_attention.visible.contains(listing.group);
-        if (isWanted && listing.row.state != kDeletedGroup && listing.group != m_attention.selected) {
+    std::multimap<Clock::time_point, const std::string*> waiting;
+    std::map<std::string, Clock::time_point> turns;
+    for (const GroupListing& listing : groups) {
+        if (listing.row.state == kDeletedGroup || listing.group == m_attention.selected) {
+            continue;
+        }
+        const Clock::time_point last = turns[listing.group] = m_turns[listing.group];
+        if (m_attention.visible.contains(listing.group)) {
             turn.push_back(listing.group);
+        } else {
+            waiting.emplace(listing.row.state == "Empty" ? last + kEmptyGroupDelay : last, &listing.group);
         }
     }
-    std::ranges::stable_partition(turn,
-                                  [this](const std::string& group) { return m_attention.visible.contains(group); });
+    const std::size_t maxGroups = turn.size() + kGroupsPerTurn;
+    for (auto next = waiting.begin(); next != waiting.end() && turn.size() < maxGroups; ++next) {
+        turn.push_back(*next->second);
+    }
+    m_turns = std::move(turns);
+    for (const std::string& group : turn) {
+        m_turns[group] = Clock::now();
+    }
     if (!m_attention.selected.empty()) {
         turn.insert(turn.begin(), m_attention.selected);
     }

@@ -17,7 +17,7 @@ struct GroupAttention {
     std::set<std::string> visible;
 };
 
-// Asks for the offsets of the selected group, and of some others in turn. Borrows the workbench. Not thread safe.
+// Asks for the offsets of the groups on the screen, and of the others in turn. Borrows the workbench. Not thread safe.
 class LagPoller {
 public:
     static constexpr std::chrono::seconds kInterval{5};
@@ -36,7 +36,6 @@ private:
     using Clock = std::chrono::steady_clock;
 
     void takeResponse(ClusterNews& news);
-    void dropHidden(std::int64_t nowMs, ClusterNews& news);
     std::vector<std::string> nextTurn(const std::vector<GroupListing>& groups);
     void addProbes(const TimelineSnapshot& group, LagQuery& query);
     void ask(const LagQuery& query, std::int64_t nowMs);
@@ -44,8 +43,8 @@ private:
     Workbench& m_workbench;
     GroupAttention m_attention;
     Clock::time_point m_due;
-    std::size_t m_turn = 0;            // in the list of groups
-    std::vector<std::string> m_asked;  // empty: no response is awaited
+    std::map<std::string, Clock::time_point> m_turns;  // when each group was last asked about
+    std::vector<std::string> m_asked;                  // empty: no response is awaited
     QFuture<Result<std::vector<GroupOffsets>>> m_response;
     std::set<std::string> m_known;  // groups with a lag since their last gap
     std::int64_t m_askedMs = 0;
