@@ -19,8 +19,8 @@ struct FindingKind {
     double maxValue = 0;
     std::vector<std::string> errors;  // names of error codes: each response with one is an occurrence
     std::vector<std::string> apis;    // in which those count; empty: all
-    // With {count}, {total}, {seconds}, {value} (the mean), {sum}, {detail} (the latest), {details} (the first few)
-    // and {repeats} (the count, if above 1).
+    // With {count}, {total}, {duration}, {value} (the mean; as a duration {valueMs} or {valueSeconds}), {sum}, {detail}
+    // (the latest), {details} (the first few) and {repeats} (the count, if above 1).
     std::string message;
     std::string advice;
     bool isInferred = false;

@@ -1,8 +1,10 @@
 #include "core/findings/finding_tallies.h"
 
+#include "core/base/detail/rounded_duration.h"
 #include "core/findings/detail/evidence_key.h"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -207,13 +209,14 @@ Finding FindingTallies::findingOf(const Key& key, const Tally& tally) {
     const auto& [name, subject, cause] = key;
     const FindingKind& kind = findingKinds().find(name)->second;
     const Occurrence& latest = tally.latest;
+    const double mean = tally.sum / static_cast<double>(tally.count);
     std::string message = fmt::format(
         fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
-        fmt::arg("seconds", fmt::format("{:.1f}", static_cast<double>(tally.lastMs - tally.firstMs) / 1000)),
-        fmt::arg("value", fmt::format("{:.0f}", tally.sum / static_cast<double>(tally.count))),
-        fmt::arg("detail", latest.detail), fmt::arg("details", tally.details),
-        fmt::arg("sum", fmt::format("{:.0f}", tally.sum)),
-        fmt::arg("repeats", tally.count > 1 ? fmt::format(" ({} in all)", tally.count) : ""));
+        fmt::arg("duration", roundedDuration(tally.lastMs - tally.firstMs)),
+        fmt::arg("value", fmt::format("{:.0f}", mean)), fmt::arg("valueMs", roundedDuration(std::llround(mean))),
+        fmt::arg("valueSeconds", roundedDuration(std::llround(mean * 1000))), fmt::arg("detail", latest.detail),
+        fmt::arg("details", tally.details), fmt::arg("sum", fmt::format("{:.0f}", tally.sum)),
+        fmt::arg("repeats", tally.count > 1 ? fmt::format("; {} occurrences", tally.count) : ""));
     if (tally.altered > 0) {
         message += tally.altered == tally.count ? ". Injected by the proxy"
                                                 : fmt::format(". {} of them injected by the proxy", tally.altered);

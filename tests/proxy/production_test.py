@@ -19,7 +19,7 @@ RUNS = {
     "retry-after-auto-commit": ("CONSUMER_STUCK", "73 times at offset 56"),
     "killed-coordinator": ("BROKER_UNRESPONSIVE", "was unreachable.*timed out.*effect of BROKER_UNRESPONSIVE"),
     "thawed-kafka-3-9": ("BROKER_UNRESPONSIVE", "wrote nothing for 1 min 1. s"),
-    "frozen-leader": ("BROKER_UNRESPONSIVE", "unanswered for at least 29"),
+    "frozen-leader": ("BROKER_UNRESPONSIVE", "unanswered for at least 30"),
     "kafka-go-advice": ("SLOW_REJOIN RECORDS_REPEATED", "lower MaxWait"),
     "stale-lag": ("LAG_GROWING", "as of 2026-12-30T08:16:45"),
     "kip848-scale-up": ("", "^$"),

@@ -1,5 +1,6 @@
 #include "core/base/detail/rounded_duration.h"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <string_view>
@@ -20,6 +21,11 @@ std::string roundedDuration(std::int64_t ms) {
             return fmt::format("{} {}{}", ms / large.ms, large.name,
                                rest == 0 ? "" : fmt::format(" {} {}", rest, next.name));
         }
+    }
+    constexpr std::int64_t kMinWholeSeconds = 10;
+    constexpr std::int64_t kMaxWholeSeconds = 59;
+    if (ms >= kMinWholeSeconds * kSecond.ms) {
+        return fmt::format("{} s", std::min(kMaxWholeSeconds, (ms + kSecond.ms / 2) / kSecond.ms));
     }
     if (ms >= kSecond.ms) {
         return fmt::format("{}.{} s", ms / kSecond.ms, ms % kSecond.ms * 10 / kSecond.ms);

@@ -1,7 +1,7 @@
 #include "core/findings/detail/partition_progress.h"
 
+#include "core/base/detail/rounded_duration.h"
 #include "core/base/utc_time.h"
-#include "core/findings/detail/finding_text.h"
 #include "core/groups/member_names.h"
 
 #include <algorithm>
@@ -42,7 +42,7 @@ void PartitionProgress::offsetFetched(SeenAt at, std::int64_t offset, FindingTal
         tallies.hit("OFFSETS_LOST", {{}, m_subject.group},
                     occurrenceOf(at.timeMs, {m_lastCommit, at},
                                  fmt::format("{} was committed at {}, and was expired or deleted within {}", label(),
-                                             m_committed, secondsText(at.timeMs - m_lastCommit.timeMs))));
+                                             m_committed, roundedDuration(at.timeMs - m_lastCommit.timeMs))));
     }
     m_lastCommit = offset != m_committed ? at : m_lastCommit;
     m_committed = offset;
@@ -237,7 +237,7 @@ void PartitionProgress::reportSilentOwner(const PartitionLanes& lanes, const Gro
     if (silentMs >= std::max(kMinHeartbeatOnlyMs, kUnusualWaitFactor * m_lastWaitMs)) {
         Occurrence silence = occurrenceOf(untilMs, {m_waiting, heartbeat},
                                           fmt::format("{} at offset {} for {} (owner {})", label(), m_acknowledged,
-                                                      secondsText(silentMs), shortMemberName(group, owned->owner)));
+                                                      roundedDuration(silentMs), shortMemberName(group, owned->owner)));
         silence.fields.back() = "request.memberId";
         silence.memberId = member->first;
         silence.lastedMs = silentMs;
@@ -268,25 +268,25 @@ void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tall
         const Period& one = isStuckNow ? current : m_refetched.longest;
         hit(isOver(one) ? "CONSUMER_STUCK/recovered" : "CONSUMER_STUCK", one,
             fmt::format("{} was fetched {} times at offset {} in {}", label(), one.count, one.offset,
-                        secondsText(one.lengthMs())));
+                        roundedDuration(one.lengthMs())));
     } else if (const Period& hanging = m_hanging.longest; isRepeatingCommit()) {
         hit("CONSUMER_STUCK/hanging", hanging,
             fmt::format("{} stayed committed at offset {} for {}", label(), hanging.offset,
-                        secondsText(hanging.lengthMs())));
+                        roundedDuration(hanging.lengthMs())));
     } else {
         reportLag(tallies);
     }
     if (const Period& one = m_blocked.longest; one.lengthMs() >= kMinStalledMs) {
         hit("BLOCKED_BY_TRANSACTION", one,
             fmt::format("{} at offset {} for {}, while the high watermark reached {}", label(), one.offset,
-                        secondsText(one.lengthMs()), one.end));
+                        roundedDuration(one.lengthMs()), one.end));
     }
     // A consumer that fetches rarely is busy with what it has.
     if (const Period& one = m_unfetched.longest; one.lengthMs() >= kMinStalledMs && one.count >= kMinRefetches &&
                                                  one.lengthMs() / static_cast<std::int64_t>(one.count) < kMinStuckMs &&
                                                  wasOwnedDuring(lanes, one)) {
         hit("PARTITION_NOT_FETCHED", one,
-            fmt::format("{} was assigned but not fetched for {}", label(), secondsText(one.lengthMs())));
+            fmt::format("{} was assigned but not fetched for {}", label(), roundedDuration(one.lengthMs())));
     }
 }
 
@@ -300,14 +300,14 @@ void PartitionProgress::reportLag(FindingTallies& tallies) const {
                 "LAG_GROWING", m_subject,
                 occurrenceOf(m_backlog.to.timeMs, {m_backlog.from, m_backlog.to},
                              fmt::format("The lag of {} grew from {} to {} in the {} between two fetches, as of {}",
-                                         label(), m_backlog.offset, m_backlog.end, secondsText(m_backlog.lengthMs()),
-                                         utcTime(m_backlog.to.timeMs))));
+                                         label(), m_backlog.offset, m_backlog.end,
+                                         roundedDuration(m_backlog.lengthMs()), utcTime(m_backlog.to.timeMs))));
         }
         return;
     }
     const std::string growth =
         fmt::format("grew from {} to {} in the {} up to {}", m_lagStart.end - m_lagStart.offset,
-                    m_lag.end - m_lag.offset, secondsText(m_lag.lengthMs()), utcTime(m_lag.to.timeMs));
+                    m_lag.end - m_lag.offset, roundedDuration(m_lag.lengthMs()), utcTime(m_lag.to.timeMs));
     tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject,
                 occurrenceOf(m_lag.from.timeMs, {m_lag.from, m_lag.to},
                              consumed == 0 ? fmt::format("{} stayed committed at offset {} while its lag {}", label(),

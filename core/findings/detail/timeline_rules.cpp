@@ -1,6 +1,6 @@
 #include "core/findings/detail/timeline_rules.h"
 
-#include "core/findings/detail/finding_text.h"
+#include "core/base/detail/rounded_duration.h"
 #include "core/findings/detail/member_lifetimes.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/member_names.h"
@@ -159,15 +159,15 @@ private:
         std::int64_t unreadMs = departure.timeMs - departure.silentSinceMs;
         if (departure.partitions == 0 || m_timeline.type == GroupType::Share || m_timeline.protocolType == "connect") {
             if (departure.isLogged && departure.reason == GroupReason::PollTimeout) {
-                return fmt::format(": no poll for at least {}", secondsText(unreadMs));
+                return fmt::format(": no poll for at least {}", roundedDuration(unreadMs));
             }
-            return fmt::format(" after {} of silence", secondsText(unreadMs));
+            return fmt::format(" after {} of silence", roundedDuration(unreadMs));
         }
         const Handover handover = handoverOf(departure);
         unreadMs = std::max(unreadMs, handover.unreadMs);
         return fmt::format(", leaving {} {} unread for {} {}", departure.partitions,
                            departure.partitions == 1 ? "partition" : "partitions",
-                           handover.isTakenOver ? "about" : "at least", secondsText(unreadMs));
+                           handover.isTakenOver ? "about" : "at least", roundedDuration(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {
@@ -320,7 +320,7 @@ private:
             m_tallies.hit(hadMembers ? "SLOW_REJOIN/unseen" : "SLOW_REJOIN/unseenOrDelay", subject(),
                           occurrence(rebalance.span.fromMs, MemberIndex::None,
                                      {stateEvidenceAt(rebalance.span.toMs - 1), stateEvidenceAt(rebalance.span.toMs)},
-                                     fmt::format("{} for generation {}", secondsText(rebalance.unseenWaitMs),
+                                     fmt::format("{} for generation {}", roundedDuration(rebalance.unseenWaitMs),
                                                  rebalance.epochAfter)));
         }
     }

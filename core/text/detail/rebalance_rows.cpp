@@ -199,14 +199,20 @@ std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std
         for (const auto& [cause, count] : causes) {
             summary += fmt::format("{}{} {}", summary.empty() ? "" : ", ", count, cause);
         }
-        return {summary + moved, summary, fmt::format("{} rebalances", last - first + 1)};
+        std::vector<std::string> captions{summary + moved, summary, fmt::format("{} rebalances", last - first + 1)};
+        if (const auto timeouts =
+                std::ranges::find(causes, reasonLabel(GroupReason::SessionTimeout, true), &CauseCount::first);
+            timeouts != causes.end()) {
+            captions.insert(captions.end() - 1, fmt::format("{} {}", timeouts->second, timeouts->first));
+        }
+        return captions;
     }
     const Rebalance& only = timeline.rebalances[first];
     const RebalanceTrigger trigger = only.triggers.empty() ? RebalanceTrigger() : only.triggers.front();
     const std::string cause = triggerLabel(timeline.lanes, trigger) +
                               (only.triggers.size() > 1 ? fmt::format(" +{}", only.triggers.size() - 1) : "");
     const std::string duration = durationLabel(only);
-    const bool hasDuration = duration != "unknown";
+    const bool hasDuration = duration != "unknown" && !duration.starts_with("at least");
     return {cause + moved + (hasDuration ? " · " + duration : ""), cause + moved, cause,
             std::string(captionCause(trigger))};
 }

@@ -52,7 +52,7 @@ TEST_F(InvestigatedFolder, AFileCountsOnceHoweverItIsNamed) {
     const std::string log = copy(kSamples + "broker.log", "server.log");
     const std::string capture = copy(kSyncRefused, "clients.pcap.xz");
     const std::string once = conclusionsOf({log, capture});
-    EXPECT_THAT(once, HasSubstr("23 in all"));
+    EXPECT_THAT(once, HasSubstr("23 occurrences"));
     EXPECT_EQ(conclusionsOf({log, capture, log, (m_folder / "." / "clients.pcap.xz").string()}), once);
     EXPECT_EQ(conclusionsOf({log, m_folder.string()}), once);
     const std::string second = copy(log, "server.log.bak");

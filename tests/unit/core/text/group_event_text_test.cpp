@@ -154,7 +154,7 @@ TEST(GroupEventText, Milliseconds) {
     EXPECT_EQ(millisecondsText(0), "0 ms");
     EXPECT_EQ(millisecondsText(999), "999 ms");
     EXPECT_EQ(millisecondsText(1916), "1.9 s");
-    EXPECT_EQ(millisecondsText(59'999), "59.9 s");
+    EXPECT_EQ(millisecondsText(59'999), "59 s");
     EXPECT_EQ(millisecondsText(120'000), "2 min");
     EXPECT_EQ(millisecondsText(1234567), "20 min 34 s");
     EXPECT_EQ(millisecondsText(10'920'000), "3 h 2 min");

@@ -219,7 +219,7 @@ TEST(KnownRebalanceReports, E11InTheOtherOrder) {
 Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:02:00.000
-  Duration           11.6 s
+  Duration           12 s
   Epoch              2 → 3
   Slowest member     h-consumer-B, awaiting assignment for 5.1 s
   Evidence           __consumer_offsets-18 @ 2
