@@ -15,7 +15,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kChartHeight = 64;
+constexpr int kChartHeight = 38;
 constexpr int kRoomAbove = 6;
 constexpr int kRoomBelow = 4;
 constexpr int kTitleLeft = 12;
@@ -89,6 +89,11 @@ void LineChart::appendInferred(std::int64_t timeMs, std::int64_t value) {
     updateRange();
 }
 
+void LineChart::setTrend(const QString& trend) {
+    m_trend = trend;
+    update();
+}
+
 void LineChart::showTime(std::int64_t fromMs, std::int64_t toMs, int left, int right) {
     if (left != m_left || right != m_right) {
         m_left = left;
@@ -103,7 +108,7 @@ void LineChart::updateRange() {
     m_isStale = false;
     const double highest = top();
     m_plot->yAxis->setRange(-highest * kFootroom, highest * kHeadroom);
-    m_scale = tr("%1, 0 to %2").arg(m_title, shownNumber(highest));
+    m_scale = tr("0 to %1").arg(shownNumber(highest));
     replotShown();
     update();
 }
@@ -159,15 +164,19 @@ void LineChart::paintEvent(QPaintEvent* /*event*/) {
     const Palette& colours = Palette::of(palette());
     QPainter painter(this);
     painter.fillRect(rect(), colours.border);
-    painter.fillRect(rect().adjusted(1, 1, -1, -1), colours.surface);
+    painter.fillRect(rect().adjusted(1, 0, -1, -1), colours.surface);
     const QRect title(kTitleLeft, 0, std::max(0, m_left - kTitleLeft), height() / 2);
     painter.setFont(smallFont());
     painter.setPen(colours.muted);
-    painter.drawText(title, Qt::AlignLeft | Qt::AlignBottom, m_latest.isEmpty() ? m_title : m_scale);
-    painter.setFont(font());
+    painter.drawText(title, Qt::AlignLeft | Qt::AlignBottom, m_title);
+    painter.drawText(title.translated(0, title.height()), Qt::AlignLeft | Qt::AlignTop, m_scale);
+    const QRect end(width() - m_right + kTitleLeft, 0, std::max(0, m_right - 2 * kTitleLeft), height());
+    painter.drawText(end, Qt::AlignRight | Qt::AlignVCenter, m_trend);
+    QFont bold = smallFont();
+    bold.setBold(true);
+    painter.setFont(bold);
     painter.setPen(colours.text);
-    painter.drawText(title.translated(0, title.height()), Qt::AlignLeft | Qt::AlignTop,
-                     m_latest.isEmpty() ? QString() : tr("latest %1").arg(m_latest));
+    painter.drawText(end, Qt::AlignLeft | Qt::AlignVCenter, m_latest.isEmpty() ? tr("unknown") : m_latest);
 }
 
 QSize LineChart::sizeHint() const {

@@ -30,6 +30,9 @@ public:
     // ends `right` pixels before its right one.
     void showTime(std::int64_t fromMs, std::int64_t toMs, int left, int right);
 
+    // Stands after the latest value: "growing by 60/s".
+    void setTrend(const QString& trend);
+
     static constexpr int kMostPoints = 50'000;
     int pointCount() const;
     // What the axis reaches to: the largest value in view, at least 1.
@@ -48,8 +51,9 @@ private:
     void replotShown();
 
     QString m_title;
-    QString m_scale;  // the title with what the axis reaches to
+    QString m_scale;  // what the axis reaches to
     QString m_latest;
+    QString m_trend;
     QCustomPlot* m_plot = nullptr;
     QCPGraph* m_graph = nullptr;
     QCPGraph* m_inferred = nullptr;

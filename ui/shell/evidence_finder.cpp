@@ -2,8 +2,11 @@
 
 #include "core/internal_topics/group_type.h"
 #include "core/investigation/kept_groups.h"
+#include "core/payloads/detail/payload_decoder.h"
 #include "core/records/record_trees.h"
 #include "core/schema/api_keys.h"
+#include "core/text/detail/payload_text.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
@@ -16,6 +19,38 @@ QString recordTitle(const RecordPlace& place) {
         .arg(place.offset)
         .arg(QString::fromLatin1(kOffsetsTopic.data()))
         .arg(place.partition);
+}
+
+std::string previewText(PayloadDecoder& decoder, const RecordView& record, RecordSide side) {
+    constexpr int kMaxLetters = 120;
+    if (Payload payload; decoder.decode(record, side, payload, false)) {
+        return payloadPreview(payload, kMaxLetters);
+    }
+    const NullableBytes& content = side == RecordSide::Key ? record.key : record.value;
+    if (content.bytes.empty()) {
+        return content.isNull ? "null" : "\"\"";
+    }
+    const QString text = copiedContent(content.bytes);
+    return text.left(kMaxLetters).toStdString() + (text.size() > kMaxLetters ? "…" : "");
+}
+
+RecordPreview previewInBatch(ByteView bytes, const TopicRecordPlace& place, const ReadingContext& context,
+                             const CancelToken& cancel) {
+    RecordReader reader(context.limits());
+    BatchIterator batches(bytes);
+    if (BatchEntry entry; batches.next(entry)) {
+        reader.open(entry);
+        while (reader.next() && !reader.record().isBroken) {
+            if (const RecordView& record = reader.record(); record.offset == place.offset) {
+                const RecordView shown = isSessionKey(record) ? withMaskedValue(record) : record;
+                PayloadDecoder decoder(context.payloads(), place.topic, context.limits(), cancel);
+                return {place, record.timestamp, previewText(decoder, shown, RecordSide::Key),
+                        previewText(decoder, shown, RecordSide::Value)};
+            }
+        }
+    }
+    return {.place = place,
+            .problem = EvidenceFinder::tr("The record could not be read. Open it in Topics for the cause.")};
 }
 
 }  // namespace
@@ -39,10 +74,30 @@ void EvidenceFinder::cancel() {
 void EvidenceFinder::find(const EventEvidence& evidence) {
     cancel();
     if (evidence.source == EventSource::Offsets) {
-        fetchRecord(evidence.record);
+        const RecordPlace place = evidence.record;
+        fetchRecord({std::string(kOffsetsTopic), place.partition, place.offset}, [this, place](const auto& bytes) {
+            m_work.start(
+                this,
+                [limits = m_context.limits(), bytes](const CancelToken&) {
+                    return bytes->empty() ? nullptr : openRecordSet(bytes, {BufferId::Main, 0, bytes->size()}, limits);
+                },
+                [this, place](const std::shared_ptr<const ValueTree>& tree) { showRecord(place, tree); });
+        });
     } else {
         findExchange(evidence.exchange, m_workbench.exchanges());
     }
+}
+
+void EvidenceFinder::preview(const TopicRecordPlace& record) {
+    cancel();
+    fetchRecord(record, [this, record](const auto& bytes) {
+        m_work.start(
+            this,
+            [context = m_context.frozen(), bytes, record](const CancelToken& cancel) {
+                return previewInBatch(*bytes, record, context, cancel);
+            },
+            [this](const RecordPreview& preview) { Q_EMIT previewed(preview); });
+    });
 }
 
 void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence,
@@ -91,9 +146,9 @@ void EvidenceFinder::findExchange(ExchangeId id, const std::shared_ptr<ExchangeS
         });
 }
 
-void EvidenceFinder::fetchRecord(const RecordPlace& place) {
+void EvidenceFinder::fetchRecord(const TopicRecordPlace& place, const TakeBatch& take) {
     FetchOptions options;
-    options.topic = kOffsetsTopic;
+    options.topic = place.topic;
     options.partition = place.partition;
     options.from = FetchFrom::Offset;
     options.value = place.offset;
@@ -102,29 +157,23 @@ void EvidenceFinder::fetchRecord(const RecordPlace& place) {
     options.isInternal = true;
     m_record = m_workbench.fetch(std::move(options));
     // A queued call may come after another record was asked for: it says which stream it is about.
-    m_record->setNotice([this, place, stream = std::weak_ptr(m_record)] {
+    m_record->setNotice([this, take, stream = std::weak_ptr(m_record)] {
         QMetaObject::invokeMethod(
-            this, [this, place, stream] { takeRecord(stream.lock(), place); }, Qt::QueuedConnection);
+            this, [this, take, stream] { takeRecord(stream.lock(), take); }, Qt::QueuedConnection);
     });
-    takeRecord(m_record, place);
+    takeRecord(m_record, take);
 }
 
-void EvidenceFinder::takeRecord(const std::shared_ptr<FetchStream>& stream, const RecordPlace& place) {
+void EvidenceFinder::takeRecord(const std::shared_ptr<FetchStream>& stream, const TakeBatch& take) {
     if (stream == nullptr || stream != m_record) {
         return;
     }
     if (const auto piece = stream->next()) {
         cancel();
-        m_work.start(
-            this,
-            [limits = m_context.limits(), bytes = std::make_shared<const ByteBuffer>(
-                                              piece->records.begin(), piece->records.end())](const CancelToken&) {
-                return bytes->empty() ? nullptr : openRecordSet(bytes, {BufferId::Main, 0, bytes->size()}, limits);
-            },
-            [this, place](const std::shared_ptr<const ValueTree>& tree) { showRecord(place, tree); });
+        take(std::make_shared<const ByteBuffer>(piece->records.begin(), piece->records.end()));
     } else if (stream->end()) {
         cancel();
-        showRecord(place, nullptr);
+        take(std::make_shared<const ByteBuffer>());
     }
 }
 

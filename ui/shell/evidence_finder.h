@@ -6,6 +6,7 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/groups/selection_details.h"
 
 #include <QObject>
 
@@ -31,6 +32,8 @@ public:
     // Out of files; null: nothing was read of them yet.
     void findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence,
                   const std::shared_ptr<const SavedView>& saved = {});
+    // Of any topic of that cluster.
+    void preview(const TopicRecordPlace& record);
     // Which side of an exchange is shown. Nothing: the one that says more.
     void preferRequest(std::optional<bool> prefers) { m_prefersRequest = prefers; }
     void cancel();
@@ -38,11 +41,13 @@ public:
 Q_SIGNALS:
     // Null: there is no such thing any more, as the title says.
     void found(const QString& title, const std::shared_ptr<brokerscope::OpenDocument>& document);
+    void previewed(const brokerscope::RecordPreview& preview);
 
 private:
     void findExchange(ExchangeId id, const std::shared_ptr<ExchangeStore>& store);
-    void fetchRecord(const RecordPlace& place);
-    void takeRecord(const std::shared_ptr<FetchStream>& stream, const RecordPlace& place);
+    using TakeBatch = std::function<void(std::shared_ptr<const ByteBuffer>)>;  // empty: it could not be fetched
+    void fetchRecord(const TopicRecordPlace& place, const TakeBatch& take);
+    void takeRecord(const std::shared_ptr<FetchStream>& stream, const TakeBatch& take);
     void showRecord(const RecordPlace& place, const std::shared_ptr<const ValueTree>& tree);
 
     Workbench& m_workbench;

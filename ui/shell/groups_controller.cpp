@@ -3,11 +3,13 @@
 #include "core/groups/member_names.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/groups/group_timelines.h"
+#include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/pages/groups/sequence_view.h"
+#include "ui/shell/evidence_finder.h"
 #include "ui/shell/object_menu.h"
 #include "ui/shell/rebalance_notifier.h"
 #include "ui/shell/save_dialog.h"
@@ -27,6 +29,7 @@ GroupsController::GroupsController(PageContext& context)
     , m_link(new GroupsLink(context.workbench, context.reading, context.workspace, *m_page, this)) {
     addActions();
     addLinks();
+    addRecordLinks();
     const ClusterSession* session = &context.session;
     connect(session, &ClusterSession::leaving, this, [this] { m_link->setCluster({}); });
     connect(session, &ClusterSession::replaced, m_link, &GroupsLink::forgetCluster);
@@ -89,6 +92,29 @@ void GroupsController::addLinks() {
                      .evidence = EventEvidence{EventSource::Exchange, 0, ExchangeId{exchange}, {}},
                      .field = isRequest ? QStringLiteral("request") : QStringLiteral("response")}});
             });
+}
+
+void GroupsController::addRecordLinks() {
+    GroupDetails* details = &m_page->details();
+    auto* finder = new EvidenceFinder(context().workbench, context().reading, this);
+    connect(finder, &EvidenceFinder::previewed, details, &GroupDetails::setPreview);
+    connect(details, &GroupDetails::previewWanted, this, [this, details, finder](const TopicRecordPlace& record) {
+        finder->cancel();
+        if (m_link->sourceId() == SourceId::Live) {
+            finder->preview(record);
+        } else {
+            details->setPreview({.place = record, .problem = tr("Topics shows it if these files contain it.")});
+        }
+    });
+    connect(details, &GroupDetails::recordWanted, this, [this](const TopicRecordPlace& record) {
+        go({Page::Topics,
+            {.topic = QString::fromStdString(record.topic), .partition = record.partition, .offset = record.offset}});
+    });
+    connect(details, &GroupDetails::offsetHistoryWanted, this, [this](const TopicRecordPlace& record) {
+        go(offsetHistoryOf({.object = {.group = m_page->group(),
+                                       .topic = QString::fromStdString(record.topic),
+                                       .partition = record.partition}}));
+    });
 }
 
 void GroupsController::setSource(const Source& source) {
@@ -184,7 +210,7 @@ void GroupsController::select(const Location& location) {
         view.showRange(location.view[u"from"].toInteger(), location.view[u"to"].toInteger());
         view.setFollowing(location.view[u"following"].toBool() && m_link->file() == nullptr);
     } else if (!location.object.evidence && m_page->tables().table() >= GroupTables::Table::Evidence) {
-        m_page->tables().setTable(GroupTables::Table::Moves);
+        m_page->tables().setTable(GroupTables::Table::Details);
     }
     if (location.object.evidence) {
         m_page->askForEvidence(*location.object.evidence, location.object.field);

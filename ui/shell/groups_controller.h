@@ -28,6 +28,7 @@ protected:
 private:
     void addActions();
     void addLinks();
+    void addRecordLinks();
     void showPending();
     void select(const Location& location);
     void resetOffsets(const Location& location);

@@ -27,15 +27,6 @@ QJsonObject filterView(const QString& filter) {
     return {{QStringLiteral("filter"), filter}};
 }
 
-Location offsetHistoryOf(const Location& of) {
-    const KafkaObject& object = of.object;
-    const bool isPartition = object.partition >= 0 && object.offset < 0;
-    const QString filter = isPartition ? QStringLiteral("key.topic:%1 key.partition:%2")
-                                             .arg(quotedForFilter(object.topic), QString::number(object.partition))
-                                       : QString();
-    return {Page::Topics, {object.group}, -1, filterView(filter), of.source};
-}
-
 // Requests that only read, in versions that take names and that brokers from 2.4 on support.
 std::vector<Location> requestsAbout(const KafkaObject& object) {
     std::vector<Location> requests;
@@ -209,6 +200,15 @@ Location timelineOf(const Location& of) {
             of.timeMs,
             {},
             of.source};
+}
+
+Location offsetHistoryOf(const Location& of) {
+    const KafkaObject& object = of.object;
+    const bool isPartition = object.partition >= 0 && object.offset < 0;
+    const QString filter = isPartition ? QStringLiteral("key.topic:%1 key.partition:%2")
+                                             .arg(quotedForFilter(object.topic), QString::number(object.partition))
+                                       : QString();
+    return {Page::Topics, {object.group}, -1, filterView(filter), of.source};
 }
 
 Location trafficOf(const Location& of) {

@@ -19,6 +19,7 @@ Location linkOf(const Finding& finding, const SharedTimeline& timeline, FindingL
 
 // Where it is on each page.
 Location timelineOf(const Location& of);
+Location offsetHistoryOf(const Location& of);
 Location trafficOf(const Location& of);
 Location bytesOf(const Location& of, Page shown);  // exchange ids are those of the page that cites them
 

@@ -18,7 +18,10 @@ constexpr int kTopicInset = 22;
 }  // namespace
 
 void BandLabels::addRow(const PartitionLane& lane, const QRect& row) {
-    if (m_numbers.empty() || row.center().y() - m_numbers.back().second >= QFontMetrics(m_scene.smallFont).ascent()) {
+    const int line = QFontMetrics(m_scene.smallFont).height();
+    const int bandTop = m_topics.empty() ? row.top() : m_topics.front().rect.top();
+    const int minY = m_numbers.empty() ? bandTop + line / 3 : m_numbers.back().second + line;
+    if (row.center().y() >= minY && row.center().y() + line / 2 <= m_scene.frame.rows().bottom()) {
         m_numbers.emplace_back(lane.partition, row.center().y());
     }
     const PartitionLane* above = m_topics.empty() ? nullptr : m_topics.back().first;
@@ -77,7 +80,7 @@ void BandLabels::paint(QPainter& painter) const {
         const std::string name = topic.first->topic.empty() ? topic.first->topicId.toString() : topic.first->topic;
         if (room.height() >= metrics.ascent()) {
             painter.drawText(room, kFlags,
-                             metrics.elidedText(QString::fromStdString(name), Qt::ElideRight, room.width()));
+                             m_scene.lanes.elider().elided(QString::fromStdString(name), metrics, room.width()));
         }
     }
 }

@@ -16,24 +16,36 @@ struct LaneRow {
     bool operator==(const LaneRow&) const = default;
 };
 
-// Heights in device-independent pixels.
+// For each row, the members that follow one another in it. No row is empty.
+using MemberRows = std::vector<std::vector<std::uint32_t>>;
+
+// Heights in device-independent pixels. Below 1, some rows get no pixel.
 struct LaneSizes {
     int state = 32;
     int heading = 26;
-    int member = 26;
-    int partition = 20;
+    double member = 26;
+    double partition = 20;
     bool isBand = false;  // partitions are too low for names of their own, and are drawn as one band for each topic
+    int ownRows = 0;      // so many partitions come before the band
+    int ownRow = 0;
 
     bool operator==(const LaneSizes&) const = default;
 };
 
-// The heights at which so many members and partitions fill no more than `height`, where legible ones do. `text`: the
-// height of a line of small text. Partitions become a band before members shrink, unless `mayBeBand` is false.
-LaneSizes fittingLaneSizes(int height, int members, int partitions, int text, bool mayBeBand);
+struct LaneCounts {
+    int members = 0;
+    int partitions = 0;
+    int problems = 0;               // partitions that should stay out of a band
+    bool maySqueezeMembers = true;  // below the height of their names
+    bool mayBeBand = true;
+};
+
+// The heights at which the rows fill no more than `height`, as far as `counts` allows. `text`: the height of a line of
+// small text. Partitions become a band before members lose their names.
+LaneSizes fittingLaneSizes(int height, const LaneCounts& counts, int text);
 
 // Where each row is, without making any: state, heading, members, heading, partitions. Members and partitions of a
-// section that is closed take no room. Every question is answered by arithmetic. y counts from the top of the first
-// row.
+// section that is closed take no room. y counts from the top of the first row.
 class LaneLayout {
 public:
     explicit LaneLayout(LaneSizes sizes = {}) : m_sizes(sizes) {}
@@ -42,6 +54,7 @@ public:
     void setSizes(LaneSizes sizes) { m_sizes = sizes; }
     // The lanes to show, in the order of the rows. Each at most once.
     void setMembers(std::vector<std::uint32_t> order);
+    void setMemberRows(MemberRows rows);  // the last member of a row stands for it in row() and members()
     void setPartitions(std::vector<std::uint32_t> order);
     const std::vector<std::uint32_t>& members() const { return m_members.order; }
     const std::vector<std::uint32_t>& partitions() const { return m_partitions.order; }
@@ -58,6 +71,9 @@ public:
     std::optional<int> rowAt(int y) const;
     // Nothing for a row that is not shown.
     std::optional<int> numberOf(LaneRow row) const;
+    // Those that share the row of a member, which must be shown.
+    const std::vector<std::uint32_t>& membersBeside(LaneRow member) const;
+    int firstBandRow() const;  // rowCount() without a band
 
 private:
     struct Section {
@@ -66,12 +82,14 @@ private:
         bool isOpen = true;
 
         void set(std::vector<std::uint32_t> newOrder);
+        void setPlace(std::uint32_t index, std::size_t place);
         int shown() const { return isOpen ? static_cast<int>(order.size()) : 0; }
         std::optional<int> place(std::uint32_t index) const;
     };
 
     LaneSizes m_sizes;
     Section m_members;
+    MemberRows m_memberRows;
     Section m_partitions;
 };
 

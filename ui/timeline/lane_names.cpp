@@ -1,5 +1,6 @@
 #include "ui/timeline/lane_names.h"
 
+#include "ui/timeline/member_rows.h"
 #include "ui/timeline/timeline_lanes.h"
 #include "ui/timeline/timeline_scene.h"
 
@@ -8,23 +9,18 @@
 namespace brokerscope {
 namespace {
 
-// The lanes of a file end just behind its last event.
-bool hasLeft(const MemberLane& lane, const TimelineSnapshot& timeline) {
-    return lane.intervals.empty() || lane.intervals.back().span.toMs <= timeline.lastMs;
-}
-
 QString membersHeading(const TimelineSnapshot& timeline) {
     const GroupLanes& lanes = timeline.lanes;
     const auto gone = std::ranges::count_if(lanes.members, [&](const auto& lane) { return hasLeft(lane, timeline); });
     const auto active = static_cast<std::ptrdiff_t>(lanes.members.size()) - gone;
-    return gone == 0 ? QCoreApplication::translate("Timeline", "Members (%1)").arg(active)
-                     : QCoreApplication::translate("Timeline", "Members (%1 active, %2 former)").arg(active).arg(gone);
+    return gone == 0 ? QCoreApplication::translate("Timeline", "Members: %1").arg(active)
+                     : QCoreApplication::translate("Timeline", "Members: %1 active, %2 former").arg(active).arg(gone);
 }
 
 QString partitionsHeading(const TimelineScene& scene) {
     return (scene.lanes.timeline()->type == GroupType::Streams
-                ? QCoreApplication::translate("Timeline", "Tasks (%1)")
-                : QCoreApplication::translate("Timeline", "Partitions (%1)"))
+                ? QCoreApplication::translate("Timeline", "Tasks: %1")
+                : QCoreApplication::translate("Timeline", "Partitions: %1"))
         .arg(scene.layout.partitions().size());
 }
 

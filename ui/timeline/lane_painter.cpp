@@ -3,6 +3,7 @@
 #include "ui/style/palette.h"
 #include "ui/timeline/bar_painter.h"
 #include "ui/timeline/lane_names.h"
+#include "ui/timeline/member_rows.h"
 #include "ui/timeline/timeline_colours.h"
 #include "ui/timeline/timeline_lanes.h"
 
@@ -46,7 +47,7 @@ QStringList memberLabels(const MemberInterval& interval, const TimelineScene& sc
 
 // With a gap to the next row that grows with the row.
 int barHeight(const QRect& row) {
-    return row.height() - std::max(2, row.height() / 4 - 1);
+    return row.height() - row.height() / 7;
 }
 
 bool isFollowedBy(const LaneSpan& earlier, const LaneSpan& later) {
@@ -69,9 +70,9 @@ QRect LanePainter::barOf(const PixelRun& run, const QRect& row, int height) cons
 void LanePainter::paintRow(int number) {
     const LaneRow row = m_scene.layout.row(number);
     const QRect rect = m_scene.frame.rowRect(m_scene.layout, number);
-    if (m_scene.selection.row == row) {
-        m_painter.fillRect(QRect(rect.left(), rect.top(), m_scene.frame.gutter, rect.height()),
-                           m_scene.palette.selection);
+    m_isInBand = number >= m_scene.layout.firstBandRow();
+    if (m_scene.selection.row && m_scene.layout.numberOf(*m_scene.selection.row) == number) {
+        m_painter.fillRect(rect, m_scene.palette.selection);
         if (m_scene.hasFocus) {
             m_painter.fillRect(rect.left(), rect.top(), kStripe, rect.height(), m_scene.palette.accent);
         }
@@ -83,18 +84,19 @@ void LanePainter::paintRow(int number) {
             return;
         case LaneKind::State:
             paintStates(rect);
-            break;
+            paintSigns(row, rect);
+            return;
         case LaneKind::Member:
-            paintMember(row, rect);
+            paintMembers(row, rect);
             break;
         case LaneKind::Partition:
             paintPartition(row, rect);
+            paintSigns(row, rect);
             break;
     }
-    paintSigns(row, rect);
-    if (row.kind == LaneKind::Partition && m_scene.layout.sizes().isBand) {
+    if (m_isInBand) {
         m_band.addRow(m_scene.lanes.timeline()->lanes.partitions[row.index], rect);
-    } else {
+    } else if (rect.height() >= QFontMetrics(m_scene.smallFont).ascent()) {
         paintName(row, rect);
     }
 }
@@ -112,17 +114,16 @@ void LanePainter::paintHeading(LaneRow row, const QRect& rect) {
 
 void LanePainter::paintName(LaneRow row, const QRect& rect) {
     const LaneName name = laneNameParts(row, m_scene);
-    const int left = row.kind == LaneKind::State ? kNameInset : kRowInset;
-    QRect room(rect.left() + left, rect.top(), m_scene.frame.gutter - left - kLabelRoom, rect.height());
+    QRect room(rect.left() + kRowInset, rect.top(), m_scene.frame.gutter - kRowInset - kLabelRoom, rect.height());
     if (row.kind == LaneKind::Member) {
         const int tint = memberTint(m_scene.lanes.timeline()->lanes.members, MemberIndex{row.index});
         room.setLeft(paintChip(m_painter, room, memberColour(tint)).right() + kLabelRoom + 1);
     }
     m_painter.setFont(m_scene.smallFont);
     const QFontMetrics metrics(m_scene.smallFont);
-    const QString main = metrics.elidedText(name.main, Qt::ElideMiddle, room.width());
+    const QString main = m_scene.lanes.elider().elided(name.main, metrics, room.width());
     m_painter.setPen(name.isMuted ? m_scene.palette.muted : m_scene.palette.text);
-    m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, main);
+    m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextDontClip} | int{Qt::TextSingleLine}, main);
     if (metrics.horizontalAdvance(main + name.beside) + 2 * kLabelRoom <= room.width()) {
         m_painter.setPen(m_scene.palette.muted);
         m_painter.drawText(room, Qt::AlignRight | Qt::AlignVCenter, name.beside);
@@ -187,29 +188,47 @@ void LanePainter::paintStates(const QRect& rect) {
         const QColor colour = stateColour(m_scene.palette, states[run.last].state);
         paintBar(m_painter, bar, colour, state.state.empty() ? Certainty::Blind : state.span.certainty,
                  m_scene.palette);
-        if (run.first == run.last) {
-            const QString word = QString::fromStdString(state.state);
-            const QString full = state.type == GroupType::Classic
-                                     ? QCoreApplication::translate("Timeline", "%1 · generation %2")
-                                     : QCoreApplication::translate("Timeline", "%1 · epoch %2");
-            paintLabel(bar, {state.epoch < 0 ? word : full.arg(word, QString::number(state.epoch)), word}, colour);
+    }
+}
+
+void LanePainter::paintMembers(LaneRow last, const QRect& rect) {
+    const auto& members = m_scene.lanes.timeline()->lanes.members;
+    const std::vector<std::uint32_t>& all = m_scene.layout.membersBeside(last);
+    const auto joinX = [&](std::size_t at) {
+        return at < all.size() ? m_scene.scale.pixelOf(lifeOf(members[all[at]]).fromMs) : m_scene.frame.timeWidth();
+    };
+    // From the right, so that the mark of a timeout lies over the successor.
+    for (std::size_t at = all.size(); at-- > 0;) {
+        const LaneRow row{LaneKind::Member, all[at]};
+        if (joinX(at) < joinX(at + 1)) {
+            paintMember(row, rect);
         }
+        paintEnds(row, rect, joinX(at + 1));
+        paintSigns(row, rect);
     }
 }
 
 void LanePainter::paintMember(LaneRow row, const QRect& rect) {
     const LaneTracks& tracks = m_scene.lanes.tracks(row);
+    QRect widest;
+    QRect stretch;
     for (std::size_t track = 0; track < tracks.count(); ++track) {
         tracks.runs(track, m_scene.scale, 0, rightEdge(), m_runs);
         for (const PixelRun& run : m_runs) {
-            paintMemberRun(row, run, barOf(run, rect, barHeight(rect)));
+            if (const QRect solid = paintMemberRun(row, run, barOf(run, rect, barHeight(rect))); !solid.isEmpty()) {
+                stretch = solid.left() - stretch.right() <= kLabelRoom ? stretch | solid : solid;
+                widest = stretch.width() > widest.width() ? stretch : widest;
+            }
         }
     }
+    if (const MemberIndex member{row.index}; !m_scene.hasRowPerMember && !widest.isEmpty()) {
+        paintLabel(widest, {m_scene.lanes.memberName(member), m_scene.lanes.memberSuffix(member)},
+                   memberColour(memberTint(m_scene.lanes.timeline()->lanes.members, member)));
+    }
     paintSilenceLabels(row, rect);
-    paintEnds(row, rect);
 }
 
-void LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar) {
+QRect LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar) {
     const auto& members = m_scene.lanes.timeline()->lanes.members;
     const auto& intervals = members[row.index].intervals;
     const MemberInterval& interval = intervals[run.first];
@@ -225,16 +244,17 @@ void LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& 
         m_painter.fillRect(bar.left(), bar.bottom() - kStripe + 1, bar.width(), kStripe, m_scene.palette.warning);
     }
     const bool follows = run.first > 0 && isFollowedBy(intervals[run.first - 1].span, interval.span);
-    if (follows && bar.width() > 3) {
+    if (follows == m_scene.hasRowPerMember && bar.width() > 3) {
         m_painter.fillRect(bar.left(), bar.top(), 1, bar.height(), m_scene.palette.surface);
     }
-    if (run.first == run.last && alive.width() > 2 * kLabelRoom) {
+    if ((m_scene.hasRowPerMember || isIdle) && run.first == run.last && alive.width() > 2 * kLabelRoom) {
         paintLabel(alive, memberLabels(interval, m_scene), isIdle ? m_scene.palette.surface : colour);
     }
+    return isIdle ? QRect() : alive;
 }
 
 // Where it came and went.
-void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
+void LanePainter::paintEnds(LaneRow row, const QRect& rect, int successorX) {
     const TimelineSnapshot& timeline = *m_scene.lanes.timeline();
     const auto& intervals = timeline.lanes.members[row.index].intervals;
     const TimeScale& scale = m_scene.scale;
@@ -243,7 +263,8 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
     for (; at < intervals.size() && intervals[at].span.fromMs < scale.toMs();) {
         const LaneSpan& span = intervals[at].span;
         const bool begins = at == 0 || !isFollowedBy(intervals[at - 1].span, span);
-        if (begins && !intervals[at].wasThere && span.fromMs > timeline.firstMs && scale.shows(span.fromMs)) {
+        if (m_scene.hasRowPerMember && begins && !intervals[at].wasThere && span.fromMs > timeline.firstMs &&
+            scale.shows(span.fromMs)) {
             const int room = at == 0 ? 0 : std::max(0, scale.pixelOf(intervals[at - 1].span.toMs));
             paintEnd(rect, scale.pixelOf(span.fromMs), QCoreApplication::translate("Timeline", "joined"),
                      m_scene.palette.muted, room);
@@ -254,7 +275,7 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
             const bool isFailure = reason == GroupReason::SessionTimeout || reason == GroupReason::PollTimeout ||
                                    reason == GroupReason::Fenced;
             const int room = at + 1 == intervals.size()
-                                 ? m_scene.frame.timeWidth()
+                                 ? successorX
                                  : std::min(m_scene.frame.timeWidth(), scale.pixelOf(intervals[at + 1].span.fromMs));
             paintEnd(rect, scale.pixelOf(span.toMs), m_scene.words.reason ? m_scene.words.reason(reason) : QString(),
                      isFailure ? m_scene.palette.error : m_scene.palette.muted, room);
@@ -272,7 +293,7 @@ void LanePainter::paintEnd(const QRect& rect, int x, const QString& text, const 
         m_painter.fillRect(at, rect.top(), kSignWidth, rect.height(), colour);
     }
     const int width = QFontMetrics(m_scene.smallFont).horizontalAdvance(text) + kLabelRoom;
-    if (width > (isDeparture ? roomTo - x : x - roomTo)) {
+    if (width > (isDeparture ? roomTo - x : x - roomTo) || rect.height() < QFontMetrics(m_scene.smallFont).ascent()) {
         return;
     }
     m_painter.setFont(m_scene.smallFont);
@@ -289,7 +310,7 @@ void LanePainter::paintPartition(LaneRow row, const QRect& rect) {
         return;
     }
     // Several owners share the height.
-    const int whole = m_scene.layout.sizes().isBand ? rect.height() : barHeight(rect);
+    const int whole = m_isInBand ? rect.height() : barHeight(rect);
     const int height = std::max(1, whole / count);
     const int top = rect.top() + (rect.height() - height * count) / 2;
     for (int track = 0; track < count; ++track) {
@@ -320,9 +341,9 @@ void LanePainter::paintOwnership(LaneRow row, const PixelRun& run, const QRect& 
             if (alive.width() < 4 * kLabelRoom) {
                 return;
             }
-            if (m_scene.layout.sizes().isBand) {
+            if (m_isInBand) {
                 m_band.addBar(interval.owner, alive);
-            } else {
+            } else if (m_scene.hasRowPerMember) {
                 paintLabel(alive,
                            {m_scene.lanes.memberName(interval.owner), m_scene.lanes.memberSuffix(interval.owner)},
                            owner);
@@ -352,8 +373,9 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
         }
         const QString text =
             kind == LaneMark::Kind::OffsetReset ? QObject::tr("offsets reset") : QObject::tr("offsets set");
-        QRect label(x + 2 * kSignWidth, rect.top() + 2, m_painter.fontMetrics().horizontalAdvance(text) + 8,
-                    rect.height() - 4);
+        m_painter.setFont(m_scene.smallFont);
+        QRect label(x + 2 * kSignWidth, rect.top(), m_painter.fontMetrics().horizontalAdvance(text) + 8,
+                    m_painter.fontMetrics().height());
         if (label.right() > m_scene.frame.gutter + width) {
             label.moveRight(x - kSignWidth);
         }
@@ -368,9 +390,9 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
         const LaneSign& sign = m_scene.lanes.signs(row)[at];
         const bool isCommit = marks[sign.position].kind == LaneMark::Kind::Committed;
         const int x = m_scene.frame.gutter + pixel;
-        if (isCommit) {
+        if (isCommit && (m_scene.hasRowPerMember || row == LaneRow())) {
             m_painter.fillRect(x, rect.bottom() - 2, 1, 2, m_scene.palette.muted);
-        } else {
+        } else if (!isCommit) {
             m_painter.fillRect(x, rect.top(), kSignWidth, rect.height(), m_scene.palette.accent);
         }
     });

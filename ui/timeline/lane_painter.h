@@ -22,9 +22,11 @@ private:
     void paintName(LaneRow row, const QRect& rect);
     void paintHeading(LaneRow row, const QRect& rect);
     void paintStates(const QRect& rect);
+    void paintMembers(LaneRow last, const QRect& rect);
     void paintMember(LaneRow row, const QRect& rect);
-    void paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar);
-    void paintEnds(LaneRow row, const QRect& rect);
+    // Returns the part that has the member's full colour.
+    QRect paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar);
+    void paintEnds(LaneRow row, const QRect& rect, int successorX);
     // The text stands between `x` and `roomTo`, on either side.
     void paintEnd(const QRect& rect, int x, const QString& text, const QColor& colour, int roomTo);
     void paintPartition(LaneRow row, const QRect& rect);
@@ -42,6 +44,7 @@ private:
     const TimelineScene& m_scene;
     std::vector<PixelRun> m_runs;
     BandLabels m_band;
+    bool m_isInBand = false;  // the row that is being painted
 };
 
 }  // namespace brokerscope

@@ -18,7 +18,7 @@ constexpr int kMinFlagLetters = 15;
 // One flag for each stretch of `minWidth`, at its first rebalance; without width and text yet.
 std::vector<RebalanceFlag> groupFlags(const TimelineScene& scene, int minWidth) {
     const RebalanceList& all = scene.lanes.timeline()->rebalances;
-    const QRect area = scene.frame.flags().adjusted(0, 3, 0, -3);
+    const QRect area = scene.frame.flags().adjusted(0, 3, 0, -2);
     const auto placeOf = [&](const Rebalance& one) {
         return std::clamp(scene.scale.pixelOf(one.span.fromMs), 0, std::max(0, area.width() - minWidth));
     };
@@ -67,8 +67,7 @@ void paintFlags(QPainter& painter, const TimelineScene& scene) {
     const QRect area = scene.frame.flags();
     const auto timeOf = [](const Rebalance& one) { return one.span.fromMs; };
     onePerPixel(all, scene.scale, 0, area.width(), timeOf, [&](std::size_t, int pixel) {
-        painter.fillRect(area.left() + pixel, area.center().y(), 1, area.height() + area.height() / 3,
-                         scene.palette.muted);
+        painter.fillRect(area.left() + pixel, area.center().y(), 1, area.height() / 2 + kFlagGap, scene.palette.muted);
     });
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);

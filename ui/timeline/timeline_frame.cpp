@@ -1,5 +1,6 @@
 #include "ui/timeline/timeline_frame.h"
 
+#include "ui/timeline/member_rows.h"
 #include "ui/timeline/timeline_lanes.h"
 
 #include <algorithm>
@@ -47,7 +48,7 @@ std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, con
         return std::nullopt;
     }
     TimelineHit hit;
-    const int x = point.x() - frame.gutter;
+    const int x = frame.nowColumn().contains(point) ? -1 : point.x() - frame.gutter;
     hit.timeMs = scale.msAt(std::max(0, x));
     if (x >= 0 && lanes.timeline() != nullptr) {
         const auto tolerance = static_cast<std::int64_t>(std::ceil(kNear * scale.msPerPixel()));
@@ -64,6 +65,13 @@ std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, con
         return hit;
     }
     hit.row = layout.row(*number);
+    if (x >= 0 && hit.row->kind == LaneKind::Member) {
+        const auto& row = layout.membersBeside(*hit.row);
+        const auto later = std::partition_point(row.begin() + 1, row.end(), [&](std::uint32_t member) {
+            return scale.pixelOf(lifeOf(lanes.timeline()->lanes.members[member]).fromMs) <= x;
+        });
+        hit.row->index = *(later - 1);
+    }
     if (x >= 0) {
         hitInterval(hit, x, scale, lanes);
         hit.sign = signAt(lanes.errors(*hit.row), x, scale);

@@ -2,6 +2,7 @@
 
 #include "core/groups/member_names.h"
 #include "core/groups/partition_order.h"
+#include "ui/timeline/member_rows.h"
 
 #include <algorithm>
 #include <numeric>
@@ -30,6 +31,7 @@ void TimelineLanes::setTimeline(SharedTimeline timeline) {
     m_signs.clear();
     m_hasSigns = false;
     m_partitionOrder.clear();
+    m_memberRows.reset();
     m_names.clear();
     m_silences.reset();
 }
@@ -40,9 +42,11 @@ bool TimelineLanes::update(SharedTimeline timeline) {
         setTimeline(std::move(timeline));
         return changed;
     }
-    if (timeline->revision == m_timeline->revision) {
+    if (timeline->revision == m_timeline->revision &&
+        isSameTail(timeline->lanes.partitions, m_timeline->lanes.partitions)) {
         return false;
     }
+    m_memberRows.reset();
     std::erase_if(m_tracks, [&](const auto& entry) { return !isSameLane(rowOf(entry.first), *timeline); });
     const bool sameSigns = isSameTail(m_timeline->lanes.marks, timeline->lanes.marks) &&
                            isSameTail(m_timeline->violations, timeline->violations);
@@ -162,6 +166,28 @@ TimelineLanes::Rows TimelineLanes::memberOrder(std::int64_t fromMs, std::int64_t
         return intervals.empty() || intervals.front().span.fromMs > toMs || intervals.back().span.toMs < fromMs;
     });
     return order;
+}
+
+MemberRows TimelineLanes::memberRows(std::int64_t fromMs, std::int64_t toMs) {
+    if (m_timeline == nullptr) {
+        return {};
+    }
+    const auto& members = m_timeline->lanes.members;
+    if (!m_memberRows) {
+        m_memberRows = sharedMemberRows(members);
+    }
+    MemberRows rows;
+    for (const Rows& row : *m_memberRows) {
+        auto first = std::ranges::partition_point(row, [&](auto one) { return lifeOf(members[one]).toMs < fromMs; });
+        const auto end =
+            std::ranges::partition_point(row, [&](auto one) { return lifeOf(members[one]).fromMs <= toMs; });
+        if (first < end) {
+            rows.emplace_back(first, end);
+        } else if (!hasLeft(members[row.back()], *m_timeline)) {
+            rows.push_back({row.back()});
+        }
+    }
+    return rows;
 }
 
 const QString& TimelineLanes::memberName(MemberIndex member) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/timeline_snapshot.h"
+#include "ui/timeline/group_names.h"
 #include "ui/timeline/lane_layout.h"
 #include "ui/timeline/lane_tracks.h"
 
@@ -42,6 +43,9 @@ public:
 
     // Members in the order of their appearance: those that were in the group at some time of [fromMs, toMs].
     Rows memberOrder(std::int64_t fromMs = 0, std::int64_t toMs = kStillGoing) const;
+    // The same members in the rows of sharedMemberRows(), so that they keep their order while the view moves.
+    MemberRows memberRows(std::int64_t fromMs, std::int64_t toMs);
+    const NameElider& elider() { return m_elider.of(m_timeline); }
     const QString& memberName(MemberIndex member);  // shortMemberName()
     QString memberSuffix(MemberIndex member);       // "·49a5"; the whole name where it has none
     // From a member's last heartbeat or commit to the timeout of its session, ascending.
@@ -65,6 +69,8 @@ private:
     SharedTimeline m_timeline;
     bool m_hasSigns = false;
     Rows m_partitionOrder;
+    std::optional<MemberRows> m_memberRows;
+    GroupNames m_elider;
     std::unordered_map<std::uint64_t, LaneTracks> m_tracks;
     std::unordered_map<std::uint64_t, Signs> m_signs;
     std::unordered_map<MemberIndex, QString> m_names;

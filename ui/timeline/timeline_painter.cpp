@@ -3,6 +3,7 @@
 #include "ui/style/palette.h"
 #include "ui/timeline/bar_painter.h"
 #include "ui/timeline/lane_painter.h"
+#include "ui/timeline/now_column.h"
 #include "ui/timeline/rebalance_flags.h"
 #include "ui/timeline/time_ticks.h"
 #include "ui/timeline/timeline_lanes.h"
@@ -145,16 +146,15 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     LanePainter lanes(painter, scene);
     lanes.paintRow(0);
     const QRect scrolled = rows.adjusted(0, scene.layout.height(0), 0, 0);
-    painter.fillRect(scrolled.left(), scrolled.top() - 1, scrolled.width(), 1, scene.palette.border);
     painter.save();
     painter.setClipRect(scrolled, Qt::IntersectClip);
-    const auto first = scene.layout.rowAt(scene.layout.height(0) + scene.frame.scroll);
-    for (int number = first.value_or(scene.layout.rowCount()); number < scene.layout.rowCount(); ++number) {
-        if (scene.frame.rowRect(scene.layout, number).top() > rows.bottom()) {
-            break;
-        }
-        lanes.paintRow(number);
+    auto number = scene.layout.rowAt(scene.layout.height(0) + scene.frame.scroll);
+    while (number && scene.frame.rowRect(scene.layout, *number).top() <= rows.bottom()) {
+        lanes.paintRow(*number);
+        paintNowCell(painter, scene, *number);
+        number = scene.layout.rowAt(scene.layout.top(*number + 1));
     }
+    paintNowOfBand(painter, scene);
     lanes.finish();
     painter.restore();
     ground.paintGaps();
@@ -162,7 +162,10 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     painter.restore();
     ground.paintRuler();
     paintFlags(painter, scene);
-    paintLegend(painter, scene);
+    paintNowHeader(painter, scene);
+    if (scene.frame.hasLegend) {
+        paintLegend(painter, scene);
+    }
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/group_lanes.h"
+#include "ui/timeline/lane_status.h"
 #include "ui/timeline/timeline_frame.h"
 
 #include <QFont>
@@ -54,6 +55,8 @@ struct TimelineScene {
     std::int64_t nowMs = 0;       // what is still going ends here
     std::int64_t hoveredMs = -1;  // a line through the rows; -1: none
     bool hasFocus = false;
+    bool hasRowPerMember = false;
+    const LaneStatuses* statuses = nullptr;  // null: there is no Now column
 };
 
 // Paints the ruler and the rows that are in view: at most one mark a pixel and lane, but all errors.

@@ -18,14 +18,14 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kFewPartitions = 256;  // no more are opened unasked
-constexpr std::size_t kFewMembers = 12;      // of more, only those of the time in view have lanes
+constexpr std::size_t kFewMembers = 12;  // of more, only those of the time in view have lanes
 // A live view shows all that there is, within these, until somebody chooses another span.
 constexpr std::int64_t kFirstSpanMs = 60'000;
 constexpr std::int64_t kGrownSpanMs = 66 * 60'000;
 constexpr double kRoomAround = 0.04;  // of the time that is shown whole, on both sides
 constexpr int kNarrowGutter = 150;
 constexpr int kWideGutter = 210;
+constexpr int kNowWidth = 222;
 
 }  // namespace
 
@@ -38,10 +38,14 @@ TimelineView::TimelineView(QWidget* parent) : QAbstractScrollArea(parent), m_zon
     updateSizes();
 }
 
-void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive) {
+void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive, Statuses statuses) {
+    m_statuses = std::move(statuses);
     m_lanes.setTimeline(timeline);
     m_partitionsTouched = false;
     m_layout.setMembersOpen(true);
+    if (m_scale.width() > 1) {
+        m_scale.setWidth(frame().timeWidth());  // the Now column may have come or gone
+    }
     m_nowMs = timeline != nullptr ? timeline->lastMs : 0;
     updateLayout();
     verticalScrollBar()->setValue(0);
@@ -55,12 +59,17 @@ void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive) {
     }
 }
 
-void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs) {
-    const bool changed = m_lanes.update(timeline);
+void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs, Statuses statuses) {
+    const SharedTimeline before = shown();
+    const bool changed = m_lanes.update(timeline) || statuses != m_statuses;
+    m_statuses = std::move(statuses);
+    if (changed && before != nullptr && timeline != nullptr) {
+        followSelectedPartition(*before);
+    }
     const std::int64_t last = m_lanes.timeline() != nullptr ? m_lanes.timeline()->lastMs : 0;
     const std::int64_t now = std::max(nowMs, last);
-    // Less than a pixel is not seen.
-    if (!changed && static_cast<double>(now - m_nowMs) < std::max(1.0, m_scale.msPerPixel())) {
+    // Less than a pixel is not seen, but the Now column counts seconds.
+    if (!changed && static_cast<double>(now - m_nowMs) < std::clamp(m_scale.msPerPixel(), 1.0, 1000.0)) {
         return;
     }
     m_nowMs = now;
@@ -85,29 +94,83 @@ void TimelineView::setZone(const QTimeZone& zone) {
     viewport()->update();
 }
 
-void TimelineView::updateLayout() {
-    m_layout.setPartitions(m_lanes.partitionOrder());
-    if (!m_partitionsTouched) {
-        m_layout.setPartitionsOpen(m_layout.partitions().size() <= kFewPartitions);
+// A partition that only has offsets comes after the timeline's own, so its position can change.
+void TimelineView::followSelectedPartition(const TimelineSnapshot& before) {
+    if (!m_selection.row || m_selection.row->kind != LaneKind::Partition) {
+        return;
     }
+    const PartitionLane& selected = before.lanes.partitions[m_selection.row->index];
+    const auto& lanes = shown()->lanes.partitions;
+    if (!selected.intervals.empty() && m_selection.row->index < lanes.size()) {
+        return;
+    }
+    const auto found = std::ranges::find_if(lanes, [&selected](const PartitionLane& lane) {
+        return lane.partition == selected.partition && lane.topic == selected.topic;
+    });
+    if (found == lanes.end()) {
+        m_selection.row.reset();
+    } else {
+        m_selection.row->index = static_cast<std::uint32_t>(found - lanes.begin());
+    }
+}
+
+void TimelineView::updateLayout() {
+    if (!m_partitionsTouched) {
+        m_layout.setPartitionsOpen(true);
+    }
+    m_layout.setPartitions(m_lanes.partitionOrder());
     updateMembers();
+    if (m_layout.sizes().ownRows > 0) {
+        orderPartitionRows();
+    }
+}
+
+void TimelineView::orderPartitionRows() {
+    TimelineLanes::Rows order = m_lanes.partitionOrder();
+    if (const auto ownRows = static_cast<std::size_t>(m_layout.sizes().ownRows); ownRows > 0) {
+        const auto own = std::span(m_statuses->problems()).first(ownRows);
+        std::ranges::stable_partition(order, [own](std::uint32_t lane) { return std::ranges::count(own, lane) > 0; });
+    }
+    m_layout.setPartitions(std::move(order));
 }
 
 void TimelineView::updateMembers() {
     const bool areMany = m_lanes.timeline() != nullptr && m_lanes.timeline()->lanes.members.size() > kFewMembers;
-    m_layout.setMembers(areMany ? m_lanes.memberOrder(m_scale.fromMs(), m_scale.toMs()) : m_lanes.memberOrder());
+    if (m_hasRowPerMember) {
+        m_layout.setMembers(areMany ? m_lanes.memberOrder(m_scale.fromMs(), m_scale.toMs()) : m_lanes.memberOrder());
+    } else {
+        m_layout.setMemberRows(m_lanes.memberRows(m_scale.fromMs(), m_scale.toMs()));
+    }
+    updateSizes();
+}
+
+void TimelineView::setRowPerMember(bool isOn) {
+    m_hasRowPerMember = isOn;
+    updateMembers();
+}
+
+void TimelineView::setLegendVisible(bool isVisible) {
+    m_hasLegend = isVisible;
     updateSizes();
 }
 
 void TimelineView::updateSizes() {
     const int height = frame().rows().height() - Metrics::Spacing / 2;
-    const auto shown = [](bool isOpen, const auto& rows) { return isOpen ? static_cast<int>(rows.size()) : 0; };
-    m_layout.setSizes(fittingLaneSizes(height, shown(m_layout.areMembersOpen(), m_layout.members()),
-                                       shown(m_layout.arePartitionsOpen(), m_layout.partitions()),
-                                       QFontMetrics(smallFont()).height(), !m_partitionsTouched));
+    LaneCounts counts{.maySqueezeMembers = !m_hasRowPerMember,
+                      .mayBeBand = !m_partitionsTouched || !m_layout.arePartitionsOpen()};
+    counts.members = m_layout.areMembersOpen() ? static_cast<int>(m_layout.members().size()) : 0;
+    if (shown() != nullptr && m_layout.arePartitionsOpen()) {
+        counts.partitions = static_cast<int>(shown()->lanes.partitions.size());
+        counts.problems = m_statuses != nullptr ? static_cast<int>(m_statuses->problems().size()) : 0;
+    }
+    const int ownRows = m_layout.sizes().ownRows;
+    m_layout.setSizes(fittingLaneSizes(height, counts, QFontMetrics(smallFont()).height()));
+    if (m_layout.sizes().ownRows != ownRows) {
+        orderPartitionRows();
+    }
     verticalScrollBar()->setRange(0, std::max(0, m_layout.contentHeight() - height));
     verticalScrollBar()->setPageStep(std::max(0, height - m_layout.height(0)));
-    verticalScrollBar()->setSingleStep(m_layout.sizes().member);
+    verticalScrollBar()->setSingleStep(rowHeight());
     viewport()->update();
 }
 
@@ -128,8 +191,10 @@ std::int64_t TimelineView::dataBeginMs() const {
 TimelineFrame TimelineView::frame() const {
     TimelineFrame frame;
     frame.size = viewport()->size();
-    frame.gutter = std::clamp(frame.size.width() / 5, kNarrowGutter, kWideGutter);
-    frame.line = rowHeight() + 2;
+    frame.gutter = std::clamp(frame.size.width() / 6, kNarrowGutter, kWideGutter);
+    frame.line = rowHeight() - 1;
+    frame.nowWidth = m_statuses != nullptr ? std::min(scaledToFont(kNowWidth), frame.size.width() / 3) : 0;
+    frame.hasLegend = m_hasLegend;
     frame.scroll = verticalScrollBar()->value();
     return frame;
 }
@@ -224,9 +289,7 @@ void TimelineView::selectMoment(std::int64_t timeMs, MemberIndex member) {
 }
 
 void TimelineView::selectRebalance(std::uint32_t number) {
-    TimelineSelection selection = m_selection;
-    selection.rebalance = number;
-    selection.timeMs = -1;
+    const TimelineSelection selection{std::nullopt, -1, -1, number};
     if (m_lanes.timeline() != nullptr) {
         const auto& rebalances = m_lanes.timeline()->rebalances;
         const int at = rebalanceWithNumber(rebalances, number);
@@ -254,7 +317,9 @@ void TimelineView::goToRebalance(int step) {
     const int current = rebalanceWithNumber(rebalances, m_selection.rebalance);
     // From nowhere: the one nearest to the middle of the view on that side.
     int next = current + step;
-    if (current < 0) {
+    if (current < 0 && m_scale.isFollowing()) {
+        next = last;
+    } else if (current < 0) {
         const auto after = std::ranges::lower_bound(rebalances, m_scale.msAt(m_scale.width() / 2.0), {},
                                                     [](const Rebalance& one) { return one.span.fromMs; });
         next = static_cast<int>(after - rebalances.begin()) - (step < 0 ? 1 : 0);
@@ -281,6 +346,24 @@ std::optional<EventEvidence> TimelineView::evidence() const {
         default:
             return std::nullopt;
     }
+}
+
+const Rebalance* TimelineView::currentRebalance() const {
+    if (shown() == nullptr || shown()->rebalances.empty()) {
+        return nullptr;
+    }
+    const RebalanceList& all = shown()->rebalances;
+    const int selected = rebalanceWithNumber(all, m_selection.rebalance);
+    return selected >= 0 ? &all[static_cast<std::size_t>(selected)] : &all.back();
+}
+
+std::optional<std::int64_t> TimelineView::selectedMoment() const {
+    if (m_selection.timeMs >= 0) {
+        return m_selection.timeMs;
+    }
+    const Rebalance* selected = m_selection.rebalance > 0 ? currentRebalance() : nullptr;
+    return selected != nullptr && selected->span.toMs != kStillGoing ? std::optional(selected->span.toMs)
+                                                                     : std::nullopt;
 }
 
 QRect TimelineView::rowRect(LaneRow row) const {
@@ -338,7 +421,9 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
             .selection = highlighted,
             .nowMs = m_nowMs,
             .hoveredMs = m_hoveredMs,
-            .hasFocus = hasFocus()};
+            .hasFocus = hasFocus(),
+            .hasRowPerMember = m_hasRowPerMember,
+            .statuses = m_statuses.get()};
 }
 
 void TimelineView::paintPicture(QPainter& painter) {

@@ -18,35 +18,45 @@ namespace brokerscope {
 //           zooms in on them; a heading opens and closes
 //   keys    Left and Right pan, + and - zoom, Up, Down, PgUp and PgDn choose a row, Home and End its first and last
 //           moment, n and p (Shift+n) the next and previous rebalance, l follows, a shows all, Enter opens the
-//           evidence, Space opens a heading
+//           evidence, Space opens a heading, r gives each member a row of its own
 //
 // GUI thread.
 class TimelineView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
+    using Statuses = std::shared_ptr<const LaneStatuses>;  // of the same snapshot; null: no Now column
+
     explicit TimelineView(QWidget* parent = nullptr);
 
     // Null: nothing. Shows all of it, or follows where `isLive`.
-    void setTimeline(const SharedTimeline& timeline, bool isLive);
+    void setTimeline(const SharedTimeline& timeline, bool isLive, Statuses statuses = {});
     // The same group as it is now; time passed. What is still going ends at `nowMs`.
-    void refresh(const SharedTimeline& timeline, std::int64_t nowMs);
+    void refresh(const SharedTimeline& timeline, std::int64_t nowMs, Statuses statuses = {});
     void setWords(TimelineWords words);
     // Of the labels; the system's at first.
     void setZone(const QTimeZone& zone);
 
     const SharedTimeline& shown() const { return m_lanes.timeline(); }
     const TimeScale& scale() const { return m_scale; }
+    const Statuses& statuses() const { return m_statuses; }
     const LaneLayout& rows() const { return m_layout; }
     const TimelineSelection& selection() const { return m_selection; }
     // Of the row that is chosen, at the moment that is chosen; nothing where there is none.
     std::optional<EventEvidence> evidence() const;
+    // The selected rebalance, else the latest; null: there is none. Valid until the next refresh().
+    const Rebalance* currentRebalance() const;
+    // The selected moment, else the end of the selected rebalance.
+    std::optional<std::int64_t> selectedMoment() const;
 
     void setFollowing(bool following);
     void showSpan(std::int64_t ms);
     void showAll();
     void showRange(std::int64_t fromMs, std::int64_t toMs);
     void setPartitionsOpen(bool open);
+    void setRowPerMember(bool isOn);
+    bool hasRowPerMember() const { return m_hasRowPerMember; }
+    void setLegendVisible(bool isVisible);
     // 0: none. Comes into view.
     void selectRebalance(std::uint32_t number);
     void goToRebalance(int step);  // 1: the next one, -1: the one before
@@ -91,6 +101,8 @@ private:
     void updateMembers();
     std::optional<TimelineHit> hitAt(QPoint point);
     void updateLayout();
+    void followSelectedPartition(const TimelineSnapshot& before);
+    void orderPartitionRows();
     void growSpan();
     void updateSizes();
     void scaleChanged();
@@ -108,6 +120,7 @@ private:
     LaneLayout m_layout;
     TimeScale m_scale;
     TimelineWords m_words;
+    Statuses m_statuses;
     QTimeZone m_zone;
     TimelineSelection m_selection;
     std::int64_t m_nowMs = 0;
@@ -116,6 +129,8 @@ private:
     std::optional<QPoint> m_pressed;
     int m_draggedX = 0;
     bool m_isDragging = false;
+    bool m_hasRowPerMember = false;
+    bool m_hasLegend = false;
     bool m_saidFollowing = false;      // what followingChanged() said last
     bool m_partitionsTouched = false;  // opened or closed by hand; then they are no band
 };

@@ -46,7 +46,7 @@ void TimelineView::showToolTip(QPoint point, QPoint globalPoint) {
 void TimelineView::wheelEvent(QWheelEvent* event) {
     const QPoint delta = event->angleDelta();
     const bool sideways = std::abs(delta.x()) > std::abs(delta.y());
-    const bool overNames = event->position().x() < frame().gutter;
+    const bool overNames = event->position().x() < frame().gutter || event->position().x() > timeRight();
     if (sideways || event->modifiers().testFlag(Qt::ShiftModifier)) {
         m_scale.pan(-(sideways ? delta.x() : delta.y()) / kNotch * kPanPerNotch);
     } else if (overNames || event->modifiers().testFlag(Qt::AltModifier)) {
@@ -110,7 +110,10 @@ void TimelineView::mouseReleaseEvent(QMouseEvent* event) {
         m_isDragging = false;
         return;
     }
-    if (const auto hit = hitAt(event->pos()); hit && m_lanes.timeline() != nullptr && !chooseFlag(event->pos())) {
+    if ((rowRect({LaneKind::MembersHeading, 0}) & frame().nowColumn()).contains(event->pos())) {
+        setRowPerMember(!m_hasRowPerMember);
+    } else if (const auto hit = hitAt(event->pos());
+               hit && m_lanes.timeline() != nullptr && !chooseFlag(event->pos())) {
         choose(*hit);
     }
 }
@@ -138,12 +141,10 @@ void TimelineView::choose(const TimelineHit& hit) {
         return;
     }
     TimelineSelection selection = m_selection;
-    if (hit.part != TimelineHit::Part::Ruler) {
-        selection.row = hit.row;
-    }
+    selection.row = hit.row;
+    selection.interval = hit.interval;
     if (hit.part != TimelineHit::Part::Names) {
         selection.timeMs = hit.timeMs;
-        selection.interval = hit.interval;
         const RebalanceList& all = m_lanes.timeline()->rebalances;
         const int at = hit.rebalance >= 0 ? hit.rebalance : rebalanceBefore(all, hit.timeMs);
         selection.rebalance = at < 0 ? 0 : all[static_cast<std::size_t>(at)].number;
@@ -175,7 +176,10 @@ void TimelineView::moveRow(int rows) {
         // The same moment on the other row.
         const auto hit = hitAt({xOf(m_selection.timeMs), rowRect(row).center().y()});
         TimelineSelection selection = m_selection;
-        selection.interval = hit ? hit->interval : -1;
+        if (hit && hit->row && m_layout.numberOf(*hit->row) == m_layout.numberOf(row)) {
+            selection.row = hit->row;
+            selection.interval = hit->interval;
+        }
         select(selection);
     }
 }
@@ -195,9 +199,9 @@ bool TimelineView::runKey(const QKeyEvent& event) {
     };
     const double pan = m_scale.width() * kPanShare;
     const double middle = m_scale.width() / 2.0;
-    const int page = std::max(1, verticalScrollBar()->pageStep() / m_layout.sizes().member - 1);
+    const int page = std::max(1, verticalScrollBar()->pageStep() / verticalScrollBar()->singleStep() - 1);
     const bool shift = event.modifiers().testFlag(Qt::ShiftModifier);
-    const std::array<KeyHandler, 20> handlers = {
+    const std::array<KeyHandler, 21> handlers = {
         {{Qt::Key_Left, [&] { m_scale.pan(-pan); }},
          {Qt::Key_Right, [&] { m_scale.pan(pan); }},
          {Qt::Key_Plus, [&] { m_scale.zoom(kZoomPerNotch, middle); }},
@@ -212,6 +216,7 @@ bool TimelineView::runKey(const QKeyEvent& event) {
          {Qt::Key_N, [&] { goToRebalance(shift ? -1 : 1); }},
          {Qt::Key_P, [&] { goToRebalance(-1); }},
          {Qt::Key_L, [&] { setFollowing(!m_scale.isFollowing()); }},
+         {Qt::Key_R, [&] { setRowPerMember(!m_hasRowPerMember); }},
          {Qt::Key_A, [&] { showAll(); }},
          {Qt::Key_Return, [&] { Q_EMIT evidenceWanted(); }},
          {Qt::Key_Enter, [&] { Q_EMIT evidenceWanted(); }},

@@ -8,6 +8,9 @@ namespace {
 
 constexpr QChar kEllipsisMark{0x2026};
 constexpr qsizetype kMaxComparedLength = 1000;
+constexpr int kMinNameLetters = 20;  // within a line
+constexpr int kMaxNameLetters = 36;
+constexpr int kNameLetterStep = 8;
 
 // For each character: those with the lowest rank are left out first. Shared words go from the left and the first word
 // last. Then the words that differ are trimmed towards their differences.
@@ -23,6 +26,9 @@ std::vector<qsizetype> omissionRanks(const QString& name, const QList<qsizetype>
         const auto last = std::ranges::lower_bound(differences, end);
         for (qsizetype position = start; position < end; ++position) {
             qsizetype rank = start == 0 ? length : start;
+            if (start > 0 && !name[start].isLetterOrNumber()) {
+                rank = std::min(rank, ranks.back());  // a separator goes with the word before it
+            }
             for (auto difference = first; difference != last; ++difference) {
                 rank = std::max(rank, (2 * length) - std::abs(position - *difference));
             }
@@ -96,6 +102,28 @@ QString NameElider::elided(const QString& name, const QFontMetrics& metrics, int
         }
     }
     return metrics.elidedText(text, Qt::ElideLeft, width);
+}
+
+QString NameElider::elidedLine(const QString& line, const QFontMetrics& metrics, int width) const {
+    const QStringList words = line.left(kMaxComparedLength).split(u' ');
+    if (words.size() == 1) {
+        return elided(line, metrics, width);
+    }
+    QString text = words.join(u' ');
+    for (int letters = kMaxNameLetters; letters >= kMinNameLetters && metrics.horizontalAdvance(text) > width;
+         letters -= kNameLetterStep) {
+        QStringList shortened = words;
+        for (QString& word : shortened) {
+            // Settings and error codes are long words too, but no name begins like them.
+            const QString start = word.left(kMinNameLetters);
+            const auto name = std::ranges::lower_bound(m_names, start, std::less<>());
+            if (word.size() > letters && name != m_names.end() && name->startsWith(start)) {
+                word = elided(word, metrics, letters * metrics.averageCharWidth());
+            }
+        }
+        text = shortened.join(u' ');
+    }
+    return metrics.elidedText(text, Qt::ElideRight, width);
 }
 
 }  // namespace brokerscope

@@ -14,6 +14,8 @@ public:
 
     // At most `width` pixels wide. `name` need not be one of the names.
     QString elided(const QString& name, const QFontMetrics& metrics, int width) const;
+    // The same for a line of text: its long names are shortened first, and then its end is cut.
+    QString elidedLine(const QString& line, const QFontMetrics& metrics, int width) const;
 
 private:
     // The positions at which other names first differ from this one, ascending.

@@ -1,53 +1,34 @@
 #pragma once
 
-#include "core/groups/detail/group_lag.h"
 #include "ui/models/base/word_filter_model.h"
+#include "ui/models/groups/group_health.h"
 
 #include <QAbstractItemModel>
 
 #include <array>
-#include <functional>
 #include <vector>
 
 namespace brokerscope {
 
-// Groups under a heading for each type, by name. Two levels; a group that stays keeps its index when the list comes
-// again. GUI thread.
+// Groups under a heading for each GroupHealth::Section, by name. Two levels; a group that stays keeps its index when
+// the list comes again. GUI thread.
 class GroupListModel : public QAbstractItemModel {
     Q_OBJECT
 
 public:
-    enum Column : int {
-        NameColumn,
-        StateColumn,
-        MembersColumn,
-        CoordinatorColumn,
-        LagColumn,
-        RebalancesColumn,
-        ColumnCount
-    };
-    // May be asked on any column of a row.
     enum Role : int {
         GroupRole = Qt::UserRole + 1,  // QString: the group's id; invalid for a heading
-        StateRole,                     // QString: the protocol's word; empty: not known
-        SummaryRole,                   // QString: "Stable · 3 members · lag 1 204"
-        FlappingRole,                  // bool: GroupTimelines::isFlapping()
-        ProblemRole                    // QString: why no more is known; empty: none
-    };
-    // What timelines know of a group beyond the list.
-    struct Story {
-        int rebalances = -1;  // -1: nobody watches it
-        bool isFlapping = false;
-
-        bool operator==(const Story&) const = default;
+        SummaryRole,                   // QString: GroupHealth::summary()
+        SectionRole,                   // int: GroupHealth::Section, of a heading too
+        UrgentRole,                    // bool
+        KeywordsRole,                  // QString: its state and type
+        OrderRole                      // QString: ascends in the order of the list
     };
 
     using QAbstractItemModel::QAbstractItemModel;
 
     // The whole list, in any order. Of two with one name the first counts.
-    void setGroups(std::vector<GroupListing> groups);
-    void setStory(const std::string& group, Story story);
-    void setLag(const std::string& group, std::int64_t lag);
+    void setGroups(std::vector<GroupHealth> groups);
     QModelIndex indexOf(const std::string& group) const;          // invalid: it is not in the list
     const GroupListing* listing(const QModelIndex& index) const;  // null: a heading, or no such row
     int groupCount() const;
@@ -58,26 +39,19 @@ public:
     int columnCount(const QModelIndex& parent = {}) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
-    struct Entry {
-        GroupListing listing;
-        Story story;
-    };
-    using Family = std::vector<Entry>;  // by name
+    using Family = std::vector<GroupHealth>;  // by name
 
-    const Entry* entryOf(const QModelIndex& index) const;
-    void merge(int family, std::vector<GroupListing>&& groups);
-    void change(const std::string& group, const std::function<bool(Entry&)>& edit);
-    QVariant cell(const Entry& entry, int column) const;
-    QString summary(const Entry& entry) const;
-    QString toolTip(const Entry& entry) const;
+    const GroupHealth* entryOf(const QModelIndex& index) const;
+    void merge(int family, std::vector<GroupHealth>&& groups);
+    QString toolTip(const GroupHealth& entry) const;
 
-    std::array<Family, 5> m_families;  // in the order of the headings
+    std::array<Family, 4> m_families;  // in the order of the headings
 };
 
-// Shows groups whose name, state or type contains every word of a text, and the headings that have any.
+// Shows groups whose name, state, type or summary contains every word of a text, and the headings that have any. Urgent
+// groups come first.
 class GroupFilterModel : public WordFilterModel {
     Q_OBJECT
 

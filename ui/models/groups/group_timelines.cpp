@@ -1,5 +1,8 @@
 #include "ui/models/groups/group_timelines.h"
 
+#include "core/groups/member_names.h"
+#include "ui/models/groups/group_words.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -73,6 +76,20 @@ bool GroupTimelines::isFlapping(const std::string& group, std::int64_t nowMs) co
         }
     }
     return true;
+}
+
+QString GroupTimelines::rebalanceNews(const TimelineEvent& event, std::int64_t nowMs) const {
+    constexpr std::int64_t kNewsMs = 60'000;  // older events come from the history
+    const auto* began = std::get_if<RebalanceBegan>(&event.fact);
+    const SharedTimeline found = began != nullptr ? timeline(event.group) : nullptr;
+    if (found == nullptr || event.isCorrection || nowMs - event.timeMs >= kNewsMs) {
+        return {};
+    }
+    const QString trigger =
+        triggerText(found->lanes, {began->why, findMember(found->lanes, began->memberId), 0, {}, {}, {}});
+    const QString format =
+        event.certainty == Certainty::Inferred ? tr("%1 is rebalancing: %2 (inferred)") : tr("%1 is rebalancing: %2");
+    return format.arg(QString::fromStdString(event.group), trigger);
 }
 
 }  // namespace brokerscope

@@ -39,6 +39,8 @@ public:
     // timeout and one that a client's log has. Null: text logs show none. Valid until the next news.
     std::pair<std::string, const GroupIncident*> loggedTimeout() const;
     bool isFlapping(const std::string& group, std::int64_t nowMs) const;
+    // "payments is rebalancing: c-3 joined"; empty unless the event is the recent start of a rebalance.
+    QString rebalanceNews(const TimelineEvent& event, std::int64_t nowMs) const;
 
 Q_SIGNALS:
     // Each group once, by name; then what was concluded, by time.

@@ -43,6 +43,10 @@ QString spanText(std::int64_t ms) {
     return QString::fromStdString(millisecondsText(ms));
 }
 
+QString briefSpanText(std::int64_t ms) {
+    return spanText(ms).section(u' ', 0, 1);
+}
+
 RebalanceStory storyOf(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs,
                        const QTimeZone& zone) {
     return {QCoreApplication::translate("RebalanceStory", "Rebalance %1").arg(rebalance.number),

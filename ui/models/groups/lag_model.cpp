@@ -1,16 +1,17 @@
 #include "ui/models/groups/lag_model.h"
 
 #include "ui/models/base/value_format.h"
+#include "ui/models/groups/group_health.h"
+#include "ui/models/groups/group_words.h"
 
 #include <algorithm>
 #include <tuple>
-#include <utility>
 
 namespace brokerscope {
 namespace {
 
-auto placeOf(const PartitionLag& lag) {
-    return std::tie(lag.topic, lag.partition);
+auto placeOf(const LagRow& row) {
+    return std::tie(row.offsets->topic, row.offsets->partition);
 }
 
 QString offsetText(std::int64_t offset) {
@@ -21,20 +22,44 @@ QString distanceText(std::int64_t done, std::int64_t end) {
     return done < 0 || end < 0 ? QStringLiteral("–") : grouped(end - done);
 }
 
-// "+12/s"; nothing changes: "0/s".
-QString paceText(std::int64_t difference, std::int64_t ms) {
-    const double pace = static_cast<double>(difference) * 1000 / static_cast<double>(ms);
-    return QStringLiteral("%1%2/s")
-        .arg(difference > 0 ? QStringLiteral("+") : QString())
-        .arg(pace, 0, 'f', difference == 0 ? 0 : 1);
+QString paceText(std::int64_t perHour) {
+    return perHour < 0 ? QStringLiteral("–") : QString::fromStdString(hourlyRateText(perHour));
+}
+
+std::vector<TableColumn<LagRow>> lagColumns() {
+    return {
+        {LagModel::tr("Partition"), [](LagRow row) { return QString::fromStdString(partitionOfLag(*row.offsets)); }},
+        {LagModel::tr("Verdict"), [](LagRow row) { return lagStateText(row.verdict->state); }},
+        {LagModel::tr("Lag"), [](LagRow row) { return row.offsets->lag ? grouped(*row.offsets->lag) : offsetText(-1); },
+         true},
+        {LagModel::tr("Age"),
+         [](LagRow row) { return row.verdict->ageMs < 0 ? offsetText(-1) : spanText(row.verdict->ageMs); }, true,
+         LagModel::tr("Age of the oldest unread record")},
+        {LagModel::tr("Committed"), [](LagRow row) { return offsetText(row.offsets->done); }, true},
+        {LagModel::tr("Log end"), [](LagRow row) { return offsetText(row.offsets->logEnd); }, true},
+        {LagModel::tr("Written"), [](LagRow row) { return paceText(row.verdict->writtenPerHour); }, true},
+        {LagModel::tr("Read"), [](LagRow row) { return paceText(row.verdict->readPerHour); }, true},
+        {LagModel::tr("LSO"), [](LagRow row) { return offsetText(row.offsets->lastStable); }, true,
+         LagModel::tr("Last stable offset")},
+        {LagModel::tr("Lag (read_committed)"),
+         [](LagRow row) { return distanceText(row.offsets->done, row.offsets->lastStable); }, true,
+         LagModel::tr("Lag of a read_committed consumer, measured to the last stable offset")}};
 }
 
 }  // namespace
 
+LagRow lagRow(const GroupLag& lag, std::size_t at) {
+    static const PartitionVerdict kUnknown;
+    const bool isJudged = lag.status != nullptr && at < lag.status->partitions.size();
+    return {&(*lag.partitions)[at], isJudged ? &lag.status->partitions[at] : &kUnknown};
+}
+
+LagModel::LagModel(QObject* parent) : ColumnModel(lagColumns(), parent) {}
+
 void LagModel::clear() {
     beginResetModel();
     m_now = {};
-    m_before = {};
+    m_rows.clear();
     endResetModel();
 }
 
@@ -43,96 +68,31 @@ void LagModel::take(const GroupLag& lag) {
         m_now.problem = lag.problem;
         return;
     }
-    const int rows = rowCount();
-    const bool stays = rows > 0 && std::ranges::equal(*lag.partitions, *m_now.partitions, {}, placeOf, placeOf);
+    std::vector<LagRow> rows;
+    for (std::size_t at = 0; at < lag.partitions->size(); ++at) {
+        rows.push_back(lagRow(lag, at));
+    }
+    std::ranges::stable_partition(rows, [](LagRow row) { return isLagProblem(row.verdict->state); });
+    const bool stays = !rows.empty() && std::ranges::equal(rows, m_rows, {}, placeOf, placeOf);
     if (!stays) {
         beginResetModel();
     }
-    m_before = std::exchange(m_now, lag);
+    m_now = lag;
+    m_rows = std::move(rows);
     if (!stays) {
         endResetModel();
     } else {
-        Q_EMIT dataChanged(index(0, 0), index(rows - 1, ColumnCount - 1));
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
     }
-}
-
-const PartitionLag* LagModel::before(const PartitionLag& row) const {
-    if (m_before.partitions == nullptr || m_before.timeMs >= m_now.timeMs) {
-        return nullptr;
-    }
-    const auto found = std::ranges::lower_bound(*m_before.partitions, placeOf(row), {}, placeOf);
-    return found != m_before.partitions->end() && placeOf(*found) == placeOf(row) ? &*found : nullptr;
 }
 
 int LagModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() || m_now.partitions == nullptr ? 0 : static_cast<int>(m_now.partitions->size());
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
-int LagModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QString LagModel::cell(const PartitionLag& row, int column) const {
-    const PartitionLag* then = before(row);
-    const std::int64_t ms = m_now.timeMs - m_before.timeMs;
-    switch (column) {
-        case PartitionColumn:
-            return QStringLiteral("%1-%2").arg(QString::fromStdString(row.topic)).arg(row.partition);
-        case DoneColumn:
-            return offsetText(row.done);
-        case EndColumn:
-            return offsetText(row.logEnd);
-        case StableColumn:
-            return offsetText(row.lastStable);
-        case LagColumn:
-            return row.lag ? grouped(*row.lag) : QStringLiteral("–");
-        case StableLagColumn:
-            return distanceText(row.done, row.lastStable);
-        case TrendColumn:
-            return then != nullptr && then->lag && row.lag ? paceText(*row.lag - *then->lag, ms) : QStringLiteral("–");
-        case PaceColumn:
-            return then != nullptr && then->done >= 0 && row.done >= 0 ? paceText(row.done - then->done, ms)
-                                                                       : QStringLiteral("–");
-        default:
-            return {};
-    }
-}
-
-QVariant LagModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const PartitionLag& row = (*m_now.partitions)[static_cast<std::size_t>(index.row())];
-    switch (role) {
-        case Qt::DisplayRole:
-            return cell(row, index.column());
-        case Qt::ToolTipRole:
-            return row.problem.empty() ? QVariant() : QVariant(QString::fromStdString(row.problem));
-        case Qt::TextAlignmentRole:
-            return QVariant::fromValue((index.column() == PartitionColumn ? Qt::AlignLeft : Qt::AlignRight) |
-                                       Qt::AlignVCenter);
-        default:
-            return {};
-    }
-}
-
-QVariant LagModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && section != PartitionColumn) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (role == Qt::ToolTipRole && section == StableLagColumn) {
-        return tr("Lag of a read_committed consumer, measured to the last stable offset");
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    return QStringList{tr("Partition"),   tr("Committed"),   tr("Log end"),
-                       tr("Last stable"), tr("Lag"),         tr("Lag (read_committed)"),
-                       tr("Lag rate"),    tr("Consume rate")}
-        .value(section);
+QVariant LagModel::rowData(const LagRow& row, int role) const {
+    const std::string& tip = row.offsets->problem.empty() ? row.verdict->reason : row.offsets->problem;
+    return role == Qt::ToolTipRole && !tip.empty() ? QString::fromStdString(tip) : QVariant();
 }
 
 }  // namespace brokerscope

@@ -1,30 +1,24 @@
 #pragma once
 
-#include "core/groups/detail/group_lag.h"
-
-#include <QAbstractTableModel>
+#include "core/groups/detail/lag_status.h"
+#include "ui/models/base/column_model.h"
 
 namespace brokerscope {
 
-// How far a group is behind in each partition, as the last reading tells it, and how that changes since the one before.
-// Ascending by topic and partition. GUI thread.
-class LagModel : public QAbstractTableModel {
+struct LagRow {
+    const PartitionLag* offsets;
+    const PartitionVerdict* verdict;
+};
+// `at` is a position in `lag.partitions`. Without a status, the verdict is unknown. Points into `lag`.
+LagRow lagRow(const GroupLag& lag, std::size_t at);
+
+// The offsets and verdict of each partition of a group at the last reading: problems first, then ascending by topic and
+// partition. GUI thread.
+class LagModel : public ColumnModel<LagRow> {
     Q_OBJECT
 
 public:
-    enum Column : int {
-        PartitionColumn,
-        DoneColumn,    // committed; of share groups the start offset
-        EndColumn,     // the high watermark
-        StableColumn,  // the last stable offset: a read_committed consumer goes no further
-        LagColumn,     // up to the end
-        StableLagColumn,
-        TrendColumn,  // of the lag, a second
-        PaceColumn,   // what is done, a second
-        ColumnCount
-    };
-
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit LagModel(QObject* parent = nullptr);
 
     void clear();
     // A reading of the group that is shown. Without partitions it is a gap: what was read before stays.
@@ -33,16 +27,14 @@ public:
     const std::string& problem() const { return m_now.problem; }
 
     int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    LagRow rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
+
+protected:
+    QVariant rowData(const LagRow& row, int role) const override;
 
 private:
-    const PartitionLag* before(const PartitionLag& row) const;  // null: it was not read before
-    QString cell(const PartitionLag& row, int column) const;
-
     GroupLag m_now;
-    GroupLag m_before;
+    std::vector<LagRow> m_rows;
 };
 
 }  // namespace brokerscope

@@ -4,8 +4,6 @@
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/timeline/timeline_colours.h"
-#include "ui/widgets/badge.h"
 
 #include <QApplication>
 #include <QPainter>
@@ -14,8 +12,8 @@ namespace brokerscope {
 namespace {
 
 constexpr int kDot = 8;
-constexpr int kLeft = 12;
-constexpr int kTextLeft = kLeft + kDot + 8;
+constexpr int kLeft = 9;
+constexpr int kTextLeft = kLeft + kDot + 6;
 constexpr int kLineRoom = 18;
 
 void paintHeading(QPainter& painter, const QStyleOptionViewItem& option, const QString& text, const Palette& palette) {
@@ -26,13 +24,17 @@ void paintHeading(QPainter& painter, const QStyleOptionViewItem& option, const Q
     painter.drawText(option.rect.adjusted(kLeft, 0, 0, -3), Qt::AlignLeft | Qt::AlignBottom, text);
 }
 
-// Filled where the group has members, hollow where it is empty or nothing is known.
-void paintDot(QPainter& painter, const QRect& row, const QString& state, const Palette& palette) {
-    const QColor colour = stateAccent(palette, state.toStdString());
+// Hollow where there is no verdict.
+void paintDot(QPainter& painter, const QRect& row, const QModelIndex& group, const Palette& palette) {
+    const auto section = static_cast<GroupHealth::Section>(group.data(GroupListModel::SectionRole).toInt());
+    QColor colour = section == GroupHealth::Section::Healthy ? palette.ok : palette.muted;
+    if (section == GroupHealth::Section::Attention) {
+        colour = group.data(GroupListModel::UrgentRole).toBool() ? palette.error : palette.warning;
+    }
     const QRectF dot(row.left() + kLeft + 0.5, row.top() + 9.5, kDot - 1, kDot - 1);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(colour);
-    painter.setBrush(state.isEmpty() || state == QLatin1String("Empty") ? QBrush(Qt::NoBrush) : QBrush(colour));
+    painter.setBrush(section >= GroupHealth::Section::NoVerdict ? QBrush(Qt::NoBrush) : QBrush(colour));
     painter.drawEllipse(dot);
     painter.setRenderHint(QPainter::Antialiasing, false);
 }
@@ -44,31 +46,29 @@ void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->save();
     const QString group = index.data(GroupListModel::GroupRole).toString();
     if (!index.data(GroupListModel::GroupRole).isValid()) {
-        paintHeading(*painter, option, index.data().toString(), palette);
+        const QString title = index.data().toString();
+        const bool isOpen = option.state.testFlag(QStyle::State_Open);
+        if (option.state.testFlag(QStyle::State_HasFocus)) {
+            painter->fillRect(option.rect, palette.alternate);
+        }
+        paintHeading(*painter, option,
+                     isOpen ? title : tr("%1 (%L2)  ▸").arg(title).arg(index.model()->rowCount(index)), palette);
         painter->restore();
         return;
     }
     const QStyle* style = option.widget != nullptr ? option.widget->style() : QApplication::style();
     style->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-    const QString state = index.data(GroupListModel::StateRole).toString();
-    paintDot(*painter, option.rect, state, palette);
+    paintDot(*painter, option.rect, index, palette);
     QRect name = option.rect.adjusted(kTextLeft, 4, -Metrics::Spacing, 0);
     name.setHeight(kLineRoom);
-    if (index.data(GroupListModel::FlappingRole).toBool()) {
-        const int width = Badge(tr("flapping"), StatusKind::Warning).sizeHint().width();
-        Badge::paint(*painter, QRect(name.right() - width, name.top(), width, name.height()), tr("flapping"),
-                     StatusKind::Warning, palette);
-        name.setRight(name.right() - width - Metrics::Spacing);
-    }
     painter->setFont(option.font);
     painter->setPen(palette.text);
     painter->drawText(name, Qt::AlignLeft | Qt::AlignVCenter,
-                      QFontMetrics(option.font).elidedText(group, Qt::ElideMiddle, name.width()));
+                      m_names.elided(group, QFontMetrics(option.font), name.width()));
     const QRect summary(option.rect.left() + kTextLeft, name.bottom(),
                         option.rect.width() - kTextLeft - Metrics::Spacing, kLineRoom);
-    const bool hasProblem = !index.data(GroupListModel::ProblemRole).toString().isEmpty();
     painter->setFont(smallFont());
-    painter->setPen(hasProblem ? palette.warning : palette.muted);
+    painter->setPen(palette.muted);
     painter->drawText(
         summary, Qt::AlignLeft | Qt::AlignVCenter,
         QFontMetrics(smallFont())

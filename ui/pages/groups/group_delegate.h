@@ -1,19 +1,25 @@
 #pragma once
 
+#include "ui/widgets/name_elider.h"
+
 #include <QStyledItemDelegate>
 
 namespace brokerscope {
 
-// Draws the list of groups: a dot in the colour of the state, the name, a second line with state, members and lag, and
-// a mark where a group flaps or where nothing is known of it.
+// Draws the list of groups: a dot in the colour of the verdict, the name, and a second line with the summary.
 class GroupDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
+    void setNames(const QStringList& names) { m_names = NameElider(names); }
+
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
+
+private:
+    NameElider m_names;
 };
 
 }  // namespace brokerscope

@@ -1,7 +1,6 @@
 #include "ui/pages/groups/group_facts.h"
 
 #include "core/text/detail/group_labels.h"
-#include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_words.h"
 
 #include <QCoreApplication>
@@ -25,9 +24,6 @@ QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* time
         if (listing->row.coordinator >= 0) {
             facts.append(
                 QCoreApplication::translate("GroupFacts", "coordinator: broker %1").arg(listing->row.coordinator));
-        }
-        if (listing->lag >= 0) {
-            facts.append(QCoreApplication::translate("GroupFacts", "lag %1").arg(grouped(listing->lag)));
         }
     }
     facts.removeAll(QString());

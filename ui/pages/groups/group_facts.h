@@ -7,7 +7,7 @@
 
 namespace brokerscope {
 
-// The chips beside a group's name: "Stable", "consumer", "epoch 17", "lag 14". Either argument may be null.
+// The chips beside a group's name: "Stable", "consumer", "epoch 17". Either argument may be null.
 QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline);
 
 }  // namespace brokerscope

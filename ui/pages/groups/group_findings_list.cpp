@@ -1,19 +1,62 @@
 #include "ui/pages/groups/group_findings_list.h"
 
-#include "core/text/assignment_text.h"
 #include "ui/forms/severity_kind.h"
+#include "ui/pages/groups/selection_details.h"
 #include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/style/palette.h"
 #include "ui/widgets/status_kind.h"
 
 #include <algorithm>
 
+#include <QKeyEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QStyledItemDelegate>
+
 namespace brokerscope {
+namespace {
+
+constexpr int kFoldedFindings = 2;
+constexpr int kUnfoldedFindings = 6;  // the rest scrolls, so that the window fits a small screen
+
+}  // namespace
+
+class GroupFindingsList::Delegate : public QStyledItemDelegate {
+public:
+    explicit Delegate(GroupFindingsList& list) : QStyledItemDelegate(&list), m_list(list) {}
+
+    QSize sizeHint(const QStyleOptionViewItem& /*option*/, const QModelIndex& /*index*/) const override {
+        return {0, rowHeight()};
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const std::vector<RowLink> links = m_list.linksOf(index.row());
+        QStyleOptionViewItem cell = option;
+        initStyleOption(&cell, index);
+        const int left = m_list.style()->subElementRect(QStyle::SE_ItemViewItemText, &cell, &m_list).left();
+        const int right = links.empty() ? cell.rect.right() : links.back().rect.left();
+        const int width = right - left - Metrics::CellRoom;
+        if (cell.text.endsWith(u')') && cell.fontMetrics.horizontalAdvance(cell.text) > width) {
+            cell.text = cell.text.left(cell.text.lastIndexOf(QLatin1String(" (")));  // Details has it
+        }
+        cell.text = m_list.m_names.of(m_list.m_timeline).elidedLine(cell.text, cell.fontMetrics, width);
+        m_list.style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, &m_list);
+        painter->setPen(Palette::of(cell.palette).accent);
+        for (const RowLink& link : links) {
+            painter->drawText(link.rect, Qt::AlignCenter, link.text);
+        }
+    }
+
+private:
+    GroupFindingsList& m_list;
+};
 
 GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent), m_links(new FindingLinks(parent)) {
     setAccessibleName(tr("Findings of the group"));
-    setWordWrap(true);
-    setResizeMode(Adjust);
-    setVerticalScrollMode(ScrollPerPixel);
+    setItemDelegate(new Delegate(*this));
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     hide();
@@ -39,17 +82,12 @@ void GroupFindingsList::setFindings(std::vector<Finding> findings) {
     const QSignalBlocker blocker(this);
     const Finding selected =
         selectedItems().isEmpty() ? Finding() : m_findings[static_cast<std::size_t>(row(selectedItems().front()))];
+    const int scrolled = verticalScrollBar()->value();
     clear();
     m_findings = std::move(findings);
     for (const Finding& finding : m_findings) {
         const StatusKind kind = kindOf(finding.severity);
-        const QString sentence =
-            finding.certainty == Certainty::Inferred ? tr("%1: %2 (inferred). %3") : tr("%1: %2. %3");
-        auto* item = new QListWidgetItem(icon(statusIconName(kind), statusIconRole(kind)),
-                                         sentence.arg(QString::fromStdString(finding.title),
-                                                      QString::fromStdString(escapedName(finding.message)),
-                                                      QString::fromStdString(finding.advice)),
-                                         this);
+        auto* item = new QListWidgetItem(icon(statusIconName(kind), statusIconRole(kind)), findingLine(finding), this);
         item->setToolTip(QString::fromStdString(finding.code));
         item->setData(Qt::AccessibleDescriptionRole, statusName(kind));
         if (finding.code == selected.code && finding.subject == selected.subject && finding.cause == selected.cause) {
@@ -57,37 +95,72 @@ void GroupFindingsList::setFindings(std::vector<Finding> findings) {
         }
     }
     setVisible(count() > 0);
-    if (count() > 1 && selectedItems().isEmpty()) {
-        setCurrentRow(0);  // shows whose links they are
-    }
     m_links->setFinding(this->selected());
-    fitRows();
-}
-
-// The style gives every row the height of one line. The width leaves room for the icon and a scroll bar.
-void GroupFindingsList::fitRows() {
-    const int line = fontMetrics().height();
-    const QRect room(0, 0, std::max(line, width() - 4 * line), 0);
-    for (int at = 0; at < count(); ++at) {
-        item(at)->setSizeHint(
-            {0, fontMetrics().boundingRect(room, Qt::TextWordWrap, item(at)->text()).height() + line / 2});
-    }
+    doItemsLayout();
+    verticalScrollBar()->setValue(scrolled);
     updateGeometry();
 }
 
-QSize GroupFindingsList::sizeHint() const {
-    constexpr int kMaxRows = 3;
-    constexpr int kMaxLines = 8;  // the rest scrolls, so that the window fits a small screen
-    int height = 0;
-    for (int at = 0; at < std::min(count(), kMaxRows); ++at) {
-        height += item(at)->sizeHint().height();
-    }
-    return {QListWidget::sizeHint().width(), std::min(height, kMaxLines * fontMetrics().height()) + 2 * frameWidth()};
+void GroupFindingsList::deselect() {
+    const QSignalBlocker blocker(this);
+    setCurrentIndex({});
+    m_links->setFinding(selected());
 }
 
-void GroupFindingsList::resizeEvent(QResizeEvent* event) {
-    QListWidget::resizeEvent(event);
-    fitRows();
+int GroupFindingsList::shownRows() const {
+    return std::min(count(), m_isUnfolded ? kUnfoldedFindings : kFoldedFindings);
+}
+
+std::vector<GroupFindingsList::RowLink> GroupFindingsList::linksOf(int row) const {
+    std::vector<RowLink> links;
+    if (row < 0 || row >= std::ssize(m_findings)) {
+        return links;
+    }
+    if (const int more = count() - kFoldedFindings;
+        more > 0 && row == verticalScrollBar()->value() + kFoldedFindings - 1) {
+        const QString unfold = more == 1 ? tr("1 more finding ▾") : tr("%1 more findings ▾").arg(more);
+        links.push_back({m_isUnfolded ? tr("Fewer findings ▴") : unfold, {}, false});
+    }
+    if (m_findings[static_cast<std::size_t>(row)].blockingRecords.size() == 1) {
+        links.push_back({tr("Open that record"), {}, true});
+    }
+    QRect room = visualItemRect(item(row));
+    for (RowLink& link : links) {
+        link.rect = room;
+        link.rect.setLeft(room.right() - fontMetrics().horizontalAdvance(link.text) - Metrics::CellRoom);
+        room.setRight(link.rect.left() - 1);
+    }
+    return links;
+}
+
+QSize GroupFindingsList::sizeHint() const {
+    return {QListWidget::sizeHint().width(), shownRows() * rowHeight() + 2 * frameWidth()};
+}
+
+void GroupFindingsList::mousePressEvent(QMouseEvent* event) {
+    const int pressed = indexAt(event->pos()).row();
+    const std::vector<RowLink> links = linksOf(pressed);
+    const auto link =
+        std::ranges::find_if(links, [event](const RowLink& one) { return one.rect.contains(event->pos()); });
+    if (link == links.end() || event->button() != Qt::LeftButton) {
+        QListWidget::mousePressEvent(event);
+    } else if (link->opensRecord) {
+        setCurrentRow(pressed);
+        Q_EMIT m_links->clicked(FindingLinks::Link::Record);
+    } else {
+        m_isUnfolded = !m_isUnfolded;
+        setVerticalScrollBarPolicy(m_isUnfolded ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
+        updateGeometry();
+    }
+}
+
+void GroupFindingsList::keyPressEvent(QKeyEvent* event) {
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) {
+        QListWidget::keyPressEvent(event);
+    } else {
+        Q_EMIT m_links->clicked(selected().blockingRecords.size() == 1 ? FindingLinks::Link::Record
+                                                                       : FindingLinks::Link::Evidence);
+    }
 }
 
 }  // namespace brokerscope

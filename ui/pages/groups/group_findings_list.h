@@ -2,12 +2,13 @@
 
 #include "core/findings/finding.h"
 #include "ui/pages/parts/finding_links.h"
+#include "ui/timeline/group_names.h"
 
 #include <QListWidget>
 
 namespace brokerscope {
 
-// The findings of one group, each with its advice; hidden while there are none. GUI thread.
+// The findings of one group, a line each; hidden while there are none. Enter opens a blocking record. GUI thread.
 class GroupFindingsList : public QListWidget {
     Q_OBJECT
 
@@ -15,6 +16,8 @@ public:
     explicit GroupFindingsList(QWidget* parent);
 
     void setFindings(std::vector<Finding> findings);
+    void setTimeline(SharedTimeline timeline) { m_timeline = std::move(timeline); }  // for its names; may be null
+    void deselect();
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
@@ -26,13 +29,24 @@ Q_SIGNALS:
     void findingSelected(const brokerscope::Finding& finding);
 
 protected:
-    void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void fitRows();
+    class Delegate;
+    struct RowLink {
+        QString text;
+        QRect rect;
+        bool opensRecord = false;  // else it folds or unfolds the list
+    };
+    std::vector<RowLink> linksOf(int row) const;  // from right to left
+    int shownRows() const;
 
     FindingLinks* m_links;  // for the owner to place
     std::vector<Finding> m_findings;
+    SharedTimeline m_timeline;
+    GroupNames m_names;
+    bool m_isUnfolded = false;
 };
 
 }  // namespace brokerscope

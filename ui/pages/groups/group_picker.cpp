@@ -6,9 +6,10 @@
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/search_field.h"
 
-#include <QHeaderView>
 #include <QTreeView>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace brokerscope {
 
@@ -27,10 +28,18 @@ GroupPicker::GroupPicker(QWidget* parent)
         expand();
     });
     connect(m_filter, &SearchField::resultsWanted, m_list, [this] { m_list->setFocus(Qt::ShortcutFocusReason); });
-    connect(m_filtered, &QAbstractItemModel::rowsInserted, m_list, &QTreeView::expandAll);
+    connect(m_list, &QTreeView::clicked, this, &GroupPicker::toggle);
+    connect(m_list, &QTreeView::activated, this, [this](const QModelIndex& index) {
+        if (index.parent().isValid()) {
+            Q_EMIT groupActivated();
+        } else if (!m_list->isExpanded(index)) {
+            toggle(index);
+        }
+    });
     connect(m_list->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& index) {
         const QString group = index.data(GroupListModel::GroupRole).toString();
-        if (!group.isEmpty()) {
+        if (!group.isEmpty() && !signalsBlocked()) {
+            m_selected = group;
             Q_EMIT chosen(group);
         }
     });
@@ -43,7 +52,8 @@ GroupPicker::GroupPicker(QWidget* parent)
 
 void GroupPicker::setUpList() {
     m_list->setModel(m_filtered);
-    m_list->setItemDelegate(new GroupDelegate(m_list));
+    m_delegate = new GroupDelegate(m_list);
+    m_list->setItemDelegate(m_delegate);
     m_list->setAccessibleName(tr("Groups"));
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
@@ -51,22 +61,30 @@ void GroupPicker::setUpList() {
     m_list->setIndentation(0);
     m_list->setUniformRowHeights(false);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->header()->setStretchLastSection(false);
-    m_list->header()->setSectionResizeMode(GroupListModel::NameColumn, QHeaderView::Stretch);
-    for (int column = GroupListModel::StateColumn; column < GroupListModel::ColumnCount; ++column) {
-        m_list->setColumnHidden(column, true);
-    }
 }
 
-void GroupPicker::setGroups(const std::vector<GroupListing>& groups) {
-    const std::string selected = m_list->currentIndex().data(GroupListModel::GroupRole).toString().toStdString();
+void GroupPicker::setGroups(std::vector<GroupHealth> groups) {
+    QStringList names;
+    for (const GroupHealth& group : groups) {
+        names.append(QString::fromStdString(group.listing.group));
+    }
+    if (names != std::exchange(m_names, names)) {
+        m_delegate->setNames(names);
+    }
+    if (groups.empty()) {
+        m_selected.clear();
+    }
+    const bool isOnHeading = m_list->currentIndex().isValid() && !m_list->currentIndex().parent().isValid();
     // A group that changes its section is removed and inserted, and Qt selects a neighbour in between.
     const QSignalBlocker blocker(this);
-    m_model->setGroups(groups);
-    const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(selected));
-    if (index != m_list->currentIndex()) {
+    m_list->setAutoScroll(false);
+    m_model->setGroups(std::move(groups));
+    const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(m_selected.toStdString()));
+    if (index != m_list->currentIndex() && !isOnHeading) {
         m_list->setCurrentIndex(index);
     }
+    m_list->setAutoScroll(true);
+    expand();
 }
 
 bool GroupPicker::choose(const QString& group) {
@@ -75,6 +93,8 @@ bool GroupPicker::choose(const QString& group) {
         return false;
     }
     m_list->setCurrentIndex(index);
+    m_opened.erase(index.data(GroupListModel::SectionRole).toInt());
+    expand();
     m_list->scrollTo(index);
     return true;
 }
@@ -90,7 +110,23 @@ std::set<std::string> GroupPicker::visibleGroups() const {
 }
 
 void GroupPicker::expand() {
-    m_list->expandAll();
+    constexpr int kFewEmptyGroups = 5;
+    for (int row = 0; row < m_filtered->rowCount(); ++row) {
+        const QModelIndex heading = m_filtered->index(row, 0);
+        const int section = heading.data(GroupListModel::SectionRole).toInt();
+        const bool isFolded = section == static_cast<int>(GroupHealth::Section::Empty) && row > 0 &&
+                              m_filtered->rowCount(heading) > kFewEmptyGroups &&
+                              m_list->currentIndex().parent() != heading;
+        const bool isOpen = m_opened.contains(section) ? m_opened.at(section) : !isFolded;
+        m_list->setExpanded(heading, isOpen || !m_filter->text().isEmpty());
+    }
+}
+
+void GroupPicker::toggle(const QModelIndex& heading) {
+    if (!heading.parent().isValid()) {
+        m_opened[heading.data(GroupListModel::SectionRole).toInt()] = !m_list->isExpanded(heading);
+        expand();
+    }
 }
 
 void GroupPicker::focusFilter() {

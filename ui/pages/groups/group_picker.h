@@ -2,6 +2,7 @@
 
 #include <QWidget>
 
+#include <map>
 #include <set>
 #include <string>
 
@@ -11,10 +12,11 @@ namespace brokerscope {
 
 class GroupFilterModel;
 class GroupListModel;
-struct GroupListing;
+class GroupDelegate;
+struct GroupHealth;
 class SearchField;
 
-// The list of groups, under headings by their type, and a filter over it. GUI thread.
+// The list of groups, under headings by their verdict, and a filter over it. GUI thread.
 class GroupPicker : public QWidget {
     Q_OBJECT
 
@@ -25,23 +27,29 @@ public:
     bool choose(const QString& group);
     // Those whose rows are at least partly within the viewport.
     std::set<std::string> visibleGroups() const;
-    void expand();
     void focusFilter();
-    void setGroups(const std::vector<GroupListing>& groups);  // the selection stays on its group
+    void setGroups(std::vector<GroupHealth> groups);  // the selection stays on its group
     GroupListModel& model() const { return *m_model; }
     QTreeView& list() const { return *m_list; }
 
 Q_SIGNALS:
     // Never empty: a filter or a list that lacks the chosen group leaves it as it is.
     void chosen(const QString& group);
+    void groupActivated();  // with Enter or a double click
 
 private:
     void setUpList();
+    void expand();
+    void toggle(const QModelIndex& heading);
 
     GroupListModel* m_model = nullptr;
     GroupFilterModel* m_filtered = nullptr;
     SearchField* m_filter = nullptr;
     QTreeView* m_list = nullptr;
+    GroupDelegate* m_delegate = nullptr;
+    QStringList m_names;
+    QString m_selected;
+    std::map<int, bool> m_opened;  // by section, as the user left it
 };
 
 }  // namespace brokerscope

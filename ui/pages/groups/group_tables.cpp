@@ -1,6 +1,7 @@
 #include "ui/pages/groups/group_tables.h"
 
 #include "core/groups/group_moment.h"
+#include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/groups/assignment_model.h"
@@ -9,6 +10,7 @@
 #include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/groups/member_chip_delegate.h"
 #include "ui/pages/groups/sequence_view.h"
@@ -26,6 +28,8 @@
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStackedWidget>
+#include <QTabBar>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -39,16 +43,18 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     , m_rebalances(new RebalanceModel(this))
     , m_lag(new LagModel(this))
     , m_title(new TitleBar({}, TitleBar::Height::Panel, this))
-    , m_choice(new SegmentedControl(
-          {tr("Moves"), tr("Members"), tr("Assignment"), tr("Rebalances"), tr("Lag"), tr("Evidence"), tr("Sequence")},
-          this))
+    , m_choice(new QTabBar(this))
     , m_stack(new QStackedWidget(this)) {
     setFrameShape(QFrame::StyledPanel);
-    m_choice->setAccessibleName(tr("Table"));
-    m_title->addBefore(m_choice);
+    setUpTitle();
     m_moveTable = makeTable(*m_moves, tr("Partitions that the rebalance moved"));
     m_noMoves = new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
-    m_stack->addWidget(m_moveTable);
+    m_moveTable->horizontalHeader()->setStretchLastSection(false);
+    m_moveTable->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    m_moveTable->horizontalHeader()->setSectionResizeMode(m_moves->columnCount() - 1, QHeaderView::ResizeToContents);
+    m_details = new GroupDetails(m_moveTable, this);
+    m_stack->addWidget(m_details);
+    m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_memberTable = makeTable(*m_members, tr("Members"));
     // States are long words, and mostly the same.
     m_memberTable->horizontalHeader()->moveSection(MembersModel::StateColumn, MembersModel::CurrentColumn);
@@ -56,11 +62,13 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_stack->addWidget(makeAssignment());
     m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
     m_stack->addWidget(m_rebalanceTable);
+    m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::ColumnCount - 1);
     QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
     new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
                                       "are included in recordings saved from this page."));
     m_stack->addWidget(lagTable);
     m_inspector = new Inspector(registry, this);
+    m_inspector->fieldTree().setHeaderHidden(true);
     m_inspector->setEmptyText(tr("Select a timeline interval and press Enter, or click an evidence link, to see the "
                                  "exchange, record or log line."));
     m_logLines = new LogExcerptView(this);
@@ -82,6 +90,41 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_stack, 1);
     setUpChoices();
     showTable();
+}
+
+void GroupTables::setUpTitle() {
+    m_choice->setAccessibleName(tr("Views of the group"));
+    m_choice->setDrawBase(false);
+    m_choice->setExpanding(false);
+    for (const auto& [table, title] : {std::pair{Table::Details, tr("Details")},
+                                       {Table::Rebalances, tr("Rebalances")},
+                                       {Table::Members, tr("Members")},
+                                       {Table::Owners, tr("Assignment")},
+                                       {Table::Lag, tr("Lag")},
+                                       {Table::Evidence, tr("Evidence")},
+                                       {Table::Sequence, tr("Sequence")}}) {
+        m_choice->setTabData(m_choice->addTab(title), static_cast<int>(table));
+    }
+    m_title->addBefore(m_choice);
+    const auto addButton = [this](const QString& name) {
+        auto* button = new QToolButton(this);
+        button->setText(name);
+        button->setAutoRaise(true);
+        m_title->addAfter(button);
+        return button;
+    };
+    for (const int step : {-1, 1}) {
+        QToolButton* button = addButton(step < 0 ? tr("Previous rebalance (p)") : tr("Next rebalance (n)"));
+        button->setIcon(icon(step < 0 ? QStringLiteral("chevron-left") : QStringLiteral("chevron-right")));
+        button->setToolTip(button->text());
+        connect(button, &QToolButton::clicked, this, [this, step] { Q_EMIT stepWanted(step); });
+    }
+    QToolButton* legend = addButton(tr("Legend"));
+    legend->setCheckable(true);
+    connect(legend, &QToolButton::toggled, this, &GroupTables::legendToggled);
+    QToolButton* maximize = addButton(tr("Maximize"));
+    maximize->setCheckable(true);
+    connect(maximize, &QToolButton::toggled, this, &GroupTables::maximizeToggled);
 }
 
 QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name) {
@@ -119,7 +162,7 @@ QWidget* GroupTables::makeAssignment() {
 }
 
 void GroupTables::setUpChoices() {
-    connect(m_choice, &SegmentedControl::currentIndexChanged, this, &GroupTables::showTable);
+    connect(m_choice, &QTabBar::currentChanged, this, &GroupTables::showTable);
     connect(m_comparison, &SegmentedControl::currentIndexChanged, this, &GroupTables::refreshTable);
     connect(m_pin, &QPushButton::clicked, this, &GroupTables::pinMoment);
     connect(m_onlyDifferences, &QCheckBox::toggled, this, [this](bool only) {
@@ -160,12 +203,6 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
     m_evidence->setCurrentWidget(m_inspector);
     m_inspector->titleBar().setHeading({});
     m_lag->clear();
-    // Without a rebalance there are no moves to look at.
-    if (timeline != nullptr && (table() == Table::Moves || table() == Table::Members)) {
-        setTable(timeline->rebalances.empty()                   ? Table::Members
-                 : timeline->rebalances.back().hasUnknownOwners ? Table::Rebalances
-                                                                : Table::Moves);
-    }
     show(timeline, timeline != nullptr ? timeline->lastMs : 0, 0);
 }
 
@@ -179,7 +216,7 @@ void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std:
 void GroupTables::refreshTable() {
     m_isShowing = true;
     switch (table()) {
-        case Table::Moves:
+        case Table::Details:
             m_moves->show(m_timeline, shownRebalance());
             m_noMoves->setText(m_moves->areMovesUnknown() ? tr("The sources do not show which partitions moved.")
                                                           : tr("No partitions moved."));
@@ -224,11 +261,15 @@ void GroupTables::showRebalances() {
 }
 
 void GroupTables::setTable(Table table) {
-    m_choice->setCurrentIndex(static_cast<int>(table));
+    for (int tab = 0; tab < m_choice->count(); ++tab) {
+        if (m_choice->tabData(tab) == static_cast<int>(table)) {
+            m_choice->setCurrentIndex(tab);
+        }
+    }
 }
 
 GroupTables::Table GroupTables::table() const {
-    return static_cast<Table>(m_choice->currentIndex());
+    return static_cast<Table>(m_choice->tabData(m_choice->currentIndex()).toInt());
 }
 
 void GroupTables::setComparison(Comparison comparison) {
@@ -243,7 +284,7 @@ void GroupTables::pinMoment() {
 }
 
 void GroupTables::showTable() {
-    m_stack->setCurrentIndex(m_choice->currentIndex());
+    m_stack->setCurrentIndex(static_cast<int>(table()));
     refreshTable();
     Q_EMIT tableChanged();
 }
@@ -268,8 +309,8 @@ void GroupTables::updateRemark() {
     QString remark;
     const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
     switch (table()) {
-        case Table::Moves:
-            remark = m_moves->summary();
+        case Table::Details:
+            remark = m_details->showsMoves() ? m_moves->summary() : QString();
             break;
         case Table::Members:
             if (m_timeline != nullptr) {
@@ -300,9 +341,7 @@ void GroupTables::updateRemark() {
             m_lagProblem->setText(QString::fromStdString(m_lag->problem()));
             break;
         case Table::Sequence:
-            remark = m_rebalance > 0
-                         ? tr("Rebalance %1, without idle heartbeats. Click an arrow for its bytes").arg(m_rebalance)
-                         : QString();
+            remark = m_rebalance > 0 ? tr("Rebalance %1, without idle heartbeats").arg(m_rebalance) : QString();
             break;
         case Table::Evidence:
             remark = m_evidence->currentWidget() == m_logLines ? m_logPlace : QString();

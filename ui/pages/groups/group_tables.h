@@ -15,11 +15,13 @@ class QCheckBox;
 class QLabel;
 class QPushButton;
 class QStackedWidget;
+class QTabBar;
 class QTableView;
 
 namespace brokerscope {
 
 class AssignmentModel;
+class GroupDetails;
 class Inspector;
 class SequenceView;
 class ListPlaceholder;
@@ -33,13 +35,14 @@ class SchemaRegistry;
 class SegmentedControl;
 class TitleBar;
 
-// The tables below a timeline: moves, members, who has what, rebalances, lag, and the raw thing behind an event. Only
+// The tabs below a timeline: details, members, who has what, rebalances, lag, and the raw thing behind an event. Only
 // the table that is seen is made up to date; another one is when it is chosen. GUI thread.
 class GroupTables : public QFrame {
     Q_OBJECT
 
 public:
-    enum class Table : int { Moves, Members, Owners, Rebalances, Lag, Evidence, Sequence };
+    // Saved workspaces store these numbers.
+    enum class Table : int { Details, Members, Owners, Rebalances, Lag, Evidence, Sequence };
     // What the assignment is compared with.
     enum class Comparison : int { Target, Before, Moment };  // Before: the rebalance that is told of
 
@@ -66,6 +69,7 @@ public:
     void chooseCurrent(const QTableView& table);  // emits the signal of its current row again
     SequenceView& sequence() const { return *m_sequence; }
 
+    GroupDetails& details() const { return *m_details; }
     MovesModel& moves() const { return *m_moves; }
     MembersModel& members() const { return *m_members; }
     AssignmentModel& assignment() const { return *m_assignment; }
@@ -75,6 +79,9 @@ public:
 
 Q_SIGNALS:
     void tableChanged();
+    void legendToggled(bool isVisible);
+    void maximizeToggled(bool isMaximized);
+    void stepWanted(int step);  // 1: the next rebalance, -1: the one before
     void memberChosen(std::uint32_t member);
     void partitionChosen(std::uint32_t partition);
     void rebalanceChosen(std::uint32_t number);
@@ -84,6 +91,7 @@ private:
     QTableView* makeTable(QAbstractItemModel& model, const QString& name);
     QWidget* makeAssignment();
     void setUpChoices();
+    void setUpTitle();
     void showTable();
     void refreshTable();
     const Rebalance* shownRebalance() const;  // null: none
@@ -103,7 +111,8 @@ private:
     RebalanceModel* m_rebalances = nullptr;
     LagModel* m_lag = nullptr;
     TitleBar* m_title = nullptr;
-    SegmentedControl* m_choice = nullptr;
+    QTabBar* m_choice = nullptr;
+    GroupDetails* m_details = nullptr;
     SegmentedControl* m_comparison = nullptr;
     QPushButton* m_pin = nullptr;
     QLabel* m_lagProblem = nullptr;

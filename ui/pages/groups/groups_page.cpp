@@ -6,15 +6,15 @@
 #include "ui/charts/line_chart.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
-#include "ui/models/base/value_format.h"
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
-#include "ui/models/groups/group_words.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/evidence_field.h"
+#include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_facts.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_lags.h"
+#include "ui/pages/groups/group_now.h"
 #include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_source_bar.h"
@@ -23,7 +23,6 @@
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/pages/groups/unlisted_findings_bar.h"
-#include "ui/pages/groups/why_panel.h"
 #include "ui/pages/parts/cited_field.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/timeline_view.h"
@@ -34,7 +33,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
-#include <QTimeZone>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -44,17 +42,16 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kGroupListWidth = 220;
+constexpr int kGroupListWidth = 206;
 constexpr int kLeastListWidth = 200;
 constexpr int kGroupWidth = 1000;
-constexpr int kTimelineShare = 620;
-constexpr int kTablesShare = 260;
+constexpr int kTimelineShare = 420;
+constexpr int kTablesShare = 200;
 constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
-constexpr int kWhyShare = 420;
 constexpr std::int64_t kProvisionalMs = 60'000;
 constexpr int kTickMs = 16;               // the view goes on
-constexpr std::int64_t kRefreshMs = 500;  // countdowns, and what is told of all groups
-constexpr std::int64_t kNewsMs = 60'000;  // what is older is told by a watch of the past
+constexpr std::int64_t kRefreshMs = 500;  // countdowns
+constexpr std::int64_t kListMs = 5'000;   // verdicts and findings age
 
 }  // namespace
 
@@ -100,6 +97,10 @@ GroupListModel& GroupsPage::model() const {
     return m_picker->model();
 }
 
+GroupDetails& GroupsPage::details() const {
+    return m_tables->details();
+}
+
 QTreeView& GroupsPage::list() const {
     return m_picker->list();
 }
@@ -120,53 +121,44 @@ QWidget* GroupsPage::makeList() {
 
 QWidget* GroupsPage::makeGroupSide() {
     auto* side = new QWidget(this);
-    m_bar = new TimelineBar(side);
+    m_bar = new TimelineBar(*m_sourceBar, side);
     m_findings = new GroupFindingsList(side);
     m_view = new TimelineView(side);
     m_noNews = new EmptyPage({}, {}, {}, {}, side);
-    m_lag = new LineChart(tr("Lag"), side);
+    m_lag = new LineChart(tr("Total lag"), side);
     m_sources = new QLabel(side);
     m_sources->setTextFormat(Qt::PlainText);
     m_sources->setForegroundRole(QPalette::PlaceholderText);
     m_sources->setWordWrap(true);
-    m_why = new WhyPanel(side);
-    auto* below = new QSplitter(Qt::Horizontal, side);
-    below->addWidget(m_why);
-    below->addWidget(m_tables);
-    below->setChildrenCollapsible(false);
-    below->setHandleWidth(Metrics::Spacing);
-    keepSizes(*below, "groups/below");
-    below->setMinimumHeight(kMinTablesHeight);
-    below->setSizes({kWhyShare, kGroupWidth - kWhyShare});
+    m_tables->setMinimumHeight(kMinTablesHeight);
+    details().setFindingLinks(&m_findings->links());
     auto* above = new QWidget(side);
     auto* timeline = new QVBoxLayout(above);
     timeline->setContentsMargins(0, 0, 0, 0);
     timeline->setSpacing(Metrics::Spacing / 2);
     m_problemBar = new MessageBar(above);
     timeline->addWidget(m_problemBar);
-    auto* findings = new QHBoxLayout;
-    findings->addWidget(m_findings, 1);
-    findings->addWidget(&m_findings->links());
-    timeline->addLayout(findings);
-    timeline->addWidget(m_view, 1);
-    timeline->addWidget(m_noNews, 1);
-    auto* extras = new QWidget(above);
-    (new QVBoxLayout(extras))->setContentsMargins(0, 0, 0, 0);
-    extras->layout()->addWidget(m_lag);
-    extras->layout()->addWidget(m_sources);
-    timeline->addWidget(extras);
-    m_rows = new QSplitter(Qt::Vertical, side);
-    m_rows->addWidget(above);
-    m_rows->addWidget(below);
-    m_rows->setChildrenCollapsible(false);
-    m_rows->setHandleWidth(Metrics::Spacing);
-    keepSizes(*m_rows, "groups/rows");
-    m_rows->setSizes({kTimelineShare, kTablesShare});
+    timeline->addWidget(m_findings);
+    auto* charts = new QVBoxLayout;
+    charts->setSpacing(0);
+    charts->addWidget(m_view, 1);
+    charts->addWidget(m_noNews, 1);
+    charts->addWidget(m_lag);
+    timeline->addLayout(charts, 1);
+    timeline->addWidget(m_sources);
+    auto* rows = new QSplitter(Qt::Vertical, side);
+    rows->addWidget(above);
+    rows->addWidget(m_tables);
+    rows->setChildrenCollapsible(false);
+    rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "groups/rows");
+    rows->setSizes({kTimelineShare, kTablesShare});
+    connect(m_tables, &GroupTables::maximizeToggled, above, &QWidget::setHidden);
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_bar);
-    layout->addWidget(m_rows, 1);
+    layout->addWidget(rows, 1);
     return side;
 }
 
@@ -175,6 +167,7 @@ void GroupsPage::setUpTimeline() {
     connect(m_bar, &TimelineBar::followWanted, m_view, &TimelineView::setFollowing);
     connect(m_view, &TimelineView::followingChanged, m_bar, &TimelineBar::setFollowing);
     connect(m_view, &TimelineView::rangeChanged, m_lag, [this] {
+        m_bar->setSpan(m_view->scale().toMs() - m_view->scale().fromMs());
         m_lag->showTime(m_view->scale().fromMs(), m_view->scale().toMs(), m_view->timeLeft(),
                         std::max(1, m_view->width() - m_view->timeRight()));
     });
@@ -183,32 +176,25 @@ void GroupsPage::setUpTimeline() {
     connect(m_bar, &TimelineBar::recordsWanted, this, [this] { Q_EMIT recordsWanted(group()); });
     connect(m_bar, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
     connect(m_view, &TimelineView::selectionChanged, this, [this] {
-        refreshStory();
-        m_tables->show(current(), shownMoment(), toldRebalance() != nullptr ? toldRebalance()->number : 0);
+        m_isMoveSelected = false;
+        m_findings->deselect();
+        refreshAll();
         followEvidence();
     });
     connect(m_view, &TimelineView::evidenceWanted, this, [this] { m_tables->setTable(GroupTables::Table::Evidence); });
 }
 
 void GroupsPage::setUpTables() {
-    connect(m_findings, &GroupFindingsList::findingSelected, this, [this](const Finding& finding) {
-        if (current() != nullptr) {
-            m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
-        }
+    connect(m_findings, &GroupFindingsList::findingSelected, this, &GroupsPage::showFinding);
+    connect(m_picker, &GroupPicker::groupActivated, this, [this] {
+        m_findings->count() > 0 ? m_findings->setFocus() : m_view->setFocus();
+        m_findings->setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
     });
-    connect(m_why, &WhyPanel::evidenceWanted, this,
-            [this](const EventEvidence& evidence) { askForEvidence(evidence); });
-    connect(m_why, &WhyPanel::stepWanted, m_view, &TimelineView::goToRebalance);
-    // The inspector and the diagram need the whole width, and most of the height.
-    connect(m_tables, &GroupTables::tableChanged, this, [this, usual = QList<int>()]() mutable {
-        if (const bool isLarge = m_tables->table() >= GroupTables::Table::Evidence; isLarge != m_why->isHidden()) {
-            m_why->setHidden(isLarge);
-            m_lag->parentWidget()->setHidden(isLarge);
-            const QList<int> before = std::exchange(usual, m_rows->sizes());
-            m_rows->setSizes(isLarge ? QList{kWhyShare, kTimelineShare} : before);
-        }
-        followEvidence();
-    });
+    connect(&details(), &GroupDetails::evidenceWanted, this,
+            [this](const auto& evidence) { askForEvidence(evidence); });
+    connect(m_tables, &GroupTables::stepWanted, m_view, &TimelineView::goToRebalance);
+    connect(m_tables, &GroupTables::legendToggled, m_view, &TimelineView::setLegendVisible);
+    connect(m_tables, &GroupTables::tableChanged, this, &GroupsPage::followEvidence);
     connect(m_tables, &GroupTables::rebalanceChosen, m_view, &TimelineView::selectRebalance);
     connect(m_tables, &GroupTables::memberChosen, m_view, [this](std::uint32_t member) {
         m_view->selectRow({LaneKind::Member, member});
@@ -217,11 +203,41 @@ void GroupsPage::setUpTables() {
         if (!m_view->rows().arePartitionsOpen()) {
             m_view->setPartitionsOpen(true);
         }
+        // The table of moves must not give way to the details of its own row.
+        m_isMoveSelected = m_tables->table() == GroupTables::Table::Details;
+        const QSignalBlocker blocker(m_isMoveSelected ? m_view : nullptr);
         m_view->selectRow({LaneKind::Partition, partition});
     });
     connect(m_tables, &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
     connect(m_timelines, &GroupTimelines::changed, this, &GroupsPage::takeChanges);
-    connect(m_timelines, &GroupTimelines::concluded, this, &GroupsPage::takeConclusions);
+    connect(m_timelines, &GroupTimelines::concluded, this, [this](const std::vector<TimelineEvent>& events) {
+        for (const TimelineEvent& event : events) {
+            if (const QString news =
+                    m_feed && m_feed->isLive() ? m_timelines->rebalanceNews(event, m_feed->nowMs()) : QString();
+                !news.isEmpty()) {
+                Q_EMIT rebalanceBegan(QString::fromStdString(event.group), news);
+            }
+        }
+    });
+}
+
+void GroupsPage::showFinding(const Finding& finding) {
+    if (m_now != nullptr) {
+        QSignalBlocker blocker(m_view);
+        m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
+        const auto& records = finding.blockingRecords;
+        if (const auto lane = records.empty() ? std::nullopt : m_now->laneOf(records[0].topic, records[0].partition)) {
+            m_view->selectRebalance(0);
+            m_view->selectRow({LaneKind::Partition, *lane});
+        }
+        blocker.unblock();
+        m_bar->setFollowing(m_view->scale().isFollowing());
+        Q_EMIT m_view->rangeChanged();
+    }
+    m_isMoveSelected = false;
+    refreshAll();
+    m_tables->table() == GroupTables::Table::Evidence ? followEvidence()
+                                                      : m_tables->setTable(GroupTables::Table::Details);
 }
 
 void GroupsPage::setFeed(InvestigationFeed* feed) {
@@ -232,7 +248,7 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
     m_group.clear();
     showGroup();
     m_timelines->clear();
-    model().setGroups({});
+    m_picker->setGroups({});
     m_hasList = false;
     m_empty->clearProblem();
     m_refreshedMs = 0;
@@ -272,6 +288,10 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (now.findings != before.findings || now.groups != before.groups) {
         m_findings->setFindings(now.findingsOf(m_group));
         m_unlisted->setSnapshot(now);
+        refreshStory();
+    }
+    if (now.findings != before.findings || now.lags != before.lags || now.isFinished) {
+        refreshList();
     }
     if (now.failure() != before.failure()) {
         showFailure(now.failure());
@@ -321,9 +341,7 @@ void GroupsPage::showFailure(const std::string& message) {
 
 void GroupsPage::takeListings(const std::vector<GroupListing>& groups) {
     m_hasList = true;
-    m_picker->setGroups(groups);
-    refreshStories();
-    m_picker->expand();
+    refreshList();
     if (m_group.empty() || !m_wanted.isEmpty()) {
         chooseGroup(m_wanted);
     }
@@ -365,8 +383,11 @@ void GroupsPage::showChosen(const QString& group) {
 
 void GroupsPage::showGroup() {
     const bool isLive = m_feed && m_feed->isLive();
-    m_view->setTimeline(current(), isLive);
-    m_view->refresh(current(), nowMs());
+    joinLag();
+    m_isMoveSelected = false;
+    m_findings->deselect();
+    m_view->setTimeline(current(), isLive, m_now);
+    m_view->refresh(current(), nowMs(), m_now);
     m_tables->setTimeline(current());
     const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_group) : LagHistory();
     showLags(*m_lag, history);
@@ -381,8 +402,18 @@ void GroupsPage::showGroup() {
     updateShown();
 }
 
+void GroupsPage::joinLag() {
+    m_now.reset();
+    if (const SharedTimeline timeline = m_feed && !m_group.empty() ? m_timelines->timeline(m_group) : nullptr) {
+        const LagHistory lags = m_feed->snapshot().lagOf(m_group);
+        m_now = std::make_shared<const GroupNow>(timeline, lags.empty() ? GroupLag() : lags.back(), m_feed->isLive());
+    }
+    m_lag->setTrend(m_now != nullptr ? m_now->trend() : QString());
+    m_findings->setTimeline(current());
+}
+
 SharedTimeline GroupsPage::current() const {
-    return m_group.empty() ? nullptr : m_timelines->timeline(m_group);
+    return m_now != nullptr ? m_now->timeline() : nullptr;
 }
 
 std::int64_t GroupsPage::nowMs() const {
@@ -392,71 +423,31 @@ std::int64_t GroupsPage::nowMs() const {
     return m_feed && (m_feed->isLive() || shown == nullptr) ? std::max(last, m_feed->nowMs()) : last;
 }
 
-std::int64_t GroupsPage::shownMoment() const {
-    if (m_view->selection().timeMs >= 0) {
-        return m_view->selection().timeMs;
-    }
-    const Rebalance* told = m_view->selection().rebalance > 0 ? toldRebalance() : nullptr;
-    if (told != nullptr && told->span.toMs != kStillGoing) {
-        return told->span.toMs;
-    }
-    return nowMs();
-}
-
-// The chosen one, else the latest: it may be going on. Good until the next news.
-const Rebalance* GroupsPage::toldRebalance() const {
-    const SharedTimeline shown = current();
-    if (shown == nullptr || shown->rebalances.empty()) {
-        return nullptr;
-    }
-    const RebalanceList& all = shown->rebalances;
-    const int chosen = rebalanceWithNumber(all, m_view->selection().rebalance);
-    return chosen >= 0 ? &all[static_cast<std::size_t>(chosen)] : &all.back();
-}
-
 void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
-    for (const std::string& group : groups) {
-        model().setStory(group, {m_timelines->rebalances(group), m_timelines->isFlapping(group, nowMs())});
-    }
     if (!std::ranges::binary_search(groups, m_group)) {
         return;
     }
-    if (!m_view->isVisibleTo(this) || m_noNews->isVisibleTo(this)) {
+    if (m_now == nullptr) {
         // The first that is heard of it.
         showGroup();
         return;
     }
-    m_view->refresh(current(), nowMs());
+    joinLag();
+    m_view->refresh(current(), nowMs(), m_now);
     refreshAll();
-}
-
-void GroupsPage::takeConclusions(const std::vector<TimelineEvent>& events) {
-    for (const TimelineEvent& event : events) {
-        const auto* began = std::get_if<RebalanceBegan>(&event.fact);
-        const SharedTimeline timeline = began != nullptr ? m_timelines->timeline(event.group) : nullptr;
-        if (timeline && !event.isCorrection && m_feed && m_feed->isLive() && m_feed->nowMs() - event.timeMs < kNewsMs) {
-            const GroupLanes& lanes = timeline->lanes;
-            const QString words = triggerText(lanes, {began->why, findMember(lanes, began->memberId), 0, {}, {}, {}});
-            const QString group = QString::fromStdString(event.group);
-            const QString sentence = event.certainty == Certainty::Inferred ? tr("%1 is rebalancing: %2 (inferred)")
-                                                                            : tr("%1 is rebalancing: %2");
-            Q_EMIT rebalanceBegan(group, sentence.arg(group, words));
-        }
-    }
 }
 
 void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
     for (const GroupLag& lag : lags) {
-        if (!lag.isInferred) {
-            model().setLag(lag.group, lag.lag);
-        }
         if (lag.group == m_group) {
             m_tables->takeLag(lag);
             addLagPoint(*m_lag, lag);
             m_lag->setVisible(!m_lag->isHidden() || lag.lag > 0);
         }
     }
-    refreshFacts();
+    if (m_now != nullptr) {
+        takeChanges({m_group});
+    }
 }
 
 void GroupsPage::tick() {
@@ -469,33 +460,35 @@ void GroupsPage::tick() {
         if (m_feed->cluster() != nullptr) {
             m_feed->cluster()->setVisible(m_picker->visibleGroups());
         }
-        refreshStories();
+        if (now - m_listedMs >= kListMs) {
+            refreshList();
+        }
         refreshStory();
     }
-    m_view->refresh(current(), now);
+    m_view->refresh(current(), now, m_now);
 }
 
-// How often each group of the list rebalanced, and lately.
-void GroupsPage::refreshStories() {
-    for (const auto& [group, timeline] : m_timelines->all()) {
-        model().setStory(group, {m_timelines->rebalances(group), m_timelines->isFlapping(group, nowMs())});
-    }
+void GroupsPage::refreshList() {
+    m_listedMs = m_feed->nowMs();
+    m_picker->setGroups(
+        assessGroups(m_feed->snapshot(), *m_timelines, m_feed->isLive() ? std::optional(m_listedMs) : std::nullopt));
 }
 
 void GroupsPage::refreshAll() {
     refreshFacts();
     refreshStory();
-    const Rebalance* told = toldRebalance();
-    m_tables->show(current(), shownMoment(), told != nullptr ? told->number : 0);
+    const Rebalance* told = m_view->currentRebalance();
+    m_tables->show(current(), m_view->selectedMoment().value_or(nowMs()), told != nullptr ? told->number : 0);
 }
 
 void GroupsPage::refreshStory() {
-    const Rebalance* told = toldRebalance();
-    if (told == nullptr) {
-        m_why->setEmptyText(m_group.empty() ? tr("Select a group.") : tr("No rebalances so far."));
-        return;
+    GroupDetails::Subject subject{m_now, m_view->selection(), m_findings->findings(), {}, nowMs()};
+    if (m_isMoveSelected) {
+        subject.selection.row.reset();
+    } else if (!m_findings->selectedItems().isEmpty()) {
+        subject.selectedFinding = m_findings->selected();
     }
-    m_why->setStory(storyOf(*current(), *told, nowMs(), QTimeZone::systemTimeZone()), current());
+    details().setSubject(std::move(subject));
 }
 
 void GroupsPage::refreshFacts() {
@@ -547,7 +540,7 @@ void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDo
 }
 
 void GroupsPage::followEvidence() {
-    const auto evidence = m_view->evidence() ? m_view->evidence() : m_why->firstEvidence();
+    const auto evidence = m_view->evidence() ? m_view->evidence() : details().firstEvidence();
     if (evidence && current() != nullptr && m_tables->table() == GroupTables::Table::Evidence) {
         askForEvidence(*evidence);
     }
@@ -559,7 +552,7 @@ void GroupsPage::askForEvidence(const EventEvidence& evidence, const QString& fi
     if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
         member = MemberIndex{row->index};
     }
-    if (const Rebalance* rebalance = toldRebalance()) {
+    if (const Rebalance* rebalance = m_view->currentRebalance()) {
         const auto trigger = std::ranges::find(rebalance->triggers, evidence, &RebalanceTrigger::evidence);
         member = trigger != rebalance->triggers.end() ? trigger->member : member;
     }
@@ -573,7 +566,7 @@ bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
         return false;
     }
     // What lasts is known to last until now.
-    TimelineSnapshot shown = *current();
+    TimelineSnapshot shown = *m_timelines->timeline(m_group);
     shown.lastMs = m_feed->isLive() ? nowMs() : shown.lastMs;
     const QString problem = saveTimeline(kind, *this, *m_feed, shown, path);
     if (problem.isEmpty()) {

@@ -18,8 +18,10 @@ class QTreeView;
 namespace brokerscope {
 
 class EmptyPage;
+class GroupDetails;
 class GroupFindingsList;
 class GroupListModel;
+class GroupNow;
 class GroupPicker;
 class GroupTables;
 class GroupTimelines;
@@ -30,7 +32,6 @@ class OpenDocument;
 class SchemaRegistry;
 class TimelineView;
 class UnlistedFindingsBar;
-class WhyPanel;
 
 // The groups of a feed at the left; of the chosen one a timeline, why it rebalanced, who has what, and the raw things
 // behind it. GUI thread. The registry must outlive it.
@@ -66,7 +67,7 @@ public:
     LineChart& lag() const { return *m_lag; }
     TimelineView& timeline() const { return *m_view; }
     GroupFindingsList& findings() const { return *m_findings; }
-    WhyPanel& why() const { return *m_why; }
+    GroupDetails& details() const;
     GroupTables& tables() const { return *m_tables; }
     TimelineBar& bar() const { return *m_bar; }
 
@@ -97,7 +98,6 @@ private:
     void showFailure(const std::string& message);  // empty: it is over
     void takeListings(const std::vector<GroupListing>& groups);
     void takeLags(const std::vector<GroupLag>& lags);
-    void takeConclusions(const std::vector<TimelineEvent>& events);
     void takeChanges(const std::vector<std::string>& groups);
     void showChosen(const QString& group);
     void showGroup();
@@ -106,11 +106,11 @@ private:
     void refreshStory();
     void refreshFacts();
     void updateShown();
-    void refreshStories();
+    void refreshList();
+    void joinLag();
+    void showFinding(const Finding& finding);
     void followEvidence();
     SharedTimeline current() const;
-    const Rebalance* toldRebalance() const;
-    std::int64_t shownMoment() const;
     std::int64_t nowMs() const;
 
     QPointer<InvestigationFeed> m_feed;
@@ -123,6 +123,8 @@ private:
     bool m_isChoiceOurs = false;  // nobody asked for this group
     bool m_hasList = false;       // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
+    std::int64_t m_listedMs = 0;
+    bool m_isMoveSelected = false;  // the selected partition is a row of the moves
     GroupTimelines* m_timelines = nullptr;
     GroupPicker* m_picker = nullptr;
     GroupsSourceBar* m_sourceBar = nullptr;
@@ -136,10 +138,9 @@ private:
     MessageBar* m_problemBar = nullptr;
     std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
     GroupFindingsList* m_findings = nullptr;
-    WhyPanel* m_why = nullptr;
+    std::shared_ptr<const GroupNow> m_now;  // null: the group has no timeline
     GroupTables* m_tables = nullptr;
     QSplitter* m_columns = nullptr;
-    QSplitter* m_rows = nullptr;
     EmptyPage* m_empty = nullptr;
     QTimer* m_ticker = nullptr;
     QString m_idleText;

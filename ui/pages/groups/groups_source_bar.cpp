@@ -1,12 +1,12 @@
 #include "ui/pages/groups/groups_source_bar.h"
 
 #include "core/workbench/groups/group_watch.h"
-#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/job_marker.h"
 
 #include <QActionGroup>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
@@ -18,27 +18,22 @@ namespace brokerscope {
 GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     : QWidget(parent)
     , m_record(new QPushButton(tr("Stop recording"), this))
-    , m_reset(new QPushButton(tr("Reset offsets…"), this)) {
-    auto* save = new QPushButton(icon(QStringLiteral("save")), tr("Save…"), this);
-    save->setToolTip(tr("Save the timelines, findings and evidence in one file"));
-    connect(save, &QPushButton::clicked, this, &GroupsSourceBar::saveRequested);
+    , m_reset(new QAction(tr("Reset offsets…"), this))
+    , m_history(new QMenu(this))
+    , m_polling(new QMenu(tr("Polling"), this))
+    , m_state(new QLabel(this))
+    , m_stop(new QAction(this)) {
     connect(m_record, &QPushButton::clicked, this, &GroupsSourceBar::recordWanted);
-    connect(m_reset, &QPushButton::clicked, this, &GroupsSourceBar::resetRequested);
-    auto* buttons = new QHBoxLayout;
-    buttons->setContentsMargins(0, 0, 0, 0);
-    buttons->setSpacing(Metrics::Spacing);
-    buttons->addWidget(save, 1);
-    buttons->addWidget(m_reset);
+    connect(m_reset, &QAction::triggered, this, &GroupsSourceBar::resetRequested);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(makeReading());
-    auto* watch = new QHBoxLayout;
-    watch->addWidget(makeWatch(), 1);
-    m_stop = new QPushButton(this);
-    connect(m_stop, &QPushButton::clicked, this, [this] { Q_EMIT watchingWanted(!m_isWatching); });
-    watch->addWidget(m_stop);
-    layout->addLayout(watch);
+    makeWatch();
+    connect(m_stop, &QAction::triggered, this, [this] { Q_EMIT watchingWanted(!m_isWatching); });
+    m_state->setForegroundRole(QPalette::PlaceholderText);
+    m_state->setToolTip(tr("How far back the timelines are rebuilt from __consumer_offsets"));
+    layout->addWidget(m_state);
     setWatching(true);
     m_logZone = new QPushButton(this);
     m_logZone->setToolTip(tr("Set the zone of log times that have none"));
@@ -46,42 +41,40 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     layout->addWidget(m_logZone);
     setLogZone({});
     layout->addWidget(m_record);
-    layout->addLayout(buttons);
     setRecording(false);
     setProgress(100);
     showButtons();
 }
 
-QPushButton* GroupsSourceBar::makeWatch() {
+QList<QAction*> GroupsSourceBar::watchActions() const {
+    return {m_history->menuAction(), m_polling->menuAction(), m_stop};
+}
+
+void GroupsSourceBar::makeWatch() {
     using namespace std::chrono_literals;
-    m_watch = new QPushButton(icon(QStringLiteral("history")), {}, this);
-    m_watch->setToolTip(tr("How far back the timelines are rebuilt from __consumer_offsets, and the polling interval"));
-    auto* menu = new QMenu(m_watch);
-    const auto add = [this, menu](QActionGroup* among, const QString& text, bool isChosen, auto handler) {
+    const auto add = [this](QMenu* menu, QActionGroup* among, const QString& text, bool isChosen, auto handler) {
         QAction* action = among->addAction(menu->addAction(text, this, handler));
         action->setCheckable(true);
         action->setChecked(isChosen);
         return action;
     };
-    auto* pasts = new QActionGroup(menu);
+    auto* pasts = new QActionGroup(this);
     for (const auto& [past, text] : {std::pair{0s, tr("History: none")},
                                      {10min, tr("History: 10 min")},
                                      {1h, tr("History: 1 h")},
                                      {24h, tr("History: 24 h")}}) {
-        m_pasts[past] = add(pasts, text, past == kDefaultPast, [this, past = past, text = text] {
-            m_watch->setText(text);
+        m_pasts[past] = add(m_history, pasts, text, past == kDefaultPast, [this, past = past, text = text] {
+            m_history->setTitle(text);
+            showButtons();
             Q_EMIT pastWanted(past);
         });
     }
-    m_watch->setText(m_pasts.at(kDefaultPast)->text());
-    menu->addSeparator();
-    auto* paces = new QActionGroup(menu);
+    m_history->setTitle(m_pasts.at(kDefaultPast)->text());
+    auto* paces = new QActionGroup(this);
     for (const std::chrono::seconds pace : {1s, 2s, 10s, 60s}) {
-        add(paces, tr("Poll stable groups every %1 s").arg(pace.count()),
+        add(m_polling, paces, tr("Poll stable groups every %1 s").arg(pace.count()),
             pace == std::chrono::milliseconds(GroupPollOptions().calmMs), [this, pace] { Q_EMIT paceWanted(pace); });
     }
-    m_watch->setMenu(menu);
-    return m_watch;
 }
 
 QWidget* GroupsSourceBar::makeReading() {
@@ -124,16 +117,19 @@ void GroupsSourceBar::setLive(bool isThere) {
 }
 
 void GroupsSourceBar::showButtons() {
-    m_reset->setVisible(m_isLiveThere && !m_isFile);
-    m_watch->setVisible(m_isLiveThere && !m_isFile);
-    m_stop->setVisible(m_isLiveThere && !m_isFile);
+    const bool isLive = m_isLiveThere && !m_isFile;
+    m_reset->setVisible(isLive);
+    for (QAction* action : watchActions()) {
+        action->setVisible(isLive);
+    }
+    m_state->setVisible(isLive);
+    m_state->setText((m_isWatching ? tr("Live · %1") : tr("Paused · %1")).arg(m_history->title()));
 }
 
 void GroupsSourceBar::setWatching(bool isWatching) {
     m_isWatching = isWatching;
-    m_stop->setIcon(icon(isWatching ? QStringLiteral("pause") : QStringLiteral("play")));
-    m_stop->setToolTip(isWatching ? tr("Pause watching") : tr("Resume watching"));
-    m_stop->setAccessibleName(m_stop->toolTip());
+    m_stop->setText(isWatching ? tr("Pause watching") : tr("Resume watching"));
+    showButtons();
 }
 
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {

@@ -5,12 +5,15 @@
 #include <chrono>
 #include <map>
 
+class QLabel;
+class QMenu;
 class QProgressBar;
 class QPushButton;
 
 namespace brokerscope {
 
-// The controls of the source: history and polling of a watch, progress and log zone of files, saving. GUI thread.
+// The state of the source: the history of a watch, progress and log zone of files. It also has the actions of a watch.
+// GUI thread.
 class GroupsSourceBar : public QWidget {
     Q_OBJECT
 
@@ -30,6 +33,10 @@ public:
     static constexpr std::chrono::hours kDefaultPast{1};
     void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
 
+    // For menus; they are hidden without a cluster.
+    QList<QAction*> watchActions() const;
+    QAction* resetAction() const { return m_reset; }
+
 Q_SIGNALS:
     void saveRequested();
     void resetRequested();
@@ -42,14 +49,16 @@ Q_SIGNALS:
 
 private:
     QWidget* makeReading();
-    QPushButton* makeWatch();
+    void makeWatch();
     void showButtons();
 
     QPushButton* m_record = nullptr;
-    QPushButton* m_reset = nullptr;
+    QAction* m_reset = nullptr;
     QPushButton* m_logZone = nullptr;
-    QPushButton* m_watch = nullptr;
-    QPushButton* m_stop = nullptr;
+    QMenu* m_history = nullptr;
+    QMenu* m_polling = nullptr;
+    QLabel* m_state = nullptr;
+    QAction* m_stop = nullptr;
     std::map<std::chrono::seconds, QAction*> m_pasts;
     QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;

@@ -2,14 +2,26 @@
 
 #include "ui/models/groups/group_words.h"
 #include "ui/style/member_colours.h"
+#include "ui/style/metrics.h"
 #include "ui/timeline/timeline_lanes.h"
 
 namespace brokerscope {
+
+QSize MemberChipDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    QStyleOptionViewItem unlimited = option;
+    unlimited.rect = {};
+    return LineDelegate::sizeHint(unlimited, index);
+}
 
 void MemberChipDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     constexpr QSize kChip(10, 10);
     QStyledItemDelegate::initStyleOption(option, index);
     const QVariant named = index.data(kNamedMemberRole);
+    if (option->rect.isValid()) {
+        const int width =
+            option->rect.width() - Metrics::CellRoom - (named.isValid() ? kChip.width() + Metrics::CellRoom : 0);
+        option->text = m_names.of(m_timeline).elidedLine(option->text, option->fontMetrics, width);
+    }
     if (m_timeline == nullptr || !named.isValid() || MemberIndex{named.toUInt()} == MemberIndex::None) {
         return;
     }

@@ -1,23 +1,25 @@
 #pragma once
 
 #include "core/groups/timeline_snapshot.h"
-
-#include <QStyledItemDelegate>
+#include "ui/timeline/group_names.h"
+#include "ui/widgets/line_delegate.h"
 
 namespace brokerscope {
 
-// Puts a member's colour before the cells that name one (kNamedMemberRole). GUI thread.
-class MemberChipDelegate : public QStyledItemDelegate {
+// Puts a member's colour before the cells that name one (kNamedMemberRole), and shortens long names. GUI thread.
+class MemberChipDelegate : public LineDelegate {
 public:
     // `timeline` is the variable that holds what the table shows; it must outlive the painting.
-    MemberChipDelegate(const SharedTimeline& timeline, QObject* parent)
-        : QStyledItemDelegate(parent), m_timeline(timeline) {}
+    MemberChipDelegate(const SharedTimeline& timeline, QObject* parent) : LineDelegate(parent), m_timeline(timeline) {}
+
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:
     const SharedTimeline& m_timeline;
+    mutable GroupNames m_names;
 };
 
 }  // namespace brokerscope

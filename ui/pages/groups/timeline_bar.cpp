@@ -1,22 +1,21 @@
 #include "ui/pages/groups/timeline_bar.h"
 
+#include "ui/models/groups/group_words.h"
+#include "ui/pages/groups/groups_source_bar.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/shortcut_tip.h"
 
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
-#include <QToolButton>
 
-#include <array>
 #include <utility>
 
 namespace brokerscope {
 
-TimelineBar::TimelineBar(QWidget* parent)
+TimelineBar::TimelineBar(const GroupsSourceBar& source, QWidget* parent)
     : QWidget(parent), m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this)), m_facts(new ChipRow(this)) {
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     auto* layout = new QHBoxLayout(this);
@@ -25,11 +24,19 @@ TimelineBar::TimelineBar(QWidget* parent)
     layout->addWidget(m_name);
     layout->addSpacing(Metrics::Spacing / 2);
     layout->addWidget(m_facts, 1);
-    addSpans();
-    addExport();
+    m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    addSpans(source);
+    addExport(source);
 }
 
-void TimelineBar::addSpans() {
+QPushButton* TimelineBar::addMenuButton(const QString& text) {
+    auto* button = new QPushButton(text, this);
+    button->setMenu(new QMenu(button));
+    layout()->addWidget(button);
+    return button;
+}
+
+void TimelineBar::addSpans(const GroupsSourceBar& source) {
     auto* layout = static_cast<QHBoxLayout*>(this->layout());
     m_live = new QPushButton(icon(QStringLiteral("play")), tr("Live"), this);
     m_live->setCheckable(true);
@@ -37,30 +44,26 @@ void TimelineBar::addSpans() {
     connect(m_live, &QPushButton::clicked, this, &TimelineBar::followWanted);
     layout->addWidget(m_live);
     constexpr std::int64_t kMinute = 60'000;
-    const std::array<std::tuple<QString, std::int64_t, QString>, 4> spans = {
-        {{tr("Fit"), 0, tr("Show all data (a)")},
-         {tr("1 min"), kMinute, tr("Show one minute")},
-         {tr("5 min"), 5 * kMinute, tr("Show five minutes")},
-         {tr("1 h"), 60 * kMinute, tr("Show one hour")}}};
-    for (const auto& [text, ms, tip] : spans) {
-        auto* button = new QToolButton(this);
-        button->setText(text);
-        button->setToolTip(tip);
-        button->setAccessibleName(tip);
-        button->setAutoRaise(true);
-        connect(button, &QToolButton::clicked, this, [this, wanted = ms] { Q_EMIT spanWanted(wanted); });
-        layout->addWidget(button);
+    m_span = addMenuButton(tr("Last 00 min"));
+    m_span->setMinimumWidth(m_span->sizeHint().width());
+    m_span->setToolTip(tr("Time range, history and polling"));
+    QMenu* menu = m_span->menu();
+    menu->addAction(tr("Fit all\tA"), this, [this] { Q_EMIT spanWanted(0); });
+    for (const std::int64_t ms : {kMinute, 5 * kMinute, 30 * kMinute, 60 * kMinute}) {
+        menu->addAction(spanText(ms), this, [this, ms] { Q_EMIT spanWanted(ms); });
     }
+    menu->addSeparator();
+    menu->addActions(source.watchActions());
 }
 
-void TimelineBar::addExport() {
-    m_records = new QPushButton(icon(QStringLiteral("topics")), tr("Offsets topic"), this);
-    m_records->setToolTip(tr("View this group in __consumer_offsets"));
-    addShortcutToTip(*m_records, "Ctrl+Shift+G");
-    connect(m_records, &QPushButton::clicked, this, &TimelineBar::recordsWanted);
-    layout()->addWidget(m_records);
-    m_export = new QPushButton(icon(QStringLiteral("export")), tr("Export"), this);
-    auto* menu = new QMenu(m_export);
+void TimelineBar::addExport(const GroupsSourceBar& source) {
+    m_records = addMenuButton(tr("Offsets"));
+    m_records->menu()->addAction(tr("View in __consumer_offsets"), this, &TimelineBar::recordsWanted);
+    m_records->menu()->addAction(source.resetAction());
+    m_export = addMenuButton(tr("Share"));
+    QMenu* menu = m_export->menu();
+    menu->addAction(tr("Save timelines, findings and evidence…"), &source, &GroupsSourceBar::saveRequested);
+    menu->addSeparator();
     const std::vector<std::pair<QString, Export>> kinds = {{tr("Report (HTML)…"), Export::Html},
                                                            {tr("PNG image…"), Export::Png},
 #ifndef BROKERSCOPE_NO_SVG
@@ -72,8 +75,6 @@ void TimelineBar::addExport() {
         connect(menu->addAction(text), &QAction::triggered, this,
                 [this, wanted = kind] { Q_EMIT exportWanted(wanted); });
     }
-    m_export->setMenu(menu);
-    layout()->addWidget(m_export);
 }
 
 void TimelineBar::setGroup(const QString& name, const QStringList& facts) {
@@ -89,6 +90,13 @@ void TimelineBar::setLive(bool isLive) {
 
 void TimelineBar::setFollowing(bool following) {
     m_live->setChecked(following);
+    setSpan(m_spanMs);
+}
+
+void TimelineBar::setSpan(std::int64_t ms) {
+    m_spanMs = ms;
+    const QString span = briefSpanText(ms + ms / 1000);  // the scale rounds down
+    m_span->setText(m_live->isChecked() ? tr("Last %1").arg(span) : span);
 }
 
 void TimelineBar::setSources(const QString& text) {

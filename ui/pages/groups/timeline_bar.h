@@ -6,12 +6,12 @@
 
 class QMenu;
 class QPushButton;
-class QToolButton;
 
 namespace brokerscope {
 
 class ChipRow;
 class ElidedLabel;
+class GroupsSourceBar;
 
 // The line above a group's timeline: its name, what it is and how it is, how much time is shown, export. GUI thread.
 class TimelineBar : public QWidget {
@@ -20,12 +20,14 @@ class TimelineBar : public QWidget {
 public:
     enum class Export : std::uint8_t { Png, Svg, Json, Report, Html };
 
-    explicit TimelineBar(QWidget* parent = nullptr);
+    // Its menus also offer the actions of the source.
+    TimelineBar(const GroupsSourceBar& source, QWidget* parent);
 
     void setGroup(const QString& name, const QStringList& facts);
     void setSources(const QString& text);  // where the live data comes from: a tooltip
     void setLive(bool isLive);             // false: there is no present moment to follow
     void setFollowing(bool following);
+    void setSpan(std::int64_t ms);  // that is shown
     const QStringList& facts() const;
 
 Q_SIGNALS:
@@ -35,12 +37,15 @@ Q_SIGNALS:
     void exportWanted(brokerscope::TimelineBar::Export kind);
 
 private:
-    void addSpans();
-    void addExport();
+    QPushButton* addMenuButton(const QString& text);
+    void addSpans(const GroupsSourceBar& source);
+    void addExport(const GroupsSourceBar& source);
 
     ElidedLabel* m_name = nullptr;
     ChipRow* m_facts = nullptr;
     QPushButton* m_live = nullptr;
+    QPushButton* m_span = nullptr;
+    std::int64_t m_spanMs = 0;
     QPushButton* m_records = nullptr;
     QPushButton* m_export = nullptr;
 };

@@ -47,9 +47,12 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     view.setWords(timelineWords(view, [&timeline] { return timeline.lastMs; }));
     view.resize(shown.width(),
                 10 * line + (line + 6) * static_cast<int>(std::min(kMaxRows, shown.rows().members().size() +
-                                                                                 timeline.lanes.partitions.size())));
+                                                                                 shown.rows().partitions().size())));
     view.show();
-    view.setTimeline(std::make_shared<const TimelineSnapshot>(timeline), false);
+    view.setLegendVisible(true);
+    view.setRowPerMember(shown.hasRowPerMember());
+    view.setTimeline(shown.shown(), false, shown.statuses());
+    view.refresh(shown.shown(), timeline.lastMs, shown.statuses());
     view.showRange(shown.scale().fromMs(), shown.scale().toMs());
     LineChart& lag = page.lag();
     const QRect title(line / 2, 0, view.viewport()->width() - line, 2 * line);

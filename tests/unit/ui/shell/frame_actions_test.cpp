@@ -1,10 +1,10 @@
 #include "tests/support/open_source.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/files/files_page.h"
+#include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/log_excerpt_view.h"
-#include "ui/pages/groups/why_panel.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/traffic_model.h"
@@ -108,9 +108,9 @@ TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
     EXPECT_EQ(m_window.page(), Page::Groups);
     EXPECT_TRUE(
         findings.item(0)->text().startsWith(u"Poll timeout: label-printer did not poll in time, leaving 2 partitions"));
-    EXPECT_TRUE(findings.item(0)->text().contains(u"raise max.poll.interval.ms"));
+    EXPECT_TRUE(m_window.groups().details().plainText().contains(u"raise max.poll.interval.ms"));
 
-    auto& why = *m_window.groups().findChild<WhyPanel*>();
+    auto& why = *m_window.groups().findChild<GroupDetails*>();
     Q_EMIT why.evidenceWanted(why.firstEvidence().value_or(EventEvidence()));
     const auto& lines = *m_window.groups().findChild<LogExcerptView*>();
     ASSERT_TRUE(QTest::qWaitFor([&] { return lines.extraSelections().size() > 1; }, kFrameWaitMs));

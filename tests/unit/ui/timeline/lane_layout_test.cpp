@@ -73,13 +73,29 @@ TEST(LaneLayout, findsTheNumberOfARow) {
 }
 
 TEST(LaneLayout, partitionsBecomeABandWhereTheirRowsWouldNotFit) {
-    EXPECT_FALSE(fittingLaneSizes(420, 4, 8, 13, true).isBand);
-    EXPECT_FALSE(fittingLaneSizes(420, 10, 24, 13, false).isBand);
+    EXPECT_FALSE(fittingLaneSizes(420, {4, 8}, 13).isBand);
+    EXPECT_FALSE(fittingLaneSizes(420, {.members = 10, .partitions = 24, .mayBeBand = false}, 13).isBand);
     for (const int height : {300, 420}) {
-        const LaneSizes sizes = fittingLaneSizes(height, 10, 24, 13, true);
+        const LaneSizes sizes = fittingLaneSizes(height, {10, 24}, 13);
         EXPECT_TRUE(sizes.isBand);
-        EXPECT_GT(sizes.member, 13);
+        EXPECT_GE(sizes.member, 12);
         EXPECT_LE(sizes.state + 2 * sizes.heading + 10 * sizes.member + 24 * sizes.partition, height);
+    }
+}
+
+TEST(LaneLayout, anyNumberOfRowsFitsAndProblemsKeepTheirHeight) {
+    for (const int members : {0, 3, 12, 30, 1000}) {
+        for (const int partitions : {2, 3, 8, 96, 20'000}) {
+            std::vector<std::uint32_t> order(20'000);
+            std::iota(order.begin(), order.end(), 0U);
+            LaneLayout layout(fittingLaneSizes(280, {members, partitions, 2}, 13));
+            layout.setMembers({order.begin(), order.begin() + members});
+            layout.setPartitions({order.begin(), order.begin() + partitions});
+            SCOPED_TRACE(std::to_string(members) + " members, partitions: " + std::to_string(partitions));
+            EXPECT_LE(layout.contentHeight(), 280);
+            EXPECT_GE(layout.height(*layout.numberOf({LaneKind::Partition, 1})), 12);
+            EXPECT_GT(layout.height(*layout.rowAt(layout.contentHeight() - 1)), 0);
+        }
     }
 }
 

@@ -60,6 +60,23 @@ TEST_F(TimelineViewTest, showsAllOfWhatHappened) {
     EXPECT_TRUE(view.rows().arePartitionsOpen());
 }
 
+TEST_F(TimelineViewTest, aClickInASharedRowSelectsTheMemberOfThatTime) {
+    GroupStory story(GroupType::Consumer);
+    story.at(kZero).group("Stable", 1, 1).member(has("A", 1, {0}));
+    story.at(kZero + 10'000).gone("A");
+    story.at(kZero + 12'000).member(has("B", 3, {0}));
+    story.at(kZero + 30'000).group("Stable", 3, 3);
+    view.setTimeline(timelineOf(story.events()).snapshot(), false);
+    const LaneRow successor{LaneKind::Member, 1};
+    EXPECT_THAT(view.rows().members(), ::testing::ElementsAre(1));
+    click(at(successor, 5'000));
+    EXPECT_EQ(view.selection().row, (LaneRow{LaneKind::Member, 0}));
+    click(at(successor, 20'000));
+    EXPECT_EQ(view.selection().row, successor);
+    press(Qt::Key_R);
+    EXPECT_THAT(view.rows().members(), ::testing::ElementsAre(0, 1));
+}
+
 TEST_F(TimelineViewTest, barsWearTheOwnersColour) {
     const Palette& palette = Palette::of(view.palette());
     const QColor first = memberColour(0);
@@ -67,7 +84,7 @@ TEST_F(TimelineViewTest, barsWearTheOwnersColour) {
     EXPECT_EQ(pixel(at(partition(4), 10'000)), first);
     EXPECT_EQ(pixel(at(partition(4), 33'000)), second);
     EXPECT_EQ(pixel(at(partition(0), 33'000)), first);
-    EXPECT_EQ(pixel(at(kState, 10'000) + QPoint(0, 8)), stateColour(palette, "Stable"));
+    EXPECT_EQ(pixel(at(kState, 10'000)), stateColour(palette, "Stable"));
     EXPECT_EQ(pixel(at(kState, 20'500)), stateColour(palette, "Assigning"));
 }
 
@@ -156,7 +173,7 @@ TEST_F(TimelineViewTest, aMemberIsHatchedFromItsLastSignToItsTimeout) {
 }
 
 TEST_F(TimelineViewTest, theStateStaysWhileLanesScrollAndTheWheelZoomsAtThePointerInLive) {
-    view.resize(1000, 200);
+    view.resize(1000, 150);
     view.setTimeline(timeline.snapshot(), true);
     view.setPartitionsOpen(true);
     const QRect state = view.rowRect(kState);
@@ -186,7 +203,7 @@ TEST_F(TimelineViewTest, wheelZoomsAboutThePointerAndScrollsOverNames) {
     wheel(point, 2);
     EXPECT_LT(view.scale().msPerPixel(), before);
     EXPECT_NEAR(view.xOf(kZero + 30'000), point.x(), 1);
-    view.resize(1000, 200);
+    view.resize(1000, 150);
     view.setPartitionsOpen(true);
     const double zoomed = view.scale().msPerPixel();
     wheel({20, 100}, -1);

@@ -33,7 +33,13 @@ GroupListing listing(std::string group, GroupType type, std::string state = {}, 
 class GroupListModelTest : public ::testing::Test {
 protected:
     GroupListModelTest() { filter.setSourceModel(&model); }
-    void show(std::vector<GroupListing> groups) { model.setGroups(std::move(groups)); }
+    void show(std::vector<GroupListing> groups) {
+        std::vector<GroupHealth> all;
+        for (GroupListing& group : groups) {
+            all.push_back({std::move(group)});
+        }
+        model.setGroups(all);
+    }
 
     GroupListModel model;
     GroupFilterModel filter;
@@ -41,19 +47,23 @@ protected:
     QAbstractItemModelTester filterTester{&filter, brokerscope::testing::kFatal};
 };
 
-TEST_F(GroupListModelTest, groupsStandUnderTheirTypeByName) {
-    show({listing("b", GroupType::Classic, "Stable", 3), listing("z", GroupType::Consumer, "Empty", 0),
-          listing("a", GroupType::Classic), listing("s", GroupType::Share, "Stable", 2),
-          listing("x", GroupType::Unknown)});
-    EXPECT_EQ(testing::modelText(filter), "consumer |  |  |  |  | \n"
-                                          "  z | Empty | 0 | – | – | –\n"
-                                          "classic |  |  |  |  | \n"
-                                          "  a |  | – | – | – | –\n"
-                                          "  b | Stable | 3 | – | – | –\n"
-                                          "share |  |  |  |  | \n"
-                                          "  s | Stable | 2 | – | – | –\n"
-                                          "unknown type |  |  |  |  | \n"
-                                          "  x |  | – | – | – | –\n");
+TEST_F(GroupListModelTest, groupsThatNeedAttentionComeFirstAndUnknownIsNotHealthy) {
+    const auto stable = [](const char* name) { return listing(name, GroupType::Classic, "Stable", 3); };
+    model.setGroups({{stable("a")},
+                     {stable("b"), LagState::Ok, 200},
+                     {listing("c", GroupType::Classic, "Empty", 0), LagState::Inactive},
+                     {.listing = stable("d"), .verdict = LagState::Ok, .rebalanceIntervalMs = 18'000},
+                     {stable("e"), LagState::Stuck, 370'000},
+                     {stable("f"), LagState::Ok, 200, 180'000}});
+    EXPECT_EQ(testing::modelText(filter),
+              "Needs attention\n  e\n  d\nHealthy\n  b\n  f\nNo verdict\n  a\nEmpty\n  c\n");
+    const auto summary = [this](const char* name) {
+        return model.indexOf(name).data(GroupListModel::SummaryRole).toString().toStdString();
+    };
+    EXPECT_EQ(summary("b"), "3 members · up to date");
+    EXPECT_EQ(summary("d"), "rebalancing every 18 s");
+    EXPECT_EQ(summary("e"), "stuck · 6 min behind");
+    EXPECT_EQ(summary("f"), "3 members · as of 3 min ago");
 }
 
 TEST_F(GroupListModelTest, aNewListChangesWhatDiffers) {
@@ -70,30 +80,18 @@ TEST_F(GroupListModelTest, aNewListChangesWhatDiffers) {
     EXPECT_EQ(changed.count(), 1);
     ASSERT_TRUE(kept.isValid());
     EXPECT_EQ(kept.data().toString().toStdString(), "b");
-    EXPECT_EQ(kept.data(GroupListModel::StateRole).toString().toStdString(), "PreparingRebalance");
+    EXPECT_EQ(kept.data(GroupListModel::SummaryRole).toString().toStdString(), "2 members · PreparingRebalance");
     EXPECT_EQ(model.groupCount(), 4);
     EXPECT_FALSE(model.indexOf("a").isValid());
     show({});
     EXPECT_EQ(model.groupCount(), 0);
 }
 
-TEST_F(GroupListModelTest, aGroupThatChangesItsTypeMoves) {
+TEST_F(GroupListModelTest, aGroupThatLosesItsMembersMoves) {
     show({listing("a", GroupType::Classic, "Stable", 1)});
-    show({listing("a", GroupType::Consumer, "Stable", 1)});
+    show({listing("a", GroupType::Consumer, "Empty", 0)});
     EXPECT_EQ(model.groupCount(), 1);
-    EXPECT_EQ(model.indexOf("a").parent().data().toString().toStdString(), "consumer");
-}
-
-TEST_F(GroupListModelTest, saysLagRebalancesAndFlapping) {
-    show({listing("a", GroupType::Classic, "Stable", 1)});
-    model.setLag("a", 1204);
-    model.setStory("a", {5, true});
-    model.setStory("not there", {5, true});
-    const QModelIndex index = model.indexOf("a");
-    EXPECT_EQ(index.data(GroupListModel::SummaryRole).toString(), QStringLiteral("Stable · 1 member · lag 1\u202f204"));
-    EXPECT_TRUE(index.data(GroupListModel::FlappingRole).toBool());
-    EXPECT_THAT(index.data(Qt::ToolTipRole).toString().toStdString(),
-                HasSubstr("5 rebalances; at least one every 2 min"));
+    EXPECT_EQ(model.indexOf("a").parent().data().toString().toStdString(), "Empty");
 }
 
 TEST_F(GroupListModelTest, saysWhyNothingIsKnown) {
@@ -111,11 +109,11 @@ TEST_F(GroupListModelTest, filtersByNameTypeAndState) {
     filter.setFilterText(QStringLiteral("PAY"));
     EXPECT_THAT(testing::modelText(filter), HasSubstr("payments"));
     EXPECT_THAT(testing::modelText(filter), HasSubstr("pay-share"));
-    EXPECT_THAT(testing::modelText(filter), ::testing::Not(HasSubstr("consumer")));
+    EXPECT_THAT(testing::modelText(filter), ::testing::Not(HasSubstr("Empty")));
     filter.setFilterText(QStringLiteral("pay share"));
     EXPECT_THAT(testing::modelText(filter), ::testing::Not(HasSubstr("payments")));
     filter.setFilterText(QStringLiteral("empty"));
-    EXPECT_EQ(testing::modelText(filter), "consumer |  |  |  |  | \n  billing | Empty | 0 | – | – | –\n");
+    EXPECT_EQ(testing::modelText(filter), "Empty\n  billing\n");
 }
 
 TEST(GroupTimelines, keepsTheLatestOfEachGroup) {

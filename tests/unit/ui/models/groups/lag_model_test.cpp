@@ -25,16 +25,18 @@ TEST(LagModel, tellsEachPartitionAndHowItChanges) {
     EXPECT_EQ(model.rowCount(), 0);
     // Nothing was committed for the second, and a transaction holds the last stable offset of the first back.
     model.take(reading(1000, {{"orders", 0, 1000, 1500, 1200, 500, {}}, {"orders", 1, -1, 90, 90, std::nullopt, {}}}));
-    EXPECT_EQ(testing::modelText(model), "orders-0 | 1\u202f000 | 1\u202f500 | 1\u202f200 | 500 | 200 | – | –\n"
-                                         "orders-1 | – | 90 | 90 | – | – | – | –\n");
+    EXPECT_EQ(testing::modelText(model),
+              "orders-0 | unknown | 500 | – | 1\u202f000 | 1\u202f500 | – | – | 1\u202f200 | 200\n"
+              "orders-1 | unknown | – | – | – | 90 | – | – | 90 | –\n");
     const QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
     model.take(reading(3000, {{"orders", 0, 1100, 1540, 1540, 440, {}}, {"orders", 1, 0, 90, 90, 90, {}}}));
     EXPECT_EQ(reset.count(), 0) << "the same partitions keep their rows";
-    EXPECT_EQ(testing::modelText(model),
-              "orders-0 | 1\u202f100 | 1\u202f540 | 1\u202f540 | 440 | 440 | -30.0/s | +50.0/s\n"
-              "orders-1 | 0 | 90 | 90 | 90 | 90 | – | –\n");
-    model.take(reading(5000, {{"orders", 0, 1100, 1540, 1540, 440, {}}}));
-    EXPECT_EQ(testing::modelText(model), "orders-0 | 1\u202f100 | 1\u202f540 | 1\u202f540 | 440 | 440 | 0/s | 0/s\n");
+    GroupLag judged = reading(5000, {{"orders", 0, 9, 9, 9, 0, {}}, {"orders", 1, 0, 90, 90, 90, {}}});
+    judged.status = std::make_shared<LagStatus>(LagStatus{
+        {{LagState::Ok}, {.state = LagState::Stuck, .ageMs = 45'000, .writtenPerHour = 7200, .readPerHour = 0}}});
+    model.take(judged);
+    EXPECT_EQ(testing::modelText(model), "orders-1 | stuck | 90 | 45 s | 0 | 90 | 2/s | 0/s | 90 | 90\n"
+                                         "orders-0 | ok | 0 | – | 9 | 9 | – | – | 9 | 0\n");
     EXPECT_EQ(model.timeMs(), 5000);
     model.clear();
     EXPECT_EQ(model.rowCount(), 0);
@@ -44,7 +46,7 @@ TEST(LagModel, tellsEachPartitionAndHowItChanges) {
 TEST(LagModel, aGapKeepsWhatWasRead) {
     LagModel model;
     model.take(reading(1000, {{"orders", 0, 5, 4, 4, -1, "UNKNOWN_LEADER_EPOCH (76)"}}));
-    EXPECT_EQ(model.index(0, LagModel::LagColumn).data().toString().toStdString(), "-1") << "beyond the end";
+    EXPECT_EQ(model.index(0, 2).data().toString().toStdString(), "-1") << "beyond the end";
     EXPECT_THAT(model.index(0, 0).data(Qt::ToolTipRole).toString().toStdString(), HasSubstr("UNKNOWN_LEADER_EPOCH"));
     GroupLag gap;
     gap.group = "g";

@@ -23,12 +23,12 @@
 #include "ui/models/groups/moves_model.h"
 #include "ui/models/groups/rebalance_model.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
-#include "ui/pages/groups/why_panel.h"
 #include "ui/style/application_style.h"
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/elided_label.h"
@@ -149,23 +149,24 @@ TEST_F(GroupsPageTest, tellsTheLatestRebalanceAndTheGroupsFacts) {
     StoryFeed feed;
     showPayments(feed, paymentsStory());
     EXPECT_THAT(page.bar().facts().join(u'|').toStdString(),
-                HasSubstr("Stable|consumer|epoch 17|uniform|coordinator: broker 2|lag 1"));
-    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("c-3 joined"));
-    EXPECT_EQ(page.tables().table(), GroupTables::Table::Moves);
+                HasSubstr("Stable|consumer|epoch 17|uniform|coordinator: broker 2"));
+    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("c-3 joined"));
+    EXPECT_EQ(page.tables().table(), GroupTables::Table::Details);
     EXPECT_EQ(page.tables().moves().summary(), QStringLiteral("4 of 12 moved"));
     page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 3);
     page.tables().setTable(GroupTables::Table::Rebalances);
     EXPECT_EQ(page.tables().rebalances().rowCount(), 2);
-    EXPECT_EQ(page.model().indexOf("payments-app").siblingAtColumn(GroupListModel::RebalancesColumn).data().toString(),
-              QStringLiteral("2"));
+    EXPECT_TRUE(QTest::qWaitFor([this] {
+        return page.model().indexOf("payments-app").data(Qt::ToolTipRole).toString().contains(u"2 rebalances");
+    }));
 }
 
 TEST_F(GroupsPageTest, aRunningRebalanceIsToldWhileItGoesOn) {
     StoryFeed feed;
     showPayments(feed, paymentsGoing());
     feed.now = kZero + 198'000;
-    const std::string why = page.why().plainText().toStdString();
+    const std::string why = page.details().plainText().toStdString();
     EXPECT_THAT(why, HasSubstr("Pending members\nc-1, c-3"));
     page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 3);
@@ -178,12 +179,12 @@ TEST_F(GroupsPageTest, stepsGoThroughRebalancesAndTables) {
     showPayments(feed, paymentsStory());
     page.timeline().goToRebalance(-1);
     page.timeline().selectRebalance(1);
-    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("app-4 timed out"));
+    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("app-4 timed out"));
     page.tables().setTable(GroupTables::Table::Owners);
     page.tables().setComparison(GroupTables::Comparison::Before);
     EXPECT_TRUE(page.tables().assignment().isComparison());
     EXPECT_EQ(page.tables().assignment().differenceCount(), 6);
-    Q_EMIT page.why().stepWanted(1);
+    Q_EMIT page.tables().stepWanted(1);
     EXPECT_EQ(page.timeline().selection().rebalance, 2U);
     EXPECT_EQ(page.tables().assignment().differenceCount(), 4);
     Q_EMIT page.tables().rebalanceChosen(1);
@@ -238,8 +239,7 @@ TEST_F(GroupsPageTest, lagIsToldOfEachPartitionOfTheGroupThatIsShown) {
     // What was read of another group before is there when it is chosen.
     page.chooseGroup(QStringLiteral("billing"));
     EXPECT_EQ(page.tables().lag().rowCount(), 2);
-    EXPECT_EQ(page.model().indexOf("billing").siblingAtColumn(GroupListModel::LagColumn).data().toString(),
-              QStringLiteral("7"));
+    EXPECT_EQ(page.model().indexOf("billing").data(GroupListModel::SummaryRole).toString(), QStringLiteral("lag 7"));
 }
 
 TEST_F(GroupsPageTest, evidenceIsAskedForByItsId) {
@@ -389,14 +389,15 @@ TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
     GroupFindingsList& list = page.findings();
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading() && list.count() == 1; }, 60'000));
     EXPECT_THAT(list.item(0)->text().toStdString(),
-                ::testing::ContainsRegex("^Session timeout: b timed out.* unread .*session.timeout.ms"));
+                ::testing::ContainsRegex("^Session timeout .inferred.: b timed out.* unread "));
+    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("session.timeout.ms"));
     list.setCurrentRow(0);
     const TimelineSelection selection = page.timeline().selection();
     ASSERT_TRUE(selection.row);
     const MemberLane& member = page.timeline().shown()->lanes.members[selection.row->index];
     EXPECT_EQ(member.clientId, "b");
     EXPECT_EQ(selection.timeMs, member.intervals.back().span.toMs);
-    EXPECT_THAT(page.why().plainText().toStdString(), HasSubstr("Unread for"));
+    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("Unread for"));
     page.setFeed(nullptr);
     EXPECT_TRUE(list.isHidden());
 }

@@ -1,0 +1,245 @@
+#include "ui/pages/groups/group_now.h"
+
+#include "core/base/saturated.h"
+#include "core/groups/undated_time.h"
+#include "core/text/detail/group_labels.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/groups/group_health.h"
+#include "ui/models/groups/group_words.h"
+#include "ui/timeline/member_rows.h"
+#include "ui/timeline/timeline_lanes.h"
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxSearchedMarks = 4096;
+constexpr std::int64_t kCurrentLagMs = 20'000;  // four polls
+
+StatusKind kindOfLag(LagState state) {
+    if (isLagUrgent(state)) {
+        return StatusKind::Error;
+    }
+    return isLagProblem(state) ? StatusKind::Warning : StatusKind::Neutral;
+}
+
+// In whole seconds, so that the text does not flicker.
+QString elapsedSince(std::int64_t thenMs, std::int64_t nowMs) {
+    constexpr std::int64_t kSecondMs = 1000;
+    const std::int64_t seconds = std::max<std::int64_t>(1, saturatedDifference(nowMs, thenMs) / kSecondMs);
+    return briefSpanText(seconds * kSecondMs).remove(QLatin1String(".0"));
+}
+
+}  // namespace
+
+GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive)
+    : m_timeline(timeline), m_lag(std::move(lag)), m_isLive(isLive) {
+    if (m_lag.partitions != nullptr) {
+        joinLag();
+    }
+    for (const auto& [lane, row] : m_lagByLane) {
+        if (isLagProblem(row.verdict->state)) {
+            m_problems.push_back(lane);
+        }
+    }
+    std::ranges::sort(m_problems, {}, [this](std::uint32_t lane) {
+        const PartitionVerdict& verdict = *m_lagByLane.at(lane).verdict;
+        return std::tuple(-static_cast<int>(verdict.state), verdict.oddity.empty(), lane);
+    });
+    const auto& marks = m_timeline->lanes.marks;
+    for (std::size_t at = marks.size() - std::min(marks.size(), kMaxSearchedMarks); at < marks.size(); ++at) {
+        if (const LaneMark& mark = marks[at]; mark.kind == LaneMark::Kind::Committed) {
+            m_lastCommits[mark.member] = &mark;
+        }
+    }
+}
+
+void GroupNow::joinLag() {
+    std::map<std::pair<std::string_view, std::int32_t>, std::uint32_t> lanes;
+    for (std::uint32_t at = 0; at < m_timeline->lanes.partitions.size(); ++at) {
+        if (const PartitionLane& lane = m_timeline->lanes.partitions[at]; !lane.isTask) {
+            lanes[{lane.topic, lane.partition}] = at;
+        }
+    }
+    auto joined = std::make_shared<TimelineSnapshot>(*m_timeline);
+    for (std::size_t at = 0; at < m_lag.partitions->size(); ++at) {
+        const LagRow row = lagRow(m_lag, at);
+        const LagState state = row.verdict->state;
+        if (const auto lane = lanes.find({row.offsets->topic, row.offsets->partition}); lane != lanes.end()) {
+            m_lagByLane.emplace(lane->second, row);
+        } else if (joined->type == GroupType::Streams ? isLagProblem(state) : state != LagState::Unsubscribed) {
+            m_lagByLane.emplace(static_cast<std::uint32_t>(joined->lanes.partitions.size()), row);
+            joined->lanes.partitions.push_back({row.offsets->topic, {}, TaskRole::Active, row.offsets->partition, {}});
+        }
+    }
+    m_timeline = std::move(joined);
+}
+
+std::optional<LagRow> GroupNow::lagOf(std::uint32_t partition) const {
+    const auto found = m_lagByLane.find(partition);
+    return found == m_lagByLane.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::optional<std::uint32_t> GroupNow::laneOf(const std::string& topic, std::int32_t partition) const {
+    const auto& lanes = m_timeline->lanes.partitions;
+    for (auto at = static_cast<std::uint32_t>(lanes.size()); at-- > 0;) {
+        if (lanes[at].partition == partition && lanes[at].topic == topic) {
+            return at;
+        }
+    }
+    return std::nullopt;
+}
+
+const LaneMark* GroupNow::lastCommit(MemberIndex member) const {
+    const auto found = m_lastCommits.find(member);
+    return found == m_lastCommits.end() ? nullptr : found->second;
+}
+
+QString GroupNow::trend() const {
+    std::int64_t perHour = 0;
+    for (const auto& [lane, row] : m_lagByLane) {
+        const PartitionVerdict& verdict = *row.verdict;
+        if (!isLagProblem(verdict.state) && verdict.catchUpMs < 0) {
+            continue;
+        }
+        if (verdict.writtenPerHour < 0 || verdict.readPerHour < 0) {
+            return {};
+        }
+        perHour = saturatedSum(perHour, verdict.writtenPerHour - verdict.readPerHour);
+    }
+    if (perHour < 0) {
+        return tr("shrinking by %1").arg(QString::fromStdString(hourlyRateText(saturatedDifference(0, perHour))));
+    }
+    return perHour == 0 ? QString() : tr("growing by %1").arg(QString::fromStdString(hourlyRateText(perHour)));
+}
+
+LaneStatus GroupNow::ofRow(LaneRow row, std::int64_t nowMs) const {
+    switch (row.kind) {
+        case LaneKind::State:
+            return ofGroup(nowMs);
+        case LaneKind::Member:
+            return ofMember(MemberIndex{row.index}, nowMs);
+        case LaneKind::PartitionsHeading:
+            return lagHeading(nowMs);
+        case LaneKind::Partition:
+            return ofPartition(row.index);
+        default:
+            return {};
+    }
+}
+
+bool GroupNow::isUnobserved() const {
+    return std::ranges::any_of(m_timeline->lanes.blind, [this](const BlindInterval& gap) {
+        return gap.span.toMs > m_timeline->lastMs && (gap.isTotal || gap.source == EventSource::Describe);
+    });
+}
+
+LaneStatus GroupNow::ofGroup(std::int64_t nowMs) const {
+    const auto& states = m_timeline->lanes.states;
+    if (isUnobserved() || states.empty() || states.back().state.empty()) {
+        return {{tr("State unknown")}, isUnobserved() ? StatusKind::Warning : StatusKind::Neutral};
+    }
+    const StateInterval& last = states.back();
+    if (last.span.toMs <= m_timeline->lastMs) {
+        return {{tr("Deleted")}};
+    }
+    const QString state = QString::fromStdString(last.state);
+    if (m_timeline->rebalances.empty() || isUndated(last.span.fromMs) || last.span.fromMs >= nowMs) {
+        return {{state}};
+    }
+    return {{tr("%1 for %2").arg(state, elapsedSince(last.span.fromMs, nowMs)), state}};
+}
+
+LaneStatus GroupNow::ofMember(MemberIndex member, std::int64_t nowMs) const {
+    const MemberLane& lane = m_timeline->lanes.members[static_cast<std::size_t>(member)];
+    if (hasLeft(lane, *m_timeline)) {
+        const std::int64_t endMs = lifeOf(lane).toMs;
+        const auto reason = QString::fromStdString(
+            std::string(reasonLabel(departureReason(m_timeline->incidents, member, endMs), true)));
+        return {{m_isLive ? tr("%1 %2 ago").arg(reason, elapsedSince(endMs, nowMs)) : reason}};
+    }
+    const MemberInterval& last = lane.intervals.back();
+    if (last.isAway) {
+        return {{tr("away (static membership)")}};
+    }
+    if (last.assigned == nullptr || isUnobserved()) {
+        return {{tr("assignment unknown")}};
+    }
+    const std::size_t count = partitionCount(*last.assigned);
+    QStringList assignments{m_timeline->type == GroupType::Streams
+                                ? countText(count, tr("task"), tr("tasks"))
+                                : countText(count, tr("partition"), tr("partitions"))};
+    if (count > 0) {
+        assignments.prepend(assignmentShown(last.assigned, m_timeline->type));
+    }
+    LaneStatus status;
+    if (const LaneMark* commit = lastCommit(member); commit != nullptr && m_isLive) {
+        for (const QString& assignment : assignments) {
+            status.texts.append(tr("%1 · committed %2 ago").arg(assignment, elapsedSince(commit->timeMs, nowMs)));
+        }
+    }
+    status.texts.append(assignments);
+    return status;
+}
+
+LaneStatus GroupNow::lagHeading(std::int64_t nowMs) const {
+    if (m_lagByLane.empty()) {
+        return m_lag.partitions == nullptr ? LaneStatus{{tr("Lag unknown")}} : LaneStatus();
+    }
+    LaneStatus status{.lag = tr("Lag"), .age = tr("Age")};
+    if (saturatedDifference(nowMs, m_lag.timeMs) >= kCurrentLagMs) {
+        status.texts = {tr("%1 old").arg(elapsedSince(m_lag.timeMs, nowMs))};
+        status.kind = StatusKind::Warning;
+    }
+    return status;
+}
+
+LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
+    const std::optional<LagRow> row = lagOf(partition);
+    if (!row) {
+        const auto& intervals = m_timeline->lanes.partitions[partition].intervals;
+        const bool isKnown = !intervals.empty() && intervals.back().span.toMs > m_timeline->lastMs &&
+                             intervals.back().ownership != Ownership::Unknown && m_timeline->type != GroupType::Share &&
+                             !isUnobserved();
+        return isKnown ? LaneStatus{{memberText(m_timeline->lanes, intervals.back().owner)}} : LaneStatus();
+    }
+    const PartitionVerdict& verdict = *row->verdict;
+    const std::optional<std::int64_t> lag = row->offsets->lag;
+    LaneStatus status{.kind = kindOfLag(verdict.state), .lag = lag ? grouped(*lag) : QStringLiteral("–")};
+    if (verdict.ageMs >= 0) {
+        status.age = briefSpanText(verdict.ageMs);
+    }
+    if (verdict.state != LagState::Ok) {
+        status.texts = {lagStateText(verdict.state)};
+    }
+    if (verdict.state > LagState::Growing && verdict.stalledMs >= 0) {
+        status.stalledSinceMs = saturatedDifference(m_lag.timeMs, verdict.stalledMs);
+    }
+    return status;
+}
+
+LaneStatus GroupNow::ofPartitions(std::span<const std::uint32_t> lanes) const {
+    std::map<LagState, int> counts;
+    std::optional<std::int64_t> lag;
+    std::int64_t ageMs = -1;
+    for (const std::uint32_t lane : lanes) {
+        const std::optional<LagRow> row = lagOf(lane);
+        if (!row || row->verdict->state == LagState::Unsubscribed) {
+            continue;
+        }
+        ++counts[row->verdict->state];
+        ageMs = std::max(ageMs, row->verdict->ageMs);
+        if (const std::optional<std::int64_t> own = row->offsets->lag) {
+            lag = saturatedSum(lag.value_or(0), std::max<std::int64_t>(0, *own));
+        }
+    }
+    if (counts.empty()) {
+        return {};
+    }
+    const auto [worst, count] = *counts.rbegin();
+    return {{grouped(count) + u' ' + lagStateText(worst), lagStateText(worst)},
+            kindOfLag(worst),
+            lag ? grouped(*lag) : QStringLiteral("–"),
+            ageMs < 0 ? QString() : briefSpanText(ageMs)};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "core/groups/timeline_snapshot.h"
+#include "ui/models/groups/lag_model.h"
+#include "ui/timeline/lane_status.h"
+
+#include <QCoreApplication>
+
+#include <unordered_map>
+
+namespace brokerscope {
+
+// A group's timeline joined with its latest lag. It does not change. GUI thread.
+class GroupNow : public LaneStatuses {
+    Q_DECLARE_TR_FUNCTIONS(GroupNow)
+
+public:
+    // `timeline` is not null. `lag` may be a gap.
+    GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive);
+
+    // Has lanes also for the partitions that only have offsets. The positions below are those of its lanes.
+    const SharedTimeline& timeline() const { return m_timeline; }
+    const GroupLag& lag() const { return m_lag; }
+    std::optional<LagRow> lagOf(std::uint32_t partition) const;
+    std::optional<std::uint32_t> laneOf(const std::string& topic, std::int32_t partition) const;
+    const LaneMark* lastCommit(MemberIndex member) const;  // null: none among the latest marks
+    QString trend() const;                                 // "growing by 60/s"; empty: no problem, or not known
+
+    QString title() const override { return m_isLive ? tr("Now") : tr("At the end"); }
+    LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const override;
+    LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const override;
+    const std::vector<std::uint32_t>& problems() const override { return m_problems; }
+
+private:
+    void joinLag();
+    bool isUnobserved() const;
+    LaneStatus ofGroup(std::int64_t nowMs) const;
+    LaneStatus ofMember(MemberIndex member, std::int64_t nowMs) const;
+    LaneStatus ofPartition(std::uint32_t partition) const;
+    LaneStatus lagHeading(std::int64_t nowMs) const;
+
+    SharedTimeline m_timeline;
+    GroupLag m_lag;
+    bool m_isLive;
+    std::unordered_map<std::uint32_t, LagRow> m_lagByLane;
+    std::unordered_map<MemberIndex, const LaneMark*> m_lastCommits;
+    std::vector<std::uint32_t> m_problems;
+};
+
+}  // namespace brokerscope

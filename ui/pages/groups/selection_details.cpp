@@ -1,0 +1,184 @@
+#include "ui/pages/groups/selection_details.h"
+
+#include "core/base/saturated.h"
+#include "core/groups/member_names.h"
+#include "core/groups/undated_time.h"
+#include "core/text/assignment_text.h"
+#include "core/text/detail/group_labels.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/groups/group_health.h"
+#include "ui/pages/groups/group_now.h"
+#include "ui/timeline/member_rows.h"
+#include "ui/timeline/time_ticks.h"
+#include "ui/timeline/timeline_lanes.h"
+
+namespace brokerscope {
+namespace {
+
+struct DetailTexts {
+    Q_DECLARE_TR_FUNCTIONS(DetailTexts)
+};
+
+// With the date, unless it is today.
+QString detailTime(std::int64_t ms) {
+    if (isUndated(ms)) {
+        return DetailTexts::tr("an unknown time");
+    }
+    const QTimeZone zone = QTimeZone::systemTimeZone();
+    const bool isToday = dayText(ms, zone) == dayText(QDateTime::currentMSecsSinceEpoch(), zone);
+    return (isToday ? clockText(ms, zone) : momentText(ms, zone)).section(u'.', 0, 0);
+}
+
+void addDetail(SelectionDetails& details, const QString& label, const QString& text,
+               MemberIndex member = MemberIndex::None) {
+    if (!text.isEmpty()) {
+        details.rows.push_back({.label = label.toStdString(), .text = text.toStdString(), .member = member});
+    }
+}
+
+void addEvidenceDetail(SelectionDetails& details, const EventEvidence& evidence) {
+    if (const std::string place = evidenceLabel(evidence); !place.empty()) {
+        details.rows.push_back(
+            {.label = DetailTexts::tr("Evidence").toStdString(), .text = place, .evidence = evidence});
+    }
+}
+
+QString memberOnHost(const GroupLanes& lanes, MemberIndex member) {
+    const auto at = static_cast<std::size_t>(member);
+    if (at >= lanes.members.size() || lanes.members[at].host.empty()) {
+        return memberText(lanes, member);
+    }
+    return DetailTexts::tr("%1 on %2")
+        .arg(memberText(lanes, member), QString::fromStdString(lanes.members[at].host).section(u'/', -1));
+}
+
+QString detailSpan(const LaneSpan& span, const TimelineSnapshot& timeline) {
+    return span.toMs > timeline.lastMs
+               ? DetailTexts::tr("since %1").arg(detailTime(span.fromMs))
+               : DetailTexts::tr("%1 to %2").arg(detailTime(span.fromMs), detailTime(span.toMs));
+}
+
+void addOffsetDetails(SelectionDetails& details, const LagRow& row, std::int64_t readMs) {
+    const PartitionVerdict& verdict = *row.verdict;
+    QString committed = row.offsets->done < 0 ? DetailTexts::tr("no offset known") : grouped(row.offsets->done);
+    if (verdict.state > LagState::Growing && verdict.stalledMs >= 0) {
+        committed +=
+            DetailTexts::tr(", no progress since %1").arg(detailTime(saturatedDifference(readMs, verdict.stalledMs)));
+    } else if (verdict.readPerHour > 0) {
+        committed +=
+            DetailTexts::tr(", advancing by %1").arg(QString::fromStdString(hourlyRateText(verdict.readPerHour)));
+    }
+    addDetail(details, DetailTexts::tr("Committed"), committed);
+    QString log = verdict.logStart < 0
+                      ? DetailTexts::tr("ends at %1").arg(grouped(row.offsets->logEnd))
+                      : DetailTexts::tr("%1 to %2").arg(grouped(verdict.logStart), grouped(row.offsets->logEnd));
+    if (verdict.writtenPerHour > 0) {
+        log += DetailTexts::tr(", growing by %1").arg(QString::fromStdString(hourlyRateText(verdict.writtenPerHour)));
+    }
+    addDetail(details, DetailTexts::tr("Log"), row.offsets->logEnd < 0 ? DetailTexts::tr("unknown") : log);
+    addDetail(details, DetailTexts::tr("Problem"), QString::fromStdString(row.offsets->problem));
+    if (verdict.state != LagState::Stuck) {
+        addDetail(details, DetailTexts::tr("Reason"), QString::fromStdString(verdict.reason));
+    }
+}
+
+QString findingTitle(const Finding& finding) {
+    const QString title = QString::fromStdString(finding.title);
+    return finding.certainty == Certainty::Inferred ? DetailTexts::tr("%1 (inferred)").arg(title) : title;
+}
+
+}  // namespace
+
+QString findingLine(const Finding& finding) {
+    return findingTitle(finding) + QStringLiteral(": ") + QString::fromStdString(escapedName(finding.message));
+}
+
+SelectionDetails findingDetails(const Finding& finding) {
+    SelectionDetails details{.title = findingTitle(finding),
+                             .lead = QString::fromStdString(finding.message) + u'.',
+                             .advice = QString::fromStdString(finding.advice)};
+    if (finding.timeMs > 0) {
+        addDetail(details, DetailTexts::tr("Latest"), detailTime(finding.timeMs));
+    }
+    return details;
+}
+
+SelectionDetails rebalanceDetails(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs) {
+    RebalanceStory story = storyOf(timeline, rebalance, nowMs, QTimeZone::systemTimeZone());
+    return {.title = story.isRunning ? DetailTexts::tr("%1: in progress").arg(story.title) : story.title,
+            .rows = std::move(story.lines)};
+}
+
+SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int interval) {
+    const TimelineSnapshot& timeline = *group.timeline();
+    const MemberLane& lane = timeline.lanes.members[static_cast<std::size_t>(member)];
+    SelectionDetails details{.title = memberOnHost(timeline.lanes, member)};
+    if (!lane.intervals.empty()) {
+        const MemberInterval& shown =
+            lane.intervals[std::min(static_cast<std::size_t>(interval), lane.intervals.size() - 1)];
+        QString life = detailSpan(lifeOf(lane), timeline);
+        if (hasLeft(lane, timeline)) {
+            const GroupReason reason = departureReason(timeline.incidents, member, lifeOf(lane).toMs);
+            life += QString::fromStdString(", then " + std::string(reasonLabel(reason, true)));
+        }
+        addDetail(details, DetailTexts::tr("Seen"), life, member);
+        const QString assignment =
+            shown.assigned ? assignmentShown(shown.assigned, timeline.type) : DetailTexts::tr("unknown");
+        addDetail(details, DetailTexts::tr("Assignment"),
+                  QStringLiteral("%1 (%2)").arg(assignment, detailSpan(shown.span, timeline)));
+        addEvidenceDetail(details, shown.evidence);
+    }
+    if (const LaneMark* commit = group.lastCommit(member)) {
+        addDetail(details, DetailTexts::tr("Last commit"), detailTime(commit->timeMs));
+    }
+    addDetail(details, DetailTexts::tr("Member ID"), QString::fromStdString(lane.memberId));
+    return details;
+}
+
+SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition, int interval) {
+    const TimelineSnapshot& timeline = *group.timeline();
+    const PartitionLane& lane = timeline.lanes.partitions[partition];
+    SelectionDetails details{.title = partitionText(lane)};
+    EventEvidence evidence;
+    const std::optional<LagRow> row = group.lagOf(partition);
+    if (row) {
+        details.title += QStringLiteral(": ") + lagStateText(row->verdict->state);
+        addOffsetDetails(details, *row, group.lag().timeMs);
+    }
+    if (!lane.intervals.empty()) {
+        const OwnershipInterval& shown =
+            lane.intervals[std::min(static_cast<std::size_t>(interval), lane.intervals.size() - 1)];
+        QString owner = shown.ownership == Ownership::Unknown ? DetailTexts::tr("unknown")
+                                                              : memberOnHost(timeline.lanes, shown.owner);
+        if (interval >= 0 || shown.span.toMs <= timeline.lastMs) {
+            owner += QStringLiteral(", ") + detailSpan(shown.span, timeline);
+        }
+        addDetail(details, DetailTexts::tr("Owner"), owner, shown.owner);
+        evidence = shown.evidence;
+    }
+    if (row && interval < 0 && row->verdict->lastCommit.offset >= 0) {
+        evidence = {.source = EventSource::Offsets, .record = row->verdict->lastCommit};
+    }
+    addEvidenceDetail(details, evidence);
+    return details;
+}
+
+SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity) {
+    SelectionDetails details{.title = DetailTexts::tr("Next record: offset %1").arg(grouped(place.offset)),
+                             .isWarning = true};
+    if (!oddity.empty()) {
+        details.advice = DetailTexts::tr("It %1.").arg(QString::fromStdString(oddity));
+    }
+    if (preview == nullptr || !preview->problem.isEmpty()) {
+        details.lead = preview == nullptr ? DetailTexts::tr("Reading…") : preview->problem;
+        return details;
+    }
+    if (preview->timestampMs > 0) {
+        details.title += DetailTexts::tr(", written %1").arg(detailTime(preview->timestampMs));
+    }
+    addDetail(details, DetailTexts::tr("Key"), QString::fromStdString(preview->key));
+    addDetail(details, DetailTexts::tr("Value"), QString::fromStdString(preview->value));
+    return details;
+}
+
+}  // namespace brokerscope
