@@ -12,6 +12,7 @@ Usage: scripts/run.sh [options]
   --no-kafka             start no broker
   --kafka-version V      Kafka release to start: 4.4.0 (default) or 3.9.2
   --secure               start a broker with TLS and SASL, and connect over SASL_SSL with SCRAM
+  --large                add 2,000 topics, 50 groups and 200,000 records; with --pictures, check them at 1366x768
   --keep-kafka           leave the broker running when the window closes
   --picture FILE         without a display: where the picture goes (default build/first-steps.png)
   --pictures DIR         no window: save a picture of each page, light and dark, there
@@ -24,7 +25,7 @@ TEXT
 }
 
 bootstrap='' clients='' kafka_data='' start_kafka=1 kafka_version=4.4.0 keep_kafka=0 secure=() picture=build/first-steps.png pictures=''
-workload_pid=''
+workload_pid='' large=()
 readonly programs=build/release/app
 
 say() { echo "run: $*" >&2; }
@@ -41,13 +42,14 @@ while [ $# -gt 0 ]; do
     --picture) picture=$(path_of "$2"); shift 2 ;;
     --pictures) pictures=$(path_of "$2"); shift 2 ;;
     --secure) secure=(--secure); shift ;;
+    --large) large=(--large); shift ;;
     --no-kafka) start_kafka=0; shift ;;
     --keep-kafka) keep_kafka=1; shift ;;
     -h|--help) usage; exit 0 ;;
     *) say "Unknown option $1."; usage >&2; exit 2 ;;
   esac
 done
-readonly kafka_name=run-$kafka_version${secure:+-secure}
+readonly kafka_name=run-$kafka_version${secure:+-secure}${large:+-large}
 
 has_display() {
   [ -z "$pictures" ] && { [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || [ "$(uname)" = Darwin ]; }
@@ -112,7 +114,7 @@ stop_kafka() {
 start_workload() {
   local log=build/run-workload.log
   say "starting a producer and the groups analytics, recommendations and invoicing (log: $log)"
-  exec 8> >(exec scripts/kafka.sh workload --name "$kafka_name" >"$log" 2>&1 9>&-)
+  exec 8> >(exec scripts/kafka.sh workload --name "$kafka_name" ${large[@]+"${large[@]}"} >"$log" 2>&1 9>&-)
   workload_pid=$!
 }
 
@@ -142,7 +144,7 @@ start_seeded_kafka() {
   clients=$(sed -n 's/^clients=//p' <<<"$facts")
   [ -z "$clients" ] || say "client files for every listener are in $clients"
   trap 'stop_workload; stop_kafka' EXIT
-  scripts/kafka.sh seed --name "$kafka_name" >&2 9>&- || fail "Kafka could not be filled: the line above says why."
+  scripts/kafka.sh seed --name "$kafka_name" ${large[@]+"${large[@]}"} >&2 9>&- || fail "Kafka could not be filled: the line above says why."
 }
 
 open_window() {
@@ -165,8 +167,10 @@ open_window() {
     mkdir -p "$pictures"
     local files=(tests/unit/core/capture/kcat.pcap)
     [ -z "$kafka_data" ] || files+=("$kafka_data/orders-0")
+    [ $start_kafka = 0 ] || start_workload
+    [ ${#large[@]} = 0 ] || arguments+=(--size 1366x768)
     BROKERSCOPE_DEMO_LOG_DIR=$kafka_data QT_QPA_PLATFORM=offscreen:configfile=scripts/picture_screen.json \
-      "$programs/gui/brokerscope" "${arguments[@]}" --pictures "$pictures" "${files[@]}"
+      "$programs/gui/brokerscope" "${arguments[@]}" --pictures "$pictures" "${files[@]}" 8>&-
     say "pictures are in $pictures"
   else
     say "there is no display: first steps offscreen, connected to $bootstrap"

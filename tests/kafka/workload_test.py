@@ -46,6 +46,12 @@ class Workload(unittest.TestCase):
                 self.assertEqual({(event["type"], event["clientId"]) for event in joins}, {(group_type, group)})
                 self.assertTrue(events(group, "committed"))
 
+        def stuck_groups():
+            findings = objects(bscope("-b", self.bootstrap, "findings", "--format", "json"))
+            return {finding["subject"]["group"] for finding in findings if finding["code"] == "CONSUMER_STUCK"}
+
+        wait_until(lambda: stuck_groups() == {"invoicing"}, "the stuck partition")
+
         workload.communicate(timeout=120)
         self.assertEqual(workload.returncode, 0)
 

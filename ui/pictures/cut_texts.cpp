@@ -1,6 +1,7 @@
 #include "ui/pictures/cut_texts.h"
 
 #include <QAbstractButton>
+#include <QAbstractItemView>
 #include <QAbstractScrollArea>
 #include <QHeaderView>
 #include <QLabel>
@@ -69,6 +70,44 @@ void addCut(const QHeaderView& header, QStringList& cut) {
     }
 }
 
+struct PaintedRow {
+    QString text;
+    QImage picture;
+};
+
+std::vector<PaintedRow> paintedRows(const QAbstractItemView& view, bool isFirstColumnOnly) {
+    QWidget& viewport = *view.viewport();
+    const QImage picture = viewport.grab().toImage().scaled(viewport.size());
+    std::vector<PaintedRow> rows;
+    for (int y = 0; y < viewport.height(); ++y) {
+        const QModelIndex index = view.indexAt({1, y});
+        QRect area = view.visualRect(index);
+        y = std::max(y, area.bottom());
+        QString text = index.data().toString();
+        for (int column = index.column() + 1; !isFirstColumnOnly && index.siblingAtColumn(column).isValid(); ++column) {
+            if (const QRect cell = view.visualRect(index.siblingAtColumn(column)) & viewport.rect(); !cell.isEmpty()) {
+                text += u' ' + index.siblingAtColumn(column).data().toString();
+                area |= cell;
+            }
+        }
+        if (!area.isEmpty() && viewport.rect().contains(area)) {
+            rows.push_back({text, picture.copy(area)});
+        }
+    }
+    return rows;
+}
+
+void addLookalikes(const std::vector<PaintedRow>& rows, QStringList& found) {
+    for (auto row = rows.begin(); row != rows.end(); ++row) {
+        const auto twin = std::find_if(rows.begin(), row, [&row](const PaintedRow& other) {
+            return other.text != row->text && other.picture == row->picture;
+        });
+        if (twin != row) {
+            found.append(QStringLiteral("%1 looks like %2").arg(row->text, twin->text));
+        }
+    }
+}
+
 template <class... Kinds>
 QStringList cutOfKinds(const QWidget& window) {
     QStringList cut;
@@ -89,6 +128,18 @@ QStringList cutTexts(const QWidget& window) {
     QStringList cut = cutOfKinds<QLabel, QAbstractButton, QLineEdit, QHeaderView>(window);
     cut.removeAll(QString());
     return cut;
+}
+
+QStringList lookalikeRows(const QWidget& window) {
+    QStringList found;
+    for (const auto* view : window.findChildren<QAbstractItemView*>()) {
+        if (view->isVisible() && view->window() == &window && view->model() != nullptr) {
+            addLookalikes(paintedRows(*view, true), found);
+            addLookalikes(paintedRows(*view, false), found);
+        }
+    }
+    found.removeDuplicates();
+    return found;
 }
 
 }  // namespace brokerscope

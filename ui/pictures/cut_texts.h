@@ -11,4 +11,8 @@ namespace brokerscope {
 // the tour of pictures, once the window is laid out. GUI thread.
 QStringList cutTexts(const QWidget& window);
 
+// Rows of the lists, trees and tables in view that differ but are painted alike, each as "A looks like B". A name in
+// the first column must differ by itself.
+QStringList lookalikeRows(const QWidget& window);
+
 }  // namespace brokerscope

@@ -488,7 +488,8 @@ void PictureTour::next() {
             fail(tr("The picture %1 could not be saved.").arg(file));
             return;
         }
-        for (const QString& text : file.isEmpty() ? QStringList() : cutTexts(*shown->window())) {
+        for (const QString& text :
+             file.isEmpty() ? QStringList() : cutTexts(*shown->window()) + lookalikeRows(*shown->window())) {
             m_cut.append(tr("%1: “%2”").arg(file, text));
         }
         m_step += !m_steps[m_step].isDone || m_steps[m_step].isDone() ? 1 : 0;

@@ -3,6 +3,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QPushButton>
 #include <QTableWidget>
 
@@ -10,6 +11,22 @@
 
 namespace brokerscope {
 namespace {
+
+TEST(LookalikeRows, AreThoseThatDifferOnlyWhereTheyAreCut) {
+    QWidget window;
+    auto* list = new QListWidget(&window);
+    list->setFocusPolicy(Qt::NoFocus);
+    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    list->addItems({QStringLiteral("prod.eu-west.billing.v1"), QStringLiteral("prod.eu-west.billing.v2"),
+                    QStringLiteral("a"), QStringLiteral("a")});
+    list->resize(400, 200);
+    window.show();
+    EXPECT_TRUE(lookalikeRows(window).isEmpty());
+    list->resize(90, 200);
+    list->doItemsLayout();
+    EXPECT_EQ(lookalikeRows(window).join(u'|').toStdString(),
+              "prod.eu-west.billing.v2 looks like prod.eu-west.billing.v1");
+}
 
 TEST(CutTexts, AreThoseWithoutRoomOrBeyondTheirParent) {
     QWidget window;

@@ -1,0 +1,62 @@
+#include "ui/pictures/workload_scenes.h"
+
+#include "ui/pages/groups/group_details.h"
+#include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pictures/picture_tour.h"
+#include "ui/shell/main_window.h"
+#include "ui/timeline/timeline_view.h"
+
+#include <QDir>
+
+namespace brokerscope {
+namespace {
+
+void addStuckGroupScene(PictureTour& tour, MainWindow& window, const QString& scene, const QString& group) {
+    tour.addStep([&window, group] { window.workspace().go({Page::Groups, {group}}); });
+    tour.addWait(QStringLiteral("the record that blocks ") + group, [&page = window.groups(), group] {
+        return page.group() == group && page.findings().count() > 0 &&
+               page.details().plainText().contains(u"Bad Gateway");
+    });
+    tour.addScene(scene, [] {});
+}
+
+void addTopicScene(PictureTour& tour, MainWindow& window, const QString& scene, const KafkaObject& object) {
+    tour.addStep([&window, object] {
+        window.workspace().go({Page::Topics, object, -1, {{QStringLiteral("read"), true}}});
+    });
+    tour.addScene(scene, [] {});
+}
+
+void addLargeScenes(PictureTour& tour, MainWindow& window) {
+    GroupsPage& page = window.groups();
+    const QString rebalancing = QStringLiteral("prod.eu-west.fulfilment.route-planner.v1");
+    addStuckGroupScene(tour, window, QStringLiteral("large-stuck"),
+                       QStringLiteral("prod.eu-west.fulfilment.label-printer.v1"));
+    tour.addScene(QStringLiteral("large-lag"), [&page] { page.tables().setTable(GroupTables::Table::Lag); });
+    tour.addScene(QStringLiteral("large-rebalancing"), [&page, rebalancing] {
+        page.chooseGroup(rebalancing);
+        page.tables().setTable(GroupTables::Table::Details);
+        page.timeline().goToRebalance(-1);
+    });
+    tour.addScene(QStringLiteral("large-group-list"),
+                  [&page] { page.chooseGroup(QStringLiteral("prod.eu-west.payroll.warehouse-export.v5")); });
+    addTopicScene(tour, window, QStringLiteral("large-offsets"), {.group = rebalancing});
+    addTopicScene(tour, window, QStringLiteral("large-topic"),
+                  {.topic = QStringLiteral("prod.eu-west.clickstream.page-views.v001")});
+}
+
+}  // namespace
+
+void addWorkloadScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {
+    addStuckGroupScene(tour, window, QStringLiteral("groups-stuck"), QStringLiteral("invoicing"));
+    tour.addStep([&window] { Q_EMIT window.groups().findings().links().clicked(FindingLinks::Link::Record); });
+    tour.addScene(QStringLiteral("topics-blocking-record"), [] {});
+    addTopicScene(tour, window, QStringLiteral("topics-group-offsets"), {.group = QStringLiteral("analytics")});
+    if (QDir(logDirectory).exists(QStringLiteral("prod.eu-west.fulfilment.parcel-scan.v001-0"))) {
+        addLargeScenes(tour, window);
+    }
+}
+
+}  // namespace brokerscope
