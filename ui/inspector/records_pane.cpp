@@ -174,6 +174,7 @@ void RecordsPane::fitToWidth() {
     if (std::exchange(m_isNarrow, isNarrow) != isNarrow) {
         isNarrow ? static_cast<QVBoxLayout*>(layout())->insertWidget(0, m_chooser) : m_bar->addBefore(m_chooser);
         m_chooser->setVisible(m_sets.size() > 1);
+        spanRemarks();
     }
 }
 
@@ -242,6 +243,9 @@ void RecordsPane::showList(std::shared_ptr<const RecordList> list) {
 // A remark is a sentence: it has the room from the second column up to the sizes.
 void RecordsPane::spanRemarks() {
     m_table->clearSpans();
+    if (m_isNarrow) {
+        return;  // that column is hidden, and the value column has the same text
+    }
     int spans = 0;
     for (int row = 0; row < m_model->rowCount() && spans < kMostSpans; ++row) {
         const QModelIndex index = m_model->index(row, RecordTableModel::TimestampColumn);

@@ -111,7 +111,7 @@ QWidget* ComposePage::makeMessages() {
     rows->addWidget(explanations);
     for (QSplitter* splitter : {sides, rows}) {
         splitter->setChildrenCollapsible(false);
-        splitter->setHandleWidth(Metrics::Spacing);
+        splitter->setHandleWidth(Metrics::Spacing / 2);
     }
     sides->setSizes({10'000, 10'000});
     rows->setSizes({9'000, 1'000});
@@ -125,7 +125,7 @@ void ComposePage::setUpLayout() {
     m_messages->setNarrow();  // its buttons are then never where those of a holding bar appear
     auto* work = new QWidget(this);
     auto* workLayout = new QVBoxLayout(work);
-    workLayout->setContentsMargins(Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing, Metrics::Spacing);
+    workLayout->setContentsMargins(Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing / 2, Metrics::Spacing);
     workLayout->setSpacing(Metrics::Spacing / 2);
     workLayout->addWidget(m_header);
     workLayout->addWidget(&m_tools->delivery());

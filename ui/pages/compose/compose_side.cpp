@@ -17,7 +17,11 @@ ComposeSide::ComposeSide(const QList<List>& lists, QWidget* parent)
     }
     m_choice->setItems(names);
     m_choice->setAccessibleName(tr("Request lists"));
-    connect(m_choice, &SegmentedControl::currentIndexChanged, m_lists, &QStackedWidget::setCurrentIndex);
+    connect(m_choice, &SegmentedControl::currentIndexChanged, this, [this](int index) {
+        constexpr int kMinDetailedListWidth = 270;  // the first list has only names
+        m_lists->setCurrentIndex(index);
+        setMinimumWidth(index == 0 ? 0 : kMinDetailedListWidth);
+    });
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, Metrics::Spacing, 0, 0);
     layout->setSpacing(Metrics::Spacing);
