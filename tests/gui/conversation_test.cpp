@@ -15,15 +15,19 @@
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/holding_bar.h"
 #include "ui/pages/compose/join_bar.h"
+#include "ui/pages/compose/produce_dialog.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/reset_dialog.h"
+#include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topics_page.h"
 #include "ui/timeline/timeline_view.h"
 
 #include <QApplication>
 #include <QCheckBox>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTableView>
@@ -317,6 +321,36 @@ TEST_F(ComposeByMouse, TheShortcutOfNextLeadsToAFetchThatShowsItsValues) {
     inspector.setView(Inspector::View::TreeAndHex);
     send();
     EXPECT_EQ(inspector.view(), Inspector::View::TreeAndHex);
+}
+
+TEST_F(ComposeConversation, AResentRecordIsConfirmedWrittenAndShown) {
+    openProduce(R"("acks": 1)", R"([{"value": "mine"}])");
+    const std::string own = formJson();
+    const auto isSelected = [this](std::int64_t offset, std::string_view value) {
+        return waitUntil([&] {
+            TopicRowsView& rows = m_window.topics().rows();
+            const auto place = rows.model().place(rows.table().currentIndex());
+            return place.isValid() && place.row->offset == offset &&
+                   place.piece->text(place.row->says).find(value) != std::string_view::npos;
+        });
+    };
+    m_window.workspace().go({Page::Topics, {.topic = name(), .partition = 0, .offset = 1}});
+    ASSERT_TRUE(isSelected(1, "b"));
+    trigger(m_window, ActionId::ResendRecord);
+    auto* dialog = m_window.findChild<ProduceDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    const auto editors = dialog->findChildren<QPlainTextEdit*>();
+    ASSERT_TRUE(waitUntil([&] { return std::ranges::all_of(editors, &QWidget::isEnabled); }));
+    editors.last()->insertPlainText(QStringLiteral("edited "));
+    dialog->accept();
+    ASSERT_TRUE(waitUntil(
+        [this] { return m_page.messages().cause().startsWith(QStringLiteral("Write 1 record to ") + name()); }));
+    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send Produce")));
+    ASSERT_TRUE(waitUntil([this] { return outcome().ends_with("-0 @ 2, 1 record"); })) << outcome();
+    ASSERT_TRUE(clickLast(m_page.response(), QStringLiteral("Show record")));
+    EXPECT_TRUE(isSelected(2, "edited b"));
+    m_page.draft().undo();
+    EXPECT_EQ(formJson(), own);
 }
 
 TEST_F(ComposeConversation, ARefusedCommitNamesItsErrorOnce) {
