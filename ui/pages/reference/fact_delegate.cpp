@@ -6,7 +6,7 @@
 namespace brokerscope {
 
 void FactDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
-    LineDelegate::initStyleOption(option, index);
+    WrappingDelegate::initStyleOption(option, index);
     if (index.data(FactTableModel::FaintRole).toBool()) {
         const QColor& colour = Palette::of(option->palette).muted;
         option->palette.setColor(QPalette::Text, colour);

@@ -1,15 +1,15 @@
 #pragma once
 
-#include "ui/widgets/line_delegate.h"
+#include "ui/pages/reference/wrapping_delegate.h"
 
 namespace brokerscope {
 
 // Paints rows of a FactTable: those that are no longer, or not yet, faint.
-class FactDelegate : public LineDelegate {
+class FactDelegate : public WrappingDelegate {
     Q_OBJECT
 
 public:
-    using LineDelegate::LineDelegate;
+    using WrappingDelegate::WrappingDelegate;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;

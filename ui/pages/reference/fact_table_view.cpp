@@ -52,7 +52,7 @@ FactTableView::FactTableView(const QString& name, Parts parts, QWidget* parent)
 
 void FactTableView::setUpTable(const QString& name) {
     m_table = makePlainTable(*m_filtered, name, this);
-    m_table->setItemDelegate(new FactDelegate(m_table));
+    m_table->setItemDelegate(new FactDelegate(*m_table, *m_table->horizontalHeader()));
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSortingEnabled(true);
     m_table->horizontalHeader()->setSortIndicatorClearable(true);

@@ -7,7 +7,7 @@
 namespace brokerscope {
 
 void LayoutDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
-    LineDelegate::initStyleOption(option, index);
+    WrappingDelegate::initStyleOption(option, index);
     const Palette& palette = Palette::of(option->palette);
     const int column = index.column();
     if (index.data(RowKindRole).toInt() == static_cast<int>(RowKind::Section)) {

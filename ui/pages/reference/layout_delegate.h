@@ -1,15 +1,15 @@
 #pragma once
 
-#include "ui/widgets/line_delegate.h"
+#include "ui/pages/reference/wrapping_delegate.h"
 
 namespace brokerscope {
 
 // Paints rows of a LayoutTreeModel: messages bold on a ground of their own, all but names and types muted.
-class LayoutDelegate : public LineDelegate {
+class LayoutDelegate : public WrappingDelegate {
     Q_OBJECT
 
 public:
-    using LineDelegate::LineDelegate;
+    using WrappingDelegate::WrappingDelegate;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;

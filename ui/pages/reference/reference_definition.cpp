@@ -18,7 +18,6 @@
 #include <QClipboard>
 #include <QFrame>
 #include <QHeaderView>
-#include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScopedValueRollback>
@@ -33,27 +32,6 @@ namespace {
 // Percent of the layout table's width, where a title needs no more; the last column takes the rest.
 constexpr std::array kColumnShares{24, 19, 0, 15};
 
-// The view, and below it the whole description of its current row.
-QWidget* withDescription(QTreeView& view) {
-    auto* page = new QWidget(view.parentWidget());
-    auto* description = new QLabel(page);
-    description->setWordWrap(true);
-    description->setMargin(Metrics::Spacing);
-    description->hide();
-    auto* layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(&view, 1);
-    layout->addWidget(description);
-    const auto show = [&view, description] {
-        description->setText(view.currentIndex().siblingAtColumn(LayoutTreeModel::HelpColumn).data().toString());
-        description->setVisible(!description->text().isEmpty());
-    };
-    QObject::connect(view.selectionModel(), &QItemSelectionModel::currentRowChanged, description, show);
-    QObject::connect(view.model(), &QAbstractItemModel::modelReset, description, show);
-    return page;
-}
-
 }  // namespace
 
 ReferenceDefinition::ReferenceDefinition(const SchemaRegistry& registry, QWidget* parent)
@@ -67,7 +45,7 @@ ReferenceDefinition::ReferenceDefinition(const SchemaRegistry& registry, QWidget
     m_stack->setFrameShape(QFrame::StyledPanel);
     setUpLayoutView();
     m_changes = new ReferenceChanges(registry, this);
-    m_stack->addWidget(withDescription(*m_layoutView));
+    m_stack->addWidget(m_layoutView);
     m_stack->addWidget(makeGrammar());
     m_stack->addWidget(m_changes);
     m_stack->addWidget(makeReleases());
@@ -88,8 +66,8 @@ void ReferenceDefinition::setUpLayoutView() {
     m_layoutView->setModel(m_layoutModel);
     m_layoutView->setAccessibleName(tr("Layout table"));
     m_layoutView->setFrameShape(QFrame::NoFrame);
-    m_layoutView->setItemDelegate(new LayoutDelegate(m_layoutView));
-    m_layoutView->setUniformRowHeights(true);
+    m_layoutView->setItemDelegate(new LayoutDelegate(*m_layoutView, *m_layoutView->header()));
+    m_layoutView->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_layoutView->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_layoutView->header()->setStretchLastSection(true);
     followFont(*this, [this] { fitColumns(); });

@@ -9,7 +9,6 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/badge.h"
 #include "ui/widgets/chip_row.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/version_slider.h"
 
@@ -52,7 +51,9 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
     , m_release(new QComboBox(this))
-    , m_story(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
+    , m_story(new QLabel(this)) {
+    m_story->setWordWrap(true);
+    m_story->setForegroundRole(QPalette::PlaceholderText);
     m_title->setTextFormat(Qt::PlainText);
     followFont(*this, [this] {
         m_title->setFont(headingFont());

@@ -15,7 +15,6 @@ namespace brokerscope {
 
 class Badge;
 class ChipRow;
-class ElidedLabel;
 class VersionSlider;
 
 // The top of a definition's page: what it is, at which version and of which release it is shown. GUI thread. The
@@ -65,7 +64,7 @@ private:
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;
     QComboBox* m_release = nullptr;
-    ElidedLabel* m_story = nullptr;
+    QLabel* m_story = nullptr;
 };
 
 }  // namespace brokerscope
