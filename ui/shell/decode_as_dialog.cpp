@@ -60,7 +60,7 @@ void DecodeAsDialog::accept() {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(valid.error().text()));
     } else if (isRegistryUrl(location().toStdString()) && location().contains(u'@')) {
         m_messages->showMessage(StatusKind::Error, tr("This URL would be stored with its password."),
-                                tr("Set basic.auth.user.info in the profile instead."));
+                                tr("Enter it as the profile's Registry login (basic.auth.user.info) instead."));
     } else if (isAddressWithoutScheme(location().toStdString())) {
         m_messages->showMessage(StatusKind::Error, tr("No such folder."), tr("A URL starts with http:// or https://."));
     } else {

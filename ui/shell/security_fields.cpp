@@ -29,6 +29,10 @@ QString fieldText(const char* source) {
     return SecurityFields::tr(source);
 }
 
+bool isSecretSetting(const QString& key, const QString& value) {
+    return ClientConfig::isSecret(key.toStdString()) || (key == u"schema.registry.url" && value.contains(u'@'));
+}
+
 // A value may have line ends (inline PEM), which the editor has as "\n".
 QString otherSettingsText(const QMap<QString, QString>& properties) {
     QStringList lines;
@@ -73,33 +77,45 @@ SecurityFields::SecurityFields(QFormLayout& form) : QObject(&form), m_form(form)
         {"sasl.aws.profile", QT_TR_NOOP("AWS profile"), Spec::Text, "AWS", QT_TR_NOOP("Default: from the environment")},
         {"sasl.aws.credentials.command", QT_TR_NOOP("Credentials command"), Spec::Text, "AWS",
          "aws configure export-credentials"},
+        {"schema.registry.url", QT_TR_NOOP("Schema registry"), Spec::Text, "",
+         QT_TR_NOOP("Optional: http://host:8081")},
+        {"basic.auth.user.info", QT_TR_NOOP("Registry login"), Spec::Secret, "", QT_TR_NOOP("Optional: user:password")},
+        {"schema.registry.ssl.truststore.location", QT_TR_NOOP("Registry truststore"), Spec::Path, "HTTPS",
+         QT_TR_NOOP("PEM, PKCS#12 or JKS; default: system roots")},
     });
     addConfigRows();
     for (const Spec& spec : kSpecs) {
-        const QString key = QLatin1String(spec.key);
-        if (spec.kind == Spec::Choice) {
-            auto* box = new QComboBox;
-            box->setAccessibleName(fieldText(spec.label));
-            box->addItem({});
-            box->addItems(QString::fromLatin1(spec.hint).split(u' '));
-            form.addRow(fieldText(spec.label), box);
-            connect(box, &QComboBox::currentIndexChanged, this, &SecurityFields::updateRows);
-            m_rows.push_back({&spec, box});
-        } else {
-            QLineEdit* edit = addTextRow(fieldText(spec.label), spec.kind == Spec::Path);
-            edit->setEchoMode(spec.kind == Spec::Secret ? QLineEdit::Password : QLineEdit::Normal);
-            connect(edit, &QLineEdit::textEdited, this, [this, key] { m_secrets.removeAll(key); });
-            connect(edit, &QLineEdit::textChanged, this, &SecurityFields::updateRows);
-            m_rows.push_back({&spec, edit});
-        }
-        m_rows.back().editor->setObjectName(key);
-        m_rows.back().editor->setToolTip(key);
+        addRow(spec);
     }
     m_others = new QPlainTextEdit;
     m_others->setAccessibleName(tr("Other settings"));
     m_others->setPlaceholderText(tr("key=value, one per line"));
     m_others->setTabChangesFocus(true);
     form.addRow(tr("Other settings"), m_others);
+}
+
+void SecurityFields::addRow(const Spec& spec) {
+    const QString key = QLatin1String(spec.key);
+    if (spec.kind == Spec::Choice) {
+        auto* box = new QComboBox;
+        box->setAccessibleName(fieldText(spec.label));
+        box->addItem({});
+        box->addItems(QString::fromLatin1(spec.hint).split(u' '));
+        m_form.addRow(fieldText(spec.label), box);
+        connect(box, &QComboBox::currentIndexChanged, this, &SecurityFields::updateRows);
+        m_rows.push_back({&spec, box});
+    } else {
+        QLineEdit* edit = addTextRow(fieldText(spec.label), spec.kind == Spec::Path);
+        edit->setEchoMode(spec.kind == Spec::Secret ? QLineEdit::Password : QLineEdit::Normal);
+        connect(edit, &QLineEdit::textEdited, this, [this, key] {
+            m_secrets.removeAll(key);
+            m_otherSecrets.remove(key);
+        });
+        connect(edit, &QLineEdit::textChanged, this, &SecurityFields::updateRows);
+        m_rows.push_back({&spec, edit});
+    }
+    m_rows.back().editor->setObjectName(key);
+    m_rows.back().editor->setToolTip(key);
 }
 
 void SecurityFields::addConfigRows() {
@@ -138,7 +154,9 @@ void SecurityFields::readConfigFile() {
         path.isEmpty() ? ClientConfig() : ClientConfig::load(path.toStdString()).value_or(ClientConfig());
     for (const auto& [key, entry] : config.entries()) {
         m_fromFile.insert(QString::fromStdString(key),
-                          ClientConfig::isSecret(key) ? QStringLiteral("••••") : QString::fromStdString(entry.value));
+                          isSecretSetting(QString::fromStdString(key), QString::fromStdString(entry.value))
+                              ? QStringLiteral("••••")
+                              : QString::fromStdString(entry.value));
     }
     updateRows();
     showProviderSources();
@@ -181,6 +199,10 @@ bool SecurityFields::applies(const Row& row) const {
     if (const QString mechanism = effectiveValue(QStringLiteral("sasl.mechanism")).toUpper();
         active.contains(u"SASL")) {
         active += u'=' + (mechanism.isEmpty() ? QStringLiteral("GSSAPI") : mechanism);
+    }
+    if (effectiveValue(QStringLiteral("schema.registry.url")).contains(u"https:") ||
+        m_secrets.contains(u"schema.registry.url")) {
+        active += QStringLiteral(" HTTPS");
     }
     return std::ranges::any_of(QString::fromLatin1(row.spec->shownFor).split(u'|'),
                                [&active](const QString& part) { return part.isEmpty() || active.contains(part); });
@@ -231,7 +253,7 @@ void SecurityFields::store(Profile& profile) const {
     profile.secrets = m_secrets;
     profile.secretValues = m_otherSecrets;
     const auto set = [&profile](const QString& key, const QString& value) {
-        (ClientConfig::isSecret(key.toStdString()) ? profile.secretValues : profile.properties).insert(key, value);
+        (isSecretSetting(key, value) ? profile.secretValues : profile.properties).insert(key, value);
     };
     for (const QString& line : m_others->toPlainText().split(u'\n')) {
         if (const QString key = line.section(u'=', 0, 0).trimmed(); !key.isEmpty()) {

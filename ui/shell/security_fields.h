@@ -13,7 +13,7 @@ class QPlainTextEdit;
 
 namespace brokerscope {
 
-// The rows of the profile dialog for TLS and SASL. Only those of the selected protocol and mechanism are shown. An
+// The rows of the profile dialog for TLS, SASL and the schema registry. Only those that apply are shown. An
 // empty field takes its value from the profile's client configuration, and shows that as its placeholder. GUI thread.
 class SecurityFields : public QObject {
     Q_OBJECT
@@ -32,6 +32,7 @@ private:
         QWidget* editor = nullptr;
     };
 
+    void addRow(const Spec& spec);
     void addConfigRows();
     QLineEdit* addTextRow(const QString& label, bool isPath);
     void readConfigFile();

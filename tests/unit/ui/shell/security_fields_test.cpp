@@ -4,6 +4,7 @@
 
 #include <QFormLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QTemporaryFile>
 
 #include <gtest/gtest.h>
@@ -35,6 +36,25 @@ TEST(SecurityFields, ListWhatProvidersWillReadAndKeepTheReferences) {
             EXPECT_FALSE(sources->isVisibleTo(&page));
         }
     }
+}
+
+TEST(SecurityFields, StoreTheSchemaRegistryAndKeepItsPasswordsSecret) {
+    QWidget page;
+    auto* fields = new SecurityFields(*new QFormLayout(&page));
+    const QString url = QStringLiteral("schema.registry.url");
+    const QString login = QStringLiteral("basic.auth.user.info");
+    page.findChild<QLineEdit*>(url)->setText(QStringLiteral("https://registry.invalid"));
+    page.findChild<QLineEdit*>(login)->setText(QStringLiteral("me:made-up"));
+    Profile profile;
+    fields->store(profile);
+    EXPECT_EQ(profile.clientConfig().value().text("schema.registry.url"), "https://registry.invalid");
+    EXPECT_EQ(profile.properties.keys(), QStringList{url});
+    EXPECT_EQ(profile.secretValues.value(login), u"me:made-up");
+
+    page.findChild<QLineEdit*>(url)->setText(QStringLiteral("https://me:made-up@registry.invalid"));
+    fields->store(profile);
+    EXPECT_TRUE(profile.properties.isEmpty());
+    EXPECT_EQ(profile.secrets, (QStringList{login, url}));
 }
 
 }  // namespace
