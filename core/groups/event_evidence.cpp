@@ -1,5 +1,7 @@
 #include "core/groups/event_evidence.h"
 
+#include "core/groups/detail/stored_exchange.h"
+
 #include <array>
 
 namespace brokerscope {
@@ -29,6 +31,12 @@ std::uint64_t exchangeNumber(ExchangeId id) {
         return number & kPacketMask;
     }
     return (number & kIsInPacket) != 0 ? (number & ~kIsInPacket) >> kPlaceBits : number;
+}
+
+ExchangeId storedExchangeId(ExchangeId cited) {
+    const auto number = static_cast<std::uint64_t>(cited);
+    return (number & (kIsInPacket | kIsInOrder)) == kIsInOrder ? ExchangeId{(number >> kPacketBits) & kSerialMask}
+                                                               : cited;
 }
 
 std::string_view eventSourceName(EventSource source) {

@@ -4,6 +4,7 @@
 #include "core/exchange/fetched_records.h"
 #include "core/input/input_path.h"
 #include "core/internal_topics/group_type.h"
+#include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/detail/source_files.h"
 #include "core/log_files/segment_scan.h"
 #include "core/records/batch_header.h"
@@ -190,22 +191,24 @@ private:
         const std::uint64_t connection = m_earlier.connection + static_cast<std::uint64_t>(exchange.connection);
         exchange.connection = static_cast<ConnectionId>(connection);
         m_highest = {std::max(m_highest.frame, frame), std::max(m_highest.connection, connection)};
-        const Exchange* numbered = &exchange;
-        std::shared_ptr<const Exchange> stored;
         if (options.keepsExchanges || options.observer) {
             m_recordedOffsets->take(exchange, m_offsets);
         }
-        if (options.keepsExchanges) {
-            stored = m_kept.m_exchanges->append(std::move(exchange));
-            numbered = stored.get();
+        if (options.frames != nullptr) {
+            exchange.id = options.frames->append(frame);
+        } else if (options.keepsExchanges) {
+            exchange.id = ExchangeId{m_kept.m_exchanges->status().appended + 1};
         } else if (options.observer) {
             exchange.id = exchangeInOrder(++m_serial, frame);
         } else {
             exchange.id = exchangeInPacket(frame, m_exchangesInPacket[frame]++);
         }
-        m_ofExchanges->exchange(*numbered, m_events);
+        m_ofExchanges->exchange(exchange, m_events);
         if (options.observer) {
-            options.observer(*numbered, m_exchangeFeed);
+            options.observer(exchange, m_exchangeFeed);
+        }
+        if (options.keepsExchanges) {
+            m_kept.m_exchanges->append(std::move(exchange));
         }
     }
 

@@ -20,6 +20,7 @@
 
 namespace brokerscope {
 
+class FrameNumbers;
 struct SourceFiles;
 
 // What was read since the last call, and how far the reading is.
@@ -46,6 +47,8 @@ struct KeptGroupsOptions {
     // Gets each exchange with the id and the feed that its events cite. With it, ids outside a store are those of
     // exchangeInOrder(), so that events have the same order as with a store.
     std::function<void(const Exchange& exchange, std::uint32_t feed)> observer = {};
+    // With it, events cite stored exchanges by exchangeInOrder() too, whose serial is the id in exchanges().
+    std::shared_ptr<FrameNumbers> frames = {};
 };
 
 // What files say about groups: a packet capture, a recording (of a watch, or of anything else that was connected), a
@@ -76,6 +79,7 @@ public:
 
     // The exchanges that events name; the oldest of a long file are not kept. None of segments.
     const std::shared_ptr<ExchangeStore>& exchanges() const { return m_exchanges; }
+    std::shared_ptr<const FrameNumbers> frames() const { return m_options.frames; }
     // The batch that a record of __consumer_offsets is in, out of the segments or of a Fetch answer that brought it.
     // Null: it is not there any more. Reads files: work for a thread of the pool.
     std::shared_ptr<const ValueTree> batchOf(const RecordPlace& place) const;

@@ -1,6 +1,8 @@
 #include "ui/shell/evidence_finder.h"
 
+#include "core/groups/detail/stored_exchange.h"
 #include "core/internal_topics/group_type.h"
+#include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/kept_groups.h"
 #include "core/payloads/detail/payload_decoder.h"
 #include "core/records/record_trees.h"
@@ -51,6 +53,16 @@ RecordPreview previewInBatch(ByteView bytes, const TopicRecordPlace& place, cons
     }
     return {.place = place,
             .problem = EvidenceFinder::tr("The record could not be read. Open it in Topics for the cause.")};
+}
+
+}  // namespace
+
+namespace {
+
+// A sequence diagram cites the ids of the store, which lack the frame.
+ExchangeId withFrame(ExchangeId id, const KeptGroups& files) {
+    const std::uint64_t frame = files.frames() != nullptr ? files.frames()->frameOf(id) : 0;
+    return frame != 0 ? exchangeInOrder(static_cast<std::uint64_t>(id), frame) : id;
 }
 
 }  // namespace
@@ -107,7 +119,7 @@ void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, con
         return;
     }
     if (evidence.source != EventSource::Offsets) {
-        findExchange(evidence.exchange, kept->exchanges());
+        findExchange(withFrame(evidence.exchange, *kept), kept->exchanges());
         return;
     }
     m_work.start(
@@ -124,8 +136,8 @@ void EvidenceFinder::findExchange(ExchangeId id, const std::shared_ptr<ExchangeS
         Q_EMIT found(tr("inferred from other events"), nullptr);
         return;
     }
-    const QString title = tr("exchange %1").arg(static_cast<qulonglong>(id));
-    const std::shared_ptr<const Exchange> exchange = store->find(id);
+    const QString title = tr("exchange %1").arg(exchangeNumber(id));
+    const std::shared_ptr<const Exchange> exchange = store->find(storedExchangeId(id));
     if (exchange == nullptr) {
         Q_EMIT found(tr("The exchange is no longer stored"), nullptr);
         return;

@@ -1,5 +1,6 @@
 #include "core/investigation/detail/investigation.h"
 
+#include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/detail/lag_histories.h"
 #include "core/topology/coordinator_errors.h"
 
@@ -78,6 +79,7 @@ KeptGroupsOptions Investigation::readerOptions() {
         options.groups = m_setup.options.groups;
     }
     options.keepsExchanges = m_setup.goal == Goal::Views;
+    options.frames = options.keepsExchanges ? std::make_shared<FrameNumbers>() : nullptr;
     options.problems = m_setup.problems;
     options.logs = m_setup.options.logs;
     options.observer = [this](const Exchange& exchange, std::uint32_t feed) { observe(exchange, feed); };

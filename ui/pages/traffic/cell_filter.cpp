@@ -1,6 +1,5 @@
 #include "ui/pages/traffic/cell_filter.h"
 
-#include "core/capture/wire_size.h"
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
 #include "ui/pages/parts/filter_field.h"
@@ -8,59 +7,13 @@
 
 #include <QRegularExpression>
 
-#include <cmath>
-
 namespace brokerscope {
 namespace {
 
 QString testOfCell(const Exchange& exchange, int column, const QString& shown) {
-    const auto test = [](const char* name, const auto& value) {
-        return QLatin1String(name) + QStringLiteral("%1").arg(value);
-    };
-    switch (column) {
-        case TrafficModel::TimeColumn:
-            return test("time:", shown.section(u'.', 0, 0));
-        case TrafficModel::ConnectionColumn:
-            return test("connection:", shown);
-        case TrafficModel::BrokerColumn:
-            return test("broker:", quotedForFilter(QString::fromStdString(exchange.broker.toString())));
-        case TrafficModel::ApiColumn:
-            if (exchange.apiKey) {
-                return shown.contains(u' ') ? test("api:", *exchange.apiKey) : test("api:", shown);
-            }
-            break;
-        case TrafficModel::VersionColumn:
-            return test("version:", exchange.apiVersion.value_or(-1));
-        case TrafficModel::CorrelationColumn:
-            return test("correlationId:", shown);
-        case TrafficModel::RequestColumn:
-            return test("requestBytes:", requestWireBytes(exchange));
-        case TrafficModel::ResponseColumn:
-            return test("responseBytes:", responseWireBytes(exchange));
-        case TrafficModel::LatencyColumn:
-            if (const double ms = timingOf(exchange.times).totalMs; ms >= 0) {
-                return test("latency>=", static_cast<std::int64_t>(std::floor(ms))) + QLatin1String("ms");
-            }
-            return QStringLiteral("-latency");
-        case TrafficModel::ThrottleColumn:
-            return test("throttle>=", exchange.throttleMs.value_or(0)) + QLatin1String("ms");
-        case TrafficModel::ErrorColumn:
-            if (!exchange.failure && !exchange.errors.findings.empty()) {
-                const QString name = shown.section(QStringLiteral(" + "), 0, 0);
-                return name.contains(u' ') ? test("error:", exchange.errors.findings.front().code)
-                                           : test("error:", name);
-            }
-            break;
-        case TrafficModel::ClientIdColumn:
-            return test("clientId:", quotedForFilter(shown));
-        case TrafficModel::ClientColumn:
-            return test("client:", quotedForFilter(shown));
-        case TrafficModel::SoftwareColumn:
-            return test("software:", quotedForFilter(shown));
-        default:
-            break;
-    }
-    return test("row~", quotedForFilter(shown));
+    const auto filter = trafficColumns().at(static_cast<std::size_t>(column)).filter;
+    const QString test = filter != nullptr ? filter(exchange, shown) : QString();
+    return test.isEmpty() ? QStringLiteral("row~") + quotedForFilter(shown) : test;
 }
 
 QString narrowedBy(const QString& filter, const QString& test) {

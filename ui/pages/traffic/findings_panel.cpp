@@ -8,6 +8,7 @@
 #include "ui/widgets/status_kind.h"
 #include "ui/widgets/text_table.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QTableView>
@@ -87,6 +88,15 @@ void FindingsPanel::setFindings(const std::shared_ptr<const std::vector<Finding>
     Q_EMIT findingsChanged();
 }
 
+// Links get their colour when the text is parsed.
+void FindingsPanel::changeEvent(QEvent* event) {
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange) {
+        m_evidence->clear();
+        showSelected();
+    }
+}
+
 Finding FindingsPanel::selected() const {
     const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
     return row < m_findings.size() ? m_findings[row] : Finding();
@@ -102,8 +112,7 @@ void FindingsPanel::showSelected() {
             links.append(QStringLiteral("<a href=\"%1\">%2</a>").arg(i).arg(exchangeNumber(id)));
         }
     }
-    m_evidence->setText(links.isEmpty() ? QString()
-                                        : tr("Evidence: exchange %1").arg(links.join(QStringLiteral(", "))));
+    m_evidence->setText(links.isEmpty() ? QString() : tr("Evidence: frame %1").arg(links.join(QStringLiteral(", "))));
 }
 
 }  // namespace brokerscope

@@ -31,6 +31,9 @@ Q_SIGNALS:
     void findingsChanged();
     void evidenceChosen(const brokerscope::Citation& citation);
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
     void showSelected();
 

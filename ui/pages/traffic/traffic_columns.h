@@ -1,16 +1,59 @@
 #pragma once
 
-#include <array>
+#include "core/exchange/exchange.h"
+#include "ui/models/base/column_model.h"
 
 namespace brokerscope {
 
-// Which columns of the list of exchanges give way in a narrow window, so that none has to be scrolled to and the
-// summary can be read. Everything that a hidden column says stands in the title of the exchange as well. Pure.
-struct TrafficColumns {
-    static constexpr int kCount = 15;  // as TrafficModel has them
+class TrafficModel;
 
-    // In a view `width` pixels wide; `usual` are the widths that the columns wish, of the summary the least.
-    static std::array<bool, kCount> hidden(int width, const std::array<int, kCount>& usual);
+// Positions in trafficColumns(). Settings store them, so a new column goes directly before SummaryColumn.
+struct TrafficColumnIds {
+    enum Column : int {
+        TimeColumn,
+        ConnectionColumn,
+        BrokerColumn,
+        ApiColumn,
+        VersionColumn,
+        CorrelationColumn,
+        RequestColumn,
+        ResponseColumn,
+        LatencyColumn,
+        ThrottleColumn,
+        ErrorColumn,
+        ClientIdColumn,
+        ClientColumn,  // its address
+        SoftwareColumn,
+        FrameColumn,
+        SummaryColumn,
+        ColumnCount
+    };
 };
+
+struct TrafficRow {
+    const Exchange& exchange;
+    const SchemaRegistry& registry;
+    const TrafficModel& model;
+};
+
+struct TrafficColumnTraits {
+    const char* usualText = "";  // decides the width
+    int hidingOrder = 0;         // 1 is hidden first to make room for Info; 0: never
+    int position = -1;           // on the screen; -1: after the previous column
+    bool isOfClient = false;     // shown only where there are other clients
+    // The filter for rows like this one. Null, or an empty result: a search for the cell's text.
+    QString (*filter)(const Exchange& exchange, const QString& text) = nullptr;
+    double (*sortValue)(const TrafficRow& row) = nullptr;  // null: it sorts by its text
+    // A number that alone decides the text, so that searches can cache it. Null, or a negative result: there is none.
+    std::int64_t (*cacheKey)(const Exchange& exchange) = nullptr;
+};
+
+struct TrafficColumn : TableColumn<TrafficRow>, TrafficColumnTraits {};
+
+// Everything about each column of the Traffic list. GUI thread.
+const std::vector<TrafficColumn>& trafficColumns();
+
+// `widths`, in pixels by column, with 0 for the columns that are hidden so that the sum fits into `room`.
+std::vector<int> fitTrafficColumns(std::vector<int> widths, int room);
 
 }  // namespace brokerscope

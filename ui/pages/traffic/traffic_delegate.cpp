@@ -37,8 +37,9 @@ void TrafficDelegate::setRules(const std::vector<ColourRule>& rules) {
 
 std::optional<int> TrafficDelegate::tintOf(const std::shared_ptr<const Exchange>& exchange) const {
     if (m_last.lock() != exchange) {
-        const auto rule = std::ranges::find_if(
-            m_rules, [&](const ColourRule& one) { return one.filter.matches(m_registry, *exchange, {}); });
+        const auto rule = std::ranges::find_if(m_rules, [&](const ColourRule& one) {
+            return one.filter.matches(m_registry, *exchange, {}, m_model.frameOf(*exchange));
+        });
         m_last = exchange;
         m_lastTint = rule == m_rules.end() ? std::nullopt : std::optional(rule->tint);
     }
@@ -68,7 +69,13 @@ void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModel
     QStyledItemDelegate::initStyleOption(option, index);
     const Palette& palette = Palette::of(option->palette);
     QColor colour = palette.text;
-    if (index.column() == TrafficModel::ErrorColumn && index.data(TrafficModel::ProblemRole).toBool()) {
+    const bool isErrorInInfo =
+        index.column() == TrafficModel::SummaryColumn && m_table.isColumnHidden(TrafficModel::ErrorColumn);
+    if (isErrorInInfo) {
+        option->text = displayText(index.data(Qt::AccessibleTextRole), option->locale);
+    }
+    if ((isErrorInInfo || index.column() == TrafficModel::ErrorColumn) &&
+        index.data(TrafficModel::ProblemRole).toBool()) {
         colour = statusColour(palette, static_cast<StatusKind>(index.data(TrafficModel::OutcomeRole).toInt()));
     } else if (index.data(TrafficModel::InternalRole).toBool()) {
         colour = palette.muted;

@@ -38,8 +38,9 @@ const std::vector<std::size_t>& columnsOfCaptures() {
 
 class TrafficFields : public FieldSource {
 public:
-    TrafficFields(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row)
+    TrafficFields(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row, std::uint64_t frame)
         : m_row(row)
+        , m_frame(frame)
         , m_captured{exchange, exchange.client ? *exchange.client : Endpoint(), {}, {}}
         , m_fields(registry, m_captured, {}, {}) {}
 
@@ -51,6 +52,8 @@ public:
             visit({static_cast<std::int64_t>(m_captured.exchange.connection), {}});
         } else if (column == kept.size() + 1) {
             visit({hasProblem(m_captured.exchange), {}});
+        } else if (column == kept.size() + 2) {
+            visit({static_cast<std::int64_t>(m_frame), {}});
         } else {
             visit({std::string_view(m_row), {}});
         }
@@ -61,6 +64,7 @@ public:
 
 private:
     const std::string& m_row;
+    std::uint64_t m_frame;
     CapturedExchange m_captured;
     ExchangeFields m_fields;
 };
@@ -95,6 +99,8 @@ FilterVocabulary trafficVocabulary(const SchemaRegistry& registry) {
     vocabulary.columns.push_back({"warning", FilterKind::Flag,
                                   TrafficFilterWords::tr("has an error, a diagnostic or no response").toStdString()});
     vocabulary.columns.push_back(
+        {"frame", FilterKind::Integer, TrafficFilterWords::tr("the number that findings cite").toStdString()});
+    vocabulary.columns.push_back(
         {"row", FilterKind::Text, TrafficFilterWords::tr("any text in the row").toStdString()});
     return vocabulary;
 }
@@ -118,8 +124,9 @@ Result<TrafficFilter> TrafficFilter::parse(const SchemaRegistry& registry, const
     return filter;
 }
 
-bool TrafficFilter::matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row) const {
-    return filter == nullptr || filter->matches(TrafficFields(registry, exchange, row));
+bool TrafficFilter::matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row,
+                            std::uint64_t frame) const {
+    return filter == nullptr || filter->matches(TrafficFields(registry, exchange, row, frame));
 }
 
 }  // namespace brokerscope

@@ -11,9 +11,9 @@
 
 namespace brokerscope {
 
-// The columns that Traffic's filter knows: those of captures (exchangeVocabulary) without the ones that the list does
-// not keep (frame), and
+// The columns that Traffic's filter knows: those of captures (exchangeVocabulary), with
 //
+//   frame       as the list shows it
 //   connection  number of the connection, as the list shows it
 //   warning     what the status bar counts: an error code, a failure, a diagnostic
 //   row         any text that the list shows of the exchange; words without a column are looked for here too
@@ -30,7 +30,8 @@ struct TrafficFilter {
     // Errors: as Filter::parse says.
     static Result<TrafficFilter> parse(const SchemaRegistry& registry, const QString& text);
     // `row`: the texts that the list shows; may be empty where the filter does not look at them.
-    bool matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row) const;
+    bool matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row,
+                 std::uint64_t frame) const;
     bool operator==(const TrafficFilter&) const = default;
 };
 

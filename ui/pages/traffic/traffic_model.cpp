@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/traffic_model.h"
 
 #include "core/capture/wire_size.h"
+#include "core/investigation/detail/frame_numbers.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/exchange_brief.h"
@@ -31,10 +32,14 @@ std::uint64_t numberOf(ExchangeId id) {
     return static_cast<std::uint64_t>(id);
 }
 
+std::uint64_t frameIn(const FrameNumbers* frames, const Exchange& exchange) {
+    return frames != nullptr ? frames->frameOf(exchange.id) : numberOf(exchange.id);
+}
+
 }  // namespace
 
 TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent)
-    : QAbstractTableModel(parent)
+    : ColumnModel(trafficColumns(), parent)
     , m_context(context)
     , m_store(std::move(store))
     , m_digests(new ExchangeDigests(context, this)) {
@@ -44,7 +49,8 @@ TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const 
     reload();
 }
 
-void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store) {
+void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames) {
+    m_frames = std::move(frames);
     m_otherMarks[m_store] = std::move(m_marks);
     m_marks = std::exchange(m_otherMarks[store], {});
     m_store = std::move(store);
@@ -183,11 +189,11 @@ void TrafficModel::askFilter() {
     const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
     m_asking.start(
         this,
-        [&registry = m_context.registry(), filter = m_filter, asked,
+        [&registry = m_context.registry(), filter = m_filter, frames = m_frames, asked,
          texts = std::move(texts)](const CancelToken& cancel) {
             std::vector<bool> holds(asked->size(), false);
             for (std::size_t i = 0; i < asked->size() && !cancel.isCancelled(); ++i) {
-                holds[i] = filter.matches(registry, *(*asked)[i], texts[i]);
+                holds[i] = filter.matches(registry, *(*asked)[i], texts[i], frameIn(frames.get(), *(*asked)[i]));
             }
             return holds;
         },
@@ -357,7 +363,8 @@ bool TrafficModel::matches(const Exchange& exchange) {
     }
     if (m_filter.filter != nullptr) {
         // It was asked already; only its texts can be others now.
-        return m_filter.looksAtRow && m_filter.matches(m_context.registry(), exchange, allTexts(exchange));
+        return m_filter.looksAtRow &&
+               m_filter.matches(m_context.registry(), exchange, allTexts(exchange), frameOf(exchange));
     }
     return m_filter.words.empty() || m_texts.haveAll(exchange.id, m_filter.words, [&] { return allTexts(exchange); });
 }
@@ -369,14 +376,17 @@ std::string TrafficModel::allTexts(const Exchange& exchange) {
     texts.reserve(kUsualBytes);
     for (int column = 0; column < ColumnCount; ++column) {
         const auto cell = [&] { return text(exchange, column); };
+        const auto cacheKey = columns()[static_cast<std::size_t>(column)].cacheKey;
         if (column == TimeColumn && exchange.times.wallMs > 0) {
             // The text of the same second, with other milliseconds.
             texts += m_cells.text(column, exchange.times.wallMs / 1000, cell);
             texts.replace(texts.size() - 3, 3, std::to_string(1000 + exchange.times.wallMs % 1000), 1);
         } else if (column == CorrelationColumn && exchange.correlationId) {
             texts += std::to_string(*exchange.correlationId);
-        } else if (const auto key = cellKey(exchange, column)) {
-            texts += m_cells.text(column, *key, cell);
+        } else if (column == FrameColumn) {
+            texts += std::to_string(frameOf(exchange));
+        } else if (const std::int64_t key = cacheKey != nullptr ? cacheKey(exchange) : -1; key >= 0) {
+            texts += m_cells.text(column, key, cell);
         } else if (const QString shown = cell(); !shown.isEmpty()) {
             texts += shown.toStdString();
         }
@@ -457,16 +467,23 @@ int TrafficModel::columnCount(const QModelIndex& parent) const {
 }
 
 QString TrafficModel::text(const Exchange& exchange, int column) const {
-    if (column != SummaryColumn) {
-        return column < ColumnCount ? trafficCellText(m_context.registry(), exchange, column)
-                                    : fieldCellText(m_context, exchange, m_fields.value(column - ColumnCount));
-    }
+    return column < ColumnCount
+               ? columns()[static_cast<std::size_t>(column)].text({exchange, m_context.registry(), *this})
+               : fieldCellText(m_context, exchange, m_fields.value(column - ColumnCount));
+}
+
+std::uint64_t TrafficModel::frameOf(const Exchange& exchange) const {
+    return frameIn(m_frames.get(), exchange);
+}
+
+QString TrafficModel::info(const Exchange& exchange) const {
     return note(exchange.id).isEmpty() ? summary(exchange) : tr("“%1”  %2").arg(note(exchange.id), summary(exchange));
 }
 
 TrafficModel::SortKey TrafficModel::sortKey(const Exchange& exchange) const {
-    if (const auto number = cellNumber(exchange, m_sortColumn)) {
-        return {*number, {}};
+    if (const auto value =
+            m_sortColumn < ColumnCount ? columns()[static_cast<std::size_t>(m_sortColumn)].sortValue : nullptr) {
+        return {value({exchange, m_context.registry(), *this}), {}};
     }
     const auto [entry, isNew] = m_sortKeys.try_emplace(exchange.id);
     if (isNew) {
@@ -524,59 +541,41 @@ QVariant TrafficModel::data(const QModelIndex& index, int role) const {
     if (!row) {
         return {};
     }
+    if (role == Qt::DisplayRole && index.column() == SummaryColumn) {
+        m_digests->show(row);
+    }
+    const QVariant value =
+        index.column() < ColumnCount ? ColumnModel::data(index, role) : rowData(rowAt(index.row()), role);
+    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
+    return isText && !value.isValid() ? text(*row, index.column()) : value;
+}
+
+TrafficRow TrafficModel::rowAt(int row) const {
+    return {*m_rows[static_cast<std::size_t>(row)], m_context.registry(), *this};
+}
+
+QVariant TrafficModel::rowData(const TrafficRow& row, int role) const {
     switch (role) {
-        case Qt::DisplayRole:
-            if (index.column() == SummaryColumn) {
-                m_digests->show(m_rows[static_cast<std::size_t>(index.row())]);
-            }
-            return text(*row, index.column());
-        case Qt::ToolTipRole:
-            if (index.column() == LatencyColumn) {
-                return allTimingText(*row);
-            }
-            if (index.column() == ClientIdColumn && row->clientSoftware) {
-                return QStringLiteral("%1 (%2)").arg(text(*row, ClientIdColumn), text(*row, SoftwareColumn));
-            }
-            if (index.column() == SummaryColumn && (row->failure || !briefText(*row).isEmpty())) {
-                return row->failure ? failureText(*row) : summaryBesideError(m_context.registry(), *row);
-            }
-            return text(*row, index.column());
-        case Qt::TextAlignmentRole:
-            if (index.column() == ConnectionColumn ||
-                (index.column() >= VersionColumn && index.column() <= ThrottleColumn)) {
-                return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-            }
-            return {};
         case ExchangeIdRole:
-            return QVariant::fromValue(static_cast<qulonglong>(row->id));
+            return QVariant::fromValue(static_cast<qulonglong>(row.exchange.id));
         case InternalRole:
-            return row->internal;
+            return row.exchange.internal;
         case PinnedRole:
-            return m_marks.pinned.contains(row->id);
+            return m_marks.pinned.contains(row.exchange.id);
         case ProblemRole:
-            return hasProblem(*row);
+            return hasProblem(row.exchange);
         case OutcomeRole:
-            return static_cast<int>(outcomeKind(*row));
+            return static_cast<int>(outcomeKind(row.exchange));
         default:
             return {};
     }
 }
 
 QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
+    if (section < ColumnCount || orientation != Qt::Horizontal) {
+        return ColumnModel::headerData(section, orientation, role);
     }
-    if (role == Qt::TextAlignmentRole &&
-        (section == ConnectionColumn || (section >= VersionColumn && section <= ThrottleColumn))) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    const QStringList titles{tr("Time"),        tr("Conn."),     tr("Broker"),   tr("API"),      tr("Version"),
-                             tr("Correlation"), tr("Request"),   tr("Response"), tr("Latency"),  tr("Throttle"),
-                             tr("Error"),       tr("Client ID"), tr("Client"),   tr("Software"), tr("Info")};
-    return section < ColumnCount ? titles.value(section) : m_fields.value(section - ColumnCount).section(u'.', -1);
+    return role == Qt::DisplayRole ? m_fields.value(section - ColumnCount).section(u'.', -1) : QVariant();
 }
 
 }  // namespace brokerscope

@@ -5,10 +5,10 @@
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/traffic/cell_text_cache.h"
 #include "ui/pages/traffic/filter_texts.h"
+#include "ui/pages/traffic/traffic_columns.h"
 #include "ui/pages/traffic/traffic_filter.h"
 #include "ui/pages/traffic/traffic_marks.h"
 
-#include <QAbstractTableModel>
 #include <QElapsedTimer>
 #include <QTimer>
 
@@ -20,6 +20,7 @@
 namespace brokerscope {
 
 class ExchangeDigests;
+class FrameNumbers;
 
 // The exchanges of a store as rows, by the time of their requests: those that the store keeps and the filter lets
 // through. They are looked at for a few milliseconds at a time, at once when append() is called or the filter changes
@@ -27,28 +28,10 @@ class ExchangeDigests;
 // A filter of more than words is asked on a thread of the pool. What a good exchange was about is read there too and
 // follows a little later; a row that the filter lets through only then is inserted then. GUI thread. The registry must
 // outlive it and the work of the pool.
-class TrafficModel : public QAbstractTableModel {
+class TrafficModel : public ColumnModel<TrafficRow, TrafficColumn>, public TrafficColumnIds {
     Q_OBJECT
 
 public:
-    enum Column : int {
-        TimeColumn,
-        ConnectionColumn,
-        BrokerColumn,
-        ApiColumn,
-        VersionColumn,
-        CorrelationColumn,
-        RequestColumn,
-        ResponseColumn,
-        LatencyColumn,
-        ThrottleColumn,
-        ErrorColumn,
-        ClientIdColumn,
-        ClientColumn,  // its address
-        SoftwareColumn,
-        SummaryColumn,
-        ColumnCount
-    };
     enum Role : int {
         ExchangeIdRole = Qt::UserRole + 1,  // qulonglong
         InternalRole,                       // bool: sent by the program for itself
@@ -59,8 +42,10 @@ public:
 
     TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent = nullptr);
 
-    // Shows the exchanges of another store.
-    void setStore(std::shared_ptr<const ExchangeStore> store);
+    // Shows the exchanges of another store. Without `frames`, they are numbered by their ids.
+    void setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames = {});
+    std::uint64_t frameOf(const Exchange& exchange) const;
+    QString info(const Exchange& exchange) const;  // its note and summary
     // Takes over what is new in the store.
     void append();
     // Shows what the filter lets through; words are looked for in every column, in any case.
@@ -101,6 +86,10 @@ public:
 Q_SIGNALS:
     void lookedOn();  // further through the store
 
+protected:
+    TrafficRow rowAt(int row) const override;
+    QVariant rowData(const TrafficRow& row, int role) const override;
+
 private:
     using Row = std::shared_ptr<const Exchange>;
     using SortKey = std::pair<double, QString>;
@@ -126,6 +115,7 @@ private:
 
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
+    std::shared_ptr<const FrameNumbers> m_frames;
     std::deque<Row> m_rows;
     std::vector<Row> m_found;              // to be inserted with the next batch
     QElapsedTimer m_inserted;              // since the last one

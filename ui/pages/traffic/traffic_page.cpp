@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/traffic_page.h"
 
 #include "core/exchange/recording_masking.h"
+#include "core/groups/detail/stored_exchange.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
@@ -120,7 +121,7 @@ void TrafficPage::showSource() {
     // The same id means another exchange there.
     showExchange(nullptr);
     // A capture is read from its beginning, what goes on now from its end.
-    m_model->setStore(m_sources->store());
+    m_model->setStore(m_sources->store(), m_sources->isCapture() ? m_sources->feed()->files()->frames() : nullptr);
     // A recording of a group watch has nothing else.
     m_internal->setChecked(m_sources->isCapture());
     followSource();
@@ -188,8 +189,8 @@ void TrafficPage::showCitation(const Citation& citation) {
                                 tr("Open the file on its own to list its exchanges."));
         return;
     }
-    showEvidence(citation.place.exchange);
-    if (m_chosen == nullptr || m_chosen->id != citation.place.exchange) {
+    showEvidence(storedExchangeId(citation.place.exchange));
+    if (m_chosen == nullptr || m_chosen->id != storedExchangeId(citation.place.exchange)) {
         return;
     }
     m_internal->setChecked(m_internal->isChecked() || m_chosen->internal);

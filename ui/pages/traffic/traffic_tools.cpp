@@ -24,23 +24,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kLeastSummaryLetters = 26;
+constexpr int kMinInfoLetters = 75;
 constexpr int kFieldColumnLetters = 18;
-// Texts as wide as those of the columns usually are; longer ones give way, and the last column takes the rest.
-constexpr std::array kUsualRow{"00:00:00.000",
-                               "Connection",
-                               "127.0.0.1:00000",
-                               "AddPartitionsToTxn",
-                               "Version",
-                               "Correlation ID",
-                               "999.9 MB",
-                               "Response",
-                               "9999.9 ms ",
-                               "Throttle",
-                               "NOT_LEADER_OR_FOLLOWER",
-                               "consumer-group-1",
-                               "192.168.0.1:00000",
-                               "apache-kafka-java 4.0.0"};
 
 // Exchanges the marks of a row for others, and back.
 class MarkChange : public QUndoCommand {
@@ -132,10 +117,12 @@ void TrafficTools::setUpHeader() {
     m_columns = menu()->addMenu(brokerscope::icon(QStringLiteral("table")), tr("Columns"));
     connect(m_columns, &QMenu::aboutToShow, this, [this] { fillColumns(*m_columns); });
     QHeaderView* header = m_table.horizontalHeader();
-    // Their numbers come last because stored widths go by number.
-    header->moveSection(TrafficModel::ClientIdColumn, 1);
-    header->moveSection(TrafficModel::ClientColumn, 2);
-    header->moveSection(TrafficModel::SoftwareColumn, 3);
+    for (int column = 0; const TrafficColumn& spec : m_model.columns()) {
+        if (spec.position >= 0) {
+            header->moveSection(column, spec.position);
+        }
+        ++column;
+    }
     header->setSortIndicator(TrafficModel::TimeColumn, Qt::AscendingOrder);
     header->setSortIndicatorShown(true);
     m_table.setSortingEnabled(true);
@@ -226,22 +213,23 @@ void TrafficTools::setShowsClients(bool shown) {
 void TrafficTools::fitColumns() {
     const QScopedValueRollback fitting(m_isFitting, true);
     const QFontMetrics metrics = m_table.fontMetrics();
-    std::array<int, TrafficColumns::kCount> wished{};
-    wished.back() = (kLeastSummaryLetters + kFieldColumnLetters * static_cast<int>(m_model.fieldColumns().size())) *
+    std::vector<int> wished(TrafficModel::ColumnCount);
+    wished.back() = (kMinInfoLetters + kFieldColumnLetters * static_cast<int>(m_model.fieldColumns().size())) *
                     metrics.averageCharWidth();
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         const auto at = static_cast<std::size_t>(column);
-        const int width = m_widths.contains(column)
-                              ? m_widths[column]
-                              : metrics.horizontalAdvance(QLatin1String(kUsualRow[at])) + Metrics::CellRoom;
+        const int width =
+            m_widths.contains(column)
+                ? m_widths[column]
+                : metrics.horizontalAdvance(QLatin1String(m_model.columns()[at].usualText)) + Metrics::CellRoom;
         m_table.setColumnWidth(column, width);
-        const bool isOfClient = column >= TrafficModel::ClientIdColumn;
+        const bool isOfClient = m_model.columns()[at].isOfClient;
         wished[at] = (m_chosen.contains(column) ? m_chosen[column] : !isOfClient || m_showsClients) ? width : 0;
     }
-    const auto hidden = TrafficColumns::hidden(m_room, wished);
+    const std::vector<int> fitted = fitTrafficColumns(wished, m_room);
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         const auto at = static_cast<std::size_t>(column);
-        m_table.setColumnHidden(column, wished[at] == 0 || (hidden[at] && !m_chosen.contains(column)));
+        m_table.setColumnHidden(column, wished[at] == 0 || (fitted[at] == 0 && !m_chosen.contains(column)));
     }
 }
 

@@ -1,5 +1,6 @@
 #include "core/workbench/recordings/detail/view_saving.h"
 
+#include "core/groups/detail/stored_exchange.h"
 #include "core/input/input_path.h"
 #include "core/log_files/segment_scan.h"
 #include "core/records/batch_header.h"
@@ -67,6 +68,15 @@ ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence)
         return id >= first ? id - first + 1 : id + kNotSaved;
     };
     const auto renumber = [&renumbered](Finding& finding) {
+        // The frames of a capture mean nothing in the saved file, which numbers its exchanges.
+        std::set<std::uint64_t> ids;
+        for (const Citation& citation : finding.citations) {
+            ids.insert(static_cast<std::uint64_t>(storedExchangeId(citation.place.exchange)));
+        }
+        ids.erase(0);
+        if (!ids.empty()) {
+            finding.evidence.assign(ids.begin(), ids.end());
+        }
         std::ranges::transform(finding.evidence, finding.evidence.begin(), renumbered);
     };
     std::ranges::for_each(view.trafficFindings, renumber);
@@ -74,7 +84,7 @@ ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence)
         std::ranges::for_each(*view.findings, renumber, &StoredFinding::finding);
     }
     return savedViewPayload(view, [&](EventEvidence& cited) {
-        if (const auto id = static_cast<std::uint64_t>(cited.exchange); id != 0) {
+        if (const auto id = static_cast<std::uint64_t>(storedExchangeId(cited.exchange)); id != 0) {
             cited.exchange = ExchangeId{evidence.isLive && cited.feed > 0 ? id + kNotSaved : renumbered(id)};
         }
     });

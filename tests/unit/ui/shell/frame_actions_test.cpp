@@ -151,7 +151,7 @@ TEST_F(WindowFrame, TheCaptureSampleNamesItsClientsAndTheWarningCountOpensItsErr
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return !page.sources().isReading() && page.model().rowCount() > 20; }, kFrameWaitMs));
     const auto cell = [&page](int column) { return page.model().index(0, column).data().toString(); };
-    EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::ClientColumn));
+    EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::ClientIdColumn));
     EXPECT_EQ(cell(TrafficModel::ClientIdColumn), QStringLiteral("invoice-writer"));
     EXPECT_EQ(cell(TrafficModel::SoftwareColumn).section(u' ', 0, 0), QStringLiteral("librdkafka"));
     EXPECT_TRUE(cell(TrafficModel::ClientColumn).startsWith(u"127.0.0.1:"));

@@ -1,6 +1,7 @@
 // Every stored scenario has the same findings in bscope, Groups, Traffic and the HTML reports, with and without an
 // unrelated log, and their links select what they cite.
 #include "core/capture/capture_files.h"
+#include "core/groups/detail/stored_exchange.h"
 #include "core/text/xml_text.h"
 #include "tests/support/open_source.h"
 #include "ui/inspector/field_tree.h"
@@ -92,17 +93,6 @@ protected:
         return findings;
     }
 
-    // The window counts exchanges where bscope names frames.
-    void readFrames(const QString& path) {
-        m_frames = {0};
-        const auto files = CaptureFiles::open(SchemaRegistry::embedded(), {path.toStdString()}, {});
-        ASSERT_TRUE(files);
-        (*files)->readAll([this](const CaptureOutput& output) {
-            std::ranges::transform(output.exchanges, std::back_inserter(m_frames), &CapturedExchange::packet);
-            return true;
-        });
-    }
-
     void expectSame(const std::vector<Finding>& shown, const FindingList& printed) {
         ASSERT_EQ(shown.size(), printed.size());
         for (std::size_t i = 0; i < shown.size(); ++i) {
@@ -118,8 +108,7 @@ protected:
             same["fields"].clear();
             for (const Citation& cited : finding.citations) {
                 if (!cited.field.empty()) {
-                    same["fields"].push_back(
-                        {{"frame", m_frames.at(exchangeNumber(cited.place.exchange))}, {"path", cited.field}});
+                    same["fields"].push_back({{"frame", exchangeNumber(cited.place.exchange)}, {"path", cited.field}});
                 }
             }
             EXPECT_EQ(same, printed[i]);
@@ -138,8 +127,10 @@ protected:
         ASSERT_EQ(m_window.page(), Page::Traffic);
         ASSERT_TRUE(becomesTrue([&] {
             const auto row = m_traffic.model().exchange(m_traffic.table().currentIndex());
-            return row != nullptr && row->id == cited.place.exchange;
+            return row != nullptr && row->id == storedExchangeId(cited.place.exchange);
         })) << "the row of the evidence is listed and selected";
+        EXPECT_EQ(m_traffic.table().currentIndex().siblingAtColumn(TrafficModel::FrameColumn).data().toULongLong(),
+                  exchangeNumber(cited.place.exchange));
         expectSelectedField(m_traffic.inspector(), cited);
     }
 
@@ -210,7 +201,6 @@ protected:
 
     QTemporaryDir m_folder;
     QString m_page = m_folder.filePath(QStringLiteral("report.html"));
-    std::vector<std::uint64_t> m_frames;
     MainWindow m_window{nullptr, WindowSettings{}};
     GroupsPage& m_groups = m_window.groups();
     TrafficPage& m_traffic = m_window.traffic();
@@ -222,7 +212,6 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
         EXPECT_EQ(runBscope({kUnrelatedLog, path}), printed);
-        readFrames(path);
         checkWindow({path}, printed, false);
         checkWindow({path, kUnrelatedLog}, printed, true);
         for (const nlohmann::json& finding : printed) {

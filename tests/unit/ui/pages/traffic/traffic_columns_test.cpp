@@ -9,36 +9,24 @@
 namespace brokerscope {
 namespace {
 
-using Widths = std::array<int, TrafficColumns::kCount>;
+const std::vector<int> kWished{99, 55, 126, 142, 66, 90, 84, 80, 80, 70, 215, 0, 0, 0, 60, 500};
 
-constexpr Widths kWished{99, 55, 126, 142, 66, 90, 84, 80, 80, 70, 215, 0, 0, 0, 180};
-
-int shownWidth(const std::array<bool, TrafficColumns::kCount>& hidden) {
-    int sum = 0;
-    for (std::size_t column = 0; column < kWished.size(); ++column) {
-        sum += hidden[column] ? 0 : kWished[column];
-    }
-    return sum;
-}
-
-TEST(TrafficColumns, AWideWindowHasAllOfThem) {
-    EXPECT_EQ(TrafficColumns::hidden(1300, kWished), (std::array<bool, TrafficColumns::kCount>{}));
+TEST(TrafficColumns, AreListedInTheOrderOfTheirIds) {
+    ASSERT_EQ(std::ssize(trafficColumns()), TrafficModel::ColumnCount);
+    EXPECT_EQ(trafficColumns()[TrafficModel::FrameColumn].title, u"Frame");
+    EXPECT_EQ(trafficColumns()[TrafficModel::SummaryColumn].title, u"Info");
 }
 
 TEST(TrafficColumns, WhatSaysLeastGoesFirst) {
-    const auto hidden = TrafficColumns::hidden(std::accumulate(kWished.begin(), kWished.end(), 0) - 1, kWished);
-    EXPECT_TRUE(hidden[TrafficModel::ThrottleColumn]);
-    EXPECT_EQ(std::count(hidden.begin(), hidden.end(), true), 1);
+    const int sum = std::accumulate(kWished.begin(), kWished.end(), 0);
+    std::vector<int> expected = kWished;
+    EXPECT_EQ(fitTrafficColumns(kWished, sum), expected);
+    expected[TrafficModel::ThrottleColumn] = 0;
+    EXPECT_EQ(fitTrafficColumns(kWished, sum - 1), expected);
 }
 
-// 1024 pixels less rail and margins.
-TEST(TrafficColumns, TheLeastWindowHasTimeApiErrorAndSummaryWithoutScrolling) {
-    const auto hidden = TrafficColumns::hidden(917, kWished);
-    EXPECT_LE(shownWidth(hidden), 917);
-    for (const int column : {TrafficModel::TimeColumn, TrafficModel::ApiColumn, TrafficModel::VersionColumn,
-                             TrafficModel::ErrorColumn, TrafficModel::SummaryColumn}) {
-        EXPECT_FALSE(hidden[static_cast<std::size_t>(column)]) << column;
-    }
+TEST(TrafficColumns, ANarrowWindowKeepsTheEssentials) {
+    EXPECT_EQ(fitTrafficColumns(kWished, 917), (std::vector{99, 0, 126, 142, 66, 0, 0, 0, 80, 0, 0, 0, 0, 0, 60, 500}));
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/traffic_model.h"
 
 #include "core/exchange/exchange_store.h"
+#include "core/investigation/detail/frame_numbers.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/pages/sample_exchanges.h"
 #include "ui/pages/traffic/cell_filter.h"
@@ -55,6 +56,19 @@ TEST_F(TrafficModelTest, aRowSaysWhatWasSentAndWhatCameBack) {
     EXPECT_TRUE(text(0, TrafficModel::ErrorColumn).isEmpty());
     EXPECT_FALSE(model.index(0, 0).data(TrafficModel::ProblemRole).toBool());
     EXPECT_EQ(model.headerData(TrafficModel::ApiColumn, Qt::Horizontal).toString(), QStringLiteral("API"));
+}
+
+TEST_F(TrafficModelTest, showsAndFiltersTheFramesOfACapture) {
+    const auto frames = std::make_shared<FrameNumbers>();
+    for (const std::uint64_t frame : {40U, 17U}) {
+        frames->append(frame);
+        store->append(answeredMetadata());
+    }
+    model.setStore(store, frames);
+    model.setFilter(filterOf(QStringLiteral("frame:17")));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return model.rowCount() == 1; }));
+    EXPECT_EQ(model.exchange(model.index(0, 0))->id, ExchangeId{2});
+    EXPECT_EQ(text(0, TrafficModel::FrameColumn), u"17");
 }
 
 TEST_F(TrafficModelTest, aLongPollIsListedWhereItWasSent) {

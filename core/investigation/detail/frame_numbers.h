@@ -1,0 +1,24 @@
+#pragma once
+
+#include "core/exchange/exchange.h"
+
+#include <deque>
+#include <mutex>
+
+namespace brokerscope {
+
+// The frame in which each stored exchange of a source's files begins, as `bscope` prints it. Any thread.
+class FrameNumbers {
+public:
+    // For the store's next exchange. Returns the id by which evidence cites it.
+    ExchangeId append(std::uint64_t frame);
+    // 0: unknown, or evicted millions of exchanges ago.
+    std::uint64_t frameOf(ExchangeId stored) const;
+
+private:
+    mutable std::mutex m_mutex;
+    std::deque<std::uint32_t> m_frames;
+    std::uint64_t m_firstId = 1;
+};
+
+}  // namespace brokerscope
