@@ -6,7 +6,7 @@
 #include "app/gui/stored_settings.h"
 #include "app/gui/termination.h"
 #include "core/workbench/connecting/profile_import.h"
-#include "ui/pictures/picture_tour.h"
+#include "ui/pictures/tour_runner.h"
 #include "ui/shell/first_steps.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_messages.h"
@@ -52,6 +52,22 @@ Result<Profile> profileOf(const CommandLine& line) {
     });
 }
 
+int runTour(QApplication& application, const CommandLine& line) {
+    auto profile = profileOf(line);
+    if (!profile) {
+        QTextStream(stderr) << QStringLiteral("brokerscope: ") << QString::fromStdString(profile.error().text())
+                            << '\n';
+        return 1;
+    }
+    if (profile->name.isEmpty()) {
+        profile->bootstrap = line.bootstrap;
+    }
+    QApplication::setQuitOnLastWindowClosed(false);
+    TourRunner tour({line.pictures, line.pictureSize, line.files, line.schemas, *profile});
+    begin(tour, application);
+    return QApplication::exec();
+}
+
 int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer sinceStart) {
     WindowSettings settings = line.isUnattended() ? WindowSettings{} : readStoredSettings();
     WindowSettings stored = settings;
@@ -79,12 +95,9 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     application.installEventFilter(&finder);
 #endif
     std::optional<FirstSteps> firstSteps;
-    std::optional<PictureTour> tour;
     if (line.firstSteps) {
         window.resize(line.pictureSize);
         begin(firstSteps.emplace(window, line.picture), application);
-    } else if (!line.pictures.isEmpty()) {
-        begin(tour.emplace(window, line.pictures, line.pictureSize, line.files), application);
     }
     if (line.timing) {
         new FirstPaint(window, sinceStart);
@@ -96,7 +109,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     if (!line.bootstrap.isEmpty() && line.config.isEmpty()) {
         window.connectTo(line.bootstrap);
     }
-    if (!line.files.isEmpty() && line.pictures.isEmpty()) {
+    if (!line.files.isEmpty()) {
         window.openFiles(line.files);
     }
     return QApplication::exec();
@@ -130,7 +143,8 @@ int main(int argc, char** argv) {
     if (!line.isUnattended()) {
         quitOnSignals();
     }
-    const int status = runWindow(application, line, sinceStart);
+    const int status = line.firstSteps || line.pictures.isEmpty() ? runWindow(application, line, sinceStart)
+                                                                  : runTour(application, line);
     endByReceivedSignal();
     return status;
 }

@@ -51,6 +51,8 @@ std::size_t heartbeatingClients(const ExchangeStore& store) {
     return connections.size();
 }
 
+}  // namespace
+
 // Clicks the default button of each response, and Send, from the first JoinGroup to the commit.
 void addConversationScene(PictureTour& tour, MainWindow& window) {
     ComposePage& page = window.compose();
@@ -113,8 +115,6 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
     });
 }
 
-}  // namespace
-
 void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
     tour.addStep([&window] {
         window.workspace().open({window.findChild<FileLauncher*>()->extract(QStringLiteral("rolling-restart.bsrec"))},
@@ -155,7 +155,6 @@ void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& l
     tour.addScene(QStringLiteral("files-log-directory"), [&files] { files.view().table().selectRow(1); });
     tour.addStep([&window] { window.workspace().select(SourceId::Live); });
     addProxyScenes(tour, window);
-    addConversationScene(tour, window);
 }
 
 }  // namespace brokerscope

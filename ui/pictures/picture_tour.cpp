@@ -34,7 +34,6 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pictures/cut_texts.h"
 #include "ui/pictures/manual_scenes.h"
-#include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
@@ -44,6 +43,7 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QTableView>
+#include <QTcpSocket>
 #include <QTextStream>
 #include <QTimer>
 #include <QTreeView>
@@ -69,28 +69,66 @@ constexpr std::chrono::milliseconds kRepaint{150};  // for the other colours
 }  // namespace
 
 PictureTour::PictureTour(MainWindow& window, QString directory, QSize size, QStringList files)
-    : m_window(window), m_directory(std::move(directory)), m_size(size), m_files(std::move(files)) {
-    makeSteps();
-}
+    : m_window(window), m_directory(std::move(directory)), m_size(size), m_files(std::move(files)) {}
 
-void PictureTour::begin() {
+bool PictureTour::begin(std::size_t chapter, const std::function<void()>& connectWindow) {
+    const auto all = chapters();
+    if (chapter >= all.size()) {
+        return false;
+    }
+    all[chapter]();
+    m_window.resize(m_size);
+    m_window.show();
     if (!QDir().mkpath(m_directory)) {
         fail(tr("The folder %1 could not be created.").arg(m_directory));
-        return;
+    } else if (m_needsCluster) {
+        connect(&m_window, &MainWindow::connected, this, &PictureTour::next);
+        connect(&m_window, &MainWindow::connectFailed, this, &PictureTour::fail);
+        connectWindow();
+    } else {
+        next();
     }
-    m_window.resize(m_size);
-    connect(&m_window, &MainWindow::connected, this, &PictureTour::next);
-    connect(&m_window, &MainWindow::connectFailed, this, &PictureTour::fail);
+    return true;
 }
 
-void PictureTour::makeSteps() {
+// Within a chapter, the pictures of the manual come before the scenes that provoke errors.
+std::vector<std::function<void()>> PictureTour::chapters() {
+    std::vector<std::function<void()>> all{
+        [this] { makeStartSteps(); },    [this] { makeComposeSteps(); },
+        [this] { makeExchangeSteps(); }, [this] { makeToolSteps(); },
+        [this] { makeKeepingSteps(); },  [this] { makeTrafficSteps(); },
+        [this] { makeGroupSteps(); },    [this] { addSampleTimelineScenes(*this, m_window); },
+        [this] { makeTopicSteps(); },    [this] { makeReferenceSteps(); },
+    };
+    if (!m_demoLogDirectory.isEmpty()) {
+        all.emplace_back([this] { addDemoBrokerScenes(*this, m_window, m_demoLogDirectory); });
+        all.emplace_back([this] { addConversationScene(*this, m_window); });
+    }
+    return all;
+}
+
+void PictureTour::addSampleRequests() {
     for (const int key : kSentApis) {
         addStep([this, key] { send(key); });
     }
+}
+
+void PictureTour::makeComposeSteps() {
+    addStep([this] { send(api_key::kMetadata); });
     addScene(QStringLiteral("compose"), [this] {
         m_window.compose().request().form().goTo(QStringLiteral("allowAutoTopicCreation"));
         choosePlace(QStringLiteral("brokers[0].host"));
     });
+    if (!m_demoLogDirectory.isEmpty()) {
+        addScene(QStringLiteral("compose-produce-result"), [this] {
+            m_window.compose().chooseApi(api_key::kProduce);
+            m_window.compose().sendNow(true);
+        });
+    }
+}
+
+void PictureTour::makeExchangeSteps() {
+    addSampleRequests();
     addScene(QStringLiteral("compose-bytes"), [this] { m_window.compose().setEditingBytes(true); });
     addScene(QStringLiteral("compose-refused"), [this] { refuse(); });
     addScene(QStringLiteral("compose-error"), [this] {
@@ -105,12 +143,6 @@ void PictureTour::makeSteps() {
     addScene(QStringLiteral("compose-remark"), [this] { choosePlace(QStringLiteral("errorCode")); });
     addScene(QStringLiteral("compose-problems"), [this] { makeProblems(); });
     addScene(QStringLiteral("compose-change"), [this] { send(kCreateTopics); });
-    if (!m_demoLogDirectory.isEmpty()) {
-        addScene(QStringLiteral("compose-produce-result"), [this] {
-            m_window.compose().chooseApi(api_key::kProduce);
-            m_window.compose().sendNow(true);
-        });
-    }
     makeComposerSteps();
     addScene(QStringLiteral("traffic"), [this] {
         m_window.showPage(Page::Traffic);
@@ -118,26 +150,17 @@ void PictureTour::makeSteps() {
     });
     makeRecordSteps();
     makeInspectorSteps();
-    makeToolSteps();
-    makeKeepingSteps();
-    makeTrafficSteps();
-    makeFrameSteps();
-    makeGroupSteps();
-    addSampleTimelineScenes(*this, m_window);
-    makeTopicSteps();
     makeFileSteps();
-    if (!m_demoLogDirectory.isEmpty()) {
-        addDemoBrokerScenes(*this, m_window, m_demoLogDirectory);
-    }
-    makeReferenceSteps();
-    addScene(QStringLiteral("cluster"), [this] { m_window.showPage(Page::Cluster); });
-    addScene(QStringLiteral("start"), [this] {
-        m_window.findChild<FileLauncher*>()->setRecentFiles({});  // their paths do not belong in the manual
-        m_window.workbench().disconnectFromCluster();
-    });
+}
+
+void PictureTour::makeStartSteps() {
+    m_needsCluster = false;
+    addScene(QStringLiteral("start"), [] {});
+    makeFrameSteps();
     addScene(QStringLiteral("unreachable"), [this] {
-        disconnect(&m_window, &MainWindow::connectFailed, this, nullptr);
-        m_window.connectTo(QStringLiteral("127.0.0.1:1"));
+        auto* closedPort = new QTcpSocket(this);
+        closedPort->bind(QHostAddress(QHostAddress::LocalHost));
+        m_window.connectTo(QStringLiteral("127.0.0.1:%1").arg(closedPort->localPort()));
     });
 }
 
@@ -252,6 +275,7 @@ void PictureTour::makeGroupSteps() {
     addStep([this] { m_window.showPage(Page::Groups); });
     addStep([this] { chooseFirstGroup(); });
     addScene(QStringLiteral("groups"), [this] { m_window.groups().timeline().showAll(); });
+    addScene(QStringLiteral("cluster"), [this] { m_window.showPage(Page::Cluster); });
 }
 
 // What groups left behind, and an ordinary topic by its batches.
@@ -471,11 +495,7 @@ void PictureTour::chooseTopicRow(int row) {
 
 void PictureTour::next() {
     if (m_step == m_steps.size()) {
-        if (m_cut.isEmpty()) {
-            Q_EMIT finished(0);
-        } else {
-            fail(tr("Labels are truncated:\n%1").arg(m_cut.join(u'\n')));
-        }
+        Q_EMIT finished(0);
         return;
     }
     m_steps[m_step].prepare();

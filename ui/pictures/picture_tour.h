@@ -19,10 +19,10 @@ namespace brokerscope {
 class Inspector;
 class MainWindow;
 
-// Saves pictures of every page in light and dark, made on the broker that the window connects to:
+// Saves the pictures of one chapter in light and dark, made on the broker that the window connects to:
 // DIR/<scene>-<theme>.png. The scenes show what users meet: each page, an answer, an error, a request that is refused,
 // a request that changes the cluster, edited bytes, records, files (those that are given, else what the run itself has
-// fetched), and the first start. It fails in the end where a text was cut. GUI thread; the window must outlive it.
+// fetched), and the first start. TourRunner gives each chapter a new window. GUI thread; the window must outlive it.
 class PictureTour : public QObject {
     Q_OBJECT
 
@@ -30,8 +30,9 @@ public:
     // `files`: folders of partitions and packet captures to show; empty: none.
     PictureTour(MainWindow& window, QString directory, QSize size, QStringList files);
 
-    // To be called before the window connects.
-    void begin();
+    // Calls `connectWindow` unless the chapter needs no cluster. False: there is no such chapter; they count from 0.
+    bool begin(std::size_t chapter, const std::function<void()>& connectWindow);
+    const QStringList& truncatedTexts() const { return m_cut; }
 
     void addStep(std::function<void()> prepare);
     void addScene(const QString& name, std::function<void()> prepare, QWidget* shown = nullptr);
@@ -49,7 +50,11 @@ private:
         std::function<bool()> isDone = {};  // the step is repeated until then
     };
 
-    void makeSteps();
+    std::vector<std::function<void()>> chapters();
+    void addSampleRequests();
+    void makeStartSteps();
+    void makeComposeSteps();
+    void makeExchangeSteps();
     void makeToolSteps();
     void makeAnswerSteps();
     void makeKeepingSteps();
@@ -89,6 +94,7 @@ private:
     // Set by scripts/run.sh for a broker that it has started. Without it the tour changes nothing in the cluster.
     QString m_demoLogDirectory = qEnvironmentVariable("BROKERSCOPE_DEMO_LOG_DIR");
     std::vector<Step> m_steps;
+    bool m_needsCluster = true;
     std::size_t m_step = 0;
     QElapsedTimer m_waiting;
     QStringList m_cut;  // texts, each with its picture

@@ -83,13 +83,14 @@ void PictureTour::makeAnswerSteps() {
 
 void PictureTour::makeKeepingSteps() {
     ComposePage& page = m_window.compose();
-    addScene(QStringLiteral("compose-history"), [this, &page] {
-        page.tools().delivery().hide();
-        page.request().dropBytes();
+    addStep([this, &page] {
+        m_window.showPage(Page::Compose);
         page.history().open(m_folder.filePath(QStringLiteral("history.bsrec")));
-        page.showHistory();
-        page.send();
     });
+    for (const int key : {api_key::kApiVersions, api_key::kListGroups, api_key::kListOffsets, api_key::kMetadata}) {
+        addStep([this, key] { send(key); });
+    }
+    addScene(QStringLiteral("compose-history"), [&page] { page.showHistory(); });
     addStep([this, &page] {
         page.showCollection();
         page.collection().open(m_folder.path());
@@ -102,6 +103,7 @@ void PictureTour::makeKeepingSteps() {
 
 void PictureTour::makeTrafficSteps() {
     TrafficPage& page = m_window.traffic();
+    addSampleRequests();
     addStep([this, &page] {
         m_window.showPage(Page::Traffic);
         page.setFilterText(QStringLiteral("error:NONE -(api:Metadata or api:Produce or api:Fetch)"));
