@@ -2,7 +2,7 @@
 #include "tests/gui/connected_window.h"
 #include "tests/unit/core/workbench/stub_broker.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/shell/broker_address_bar.h"
+#include "ui/shell/connection_message_bar.h"
 #include "ui/shell/connection_monitor.h"
 #include "ui/shell/profiles_dialog.h"
 
@@ -24,7 +24,7 @@ protected:
         profile.bootstrap = QStringLiteral("forward.invalid:1");
         profile.resolve = {profile.bootstrap + u'=' + broker, broker + QStringLiteral("=127.0.0.1:%1").arg(port)};
         m_window.connectAs(profile);
-        const auto* bar = m_window.findChild<BrokerAddressBar*>();
+        const auto* bar = m_window.findChild<ConnectionMessageBar*>();
         const auto* monitor = m_window.findChild<ConnectionMonitor*>();
         ASSERT_TRUE(waitUntil([&] { return bar->isVisible(); }));
         EXPECT_THAT(bar->cause().toStdString(), ::testing::HasSubstr(explanation));
@@ -33,13 +33,14 @@ protected:
         m_window.showPage(Page::Groups);
         const MessageBar& groups = m_window.groups().messages();
         ASSERT_TRUE(waitUntil([&] { return groups.cause().contains(QString::fromStdString(explanation)); }));
+        EXPECT_TRUE(groups.isHidden()) << "the window reports the cause";
 
         const QSignalSpy connected(&m_window, &MainWindow::connected);
         ASSERT_TRUE(clickLast(*bar, QStringLiteral("Use the bootstrap address")));
         ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty(); }));
         EXPECT_NE(listGroups().value().response, nullptr);
         EXPECT_EQ(monitor->health(), StatusKind::Ok);
-        EXPECT_TRUE(waitUntil([&] { return groups.isHidden(); }));
+        EXPECT_TRUE(waitUntil([&] { return groups.cause().isEmpty(); }));
     }
 
     Result<SendResult> listGroups() {

@@ -17,12 +17,12 @@ ClusterController::ClusterController(PageContext& context)
         go({id()});
         m_page->showUnreadableAddress(message, isSyntax);
     });
-    connect(&session->monitor(), &ConnectionMonitor::healthChanged, this, [this, session] {
-        if (session->state() == ClusterState::Connected) {
-            m_page->showOutage(session->monitor().health() == StatusKind::Error ? session->monitor().message()
-                                                                                : QString());
-        }
-    });
+    // Queued: whoever has connected may go straight to another page.
+    connect(
+        session, &ClusterSession::connected, this, [this] { show({}); }, Qt::QueuedConnection);
+    connect(&session->monitor(), &ConnectionMonitor::healthChanged, this, &ClusterController::showAttention);
+    m_refresh.callOnTimeout(this, &ClusterController::showAttention);
+    connect(&m_page->attention(), &AttentionPanel::linkActivated, this, &ClusterController::follow);
     connect(m_page, &ClusterPage::connectRequested, this, [&context](const QString& bootstrap) {
         context.workspace.select(SourceId::Live);
         context.session.connectTo(bootstrap);
@@ -33,6 +33,47 @@ ClusterController::ClusterController(PageContext& context)
     connect(m_page, &ClusterPage::exchangeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
         go({.page = Page::Traffic, .object = {.exchange = exchange}, .source = SourceId::Live});
     });
+}
+
+void ClusterController::show(const Location& /*location*/) {
+    const auto& cluster = m_page->view().snapshot;
+    if (isShown() && cluster != nullptr && !cluster->fromController) {
+        Q_EMIT context().session.watchRequested();
+    }
+    showAttention();
+}
+
+void ClusterController::showAttention() {
+    constexpr std::chrono::seconds kRefreshInterval{1};
+    const auto& cluster = m_page->view().snapshot;
+    if (!isShown() || cluster == nullptr) {
+        m_refresh.stop();
+        return;
+    }
+    m_refresh.start(kRefreshInterval);
+    auto items = attentionItems(*cluster, context().workspace.feed(SourceId::Live)->snapshot());
+    if (context().session.monitor().health() != StatusKind::Ok) {
+        std::erase_if(items, [](const AttentionItem& item) { return item.kind < StatusKind::Warning; });
+        items.push_back(
+            {StatusKind::Info, tr("Cluster"), tr("The current state is unknown until all brokers respond")});
+    }
+    m_page->attention().setItems(std::move(items));
+}
+
+void ClusterController::follow(const AttentionItem& item) {
+    Location target{Page::Groups};
+    if (item.link == AttentionItem::Link::None) {
+        return;
+    }
+    if (item.link == AttentionItem::Link::Topic) {
+        target = {Page::Topics, {.topic = item.subject}};
+    } else if (item.link == AttentionItem::Link::Findings) {
+        target = {.page = Page::Traffic, .view = {{QStringLiteral("findings"), true}}};
+    } else if (item.link == AttentionItem::Link::Group) {
+        target.object.group = item.subject;
+    }
+    target.source = SourceId::Live;
+    go(target);
 }
 
 }  // namespace brokerscope

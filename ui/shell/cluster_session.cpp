@@ -54,9 +54,17 @@ QString ClusterSession::title() const {
                                                    : QString();
 }
 
+bool ClusterSession::isHeldBack(const Result<ClusterSettings>& next, const std::function<void()>& retry) const {
+    return next && next->bootstrap != m_workbench.settings().bootstrap &&
+           m_guard(m_state == ClusterState::Failed || m_monitor.health() == StatusKind::Error, retry);
+}
+
 void ClusterSession::connectAs(const Profile& profile) {
     if (profile == m_settings.profile && profile.bootstrap == m_settings.bootstrap &&
         m_state == ClusterState::Connected) {
+        return;
+    }
+    if (!isUnused() && isHeldBack(profile.clusterSettings(), [this, profile] { connectAs(profile); })) {
         return;
     }
     const bool isLockedByHand = m_readOnly && !m_settings.profile.readOnly;
@@ -77,10 +85,11 @@ void ClusterSession::connectTo(const QString& bootstrap) {
         Q_EMIT connectFailed(sentence);
         return;
     }
+    if (isHeldBack(read, [this, bootstrap] { connectTo(bootstrap); })) {
+        return;
+    }
     m_settings.bootstrap = bootstrap;
-    const SecuritySettings& security = securityOf(*read);
-    const bool skipsLogin = security.skipsLogin;
-    m_bar.setSecurity(security);
+    m_bar.setSecurity(securityOf(*read));
     Q_EMIT leaving();
     m_monitor.reset();
     m_bar.setProfile(profile.name, profile.colour);
@@ -95,6 +104,11 @@ void ClusterSession::connectTo(const QString& bootstrap) {
         showCluster({});
     }
     Q_EMIT connecting(bootstrap);
+    beginAttempt(std::move(settings));
+}
+
+void ClusterSession::beginAttempt(ClusterSettings settings) {
+    const bool skipsLogin = securityOf(settings).skipsLogin;
     m_announcing = true;
     const std::uint64_t attempt = ++m_attempt;
     // Without the login a SASL listener closes the connection at Metadata. reachCluster() reports no states.
@@ -159,6 +173,15 @@ void ClusterSession::showState(ClusterState state, const QString& sentence) {
 }
 
 void ClusterSession::showCluster(const ClusterView& view) {
+    // Only now is it known whether the same address still leads to the same cluster.
+    if (view.snapshot && (m_announcing || m_clusterName.isEmpty())) {
+        const bool isOther = view.snapshot->clusterId != m_clusterId;
+        if ((isOther || m_clusterId.empty()) && m_guard(isOther, [this] { connectTo(m_settings.bootstrap); })) {
+            disconnectFromCluster();
+            return;
+        }
+        m_clusterId = view.snapshot->clusterId;
+    }
     if (!m_monitor.setSnapshot(view.snapshot)) {
         return;
     }

@@ -20,6 +20,9 @@ public:
     void connectTo(const QString& bootstrap);
     // Unless it is connected so. The profile's name, client id and mappings hold for its address alone.
     void connectAs(const Profile& profile);
+    // Is asked before another cluster replaces this one's group history. True holds the connection back until `retry`.
+    using DiscardGuard = std::function<bool(bool isClusterGone, const std::function<void()>& retry)>;
+    void setDiscardGuard(DiscardGuard guard) { m_guard = std::move(guard); }
     void disconnectFromCluster();
     void setReadOnly(bool readOnly);
 
@@ -42,12 +45,15 @@ Q_SIGNALS:
     void connected(const brokerscope::ClusterView& view);  // after every page knows the cluster
     void connectFailed(const QString& message);
     void loginSkipped();
+    void watchRequested();  // by the Cluster page, which needs the groups' findings
     void readOnlyChanged(bool readOnly);
     // The Proxy page emits these too.
     void exchangesAppended();
     void proxyStarted();
 
 private:
+    bool isHeldBack(const Result<ClusterSettings>& next, const std::function<void()>& retry) const;
+    void beginAttempt(ClusterSettings settings);
     void showState(ClusterState state, const QString& sentence);
     void showCluster(const ClusterView& view);
 
@@ -56,6 +62,8 @@ private:
     WindowSettings& m_settings;
     ConnectionBar& m_bar;
     ConnectionMonitor m_monitor;
+    DiscardGuard m_guard = [](bool, const auto&) { return false; };
+    std::string m_clusterId;  // of the last cluster that the pages were given
     bool m_readOnly = false;
     ClusterState m_state = ClusterState::Disconnected;
     QString m_clusterName;

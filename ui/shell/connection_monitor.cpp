@@ -46,7 +46,7 @@ void ConnectionMonitor::observe(const Exchange& exchange) {
     if (exchange.client != nullptr) {
         return;  // the proxy may have generated the response
     }
-    const auto before = std::pair(health(), message());
+    const auto before = std::tuple(health(), message(), m_unreachable.size());
     if (exchange.response != nullptr) {
         // A lone broker has two addresses, if it was bootstrapped by another name than it advertises.
         const bool isOnlyBroker = m_snapshot && m_snapshot->brokers.size() == 1;
@@ -61,7 +61,7 @@ void ConnectionMonitor::observe(const Exchange& exchange) {
         m_isDown = m_isDown || m_unreachable.size() >= m_snapshot->brokers.size();
         m_message = QString::fromStdString(exchange.failure->text());
     }
-    if (before != std::pair(health(), message())) {
+    if (before != std::tuple(health(), message(), m_unreachable.size())) {
         Q_EMIT healthChanged();
     }
 }
@@ -85,10 +85,27 @@ QString ConnectionMonitor::message() const {
 }
 
 QString ConnectionMonitor::summary() const {
-    if (message().isEmpty()) {
-        return m_addressProblem ? m_addressProblem->summary : QString();
+    if (m_addressProblem && (!m_isDown || m_addressProblem->severity == StatusKind::Error)) {
+        return m_addressProblem->summary;
     }
-    return (m_isDown ? tr("Cluster unreachable: %1") : tr("Broker unreachable: %1")).arg(m_message);
+    if (m_isDown) {
+        return tr("Unreachable");
+    }
+    return m_unreachable.empty() ? QString() : tr("%1 unreachable").arg(unusableAddresses().join(QStringLiteral(", ")));
+}
+
+QStringList ConnectionMonitor::unusableAddresses() const {
+    if (health() == StatusKind::Error) {
+        return {QString()};
+    }
+    if (m_addressProblem) {
+        return {m_addressProblem->address};
+    }
+    QStringList addresses;
+    for (const auto& [address, since] : m_unreachable) {
+        addresses.append(QString::fromStdString(address.toString()));
+    }
+    return addresses;
 }
 
 std::optional<ConnectionMonitor::AddressProblem> ConnectionMonitor::findAddressProblem() const {
@@ -110,13 +127,14 @@ std::optional<ConnectionMonitor::AddressProblem> ConnectionMonitor::findAddressP
         text.insert(0, identity.explainUnreachable(address).evidence + ": ");
     }
     AddressProblem problem;
+    problem.address = QString::fromStdString(address.toString());
     problem.isReplaced = isOtherCluster && mappedAddress(settings.resolve, address) ==
                                                mappedAddress(settings.resolve, m_snapshot->answeredBy);
     problem.severity = problem.isReplaced || identity.isEveryBrokerUnusable() ? StatusKind::Error : StatusKind::Warning;
     problem.summary = (isOtherCluster            ? tr("%1 leads to another cluster")
                        : isMismatch(first.error) ? tr("%1 leads to another broker")
                                                  : tr("Advertised address unreachable: %1"))
-                          .arg(QString::fromStdString(address.toString()));
+                          .arg(problem.address);
     problem.message = QString::fromStdString(text);
     if (m_snapshot->brokerAt(address) != nullptr) {
         problem.mapping = QString::fromStdString(identity.bootstrapMapping().value_or(""));

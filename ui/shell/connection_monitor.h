@@ -20,6 +20,7 @@ public:
     // An address that has never worked, or that leads to another cluster or broker.
     struct AddressProblem {
         StatusKind severity = StatusKind::Warning;  // Error: no broker can be used
+        QString address;
         QString summary;
         QString message;
         QString mapping;          // to the bootstrap address; empty: that would not help
@@ -39,8 +40,9 @@ public:
 
     // Ok, Warning (some brokers are unreachable) or Error (all are).
     StatusKind health() const;
-    QString message() const;  // the latest outage; empty: none
-    QString summary() const;  // for the connection bar; empty while all is well
+    QString message() const;                // the latest outage; empty: none
+    QString summary() const;                // for the connection bar; empty while all is well
+    QStringList unusableAddresses() const;  // a single empty one: all
     const std::optional<AddressProblem>& addressProblem() const { return m_addressProblem; }
 
     // For every later connection to the present bootstrap servers.

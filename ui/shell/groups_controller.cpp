@@ -36,6 +36,7 @@ GroupsController::GroupsController(PageContext& context)
     connect(session, &ClusterSession::clusterChanged, this, [this, session](const ClusterView& view) {
         m_link->setCluster(session->address(), view.snapshot ? view.snapshot->clusterId : std::string());
     });
+    connect(session, &ClusterSession::watchRequested, m_link, &GroupsLink::startWatching);
     // Timelines cannot take in old exchanges later.
     connect(session, &ClusterSession::proxyStarted, m_link, &GroupsLink::startWatching);
     connect(m_page, &GroupsPage::allFindingsWanted, context.actions.action(ActionId::ShowFindings), &QAction::trigger);

@@ -12,13 +12,14 @@
 #include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/reference/reference_page.h"
 #include "ui/pages/topics/topics_page.h"
-#include "ui/shell/broker_address_bar.h"
 #include "ui/shell/clipboard_actions.h"
 #include "ui/shell/combo_paste_filter.h"
 #include "ui/shell/connection_bar.h"
+#include "ui/shell/connection_message_bar.h"
 #include "ui/shell/file_launcher.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/help_window.h"
+#include "ui/shell/history_guard.h"
 #include "ui/shell/message_actions.h"
 #include "ui/shell/payload_setup.h"
 #include "ui/shell/save_dialog.h"
@@ -133,9 +134,10 @@ void MainWindow::setUpLayout(QBoxLayout* content) {
     layout->setMenuBar(&m_actions->menuBar());
     layout->addWidget(m_bar, 0, 0, 1, 2);
     layout->addWidget(m_rail, 1, 0);
-    auto* addresses = new BrokerAddressBar(m_session->monitor(), this);
-    connect(addresses, &BrokerAddressBar::reconnectRequested, this, [this] { connectTo(m_settings.bootstrap); });
-    content->addWidget(addresses);
+    auto* connection = new ConnectionMessageBar(*m_pageContext);
+    connect(connection, &ConnectionMessageBar::reconnectRequested, this, [this] { connectTo(m_settings.bootstrap); });
+    content->addWidget(connection);
+    content->addWidget(new HistoryGuard(*m_pageContext));
     layout->addLayout(content, 1, 1);
     layout->addWidget(m_status, 2, 0, 1, 2);
     layout->setRowStretch(1, 1);
@@ -169,9 +171,13 @@ void MainWindow::setUpPages() {
 }
 
 void MainWindow::setUpSourceActions() {
-    m_bar->addBefore(new SourceSwitcher(
-        *m_pageContext, [this] { return std::ranges::any_of(m_controllers, &PageController::hasUnsavedChanges); }));
-    m_actions->on(ActionId::SaveWorkspace, this, [this] { (new SaveDialog(*m_pageContext, m_controllers))->open(); });
+    new SourceSwitcher(*m_pageContext, *m_bar,
+                       [this] { return std::ranges::any_of(m_controllers, &PageController::hasUnsavedChanges); });
+    m_actions->on(ActionId::SaveWorkspace, this, [this] {
+        auto* dialog = new SaveDialog(*m_pageContext, m_controllers);
+        findChild<HistoryGuard*>()->followSave(*dialog);
+        dialog->open();
+    });
     m_actions->on(ActionId::OpenFiles, this,
                   [this] { openFiles(QFileDialog::getOpenFileNames(this, tr("Open files"))); });
     m_actions->on(ActionId::QuickGo, this, [this] {
@@ -286,6 +292,8 @@ void MainWindow::setUpViewActions() {
 void MainWindow::restore() {
     if (m_settings.geometry.isEmpty() || !restoreGeometry(m_settings.geometry)) {
         resize(firstSize(kFirstSize, *this));
+    } else {
+        fitToScreen(*this);
     }
     for (const Page page : kPages) {
         int number = 0;
@@ -394,8 +402,9 @@ void MainWindow::showStatus() {
     m_status->setStatus(m_workbench.exchanges()->status());
     m_status->setOpened(opened);
     m_status->setWarnings(opened.isEmpty() ? m_warnings : shown.warnings());
+    const bool awaitsRecovery = !m_session->monitor().message().isEmpty();
     m_session->monitor().setPolling(m_session->state() == ClusterState::Connected &&
-                                    (page() == Page::Cluster || page() == Page::Topics));
+                                    (page() == Page::Cluster || page() == Page::Topics || awaitsRecovery));
     QStringList title{files, m_session->title(), tr("Brokerscope")};
     title.removeAll(QString());
     setWindowTitle(title.join(QStringLiteral(" – ")));

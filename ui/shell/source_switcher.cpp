@@ -1,36 +1,28 @@
 #include "ui/shell/source_switcher.h"
 
+#include "ui/shell/connection_bar.h"
+
 #include <QAction>
 #include <QFileDialog>
-#include <QHBoxLayout>
 #include <QMenu>
-#include <QToolButton>
 #include <QWidget>
 
 namespace brokerscope {
 
-SourceSwitcher::SourceSwitcher(PageContext& context, std::function<bool()> hasUnsaved)
-    : QWidget(&context.window)
+SourceSwitcher::SourceSwitcher(PageContext& context, ConnectionBar& bar, std::function<bool()> hasUnsaved)
+    : QObject(&context.window)
     , m_context(context)
     , m_hasUnsaved(std::move(hasUnsaved))
-    , m_button(new QPushButton(this))
+    , m_bar(bar)
     , m_messages(new MessageBar(&context.window)) {
     Workspace* const workspace = &context.workspace;
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(2);
     for (const ActionId id : {ActionId::GoBack, ActionId::GoForward}) {
-        auto* button = new QToolButton(this);
-        button->setDefaultAction(context.actions.action(id));
-        button->setAutoRaise(true);
-        layout->addWidget(button);
         context.actions.on(id, workspace, [workspace, id] { workspace->step(id == ActionId::GoBack ? -1 : 1); });
     }
-    layout->addWidget(m_button);
     context.notices.insertWidget(0, m_messages);
-    m_button->setAccessibleName(tr("Source"));
-    m_button->setMenu(new QMenu(m_button));
-    connect(m_button->menu(), &QMenu::aboutToShow, this, [this] { fillMenu(*m_button->menu()); });
+    auto* menu = new QMenu(&bar.sourceButton());
+    bar.sourceButton().setMenu(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillMenu(*menu); });
     connect(workspace, &Workspace::changed, this, &SourceSwitcher::showSource);
     connect(workspace, &Workspace::logsJoined, this,
             [this, workspace](const QStringList& before, const QStringList& added) {
@@ -55,12 +47,13 @@ void SourceSwitcher::addSourceActions() {
                                    {ActionId::OpenGroupsFile, Page::Groups},
                                    {ActionId::OpenTopicFile, Page::Topics}}) {
         on(id, [this, workspace, page = page] {
-            workspace->open(QFileDialog::getOpenFileNames(this, tr("Open files")), page);
+            workspace->open(QFileDialog::getOpenFileNames(&m_bar, tr("Open files")), page);
         });
     }
     for (const ActionId id : {ActionId::OpenFolder, ActionId::OpenLogFolder}) {
         on(id, [this, workspace, id] {
-            if (const QString folder = QFileDialog::getExistingDirectory(this, tr("Open folder")); !folder.isEmpty()) {
+            if (const QString folder = QFileDialog::getExistingDirectory(&m_bar, tr("Open folder"));
+                !folder.isEmpty()) {
                 workspace->open({folder}, id == ActionId::OpenFolder ? std::nullopt : std::optional(Page::Topics));
             }
         });
@@ -69,7 +62,7 @@ void SourceSwitcher::addSourceActions() {
         if (workspace->source().files.saved) {
             m_messages->showMessage(StatusKind::Info, tr("Saved timelines cannot be extended."),
                                     tr("Open the files together to build new timelines from this file's exchanges."));
-        } else if (const QStringList paths = QFileDialog::getOpenFileNames(this, tr("Add files to the source"));
+        } else if (const QStringList paths = QFileDialog::getOpenFileNames(&m_bar, tr("Add files to the source"));
                    !paths.isEmpty()) {
             workspace->source().isLive() && m_context.session.address().isEmpty() ? workspace->open(paths)
                                                                                   : workspace->add(paths);
@@ -101,9 +94,9 @@ void SourceSwitcher::unlessUnsaved(const std::function<void()>& action) {
 QString SourceSwitcher::nameOf(const Source& source) const {
     constexpr int kMaxLetters = 30;
     const QString name = !source.isLive()         ? source.fileNames()
-                         : source.paths.isEmpty() ? tr("Live cluster")
-                                                  : tr("Live cluster + %1").arg(source.fileNames());
-    return fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxLetters * fontMetrics().averageCharWidth());
+                         : source.paths.isEmpty() ? m_bar.clusterName()
+                                                  : tr("%1 + %2").arg(m_bar.clusterName(), source.fileNames());
+    return m_bar.fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxLetters * m_bar.fontMetrics().averageCharWidth());
 }
 
 void SourceSwitcher::fillMenu(QMenu& menu) {
@@ -114,8 +107,12 @@ void SourceSwitcher::fillMenu(QMenu& menu) {
         QAction* action = menu.addAction(nameOf(source).replace(u'&', QStringLiteral("&&")), workspace,
                                          [workspace, id = id] { workspace->select(id); });
         action->setCheckable(true);
-        action->setChecked(id == workspace->source().id);
+        action->setChecked(id == (workspace->showsCluster() ? SourceId::Live : workspace->source().id));
         action->setToolTip(source.paths.join(u'\n'));
+    }
+    menu.addSeparator();
+    for (const ActionId id : {ActionId::Connect, ActionId::EditProfiles, ActionId::Disconnect}) {
+        menu.addAction(m_context.actions.action(id));
     }
     menu.addSeparator();
     for (const ActionId id : {ActionId::OpenFiles, ActionId::OpenFolder, ActionId::AddFiles, ActionId::SaveWorkspace,
@@ -130,11 +127,8 @@ void SourceSwitcher::showSource() {
     if (std::exchange(m_shown, source.id) != source.id) {
         m_messages->clear();
     }
-    const bool isLivePage = !source.isLive() && !showsSource(workspace.page()) && workspace.page() != Page::Reference;
-    m_button->setText(isLivePage ? tr("Live cluster (this page)") : nameOf(source).replace(u'&', QStringLiteral("&&")));
-    m_button->setIcon(icon(pageIcon(source.isLive() || isLivePage ? Page::Cluster : Page::Files)));
-    m_button->setToolTip(
-        (QStringList{tr("The source of Traffic, Groups, Topics and Files")} + source.paths).join(u'\n'));
+    m_bar.setSource(workspace.showsCluster() && !source.isLive() ? QString() : source.fileNames(),
+                    workspace.showsCluster());
     m_context.actions.action(ActionId::GoBack)->setEnabled(workspace.canGo(-1));
     m_context.actions.action(ActionId::GoForward)->setEnabled(workspace.canGo(1));
     for (const ActionId id : {ActionId::ReloadSource, ActionId::CloseSource}) {

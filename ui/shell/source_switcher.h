@@ -7,13 +7,16 @@
 
 namespace brokerscope {
 
-// Back, Forward, and the button that selects the source of all pages and opens, extends and closes sources. GUI thread.
-class SourceSwitcher : public QWidget {
+class ConnectionBar;
+
+// Back, Forward, and the menu of the top bar's source button, which selects, connects, opens and closes sources.
+// GUI thread.
+class SourceSwitcher : public QObject {
     Q_OBJECT
 
 public:
     // `hasUnsaved`: whether closing the current source would lose pins or notes.
-    SourceSwitcher(PageContext& context, std::function<bool()> hasUnsaved);
+    SourceSwitcher(PageContext& context, ConnectionBar& bar, std::function<bool()> hasUnsaved);
 
 private:
     void addSourceActions();
@@ -24,7 +27,7 @@ private:
 
     PageContext& m_context;
     std::function<bool()> m_hasUnsaved;
-    QPushButton* m_button;
+    ConnectionBar& m_bar;
     MessageBar* m_messages;
     SourceId m_shown = SourceId::Live;
 };

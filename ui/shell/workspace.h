@@ -24,6 +24,8 @@ public:
     const TextLogOptions& logOptions() const { return m_logOptions; }
     void setLogOptions(TextLogOptions options);  // files with logs are read again
     Page page() const { return m_page; }
+    // Cluster, Compose and Proxy do so whatever the source is.
+    bool showsCluster() const { return source().isLive() || (!showsSource(m_page) && m_page != Page::Reference); }
     Location location() const;
 
     // These three take effect in turn, once the files have been inspected. Files that are open already are selected.

@@ -7,11 +7,27 @@
 
 namespace brokerscope {
 
+namespace {
+
+// The frame around a window is not known before it is shown.
+constexpr QSize kWindowFrame(8, 40);
+
+}  // namespace
+
 QSize firstSize(QSize wanted, const QWidget& window) {
     const QSize scaled(scaledToFont(wanted.width()), scaledToFont(wanted.height()));
-    // The frame around it is not known before it is shown.
-    constexpr QSize kFrame(8, 40);
-    return scaled.boundedTo(window.screen()->availableGeometry().size() - kFrame);
+    return scaled.boundedTo(window.screen()->availableGeometry().size() - kWindowFrame);
+}
+
+void fitToScreen(QWidget& window) {
+    const QRect screen = window.screen()->availableGeometry();
+    if (window.isMaximized() || window.isFullScreen() || screen.contains(window.geometry())) {
+        return;
+    }
+    window.resize(window.size().boundedTo(screen.size() - kWindowFrame));
+    const QSize spare = (screen.size() - kWindowFrame - window.size()).expandedTo({0, 0});
+    window.move(std::clamp(window.x(), screen.x(), screen.x() + spare.width()),
+                std::clamp(window.y(), screen.y(), screen.y() + spare.height()));
 }
 
 }  // namespace brokerscope

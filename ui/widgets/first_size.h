@@ -10,4 +10,7 @@ namespace brokerscope {
 // never more than its screen has room for.
 QSize firstSize(QSize wanted, const QWidget& window);
 
+// Shrinks and moves a window whose geometry was stored on a larger screen. A maximized one stays as it is.
+void fitToScreen(QWidget& window);
+
 }  // namespace brokerscope

@@ -24,6 +24,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kMessageBarWidth = 3;
+constexpr const char* kOutageProperty = "reportedOutage";
 
 class MessageButton : public QPushButton {
 public:
@@ -170,7 +171,34 @@ bool MessageBar::undoAround(const QWidget* widget) {
     return false;
 }
 
+void MessageBar::markAsEffect(AfterOutage afterwards) {
+    m_effect = afterwards;
+    setHidden(isReportedOutage(*this, cause()));
+    if (isHidden() && afterwards == AfterOutage::Forget) {
+        clear();
+    }
+}
+
+void MessageBar::setReportedOutage(QWidget& window, const QStringList& addresses) {
+    if (window.property(kOutageProperty).toStringList() == addresses) {
+        return;
+    }
+    window.setProperty(kOutageProperty, addresses);
+    for (MessageBar* bar : window.findChildren<MessageBar*>()) {
+        if (bar->m_effect) {
+            bar->markAsEffect(*bar->m_effect);
+        }
+    }
+}
+
+bool MessageBar::isReportedOutage(const QWidget& part, const QString& message) {
+    return std::ranges::any_of(
+        part.window()->property(kOutageProperty).toStringList(),
+        [&message](const QString& address) { return address.isEmpty() || message.contains(address); });
+}
+
 void MessageBar::clear() {
+    m_effect.reset();
     m_undo = nullptr;
     while (QLayoutItem* item = m_actions->takeAt(0)) {
         // Later: the button may be the one whose click led here.

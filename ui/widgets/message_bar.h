@@ -4,6 +4,8 @@
 
 #include <QFrame>
 
+#include <optional>
+
 class QCheckBox;
 class QHBoxLayout;
 class QLabel;
@@ -42,6 +44,14 @@ public:
     void setCause(const QString& cause);        // other words for what is shown, said to nobody anew
     void setNextStep(const QString& nextStep);  // the same
     void clear();
+    // The current message may be a mere effect of a connection problem: it is hidden while the window reports that
+    // problem. Never for the outcome of a write.
+    enum class AfterOutage : std::uint8_t { Show, Forget };
+    void markAsEffect(AfterOutage afterwards = AfterOutage::Show);
+    // Sets the problem that `window` reports: the addresses concerned, of which an empty one stands for all.
+    static void setReportedOutage(QWidget& window, const QStringList& addresses);
+    // Whether the window of `part` reports the connection problem behind `message`.
+    static bool isReportedOutage(const QWidget& part, const QString& message);
 
     StatusKind kind() const { return m_kind; }
     QString cause() const;
@@ -69,6 +79,7 @@ private:
     QToolButton* m_close;
     QPushButton* m_undo = nullptr;
     bool m_emphasizesErrors = false;
+    std::optional<AfterOutage> m_effect;
     StatusKind m_kind = StatusKind::Neutral;
 };
 

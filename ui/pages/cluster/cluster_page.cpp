@@ -1,6 +1,7 @@
 #include "ui/pages/cluster/cluster_page.h"
 
 #include "ui/models/base/pool_work.h"
+#include "ui/pages/cluster/attention_panel.h"
 #include "ui/pages/cluster/broker_table_model.h"
 #include "ui/pages/cluster/connection_story.h"
 #include "ui/pages/cluster/diagnosis_dialog.h"
@@ -36,8 +37,8 @@ constexpr int kStartWidth = 1020;
 const QString kUsualAddress = QStringLiteral("localhost:9092");
 constexpr int kApiNameWidth = 230;
 constexpr int kApiFilterWidth = 220;
-constexpr int kFactsWidth = 530;
-constexpr int kMatrixWidth = 590;
+constexpr int kFactsWidth = 590;
+constexpr int kMatrixWidth = 560;
 constexpr int kFeatureNameWidth = 220;
 constexpr int kFeatureNumberWidth = 92;
 constexpr int kStoryStepWidth = 210;
@@ -85,6 +86,7 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     , m_messages(new MessageBar(this))
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_stack(new QStackedWidget(this)) {
+    m_attention = new AttentionPanel(this);
     m_columns->addWidget(makeFacts());
     m_columns->addWidget(makeMatrix());
     m_columns->setChildrenCollapsible(false);
@@ -103,6 +105,7 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     layout->addWidget(m_heading);
     layout->addWidget(makeAddressBar());
     layout->addWidget(m_messages);
+    layout->addWidget(m_attention);
     layout->addWidget(m_stack, 1);
     m_seconds = new QTimer(this);
     m_seconds->setInterval(std::chrono::seconds(1));
@@ -114,6 +117,10 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
 void ClusterPage::showStart(bool shown) {
     m_stack->setCurrentWidget(shown ? static_cast<QWidget*>(m_start) : m_columns);
     m_heading->setVisible(shown);
+    m_attention->setVisible(!shown);
+    if (shown) {
+        m_address->parentWidget()->show();
+    }
     const int side = shown ? std::max(Metrics::Margin, (width() - scaledToFont(kStartWidth)) / 2) : Metrics::Margin;
     // Margins count towards the minimum width, which must not follow the width itself.
     layout()->setSizeConstraint(QLayout::SetNoConstraint);
@@ -124,14 +131,6 @@ void ClusterPage::showStart(bool shown) {
 void ClusterPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     showStart(m_stack->currentWidget() == m_start);
-}
-
-void ClusterPage::showOutage(const QString& message) {
-    if (message.isEmpty()) {
-        m_messages->clear();
-    } else if (message != m_messages->cause()) {
-        m_messages->showMessage(StatusKind::Error, message, tr("The details below may be out of date."));
-    }
 }
 
 QWidget* ClusterPage::makeAddressBar() {
@@ -176,7 +175,7 @@ QWidget* ClusterPage::makeFacts() {
     QTableView* brokers = makePlainTable(*m_brokers, tr("Brokers"), this);
     brokers->setColumnWidth(BrokerTableModel::IdColumn, 44);
     brokers->setColumnWidth(BrokerTableModel::AddressColumn, 150);
-    brokers->setColumnWidth(BrokerTableModel::RackColumn, 64);
+    brokers->setColumnWidth(BrokerTableModel::RackColumn, 60);
     brokers->setColumnWidth(BrokerTableModel::LeaderColumn, 130);
     stretchColumn(*brokers, BrokerTableModel::RoleColumn);
     m_storyTable = makePlainTable(*m_story, tr("Connection steps"), this);
@@ -190,6 +189,9 @@ QWidget* ClusterPage::makeFacts() {
     m_brokerPanel = new TitledPanel(tr("Brokers"), brokers, this);
     auto* story = new TitledPanel(tr("Connection"), m_storyTable, this);
     story->setRemark(tr("Double-click a step to open it in Traffic"));
+    auto* diagnosis = new QPushButton(tr("Diagnose…"), story);
+    connect(diagnosis, &QPushButton::clicked, this, &ClusterPage::diagnose);
+    story->addToTitle(diagnosis);
     m_featurePanel = new TitledPanel(tr("Features"), m_featureTable, this);
     m_facts = new QSplitter(Qt::Vertical, this);
     for (TitledPanel* panel : {m_brokerPanel, story, m_featurePanel}) {
@@ -197,6 +199,7 @@ QWidget* ClusterPage::makeFacts() {
     }
     m_facts->setChildrenCollapsible(false);
     m_facts->setHandleWidth(Metrics::Spacing);
+    m_facts->setStretchFactor(m_facts->indexOf(m_featurePanel), 1);
     keepSizes(*m_facts, "cluster/facts");
     connect(m_facts, &QSplitter::splitterMoved, this, [this] { m_isFitting = false; });
     return m_facts;
@@ -243,7 +246,7 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
     const bool known = m_view.snapshot != nullptr;
     showStart(!known || state == ClusterState::Disconnected);
     m_disconnect->setVisible(state == ClusterState::Connected || state == ClusterState::Connecting);
-    m_diagnose->setVisible(state == ClusterState::Connected || state == ClusterState::Failed);
+    m_diagnose->setVisible(state == ClusterState::Failed);
     m_disconnect->setText(state == ClusterState::Connecting ? tr("Cancel") : tr("Disconnect"));
     state == ClusterState::Connecting ? m_seconds->start() : m_seconds->stop();
     if (state == ClusterState::Failed) {
@@ -267,6 +270,7 @@ void ClusterPage::showUnreadableAddress(const QString& sentence, bool isOfAddres
     m_messages->showMessage(
         StatusKind::Error, sentence,
         isOfAddress ? tr("Enter host:port, such as %1. Separate several with commas.").arg(kUsualAddress) : QString());
+    m_address->parentWidget()->show();
     m_address->setFocus(Qt::OtherFocusReason);
 }
 
@@ -299,6 +303,10 @@ void ClusterPage::setCluster(const ClusterView& view) {
     // Later snapshots are from refreshes, which are no part of connecting.
     if (!view.snapshot || m_story->rowCount() == 0) {
         showStory();
+        if (view.snapshot && m_address->parentWidget()->isAncestorOf(window()->focusWidget())) {
+            m_attention->table().setFocus(Qt::OtherFocusReason);
+        }
+        m_address->parentWidget()->setVisible(!view.snapshot);
     }
     showFeatures();
     fitFacts();
@@ -317,8 +325,7 @@ void ClusterPage::fitFacts() {
     }
     const auto heightOf = [this](int rows) {
         constexpr int kBorders = 4;
-        return m_brokerPanel->titleHeight() + headerHeight() + std::clamp(rows + 1, 2, kMostRows) * rowHeight() +
-               kBorders;
+        return m_brokerPanel->titleHeight() + headerHeight() + std::clamp(rows, 1, kMostRows) * rowHeight() + kBorders;
     };
     const int brokers = heightOf(m_brokers->rowCount());
     const int story = heightOf(m_story->rowCount());
@@ -401,6 +408,7 @@ void ClusterPage::setAddress(const QString& bootstrap) {
 }
 
 void ClusterPage::focusAddress() {
+    m_address->parentWidget()->show();
     m_address->setFocus(Qt::ShortcutFocusReason);
     m_address->selectAll();
 }

@@ -17,13 +17,14 @@ class QTimer;
 
 namespace brokerscope {
 
+class AttentionPanel;
 class BrokerTableModel;
 class MessageBar;
 class StartPage;
 class TitledPanel;
 
-// The cluster as it was found: brokers, the story of the connection, features, and which versions each broker lists.
-// The field at the top connects. GUI thread. Workbench and registry must outlive it.
+// What needs attention in the cluster, then its brokers, the steps of the connection, features, and API versions.
+// Without a cluster, or on request, a field at the top connects. GUI thread. Workbench and registry must outlive it.
 class ClusterPage : public QWidget {
     Q_OBJECT
 
@@ -38,8 +39,8 @@ public:
     void beginConnecting(const QString& bootstrap);
     // What was typed is no address, or the client configuration is invalid: nothing was connected.
     void showUnreadableAddress(const QString& sentence, bool isOfAddress = true);
-    // Of a cluster that was connected; empty: it responds again.
-    void showOutage(const QString& message);
+    AttentionPanel& attention() const { return *m_attention; }
+    const ClusterView& view() const { return m_view; }
     StartPage& start() const { return *m_start; }
     QSplitter& columns() const { return *m_columns; }
 
@@ -92,6 +93,7 @@ private:
     QSplitter* m_facts = nullptr;
     bool m_isFitting = true;  // the facts to what they hold
     QWidget* m_heading = nullptr;
+    AttentionPanel* m_attention = nullptr;
     StartPage* m_start = nullptr;
     QStackedWidget* m_stack = nullptr;
 };

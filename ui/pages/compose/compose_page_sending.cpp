@@ -249,6 +249,7 @@ void ComposePage::finish(const Result<SendResult>& result, const QString& outcom
             m_messages->setNextStep(tr("Turn off Connection > Read-only to send it."));
         } else if (isAway) {
             m_messages->setNextStep(tr("Send it again when the broker is reachable, or select another target."));
+            m_messages->markAsEffect(MessageBar::AfterOutage::Forget);
         }
         return;
     }

@@ -5,6 +5,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/status_kind.h"
 
 #include <algorithm>
@@ -76,6 +77,9 @@ Finding GroupFindingsList::selected() const {
 }
 
 void GroupFindingsList::setFindings(std::vector<Finding> findings) {
+    std::erase_if(findings, [this](const Finding& one) {
+        return one.code == "NOT_OBSERVED" && MessageBar::isReportedOutage(*this, QString::fromStdString(one.message));
+    });
     if (findings == m_findings) {
         return;
     }

@@ -331,6 +331,7 @@ void GroupsPage::showFailure(const std::string& message) {
     }
     m_messages->showMessage(StatusKind::Error, QString::fromStdString(message));
     if (m_feed->isLive()) {
+        m_messages->markAsEffect();
         m_empty->setProblem(StatusKind::Error, tr("The groups could not be listed."), {}, {});
         connect(m_messages->addAction(tr("Retry")), &QPushButton::clicked, this, [this] {
             Q_EMIT sourceBar().watchingWanted(false);
@@ -500,6 +501,7 @@ void GroupsPage::refreshFacts() {
     } else if (m_problem != before) {
         m_problemBar->showMessage(StatusKind::Warning,
                                   tr("Cannot describe the group: %1").arg(QString::fromStdString(m_problem)));
+        m_problemBar->markAsEffect();
     }
 }
 

@@ -152,6 +152,7 @@ void ProxyPage::poll() {
         m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.notices.back()));
     } else if (!m_status.outage.empty() && m_status.outage != outage) {
         m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.outage));
+        m_messages->markAsEffect();
     } else if (m_status.outage.empty() && !outage.empty() && m_messages->cause().toStdString() == outage) {
         m_messages->clear();
     }

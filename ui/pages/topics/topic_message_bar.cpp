@@ -44,6 +44,7 @@ void TopicMessageBar::showProblems(const TopicReadingStatus& status) {
         showMessage(isFinal ? StatusKind::Error : StatusKind::Warning, problems,
                     isFinal ? tr("Loaded records are retained. Fix the cause, then consume again.")
                             : tr("Reading continues where possible."));
+        markAsEffect();
     } else if (problems.isEmpty() && !shown.isEmpty() && cause() == shown) {
         clear();
     }
@@ -82,7 +83,7 @@ void TopicMessageBar::showDecoding(const std::string& topic, const std::string& 
 void TopicMessageBar::showSchemaProblem(const Diagnostic& problem) {
     if (problem.severity == Severity::Note) {
         showMessage(StatusKind::Info, tr("Some records seem to have a schema ID."),
-                    tr("To decode them, enter a registry under Decode as, or set schema.registry.url in the profile."));
+                    tr("To decode them, enter a registry under Decode as, or under Schema registry in the profile."));
         return;
     }
     showMessage(StatusKind::Warning, QString::fromStdString(problem.text()),

@@ -2,7 +2,6 @@
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/badge.h"
-#include "ui/widgets/chip.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/elided_line_edit.h"
 #include "ui/widgets/empty_page.h"
@@ -99,22 +98,6 @@ TEST_F(WidgetsTest, RailButtonShowsTheAccentBarOfTheCurrentPage) {
     EXPECT_EQ(cluster->grab().toImage().pixelColor(1, 20), Palette::light().accent);
     EXPECT_EQ(compose->grab().toImage().pixelColor(1, 20), Palette::light().surface);
     EXPECT_EQ(cluster->sizeHint().width(), 76);
-}
-
-TEST_F(WidgetsTest, ChipGrowsWithWhatItShows) {
-    Chip chip(QStringLiteral("staging"));
-    const int plain = chip.sizeHint().width();
-    chip.setDotColour(Qt::magenta);
-    const int dotted = chip.sizeHint().width();
-    EXPECT_GT(dotted, plain);
-    chip.resize(chip.sizeHint());
-    EXPECT_TRUE(hasPixel(chip, Qt::magenta));
-    EXPECT_FALSE(chip.isLocked());
-    chip.setLocked(true);
-    EXPECT_GT(chip.sizeHint().width(), dotted);
-    EXPECT_EQ(chip.accessibleDescription(), QStringLiteral("read-only"));
-    chip.setLocked(false);
-    EXPECT_EQ(chip.accessibleDescription(), QString());
 }
 
 TEST_F(WidgetsTest, SegmentsByMouseAndKeys) {

@@ -1,0 +1,160 @@
+#include "ui/pages/cluster/attention_panel.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/shell/connection_bar.h"
+#include "ui/shell/connection_message_bar.h"
+#include "ui/shell/history_guard.h"
+#include "ui/shell/main_window.h"
+#include "ui/widgets/first_size.h"
+
+#include <QPushButton>
+#include <QScreen>
+#include <QTableView>
+#include <QTcpServer>
+#include <QTest>
+
+#include <gtest/gtest.h>
+
+namespace brokerscope {
+
+namespace {
+
+InvestigationSnapshot snapshotWithRebalanceAt(std::int64_t timeMs) {
+    auto timeline = std::make_shared<TimelineSnapshot>();
+    Rebalance rebalance;
+    rebalance.span.fromMs = timeMs;
+    timeline->rebalances.push_back(rebalance);
+    InvestigationSnapshot snapshot;
+    snapshot.timelines.push_back(timeline);
+    return snapshot;
+}
+
+class PolledFeed : public InvestigationFeed {
+public:
+    using InvestigationFeed::InvestigationFeed;
+    void seeRebalance() { setSnapshot(std::make_shared<InvestigationSnapshot>(snapshotWithRebalanceAt(nowMs()))); }
+};
+
+// Its broker never responds: the test supplies the workbench's signals.
+class WindowFrame : public ::testing::Test {
+protected:
+    void SetUp() override {
+        ASSERT_TRUE(m_broker.listen(QHostAddress::LocalHost));
+        m_window.showPage(Page::Compose);
+        m_window.show();
+        connectToCluster("first");
+    }
+
+    static QString addressOf(const QTcpServer& server) {
+        return QStringLiteral("127.0.0.1:%1").arg(server.serverPort());
+    }
+
+    void connectToCluster(const char* id) {
+        m_window.connectTo(addressOf(m_broker));
+        ASSERT_TRUE(QTest::qWaitFor([this] { return m_session.state() == ClusterState::Connecting; }));
+        auto snapshot = std::make_shared<ClusterSnapshot>();
+        snapshot->clusterId = id;
+        snapshot->answeredBy = {"127.0.0.1", m_broker.serverPort()};
+        ClusterView view;
+        view.snapshot = snapshot;
+        Q_EMIT m_window.workbench().stateChanged(ClusterState::Connected, {});
+        Q_EMIT m_window.workbench().clusterChanged(view);
+    }
+
+    void seeRebalance() {
+        auto feed = std::make_unique<PolledFeed>(ReadingContext(m_window.registry(), {}), QStringLiteral("staging"),
+                                                 InvestigationSources{.store = m_window.workbench().exchanges()});
+        PolledFeed& polled = *feed;
+        m_window.workspace().setFeed(SourceId::Live, std::move(feed));
+        polled.seeRebalance();
+    }
+
+    bool hasHistory() const { return !m_window.workspace().feed(SourceId::Live)->snapshot().timelines.empty(); }
+
+    QTcpServer m_broker;
+    MainWindow m_window{nullptr, WindowSettings{}};
+    ClusterSession& m_session = *m_window.findChild<ClusterSession*>();
+    HistoryGuard& m_guard = *m_window.findChild<HistoryGuard*>();
+    ConnectionMessageBar& m_connection = *m_window.findChild<ConnectionMessageBar*>();
+};
+
+TEST_F(WindowFrame, AnOutageHidesOnlyItsEffects) {
+    MessageBar& ofPage = m_window.groups().messages();
+    ofPage.showMessage(StatusKind::Error, QStringLiteral("cannot connect to a:1"));
+    ofPage.markAsEffect();
+    EXPECT_FALSE(ofPage.isHidden());
+    m_session.monitor().reportRefreshFailure(QStringLiteral("refused"));
+    EXPECT_EQ(m_connection.cause(), u"Cluster unreachable: refused. What is shown may be out of date.");
+    EXPECT_TRUE(ofPage.isHidden());
+    MessageBar::setReportedOutage(m_window, {QStringLiteral("b:1")});
+    EXPECT_FALSE(ofPage.isHidden());
+    ofPage.showMessage(StatusKind::Error, QStringLiteral("The write may have happened"));
+    MessageBar::setReportedOutage(m_window, {QString()});
+    EXPECT_FALSE(ofPage.isHidden());
+}
+
+TEST_F(WindowFrame, AFileIsShownWithoutTheClustersNameAndHealth) {
+    const QPushButton& source = m_window.findChild<ConnectionBar*>()->sourceButton();
+    m_session.monitor().reportRefreshFailure(QStringLiteral("refused"));
+    m_window.openFiles({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/unit/ui/shell/view-1.bsrec")});
+    ASSERT_TRUE(QTest::qWaitFor([this] { return !m_window.workspace().isOpening(); }));
+    EXPECT_EQ(source.text(), u"view-1.bsrec");
+    EXPECT_TRUE(m_connection.isHidden());
+    m_window.showPage(Page::Compose);
+    EXPECT_EQ(source.text(), addressOf(m_broker));
+    EXPECT_FALSE(m_connection.isHidden());
+}
+
+TEST_F(WindowFrame, TheClusterPageChecksTheGroupsAndLinksToThem) {
+    EXPECT_EQ(m_window.workspace().feed(SourceId::Live)->cluster(), nullptr);
+    m_window.showPage(Page::Cluster);
+    EXPECT_NE(m_window.workspace().feed(SourceId::Live)->cluster(), nullptr);
+    QTableView& table = m_window.findChild<AttentionPanel*>()->table();
+    EXPECT_EQ(table.model()->index(0, 1).data().toString(), u"Checking…");
+    table.selectRow(0);
+    QTest::keyClick(&table, Qt::Key_Return);
+    EXPECT_EQ(m_window.page(), Page::Groups);
+}
+
+TEST_F(WindowFrame, AsksBeforeAnotherAddressDiscardsAPolledHistory) {
+    QTcpServer other;
+    ASSERT_TRUE(other.listen(QHostAddress::LocalHost));
+    seeRebalance();
+    m_window.connectTo(addressOf(other));
+    ASSERT_EQ(m_guard.nextStep(), u"1 rebalance cannot be rebuilt from __consumer_offsets.");
+    EXPECT_TRUE(hasHistory());
+    EXPECT_EQ(m_window.settings().bootstrap, addressOf(m_broker));
+    m_guard.findChildren<QPushButton*>().constFirst()->click();
+    EXPECT_FALSE(hasHistory());
+    EXPECT_EQ(m_window.settings().bootstrap, addressOf(other));
+}
+
+TEST_F(WindowFrame, AsksWhenTheSameAddressLeadsToAnotherCluster) {
+    seeRebalance();
+    connectToCluster("first");
+    EXPECT_TRUE(m_guard.isHidden());
+    connectToCluster("second");
+    EXPECT_FALSE(m_guard.isHidden());
+    EXPECT_TRUE(hasHistory());
+    EXPECT_EQ(m_session.state(), ClusterState::Disconnected);
+}
+
+TEST(IrreplaceableRebalances, AreThoseThatTheRecordsDoNotSupply) {
+    InvestigationSnapshot snapshot = snapshotWithRebalanceAt(10);
+    snapshot.cluster.commitsSinceMs = 0;
+    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20}), 0U);
+    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 4'000'000}), 1U);
+    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20, .hasProxyTraffic = true}), 1U);
+    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20, .isClusterGone = true}), 1U);
+    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20, .savedUntilMs = 15, .isClusterGone = true}), 0U);
+}
+
+TEST(RestoredWindow, FitsASmallerScreen) {
+    QWidget window;
+    window.setGeometry(300, 200, 5000, 3000);
+    fitToScreen(window);
+    EXPECT_TRUE(window.screen()->availableGeometry().contains(window.geometry()));
+}
+
+}  // namespace
+
+}  // namespace brokerscope

@@ -1,0 +1,182 @@
+#include "ui/pages/cluster/attention_items.h"
+
+#include "core/investigation/detail/investigation_snapshot.h"
+#include "core/topology/cluster_snapshot.h"
+#include "ui/forms/severity_kind.h"
+#include "ui/models/base/value_format.h"
+
+#include <QCoreApplication>
+
+#include <set>
+
+namespace brokerscope {
+
+namespace {
+
+class AttentionList {
+    Q_DECLARE_TR_FUNCTIONS(AttentionList)
+
+public:
+    std::vector<AttentionItem> build(const ClusterSnapshot& cluster, const InvestigationSnapshot& groups) {
+        if (cluster.fromController) {
+            return {{StatusKind::Info, tr("Topics and groups"), tr("Unknown: this is a controller listener")}};
+        }
+        addBrokers(cluster);
+        addPartitions(cluster, StatusKind::Error, tr("%1 without a leader"),
+                      [](const PartitionInfo& one) { return one.leader < 0; });
+        addPartitions(cluster, StatusKind::Warning, tr("%1 under-replicated"), [](const PartitionInfo& one) {
+            return one.leader >= 0 && one.inSync.size() < one.replicas.size();
+        });
+        addUnknownTopics(cluster);
+        addFindings(groups);
+        addUnknownGroups(groups);
+        if (m_items.empty()) {
+            const auto existing = static_cast<std::uint64_t>(std::ranges::count_if(*groups.groups, exists));
+            return {{StatusKind::Ok, tr("Cluster"),
+                     tr("No problems found so far in %1 and %2")
+                         .arg(countText(cluster.topics.size(), tr("topic"), tr("topics")),
+                              countText(existing, tr("group"), tr("groups")))}};
+        }
+        std::ranges::stable_sort(m_items, std::greater(), &AttentionItem::kind);
+        return std::move(m_items);
+    }
+
+private:
+    using Link = AttentionItem::Link;
+
+    static bool exists(const GroupListing& listing) { return listing.row.state != kDeletedGroup; }
+
+    void addBrokers(const ClusterSnapshot& cluster) {
+        std::set<std::int32_t> missing;
+        for (const TopicInfo& topic : cluster.topics) {
+            for (const PartitionInfo& partition : topic.partitions) {
+                missing.insert(partition.replicas.begin(), partition.replicas.end());
+            }
+        }
+        for (const BrokerInfo& broker : cluster.brokers) {
+            missing.erase(broker.id);
+            if (broker.fenced) {
+                m_items.push_back({StatusKind::Error, tr("Broker %1").arg(broker.id), tr("Fenced by the controller")});
+            }
+        }
+        for (const std::int32_t id : missing) {
+            m_items.push_back(
+                {StatusKind::Error, tr("Broker %1").arg(id), tr("Has replicas, but is missing from Metadata")});
+        }
+    }
+
+    // One failed broker affects thousands of topics, which must not bury the rest.
+    void addPartitions(const ClusterSnapshot& cluster, StatusKind kind, const QString& text,
+                       bool (*isAffected)(const PartitionInfo&)) {
+        constexpr std::uint64_t kMaxNamedTopics = 3;
+        const auto describe = [&text](std::uint64_t count) {
+            return text.arg(countText(count, tr("partition"), tr("partitions")));
+        };
+        std::uint64_t topics = 0;
+        std::uint64_t others = 0;
+        for (const TopicInfo& topic : cluster.topics) {
+            const auto count = static_cast<std::uint64_t>(std::ranges::count_if(topic.partitions, isAffected));
+            if (count > 0 && ++topics <= kMaxNamedTopics) {
+                m_items.push_back({kind, QString::fromStdString(topic.name), describe(count), Link::Topic});
+            } else {
+                others += count;
+            }
+        }
+        if (others > 0) {
+            m_items.push_back(
+                {kind, countText(topics - kMaxNamedTopics, tr("more topic"), tr("more topics")), describe(others)});
+        }
+    }
+
+    void addUnknownTopics(const ClusterSnapshot& cluster) {
+        if (const auto count = std::ranges::count_if(cluster.topics, &TopicInfo::errorCode); count > 0) {
+            m_items.push_back({StatusKind::Info,
+                               countText(static_cast<std::uint64_t>(count), tr("topic"), tr("topics")),
+                               tr("Unknown: Metadata returned an error")});
+        }
+    }
+
+    void addFindings(const InvestigationSnapshot& groups) {
+        if (groups.findings == nullptr) {
+            return;
+        }
+        std::vector<const Finding*> causes;
+        for (const Finding& finding : *groups.findings) {
+            const bool isOfClient = finding.subject.clientId && !finding.subject.group;
+            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient) {
+                causes.push_back(&finding);
+            }
+        }
+        std::ranges::stable_partition(causes, [](const Finding* one) { return !one->blockingRecords.empty(); });
+        std::map<std::string, std::size_t> lines;  // one for each subject
+        for (const Finding* finding : causes) {
+            const auto& group = finding->subject.group;
+            const auto [line, isNew] = lines.try_emplace(group.value_or(subjectText(*finding)), m_items.size());
+            if (isNew) {
+                m_items.push_back({StatusKind::Warning,
+                                   QString::fromStdString(line->first),
+                                   {},
+                                   group ? Link::Group : Link::Findings});
+            }
+            addToLine(*finding, m_items[line->second]);
+        }
+    }
+
+    static void addToLine(const Finding& finding, AttentionItem& item) {
+        QString title = QString::fromStdString(finding.title);
+        if (finding.blockingRecords.size() == 1) {
+            const TopicRecordPlace& record = finding.blockingRecords.front();
+            title = tr("%1 at %2-%3 @ %4")
+                        .arg(title, QString::fromStdString(record.topic), QString::number(record.partition),
+                             QString::number(record.offset));
+        }
+        if (!item.text.contains(title)) {
+            item.text += item.text.isEmpty() ? title : QStringLiteral(" · ") + title;
+        }
+        const QString message = QString::fromStdString(finding.message);
+        item.details += (finding.certainty == Certainty::Inferred ? tr("%1 (inferred)").arg(message) : message) + u'\n';
+        item.kind = std::max(item.kind, kindOf(finding.severity));
+        item.timeMs = std::max(item.timeMs, finding.timeMs);
+    }
+
+    void addUnknownGroups(const InvestigationSnapshot& groups) {
+        const auto add = [this](const QString& text) {
+            m_items.push_back({StatusKind::Info, tr("Groups"), text, Link::Groups});
+        };
+        const std::vector<std::string> problems = groups.problems();
+        if (!problems.empty()) {
+            add(tr("Not fully known: %1").arg(QString::fromStdString(problems.front())));
+        }
+        if (!groups.cluster.isCurrent || !groups.cluster.isListed || !groups.groups || !groups.findings) {
+            if (problems.empty()) {
+                add(tr("Checking…"));
+            }
+        } else if (const std::size_t count = countUnchecked(groups); count > 0) {
+            add(tr("State or lag not known for %1").arg(countText(count, tr("group"), tr("groups"))));
+        }
+    }
+
+    static std::size_t countUnchecked(const InvestigationSnapshot& groups) {
+        std::set<std::string> unobserved;
+        for (const Finding& finding : *groups.findings) {
+            if (finding.code == "NOT_OBSERVED" && finding.subject.group) {
+                unobserved.insert(*finding.subject.group);
+            }
+        }
+        return static_cast<std::size_t>(std::ranges::count_if(*groups.groups, [&](const GroupListing& listing) {
+            const LagHistory lag = groups.lagOf(listing.group);
+            return exists(listing) && (!listing.row.problem.empty() || lag.empty() || !lag.back().problem.empty() ||
+                                       unobserved.contains(listing.group));
+        }));
+    }
+
+    std::vector<AttentionItem> m_items;
+};
+
+}  // namespace
+
+std::vector<AttentionItem> attentionItems(const ClusterSnapshot& cluster, const InvestigationSnapshot& groups) {
+    return AttentionList().build(cluster, groups);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,73 @@
+#include "ui/shell/connection_message_bar.h"
+
+#include "ui/pages/cluster/diagnosis_dialog.h"
+
+#include <QPushButton>
+
+namespace brokerscope {
+
+ConnectionMessageBar::ConnectionMessageBar(PageContext& context) : MessageBar(&context.window), m_context(context) {
+    // Pages notice the end of an outage a little later. What they still report after that needs the user.
+    m_recovery.setSingleShot(true);
+    m_recovery.setInterval(ConnectionMonitor::kPollInterval);
+    m_recovery.callOnTimeout(this, [&context] { setReportedOutage(context.window, {}); });
+    connect(&context.session.monitor(), &ConnectionMonitor::healthChanged, this, &ConnectionMessageBar::refresh);
+    connect(&context.session.monitor(), &ConnectionMonitor::addressProblemChanged, this, [this] {
+        m_summary.clear();
+        clear();
+        refresh();
+    });
+    connect(&context.session, &ClusterSession::stateChanged, this, &ConnectionMessageBar::refresh);
+    connect(&context.workspace, &Workspace::navigated, this, &ConnectionMessageBar::refresh);
+}
+
+void ConnectionMessageBar::refresh() {
+    const ConnectionMonitor& monitor = m_context.session.monitor();
+    const bool applies = m_context.session.state() == ClusterState::Connected && m_context.workspace.showsCluster();
+    const QString summary = applies ? monitor.summary() : QString();
+    if (!applies || !summary.isEmpty()) {
+        m_recovery.stop();
+        setReportedOutage(m_context.window, applies ? monitor.unusableAddresses() : QStringList());
+    }
+    if (std::exchange(m_summary, summary) == summary) {
+        return;
+    }
+    if (summary.isEmpty()) {
+        clear();
+        m_recovery.start();
+    } else if (monitor.addressProblem() && summary == monitor.addressProblem()->summary) {
+        showAddressProblem(*monitor.addressProblem());
+    } else {
+        showOutage();
+    }
+}
+
+void ConnectionMessageBar::showOutage() {
+    const ConnectionMonitor& monitor = m_context.session.monitor();
+    showMessage(monitor.health(),
+                tr("%1: %2. What is shown may be out of date.")
+                    .arg(monitor.health() == StatusKind::Error ? tr("Cluster unreachable") : tr("Broker unreachable"),
+                         monitor.message()));
+    connect(addAction(tr("Diagnose…")), &QPushButton::clicked, this,
+            [this] { (new DiagnosisDialog(m_context.workbench.settings(), &m_context.window))->open(); });
+}
+
+void ConnectionMessageBar::showAddressProblem(const ConnectionMonitor::AddressProblem& problem) {
+    showMessage(problem.severity, problem.message,
+                problem.isReplaced
+                    ? tr("Check the port forward, or reconnect to use the new cluster.")
+                    : tr("Check the broker and its advertised.listeners, or add an address mapping to a profile."));
+    if (problem.isReplaced) {
+        connect(addAction(tr("Reconnect")), &QPushButton::clicked, this, &ConnectionMessageBar::reconnectRequested);
+    } else if (!problem.mapping.isEmpty()) {
+        connect(
+            addAction(tr("Use the bootstrap address")), &QPushButton::clicked, this, [this, mapping = problem.mapping] {
+                m_context.session.monitor().addMapping(mapping);
+                Q_EMIT reconnectRequested();
+                showMessage(StatusKind::Ok, tr("Using the bootstrap address for the broker until this window closes."),
+                            tr("To keep it, add this address mapping to a profile: %1").arg(mapping));
+            });
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "ui/shell/page_controller.h"
+#include "ui/widgets/message_bar.h"
+
+namespace brokerscope {
+
+// The one message about the connection, above every page that shows the cluster: an outage, or a broker's address that
+// cannot be used. Meanwhile it hides the pages' messages about the effects (MessageBar::markAsEffect). GUI thread.
+class ConnectionMessageBar : public MessageBar {
+    Q_OBJECT
+
+public:
+    explicit ConnectionMessageBar(PageContext& context);
+
+Q_SIGNALS:
+    void reconnectRequested();
+
+private:
+    void refresh();
+    void showOutage();
+    void showAddressProblem(const ConnectionMonitor::AddressProblem& problem);
+
+    PageContext& m_context;
+    QString m_summary;  // of the problem that is shown or was dismissed; empty: none
+    QTimer m_recovery;
+};
+
+}  // namespace brokerscope

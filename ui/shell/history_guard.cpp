@@ -1,0 +1,83 @@
+#include "ui/shell/history_guard.h"
+
+#include "ui/models/base/value_format.h"
+
+#include <QAction>
+#include <QPushButton>
+
+namespace brokerscope {
+
+std::uint64_t countIrreplaceableRebalances(const InvestigationSnapshot& snapshot, const HistoryRisk& risk) {
+    // What a new watch reads by default. Older records may be compacted away.
+    constexpr std::chrono::milliseconds kRebuiltHistory = std::chrono::hours(1);
+    const bool isInRecords = snapshot.cluster.commitsSinceMs >= 0 && !risk.hasProxyTraffic;
+    const auto isIrreplaceable = [&](const Rebalance& rebalance) {
+        const std::int64_t timeMs = rebalance.span.fromMs;
+        const bool isRebuilt =
+            timeMs < risk.watchedSinceMs || (isInRecords && risk.nowMs - timeMs < kRebuiltHistory.count());
+        return timeMs > risk.savedUntilMs && (risk.isClusterGone || !isRebuilt);
+    };
+    std::uint64_t count = 0;
+    for (const SharedTimeline& timeline : snapshot.timelines) {
+        count += static_cast<std::uint64_t>(std::ranges::count_if(timeline->rebalances, isIrreplaceable));
+    }
+    return count;
+}
+
+HistoryGuard::HistoryGuard(PageContext& context) : MessageBar(&context.window), m_context(context) {
+    context.session.setDiscardGuard(std::bind_front(&HistoryGuard::holdBack, this));
+    connect(this, &MessageBar::cleared, this, [this] { m_retry = {}; });
+    connect(&context.session, &ClusterSession::connecting, this, &MessageBar::clear);
+    connect(&context.session, &ClusterSession::proxyStarted, this, [this] { m_risk.hasProxyTraffic = true; });
+    connect(&context.session, &ClusterSession::replaced, this, [this] { m_risk.hasProxyTraffic = false; });
+    connect(&context.workspace, &Workspace::feedReplaced, this, [this](SourceId id) {
+        if (id == SourceId::Live) {
+            m_risk = {.watchedSinceMs = nowMs(), .hasProxyTraffic = m_risk.hasProxyTraffic};
+        }
+    });
+}
+
+// A broker's clock may be ahead of this machine's.
+std::int64_t HistoryGuard::nowMs() const {
+    const InvestigationFeed& feed = *m_context.workspace.feed(SourceId::Live);
+    return std::max(feed.nowMs(), feed.snapshot().lastMs);
+}
+
+bool HistoryGuard::holdBack(bool isClusterGone, const std::function<void()>& retry) {
+    const InvestigationFeed& feed = *m_context.workspace.feed(SourceId::Live);
+    m_risk.nowMs = nowMs();
+    m_risk.isClusterGone = isClusterGone;
+    const std::uint64_t count = countIrreplaceableRebalances(feed.snapshot(), m_risk);
+    if (count == 0) {
+        return false;
+    }
+    showMessage(
+        StatusKind::Warning, tr("Connecting discards the unsaved group history of %1.").arg(feed.name()),
+        tr("%1 cannot be rebuilt from __consumer_offsets.").arg(countText(count, tr("rebalance"), tr("rebalances"))));
+    m_retry = retry;
+    connect(addAction(tr("Discard and connect")), &QPushButton::clicked, this, [this] { release(nowMs()); });
+    // Last, because that is where the pointer is after a click on Reconnect.
+    QPushButton* save = addAction(tr("Save…"));
+    connect(save, &QPushButton::clicked, this, [this] {
+        m_context.workspace.select(SourceId::Live);
+        m_context.actions.action(ActionId::SaveWorkspace)->trigger();
+    });
+    save->setFocus(Qt::OtherFocusReason);
+    return true;
+}
+
+void HistoryGuard::followSave(const QDialog& saving) {
+    if (m_context.workspace.source().isLive()) {
+        connect(&saving, &QDialog::accepted, this, [this, untilMs = nowMs()] { release(untilMs); });
+    }
+}
+
+void HistoryGuard::release(std::int64_t untilMs) {
+    m_risk.savedUntilMs = untilMs;
+    if (const auto retry = std::exchange(m_retry, {})) {
+        clear();
+        retry();
+    }
+}
+
+}  // namespace brokerscope
