@@ -487,7 +487,7 @@ TEST_F(ConnectedWindow, TheVersionSliderKeepsTheValues) {
     ASSERT_TRUE(draft.setData(cell("includeTopicAuthorizedOperations"), true));
     ASSERT_TRUE(draft.setData(cell("header.clientId"), QStringLiteral("keeper")));
     const ByteBuffer before = m_window.compose().request().frame();
-    auto* slider = m_window.findChild<VersionSlider*>();
+    auto* slider = m_window.compose().findChild<VersionSlider*>();
     ASSERT_NE(slider, nullptr);
     slider->setFocus();
     for (int step = 0; step < 8; ++step) {

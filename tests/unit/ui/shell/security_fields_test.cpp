@@ -1,5 +1,6 @@
 #include "ui/shell/security_fields.h"
 
+#include "core/security/client_config.h"
 #include "core/workbench/connecting/profile_import.h"
 
 #include <QFormLayout>

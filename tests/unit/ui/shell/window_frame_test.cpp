@@ -35,7 +35,7 @@ public:
 };
 
 // Its broker never responds: the test supplies the workbench's signals.
-class WindowFrame : public ::testing::Test {
+class WindowOnACluster : public ::testing::Test {
 protected:
     void SetUp() override {
         ASSERT_TRUE(m_broker.listen(QHostAddress::LocalHost));
@@ -77,7 +77,7 @@ protected:
     ConnectionMessageBar& m_connection = *m_window.findChild<ConnectionMessageBar*>();
 };
 
-TEST_F(WindowFrame, AnOutageHidesOnlyItsEffects) {
+TEST_F(WindowOnACluster, AnOutageHidesOnlyItsEffects) {
     MessageBar& ofPage = m_window.groups().messages();
     ofPage.showMessage(StatusKind::Error, QStringLiteral("cannot connect to a:1"));
     ofPage.markAsEffect();
@@ -92,7 +92,7 @@ TEST_F(WindowFrame, AnOutageHidesOnlyItsEffects) {
     EXPECT_FALSE(ofPage.isHidden());
 }
 
-TEST_F(WindowFrame, AFileIsShownWithoutTheClustersNameAndHealth) {
+TEST_F(WindowOnACluster, AFileIsShownWithoutTheClustersNameAndHealth) {
     const QPushButton& source = m_window.findChild<ConnectionBar*>()->sourceButton();
     m_session.monitor().reportRefreshFailure(QStringLiteral("refused"));
     m_window.openFiles({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/unit/ui/shell/view-1.bsrec")});
@@ -104,7 +104,7 @@ TEST_F(WindowFrame, AFileIsShownWithoutTheClustersNameAndHealth) {
     EXPECT_FALSE(m_connection.isHidden());
 }
 
-TEST_F(WindowFrame, TheClusterPageChecksTheGroupsAndLinksToThem) {
+TEST_F(WindowOnACluster, TheClusterPageChecksTheGroupsAndLinksToThem) {
     EXPECT_EQ(m_window.workspace().feed(SourceId::Live)->cluster(), nullptr);
     m_window.showPage(Page::Cluster);
     EXPECT_NE(m_window.workspace().feed(SourceId::Live)->cluster(), nullptr);
@@ -115,7 +115,7 @@ TEST_F(WindowFrame, TheClusterPageChecksTheGroupsAndLinksToThem) {
     EXPECT_EQ(m_window.page(), Page::Groups);
 }
 
-TEST_F(WindowFrame, AsksBeforeAnotherAddressDiscardsAPolledHistory) {
+TEST_F(WindowOnACluster, AsksBeforeAnotherAddressDiscardsAPolledHistory) {
     QTcpServer other;
     ASSERT_TRUE(other.listen(QHostAddress::LocalHost));
     seeRebalance();
@@ -128,7 +128,7 @@ TEST_F(WindowFrame, AsksBeforeAnotherAddressDiscardsAPolledHistory) {
     EXPECT_EQ(m_window.settings().bootstrap, addressOf(other));
 }
 
-TEST_F(WindowFrame, AsksWhenTheSameAddressLeadsToAnotherCluster) {
+TEST_F(WindowOnACluster, AsksWhenTheSameAddressLeadsToAnotherCluster) {
     seeRebalance();
     connectToCluster("first");
     EXPECT_TRUE(m_guard.isHidden());

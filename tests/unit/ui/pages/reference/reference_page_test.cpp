@@ -242,7 +242,7 @@ TEST_F(ReferencePageTest, IsThereAgainAsItWasLeft) {
     EXPECT_EQ(odd.target().name, QStringLiteral("ApiVersions"));
 }
 
-TEST_F(ReferencePageTest, ALongDescriptionHasOneLine) {
+TEST_F(ReferencePageTest, ALongDescriptionWraps) {
     QTreeView& view = *page.definition().findChild<QTreeView*>();
     page.definition().showTarget({ShownKind::Api, QStringLiteral("Metadata"), 10});
     page.definition().showField(QStringLiteral("AllowAutoTopicCreation"), false);
@@ -250,7 +250,7 @@ TEST_F(ReferencePageTest, ALongDescriptionHasOneLine) {
     ASSERT_TRUE(meaning.isValid());
     page.resize(950, 700);
     ASSERT_TRUE(QTest::qWaitFor([&] { return view.visualRect(meaning).right() < view.viewport()->width(); }));
-    EXPECT_EQ(view.visualRect(meaning).height(), rowHeight());
+    EXPECT_TRUE(QTest::qWaitFor([&] { return view.visualRect(meaning).height() > rowHeight(); }));
 }
 
 }  // namespace

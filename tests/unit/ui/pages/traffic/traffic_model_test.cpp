@@ -220,7 +220,6 @@ TEST(TrafficFilter, T017_SaysWhatItDoesNotUnderstand) {
     const auto unknown = TrafficFilter::parse(registry, QStringLiteral("apy:Fetch"));
     ASSERT_FALSE(unknown);
     EXPECT_THAT(unknown.error().text(), ::testing::HasSubstr("apy"));
-    EXPECT_FALSE(TrafficFilter::parse(registry, QStringLiteral("frame:1"))) << "the list does not keep it";
     EXPECT_TRUE(TrafficFilter::parse(registry, QStringLiteral("api:Fetch version>=12 error!=NONE latency>100ms")));
     EXPECT_EQ(filterOf(QStringLiteral("two WORDS")).words.size(), 2u);
 }
@@ -235,7 +234,7 @@ protected:
         Exchange exchange = answeredMetadata();
         exchange.noResponseByDesign = true;
         for (std::size_t i = 0; i < kRows; ++i) {
-            exchange.correlationId = static_cast<std::int32_t>(i);
+            exchange.correlationId = static_cast<std::int32_t>(i + 1);  // as its frame
             store->append(exchange);
         }
         model.setStore(store);
