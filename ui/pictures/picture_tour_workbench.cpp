@@ -115,10 +115,9 @@ void PictureTour::makeTrafficSteps() {
         page.tools().delegate().setRules(
             {*ColourRule::parse(m_window.registry(), QStringLiteral("api:ListGroups or api:ListTransactions"), 2)});
         chooseLastExchange();
-        page.tools().stepToProblem(true);
         page.tools().togglePin();
-        page.model().setNote(page.table().currentIndex(), tr("on purpose"));
-        page.table().selectRow(page.table().currentIndex().row() + 1);
+        page.model().setNote(page.table().currentIndex(), tr("before the upgrade"));
+        page.table().selectRow(page.table().currentIndex().row() - 1);
     });
     addWindowScene(QStringLiteral("traffic-statistics"), page.tools().statistics(),
                    [&page] { page.tools().showStatistics(); });
