@@ -1,5 +1,6 @@
 #include "ui/pages/groups/source_texts.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/investigation_feed.h"
 
