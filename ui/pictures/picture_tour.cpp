@@ -43,7 +43,6 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QTableView>
-#include <QTcpSocket>
 #include <QTextStream>
 #include <QTimer>
 #include <QTreeView>
@@ -157,11 +156,7 @@ void PictureTour::makeStartSteps() {
     m_needsCluster = false;
     addScene(QStringLiteral("start"), [] {});
     makeFrameSteps();
-    addScene(QStringLiteral("unreachable"), [this] {
-        auto* closedPort = new QTcpSocket(this);
-        closedPort->bind(QHostAddress(QHostAddress::LocalHost));
-        m_window.connectTo(QStringLiteral("127.0.0.1:%1").arg(closedPort->localPort()));
-    });
+    addScene(QStringLiteral("unreachable"), [this] { m_window.connectTo(QStringLiteral("127.0.0.1:1")); });
 }
 
 void PictureTour::addWindowScene(const QString& name, QWidget& window, std::function<void()> prepare) {
