@@ -34,6 +34,7 @@
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pictures/cut_texts.h"
 #include "ui/pictures/manual_scenes.h"
+#include "ui/pictures/workload_scenes.h"
 #include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
@@ -102,6 +103,7 @@ std::vector<std::function<void()>> PictureTour::chapters() {
     if (!m_demoLogDirectory.isEmpty()) {
         all.emplace_back([this] { addDemoBrokerScenes(*this, m_window, m_demoLogDirectory); });
         all.emplace_back([this] { addConversationScene(*this, m_window); });
+        all.emplace_back([this] { addWorkloadScenes(*this, m_window, m_demoLogDirectory); });
     }
     return all;
 }

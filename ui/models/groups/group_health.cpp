@@ -14,7 +14,6 @@ struct HealthTexts {
     Q_DECLARE_TR_FUNCTIONS(HealthTexts)
 };
 
-constexpr std::int64_t kRecentFindingMs = 900'000;
 constexpr std::int64_t kRecentVerdictMs = 120'000;
 constexpr std::int64_t kUpToDateMs = 10'000;  // two commits at the default interval
 

@@ -9,6 +9,9 @@ namespace brokerscope {
 class GroupTimelines;
 struct InvestigationSnapshot;
 
+// For so long after its latest occurrence, a finding makes a live group need attention.
+inline constexpr std::int64_t kRecentFindingMs = 900'000;
+
 bool isLagProblem(LagState state);
 bool isLagUrgent(LagState state);
 QString lagStateText(LagState state);  // "stuck", "no owner"

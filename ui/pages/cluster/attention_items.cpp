@@ -4,8 +4,10 @@
 #include "core/topology/cluster_snapshot.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/groups/group_health.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 #include <set>
 
@@ -33,7 +35,7 @@ public:
         if (m_items.empty()) {
             const auto existing = static_cast<std::uint64_t>(std::ranges::count_if(*groups.groups, exists));
             return {{StatusKind::Ok, tr("Cluster"),
-                     tr("No problems found so far in %1 and %2")
+                     tr("No current problems found in %1 and %2")
                          .arg(countText(cluster.topics.size(), tr("topic"), tr("topics")),
                               countText(existing, tr("group"), tr("groups")))}};
         }
@@ -100,10 +102,14 @@ private:
         if (groups.findings == nullptr) {
             return;
         }
+        const std::int64_t recentMs =
+            QDateTime::currentMSecsSinceEpoch() + groups.cluster.wallBehindMs - kRecentFindingMs;
         std::vector<const Finding*> causes;
         for (const Finding& finding : *groups.findings) {
             const bool isOfClient = finding.subject.clientId && !finding.subject.group;
-            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient) {
+            const bool isOver = finding.subject.group && finding.blockingRecords.empty() && finding.timeMs > 0 &&
+                                finding.timeMs < recentMs;
+            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient && !isOver) {
                 causes.push_back(&finding);
             }
         }

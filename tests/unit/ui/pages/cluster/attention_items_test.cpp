@@ -35,7 +35,7 @@ protected:
 
 TEST_F(NeedsAttention, WhatIsUnknownDoesNotLookHealthy) {
     addTopic("orders", {0, 1, 0, {1}, {1}});
-    expectLines({"Cluster | No problems found so far in 1 topic and 0 groups"});
+    expectLines({"Cluster | No current problems found in 1 topic and 0 groups"});
     m_groups.groups = std::make_shared<std::vector<GroupListing>>(1, GroupListing{"billing", {}});
     expectLines({"Groups | State or lag not known for 1 group"});
     m_groups.cluster = {};
