@@ -46,9 +46,7 @@ void Inspector::setUpViews() {
     m_stack->addWidget(m_records);
     m_stack->addWidget(m_empty);
     m_empty->setAutoFillBackground(true);
-    m_empty->setPrimary(false);
     m_empty->setBackgroundRole(QPalette::Base);
-    connect(m_empty, &EmptyPage::actionWanted, this, &Inspector::emptyActionWanted);
     m_bar->addAfter(m_switch);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -167,10 +165,6 @@ void Inspector::setNames(const EntityNames& names) {
 
 void Inspector::setEmptyText(const QString& text) {
     m_empty->setNextStep(text);
-}
-
-void Inspector::setEmptyAction(const QString& action) {
-    m_empty->setAction(action);
 }
 
 void Inspector::setView(View view) {

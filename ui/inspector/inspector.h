@@ -45,8 +45,7 @@ public:
     void setNames(const EntityNames& names);
     // The line above the views, left of their switch: what is shown, how it went and what more is known of it.
     TitleBar& titleBar() const { return *m_bar; }
-    void setEmptyText(const QString& text);      // shown while there is no message
-    void setEmptyAction(const QString& action);  // a button below it that does the next step; empty: none
+    void setEmptyText(const QString& text);  // shown while there is no message
     EmptyPage& emptyPage() const { return *m_empty; }
     void setView(View view);
     View view() const;
@@ -70,7 +69,6 @@ public:
 Q_SIGNALS:
     // For the status line: path, offset and size of what is under the mouse; empty where there is nothing.
     void pathHovered(const QString& text);
-    void emptyActionWanted();
     void shownChanged();  // another message, or another view of it
 
 private:
