@@ -323,7 +323,7 @@ TEST_F(ComposeByMouse, TheShortcutOfNextLeadsToAFetchThatShowsItsValues) {
     EXPECT_EQ(inspector.view(), Inspector::View::TreeAndHex);
 }
 
-TEST_F(ComposeConversation, AResentRecordIsConfirmedWrittenAndShown) {
+TEST_F(ComposeByMouse, AResentRecordIsConfirmedWrittenAndShown) {
     openProduce(R"("acks": 1)", R"([{"value": "mine"}])");
     const std::string own = formJson();
     const auto isSelected = [this](std::int64_t offset, std::string_view value) {
@@ -345,7 +345,7 @@ TEST_F(ComposeConversation, AResentRecordIsConfirmedWrittenAndShown) {
     dialog->accept();
     ASSERT_TRUE(waitUntil(
         [this] { return m_page.messages().cause().startsWith(QStringLiteral("Write 1 record to ") + name()); }));
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send Produce")));
+    ASSERT_TRUE(clickFocused("Send Produce"));
     ASSERT_TRUE(waitUntil([this] { return outcome().ends_with("-0 @ 2, 1 record"); })) << outcome();
     ASSERT_TRUE(clickLast(m_page.response(), QStringLiteral("Show record")));
     EXPECT_TRUE(isSelected(2, "edited b"));

@@ -109,6 +109,7 @@ void SendConfirmation::ask(const Change& asked) {
         waive->setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
     }
     m_button->setDefault(true);
+    m_button->show();  // an inactive window, as after a dialog, does not remember the focus of a hidden widget
     m_button->setFocus(Qt::OtherFocusReason);
     m_header.beginQuestion(m_button);
     connect(m_button, &QPushButton::clicked, this, [this, waive] {

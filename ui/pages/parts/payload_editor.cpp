@@ -44,6 +44,9 @@ void PayloadEditor::setUpLayout(const QString& name) {
     setFocusProxy(m_text);
     auto* heading = new QHBoxLayout;
     heading->addWidget(new QLabel(name, this), 1);
+    auto* caption = new QLabel(tr("Format"), this);
+    caption->setForegroundRole(QPalette::PlaceholderText);
+    heading->addWidget(caption);
     heading->addWidget(m_format);
     heading->addWidget(m_null);
     auto* layout = new QVBoxLayout(this);
