@@ -4,6 +4,7 @@
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/topics/topics_page.h"
 #include "ui/pictures/picture_tour.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
@@ -26,6 +27,7 @@ void addTopicScene(PictureTour& tour, MainWindow& window, const QString& scene, 
     tour.addStep([&window, object] {
         window.workspace().go({Page::Topics, object, -1, {{QStringLiteral("read"), true}}});
     });
+    tour.addWait(scene, [&window] { return !window.topics().isReading(); });
     tour.addScene(scene, [] {});
 }
 

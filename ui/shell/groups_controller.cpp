@@ -84,7 +84,12 @@ void GroupsController::addLinks() {
     const auto finding = [this] { return findingLocation(m_page->findings().selected(), m_page->timeline().shown()); };
     addObjectMenu(m_page->findings(), context(), finding);
     connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this](FindingLinks::Link link) {
-        go(linkOf(m_page->findings().selected(), m_page->timeline().shown(), link, id()));
+        Finding selected = m_page->findings().selected();
+        if (const TopicRecordPlace* shown = m_page->details().record();
+            shown != nullptr && std::ranges::count(selected.blockingRecords, *shown) > 0) {
+            selected.blockingRecords = {*shown};
+        }
+        go(linkOf(selected, m_page->timeline().shown(), link, id()));
     });
     connect(&m_page->tables().sequence(), &SequenceView::arrowActivated, this,
             [this](quint64 exchange, bool isRequest) {
@@ -212,6 +217,17 @@ void GroupsController::select(const Location& location) {
         view.setFollowing(location.view[u"following"].toBool() && m_link->file() == nullptr);
     } else if (!location.object.evidence && m_page->tables().table() >= GroupTables::Table::Evidence) {
         m_page->tables().setTable(GroupTables::Table::Details);
+    }
+    if (location.object == KafkaObject{location.object.group} && location.timeMs < 0 && location.view.isEmpty()) {
+        // Queued, since the window restores the page's earlier focus.
+        QMetaObject::invokeMethod(
+            this,
+            [&list = m_page->list()] {
+                if (list.isVisible()) {
+                    list.setFocus();
+                }
+            },
+            Qt::QueuedConnection);
     }
     if (location.object.evidence) {
         m_page->askForEvidence(*location.object.evidence, location.object.field);

@@ -5,6 +5,7 @@
 #include "ui/timeline/timeline_scene.h"
 
 #include <QCoreApplication>
+#include <QFontMetrics>
 
 namespace brokerscope {
 namespace {
@@ -32,6 +33,12 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
         case LaneKind::State:
             return {QCoreApplication::translate("Timeline", "State"), {}, true};
         case LaneKind::MembersHeading:
+            if (scene.layout.sizes().member < QFontMetrics(scene.smallFont).ascent()) {
+                return {QCoreApplication::translate("Timeline", "%1 (“One row each” shows their names)")
+                            .arg(membersHeading(*scene.lanes.timeline())),
+                        {},
+                        false};
+            }
             return {membersHeading(*scene.lanes.timeline()), {}, false};
         case LaneKind::PartitionsHeading:
             return {partitionsHeading(scene), {}, false};

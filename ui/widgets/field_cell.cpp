@@ -71,7 +71,10 @@ int paintParts(QPainter& painter, QRect area, const Palette& palette, const QFon
         if (i > 0 && room < kFewestLetters * metrics.averageCharWidth() && room < whole) {
             break;  // an ellipsis alone says nothing
         }
-        const QString shown = whole < room ? parts[i] : metrics.elidedText(parts[i], Qt::ElideRight, room);
+        // Long names share their start more often than their end.
+        const bool isName = !parts[i].isEmpty() && parts[i].front().isLetter() && !parts[i].contains(u' ');
+        const QString shown =
+            whole < room ? parts[i] : metrics.elidedText(parts[i], isName ? Qt::ElideMiddle : Qt::ElideRight, room);
         painter.setPen(partColour(palette, cell, i));
         texts.paint(painter, area, cell.alignment, shown, font);
         area.setLeft(area.left() + texts.width(shown, font) + kPartGap);

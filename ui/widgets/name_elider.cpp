@@ -12,8 +12,8 @@ constexpr int kMinNameLetters = 20;  // within a line
 constexpr int kMaxNameLetters = 36;
 constexpr int kNameLetterStep = 8;
 
-// For each character: those with the lowest rank are left out first. Shared words go from the left and the first word
-// last. Then the words that differ are trimmed towards their differences.
+// For each character: those with the lowest rank are left out first. Shared words go from the left and what is shared
+// of the first word last. Then the words that differ are trimmed towards their differences.
 std::vector<qsizetype> omissionRanks(const QString& name, const QList<qsizetype>& differences) {
     const qsizetype length = name.size();
     std::vector<qsizetype> ranks;
@@ -29,7 +29,8 @@ std::vector<qsizetype> omissionRanks(const QString& name, const QList<qsizetype>
             if (start > 0 && !name[start].isLetterOrNumber()) {
                 rank = std::min(rank, ranks.back());  // a separator goes with the word before it
             }
-            for (auto difference = first; difference != last; ++difference) {
+            const bool isSharedEnd = start == 0 && first != last && position > *(last - 1);
+            for (auto difference = first; difference != last && !isSharedEnd; ++difference) {
                 rank = std::max(rank, (2 * length) - std::abs(position - *difference));
             }
             ranks.push_back(rank);

@@ -40,8 +40,8 @@ QString progressSummary(const GroupHealth& health) {
     if (health.behindMs >= kUpToDateMs) {
         return HealthTexts::tr("%1 behind").arg(briefSpanText(health.behindMs));
     }
-    if (health.verdict == LagState::Ok && (health.behindMs >= 0 || health.listing.lag == 0)) {
-        return HealthTexts::tr("up to date");
+    if (health.verdict == LagState::Ok && (health.listing.row.members > 0 || health.listing.lag == 0)) {
+        return health.listing.lag > 0 ? HealthTexts::tr("keeping up") : HealthTexts::tr("up to date");
     }
     if (health.listing.lag >= 0) {
         return HealthTexts::tr("lag %1").arg(grouped(health.listing.lag));
@@ -89,7 +89,7 @@ GroupHealth::Section GroupHealth::section() const {
 
 QString GroupHealth::summary() const {
     if (!listing.row.problem.empty()) {
-        return QString::fromStdString(listing.row.problem);
+        return HealthTexts::tr("cannot be described");
     }
     QStringList parts;
     if (isLagProblem(verdict)) {

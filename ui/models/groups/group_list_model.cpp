@@ -141,6 +141,9 @@ QString GroupListModel::toolTip(const GroupHealth& entry) const {
         lines.append(tr("coordinator: broker %1").arg(listing.row.coordinator));
     }
     lines.append(countText(static_cast<std::uint64_t>(entry.rebalances), tr("rebalance"), tr("rebalances")));
+    if (!listing.row.problem.empty()) {
+        lines.append(QString::fromStdString(listing.row.problem));
+    }
     return lines.join(QLatin1Char('\n'));
 }
 

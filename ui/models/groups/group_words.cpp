@@ -74,7 +74,13 @@ QString partitionText(const PartitionLane& lane) {
 
 QString assignmentShown(const SharedAssignment& assignment, GroupType type, std::size_t mostPartitions) {
     if (!assignment || type != GroupType::Streams || partitionCount(*assignment) == 0) {
-        return assignment ? QString::fromStdString(assignmentText(assignment, mostPartitions)) : QString();
+        if (!assignment) {
+            return {};
+        }
+        // A whole range is shorter than its start and a count.
+        const std::string whole = assignmentText(assignment, 0);
+        const std::string start = assignmentText(assignment, mostPartitions);
+        return QString::fromStdString(whole.size() <= start.size() ? whole : start);
     }
     QStringList tasks;
     for (const AssignedTopic& subtopology : *assignment) {

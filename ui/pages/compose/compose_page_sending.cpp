@@ -19,6 +19,7 @@
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QApplication>
 #include <QDateTime>
 #include <QPushButton>
 #include <QTimer>
@@ -105,6 +106,9 @@ SendRequest ComposePage::requestTo(RequestTarget target) const {
 }
 
 void ComposePage::send() {
+    if (QWidget* completions = QApplication::activePopupWidget()) {
+        completions->close();  // it would cover the confirmation
+    }
     if (m_sending.isRunning()) {
         m_sending.cancel();
         return;

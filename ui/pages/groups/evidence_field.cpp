@@ -30,7 +30,7 @@ void collectRows(QAbstractItemModel& tree, const QModelIndex& parent, std::vecto
 
 }  // namespace
 
-QModelIndex findEvidenceField(QAbstractItemModel& tree, const QString& group, const QString& memberId) {
+QModelIndex findEvidenceField(QAbstractItemModel& tree, const QString& group, const QString& memberId, qint64 offset) {
     std::vector<QModelIndex> rows;
     collectRows(tree, {}, rows);
     const auto has = [](const QString& value) {
@@ -40,6 +40,14 @@ QModelIndex findEvidenceField(QAbstractItemModel& tree, const QString& group, co
     const auto isNamed = [](const QStringList& names) {
         return [names](const QModelIndex& row) { return names.contains(row.data().toString(), Qt::CaseInsensitive); };
     };
+    if (const auto base = std::ranges::find_if(rows, isNamed({QStringLiteral("baseOffset")}));
+        base != rows.end() && offset >= 0) {
+        const QString delta = QString::number(offset - std::max<qint64>(0, base->data(RawValueRole).toLongLong()));
+        const auto record = std::find_if(base, rows.end(), [&](const QModelIndex& row) {
+            return isNamed({QStringLiteral("offsetDelta")})(row) && has(delta)(row);
+        });
+        rows.erase(rows.begin(), record == rows.end() ? rows.begin() : record);
+    }
     auto from = std::ranges::find_if(rows, has(group));
     from = from == rows.end() ? rows.begin() : from;
     auto found = std::find_if(from, rows.end(), has(memberId));
@@ -51,16 +59,20 @@ QModelIndex findEvidenceField(QAbstractItemModel& tree, const QString& group, co
                              isNamed({QStringLiteral("groupState"), QStringLiteral("generation"),
                                       QStringLiteral("epoch"), QStringLiteral("errorCode")}));
     }
+    if (found == rows.end()) {
+        found = std::find_if(from, rows.end(), isNamed({QStringLiteral("offset")}));
+    }
     return found == rows.end() ? QModelIndex() : *found;
 }
 
-void selectEvidenceField(FieldTree& tree, OpenDocument& document, const QString& group, const QString& member) {
+void selectEvidenceField(FieldTree& tree, OpenDocument& document, const QString& group, const QString& member,
+                         qint64 offset) {
     // Once for all the parts that open together.
     auto* search = new QTimer(&document);
     search->setSingleShot(true);
     QObject::connect(&document, &OpenDocument::opened, search, [search] { search->start(); });
-    QObject::connect(search, &QTimer::timeout, &tree, [&tree, group, member] {
-        if (const QModelIndex field = findEvidenceField(*tree.model(), group, member); field.isValid()) {
+    QObject::connect(search, &QTimer::timeout, &tree, [&tree, group, member, offset] {
+        if (const QModelIndex field = findEvidenceField(*tree.model(), group, member, offset); field.isValid()) {
             tree.setCurrentIndex(field);
             tree.scrollTo(field, QAbstractItemView::PositionAtCenter);
         }

@@ -130,8 +130,8 @@ void GroupDetails::refresh() {
 void GroupDetails::showFinding(const Finding& finding) {
     m_showsFinding = true;
     m_main->setDetails(findingDetails(finding), nullptr);
-    if (finding.blockingRecords.size() == 1) {
-        showRecord(finding.blockingRecords.front(), {});
+    if (const auto& records = finding.blockingRecords; !records.empty()) {
+        showRecord(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {});
     } else {
         showRebalance(*m_related);
     }

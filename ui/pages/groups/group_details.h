@@ -30,6 +30,7 @@ public:
     void setSubject(Subject subject);
     void setPreview(const RecordPreview& preview);  // the response to previewWanted()
 
+    const TopicRecordPlace* record() const { return m_showsRecord ? &m_record : nullptr; }  // null: none is shown
     bool showsMoves() const;
     QString plainText() const;
     std::optional<EventEvidence> firstEvidence() const;

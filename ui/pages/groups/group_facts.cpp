@@ -21,6 +21,9 @@ QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* time
         facts << (listing != nullptr ? QString::fromStdString(listing->row.state) : QString()) << typeName;
     }
     if (listing != nullptr) {
+        if (!listing->row.problem.empty() && !facts.value(0).isEmpty()) {
+            facts[0] = QCoreApplication::translate("GroupFacts", "last seen: %1").arg(facts[0]);
+        }
         if (listing->row.coordinator >= 0) {
             facts.append(
                 QCoreApplication::translate("GroupFacts", "coordinator: broker %1").arg(listing->row.coordinator));

@@ -125,8 +125,8 @@ std::vector<GroupFindingsList::RowLink> GroupFindingsList::linksOf(int row) cons
         const QString unfold = more == 1 ? tr("1 more finding ▾") : tr("%1 more findings ▾").arg(more);
         links.push_back({m_isUnfolded ? tr("Fewer findings ▴") : unfold, {}, false});
     }
-    if (m_findings[static_cast<std::size_t>(row)].blockingRecords.size() == 1) {
-        links.push_back({tr("Open that record"), {}, true});
+    if (const auto& records = m_findings[static_cast<std::size_t>(row)].blockingRecords; !records.empty()) {
+        links.push_back({records.size() == 1 ? tr("Open that record") : tr("Open a record"), {}, true});
     }
     QRect room = visualItemRect(item(row));
     for (RowLink& link : links) {
@@ -162,8 +162,8 @@ void GroupFindingsList::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) {
         QListWidget::keyPressEvent(event);
     } else {
-        Q_EMIT m_links->clicked(selected().blockingRecords.size() == 1 ? FindingLinks::Link::Record
-                                                                       : FindingLinks::Link::Evidence);
+        Q_EMIT m_links->clicked(!selected().blockingRecords.empty() ? FindingLinks::Link::Record
+                                                                    : FindingLinks::Link::Evidence);
     }
 }
 

@@ -43,7 +43,8 @@ GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive)
     }
     std::ranges::sort(m_problems, {}, [this](std::uint32_t lane) {
         const PartitionVerdict& verdict = *m_lagByLane.at(lane).verdict;
-        return std::tuple(-static_cast<int>(verdict.state), verdict.oddity.empty(), lane);
+        return std::tuple(-static_cast<int>(verdict.state), verdict.oddity.empty(),
+                          -std::max<std::int64_t>(0, verdict.ageMs), lane);
     });
     const auto& marks = m_timeline->lanes.marks;
     for (std::size_t at = marks.size() - std::min(marks.size(), kMaxSearchedMarks); at < marks.size(); ++at) {
@@ -87,6 +88,17 @@ std::optional<std::uint32_t> GroupNow::laneOf(const std::string& topic, std::int
         }
     }
     return std::nullopt;
+}
+
+const TopicRecordPlace& GroupNow::worstOf(const std::vector<TopicRecordPlace>& records) const {
+    for (const std::uint32_t lane : m_problems) {
+        const LagRow& row = m_lagByLane.at(lane);
+        const TopicRecordPlace next{row.offsets->topic, row.offsets->partition, row.verdict->unreadOffset};
+        if (const auto found = std::ranges::find(records, next); found != records.end()) {
+            return *found;
+        }
+    }
+    return records.front();
 }
 
 const LaneMark* GroupNow::lastCommit(MemberIndex member) const {

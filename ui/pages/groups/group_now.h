@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/finding.h"
 #include "core/groups/timeline_snapshot.h"
 #include "ui/models/groups/lag_model.h"
 #include "ui/timeline/lane_status.h"
@@ -23,6 +24,8 @@ public:
     const GroupLag& lag() const { return m_lag; }
     std::optional<LagRow> lagOf(std::uint32_t partition) const;
     std::optional<std::uint32_t> laneOf(const std::string& topic, std::int32_t partition) const;
+    // Of records that block partitions, that of the worst problem, else the first. There is at least one.
+    const TopicRecordPlace& worstOf(const std::vector<TopicRecordPlace>& records) const;
     const LaneMark* lastCommit(MemberIndex member) const;  // null: none among the latest marks
     QString trend() const;                                 // "growing by 60/s"; empty: no problem, or not known
 

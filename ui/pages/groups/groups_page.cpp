@@ -181,7 +181,10 @@ void GroupsPage::setUpTimeline() {
         refreshAll();
         followEvidence();
     });
-    connect(m_view, &TimelineView::evidenceWanted, this, [this] { m_tables->setTable(GroupTables::Table::Evidence); });
+    connect(m_view, &TimelineView::evidenceWanted, this, [this] {
+        const TopicRecordPlace* record = m_view->evidence() ? nullptr : details().record();
+        record != nullptr ? Q_EMIT details().recordWanted(*record) : m_tables->setTable(GroupTables::Table::Evidence);
+    });
 }
 
 void GroupsPage::setUpTables() {
@@ -225,8 +228,9 @@ void GroupsPage::showFinding(const Finding& finding) {
     if (m_now != nullptr) {
         QSignalBlocker blocker(m_view);
         m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
-        const auto& records = finding.blockingRecords;
-        if (const auto lane = records.empty() ? std::nullopt : m_now->laneOf(records[0].topic, records[0].partition)) {
+        const auto record =
+            finding.blockingRecords.empty() ? TopicRecordPlace() : m_now->worstOf(finding.blockingRecords);
+        if (const auto lane = m_now->laneOf(record.topic, record.partition); lane && record.offset >= 0) {
             m_view->selectRebalance(0);
             m_view->selectRow({LaneKind::Partition, *lane});
         }
@@ -317,7 +321,8 @@ void GroupsPage::showSources() {
     m_bar->setSources(sourceActivityText(*m_feed));
     const QString files = m_feed->isLive() ? QString() : sourceActivityText(*m_feed);
     m_sources->setText((files + u' ' + sourceNoticesText(*m_feed)).simplified());
-    m_sources->setVisible(!m_sources->text().isEmpty());
+    const bool isOfOutage = m_feed->isLive() && MessageBar::isReportedOutage(*this, m_sources->text());
+    m_sources->setVisible(!m_sources->text().isEmpty() && !isOfOutage);
     if (!files.isEmpty() && model().groupCount() == 0) {
         updateShown();
     }
@@ -509,13 +514,7 @@ void GroupsPage::updateShown() {
     const bool isEmpty = !m_feed || model().groupCount() == 0;
     m_empty->setVisible(isEmpty);
     m_columns->setVisible(!isEmpty);
-    m_empty->setNextStep(
-        !m_feed      ? m_idleText
-        : !m_hasList ? (m_feed->isLive() ? tr("Listing groups…") : tr("Reading %1…").arg(m_sources->text()))
-        : m_feed->isLive()
-            ? tr("No groups found on %1. A group appears here as soon as a consumer joins it.").arg(m_feed->name())
-            : tr("%1 contains no group data.").arg(m_feed->name()) +
-                  m_sources->text().mid(m_feed->name().size()).replace(QStringLiteral(" · "), QStringLiteral("\n")));
+    m_empty->setNextStep(m_feed ? noGroupsText(*m_feed, m_hasList, m_sources->text()) : m_idleText);
     m_empty->setAction(!m_feed ? m_idleAction : !m_feed->isLive() && !m_hasList ? tr("Cancel") : QString());
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);
@@ -537,7 +536,7 @@ void GroupsPage::focusFilter() {
 void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
     m_tables->showEvidence(title, document);
     if (document != nullptr && !selectCitedField(m_tables->inspector(), m_evidenceField)) {
-        selectEvidenceField(m_tables->inspector().fieldTree(), *document, group(), m_evidenceMember);
+        selectEvidenceField(m_tables->inspector().fieldTree(), *document, group(), m_evidenceMember, m_evidenceOffset);
     }
 }
 
@@ -560,6 +559,7 @@ void GroupsPage::askForEvidence(const EventEvidence& evidence, const QString& fi
     }
     m_evidenceMember = current() != nullptr ? QString::fromStdString(memberName(current()->lanes, member)) : QString();
     m_evidenceField = field;
+    m_evidenceOffset = evidence.record.offset;
     Q_EMIT evidenceWanted(evidence, isFieldOfRequest(field));
 }
 

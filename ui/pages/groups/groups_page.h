@@ -2,7 +2,6 @@
 
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/pages/parts/investigation_feed.h"
-#include "ui/timeline/timeline_scene.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -119,6 +118,7 @@ private:
     std::int64_t m_provisionalUntilMs = 0;
     QString m_wanted;
     QString m_evidenceField;
+    std::int64_t m_evidenceOffset = -1;
     QString m_evidenceMember;     // id of the member that the evidence last asked for is about
     bool m_isChoiceOurs = false;  // nobody asked for this group
     bool m_hasList = false;       // the feed has said which groups there are

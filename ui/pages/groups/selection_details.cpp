@@ -62,8 +62,8 @@ void addOffsetDetails(SelectionDetails& details, const LagRow& row, std::int64_t
     const PartitionVerdict& verdict = *row.verdict;
     QString committed = row.offsets->done < 0 ? DetailTexts::tr("no offset known") : grouped(row.offsets->done);
     if (verdict.state > LagState::Growing && verdict.stalledMs >= 0) {
-        committed +=
-            DetailTexts::tr(", no progress since %1").arg(detailTime(saturatedDifference(readMs, verdict.stalledMs)));
+        committed += DetailTexts::tr(", no progress since at least %1")
+                         .arg(detailTime(saturatedDifference(readMs, verdict.stalledMs)));
     } else if (verdict.readPerHour > 0) {
         committed +=
             DetailTexts::tr(", advancing by %1").arg(QString::fromStdString(hourlyRateText(verdict.readPerHour)));
@@ -164,8 +164,10 @@ SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition
 }
 
 SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity) {
-    SelectionDetails details{.title = DetailTexts::tr("Next record: offset %1").arg(grouped(place.offset)),
-                             .isWarning = true};
+    SelectionDetails details{
+        .title =
+            DetailTexts::tr("Next record of partition %1: offset %2").arg(place.partition).arg(grouped(place.offset)),
+        .isWarning = true};
     if (!oddity.empty()) {
         details.advice = DetailTexts::tr("It %1.").arg(QString::fromStdString(oddity));
     }

@@ -95,4 +95,16 @@ QString sourceNoticesText(const InvestigationFeed& feed) {
     return sentences.join(u' ').trimmed();
 }
 
+QString noGroupsText(const InvestigationFeed& feed, bool isListed, const QString& sources) {
+    if (!isListed) {
+        return feed.isLive() ? SourceTexts::tr("Listing groups…") : SourceTexts::tr("Reading %1…").arg(sources);
+    }
+    if (feed.isLive()) {
+        return SourceTexts::tr("No groups found on %1. A group appears here as soon as a consumer joins it.")
+            .arg(feed.name());
+    }
+    return SourceTexts::tr("%1 contains no group data.").arg(feed.name()) +
+           sources.mid(feed.name().size()).replace(QStringLiteral(" · "), QStringLiteral("\n"));
+}
+
 }  // namespace brokerscope

@@ -98,8 +98,8 @@ TEST_F(GroupListModelTest, saysWhyNothingIsKnown) {
     GroupListing refused = listing("a", GroupType::Classic);
     refused.row.problem = "describing it is not permitted";
     show({refused, listing("b", GroupType::Classic)});
-    EXPECT_EQ(model.indexOf("a").data(GroupListModel::SummaryRole).toString().toStdString(),
-              "describing it is not permitted");
+    EXPECT_EQ(model.indexOf("a").data(GroupListModel::SummaryRole).toString().toStdString(), "cannot be described");
+    EXPECT_THAT(model.indexOf("a").data(Qt::ToolTipRole).toString().toStdString(), HasSubstr("not permitted"));
     EXPECT_EQ(model.indexOf("b").data(GroupListModel::SummaryRole).toString().toStdString(), "not described yet");
 }
 

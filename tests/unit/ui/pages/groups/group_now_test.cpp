@@ -1,5 +1,4 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
-#include "ui/models/groups/group_list_model.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_now.h"
@@ -8,7 +7,6 @@
 #include "ui/timeline/timeline_view.h"
 
 #include <QScrollBar>
-#include <QSignalSpy>
 #include <QTabBar>
 #include <QTest>
 #include <QTreeView>
@@ -89,7 +87,7 @@ TEST_F(StuckGroup, ItsPartitionKeepsARowAndEverythingIsInView) {
 TEST_F(StuckGroup, DetailsHaveTheAdviceAndTheRecordAsPlainText) {
     m_page.details().setPreview({.place = {"orders", kStuck, 7}, .key = "k", .value = "<b>502</b>"});
     for (const char* text :
-         {"orders-1500: stuck", "Check the log.", "Next record: offset 7", "<b>502</b>", "It is not valid JSON."}) {
+         {"orders-1500: stuck", "Check the log.", "partition 1500: offset 7", "<b>502</b>", "It is not valid JSON."}) {
         EXPECT_THAT(m_page.details().plainText().toStdString(), ::testing::HasSubstr(text));
     }
     m_view.selectRow({LaneKind::Member, 0});
@@ -105,6 +103,18 @@ TEST_F(StuckGroup, OneClickOrEnterTwiceOpensTheRecord) {
     QTest::keyClick(m_page.focusWidget(), Qt::Key_Return);
     QTest::mouseClick(findings.viewport(), Qt::LeftButton, {}, {findings.width() - 40, 10});
     EXPECT_EQ(opened, std::vector(2, FindingLinks::Link::Record));
+}
+
+TEST_F(StuckGroup, OfSeveralRecordsEnterLeadsToTheWorst) {
+    Finding finding = m_page.findings().selected();
+    finding.blockingRecords.insert(finding.blockingRecords.begin(), {"orders", 0, 7});
+    m_page.findings().setFindings({finding});
+    QTest::keyClick(&m_page.list(), Qt::Key_Return);
+    int opened = -1;
+    QObject::connect(&m_page.details(), &GroupDetails::recordWanted, &m_page,
+                     [&opened](const auto& record) { opened = record.partition; });
+    QTest::keyClick(&m_view, Qt::Key_Return);
+    EXPECT_EQ(opened, kStuck);
 }
 
 TEST_F(StuckGroup, AnOldReadingIsMarkedAndAGapRemovesTheVerdicts) {

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
-/** A member of the workload that cannot get past a record that is not JSON. It leaves when it is interrupted. */
+/** A member of the workload that cannot get past a record of HTML. It leaves when it is interrupted. */
 final class StrictConsumer extends Thread {
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
@@ -43,7 +43,7 @@ final class StrictConsumer extends Thread {
     private static void process(
             KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
         for (var record : records) {
-            if (record.value() != null && record.value().length > 0 && record.value()[0] != '{') {
+            if (record.value() != null && record.value().length > 0 && record.value()[0] == '<') {
                 consumer.seek(partition, record.offset());
                 consumer.pause(List.of(partition));
                 return;
