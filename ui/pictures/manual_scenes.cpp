@@ -98,16 +98,18 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
                  [&proxy] { return !proxy.status().ruleHits.empty() && proxy.status().ruleHits.back() > 0; });
     tour.addScene(QStringLiteral("proxy"), [&proxy] { proxy.clientTable().selectRow(1); });
     const auto timeout = [&findings] {
-        return std::ranges::find(findings.findings(), "SESSION_TIMEOUT", &Finding::code);
+        return std::ranges::find_if(findings.findings(), [](const Finding& one) {
+            return one.code == "SESSION_TIMEOUT" && one.subject.group == "checkout" && !one.evidence.empty();
+        });
     };
     tour.addWait(QStringLiteral("the session timeout"),
                  [&findings, timeout] { return timeout() != findings.findings().end(); });
     tour.addScene(QStringLiteral("findings"), [&window, &findings, timeout] {
-        const auto evidence = timeout()->citations;
+        const Citation evidence = *mainExchangeCitation(*timeout());
         window.showPage(Page::Traffic);
         window.traffic().showFindings();
         findings.findChild<QTableView*>()->selectRow(static_cast<int>(timeout() - findings.findings().begin()));
-        Q_EMIT findings.evidenceChosen(evidence.at(evidence.size() / 2));
+        Q_EMIT findings.evidenceChosen(evidence);
     });
     tour.addStep([&proxy, consumers] {
         std::ranges::for_each(consumers, &QProcess::kill);

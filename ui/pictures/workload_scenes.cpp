@@ -4,12 +4,14 @@
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pictures/picture_tour.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
 
 #include <QDir>
+#include <QTableView>
 
 namespace brokerscope {
 namespace {
@@ -27,8 +29,10 @@ void addTopicScene(PictureTour& tour, MainWindow& window, const QString& scene, 
     tour.addStep([&window, object] {
         window.workspace().go({Page::Topics, object, -1, {{QStringLiteral("read"), true}}});
     });
-    tour.addWait(scene, [&window] { return !window.topics().isReading(); });
-    tour.addScene(scene, [] {});
+    constexpr int kSelectedRow = 5;
+    QTableView& rows = window.topics().rows().table();
+    tour.addWait(scene, [&rows] { return rows.model()->rowCount() > kSelectedRow; });
+    tour.addScene(scene, [&rows] { rows.selectRow(kSelectedRow); });
 }
 
 void addLargeScenes(PictureTour& tour, MainWindow& window) {

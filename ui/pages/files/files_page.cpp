@@ -10,6 +10,7 @@
 #include "ui/models/message/open_document.h"
 #include "ui/pages/files/file_filter_model.h"
 #include "ui/pages/files/file_list_model.h"
+#include "ui/pages/files/file_name_delegate.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/pasted_bytes.h"
 #include "ui/pages/parts/page_metrics.h"
@@ -192,6 +193,7 @@ void FilesPage::setUpTree() {
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
     m_tree->setItemDelegate(new RemarkDelegate(FileListModel::ProblemRole, m_tree, FileListModel::KindColumn));
+    m_tree->setItemDelegateForColumn(0, new FileNameDelegate(*m_filtered, m_tree));
     m_tree->header()->setStretchLastSection(false);
     m_tree->header()->setSectionResizeMode(FileListModel::NameColumn, QHeaderView::Stretch);
     followFont(*m_tree, [this] {

@@ -5,6 +5,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/timeline/timeline_scene.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/status_kind.h"
 
@@ -105,10 +106,19 @@ void GroupFindingsList::setFindings(std::vector<Finding> findings) {
     updateGeometry();
 }
 
-void GroupFindingsList::deselect() {
-    const QSignalBlocker blocker(this);
-    setCurrentIndex({});
-    m_links->setFinding(selected());
+void GroupFindingsList::follow(const TimelineSelection& selection) {
+    const auto matches = [&](const Finding& finding) {
+        const std::optional<LaneRow>& lane = selection.row;
+        return selection.timeMs >= 0 && finding.timeMs == selection.timeMs &&
+               (!lane || (lane->kind == LaneKind::Member &&
+                          m_timeline->lanes.members[lane->index].memberId == finding.memberId));
+    };
+    if (selectedItems().isEmpty() || !matches(selected())) {
+        const QSignalBlocker blocker(this);
+        const auto found = std::ranges::find_if(m_findings, matches);
+        setCurrentRow(found == m_findings.end() ? -1 : static_cast<int>(found - m_findings.begin()));
+        m_links->setFinding(selected());
+    }
 }
 
 int GroupFindingsList::shownRows() const {

@@ -8,6 +8,8 @@
 
 namespace brokerscope {
 
+struct TimelineSelection;
+
 // The findings of one group, a line each; hidden while there are none. Enter opens a blocking record. GUI thread.
 class GroupFindingsList : public QListWidget {
     Q_OBJECT
@@ -17,7 +19,8 @@ public:
 
     void setFindings(std::vector<Finding> findings);
     void setTimeline(SharedTimeline timeline) { m_timeline = std::move(timeline); }  // for its names; may be null
-    void deselect();
+    // Selects a finding of that moment and member, the current one if it can, or else none. Emits nothing.
+    void follow(const TimelineSelection& selection);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 

@@ -177,7 +177,7 @@ void GroupsPage::setUpTimeline() {
     connect(m_bar, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
     connect(m_view, &TimelineView::selectionChanged, this, [this] {
         m_isMoveSelected = false;
-        m_findings->deselect();
+        m_findings->follow(m_view->selection());
         refreshAll();
         followEvidence();
     });
@@ -292,7 +292,7 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (now.findings != before.findings || now.groups != before.groups) {
         m_findings->setFindings(now.findingsOf(m_group));
         m_unlisted->setSnapshot(now);
-        refreshStory();
+        refreshAll();
     }
     if (now.findings != before.findings || now.lags != before.lags || now.isFinished) {
         refreshList();
@@ -391,7 +391,7 @@ void GroupsPage::showGroup() {
     const bool isLive = m_feed && m_feed->isLive();
     joinLag();
     m_isMoveSelected = false;
-    m_findings->deselect();
+    m_findings->follow({});
     m_view->setTimeline(current(), isLive, m_now);
     m_view->refresh(current(), nowMs(), m_now);
     m_tables->setTimeline(current());

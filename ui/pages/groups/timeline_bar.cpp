@@ -95,8 +95,8 @@ void TimelineBar::setFollowing(bool following) {
 
 void TimelineBar::setSpan(std::int64_t ms) {
     m_spanMs = ms;
-    const QString span = briefSpanText(ms + ms / 1000);  // the scale rounds down
-    m_span->setText(m_live->isChecked() ? tr("Last %1").arg(span) : span);
+    const std::int64_t span = ms + ms / 1000;  // the scale rounds down
+    m_span->setText(m_live->isChecked() ? tr("Last %1").arg(briefSpanText(span)) : spanText(span));
 }
 
 void TimelineBar::setSources(const QString& text) {

@@ -96,7 +96,8 @@ QString extentText(const TopicReadingStatus& status, const ReadingStart& start) 
     // A partition reports its bounds with its first records.
     const bool hasAllBounds = std::ssize(status.partitions) >= status.partitionsWanted ||
                               (start.from == FetchFrom::BeforeEnd && status.isCaughtUp());
-    if (!isPartialReading(status, start) || offsets <= status.records || !hasAllBounds) {
+    const bool isCatchingUp = start.follow && !status.isCaughtUp();
+    if ((!isPartialReading(status, start) && !isCatchingUp) || offsets <= status.records || !hasAllBounds) {
         return countText(status.records, TopicWords::tr("record"), TopicWords::tr("records")) + where;
     }
     const QString share =

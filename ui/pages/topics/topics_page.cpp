@@ -33,7 +33,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kPickerWidth = 270;
+constexpr int kPickerWidth = 290;
 constexpr int kRecordsWidth = 1000;
 constexpr int kRecordRowsHeight = 315;
 constexpr int kRecordDetailHeight = 285;

@@ -22,7 +22,7 @@ TEST(LookalikeRows, AreThoseThatDifferOnlyWhereTheyAreCut) {
     list->resize(400, 200);
     window.show();
     EXPECT_TRUE(lookalikeRows(window).isEmpty());
-    list->resize(90, 200);
+    list->setGridSize({90, 24});
     list->doItemsLayout();
     EXPECT_EQ(lookalikeRows(window).join(u'|').toStdString(),
               "prod.eu-west.billing.v2 looks like prod.eu-west.billing.v1");
