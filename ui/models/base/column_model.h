@@ -7,7 +7,8 @@
 
 namespace brokerscope {
 
-// Everything about one column of a table of `Row`s.
+// Everything about one column of a table of `Row`s. In a list, name this type or give `other`: g++ 12 crashes
+// otherwise.
 template <class Row>
 struct TableColumn {
     QString title;

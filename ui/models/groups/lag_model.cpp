@@ -27,23 +27,24 @@ QString paceText(std::int64_t perHour) {
 }
 
 std::vector<TableColumn<LagRow>> lagColumns() {
-    return {
-        {LagModel::tr("Partition"), [](LagRow row) { return QString::fromStdString(partitionOfLag(*row.offsets)); }},
-        {LagModel::tr("Verdict"), [](LagRow row) { return lagStateText(row.verdict->state); }},
-        {LagModel::tr("Lag"), [](LagRow row) { return row.offsets->lag ? grouped(*row.offsets->lag) : offsetText(-1); },
-         true},
-        {LagModel::tr("Age"),
-         [](LagRow row) { return row.verdict->ageMs < 0 ? offsetText(-1) : spanText(row.verdict->ageMs); }, true,
-         LagModel::tr("Age of the oldest unread record")},
-        {LagModel::tr("Committed"), [](LagRow row) { return offsetText(row.offsets->done); }, true},
-        {LagModel::tr("Log end"), [](LagRow row) { return offsetText(row.offsets->logEnd); }, true},
-        {LagModel::tr("Written"), [](LagRow row) { return paceText(row.verdict->writtenPerHour); }, true},
-        {LagModel::tr("Read"), [](LagRow row) { return paceText(row.verdict->readPerHour); }, true},
-        {LagModel::tr("LSO"), [](LagRow row) { return offsetText(row.offsets->lastStable); }, true,
-         LagModel::tr("Last stable offset")},
-        {LagModel::tr("Lag (read_committed)"),
-         [](LagRow row) { return distanceText(row.offsets->done, row.offsets->lastStable); }, true,
-         LagModel::tr("Lag of a read_committed consumer, measured to the last stable offset")}};
+    using Column = TableColumn<LagRow>;
+    return {Column{LagModel::tr("Partition"),
+                   [](LagRow row) { return QString::fromStdString(partitionOfLag(*row.offsets)); }},
+            Column{LagModel::tr("Verdict"), [](LagRow row) { return lagStateText(row.verdict->state); }},
+            Column{LagModel::tr("Lag"),
+                   [](LagRow row) { return row.offsets->lag ? grouped(*row.offsets->lag) : offsetText(-1); }, true},
+            Column{LagModel::tr("Age"),
+                   [](LagRow row) { return row.verdict->ageMs < 0 ? offsetText(-1) : spanText(row.verdict->ageMs); },
+                   true, LagModel::tr("Age of the oldest unread record")},
+            Column{LagModel::tr("Committed"), [](LagRow row) { return offsetText(row.offsets->done); }, true},
+            Column{LagModel::tr("Log end"), [](LagRow row) { return offsetText(row.offsets->logEnd); }, true},
+            Column{LagModel::tr("Written"), [](LagRow row) { return paceText(row.verdict->writtenPerHour); }, true},
+            Column{LagModel::tr("Read"), [](LagRow row) { return paceText(row.verdict->readPerHour); }, true},
+            Column{LagModel::tr("LSO"), [](LagRow row) { return offsetText(row.offsets->lastStable); }, true,
+                   LagModel::tr("Last stable offset")},
+            Column{LagModel::tr("Lag (read_committed)"),
+                   [](LagRow row) { return distanceText(row.offsets->done, row.offsets->lastStable); }, true,
+                   LagModel::tr("Lag of a read_committed consumer, measured to the last stable offset")}};
 }
 
 }  // namespace

@@ -45,7 +45,7 @@ std::vector<TableColumn<const AttentionItem*>> attentionColumns() {
          .text = &AttentionItem::text,
          .other = [](const AttentionItem* item,
                      int role) { return role == Qt::ToolTipRole ? item->details.trimmed() : QVariant(); }},
-        {.title = AttentionPanel::tr("Time"), .text = attentionTime},
+        {.title = AttentionPanel::tr("Time"), .text = attentionTime, .other = nullptr},
         {.title = AttentionPanel::tr("Link"),
          .text = attentionLink,
          .other =

@@ -91,14 +91,14 @@ public:
         const QString zone = QDateTime::currentDateTime().timeZoneAbbreviation();
         return {
             {{tr("Time (%1)").arg(zone), time, false, tr("Local time"), roles(fullTime)}, nullptr, kTopicValueLetters},
-            {{tr("Part."), partition, true, tr("Partition")}, ifMerged, kTopicValueLetters},
-            {{tr("Offset"), offset, true}, nullptr, kTopicValueLetters},
+            {{tr("Part."), partition, true, tr("Partition"), nullptr}, ifMerged, kTopicValueLetters},
+            {{tr("Offset"), offset, true, {}, nullptr}, nullptr, kTopicValueLetters},
             {{tr("Group"), group, false, {}, roles(group)}, ifGroups, kTopicNameLetters},
             {{tr("What happened"), info, false, {}, roles(info)}, ifInternal},
             {{tr("Key"), key, false, {}, roles(key, CopiedPart::Key)}, ifOrdinary, kTopicValueLetters},
             {{tr("Value"), value, false, {}, roles(value, CopiedPart::Value)}, ifOrdinary},
-            {{tr("Bytes"), size, true, tr("Size of the key and value")}, ifOrdinary, kTopicValueLetters},
-            {{tr("Transaction"), transaction}, ifTransactions, kTopicValueLetters},
+            {{tr("Bytes"), size, true, tr("Size of the key and value"), nullptr}, ifOrdinary, kTopicValueLetters},
+            {{tr("Transaction"), transaction, false, {}, nullptr}, ifTransactions, kTopicValueLetters},
             {{tr("Record type"), type, true, {}, roles(fullType)}, ifInternal, kTopicValueLetters},
         };
     }

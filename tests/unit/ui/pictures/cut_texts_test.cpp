@@ -3,7 +3,6 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QPushButton>
 #include <QTableWidget>
 
@@ -14,16 +13,18 @@ namespace {
 
 TEST(LookalikeRows, AreThoseThatDifferOnlyWhereTheyAreCut) {
     QWidget window;
-    auto* list = new QListWidget(&window);
-    list->setFocusPolicy(Qt::NoFocus);
-    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    list->addItems({QStringLiteral("prod.eu-west.billing.v1"), QStringLiteral("prod.eu-west.billing.v2"),
-                    QStringLiteral("a"), QStringLiteral("a")});
-    list->resize(400, 200);
+    auto* table = new QTableWidget(0, 1, &window);
+    table->setFocusPolicy(Qt::NoFocus);
+    table->setWordWrap(false);
+    for (const char* name : {"prod.eu-west.billing.v2", "prod.eu-west.billing.v1", "a", "a"}) {
+        table->insertRow(0);
+        table->setItem(0, 0, new QTableWidgetItem(QLatin1String(name)));
+    }
+    table->resize(400, 250);
+    table->setColumnWidth(0, 300);
     window.show();
     EXPECT_TRUE(lookalikeRows(window).isEmpty());
-    list->setGridSize({90, 24});
-    list->doItemsLayout();
+    table->setColumnWidth(0, 90);
     EXPECT_EQ(lookalikeRows(window).join(u'|').toStdString(),
               "prod.eu-west.billing.v2 looks like prod.eu-west.billing.v1");
 }

@@ -19,6 +19,9 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** Topics, configurations and features, through the admin client. */
 final class Administration implements AutoCloseable {
+    // A broker that is creating thousands of logs learns of a new topic late.
+    private static final int LEADER_ATTEMPTS = 2400;
+
     private final Admin admin;
 
     Administration(ClientSettings settings) {
@@ -100,17 +103,17 @@ final class Administration implements AutoCloseable {
 
     // A topic is known before its partitions have leaders; who uses it at once would meet LEADER_NOT_AVAILABLE.
     private void awaitLeaders(String name, int partitions) throws Exception {
-        for (int attempt = 0; attempt < 200; ++attempt) {
+        for (int attempt = 0; attempt < LEADER_ATTEMPTS; ++attempt) {
             try {
                 var found = admin.describeTopics(Set.of(name)).allTopicNames().get().get(name).partitions();
                 if (found.size() == partitions && found.stream().allMatch(p -> p.leader() != null))
                     return;
             } catch (ExecutionException notKnownYet) {
-                if (attempt == 199)
+                if (attempt == LEADER_ATTEMPTS - 1)
                     throw notKnownYet;
             }
             Thread.sleep(50);
         }
-        throw new IllegalStateException("topic " + name + " has no leaders after 10 s");
+        throw new IllegalStateException("topic " + name + " has no leaders after two minutes");
     }
 }

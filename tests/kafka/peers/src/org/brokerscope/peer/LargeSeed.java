@@ -30,12 +30,13 @@ final class LargeSeed {
                 System.out.println("seed: topic " + LARGE_TOPIC + " exists already, nothing was added");
                 return;
             }
+            for (String team : TEAMS)
+                createTopics(admin, team);
+            // Last, since waiting for this topic also waits for the others.
             administration.createTopic(LARGE_TOPIC, LARGE_TOPIC_PARTITIONS, Map.of());
             produce(settings);
-            for (String team : TEAMS) {
+            for (String team : TEAMS)
                 createGroups(admin, team);
-                createTopics(admin, team);
-            }
             System.out.printf("seed: %d topics, %d groups, and %d records in %s%n",
                     TEAMS.size() * SUBJECTS.size() * VERSIONS, TEAMS.size() * GROUPS_PER_TEAM, RECORDS, LARGE_TOPIC);
         }
