@@ -20,7 +20,7 @@ struct HeadlineWording {
 // Empty unless all errors of the response are of partitions and have the same code.
 QString sharedPartitionError(const SchemaRegistry& registry, const SendResult& result,
                              const MessageEntities& entities) {
-    constexpr std::size_t kMaxListed = 6;
+    constexpr std::size_t kMaxHeadlineItems = 6;
     const ErrorSummary& errors = result.exchange->errors;
     const ErrorCodeInfo* error = errors.findings.empty() ? nullptr : registry.errorCode(errors.findings.front().code);
     if (error == nullptr || !entities.isComplete) {
@@ -41,7 +41,7 @@ QString sharedPartitionError(const SchemaRegistry& registry, const SendResult& r
         return {};
     }
     QString text = QString::fromStdString(
-        assignmentText(std::make_shared<const Assignment>(normalized(failed)), kMaxListed) + ", " + error->name);
+        assignmentText(std::make_shared<const Assignment>(normalized(failed)), kMaxHeadlineItems) + ", " + error->name);
     if (failed.size() < entities.partitions.size()) {
         text += HeadlineWording::tr(" (%1 of %2 partitions)").arg(failed.size()).arg(entities.partitions.size());
     }
