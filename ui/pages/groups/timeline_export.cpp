@@ -104,7 +104,7 @@ QByteArray svgOf(TimelineView& view, const TimelineSnapshot& timeline) {
 
 QByteArray htmlPageOf(const GroupsPage& page, const InvestigationFeed& feed, const TimelineSnapshot& timeline) {
     HtmlReport report{.source = feed.name().toStdString(),
-                      .findings = page.findings().findings(),
+                      .findings = feed.snapshot().findingsOf(timeline.group),
                       .timelines = {std::make_shared<const TimelineSnapshot>(timeline)}};
     report.notices = feed.snapshot().problems();
     const QByteArray png = pngOf(page, timeline, QTimeZone::utc());
