@@ -451,7 +451,7 @@ void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
             m_lag->setVisible(!m_lag->isHidden() || lag.lag > 0);
         }
     }
-    if (m_now != nullptr) {
+    if (m_now != nullptr && std::ranges::count(lags, m_group, &GroupLag::group) > 0) {
         takeChanges({m_group});
     }
 }
