@@ -29,7 +29,7 @@ public:
     void markAsPrevious();  // the form has another draft than the one that got this response
     bool isShowing(const Exchange& exchange) const { return m_exchange.get() == &exchange; }
     void showWaiting(const QString& what);  // the request is on its way
-    // There is no answer to show, and why.
+    // There is no response to show, and why.
     void clear(const QString& reason);
     void setNames(const EntityNames& names);
     // What would be sent now. An answer to something else is still shown, but steps back and says so.

@@ -161,7 +161,7 @@ void TopicRowsModel::evict() {
     });
 }
 
-// A merge inserts at thousands of places. Views are told of one change at the end, and then of the rows that moved.
+// A merge inserts at thousands of places. Views are notified of one change at the end, then of the rows that moved.
 void TopicRowsModel::changeLines(const std::function<void()>& edit) {
     std::map<int, std::pair<RecordLines::Record, bool>> tracked;
     for (const QModelIndex& index : persistentIndexList()) {
