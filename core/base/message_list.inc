@@ -424,3 +424,5 @@ BROKERSCOPE_MESSAGE(GroupUnanswered, "GROUP_UNANSWERED", "{0}")
 BROKERSCOPE_MESSAGE(TextNotKnown, "CAPTURE_NOT_KNOWN", "this is text without packets or logged requests; bscope findings and the window read logs with timestamps or known Kafka lines")
 BROKERSCOPE_MESSAGE(RebuiltFromLog, "REBUILT_FROM_LOG", "rebuilt from {0}:{1}{2}")  // see rebuilt_exchange.cpp
 BROKERSCOPE_MESSAGE(RequestCancelled, "REQUEST_CANCELLED", "the connection was closed before the response (line {0})")
+BROKERSCOPE_MESSAGE(EndOffsetContradicted, "END_OFFSET_CONTRADICTED", "the broker contradicts itself: Fetch gives the end offset {0}, and a later ListOffsets gives {1}. Records were read up to {0}")
+BROKERSCOPE_MESSAGE(BrokerLost, "BROKER_LOST", "the broker stopped responding after {0}; the remaining {1} versions were not run: {2}")

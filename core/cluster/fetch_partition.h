@@ -44,6 +44,9 @@ struct FetchPartition {
     std::int64_t movedNs = 0;          // when `leader` was set: earlier requests are not about it
     ReadEpochs epochs = {};
     std::int32_t checkedEpoch = -1;  // the leader epoch under which `position` is known to be in the log
+    // An end offset beyond `logEnd` that a Fetch gave. Either the log has grown or ListOffsets is wrong, so that is
+    // asked again.
+    std::int64_t fetchedEnd = -1;
 
     // There is nothing to read: it is asked but for where the log ends beyond what is stable.
     bool isOnlyAsked() const { return position >= stopAt; }

@@ -9,6 +9,11 @@
 #include <utility>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kEndOffsetContradicted;
+}
+
 namespace {
 
 constexpr std::uint64_t kGreatestMaxBytes = 1U << 30;
@@ -171,6 +176,10 @@ FetchPartition* FetchPartitions::find(std::int32_t index, const Endpoint& broker
 
 void FetchPartitions::endTold(FetchPartition& partition, std::int64_t offset) {
     partition.troubleSinceNs = -1;
+    if (partition.fetchedEnd >= 0) {
+        endListedAgain(partition, offset);
+        return;
+    }
     partition.logEnd = std::max<std::int64_t>(offset, 0);
     partition.phase = FetchPhase::StartWanted;
     if (m_options.from == FetchFrom::End && !partition.isAdded) {
@@ -261,8 +270,34 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
     if (fault) {
         fail(partition, problemFrom(*fault));
     } else if (partition.position >= partition.stopAt) {
+        reachEnd(partition);
+    }
+}
+
+void FetchPartitions::reachEnd(FetchPartition& partition) {
+    const bool isCommitted = m_options.isolation == IsolationLevel::ReadCommitted;
+    const std::int64_t end = isCommitted ? partition.lastStableOffset : partition.highWatermark;
+    if (partition.fetchedEnd >= 0) {
+        fail(partition, problemFrom({message::kEndOffsetContradicted,
+                                     {std::to_string(partition.fetchedEnd), std::to_string(partition.logEnd)},
+                                     std::nullopt,
+                                     {}}));
+    } else if (end > partition.stopAt && !partition.isAtReplica) {
+        partition.fetchedEnd = end;
+        partition.phase = FetchPhase::EndWanted;
+    } else {
         finish(partition);
     }
+}
+
+void FetchPartitions::endListedAgain(FetchPartition& partition, std::int64_t offset) {
+    if (offset >= partition.fetchedEnd) {
+        finish(partition);
+        return;
+    }
+    partition.logEnd = offset;
+    partition.position = std::exchange(partition.stopAt, partition.fetchedEnd);
+    partition.phase = FetchPhase::Fetching;
 }
 
 // Where there is nothing to read for a committed reader, there may be something that is not stable yet.
@@ -350,6 +385,10 @@ bool FetchPartitions::isPatienceOver(FetchPartition& partition, std::int64_t sin
 }
 
 void FetchPartitions::trouble(FetchPartition& partition, const FetchProblem& problem, std::int64_t sinceNs) {
+    if (partition.fetchedEnd > partition.stopAt) {
+        finish(partition);  // everything was read; only the second ListOffsets failed
+        return;
+    }
     if (isPatienceOver(partition, sinceNs) && !reportLasting(partition, problem)) {
         return;
     }

@@ -76,6 +76,8 @@ public:
 private:
     void makeOne(std::int32_t index, bool isAdded);
     void place(FetchPartition& partition);
+    void reachEnd(FetchPartition& partition);
+    void endListedAgain(FetchPartition& partition, std::int64_t offset);
     void move(FetchPartition& partition, const Endpoint& broker, bool isReplica) const;
     void tellLost(FetchPartition& partition);
     void reportGap(FetchPartition& partition, FetchProblem problem);

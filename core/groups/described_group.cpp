@@ -194,6 +194,10 @@ void DescribedGroup::listed(EventList& events, std::int64_t nowMs, GroupType typ
     }
     const bool isNew =
         (!state.empty() && state != m_status.state) || (!protocolType.empty() && protocolType != m_status.protocolType);
+    // The timeline ends a gap at any event, and would report a later end again.
+    if (isNew || !m_isDescribed) {
+        endBlind(events, nowMs);
+    }
     events.of(m_group, m_type);
     events.at(nowMs, m_lastMs.value_or(nowMs));
     if (isNew) {

@@ -24,10 +24,13 @@ std::size_t numberOf(EventSource source) {
     return static_cast<std::size_t>(source);
 }
 
-// A broker that says that it cannot tell of the group was reached, and showed nothing.
+// A broker that says that it cannot tell of the group was reached, and showed nothing. Nor does one that only lists it.
 bool isLook(const GroupEvent& event) {
     const auto* coordinator = std::get_if<CoordinatorSeen>(&event.said);
-    return !std::holds_alternative<SourceBlind>(event.said) && (coordinator == nullptr || coordinator->errorCode == 0);
+    if (coordinator != nullptr) {
+        return coordinator->errorCode == 0 && event.evidence.source != EventSource::Describe;
+    }
+    return !std::holds_alternative<SourceBlind>(event.said);
 }
 
 }  // namespace

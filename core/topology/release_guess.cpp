@@ -1,5 +1,8 @@
 #include "core/topology/release_guess.h"
+#include "core/schema/api_keys.h"
+#include "core/schema/release_history.h"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 
@@ -22,6 +25,22 @@ constexpr std::array kFirstSeen{
     FirstSeen{18, 0, "0.10"},
 };
 
+// The APIs for records, classic groups and topics. A broker's listener has those of its release in every mode.
+constexpr auto kClientApis = std::to_array<std::int16_t>({0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 19, 20});
+
+bool hasClientApisOf(const BrokerVersions& versions, const std::string& release) {
+    const bool mayBeNewer = release == kafkaReleases().back();
+    return std::ranges::all_of(kClientApis, [&](std::int16_t key) {
+        const VersionsInRelease known = versionsInRelease(key, release);
+        const AdvertisedApi* api = versions.api(key);
+        if (api == nullptr) {
+            return known.versions.isEmpty();
+        }
+        const int stable = known.versions.max - (known.isLatestUnstable ? 1 : 0);
+        return api->versions.max >= stable && (mayBeNewer || api->versions.max <= known.versions.max);
+    });
+}
+
 }  // namespace
 
 std::optional<KafkaRelease> releaseByMetadataLevel(const SchemaRegistry& registry, const BrokerVersions& versions) {
@@ -34,7 +53,17 @@ std::optional<KafkaRelease> releaseByMetadataLevel(const SchemaRegistry& registr
     return level ? KafkaRelease::parse(std::string_view(*level).substr(0, level->find('-'))) : std::nullopt;
 }
 
+bool isOtherImplementation(const BrokerVersions& versions) {
+    // Controllers have no Produce.
+    return versions.api(api_key::kProduce) != nullptr &&
+           std::ranges::none_of(kafkaReleases(),
+                                [&](const std::string& release) { return hasClientApisOf(versions, release); });
+}
+
 std::string guessRelease(const SchemaRegistry& registry, const BrokerVersions& versions) {
+    if (isOtherImplementation(versions)) {
+        return {};
+    }
     if (const auto release = releaseByMetadataLevel(registry, versions)) {
         return fmt::format("{}.{}", release->majorNumber, release->minorNumber);
     }

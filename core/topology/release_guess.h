@@ -16,4 +16,7 @@ std::optional<KafkaRelease> releaseByMetadataLevel(const SchemaRegistry& registr
 // versions, or an empty string. A guess: forks list what they like.
 std::string guessRelease(const SchemaRegistry& registry, const BrokerVersions& versions);
 
+// Whether a broker advertises a set of APIs that no release of Apache Kafka has. False proves nothing.
+bool isOtherImplementation(const BrokerVersions& versions);
+
 }  // namespace brokerscope

@@ -5,6 +5,7 @@
 #include "core/topology/own_versions.h"
 #include "core/topology/release_guess.h"
 #include "core/workbench/check_verdict.h"
+#include "core/workbench/detail/transient_failure.h"
 #include "core/workbench/mutation.h"
 
 #include <QTimer>
@@ -13,6 +14,11 @@
 #include <chrono>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kBrokerLost;
+}
+
 namespace {
 
 constexpr std::chrono::milliseconds kRetryPause{200};
@@ -251,6 +257,26 @@ void CheckJob::sent(const Item& item, Result<SendResult> result) {
         fail(result.error());
         return;
     }
+    if (result || m_lastSent.empty() || !isTransientFailure(result.error())) {
+        judge(item, result);
+        return;
+    }
+    // A look-up may fail for one API alone, so only the broker of the last request shows whether the check can go on.
+    m_session.poolForAddress(m_lastBroker)
+        ->prepare(m_lastBroker, [self = shared_from_this(), item, result](const PreparedResult& broker) {
+            if (!broker) {
+                self->fail(
+                    {message::kBrokerLost,
+                     {self->m_lastSent, std::to_string(self->m_items.size() - self->m_at), broker.error().error.text()},
+                     std::nullopt,
+                     {}});
+            } else if (self->m_done) {
+                self->judge(item, result);
+            }
+        });
+}
+
+void CheckJob::judge(const Item& item, const Result<SendResult>& result) {
     const MinimalRequest* row = rowOf(item);
     const std::vector<ExpectedOutcome> possible = possibleFor(row);
     const bool isLeftOut = !result && (result.error().id == MessageId::ReadOnlyRefused ||
@@ -290,6 +316,10 @@ void CheckJob::tell(CheckOutcome outcome, const Item& item) {
     outcome.apiKey = item.apiKey;
     outcome.version = item.version;
     outcome.apiName = api != nullptr ? api->name : "API " + std::to_string(item.apiKey);
+    if (outcome.exchange != nullptr) {
+        m_lastSent = outcome.apiName + " v" + std::to_string(outcome.version);
+        m_lastBroker = outcome.exchange->broker;
+    }
     m_tell(std::move(outcome));
 }
 

@@ -48,6 +48,7 @@ private:
     std::string reasonToSkip(const Item& item, const MinimalRequest* row) const;
     void sendItem();
     void sent(const Item& item, Result<SendResult> result);
+    void judge(const Item& item, const Result<SendResult>& result);
     bool shouldTryAgain(const CheckOutcome& outcome, const std::vector<ExpectedOutcome>& possible) const;
     std::chrono::milliseconds patienceLeft() const;
     void tell(CheckOutcome outcome, const Item& item);
@@ -67,6 +68,8 @@ private:
     QElapsedTimer m_itemTime;              // since the item was first sent
     std::chrono::milliseconds m_patience;  // left for the items to come
     bool m_onController = false;
+    std::string m_lastSent;  // "OffsetCommit v1"
+    Endpoint m_lastBroker;
     std::shared_ptr<SendJob> m_sending;
 };
 

@@ -23,6 +23,8 @@ QString clusterSummary(const SchemaRegistry& registry, const ClusterView& view) 
         const QString release = QString::fromStdString(guessRelease(registry, *view.versions));
         if (!release.isEmpty()) {
             facts.append(ClusterSession::tr("Kafka %1").arg(release));
+        } else if (isOtherImplementation(*view.versions)) {
+            facts.append(ClusterSession::tr("not Apache Kafka"));
         }
     }
     return facts.join(QStringLiteral(" · "));

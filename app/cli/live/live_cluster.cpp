@@ -27,6 +27,10 @@
 namespace brokerscope {
 
 namespace message {
+extern const MessageId kBrokerLost;
+}
+
+namespace message {
 extern const MessageId kGroupUnanswered;
 extern const MessageId kRequestRefused;
 }  // namespace message
@@ -79,11 +83,13 @@ void LiveCluster::reportMissingAcls() const {
         std::ranges::move(missingAcls(m_context->registry(), *exchange, m_context->choice(), m_context->limits),
                           std::inserter(acls, acls.end()));
     }
-    for (const std::string& acl : acls) {
-        // Many commands look that topic up in passing, and those that need it report so themselves.
-        if (acl != "Metadata needs DESCRIBE on topic __consumer_offsets") {
-            m_context->remark("bscope: denied by ACLs: " + acl);
-        }
+    // Many commands look that topic up in passing, and those that need it report so themselves.
+    acls.erase("Metadata needs DESCRIBE on topic __consumer_offsets");
+    constexpr std::size_t kMaxReportedAcls = 10;
+    std::for_each_n(acls.begin(), std::min(acls.size(), kMaxReportedAcls),
+                    [this](const std::string& acl) { m_context->remark("bscope: denied by ACLs: " + acl); });
+    if (acls.size() > kMaxReportedAcls) {
+        m_context->remark("bscope: denied by ACLs: " + std::to_string(acls.size() - kMaxReportedAcls) + " more");
     }
 }
 
@@ -341,7 +347,8 @@ int LiveCluster::readVersions(const CommandContext& context,
 }
 
 int statusOfError(const Error& error) {
-    if (error.id == MessageId::AnswerMalformed || error.id == message::kRequestRefused) {
+    if (error.id == MessageId::AnswerMalformed || error.id == message::kRequestRefused ||
+        error.id == message::kBrokerLost) {
         return kDataError;
     }
     if (isSecurityError(error.id) || isMismatch(error) || error.id == message::kGroupUnanswered) {

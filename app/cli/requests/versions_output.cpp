@@ -68,7 +68,8 @@ void addBroker(std::string& out, const CommandContext& context, const BrokerInfo
         object.addNull("rack");
     }
     object.add("fenced", info != nullptr && info->fenced);
-    object.add("release", guessRelease(context.registry(), broker));
+    object.add("release",
+               isOtherImplementation(broker) ? "not Apache Kafka" : guessRelease(context.registry(), broker));
     if (broker.errorCode != 0) {
         object.add("error", context.registry().errorName(broker.errorCode));
     } else {
@@ -112,11 +113,13 @@ bool isOfControllers(const ClusterSnapshot* snapshot) {
 void printBroker(const CommandContext& context, const ClusterSnapshot* snapshot, const BrokerVersions& broker) {
     const BrokerInfo* info = infoOf(snapshot, broker);
     const std::string release = guessRelease(context.registry(), broker);
-    context.line(fmt::format("{} {} {}{}{}: Kafka {}", isOfControllers(snapshot) ? "controller endpoint" : "broker",
-                             broker.brokerId, escapedName(broker.endpoint.toString()),
-                             info != nullptr && info->rack ? ", rack " + escapedName(*info->rack) : "",
-                             info != nullptr && info->fenced ? ", fenced" : "",
-                             release.empty() ? "release unknown" : release + " (inferred)"));
+    const std::string kafka = release.empty() ? "Kafka release unknown" : "Kafka " + release + " (inferred)";
+    context.line(
+        fmt::format("{} {} {}{}{}: {}", isOfControllers(snapshot) ? "controller endpoint" : "broker", broker.brokerId,
+                    escapedName(broker.endpoint.toString()),
+                    info != nullptr && info->rack ? ", rack " + escapedName(*info->rack) : "",
+                    info != nullptr && info->fenced ? ", fenced" : "",
+                    isOtherImplementation(broker) ? "not Apache Kafka (no release has these API versions)" : kafka));
     for (const BrokerFeature& feature : broker.features) {
         const VersionRange& supported = feature.supported;
         std::string line =

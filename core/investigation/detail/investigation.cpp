@@ -305,6 +305,26 @@ const SharedSnapshot& Investigation::finish() {
     return m_published;
 }
 
+std::string Investigation::undescribedGroups() const {
+    const auto isOpenGap = [](const BlindInterval& gap) {
+        return gap.source == EventSource::Describe && gap.span.toMs == kStillGoing;
+    };
+    std::string first;
+    std::size_t count = 0;
+    // The last snapshots, because finishing a timeline closes its gaps.
+    for (const SharedTimeline& timeline : m_next.timelines) {
+        const auto& gaps = timeline->lanes.blind;
+        const auto gap = std::ranges::find_if(gaps, isOpenGap);
+        if (gap != gaps.end() && count++ == 0) {
+            first = timeline->group + " could not be described: " + gap->why;
+        }
+    }
+    if (count == 0) {
+        return {};
+    }
+    return "Group " + first + (count > 1 ? ". Groups affected: " + std::to_string(count) : "");
+}
+
 void Investigation::countUnobserved() {
     const bool isEmpty = m_timelines.timelines().empty() && m_next.files.exchanges == 0 && !m_hasLoggedProblems &&
                          std::ranges::none_of(m_next.files.logs, &TextLogReport::hasStandaloneConsumer);
@@ -318,6 +338,8 @@ void Investigation::countUnobserved() {
         missing = m_next.files.logs.empty()
                       ? "The input has no readable Kafka request, group record or known log line"
                       : "The logs have no known error, and no group events to show that a client works";
+    } else if (m_sources.cluster != nullptr) {
+        missing = undescribedGroups();
     }
     if (!missing.empty() && !hasFailed) {
         m_analysis.count("NOT_OBSERVED", {}, {.timeMs = m_next.lastMs, .evidence = {}, .detail = missing});

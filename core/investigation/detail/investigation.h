@@ -73,6 +73,7 @@ private:
     void judgeReadings();
     bool isWanted(const std::string& group) const;
     void countUnobserved();
+    std::string undescribedGroups() const;  // as a message; empty: none
     void addOffsets(const std::vector<TimedOffsets>& rounds);
     bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
     void restore(const SavedConclusions& saved);

@@ -111,6 +111,7 @@ TEST(FetchPlanner, ReadsFromTheBeginningToTheEndAsItWas) {
     EXPECT_FALSE(fetch.done);
     // A record that was written meanwhile came along; the piece says where the end was.
     fetch.answer(fetched(77, {{0, emptyBatch(12, 25)}}));
+    fetch.answer(offsets({{0, 90}}));  // the log has indeed grown
     EXPECT_EQ(fetch.question().body.at("sessionEpoch").get<int>(), -1);
     EXPECT_EQ(ScriptedFetch::named(fetch.question().body), "");
     EXPECT_FALSE(fetch.done);
@@ -137,10 +138,12 @@ TEST(FetchPlanner, ASessionNamesWhatChangedAndForgetsWhatIsOver) {
     EXPECT_EQ(ScriptedFetch::named(fetch.question().body), "0:0 1:0 2:0");
     EXPECT_EQ(fetch.question().body.at("sessionEpoch").get<int>(), 0);
     fetch.answer(fetched(9, {{0, emptyBatch(0, 9)}, {1, emptyBatch(0, 4)}}));
+    fetch.answer(offsets({{0, 90}}));
     EXPECT_EQ(ScriptedFetch::named(fetch.question().body), "1:5");
     EXPECT_EQ(fetch.question().body.at("forgottenTopicsData").at(0).at("partitions").dump(), "[0]");
     EXPECT_EQ(fetch.question().body.at("forgottenTopicsData").at(0).at("topicId").get<std::string>(), kTopicId);
     fetch.answer(fetched(9, {{2, emptyBatch(0, 29)}}));
+    fetch.answer(offsets({{2, 90}}));
     EXPECT_EQ(ScriptedFetch::named(fetch.question().body), "");
     EXPECT_EQ(fetch.question().body.at("forgottenTopicsData").at(0).at("partitions").dump(), "[2]");
     EXPECT_EQ(fetch.question().body.at("sessionEpoch").get<int>(), 2);
@@ -206,6 +209,7 @@ TEST(FetchPlanner, FollowsALeaderThatMoved) {
     EXPECT_EQ(fetch.question().body.at("topics").at(0).at("partitions").at(0).at("currentLeaderEpoch").get<int>(), 4);
     EXPECT_EQ(fetch.question().body.at("sessionId").get<int>(), 0);
     fetch.answer(fetched(0, {{0, emptyBatch(5, 19)}}));
+    fetch.answer(offsets({{0, 90}}));
     EXPECT_TRUE(fetch.done);
     EXPECT_FALSE(fetch.pieces.back().problem);
 }

@@ -238,13 +238,13 @@ TEST_F(DescribeEventsTest, C093DeadIsNotSaidOfAGroupOfAnotherType) {
     EXPECT_THAT(described("DescribeGroups", 0, 1500, kDead), IsEmpty());  // still so
     EXPECT_THAT(
         listed(5, 2000, R"({"groupId":"g","protocolType":"consumer","groupState":"Stable","groupType":"consumer"})"),
-        ElementsAre("2000 group state=Stable protocolType=consumer"));
+        ElementsAre("2000(-1000) blind over why=no classic group with this id: deleted, or of another type",
+                    "2000 group state=Stable protocolType=consumer"));
     EXPECT_EQ(m_given.back().type, GroupType::Consumer);
     EXPECT_EQ(m_events.typeOf("g"), GroupType::Consumer);
     EXPECT_THAT(described("DescribeGroups", 5, 3000, kDead), IsEmpty());
     EXPECT_THAT(described("ConsumerGroupDescribe", 1, 4000, consumerGroup("Stable", 3, 3, "")),
-                ElementsAre("4000(-3000) blind over why=no classic group with this id: deleted, or of another type",
-                            "4000(-2000) coordinator 1",
+                ElementsAre("4000(-2000) coordinator 1",
                             "4000(-2000) group state=Stable epoch=3 assignmentEpoch=3 assignor=uniform",
                             "4000 roster []"));
 }

@@ -1,5 +1,6 @@
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
+#include "core/schema/release_history.h"
 #include "core/topology/broker_versions.h"
 #include "core/topology/endpoint.h"
 #include "core/topology/node_values.h"
@@ -114,6 +115,20 @@ TEST(ReleaseGuess, ByFeatureLevelThenByApis) {
     versions.features = {{"metadata.version", VersionRange::none(), 20}};
     EXPECT_EQ(guessRelease(registry, versions), "3.1 or newer");
     EXPECT_EQ(guessRelease(registry, {}), "");
+}
+
+TEST(ReleaseGuess, OnlyASetThatNoReleaseHasIsAnotherImplementation) {
+    for (const std::string& release : kafkaReleases()) {
+        BrokerVersions versions;
+        for (std::int16_t key = 0; key < 100; ++key) {
+            if (const VersionRange range = versionsInRelease(key, release).versions; !range.isEmpty()) {
+                versions.apis.push_back({key, range});
+            }
+        }
+        EXPECT_FALSE(isOtherImplementation(versions)) << release;
+        std::erase_if(versions.apis, [](const AdvertisedApi& api) { return api.key == 15; });
+        EXPECT_TRUE(isOtherImplementation(versions)) << release;
+    }
 }
 
 TEST(ClusterSnapshot, ReadsMetadata) {
