@@ -1,11 +1,15 @@
 #include "core/collections/chain_run.h"
 
+#include "core/base/ascii.h"
+#include "core/collections/detail/asserted_records.h"
 #include "core/query/path_values.h"
 #include "core/value/json_writer.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <map>
+#include <span>
 
 namespace brokerscope {
 namespace {
@@ -36,6 +40,50 @@ void declareVariables(VariableScope& scope, const RequestPlan& plan, const std::
     }
 }
 
+// Of a skipped request: later ones still need the values that earlier ones have set.
+void declareNewVariables(VariableScope& scope, const RequestPlan& plan, const std::string& by) {
+    for (const AnswerVariable& variable : plan.variables) {
+        if (!scope.isSetByResponse(variable.name)) {
+            scope.set(VariableLayer::Answer, variable.name, {std::nullopt, std::nullopt, by});
+        }
+    }
+}
+
+ByteSpan valueSpan(const CollectedRequest& request, std::string_view key) {
+    for (const HeaderLine& line : request.content.headers()) {
+        if (equalIgnoringCase(line.key, key)) {
+            return {BufferId::Main, line.valueAt, line.value.size()};
+        }
+    }
+    return {};
+}
+
+// A response that nobody awaits would go unchecked, and its request would look successful.
+void checkBackgroundRequests(const CollectedChain& chain, std::vector<RequestPlan>& plans) {
+    const auto refuse = [&](std::size_t index, std::string_view key, std::string message) {
+        plans[index].remarks.push_back(
+            {Severity::Error, MessageId::Other, {std::move(message)}, valueSpan(chain.requests[index], key), {}});
+    };
+    std::map<std::string, std::size_t> inFlight;
+    for (std::size_t i = 0; i < plans.size(); ++i) {
+        const RequestPlan& plan = plans[i];
+        if (!plan.background.empty() && !inFlight.emplace(plan.background, i).second) {
+            refuse(i, "background", fmt::format("\"{}\" is already in flight", plan.background));
+        }
+        if (plan.awaited.empty()) {
+            continue;
+        }
+        const auto started = inFlight.extract(plan.awaited);
+        if (started.empty() || (plan.apiKey && plans[started.mapped()].apiKey != plan.apiKey)) {
+            refuse(i, "await",
+                   fmt::format("no earlier {} request of this run has \"background: {}\"", plan.apiName, plan.awaited));
+        }
+    }
+    for (const auto& [name, index] : inFlight) {
+        refuse(index, "background", fmt::format("no later request of this run has \"await: {}\"", name));
+    }
+}
+
 }  // namespace
 
 bool isFailure(RequestVerdict::Outcome outcome) {
@@ -48,11 +96,17 @@ std::vector<RequestPlan> planChain(const CollectedChain& chain, VariableScope sc
         plans.push_back(planRequest(request.content, scope, context));
         declareVariables(scope, plans.back(), request.path);
     }
+    checkBackgroundRequests(chain, plans);
     return plans;
 }
 
 ChainRun::ChainRun(const CollectedChain& chain, VariableScope scope, PlanContext context)
-    : m_chain(chain), m_scope(std::move(scope)), m_context(std::move(context)) {}
+    : m_chain(chain), m_scope(std::move(scope)), m_context(std::move(context)) {
+    const auto hasCleanupKey = [](const CollectedRequest& request) { return valueSpan(request, "cleanup").length > 0; };
+    if (std::ranges::any_of(chain.requests, hasCleanupKey)) {
+        m_outline = planChain(chain, m_scope, m_context);
+    }
+}
 
 ChainRun::Step ChainRun::next(const ChainTime& now) {
     while (m_verdicts.size() < m_chain.requests.size()) {
@@ -74,12 +128,22 @@ bool ChainRun::plan(const ChainTime& now) {
     m_plan = planRequest(request().content, m_scope, m_context);
     m_attempts = 0;
     m_firstSentNs = now.steadyNs;
+    if (!m_plan->skipReason.empty()) {
+        RequestVerdict skipped;
+        skipped.isUnneeded = true;
+        skipped.problems.push_back(m_plan->skipReason);
+        declareNewVariables(m_scope, *m_plan, request().path);
+        conclude(std::move(skipped));
+        return false;
+    }
     if (!m_plan->hasErrors() && m_plan->pending.empty()) {
         return true;
     }
     RequestVerdict verdict;
     verdict.outcome = RequestVerdict::Outcome::NotSent;
-    if (!m_plan->hasErrors()) {
+    if (!m_plan->hasErrors() && m_plan->isCleanup) {
+        verdict.outcome = RequestVerdict::Outcome::Skipped;
+    } else if (!m_plan->hasErrors()) {
         const VariableValue* value = m_scope.find(m_plan->pending);
         verdict.problems.push_back(fmt::format("variable \"{}\" has no value: {} did not set it", m_plan->pending,
                                                value != nullptr ? value->setBy : std::string("nobody")));
@@ -89,7 +153,23 @@ bool ChainRun::plan(const ChainTime& now) {
     return false;
 }
 
-void ChainRun::answered(const ChainAnswer& answer, const ChainTime& now) {
+void ChainRun::addRecords(ChainAnswer& response) const {
+    const bool areNeeded = std::ranges::any_of(m_plan->expectations, &Expectation::isAboutRecords) ||
+                           (m_plan->retry && m_plan->retry->condition.isAboutRecords());
+    if (!areNeeded || !response.messages.response.isValid()) {
+        return;
+    }
+    if (const auto records = assertedRecords(response.messages.response, m_context.limits)) {
+        response.messages.records = *records;
+    } else {
+        response.faults.push_back(
+            fmt::format("cannot read the records ({}): {}", records.error().code(), records.error().text()));
+    }
+}
+
+void ChainRun::answered(const ChainAnswer& received, const ChainTime& now) {
+    ChainAnswer answer = received;
+    addRecords(answer);
     m_isAsked = false;
     ++m_attempts;
     RequestVerdict verdict;
@@ -109,7 +189,9 @@ void ChainRun::answered(const ChainAnswer& answer, const ChainTime& now) {
         verdict.problems.insert(verdict.problems.end(), sentences.begin(), sentences.end());
     };
     add(answer.faults);
-    if (m_plan->expectations.empty()) {
+    // An error of the whole request explains why a value is missing.
+    if (m_plan->expectations.empty() ||
+        std::ranges::count(verdict.expectations, std::string_view(kNoSuchValue), &ConditionResult::sentence) > 0) {
         add(answer.errors);
     }
     placeRemarks(answer.remarks, verdict);
@@ -129,7 +211,7 @@ bool ChainRun::retries(const ChainAnswer& answer, const ChainTime& now, RequestV
     }
     const RetryRule& rule = *m_plan->retry;
     const ConditionResult result = rule.condition.check(answer.messages, *m_context.registry);
-    if (!result.ok) {
+    if (result.ok == rule.isUntil) {
         return false;
     }
     const std::int64_t nextNs = now.steadyNs + rule.everyMs * kNsPerMs;
@@ -137,8 +219,8 @@ bool ChainRun::retries(const ChainAnswer& answer, const ChainTime& now, RequestV
         m_waitUntilNs = nextNs;
         return true;
     }
-    verdict.problems.push_back(fmt::format("after {} ms and {} attempts, still {} (actual: {})", rule.forMs, m_attempts,
-                                           result.condition(), result.masked));
+    verdict.problems.push_back(fmt::format("after {} ms and {} attempts, still {}{} (actual: {})", rule.forMs,
+                                           m_attempts, rule.isUntil ? "not " : "", result.condition(), result.masked));
     return false;
 }
 
@@ -171,6 +253,26 @@ void ChainRun::notSent(const Error& error) {
 }
 
 void ChainRun::stop() {
+    m_outline.clear();
+    concludeStopped();
+    skipOthers();
+}
+
+void ChainRun::skipToCleanup() {
+    m_isCleaningUp = true;
+    if (!m_plan || !m_plan->isCleanup) {
+        concludeStopped();
+        skipOthers();
+    }
+}
+
+bool ChainRun::needsCleanup() const {
+    const bool hasBegun = m_plan || !m_verdicts.empty();
+    const auto remaining = std::span(m_outline).subspan(std::min(m_verdicts.size(), m_outline.size()));
+    return hasBegun && std::ranges::any_of(remaining, &RequestPlan::isCleanup);
+}
+
+void ChainRun::concludeStopped() {
     if (m_plan && (m_isAsked || m_attempts > 0)) {
         RequestVerdict verdict;
         verdict.outcome = m_isAsked ? RequestVerdict::Outcome::NoAnswer : RequestVerdict::Outcome::Failed;
@@ -180,11 +282,18 @@ void ChainRun::stop() {
         declareVariables(m_scope, *m_plan, request().path);
         conclude(std::move(verdict));
     }
-    skipOthers();
 }
 
 void ChainRun::skipOthers() {
+    m_isCleaningUp = true;
     while (m_verdicts.size() < m_chain.requests.size()) {
+        if (!m_outline.empty()) {
+            const RequestPlan& skipped = m_outline[m_verdicts.size()];
+            if (skipped.isCleanup) {
+                break;
+            }
+            declareNewVariables(m_scope, skipped, request().path);
+        }
         m_verdicts.emplace_back();
     }
     m_plan.reset();
@@ -213,11 +322,11 @@ void ChainRun::conclude(RequestVerdict verdict) {
         placed.push_back(remarkOn(request().file, request().content.text(), remark));
     }
     verdict.remarks.insert(verdict.remarks.begin(), placed.begin(), placed.end());
-    const bool ends = isFailure(verdict.outcome) && m_plan->stopsOnFailure;
+    const bool ends = isFailure(verdict.outcome) && !verdict.isUnneeded && m_plan->stopsOnFailure;
     m_verdicts.push_back(std::move(verdict));
     m_plan.reset();
     m_isAsked = false;
-    if (ends) {
+    if (ends || m_isCleaningUp) {
         skipOthers();
     }
 }

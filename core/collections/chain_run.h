@@ -46,6 +46,7 @@ struct RequestVerdict {
     std::vector<FileRemark> remarks;            // with their places in the file
     std::size_t attempts = 0;                   // how often it was sent
     NamedVariables handedOn;                    // to the requests behind it: "runId", and what its answer has set
+    bool isUnneeded = false;                    // skipped by its `when`, which is no failure
 };
 
 // The course of a chain, without sockets and clocks: it says what is to be sent next or until when to wait, is told
@@ -55,7 +56,8 @@ struct RequestVerdict {
 // 3. its expectations are checked. Without any, the answer must hold no error code. Whatever is expected, an answer
 //    that is due must come and be decoded to its end;
 // 4. its variables are set for those behind it; a value that is not there has failed.
-// What failed ends the chain unless its `on-failure` is continue: the others are skipped.
+// What failed ends the chain unless its `on-failure` is continue: the others are skipped, except those with `cleanup`.
+// Such a request is skipped if it needs a variable that was never set.
 class ChainRun {
 public:
     // Sends request `index` of the chain; then answered() or notSent() is called, and nothing else.
@@ -73,12 +75,15 @@ public:
     ChainRun(const CollectedChain& chain, VariableScope scope, PlanContext context);
 
     Step next(const ChainTime& now);
-    void answered(const ChainAnswer& answer, const ChainTime& now);
+    void answered(const ChainAnswer& received, const ChainTime& now);
     // Nothing went out. `error.path` is a field of the body where it is about one.
     void notSent(const Error& error);
     // Nothing more is to be sent. The request that is under way may have been sent and has no answer, or is not sent
     // again; what was never begun is skipped.
     void stop();
+    // As stop(), but the cleanup requests are still sent.
+    void skipToCleanup();
+    bool needsCleanup() const;  // the chain has begun, and a cleanup request has no verdict yet
 
     // Of the requests that are concluded, in their order; all of them once next() gave End.
     const std::vector<RequestVerdict>& verdicts() const { return m_verdicts; }
@@ -89,6 +94,8 @@ private:
     void setVariables(const AnsweredRequest& messages, RequestVerdict& verdict);
     void conclude(RequestVerdict verdict);
     void skipOthers();
+    void concludeStopped();
+    void addRecords(ChainAnswer& response) const;
     void placeRemarks(std::vector<Diagnostic> remarks, RequestVerdict& verdict) const;
     const CollectedRequest& request() const { return m_chain.requests[m_verdicts.size()]; }
 
@@ -101,6 +108,8 @@ private:
     bool m_isAsked = false;  // it was given out to be sent, and what came of it is not known yet
     std::int64_t m_firstSentNs = 0;
     std::optional<std::int64_t> m_waitUntilNs;
+    std::vector<RequestPlan> m_outline;  // planChain() of a chain with cleanup requests, else empty
+    bool m_isCleaningUp = false;
 };
 
 // Whether an outcome ends its chain.

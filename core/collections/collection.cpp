@@ -166,6 +166,12 @@ std::string_view CollectedRequest::fileName() const {
     return std::string_view(path).substr(path.rfind('/') + 1);
 }
 
+Collection Collection::ofChain(CollectedChain chain) {
+    Collection collection;
+    collection.m_chains.push_back(std::move(chain));
+    return collection;
+}
+
 Result<Collection> Collection::open(const std::string& path, const CollectionLimits& limits) {
     std::error_code error;
     const fs::file_status status = fs::status(path, error);

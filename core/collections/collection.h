@@ -46,6 +46,8 @@ public:
     // Errors: FileUnreadable (no such file or folder). What cannot be read within it is told by problems(), and the
     // rest is there.
     static Result<Collection> open(const std::string& path, const CollectionLimits& limits = {});
+    // One chain that exists only in memory.
+    static Collection ofChain(CollectedChain chain);
 
     const std::string& root() const { return m_root; }
     const std::vector<CollectedChain>& chains() const { return m_chains; }

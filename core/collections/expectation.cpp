@@ -1,5 +1,6 @@
 #include "core/collections/expectation.h"
 
+#include "core/collections/detail/asserted_records.h"
 #include "core/collections/expectation_parser.h"
 #include "core/query/path_values.h"
 #include "core/value/json_reader_document.h"
@@ -77,12 +78,15 @@ const MessageSpec* ConditionContext::spec(PathScope scope) const {
         case PathScope::Header:
             return header.get();
         case PathScope::Message:
-            break;
+            return &assertedRecordsSpec();
     }
     return nullptr;
 }
 
 const NodeRef& AnsweredRequest::message(PathScope scope) const {
+    if (scope == PathScope::Message) {
+        return records;
+    }
     return scope == PathScope::Request ? request : scope == PathScope::Header ? header : response;
 }
 
@@ -218,15 +222,15 @@ void Expectation::tell(ConditionResult& result, const std::vector<MetValue>& val
         }
         const bool isTold = m_kind == Kind::Absent || !value.ok;
         if (isTold && sentences.size() < kToldValues) {
-            sentences.push_back(
-                fmt::format("{}{} is {}", m_kind == Kind::Count ? "the count of " : "", value.path, told(value)));
+            sentences.push_back(fmt::format("{}{} is {}{}", m_kind == Kind::Count ? "the count of " : "", value.path,
+                                            told(value), m_subject == Subject::Latency ? " ms" : ""));
         }
     }
     const bool isList = (m_subject == Subject::Path && hasAnyStep(m_path) && m_kind != Kind::Count) || all.size() > 1;
     result.actual = isList ? list(all) : all.empty() ? "null" : all.front();
     result.masked = isList ? list(masked) : masked.empty() ? "null" : masked.front();
     if (!result.ok) {
-        result.sentence = values.empty() ? "no such value" : fmt::format("{}", fmt::join(sentences, ", "));
+        result.sentence = values.empty() ? kNoSuchValue : fmt::format("{}", fmt::join(sentences, ", "));
     }
 }
 

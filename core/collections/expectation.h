@@ -32,6 +32,7 @@ struct AnsweredRequest {
     NodeRef header;                   // of the request
     std::optional<double> latencyMs;  // sent to last byte
     std::string failure;              // code of why no answer came (CONNECTION_CLOSED); empty: one came, or none is due
+    NodeRef records = {};             // of the response; only where an assertion is about them
 
     const NodeRef& message(PathScope scope) const;
 };
@@ -44,6 +45,9 @@ struct MetValue {
     bool isSecret = false;
     bool ok = false;
 };
+
+// The sentence of a condition whose path has no value.
+inline constexpr const char* kNoSuchValue = "no such value";
 
 // What became of one condition.
 struct ConditionResult {
@@ -63,7 +67,7 @@ struct ConditionResult {
 // A condition on an exchange:
 //   condition = [ "some" ] subject ( operator value | "in" value *( "," value ) | "exists" | "absent"
 //                                  | "count" [ operator ] number )
-//   subject   = "latency" | "failure" | "request." path | "response." path | "header." path
+//   subject   = "latency" | "failure" | "request." path | "response." path | "header." path | "records" …
 //   operator  = "==" | "=" | "!=" | "<" | "<=" | ">" | ">=" | "~"
 //   value     = quoted | bare                  ; bare: up to the end, or the next comma of a list
 // Paths, values and how they compare are those of filters (core/query). Where the path names several values all of them
@@ -77,6 +81,7 @@ public:
 
     // Whether it asks why no answer came: where one does, that none came is no failure by itself.
     bool isAboutFailure() const { return m_subject == Subject::Failure; }
+    bool isAboutRecords() const { return m_subject == Subject::Path && m_path.scope == PathScope::Message; }
     // `registry`: names of error codes.
     ConditionResult check(const AnsweredRequest& answered, const SchemaRegistry& registry) const;
 

@@ -2,6 +2,7 @@
 
 #include "core/base/ascii.h"
 #include "core/base/nearest_name.h"
+#include "core/collections/detail/asserted_records.h"
 #include "core/collections/text_place.h"
 #include "core/query/filter_syntax.h"
 #include "core/schema/field_meaning.h"
@@ -27,7 +28,8 @@ constexpr std::array kRelations{
     Relation{"=", FilterOperator::Equal},        Relation{"<", FilterOperator::Less},
     Relation{">", FilterOperator::Greater},      Relation{"~", FilterOperator::Contains}};
 
-constexpr std::string_view kSubjectWanted = "latency, failure, or a path starting with response., request. or header.";
+constexpr std::string_view kSubjectWanted =
+    "latency, failure, records, or a path starting with response., request. or header.";
 constexpr std::string_view kOperatorWanted = "an operator: == != < <= > >= ~ in exists absent count";
 
 bool isOrder(FilterOperator op) {
@@ -177,7 +179,7 @@ Result<void> ExpectationParser::readSubject() {
         return {};
     }
     auto path = FilterPath::parse(text);
-    if (text.empty() || (path && path->scope == PathScope::Message)) {
+    if (text.empty() || (path && path->scope == PathScope::Message && !isRecordsPath(*path))) {
         return expectedAt(m_text, begin, kSubjectWanted);
     }
     if (!path) {

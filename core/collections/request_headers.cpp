@@ -39,6 +39,11 @@ struct RequestKeyTable {
                                       Row{"set", &RequestHeaders::readVariable, true, true},
                                       Row{"retry", &RequestHeaders::readRetry, false, true},
                                       Row{"on-failure", &RequestHeaders::readOnFailure, false, false},
+                                      Row{"when", &RequestHeaders::readWhen, false, false},
+                                      Row{"cleanup", &RequestHeaders::readCleanup, false, false},
+                                      Row{"background", &RequestHeaders::readBackground, false, false},
+                                      Row{"await", &RequestHeaders::readAwait, false, false},
+                                      Row{"connection", &RequestHeaders::readConnection, false, false},
                                       Row{"pieces", &RequestHeaders::readPieces, false, false},
                                       Row{"negotiation", &RequestHeaders::readNegotiation, false, false},
                                       Row{"header.version", &RequestHeaders::readHeaderVersion, false, false}};
@@ -78,6 +83,13 @@ std::size_t lastWord(std::string_view text, std::string_view word) {
         found = isFree && text.substr(at, word.size()) == word ? at : found;
     }
     return found;
+}
+
+Result<void> checkRequestName(const std::string& key, const std::string& value) {
+    if (!isVariableName(value)) {
+        return failure(MessageId::InvalidValue, {key, value, "a name such as second-join"});
+    }
+    return {};
 }
 
 bool isTextField(const FieldSpec& field) {
@@ -174,20 +186,26 @@ void RequestHeaders::noteUnknownKey(const HeaderLine& line) {
          {}});
 }
 
-// Raw bytes say everything themselves.
 void RequestHeaders::checkTogether() {
     const HeaderLine* raw = line("raw");
     if (raw == nullptr && line("api") == nullptr) {
         remark(0, 0, {MessageId::Other, {"no request specified: set \"api\" or \"raw\""}, {}, {}});
     }
-    if (raw == nullptr) {
+    refuseBeside("raw", {"api", "version", "client-id", kHeaderFieldKeys});
+    refuseBeside("background", {"expect", "set", "retry", "await"});
+    refuseBeside("await",
+                 {"raw", "retry", "target", "connection", "pieces", "negotiation", "client-id", kHeaderFieldKeys});
+}
+
+void RequestHeaders::refuseBeside(std::string_view key, std::initializer_list<std::string_view> others) {
+    if (line(key) == nullptr) {
         return;
     }
     for (const HeaderLine& other : m_lines) {
-        const std::string key = asciiLowered(other.key);
-        if (key == "api" || key == "version" || key == "client-id" || key.starts_with(kHeaderFieldKeys)) {
+        const std::string name = asciiLowered(other.key);
+        if (std::ranges::count(others, name.starts_with(kHeaderFieldKeys) ? kHeaderFieldKeys : name) > 0) {
             remark(other.keyAt, other.key.size(),
-                   {MessageId::Other, {fmt::format("\"raw\" cannot be combined with \"{}\"", key)}, {}, {}});
+                   {MessageId::Other, {fmt::format("\"{}\" cannot be combined with \"{}\"", key, name)}, {}, {}});
         }
     }
 }
@@ -344,8 +362,10 @@ Result<std::int64_t> RequestHeaders::duration(const std::string& text) const {
 Result<void> RequestHeaders::readRetry(const std::string& value) {
     constexpr std::string_view kWhile = "while";
     const std::size_t forAt = lastWord(value, "for");
-    if (!value.starts_with("while ") || forAt == std::string::npos) {
-        return expectedAt(value, 0, "while CONDITION for TIME [every TIME]");
+    const bool isUntil = value.starts_with("until ");  // as long as "while"
+    if (!(isUntil || value.starts_with("while ")) || forAt == std::string::npos) {
+        return expectedAt(value, 0,
+                          isUntil ? "until CONDITION for TIME [every TIME]" : "while CONDITION for TIME [every TIME]");
     }
     const std::size_t everyAt = lastWord(value, "every");
     const std::size_t timesEnd = everyAt != std::string::npos && everyAt > forAt ? everyAt : value.size();
@@ -359,6 +379,7 @@ Result<void> RequestHeaders::readRetry(const std::string& value) {
         return tl::unexpected(forMs.error());
     }
     RetryRule rule{std::move(*condition), *forMs};
+    rule.isUntil = isUntil;
     if (timesEnd < value.size()) {
         const auto everyMs = duration(trimmed(std::string_view(value).substr(everyAt + 5)));
         if (!everyMs) {
@@ -376,6 +397,49 @@ Result<void> RequestHeaders::readOnFailure(const std::string& value) {
     }
     m_plan.stopsOnFailure = value == "stop";
     return {};
+}
+
+Result<void> RequestHeaders::readWhen(const std::string& value) {
+    constexpr std::string_view kEquals = "==";
+    const std::size_t at = value.rfind(kEquals);
+    if (at == std::string::npos || !line("when")->value.starts_with("{{")) {
+        return failure(MessageId::InvalidValue, {"when", value, "of the form {{variable}} == VALUE"});
+    }
+    const std::string actual = trimmed(value.substr(0, at));
+    const std::string wanted = trimmed(value.substr(at + kEquals.size()));
+    const auto code = versionNumber(actual);
+    const ErrorCodeInfo* error = code ? m_context.registry->errorCode(*code) : nullptr;
+    if (wanted != actual && wanted != '"' + actual + '"' && (error == nullptr || wanted != error->name)) {
+        // Not the value, which may be a secret.
+        m_plan.skipReason = fmt::format("\"when: {}\" does not hold", line("when")->value);
+    }
+    return {};
+}
+
+Result<void> RequestHeaders::readCleanup(const std::string& value) {
+    if (value != "yes" && value != "no") {
+        return failure(MessageId::InvalidValue, {"cleanup", value, "yes or no"});
+    }
+    m_plan.isCleanup = value == "yes";
+    return {};
+}
+
+Result<void> RequestHeaders::readConnection(const std::string& value) {
+    if (value != "shared" && value != "own") {
+        return failure(MessageId::InvalidValue, {"connection", value, "shared or own"});
+    }
+    m_plan.hasOwnConnection = value == "own";
+    return {};
+}
+
+Result<void> RequestHeaders::readBackground(const std::string& value) {
+    m_plan.background = value;
+    return checkRequestName("background", value);
+}
+
+Result<void> RequestHeaders::readAwait(const std::string& value) {
+    m_plan.awaited = value;
+    return checkRequestName("await", value);
 }
 
 // A text is what it says; of others, and of null, the value is JSON.

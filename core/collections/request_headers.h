@@ -37,10 +37,16 @@ private:
     Result<void> readVariable(const std::string& value);
     Result<void> readRetry(const std::string& value);
     Result<void> readOnFailure(const std::string& value);
+    Result<void> readWhen(const std::string& value);
+    Result<void> readCleanup(const std::string& value);
+    Result<void> readConnection(const std::string& value);
+    Result<void> readBackground(const std::string& value);
+    Result<void> readAwait(const std::string& value);
     Result<void> readHeaderField(const std::string& name, const std::string& value);
 
     void readLine(const HeaderLine& line, bool isSecondPass);
     void checkTogether();
+    void refuseBeside(std::string_view key, std::initializer_list<std::string_view> others);
     void makeConditions();
     void makeHeader();
     void noteUnknownKey(const HeaderLine& line);

@@ -39,8 +39,9 @@ void planBody(const RequestFile& file, const VariableScope& scope, const PlanCon
     if (isBlankJson(file.body())) {
         return;
     }
-    if (plan.raw) {
-        tell({MessageId::Other, {"\"raw\" cannot be combined with a body"}, {}, {}});
+    if (plan.raw || !plan.awaited.empty()) {
+        const std::string key = plan.raw ? "raw" : "await";
+        tell({MessageId::Other, {'"' + key + "\" cannot be combined with a body"}, {}, {}});
         return;
     }
     const auto json = CommentedJson::parse(std::string(file.body()), context.limits);

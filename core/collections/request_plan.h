@@ -37,6 +37,7 @@ struct RetryRule {
     Expectation condition;
     std::int64_t forMs = 0;  // from the first sending on; above 0
     std::int64_t everyMs = kUsualPauseMs;
+    bool isUntil = false;  // "until" instead of "while": it is sent again until the condition holds
 };
 
 // "NAME = PATH": a variable that the answer sets.
@@ -65,6 +66,12 @@ struct RequestPlan {
     std::string pending;  // a variable that it needs and that no answer has set yet; empty: none
     // Errors, and notes on keys that mean nothing. `span` counts bytes of the file.
     std::vector<Diagnostic> remarks;
+
+    std::string background = {};  // not empty: the chain goes on without the response, which is awaited by this name
+    std::string awaited = {};     // not empty: nothing is sent, and the response is that of this background request
+    std::string skipReason = {};  // not empty: its `when` does not hold
+    bool hasOwnConnection = false;
+    bool isCleanup = false;  // it is sent even after a failure
 
     bool hasErrors() const;
 };

@@ -46,6 +46,7 @@ public:
     void set(VariableLayer layer, std::string name, VariableValue value);
     // Null: nobody knows it.
     const VariableValue* find(std::string_view name) const;
+    bool isSetByResponse(std::string_view name) const { return layerOf(name) == VariableLayer::Answer; }
     std::vector<std::string> names() const;  // sorted, each once
 
     // Expands the values of environment and command line, which may name each other and built-in ones: once, when all

@@ -1,5 +1,6 @@
 #include "core/records/record_json.h"
 
+#include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/crc.h"
 #include "core/value/json_reader_document.h"
@@ -111,7 +112,8 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
     return record;
 }
 
-Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& path) {
+Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& path,
+                                      CompressionType compression = CompressionType::None) {
     std::vector<NewRecord> records;
     for (const JsonValue& element : *json.as<JsonValue::Array>()) {
         auto record = readJsonRecord(element, RecordJsonForm::Written, fmt::format("{}[{}]", path, records.size()));
@@ -120,7 +122,7 @@ Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& 
         }
         records.push_back(std::move(*record));
     }
-    return records.empty() ? ByteBuffer() : batchOfRecords(records);
+    return records.empty() ? ByteBuffer() : batchOfRecords(records, compression);
 }
 
 // The positions are those of RecordBatchHeader.
@@ -132,7 +134,8 @@ Result<void> setBatchField(ByteBuffer& batch, const JsonMember& member, const st
         std::int64_t max;
     };
     constexpr std::array kFields{Field{"producerId", 43, 8, INT64_MAX}, Field{"producerEpoch", 51, 2, INT16_MAX},
-                                 Field{"baseSequence", 53, 4, INT32_MAX}};
+                                 Field{"baseSequence", 53, 4, INT32_MAX},
+                                 Field{"crc", BatchHeader::kCrcAt, 4, UINT32_MAX}};
     const auto write = [&batch](std::size_t at, std::size_t size, std::uint64_t value) {
         for (; size-- > 0; value >>= 8U) {
             batch[at + size] = static_cast<std::uint8_t>(value);
@@ -145,12 +148,32 @@ Result<void> setBatchField(ByteBuffer& batch, const JsonMember& member, const st
         });
     } else if (member.name == "transactional" && member.value.as<bool>() != nullptr) {
         write(22, 1, (batch[22] & ~0x10U) | (*member.value.as<bool>() ? 0x10U : 0U));
-    } else if (member.name != "batch") {
-        read = invalidMember(path, member,
-                             "batch, producerId, producerEpoch, baseSequence or transactional (true or false)");
+    } else if (member.name != "batch" && member.name != "compression") {
+        read = invalidMember(
+            path, member,
+            "batch, compression, crc, producerId, producerEpoch, baseSequence or transactional (true or false)");
     }
-    write(17, 4, crc32c(ByteView(batch).subspan(21)));
+    if (member.name != "crc") {
+        write(17, 4, crc32c(ByteView(batch).subspan(21)));
+    }
     return read;
+}
+
+Result<CompressionType> compressionOfJson(const JsonValue::Object& members, bool isList, const std::string& path) {
+    const auto member = std::ranges::find(members, "compression", &JsonMember::name);
+    if (member == members.end()) {
+        return CompressionType::None;
+    }
+    if (!isList) {
+        return invalidMember(path, *member, "allowed for a batch in base64");
+    }
+    const auto* name = member->value.as<std::string>();
+    for (int id = 0; const auto type = compressionOf(id); ++id) {
+        if (name != nullptr && *name == compressionName(*type)) {
+            return *type;
+        }
+    }
+    return wrongType(path + ".compression", "none, gzip, snappy, lz4 or zstd", member->value);
 }
 
 Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path) {
@@ -159,12 +182,16 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path)
         return batchOfJsonRecords(json, path);
     }
     const JsonValue& inner = std::ranges::find(*members, "batch", &JsonMember::name)->value;
+    const bool isList = inner.as<JsonValue::Array>() != nullptr;
+    const auto compression = compressionOfJson(*members, isList, path);
+    if (!compression) {
+        return tl::unexpected(compression.error());
+    }
     std::optional<ByteBuffer> decoded;
-    auto batch = inner.as<JsonValue::Array>() != nullptr
-                     ? batchOfJsonRecords(inner, path + ".batch")
-                     : readJsonBytes(inner, RecordJsonForm::Fetched, path + ".batch", decoded).map([&] {
-                           return decoded.value_or(ByteBuffer());
-                       });
+    auto batch = isList ? batchOfJsonRecords(inner, path + ".batch", *compression)
+                        : readJsonBytes(inner, RecordJsonForm::Fetched, path + ".batch", decoded).map([&] {
+                              return decoded.value_or(ByteBuffer());
+                          });
     if (BatchEntry entry; batch && (!BatchIterator(*batch).next(entry) || entry.kind != EntryKind::Batch ||
                                     entry.bytes.size() != batch->size())) {
         return wrongType(path + ".batch", "a list of records, or one record batch as base64", inner);
@@ -173,6 +200,10 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path)
         if (auto set = setBatchField(*batch, *member, path); !set) {
             return tl::unexpected(std::move(set.error()));
         }
+    }
+    // Every other member has recomputed it.
+    if (const auto crc = std::ranges::find(*members, "crc", &JsonMember::name); batch && crc != members->end()) {
+        return setBatchField(*batch, *crc, path).map([&] { return std::move(*batch); });
     }
     return batch;
 }

@@ -10,6 +10,7 @@ namespace brokerscope {
 // Every member is optional. Strings are UTF-8 text, and `headers` may also be an object of names and values.
 // For an idempotent producer, either form is the "batch" of an object that sets its header fields:
 //   {"producerId":7, "producerEpoch":0, "baseSequence":0, "transactional":true, "batch":[…]}
+// That object also takes the "compression" of a list, and a "crc" to write instead of the right one.
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits = {});
 

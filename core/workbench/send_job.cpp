@@ -484,7 +484,7 @@ void SendJob::sendFrame() {
         cancel();
         return;
     }
-    if (m_request.delivery != Delivery()) {
+    if (m_request.delivery != Delivery() || m_request.hasOwnConnection) {
         // Where nothing may precede the request, targetFound() has verified the address on the usual connection.
         const bool negotiates = !m_request.delivery.skipsApiVersions;
         m_ownPool =

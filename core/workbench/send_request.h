@@ -44,8 +44,9 @@ struct SendRequest {
     // absent or more than that: half of the timeout.
     std::optional<std::chrono::milliseconds> coordinatorPatience;
     Delivery delivery = {};
-    bool isInternal = false;  // as Exchange::internal: greyed in lists, and in no history
-    bool isRepeat = false;    // as ExchangeAnnotation::isRepeat
+    bool isInternal = false;        // as Exchange::internal: greyed in lists, and in no history
+    bool isRepeat = false;          // as ExchangeAnnotation::isRepeat
+    bool hasOwnConnection = false;  // a response that the broker holds back then delays no other request
 };
 
 // What came of a request that was sent. `exchange->failure` says why there is no answer; `exchange->noResponseByDesign`

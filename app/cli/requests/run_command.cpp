@@ -141,6 +141,7 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
         running.mayChangeBy.insert(change.path);
     }
     running.isCancelled = [&interruption] { return interruption.isAsked(); };
+    running.mayCleanUp = [] { return true; };
     CollectionRun run(cluster.workbench(), prepared.collection, prepared.terms.context, std::move(running));
     RunReport report(context, *format == "json");
     while (const auto outcome = run.next()) {

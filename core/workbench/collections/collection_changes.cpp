@@ -10,6 +10,9 @@ namespace {
 
 std::optional<std::string> changeByPlan(const RequestPlan& plan, const PlanContext& context) {
     const SchemaRegistry& registry = *context.registry;
+    if (!plan.awaited.empty()) {
+        return std::nullopt;
+    }
     if (plan.raw) {
         const auto change = changeByRawBytes(registry, *plan.raw, context.choice, context.limits);
         return change ? std::optional(change->sentence()) : std::nullopt;

@@ -20,6 +20,9 @@ namespace {
 
 constexpr std::chrono::milliseconds kPause{1};  // between two looks at what is waited for
 constexpr double kNsPerMillisecond = 1e6;
+// From the cancellation on. The request in flight may create what the cleanup must remove, so it is waited for.
+constexpr std::chrono::seconds kInFlightGrace{5};
+constexpr std::chrono::seconds kCleanupGrace{20};
 
 ChainTime chainNow() {
     const auto sinceEpoch = std::chrono::system_clock::now().time_since_epoch();
@@ -58,6 +61,11 @@ ChainAnswer chainAnswer(const SendResult& sent, const SchemaRegistry& registry) 
     } else if (exchange.unread > 0) {
         answer.faults.push_back(fmt::format("{} bytes of the response were not decoded", exchange.unread));
     }
+    for (const Diagnostic& note : exchange.notes) {
+        if (note.id == MessageId::CorrelationOutOfOrder) {
+            answer.faults.push_back(note.text());
+        }
+    }
     answer.remarks = sent.remarks;
     return answer;
 }
@@ -94,7 +102,16 @@ CollectionRun::CollectionRun(Workbench& workbench, const Collection& collection,
                              CollectionRunOptions options)
     : m_workbench(workbench), m_collection(collection), m_context(std::move(context)), m_options(std::move(options)) {}
 
-CollectionRun::~CollectionRun() = default;
+CollectionRun::~CollectionRun() {
+    cancelBackgroundRequests();
+}
+
+void CollectionRun::cancelBackgroundRequests() {
+    for (auto& [name, sending] : m_background) {
+        sending.cancel();
+    }
+    m_background.clear();
+}
 
 std::optional<CollectedOutcome> CollectionRun::next() {
     while (m_outcomes.empty() && m_chain < m_collection.chains().size()) {
@@ -108,8 +125,21 @@ std::optional<CollectedOutcome> CollectionRun::next() {
     return outcome;
 }
 
-bool CollectionRun::isCancelled() const {
-    return m_options.isCancelled && m_options.isCancelled();
+bool CollectionRun::isCancelled() {
+    if (!m_cancelledNs && m_options.isCancelled && m_options.isCancelled()) {
+        m_cancelledNs = steadyNow();
+    }
+    return m_cancelledNs.has_value();
+}
+
+bool CollectionRun::isGraceOver(bool isCleanup) {
+    if (!isCancelled()) {
+        return false;
+    }
+    if (!m_options.mayCleanUp() || !m_run->needsCleanup()) {
+        return true;
+    }
+    return std::chrono::nanoseconds(steadyNow() - *m_cancelledNs) >= (isCleanup ? kCleanupGrace : kInFlightGrace);
 }
 
 void CollectionRun::step() {
@@ -119,19 +149,21 @@ void CollectionRun::step() {
         m_told = 0;
         m_begunNs = steadyNow();
     }
-    if (isCancelled()) {
+    if (isGraceOver(true)) {
         m_run->stop();
+    } else if (m_cancelledNs) {
+        m_run->skipToCleanup();
     }
     const ChainRun::Step step = m_run->next(chainNow());
+    collect();
     if (const auto* sending = std::get_if<ChainRun::Send>(&step)) {
         send(*sending);
-    } else if (const auto* wait = std::get_if<ChainRun::Wait>(&step)) {
-        while (steadyNow() < wait->untilNs && !isCancelled()) {
-            std::this_thread::sleep_for(kPause);
-        }
+    } else if (std::holds_alternative<ChainRun::Wait>(step)) {
+        std::this_thread::sleep_for(kPause);
     }
     collect();
     if (std::holds_alternative<ChainRun::End>(step)) {
+        cancelBackgroundRequests();
         m_run.reset();
         ++m_chain;
     }
@@ -167,6 +199,8 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
     }
     request.target = std::move(*target);
     request.delivery = plan.delivery;
+    request.timeout = m_options.timeout;
+    request.hasOwnConnection = plan.hasOwnConnection;
     if (plan.raw) {
         request.rawFrame = *plan.raw;
         return request;
@@ -185,8 +219,20 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
     return request;
 }
 
+Result<QFuture<Result<SendResult>>> CollectionRun::start(const RequestPlan& plan, std::string_view path) {
+    if (plan.awaited.empty()) {
+        return requestOf(plan, path).map([this](SendRequest request) { return m_workbench.send(std::move(request)); });
+    }
+    auto started = m_background.extract(plan.awaited);
+    if (started.empty()) {
+        return failure(MessageId::Other, {fmt::format("background request \"{}\" was not sent", plan.awaited)});
+    }
+    return std::move(started.mapped());
+}
+
 void CollectionRun::send(const ChainRun::Send& send) {
     const std::string& path = m_collection.chains()[m_chain].requests[send.index].path;
+    const bool isCleanup = send.plan->isCleanup;
     const auto endWithoutResult = [&](const Error& error, bool mayBeSent) {
         const bool isWrite = m_options.mayChangeBy.contains(path) || isPlannedWrite(*send.plan, m_context);
         // A retry that is not sent leaves the outcome of the attempt before it.
@@ -197,18 +243,30 @@ void CollectionRun::send(const ChainRun::Send& send) {
             m_error = error;
             m_run->notSent(error);
         }
-        if (error.id == MessageId::Cancelled) {
+        if (error.id != MessageId::Cancelled) {
+            return;
+        }
+        // Without a cancellation of the run, the workbench has left its cluster.
+        if (m_cancelledNs && !isCleanup && !isGraceOver(true)) {
+            m_run->skipToCleanup();
+        } else {
             m_run->stop();
         }
     };
-    auto request = requestOf(*send.plan, path);
-    if (!request) {
-        endWithoutResult(request.error(), false);
+    auto started = start(*send.plan, path);
+    if (!started) {
+        endWithoutResult(started.error(), false);
         return;
     }
-    QFuture<Result<SendResult>> sending = m_workbench.send(std::move(*request));
-    while (!sending.isFinished() && !isCancelled()) {
+    QFuture<Result<SendResult>>& sending = *started;
+    const auto isInBackground = [&] { return !send.plan->background.empty() && mayHaveBeenSent(sending); };
+    while (!sending.isFinished() && !isInBackground() && !isGraceOver(isCleanup)) {
         std::this_thread::sleep_for(kPause);
+    }
+    if (isInBackground()) {
+        m_background[send.plan->background] = sending;
+        m_run->answered({}, chainNow());
+        return;
     }
     if (!sending.isFinished()) {
         sending.cancel();

@@ -8,10 +8,13 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
+
+#include <QFuture>
 
 namespace brokerscope {
 
@@ -25,6 +28,10 @@ struct CollectionRunOptions {
     std::set<std::string, std::less<>> mayChangeBy = {};
     // Asked every few ms while something is waited for: true ends the run.
     std::function<bool()> isCancelled;
+    // While it returns true, a cancelled chain still sends its cleanup requests, for up to 20 s. It must return false
+    // before the workbench leaves its cluster.
+    std::function<bool()> mayCleanUp = [] { return false; };
+    std::chrono::milliseconds timeout{0};  // of each request; 0: that of the settings
 };
 
 // What became of one request of a collection.
@@ -58,7 +65,10 @@ private:
     void send(const ChainRun::Send& send);
     Result<SendRequest> requestOf(const RequestPlan& plan, std::string_view path) const;
     void collect();
-    bool isCancelled() const;
+    bool isCancelled();
+    bool isGraceOver(bool isCleanup);
+    Result<QFuture<Result<SendResult>>> start(const RequestPlan& plan, std::string_view path);
+    void cancelBackgroundRequests();
 
     Workbench& m_workbench;
     const Collection& m_collection;
@@ -72,6 +82,8 @@ private:
     std::optional<Error> m_error;
     std::int64_t m_begunNs = 0;
     WriteOutcome m_writeOutcome = {};
+    std::map<std::string, QFuture<Result<SendResult>>> m_background;  // in flight, by name
+    std::optional<std::int64_t> m_cancelledNs;
 };
 
 // What a run of a collection is read with: definitions, limits and targets of a cluster's settings.

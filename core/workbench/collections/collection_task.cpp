@@ -12,6 +12,9 @@ QFuture<CollectedOutcome> runCollection(Workbench& workbench, std::shared_ptr<co
         options.isCancelled = [&promise, isStopped = options.isCancelled] {
             return promise.isCanceled() || (isStopped && isStopped());
         };
+        options.mayCleanUp = [&promise, isAllowed = options.mayCleanUp] {
+            return !promise.isCanceled() && isAllowed();
+        };
         CollectionRun run(workbench, *collection, std::move(context), std::move(options));
         while (auto outcome = run.next()) {
             promise.addResult(std::move(*outcome));

@@ -135,7 +135,7 @@ private:
     std::shared_ptr<const Collection> m_runs;  // what runs, or ran last
     std::size_t m_told = 0;                    // outcomes of it
     std::size_t m_passed = 0;
-    CancelToken m_stop;  // unlike cancelling its future, this lets the run report the request in flight
+    CancelToken m_stop, m_stopCleanup;  // unlike cancelling its future, these let the run report the request in flight
     CollectionModel* m_model = nullptr;
     QStandardItemModel* m_results = nullptr;
     QStackedWidget* m_pages = nullptr;

@@ -40,6 +40,7 @@ void CollectionPanel::runOrStop() {
 
 void CollectionPanel::leaveCluster() {
     m_preparing.cancel();
+    m_stopCleanup.cancel();
     m_stop.cancel();
     if (!m_question.isEmpty() && m_messages->cause() == m_question) {
         m_messages->clear();
@@ -140,6 +141,8 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
     }
     m_stop = CancelToken();
     options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
+    m_stopCleanup = CancelToken();
+    options.mayCleanUp = [stop = m_stopCleanup] { return !stop.isCancelled(); };
     m_messages->clear();
     m_runs = collection;
     m_told = 0;
@@ -155,7 +158,8 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
         [this](const CollectedOutcome& outcome) {
             ++m_told;
             updateRunState();
-            m_passed += outcome.verdict.outcome == RequestVerdict::Outcome::Passed ? 1 : 0;
+            m_passed +=
+                outcome.verdict.outcome == RequestVerdict::Outcome::Passed || outcome.verdict.isUnneeded ? 1 : 0;
             m_model->setOutcome(outcome);
             if (outcome.file().file == chosenFile()) {
                 showResults();

@@ -1,6 +1,7 @@
 #include "core/collections/chain_run.h"
 
 #include "core/codec/encoder.h"
+#include "core/records/record_json.h"
 #include "core/value/json_reader.h"
 
 #include <gmock/gmock.h>
@@ -35,7 +36,7 @@ public:
 
     void answer(const std::string& api, int version, const std::string& text, std::vector<std::string> errors = {}) {
         const auto layout = *SchemaRegistry::embedded().layout(api + "Response", version);
-        const auto draft = draftFromJson(layout->spec, text);
+        const auto draft = bodyFromJson(layout->spec, text);
         ASSERT_TRUE(draft) << draft.error().text();
         ChainAnswer answer;
         answer.messages.response = NodeRef::root(encodeMessage(layout, draft->draft));
@@ -283,6 +284,54 @@ TEST(ChainRun, BeforeAnythingIsSentVariablesOfAnswersAreKnownByName) {
     EXPECT_EQ(plans[1].pending, "member");
     ASSERT_TRUE(plans[2].hasErrors());
     EXPECT_THAT(plans[2].remarks[0].text(), ::testing::HasSubstr("nearest: member"));
+}
+
+TEST(ChainRun, CleansUpWhatWasCreatedBeforeAFailure) {
+    Play play({"api: JoinGroup\nset: a = response.memberId\nexpect: response.errorCode == NONE",
+               "api: JoinGroup\nset: a = response.memberId\nset: b = response.memberId",
+               "api: LeaveGroup\ncleanup: yes\n\n{\"memberId\":\"{{b}}\"}",
+               "api: LeaveGroup\ncleanup: yes\n\n{\"memberId\":\"{{a}}\"}", "api: Metadata"});
+    EXPECT_FALSE(play.run().needsCleanup());
+    play.next();
+    play.answer("JoinGroup", 9, R"({"errorCode":79,"memberId":"m"})");
+    EXPECT_EQ(play.next(), R"(send 4 {"memberId":"m"})");
+    play.answer("LeaveGroup", 0, "{}");
+    EXPECT_EQ(play.next(), "end");
+    EXPECT_THAT(play.outcomes(), testing::ElementsAre(Outcome::Failed, Outcome::Skipped, Outcome::Skipped,
+                                                      Outcome::Passed, Outcome::Skipped));
+}
+
+TEST(ChainRun, StopSkipsTheCleanupToo) {
+    for (const bool cleansUp : {false, true}) {
+        Play play({"api: Metadata", "api: Metadata", "api: Metadata\ncleanup: yes"});
+        play.next();
+        cleansUp ? play.run().skipToCleanup() : play.run().stop();
+        EXPECT_EQ(play.next(), cleansUp ? "send 3 -" : "end");
+    }
+}
+
+TEST(ChainRun, WhenSkipsOneRequestAndUntilRepeatsOne) {
+    Play play({"api: Heartbeat\nretry: until response.errorCode == 27 for 5s\nset: e = response.errorCode",
+               "api: Metadata\nwhen: {{e}} == 0", "api: Metadata\nwhen: {{e}} == REBALANCE_IN_PROGRESS"});
+    play.next();
+    play.answer("Heartbeat", 4, "{}");
+    play.pass(500);
+    EXPECT_EQ(play.next(), "send 1 -");
+    play.answer("Heartbeat", 4, R"({"errorCode":27})");
+    EXPECT_EQ(play.next(), "send 3 -");
+}
+
+TEST(ChainRun, AssertsOnRecordsAndRefusesDamagedOnes) {
+    const auto verdictOf = [](const std::string& records) {
+        Play play({"api: Fetch\nexpect: records count 1\nexpect: records[0].value == ''"});
+        play.next();
+        play.answer("Fetch", 12, R"({"responses":[{"partitions":[{"records":)" + records + "}]}]}");
+        return play.verdict(0);
+    };
+    EXPECT_EQ(verdictOf(R"({"compression":"zstd","batch":[{"value":""}]})").outcome, Outcome::Passed);
+    EXPECT_EQ(verdictOf(R"([{"value":null}])").outcome, Outcome::Failed);
+    EXPECT_THAT(verdictOf(R"({"crc":1,"batch":[{"value":""}]})").problems,
+                testing::ElementsAre(testing::HasSubstr("CRC")));
 }
 
 }  // namespace

@@ -163,7 +163,7 @@ struct Broken {
 TEST(Expectation, ErrorsHaveTheirPlace) {
     const ConditionContext context = contextOf("Metadata");
     for (const Broken& broken : {Broken{"response.contrllerId == 1", 0, "nearest: response.controllerId"},
-                                 Broken{"controllerId == 1", 0, "expected latency, failure, or a path"},
+                                 Broken{"controllerId == 1", 0, "expected latency, failure, records, or a path"},
                                  Broken{"", 0, "expected latency"},
                                  Broken{"response.topics[0].partitons[].leaderId == 1", 0,
                                         "nearest: response.topics[0].partitions[].leaderId"},
