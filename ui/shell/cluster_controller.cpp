@@ -1,4 +1,5 @@
 #include "ui/shell/cluster_controller.h"
+#include "ui/pages/cluster/scenario_panel.h"
 
 #include <QAction>
 
@@ -6,9 +7,14 @@ namespace brokerscope {
 
 ClusterController::ClusterController(PageContext& context)
     : PageController(Page::Cluster, ActionId::ShowCluster, context)
-    , m_page(new ClusterPage(context.workbench, context.reading.registry(), &context.window)) {
+    , m_page(new ClusterPage(context.workbench, context.reading, &context.window)) {
     ClusterSession* const session = &context.session;
     on(ActionId::Connect, [this] { m_page->focusAddress(); });
+    connect(session, &ClusterSession::readOnlyChanged, this, [this](bool isReadOnly) {
+        if (isReadOnly && m_page->scenarios() != nullptr) {
+            m_page->scenarios()->stop();
+        }
+    });
     connect(session, &ClusterSession::addressEntered, m_page, &ClusterPage::setAddress);
     connect(session, &ClusterSession::connecting, m_page, &ClusterPage::beginConnecting);
     connect(session, &ClusterSession::stateChanged, m_page, &ClusterPage::setState);

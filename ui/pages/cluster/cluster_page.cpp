@@ -6,6 +6,7 @@
 #include "ui/pages/cluster/connection_story.h"
 #include "ui/pages/cluster/diagnosis_dialog.h"
 #include "ui/pages/cluster/matrix_delegate.h"
+#include "ui/pages/cluster/scenario_panel.h"
 #include "ui/pages/cluster/start_page.h"
 #include "ui/pages/parts/titled_panel.h"
 #include "ui/style/icons.h"
@@ -15,6 +16,7 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/segmented_control.h"
 
 #include <QHeaderView>
 #include <QLineEdit>
@@ -43,6 +45,7 @@ constexpr int kFeatureNameWidth = 220;
 constexpr int kFeatureNumberWidth = 92;
 constexpr int kStoryStepWidth = 210;
 constexpr int kStoryTimeWidth = 84;
+constexpr int kScenariosView = 1;
 constexpr int kFewBrokers = 1;
 constexpr int kBrokerVersionsWidth = 180;  // "3–13 (advertises 0–13)"
 constexpr int kMostRows = 9;               // of a table that is as high as its rows
@@ -74,12 +77,13 @@ QStandardItem* numberItem(const QString& text) {
 
 }  // namespace
 
-ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, QWidget* parent)
+ClusterPage::ClusterPage(Workbench& workbench, const ReadingContext& reading, QWidget* parent)
     : QWidget(parent)
     , m_workbench(workbench)
-    , m_registry(registry)
+    , m_registry(reading.registry())
+    , m_reading(reading)
     , m_brokers(new BrokerTableModel(this))
-    , m_matrix(new VersionMatrixModel(registry, this))
+    , m_matrix(new VersionMatrixModel(m_registry, this))
     , m_matrixFilter(new QSortFilterProxyModel(this))
     , m_story(new QStandardItemModel(this))
     , m_features(new QStandardItemModel(this))
@@ -99,12 +103,17 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     m_start = new StartPage(this);
     m_stack->addWidget(m_start);
     m_stack->addWidget(m_columns);
+    m_views = new SegmentedControl({tr("Overview"), tr("Compare with Kafka")}, this);
+    m_views->setAccessibleName(tr("Cluster view"));
+    connect(m_views, &SegmentedControl::currentIndexChanged, this,
+            [this] { showStart(m_stack->currentWidget() == m_start); });
 
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_heading);
     layout->addWidget(makeAddressBar());
     layout->addWidget(m_messages);
+    layout->addWidget(m_views, 0, Qt::AlignLeft);
     layout->addWidget(m_attention);
     layout->addWidget(m_stack, 1);
     m_seconds = new QTimer(this);
@@ -113,11 +122,30 @@ ClusterPage::ClusterPage(Workbench& workbench, const SchemaRegistry& registry, Q
     setState(ClusterState::Disconnected, {});
 }
 
+QWidget* ClusterPage::clusterView() {
+    if (m_views->currentIndex() != kScenariosView) {
+        return m_columns;
+    }
+    if (m_scenarios == nullptr) {
+        m_scenarios = new ScenarioPanel(m_workbench, m_reading, this);
+        m_stack->addWidget(m_scenarios);
+        connect(m_scenarios, &ScenarioPanel::leftoversFound, this,
+                [this](const QString& message) { m_messages->showMessage(StatusKind::Warning, message); });
+        connect(&m_workbench, &Workbench::aboutToLeaveCluster, m_scenarios, &ScenarioPanel::leaveCluster);
+    }
+    return m_scenarios;
+}
+
+void ClusterPage::showScenarios() {
+    m_views->setCurrentIndex(kScenariosView);
+}
+
 // The start page is a centred column; a cluster takes the whole width.
 void ClusterPage::showStart(bool shown) {
-    m_stack->setCurrentWidget(shown ? static_cast<QWidget*>(m_start) : m_columns);
+    m_stack->setCurrentWidget(shown ? m_start : clusterView());
     m_heading->setVisible(shown);
-    m_attention->setVisible(!shown);
+    m_views->setVisible(!shown);
+    m_attention->setVisible(m_stack->currentWidget() == m_columns);
     if (shown) {
         m_address->parentWidget()->show();
     }

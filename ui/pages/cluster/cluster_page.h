@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
+#include "ui/models/base/reading_context.h"
 #include "ui/pages/cluster/version_matrix_model.h"
 
 #include <QElapsedTimer>
@@ -20,16 +21,19 @@ namespace brokerscope {
 class AttentionPanel;
 class BrokerTableModel;
 class MessageBar;
+class ScenarioPanel;
+class SegmentedControl;
 class StartPage;
 class TitledPanel;
 
 // What needs attention in the cluster, then its brokers, the steps of the connection, features, and API versions.
+// A second view has the scenarios.
 // Without a cluster, or on request, a field at the top connects. GUI thread. Workbench and registry must outlive it.
 class ClusterPage : public QWidget {
     Q_OBJECT
 
 public:
-    ClusterPage(Workbench& workbench, const SchemaRegistry& registry, QWidget* parent = nullptr);
+    ClusterPage(Workbench& workbench, const ReadingContext& reading, QWidget* parent = nullptr);
 
     void setState(ClusterState state, const QString& sentence);
     void setCluster(const ClusterView& view);
@@ -39,6 +43,8 @@ public:
     void beginConnecting(const QString& bootstrap);
     // What was typed is no address, or the client configuration is invalid: nothing was connected.
     void showUnreadableAddress(const QString& sentence, bool isOfAddress = true);
+    void showScenarios();
+    ScenarioPanel* scenarios() const { return m_scenarios; }  // null until they are first shown
     AttentionPanel& attention() const { return *m_attention; }
     const ClusterView& view() const { return m_view; }
     StartPage& start() const { return *m_start; }
@@ -59,6 +65,7 @@ private:
     QWidget* makeFacts();
     QWidget* makeMatrix();
     void showStart(bool shown);
+    QWidget* clusterView();
     void showConnecting();
     void diagnose();
     void askVersions();
@@ -69,6 +76,7 @@ private:
 
     Workbench& m_workbench;
     const SchemaRegistry& m_registry;
+    ReadingContext m_reading;
     ClusterView m_view;
     ExchangeId m_storyBegin = ExchangeId::None;
     BrokerTableModel* m_brokers = nullptr;
@@ -96,6 +104,8 @@ private:
     AttentionPanel* m_attention = nullptr;
     StartPage* m_start = nullptr;
     QStackedWidget* m_stack = nullptr;
+    SegmentedControl* m_views = nullptr;
+    ScenarioPanel* m_scenarios = nullptr;
 };
 
 }  // namespace brokerscope
