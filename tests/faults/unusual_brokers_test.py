@@ -263,6 +263,55 @@ class OffsetsRecords(WithCluster):
         self.assertIn("cannot determine whether topic secret exists: TOPIC_AUTHORIZATION_FAILED", result.stderr)
 
 
+class OtherImplementations(WithCluster):
+    def test_an_end_offset_that_fetch_contradicts_drops_no_record(self):
+        self.cluster.topics["t"] = [Partition(batches=[logs.batch(offset) for offset in range(12)])]
+        honest = self.cluster.ListOffsets
+        self.cluster.ListOffsets = lambda request: json.loads(json.dumps(honest(request)).replace("12", "1"))
+        result = bscope(*self.at, "fetch", "t", "--format", "json")
+        self.assertEqual(([one["offset"] for one in objects(result)], result.returncode), (list(range(12)), 1))
+        self.assertIn("Fetch gives the end offset 12, and a later ListOffsets gives 1", result.stderr)
+
+    def test_a_log_that_grows_is_no_contradiction(self):
+        batches = [logs.batch(0)]
+        self.cluster.topics["t"] = [Partition(batches=batches)]
+        fetch = self.cluster.Fetch
+        self.cluster.Fetch = lambda request: batches.append(logs.batch(len(batches))) or fetch(request)
+        self.assertEqual([one["offset"] for one in self.run_json("fetch", "t")], [0])
+
+    def test_groups_that_cannot_be_described_are_not_healthy(self):
+        self.cluster.topics = {OFFSETS: [Partition()], "t": [Partition()]}
+        self.cluster.groups["g"] = (1, TWO_MEMBERS)
+        respond = self.cluster.respond
+        self.cluster.respond = lambda node, frame: respond(node, frame)[: 20 if frame[5] == 15 else None]
+        for cause in ("malformed response", "does not support DescribeGroups"):
+            (finding,) = self.run_json("findings", status=1)
+            self.assertEqual(finding["code"], "NOT_OBSERVED")
+            self.assertIn(cause, finding["message"])
+            self.cluster.apis.pop("DescribeGroups", None)
+
+    def test_the_gap_before_the_first_group_ends_once(self):
+        self.cluster.apis["ListGroups"] = (16, 0, 5)
+        listed = self.cluster.ListGroups
+        self.cluster.ListGroups = lambda r: {"groups": [one | {"groupType": "classic"} for one in listed(r)["groups"]]}
+        with Follower(*self.at, "groups", "watch", "g") as watch:
+            watch.wait_until(lambda: watch.objects, "the gap")
+            self.cluster.groups["g"] = (1, TWO_MEMBERS)
+            watch.wait_until(lambda: "'b'" in str(watch.objects), "the members")
+        self.assertEqual(sum("no broker lists a group" in str(one) for one in watch.objects), 2, watch.objects)
+
+    def test_check_stops_at_the_request_that_ends_the_broker(self):
+        def crash(request):
+            self.cluster.kill(request.node)
+            raise OSError
+
+        self.cluster.ListGroups = crash
+        result = bscope(*self.at, "check", "Metadata", "ListGroups", "ApiVersions")
+        rows = [line.split()[:3] for line in result.stdout.splitlines()]
+        self.assertEqual((rows, result.returncode), ([["ok", "Metadata", "v4-13"], ["BAD", "ListGroups", "v0"]], 1))
+        self.assertIn("stopped responding after ListGroups v0; the remaining 8 versions were not run", result.stderr)
+
+
 class ZooKeeperBrokers(WithCluster):
     def test_check_expects_their_refusals(self):
         self.cluster.topics = {OFFSETS: [Partition()], "t": [Partition()]}

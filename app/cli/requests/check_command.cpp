@@ -4,6 +4,7 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/requests/check_report.h"
 #include "app/cli/requests/junit_file.h"
+#include "app/cli/requests/scenario_check.h"
 #include "app/cli/support/message_choice.h"
 #include "core/text/diagnostic_json.h"
 #include "core/workbench/minimal_requests.h"
@@ -30,20 +31,29 @@ is sent and the exit status is 2.
 A broker that advertises the metadata.version levels of an Apache Kafka release is expected to behave like that release.
 Other brokers may behave like any release.
 
-Formats: text; json (one object per version).
-The exit status is 1 if a result is unexpected or a response cannot be decoded.
+With --scenarios it tests behaviour instead: each scenario is a rule that clients rely on, such as "a batch with a wrong
+CRC is refused". Scenarios work in topics and groups of their own, which they remove, and need --yes or a confirmation.
+docs/scenarios.md explains the verdicts.
+
+Formats: text; json (one object per version or scenario).
+The exit status is 1 if a result is unexpected, a response cannot be decoded, or a scenario differs or was not run.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 check
   bscope --bootstrap 127.0.0.1:9092 check Metadata Fetch --format json
   bscope --bootstrap 127.0.0.1:9092 check CreateTopics --yes
-  bscope --bootstrap 127.0.0.1:9092 check --yes --junit check.xml)";
+  bscope --bootstrap 127.0.0.1:9092 check --yes --junit check.xml
+  bscope --bootstrap 127.0.0.1:9092 check --scenarios --yes
+  bscope --bootstrap 127.0.0.1:9092 check --scenarios groups bad-crc --yes --save reports
+  bscope check --scenarios --list)";
 
 struct CheckCommandOptions {
     std::vector<std::string> apis;
     std::string junit;
     bool throwaway = false;
     bool unadvertised = false;
+    bool hasScenarios = false;
+    ScenarioCheckOptions scenarios;
 };
 
 Result<CheckOptions> readOptions(const CommandContext& context, const CheckCommandOptions& options) {
@@ -98,6 +108,15 @@ int consentToNamed(const CommandContext& context, CheckOptions& check) {
 }
 
 int runCheck(const CommandContext& context, const CheckCommandOptions& options) {
+    if (context.connection.noNegotiation) {
+        return context.fail(kUsageError, "check requires ApiVersions and cannot be used with --no-negotiation");
+    }
+    if (options.hasScenarios) {
+        ScenarioCheckOptions scenarios = options.scenarios;
+        scenarios.names = options.apis;
+        scenarios.junit = options.junit;
+        return checkScenarios(context, scenarios);
+    }
     const auto format = context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
@@ -113,9 +132,6 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
     if (const int status = junit.open(context, options.junit); status != kDone) {
         return status;
     }
-    if (context.connection.noNegotiation) {
-        return context.fail(kUsageError, "check requires ApiVersions and cannot be used with --no-negotiation");
-    }
     LiveCluster cluster;
     if (const int status = cluster.connect(context); status != kDone) {
         return status;
@@ -127,6 +143,8 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
         if (taken < checking.resultCount()) {
             const Result<CheckOutcome> outcome = checking.resultAt(taken++);
             if (!outcome) {
+                report.abort(outcome.error().text());
+                junit.write(context, report.junit());
                 return cluster.fail(context, outcome.error());
             }
             report.add(*outcome);
@@ -147,13 +165,25 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
 void addCheckCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<CheckCommandOptions>();
     CLI::App* command =
-        app.add_subcommand("check", "Test every advertised version of every API and report unexpected results");
+        app.add_subcommand("check", "Test a broker: every advertised API version, or its behaviour against Kafka's");
     command->footer(kCheckFooter);
-    command->add_option("API", options->apis, "APIs to check (default: all)");
+    command->add_option("API", options->apis, "APIs to check, or with --scenarios scenarios and areas (default: all)");
     command->add_option("--junit", options->junit, "Also write the results as JUnit XML")->type_name("FILE");
     command->add_flag("--throwaway", options->throwaway,
                       "Also send requests that act on the broker itself; only for disposable brokers");
     command->add_flag("--unadvertised", options->unadvertised, "Also try versions that the broker does not advertise");
+    CLI::Option* scenarios =
+        command->add_flag("--scenarios", options->hasScenarios, "Test whether the broker behaves like Apache Kafka")
+            ->excludes("--throwaway", "--unadvertised");
+    command->add_flag("--list", options->scenarios.isListing, "List the scenarios and their rules")->needs(scenarios);
+    command->add_option("--save", options->scenarios.saveFolder, "Save each difference as a collection with a report")
+        ->type_name("FOLDER")
+        ->needs(scenarios);
+    command
+        ->add_option("--show", options->scenarios.show,
+                     "Print parts of the deciding exchange: request,response,hex,timing")
+        ->type_name("PARTS")
+        ->needs(scenarios);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runCheck(context, *options); }; });
 }

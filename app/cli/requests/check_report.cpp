@@ -120,13 +120,37 @@ void CheckReport::add(const CheckOutcome& outcome) {
     if (m_json) {
         m_context.line(outcomeJson(m_context, outcome));
     } else {
-        m_context.line(
-            fmt::format("{:<4} {:<36} v{:<3} {}", bad ? "BAD" : "ok", outcome.apiName, outcome.version, happened));
+        addRow({outcome.apiName, {outcome.version, outcome.version}, happened, bad});
     }
     m_context.streams.out.flush();
     m_answered += outcome.result == CheckResult::Answered ? 1 : 0;
     m_refused += !bad && outcome.result != CheckResult::Answered ? 1 : 0;
     addCase(outcome, bad ? happened : std::string());
+}
+
+void CheckReport::addRow(Row row) {
+    if (m_row && m_row->api == row.api && m_row->result == row.result && m_row->isBad == row.isBad &&
+        m_row->versions.max + 1 == row.versions.min) {
+        m_row->versions.max = row.versions.max;
+        return;
+    }
+    printRow();
+    m_row = std::move(row);
+}
+
+void CheckReport::printRow() {
+    if (const auto row = std::exchange(m_row, std::nullopt)) {
+        m_context.line(fmt::format("{:<4} {:<36} v{:<5} {}", row->isBad ? "BAD" : "ok", row->api,
+                                   row->versions.toString(), row->result));
+        m_context.streams.out.flush();
+    }
+}
+
+void CheckReport::abort(const std::string& reason) {
+    if (!m_cases.empty()) {
+        finish();
+    }
+    m_cases.push_back({"check", "runs to its end", reason});
 }
 
 void CheckReport::addCase(const CheckOutcome& outcome, std::string problem) {
@@ -148,7 +172,8 @@ void CheckReport::leaveOut(const CheckOutcome& outcome) {
     }
 }
 
-void CheckReport::finish() const {
+void CheckReport::finish() {
+    printRow();
     const auto bad =
         std::count_if(m_cases.begin(), m_cases.end(), [](const Case& each) { return !each.problem.empty(); });
     const auto skipped = std::count_if(m_cases.begin(), m_cases.end(), [](const Case& each) { return each.skipped; });
