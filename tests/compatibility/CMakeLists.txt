@@ -4,6 +4,8 @@ if(TARGET bscope AND NOT BROKERSCOPE_SANITIZE)
   get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
   add_test(NAME ${preset}/compatibility:cli-output
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli_output_test.py $<TARGET_FILE:bscope>)
+  add_test(NAME ${preset}/compatibility:command-reference
+           COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/scripts/command_reference.py $<TARGET_FILE:bscope> --check)
   # Only Debian's own Python finds the bindings of libclang.
   add_test(NAME ${preset}/compatibility:headers
            COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/scripts/check_released_headers.py --build ${CMAKE_BINARY_DIR})

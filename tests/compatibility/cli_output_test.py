@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""bscope still has every flag, exit status, JSON key and JSON value that the released programs had. It may have more."""
+"""bscope still has every flag, exit status, JSON key and JSON value that the released programs had. It may have more.
+
+Every top-level key that it prints is in app/cli/json_keys.toml.
+"""
 
 import argparse
 import json
@@ -7,9 +10,11 @@ import re
 import subprocess
 import sys
 import tempfile
+import tomllib
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+JSON_KEYS = tomllib.loads((HERE.parents[1] / "app/cli/json_keys.toml").read_text(encoding="utf-8"))
 RELEASES = ["b457a55a", "10f86e45", "4e3b6fce"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
@@ -82,6 +87,14 @@ OFFLINE = {
     "recording-history-block-3": "recording ../4e3b6fce/data/history.bsrec",
     "recording-workspace": "recording ../4e3b6fce/workspace.bsrec --fields api,error",
 }
+# No release has these outputs, so only their keys are checked.
+UNRELEASED = {
+    "help": "help",
+    "help-command": "help decode",
+    "explain": "explain 27",
+    "check-scenarios": "check --scenarios --list",
+    "groups-simulate": "groups simulate --members 2 --partitions orders=3",
+}
 # These need a Kafka 4.4.0 that `scripts/kafka.sh seed` has filled.
 LIVE = {
     "send": 'send Metadata --version 12 --body {"topics":[{"name":"customers"},{"name":"x"}],"allowAutoTopicCreation":false}',
@@ -139,6 +152,20 @@ def differences(stored, present, volatile, path="", key=""):
         yield f"{path}: {stored!r} became {present!r}"
 
 
+def documented_keys(table):
+    keys = {key for names in table for key in names.split(", ")}
+    return keys | documented_keys(JSON_KEYS["shapes"][table["_shape"]]) if "_shape" in table else keys
+
+
+def undocumented_keys(arguments, lines):
+    """Compares each object with the mode of its command that fits it best."""
+    if "--fields" in arguments:  # the user chooses the keys
+        return []
+    modes = [documented_keys(table) for table in JSON_KEYS["commands"][arguments.split()[0]].values()]
+    objects = [each for line in lines for each in (line if isinstance(line, list) else [line])]
+    return sorted({key for each in objects for key in min((each.keys() - mode for mode in modes), key=len)})
+
+
 def run(command, text=""):
     return subprocess.run(command, cwd=INPUTS, input=text, capture_output=True, encoding="utf-8", check=False)
 
@@ -168,6 +195,7 @@ def check_the_comparison():
     stored = [{"a": 1, "message": "old text", "why": "left", "list": [1]}]
     assert not list(differences(stored, [{"a": 1.0, "message": "new", "why": "left", "list": [1], "added": 0}], ()))
     assert len(list(differences(stored, [{"a": True, "why": "joined", "list": [2, 3]}], ()))) == 5
+    assert undocumented_keys("fetch orders", [{"topic": "orders", "offset": 0, "added": 0}]) == ["added"]
 
 
 def main():
@@ -183,6 +211,9 @@ def main():
     if not options.broker:
         outputs["flags"] = flags_of(options.bscope)
     problems = []
+    for name, arguments in (cases if options.broker else cases | UNRELEASED).items():
+        lines = outputs.get(name) or output_of(program, name, arguments)
+        problems += [f"{name}.{key}: not in app/cli/json_keys.toml" for key in undocumented_keys(arguments, lines[1:])]
     for name, lines in outputs.items():
         files = {release: HERE / release / "output" / f"{name}.jsonl" for release in RELEASES}
         stored = [[json.loads(line) for line in file.read_text().splitlines()] for file in files.values() if file.exists()]

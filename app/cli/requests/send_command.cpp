@@ -415,7 +415,9 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
             "--raw", [options](const std::string& text) { options->raw = text; },
             "Send these bytes unchanged, including the size prefix; may be several frames")
         ->type_name("HEX");
-    command->add_option("--pieces", options->pieces, "Write in chunks of this many bytes: 8, or '8 every 10ms'")
+    command
+        ->add_option("--pieces", options->pieces,
+                     "Write in chunks of this many bytes, on a dedicated connection: 8, or '8 every 10ms'")
         ->type_name("SIZE");
     command
         ->add_option("--repeat", options->repeat,

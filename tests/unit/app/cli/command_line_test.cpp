@@ -2,10 +2,6 @@
 
 #include <gmock/gmock.h>
 
-#include <fstream>
-#include <iterator>
-#include <regex>
-
 namespace brokerscope {
 namespace {
 
@@ -82,45 +78,6 @@ TEST(CommandLine, BrokenBodiesAreSaidWithLineColumnAndName) {
     const CliRun range = runBscope({"encode", "Produce", "--version", "9", "--body", R"({"acks":40000})"});
     EXPECT_EQ(range.status, 2);
     EXPECT_THAT(range.err, HasSubstr("acks: 40000 is out of range (-32768 to 32767)"));
-}
-
-// Names of the options that a help text explains, in the order they stand there.
-std::vector<std::string> optionsIn(const std::string& help) {
-    static const std::regex s_option("\n  (?:-[a-z],)?(--[a-z0-9-]+)");
-    std::vector<std::string> names;
-    for (std::sregex_iterator at(help.begin(), help.end(), s_option), end; at != end; ++at) {
-        names.push_back((*at)[1]);
-    }
-    return names;
-}
-
-std::vector<std::string> commandsIn(const std::string& help) {
-    static const std::regex s_command("\n  ([a-z]+) +[A-Z]");
-    std::vector<std::string> names;
-    const std::string list = help.substr(help.find("Subcommands:"));
-    for (std::sregex_iterator at(list.begin(), list.end(), s_command), end; at != end; ++at) {
-        names.push_back((*at)[1]);
-    }
-    return names;
-}
-
-TEST(CommandLine, TheManPageHasEveryCommandAndOption) {
-    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/packaging/man/bscope.1");
-    std::string page{std::istreambuf_iterator<char>(file), {}};
-    std::erase(page, '\\');
-    const std::string help = runBscope({"help"}).out;
-    const std::vector<std::string> commands = commandsIn(help);
-    EXPECT_GE(commands.size(), 10U);
-    EXPECT_GE(optionsIn(help).size(), 15U);
-    for (const std::string& option : optionsIn(help)) {
-        EXPECT_THAT(page, HasSubstr("fB" + option + "fR"));
-    }
-    for (const std::string& command : commands) {
-        EXPECT_THAT(page, HasSubstr(".B " + command));
-        for (const std::string& option : optionsIn(runBscope({"help", command}).out)) {
-            EXPECT_THAT(page, HasSubstr("fB" + option + "fR")) << command;
-        }
-    }
 }
 
 TEST(CommandLine, WhatWasNotSaidIsAskedFor) {
