@@ -11,7 +11,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kCaptureChunkBytes = 1'048'576;
+// Small enough to be still in the processor's cache when it is copied into packets and frames.
+constexpr std::size_t kCaptureChunkBytes = 131'072;
 constexpr std::size_t kPipeProbeBytes = 4096;
 constexpr std::uint64_t kMaxArchivedKeyLog = 67'108'864;
 

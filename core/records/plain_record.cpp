@@ -58,6 +58,12 @@ private:
             const std::int64_t raw = m_bytes[m_at++];
             return (raw >> 1) ^ -(raw & 1);
         }
+        // Two bytes hold most lengths and deltas. A second byte of 0 would not be the shortest form.
+        if (m_isPlain && m_at + 1 < m_end && m_bytes[m_at + 1] > 0 && m_bytes[m_at + 1] < 0x80) {
+            const std::int64_t raw = (m_bytes[m_at] & 0x7f) | (m_bytes[m_at + 1] << 7);
+            m_at += 2;
+            return (raw >> 1) ^ -(raw & 1);
+        }
         if (!m_isPlain) {
             return 0;
         }

@@ -20,6 +20,25 @@ bool isKnownMagic(int magic) {
     return magic >= 0 && magic <= kGreatestMagic;
 }
 
+// The first position from `at` on whose byte could be a magic, or the end. The compiler vectorizes the inner loop.
+std::size_t nextPossibleMagic(ByteView bytes, std::size_t at) {
+    constexpr std::size_t kBlockBytes = 64;
+    const auto lowestOf = [](ByteView block) {
+        std::uint8_t lowest = UINT8_MAX;
+        for (const std::uint8_t byte : block) {
+            lowest = std::min(lowest, byte);
+        }
+        return lowest;
+    };
+    while (at + kBlockBytes <= bytes.size() && !isKnownMagic(lowestOf(bytes.subspan(at, kBlockBytes)))) {
+        at += kBlockBytes;
+    }
+    while (at < bytes.size() && !isKnownMagic(bytes[at])) {
+        ++at;
+    }
+    return at;
+}
+
 // What shows, of the part of an entry that is there, that it is none; empty: nothing does.
 std::string whyNoEntry(const BatchEntry& partial) {
     if (partial.bytes.size() < kHead) {
@@ -116,7 +135,8 @@ bool SegmentReader::readPartial(SegmentPart& part, const BatchEntry& entry) {
     // A length that is wrong may reach beyond the end too: then good entries follow within.
     const ByteView bytes = rest();
     for (std::size_t at = 1; at + kHead <= bytes.size(); ++at) {
-        if (isKnownMagic(bytes[at + BatchHeader::kMagicAt]) && entryAt(bytes.subspan(at)) == Verdict::Good) {
+        at = nextPossibleMagic(bytes, at + BatchHeader::kMagicAt) - BatchHeader::kMagicAt;
+        if (entryAt(bytes.subspan(at)) == Verdict::Good) {
             return startSearch(part, fmt::format("length {} extends past the end of the file", entry.length));
         }
     }

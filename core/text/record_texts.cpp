@@ -6,6 +6,7 @@
 #include "core/base/utf8.h"
 #include "core/records/byte_pieces.h"
 #include "core/text/json_object.h"
+#include "core/value/detail/verbatim_text.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 
@@ -13,16 +14,59 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
+#include <cstring>
 #include <utility>
 
 namespace brokerscope {
 namespace {
 
+// A short text on the stack, written from its end so that the length of a number need not be known first.
+class BackwardText {
+public:
+    void prepend(std::string_view text) {
+        m_start -= text.size();
+        std::memcpy(&m_letters[m_start], text.data(), text.size());
+    }
+
+    // Four digits per 64-bit division: timestamps are a large part of the cost of a record's line.
+    void prependInteger(std::int64_t value) {
+        auto rest = value < 0 ? 0 - static_cast<std::uint64_t>(value) : static_cast<std::uint64_t>(value);
+        for (; rest >= 10'000; rest /= 10'000) {
+            const auto group = static_cast<std::uint32_t>(rest % 10'000);
+            prependPair(group % 100);
+            prependPair(group / 100);
+        }
+        do {
+            m_letters[--m_start] = static_cast<char>('0' + rest % 10);
+            rest /= 10;
+        } while (rest > 0);
+        if (value < 0) {
+            prepend("-");
+        }
+    }
+
+    std::string_view view() const { return {&m_letters[m_start], kMaxSize - m_start}; }
+
+private:
+    static constexpr std::size_t kMaxSize = 64;  // two numbers of 20 characters, and a few words
+    static constexpr auto kDigitPairs = [] {
+        std::array<std::array<char, 2>, 100> pairs{};
+        for (std::size_t i = 0; i < pairs.size(); ++i) {
+            pairs[i] = {static_cast<char>('0' + i / 10), static_cast<char>('0' + i % 10)};
+        }
+        return pairs;
+    }();
+
+    void prependPair(std::uint32_t number) { prepend({kDigitPairs[number].data(), 2}); }
+
+    std::array<char, kMaxSize> m_letters;
+    std::size_t m_start = kMaxSize;
+};
+
 void appendInteger(std::string& out, std::int64_t value) {
-    std::array<char, 24> digits;
-    const auto [end, error] = std::to_chars(digits.data(), digits.data() + digits.size(), value);
-    out.append(digits.data(), static_cast<std::size_t>(end - digits.data()));
+    BackwardText text;
+    text.prependInteger(value);
+    out += text.view();
 }
 
 // What is not to be held as text at once.
@@ -145,6 +189,10 @@ void appendReadable(std::string& out, const NullableBytes& bytes, const TakeText
         out += "null";
     } else if (isLong(bytes)) {
         appendLong(out, bytes, take, appendLongReadable);
+    } else if (isVerbatimJson(asText(bytes.bytes))) {
+        out += '"';
+        out += asText(bytes.bytes);
+        out += '"';
     } else if (isPlainText(bytes.bytes)) {
         appendJsonString(out, asText(bytes.bytes));
     } else {
@@ -273,16 +321,35 @@ std::string ControlText::line() const {
 }
 
 void appendRecordLine(std::string& out, const RecordView& record, std::string_view says, const TakeText& take) {
-    appendReached(out, record.offset, record.isOffsetMissing, "offset not read");
-    out += ' ';
-    appendReached(out, record.timestamp, record.isTimestampMissing, "timestamp not read");
+    using namespace std::string_view_literals;
+    const bool hasNullKey = record.key.isNull && !record.key.isMissing;
+    BackwardText start;
     if (!says.empty()) {
-        out += ' ';
+        start.prepend(" ");
+    } else if (hasNullKey) {
+        start.prepend(" key null value ");
+    } else {
+        start.prepend(" key ");
+    }
+    if (record.isTimestampMissing) {
+        start.prepend("timestamp not read");
+    } else {
+        start.prependInteger(record.timestamp);
+    }
+    start.prepend(" ");
+    if (record.isOffsetMissing) {
+        start.prepend("offset not read");
+    } else {
+        start.prependInteger(record.offset);
+    }
+    out += start.view();
+    if (!says.empty()) {
         out += says;
     } else {
-        out += " key ";
-        appendReadable(out, record.key, take);
-        out += " value ";
+        if (!hasNullKey) {
+            appendReadable(out, record.key, take);
+            out += " value "sv;
+        }
         appendReadable(out, record.value, take);
     }
     if (record.headersCount > 0) {

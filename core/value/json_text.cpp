@@ -2,6 +2,7 @@
 
 #include "core/base/detail/layout_control.h"
 #include "core/base/utf8.h"
+#include "core/value/detail/verbatim_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -46,17 +47,6 @@ bool isAscii(std::string_view text) {
     }
     return std::all_of(text.begin() + static_cast<std::ptrdiff_t>(i), text.end(),
                        [](char c) { return static_cast<unsigned char>(c) < 0x80; });
-}
-
-// Printable ASCII without quotes and backslashes. Without an early exit, so that the compiler vectorizes it.
-bool isVerbatimJson(std::string_view text) {
-    unsigned char special = 0;
-    for (const char c : text) {
-        special |= static_cast<unsigned char>(static_cast<unsigned char>(c - 0x20) >= kDeleteByte - 0x20);
-        special |= static_cast<unsigned char>(c == '"');
-        special |= static_cast<unsigned char>(c == '\\');
-    }
-    return special == 0;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "app/cli/captures/capture_command.h"
 
 #include "app/cli/captures/capture_printer.h"
+#include "app/cli/support/freed_memory.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/payload_session.h"
@@ -15,21 +16,8 @@
 #include <chrono>
 #include <thread>
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-
 namespace brokerscope {
 namespace {
-
-// glibc returns each large frame's memory to the system, and faulting it in again is a sixth of the time.
-void keepFreedMemory() {
-#ifdef __GLIBC__
-    constexpr int kKeptBytes = 16 << 20;
-    mallopt(M_MMAP_THRESHOLD, kKeptBytes);
-    mallopt(M_TRIM_THRESHOLD, 2 * kKeptBytes);
-#endif
-}
 
 constexpr const char* kCaptureFooter =
     R"(Reads pcap and pcapng files, or standard input (-) so that a live capture can be piped in. Kafka traffic is detected on

@@ -38,6 +38,11 @@ private:
             return traits_type::not_eof(character);
         }
         std::streamsize xsputn(const char* written, std::streamsize size) override {
+            // Growing step by step would copy the text of a large frame several times.
+            constexpr std::size_t kLongTextBytes = 8 * kSpillBytes;
+            if (static_cast<std::size_t>(size) >= kSpillBytes / 4 && text.capacity() < kLongTextBytes) {
+                text.reserve(kLongTextBytes);
+            }
             text.append(written, static_cast<std::size_t>(size));
             if (text.size() >= kSpillBytes && offer) {
                 offer(text);

@@ -1,5 +1,6 @@
 #include "app/cli/topics/fetch_run.h"
 
+#include "app/cli/support/freed_memory.h"
 #include "app/cli/support/interruption.h"
 #include "core/text/diagnostic_json.h"
 
@@ -49,6 +50,7 @@ bool isAnswer(const FetchProblem& problem) {
 
 int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOptions& options,
              const FetchTaker& taker) {
+    keepFreedMemory();
     std::optional<Interruption> interruption;
     if (options.follow) {
         interruption.emplace();

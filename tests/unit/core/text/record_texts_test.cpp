@@ -7,6 +7,7 @@
 #include "core/records/record_reader.h"
 #include "core/text/batch_facts.h"
 #include "core/text/json_object.h"
+#include "core/value/detail/verbatim_text.h"
 #include "core/value/json_text.h"
 #include "tests/unit/core/records/case_bytes.h"
 #include "tests/unit/core/records/large_batches.h"
@@ -299,6 +300,33 @@ TEST(RecordTexts, OfABrokenRecordWhatWasNotReachedIsNotToldAsRead) {
     EXPECT_EQ(remarks[0].id, MessageId::VarintTooLong);
     EXPECT_EQ(remarks[1].text(), "2 records declared, 1 found");
     EXPECT_EQ(remarks[1].span, (ByteSpan{BufferId::Main, 57, 4}));
+}
+
+TEST(RecordTexts, NumbersOfEveryLengthArePrintedExactly) {
+    std::vector<std::int64_t> numbers{INT64_MIN, INT64_MAX};
+    for (std::int64_t power = 1; power < INT64_MAX / 10; power *= 10) {
+        numbers.insert(numbers.end(), {power - 1, power, -power});
+    }
+    for (const std::int64_t number : numbers) {
+        RecordView record;
+        record.offset = record.timestamp = number;
+        std::string line;
+        appendRecordLine(line, record);
+        EXPECT_EQ(line, std::to_string(number) + ' ' + std::to_string(number) + " key null value null");
+    }
+}
+
+TEST(RecordTexts, EverySpecialByteIsFoundAtEveryPosition) {
+    for (const std::size_t size : {1U, 15U, 16U, 17U, 40U}) {
+        for (std::size_t at = 0; at < size; ++at) {
+            for (int byte = 0; byte <= UINT8_MAX; ++byte) {
+                std::string text(size, 'a');
+                text[at] = static_cast<char>(byte);
+                ASSERT_EQ(isVerbatimJson(text), byte >= ' ' && byte <= '~' && byte != '"' && byte != '\\')
+                    << size << ' ' << at << ' ' << byte;
+            }
+        }
+    }
 }
 
 }  // namespace
