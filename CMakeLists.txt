@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 3.25)
 if(NOT DEFINED PROJECT_NAME)
   set(CMAKE_OSX_DEPLOYMENT_TARGET 14.4 CACHE STRING "The oldest macOS to run on; Qt 6.12 needs 14.4")
 endif()
-project(brokerscope VERSION 0.2.0 LANGUAGES C CXX)
+project(brokerscope VERSION 0.3.0 LANGUAGES C CXX)
 
 # As a sub-project it is the library alone, with the live half where Qt is installed (docs/library.md).
 set(with_qt ON)

@@ -39,7 +39,6 @@ jobs:
       run:
         shell: bash
     env:
-      VCPKG_ROOT: ${{ github.workspace }}/build/vcpkg
       VCPKG_BINARY_SOURCES: clear;files,${{ github.workspace }}/build/vcpkg-cache,readwrite
     steps:
       - uses: actions/checkout@v4
@@ -55,6 +54,8 @@ jobs:
           restore-keys: vcpkg-${{ matrix.triplet }}-
       - if: matrix.name == 'windows'
         uses: ilammy/msvc-dev-cmd@v1
+      # Visual Studio's environment sets VCPKG_ROOT to its own copy, so ours must come after it.
+      - run: echo "VCPKG_ROOT=$GITHUB_WORKSPACE/build/vcpkg" >>"$GITHUB_ENV"
       - if: matrix.name == 'macos'
         run: brew install autoconf autoconf-archive automake libtool
       - run: cmake --preset native -DVCPKG_TARGET_TRIPLET=${{ matrix.triplet }} -DBROKERSCOPE_TESTS=ON
