@@ -143,6 +143,7 @@ bool ChainRun::plan(const ChainTime& now) {
     verdict.outcome = RequestVerdict::Outcome::NotSent;
     if (!m_plan->hasErrors() && m_plan->isCleanup) {
         verdict.outcome = RequestVerdict::Outcome::Skipped;
+        verdict.isUnneeded = true;
     } else if (!m_plan->hasErrors()) {
         const VariableValue* value = m_scope.find(m_plan->pending);
         verdict.problems.push_back(fmt::format("variable \"{}\" has no value: {} did not set it", m_plan->pending,

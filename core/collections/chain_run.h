@@ -46,7 +46,7 @@ struct RequestVerdict {
     std::vector<FileRemark> remarks;            // with their places in the file
     std::size_t attempts = 0;                   // how often it was sent
     NamedVariables handedOn;                    // to the requests behind it: "runId", and what its answer has set
-    bool isUnneeded = false;                    // skipped by its `when`, which is no failure
+    bool isUnneeded = false;                    // skipped by its `when`, or with nothing to clean up: no failure
 };
 
 // The course of a chain, without sockets and clocks: it says what is to be sent next or until when to wait, is told

@@ -209,8 +209,8 @@ void RunReport::addCase(const CollectedOutcome& outcome) {
     JunitCase made = caseOf(outcome.file(), *outcome.chain, outcome.verdict.name);
     made.outcome = rowOf(outcome).junit;
     if (outcome.verdict.outcome == Outcome::Skipped) {
-        made.message = outcome.verdict.isUnneeded ? "its \"when\" does not hold"
-                                                  : "an earlier request failed, or the run was stopped";
+        made.message =
+            outcome.verdict.isUnneeded ? "it was not needed" : "an earlier request failed, or the run was stopped";
     } else {
         made.seconds = outcome.durationMs / 1000;
         std::vector<std::string> complaints = complaintsOf(outcome);

@@ -312,13 +312,14 @@ TEST(ChainRun, StopSkipsTheCleanupToo) {
 
 TEST(ChainRun, WhenSkipsOneRequestAndUntilRepeatsOne) {
     Play play({"api: Heartbeat\nretry: until response.errorCode == 27 for 5s\nset: e = response.errorCode",
-               "api: Metadata\nwhen: {{e}} == 0", "api: Metadata\nwhen: {{e}} == REBALANCE_IN_PROGRESS"});
+               "api: Metadata\nwhen: {{e}} == 0\nset: c = response.controllerId",
+               "api: Metadata\ncleanup: yes\ntarget: {{c}}", "api: Metadata\nwhen: {{e}} == REBALANCE_IN_PROGRESS"});
     play.next();
     play.answer("Heartbeat", 4, "{}");
     play.pass(500);
     EXPECT_EQ(play.next(), "send 1 -");
     play.answer("Heartbeat", 4, R"({"errorCode":27})");
-    EXPECT_EQ(play.next(), "send 3 -");
+    EXPECT_EQ(play.next(), "send 4 -");
 }
 
 TEST(ChainRun, AssertsOnRecordsAndRefusesDamagedOnes) {
