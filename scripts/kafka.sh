@@ -22,7 +22,7 @@ Usage: scripts/kafka.sh COMMAND [options]
 Options
   --version V      Kafka release: 4.4.0 (default) or 3.9.2; others may work
   --port N         port of the broker listener (default 9092); 0 takes a free one
-  --name NAME      name to find this broker by later
+  --name NAME      name to find this broker by later; start resumes it with its port and data if it was killed
   --brokers N      start: a cluster of N nodes, each a broker and a controller, on every second port from --port.
                    NAME stands for all of them, NAME-2 for node 2; start --name NAME-2 restarts a node that was killed
   --set KEY=VALUE  one more line for server.properties (may repeat)
@@ -293,6 +293,8 @@ reserve() {
   fi
   if [ "$chosen" = 0 ]; then
     chosen=$(free_port)
+  elif [ -d "$state/$chosen" ] && ! is_running "$state/$chosen"; then
+    fail "Port $chosen belongs to the stopped broker $(fact "$state/$chosen" name): start it, or remove it with stop --port $chosen."
   elif ! is_free "$chosen"; then
     fail "Port $chosen is in use (scripts/kafka.sh status lists our brokers): choose another with --port, or --port 0 for a free one."
   fi
@@ -321,11 +323,14 @@ has_running_peer() {
   return 1
 }
 
-# Folders of brokers that ended without us, and of starts that were interrupted. A cluster's stay while one node runs.
+# A broker that was given a name and had started can be resumed by that name, however it ended.
+is_resumable() { [ -e "$1/kept" ] || { [ ! -e "$1/starting" ] && [ -e "$1/pid" ] && [[ $(fact "$1" name) != port-* ]]; }; }
+
+# Folders of other brokers that ended without us, and of starts that were interrupted. A cluster's stay while one node runs.
 remove_leftovers() {
   local folder
   for folder in "$state"/[0-9]*; do
-    if [ -d "$folder" ] && [ ! -e "$folder/kept" ] && ! is_running "$folder" && ! is_starting "$folder" &&
+    if [ -d "$folder" ] && ! is_resumable "$folder" && ! is_running "$folder" && ! is_starting "$folder" &&
       ! has_running_peer "$folder"; then
       rm -rf "$folder"
     fi

@@ -126,6 +126,9 @@ add_test(NAME ${preset}/kafka:workload COMMAND ${Python3_EXECUTABLE} ${CMAKE_CUR
 set_tests_properties(${preset}/kafka:workload PROPERTIES TIMEOUT 600 FIXTURES_REQUIRED workload ENVIRONMENT "${environment}")
 set_tests_properties(${preset}/kafka:workload ${preset}/kafka:start-workload ${preset}/kafka:stop-workload PROPERTIES LABELS kafka-full)
 
+add_test(NAME ${preset}/kafka:resume COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/resume_test.py)
+set_tests_properties(${preset}/kafka:resume PROPERTIES TIMEOUT 300 LABELS kafka-full ENVIRONMENT "${environment}")
+
 kafka_fixture(everyday 4.4.0 GROUPS_FAST)
 add_test(NAME ${preset}/kafka:everyday-commands COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/everyday_commands_test.py everyday)
 add_test(NAME ${preset}/kafka:group-reset COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/group_reset_test.py everyday)
