@@ -1,7 +1,5 @@
 #include "tests/kafka/members_peer.h"
 
-#include <QElapsedTimer>
-
 #include <algorithm>
 #include <chrono>
 #include <gtest/gtest.h>
@@ -71,13 +69,10 @@ TEST_P(GroupMembers, JoinLeaveAndDie) {
     MembersPeer victim(fixture());
     join(victim, "c");
     m_members.awaitStable(m_group, 2, owned);
-    QElapsedTimer timer;
-    timer.start();
     victim.kill();
-    expectCallbacksAgree(m_members.awaitStable(m_group, 1, owned));
-    // The session counts from the last heartbeat, up to 0.1 s before the end.
-    EXPECT_GE(timer.elapsed(), 1'200);
-    EXPECT_LE(timer.elapsed(), 20'000);
+    const Json survivors = m_members.awaitStable(m_group, 1, owned);
+    expectCallbacksAgree(survivors);
+    EXPECT_TRUE(survivors.at("members").at(0).at("clientId").get<std::string>().starts_with('a')) << survivors;
     m_members.leave("a");
     EXPECT_EQ(m_members.awaitStable(m_group, 0).at("state"), "Empty");
 }

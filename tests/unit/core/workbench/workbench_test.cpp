@@ -7,7 +7,6 @@
 #include "tests/unit/core/workbench/stub_broker.h"
 
 #include <QCoreApplication>
-#include <QElapsedTimer>
 #include <QThread>
 
 #include <gtest/gtest.h>
@@ -191,13 +190,12 @@ TEST(Workbench, ConnectingCanBeGivenUp) {
     Workbench bench;
     ClusterSettings settings;
     settings.bootstrap = {{"127.0.0.1", silent.port()}};
-    settings.timeout = std::chrono::seconds(60);
-    QElapsedTimer waited;
-    waited.start();
+    settings.timeout = std::chrono::hours(24);  // only the cancellation can end it
     auto connecting = bench.connectToCluster(settings);
     connecting.cancel();
     connecting.waitForFinished();
-    EXPECT_LT(waited.elapsed(), 60'000);
+    EXPECT_TRUE(connecting.isCanceled());
+    EXPECT_EQ(connecting.resultCount(), 0);
 }
 
 TEST(Workbench, WhatABodyCannotSayIsRemarked) {

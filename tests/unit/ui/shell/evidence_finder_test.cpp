@@ -41,8 +41,17 @@ protected:
         finder.find(evidence);
         titles.clear();
     }
-    // Whatever is still on its way has come.
-    static void settle() { QTest::qWait(300); }
+    // A later fetch takes the same way, so whatever was on its way before has come when that one has.
+    void settle() {
+        EvidenceFinder later(workbench, testing::reading());
+        bool hasCome = false;
+        QObject::connect(&later, &EvidenceFinder::found, &later, [&hasCome] { hasCome = true; });
+        later.find(record(0));
+        ASSERT_TRUE(QTest::qWaitFor([&hasCome] { return hasCome; }, 60'000));
+        QCoreApplication::sendPostedEvents();
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::sendPostedEvents();
+    }
 
     Workbench workbench;
     EvidenceFinder finder{workbench, testing::reading()};

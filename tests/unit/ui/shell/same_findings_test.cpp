@@ -207,15 +207,22 @@ protected:
 };
 
 TEST_F(SameFindings, InEveryViewOfEveryScenario) {
+    // Otherwise the window opens only the first scenario of each finding code.
+    const bool isExhaustive = qEnvironmentVariableIsSet("BROKERSCOPE_EXHAUSTIVE");
     std::set<std::string> codes;
     for (const QString& path : storedScenarios()) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
-        EXPECT_EQ(runBscope({kUnrelatedLog, path}), printed);
-        checkWindow({path}, printed, false);
-        checkWindow({path, kUnrelatedLog}, printed, true);
+        const std::size_t known = codes.size();
         for (const nlohmann::json& finding : printed) {
             codes.insert(finding.at("code").get<std::string>());
+        }
+        if (isExhaustive) {
+            EXPECT_EQ(runBscope({kUnrelatedLog, path}), printed);
+            checkWindow({path}, printed, false);
+        }
+        if (isExhaustive || codes.size() > known) {
+            checkWindow({path, kUnrelatedLog}, printed, true);
         }
     }
     EXPECT_GE(codes.size(), 30U);

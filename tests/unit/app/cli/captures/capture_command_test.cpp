@@ -12,8 +12,10 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <iterator>
 #include <thread>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -366,20 +368,35 @@ TEST(Capture, RealTrafficOfKcat) {
     }
 }
 
+struct WatchedOutput : std::stringbuf {
+    std::function<void()> flushed;
+    int sync() override {
+        flushed();
+        return 0;
+    }
+};
+
 TEST(Capture, FollowWaitsForWhatIsAddedUntilInterrupted) {
     const auto path = temporaryPath("follow.pcap").string();
     const std::string whole = asInput(metadataTalk());
-    std::ofstream(path, std::ios::binary) << whole.substr(0, 300);
-    CliRun run;
-    std::thread follower([&] { run = runBscope({"capture", path, "--follow", "--fields", "frame"}); });
-    std::this_thread::sleep_for(std::chrono::milliseconds(300));
-    std::ofstream(path, std::ios::binary | std::ios::app) << whole.substr(300);
-    std::this_thread::sleep_for(std::chrono::milliseconds(500));
-    std::raise(SIGINT);
-    follower.join();
+    const std::size_t cut = 300;  // before the first response
+    std::ofstream(path, std::ios::binary) << whole.substr(0, cut);
+    bool hasGrown = false;
+    bool isInterrupted = false;
+    WatchedOutput printed;
+    printed.flushed = [&] {
+        if (!std::exchange(hasGrown, true)) {
+            std::ofstream(path, std::ios::binary | std::ios::app) << whole.substr(cut);
+        } else if (!printed.str().empty() && !std::exchange(isInterrupted, true)) {
+            std::raise(SIGINT);
+        }
+    };
+    std::istringstream in;
+    std::ostream out(&printed);
+    std::ostringstream err;
+    EXPECT_EQ(runCli({"capture", path, "--follow", "--fields", "frame"}, {in, out, err}), 0);
     std::filesystem::remove(path);
-    EXPECT_EQ(run.out, "4\n6\n");
-    EXPECT_EQ(run.status, 0);
+    EXPECT_EQ(printed.str(), "4\n6\n");
 }
 
 std::size_t linesWith(std::string_view text, std::string_view part) {

@@ -117,18 +117,6 @@ TEST(TopicReading, ACommittedReaderGetsNoAbortedRowsAndNoGap) {
     EXPECT_EQ(live.pieces.back()->batches.back().missingBefore, 0);
 }
 
-TEST(TopicReading, PausedItReadsNothing) {
-    LiveReading live;
-    live.reading.setPaused(true);
-    live.reading.start();
-    live.stream->push(fetched(0, 0, oneRecord("k", "v"), 1, 1));
-    std::this_thread::sleep_for(std::chrono::milliseconds(50));
-    EXPECT_TRUE(live.reading.take().empty());
-    EXPECT_TRUE(live.reading.status().isPaused);
-    live.reading.setPaused(false);
-    EXPECT_TRUE(live.readAll(1));
-}
-
 // Gives a batch a step, as fast as it is asked, and says when it has begun.
 class SteadySource : public TopicSource {
 public:
@@ -146,6 +134,24 @@ private:
     std::function<void(int)> m_before;
     int m_steps = 0;
 };
+
+TEST(TopicReading, PausedItReadsNothing) {
+    TopicReading* made = nullptr;
+    const auto pauseAgain = [&made](int) {
+        EXPECT_FALSE(made->status().isPaused);
+        made->setPaused(true);
+    };
+    TopicReading reading(SchemaRegistry::embedded(), std::make_unique<SteadySource>(pauseAgain), {});
+    made = &reading;
+    reading.setPaused(true);
+    reading.start();
+    std::vector<SharedTopicPiece> pieces;
+    for (std::size_t rows = 1; rows <= 3; ++rows) {
+        reading.setPaused(false);
+        ASSERT_TRUE(readUntil(reading, pieces, [&] { return rowsOf(pieces) >= rows; }));
+        ASSERT_EQ(rowsOf(pieces), rows);
+    }
+}
 
 TEST(TopicReading, PausedItHandsOverWhatWasRead) {
     TopicReading* made = nullptr;
