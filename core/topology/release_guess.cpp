@@ -61,9 +61,6 @@ bool isOtherImplementation(const BrokerVersions& versions) {
 }
 
 std::string guessRelease(const SchemaRegistry& registry, const BrokerVersions& versions) {
-    if (isOtherImplementation(versions)) {
-        return {};
-    }
     if (const auto release = releaseByMetadataLevel(registry, versions)) {
         return fmt::format("{}.{}", release->majorNumber, release->minorNumber);
     }

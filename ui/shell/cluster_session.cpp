@@ -21,10 +21,10 @@ QString clusterSummary(const SchemaRegistry& registry, const ClusterView& view) 
     }
     if (view.versions) {
         const QString release = QString::fromStdString(guessRelease(registry, *view.versions));
-        if (!release.isEmpty()) {
-            facts.append(ClusterSession::tr("Kafka %1").arg(release));
-        } else if (isOtherImplementation(*view.versions)) {
+        if (isOtherImplementation(*view.versions)) {
             facts.append(ClusterSession::tr("not Apache Kafka"));
+        } else if (!release.isEmpty()) {
+            facts.append(ClusterSession::tr("Kafka %1").arg(release));
         }
     }
     return facts.join(QStringLiteral(" · "));
