@@ -4,6 +4,7 @@
 #include "core/base/nearest_name.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <ostream>
 
@@ -33,9 +34,12 @@ nlohmann::ordered_json optionHelpJson(const CLI::Option& option) {
 
 nlohmann::ordered_json commandHelpJson(const CLI::App& command) {
     auto options = nlohmann::ordered_json::array();
+    // Newer versions of CLI11 also list the program's options under each command.
+    const CLI::App* program = command.get_parent();
+    const auto inherited = program != nullptr ? program->get_options() : std::vector<const CLI::Option*>();
     for (const CLI::Option* option : command.get_options()) {
         // An option without a group is hidden.
-        if (!option->get_group().empty()) {
+        if (!option->get_group().empty() && std::ranges::count(inherited, option) == 0) {
             options.push_back(optionHelpJson(*option));
         }
     }
