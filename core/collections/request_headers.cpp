@@ -85,6 +85,14 @@ std::size_t lastWord(std::string_view text, std::string_view word) {
     return found;
 }
 
+Result<void> checkChoice(const std::string& key, const std::string& value, const std::string& one,
+                         const std::string& other) {
+    if (value != one && value != other) {
+        return failure(MessageId::InvalidValue, {key, value, one + " or " + other});
+    }
+    return {};
+}
+
 Result<void> checkRequestName(const std::string& key, const std::string& value) {
     if (!isVariableName(value)) {
         return failure(MessageId::InvalidValue, {key, value, "a name such as second-join"});
@@ -315,11 +323,9 @@ Result<void> RequestHeaders::readPieces(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readNegotiation(const std::string& value) {
-    if (value != "yes" && value != "no") {
-        return failure(MessageId::InvalidValue, {"negotiation", value, "yes or no"});
-    }
-    m_plan.delivery.skipsApiVersions = value == "no";
-    return {};
+    return checkChoice("negotiation", value, "yes", "no").map([&] {
+        m_plan.delivery.skipsApiVersions = value == "no";
+    });
 }
 
 Result<void> RequestHeaders::readExpectation(const std::string& value) {
@@ -392,15 +398,11 @@ Result<void> RequestHeaders::readRetry(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readOnFailure(const std::string& value) {
-    if (value != "stop" && value != "continue") {
-        return failure(MessageId::InvalidValue, {"on-failure", value, "stop or continue"});
-    }
-    m_plan.stopsOnFailure = value == "stop";
-    return {};
+    return checkChoice("on-failure", value, "stop", "continue").map([&] { m_plan.stopsOnFailure = value == "stop"; });
 }
 
 Result<void> RequestHeaders::readWhen(const std::string& value) {
-    constexpr std::string_view kEquals = "==";
+    constexpr std::string_view kEquals = " == ";  // with blanks, because base64 may end with "=="
     const std::size_t at = value.rfind(kEquals);
     if (at == std::string::npos || !line("when")->value.starts_with("{{")) {
         return failure(MessageId::InvalidValue, {"when", value, "of the form {{variable}} == VALUE"});
@@ -417,19 +419,11 @@ Result<void> RequestHeaders::readWhen(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readCleanup(const std::string& value) {
-    if (value != "yes" && value != "no") {
-        return failure(MessageId::InvalidValue, {"cleanup", value, "yes or no"});
-    }
-    m_plan.isCleanup = value == "yes";
-    return {};
+    return checkChoice("cleanup", value, "yes", "no").map([&] { m_plan.isCleanup = value == "yes"; });
 }
 
 Result<void> RequestHeaders::readConnection(const std::string& value) {
-    if (value != "shared" && value != "own") {
-        return failure(MessageId::InvalidValue, {"connection", value, "shared or own"});
-    }
-    m_plan.hasOwnConnection = value == "own";
-    return {};
+    return checkChoice("connection", value, "shared", "own").map([&] { m_plan.hasOwnConnection = value == "own"; });
 }
 
 Result<void> RequestHeaders::readBackground(const std::string& value) {

@@ -28,9 +28,6 @@ namespace brokerscope {
 
 namespace message {
 extern const MessageId kBrokerLost;
-}
-
-namespace message {
 extern const MessageId kGroupUnanswered;
 extern const MessageId kRequestRefused;
 }  // namespace message

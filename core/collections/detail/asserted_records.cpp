@@ -1,6 +1,7 @@
 #include "core/collections/detail/asserted_records.h"
 
 #include "core/codec/encoder.h"
+#include "core/document/record_sets.h"
 #include "core/records/control_record.h"
 #include "core/records/record_reader.h"
 #include "core/records/record_set_check.h"
@@ -75,21 +76,9 @@ void fillAssertedRecord(DraftStruct& out, const RecordReader& reader) {
     }
 }
 
-void findRecordSets(const NodeRef& node, std::vector<ByteView>& sets) {
-    if (node.kind() == NodeKind::Records) {
-        sets.push_back(node.content());
-        return;
-    }
-    for (std::size_t i = 0; i < node.childCount(); ++i) {
-        if (const NodeRef child = node.child(i); child.isValid()) {
-            findRecordSets(child, sets);
-        }
-    }
-}
-
 Result<std::vector<BatchEntry>> validBatches(const NodeRef& response, const Limits& limits) {
     std::vector<ByteView> sets;
-    findRecordSets(response, sets);
+    forEachRecordSet(response, [&sets](const NodeRef& records, const NodeRef&) { sets.push_back(records.content()); });
     std::vector<BatchEntry> batches;
     for (const ByteView set : sets) {
         const std::vector<Diagnostic> diagnostics = recordSetRemarks(set, limits);

@@ -322,6 +322,13 @@ TEST(ChainRun, WhenSkipsOneRequestAndUntilRepeatsOne) {
     EXPECT_EQ(play.next(), "send 4 -");
 }
 
+TEST(ChainRun, WhenComparesPaddedBase64) {
+    Play play({"api: SyncGroup\nset: a = response.assignment", "api: Metadata\nwhen: {{a}} == QQ=="});
+    play.next();
+    play.answer("SyncGroup", 3, R"({"assignment":"QQ=="})");
+    EXPECT_EQ(play.next(), "send 2 -");
+}
+
 TEST(ChainRun, AssertsOnRecordsAndRefusesDamagedOnes) {
     const auto verdictOf = [](const std::string& records) {
         Play play({"api: Fetch\nexpect: records count 1\nexpect: records[0].value == ''"});
