@@ -89,6 +89,10 @@ class Reports(WithKafka):
                 self.assertEqual([(one["verdict"], one["leftovers"]) for one in objects(result)], [(verdict, [])])
                 self.assertEqual(result.returncode, status)
 
+    def test_a_declined_fetch_session_is_unsupported_but_a_failed_one_is_not(self):
+        for action, verdict in (("set response.sessionId=0", "unsupported"), ("error UNKNOWN_SERVER_ERROR", "notRun")):
+            self.assertEqual(objects(self.behind(f"api:Fetch => {action}", "fetch-session"))[0]["verdict"], verdict)
+
     def test_what_cannot_be_removed_is_named(self):
         result = self.behind("api:DeleteTopics => error TOPIC_DELETION_DISABLED", "gzip")
         (leftover,) = objects(result)[0]["leftovers"]

@@ -38,7 +38,8 @@ ScenarioVerdict verdictOfFailure(const ScenarioStep& step, const CollectedOutcom
             return ScenarioVerdict::NotRun;
         }
     }
-    if (step.role == ScenarioStep::Role::Optional && !failureOf(*outcome.sent->exchange)) {
+    const Exchange& exchange = *outcome.sent->exchange;
+    if (step.role == ScenarioStep::Role::Optional && !failureOf(exchange) && exchange.errors.isEmpty()) {
         return ScenarioVerdict::Unsupported;
     }
     return step.role == ScenarioStep::Role::Test ? ScenarioVerdict::Differs : ScenarioVerdict::NotRun;

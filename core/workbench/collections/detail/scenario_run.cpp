@@ -3,6 +3,7 @@
 #include "core/collections/variable_text.h"
 #include "core/schema/api_keys.h"
 #include "core/workbench/detail/await_result.h"
+#include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/workbench.h"
 
 #include <algorithm>
@@ -14,8 +15,6 @@ namespace {
 constexpr std::string_view kRunStopped = "the run was stopped";
 // Kafka itself holds a JoinGroup or a long poll for seconds, which must not look like a difference.
 constexpr std::chrono::milliseconds kMinScenarioTimeout{12'000};
-
-constexpr std::int16_t kTimedOutOnBroker = 7;  // REQUEST_TIMED_OUT: the request may still take effect
 
 using AllBrokerVersions = std::vector<std::shared_ptr<const BrokerVersions>>;
 
@@ -35,10 +34,8 @@ std::vector<std::string> leftoversOf(const ScenarioChain& written, std::span<con
     for (const CollectedOutcome& outcome : outcomes) {
         const ScenarioStep& step = written.steps[outcome.request];
         const bool hasPassed = !isFailure(outcome.verdict.outcome);
-        const bool wasRefused =
-            !hasPassed && outcome.sent &&
-            std::ranges::any_of(outcome.sent->exchange->errors.findings,
-                                [](const ErrorFinding& error) { return error.code != kTimedOutOnBroker; });
+        const bool wasRefused = !hasPassed && outcome.sent && !outcome.sent->exchange->errors.isEmpty() &&
+                                outcome.writeOutcome != WriteOutcome::Unknown;
         if (!step.creates.empty() && outcome.verdict.attempts > 0 && !wasRefused) {
             existing.insert(step.creates);
         }
