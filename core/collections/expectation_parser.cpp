@@ -104,9 +104,18 @@ std::string nearestPath(const MessageSpec& spec, const FilterPath& wrong) {
     return found != candidates.end() ? found->second.toString() : std::string();
 }
 
+bool hasRecordsField(const StructSpec& spec) {
+    return std::ranges::any_of(spec.fields, [](const FieldSpec& field) {
+        return field.type == FieldType::Records || (field.structure != nullptr && hasRecordsField(*field.structure));
+    });
+}
+
 }  // namespace
 
 Result<const FieldSpec*> checkedField(const FilterPath& path, const ConditionContext& context) {
+    if (isRecordsPath(path) && context.response != nullptr && !hasRecordsField(context.response->root)) {
+        return failure(MessageId::UnknownField, {path.toString(), "; " + context.response->name + " has no records"});
+    }
     const MessageSpec* spec = context.spec(path.scope);
     if (spec == nullptr) {
         return nullptr;

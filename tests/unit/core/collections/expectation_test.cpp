@@ -165,6 +165,7 @@ TEST(Expectation, ErrorsHaveTheirPlace) {
     for (const Broken& broken : {Broken{"response.contrllerId == 1", 0, "nearest: response.controllerId"},
                                  Broken{"controllerId == 1", 0, "expected latency, failure, records, or a path"},
                                  Broken{"", 0, "expected latency"},
+                                 Broken{"records count 0", 0, "MetadataResponse has no records"},
                                  Broken{"response.topics[0].partitons[].leaderId == 1", 0,
                                         "nearest: response.topics[0].partitions[].leaderId"},
                                  Broken{"response.controllerId", 21, "expected an operator"},
